@@ -10,7 +10,7 @@ import { atOnce, compressed, firstRun, noHydration, plainImports, policy } from 
  * all the rest, which packs better than many files that share little.
  */
 const CHUNKS = [
-  { name: "early", test: /[\\/]src[\\/](early|shell[\\/]route|i18n[\\/](files|language))\.ts$/, priority: 1 },
+  { name: "early", test: /[\\/]src[\\/](app[\\/]early|ui[\\/]route|i18n[\\/](files|language))\.ts$/, priority: 1 },
   { name: "lab", tags: ["$initial" as const] },
   // A lesson is one file.
   { name: (id: string) => /[\\/]lessons[\\/]([\w-]+)[\\/](run\.json|practice\.txt|en\.md|zh-CN\.md)/.exec(id)?.[1]?.concat("-lesson") ?? null },

@@ -1,14 +1,21 @@
+import "./styles/fonts.css";
 import "./styles/tokens.css";
 import "./styles/base.css";
-import "./frame.css";
+import "./styles/skeleton.css";
 
 import { mount } from "svelte";
 
-import App from "./App.svelte";
+import App from "./app/App.svelte";
 import { start } from "./i18n/t.svelte";
 
 const target = document.getElementById("app");
 if (!target) throw new Error("index.html has no #app");
-await start("ui", "narration", "protocol", "stage", "panes");
+try {
+  await start("ui", "narration", "protocol", "stage");
+} catch (error) {
+  // No messages are available, so index.html holds the text of this error.
+  target.dataset["failed"] = "";
+  throw error;
+}
 target.replaceChildren();
 mount(App, { target });

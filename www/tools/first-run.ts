@@ -8,7 +8,7 @@ import type { FromWorker, Port } from "../src/core/client";
 import type { Answer } from "../src/core/types";
 import init, { Core } from "../src/core/wasm/zablab_wasm.js";
 import { Lab } from "../src/model/lab.svelte";
-import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
 
 /** The core here, behind a port that notes everything. `known` is added to. */
 function noting(core: Core, known: Known[]): Port {
@@ -30,7 +30,7 @@ export async function firstRun(core: string): Promise<Known[]> {
   await init({ module_or_path: await readFile(`${core}/zablab_wasm_bg.wasm`) });
   const known: Known[] = [];
   const lab = new Lab(noting(new Core(), known));
-  const well = await lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  const well = await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   lab.dispose();
   if (!well) throw new Error("the first run cannot be opened");
   return known;

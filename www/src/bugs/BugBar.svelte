@@ -1,24 +1,30 @@
-<!-- Above every run whose servers have a known bug: nobody shall take what they do for the protocol. It cannot be closed. -->
+<!-- A permanent warning above a run with a known bug, so that its behavior is not mistaken for the protocol's. -->
 <script module lang="ts">
   import { loadBundles, t } from "../i18n/t.svelte";
 
-  await loadBundles("runs");
+  await loadBundles("bugs");
 </script>
 
 <script lang="ts">
-  import Icon from "../shell/Icon.svelte";
-  import { bugSentence } from "./words";
+  import { bugSentence } from "../i18n/bugs";
+  import Icon from "../ui/Icon.svelte";
 
-  let { bugs, oncompare }: { bugs: readonly string[]; oncompare?: () => void } = $props();
+  type Props = {
+    bugs: readonly string[];
+    oncompare?: () => void;
+    /** For embeds: small type, and no border at the sides. */
+    compact?: boolean;
+  };
+  let { bugs, oncompare, compact = false }: Props = $props();
 </script>
 
-<div class="bugs" role="note" aria-label={t("bugs.mode")}>
+<div class="bugs" class:compact role="note" aria-label={t("bugs.mode")}>
   <p>
     <strong>{t("bugs.mode")}</strong>
     {#each bugs as bug (bug)}<b lang="en">{bug}</b> <span>{bugSentence(bug)}</span>{/each}
   </p>
   {#if oncompare}
-    <button class="button" data-twin aria-label={t("bugs.compare")} onclick={oncompare}>
+    <button class="button quiet strong" aria-label={t("bugs.compare")} onclick={oncompare}>
       <Icon name="compare" size={16} /><span>{t("bugs.compare")}</span>
     </button>
   {/if}
@@ -28,44 +34,67 @@
   .bugs {
     display: flex;
     flex: none;
-    order: -2;
     align-items: center;
-    gap: 10px;
-    margin-bottom: 8px;
-    padding-inline-end: 4px;
-    border: 2px solid var(--danger);
+    gap: 0.625rem;
+    border: 1px solid var(--danger);
     border-radius: var(--r-m);
     background: var(--surface);
-    font-size: var(--t-14);
-    line-height: 1.4;
+    font-size: var(--t-13);
+    line-height: 1.35;
     overflow: hidden;
   }
 
-  /* Barrier tape. */
   .bugs::before {
+    content: "";
     flex: none;
     align-self: stretch;
-    width: 36px;
-    background: repeating-linear-gradient(-45deg, var(--danger) 0 7px, var(--surface) 7px 14px);
-    content: "";
+    width: 1.5rem;
+    background: repeating-linear-gradient(-45deg, var(--danger) 0 0.375rem, var(--surface) 0.375rem 0.75rem);
   }
 
-  p { flex: 1; padding-block: 4px; }
-  strong { color: var(--danger); font-weight: 800; letter-spacing: 0.02em; text-transform: uppercase; }
-  b { margin-inline-start: 6px; }
-  .button { flex: none; min-height: 28px; margin-block: 3px; box-shadow: none; outline-offset: -2px; }
+  p {
+    flex: 1;
+    padding-block: 0.25rem;
+  }
 
-  :global(.embed) .bugs { margin: 0; border-width: 0 0 2px; border-radius: 0; font-size: var(--t-12); }
+  strong {
+    color: var(--danger);
+    font-weight: 800;
+  }
+
+  b {
+    margin-left: 0.375rem;
+  }
+
+  .button {
+    flex: none;
+    outline-offset: -0.1875rem;
+  }
+
+  .compact {
+    border-width: 0 0 1px;
+    border-radius: 0;
+    font-size: var(--t-12);
+  }
 
   @media (width < 45em) {
-    .bugs { gap: 8px; margin: 0; border-width: 2px 0; border-radius: 0; font-size: var(--t-12); }
-    .bugs::before { width: 18px; }
-    .button { min-height: 44px; margin: 0; border: 0; }
-    .button span { display: none; }
+    .bugs {
+      gap: 0.5rem;
+      font-size: var(--t-12);
+    }
+
+    .bugs::before {
+      width: 0.75rem;
+    }
+
+    .button span {
+      display: none;
+    }
   }
 
   @media (height < 25em) {
-    p { padding-block: 1px; }
-    p span { display: none; }
+    p span {
+      display: none;
+    }
   }
 </style>

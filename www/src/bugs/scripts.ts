@@ -1,7 +1,7 @@
-// The scripts of lessons/ that show what a known bug does.
+// The scripts of lessons/ that trigger a known bug.
 import { loadBundles, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
-import { type Bug, bugCalled } from "./catalogue";
+import { type Bug, findBug } from "../model/bugs";
 
 const SCRIPTS = Object.values(import.meta.glob<string>([
   "../../../lessons/bg-*/script*.txt",
@@ -12,13 +12,13 @@ const SCRIPTS = Object.values(import.meta.glob<string>([
 
 export const scriptOfBug = (bug: Bug): string | undefined => SCRIPTS.find((script) => new RegExp(`^given bug ${bug}\\b`, "m").test(script));
 
-/** Opens the script of an address such as `#/bug/M02`, at its start. If it does not, the lab has the reason. */
+/** Opens the script of an address such as `#/bug/M02`, at its start. On failure, `lab.problem` has the reason. */
 export async function openBug(lab: LabApi, address: string): Promise<boolean> {
   const name = address.replace(/^#\/bug\//, "");
-  const bug = bugCalled(name);
+  const bug = findBug(name);
   const script = bug && scriptOfBug(bug);
   if (script) return lab.openPlayed(script);
-  await loadBundles("runs");
+  await loadBundles("bugs");
   lab.refuse(t(bug ? "bugs.noScript" : "bugs.unknown", { bug: bug ?? name }));
   return false;
 }

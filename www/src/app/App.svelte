@@ -1,0 +1,52 @@
+<!-- Shows the page that the URL names. The lab stays mounted behind other pages, so that it keeps its run. -->
+<script lang="ts">
+  import { onMount } from "svelte";
+
+  import Lazy from "../ui/Lazy.svelte";
+  import { routeOf } from "../ui/route";
+  import { Settings } from "../ui/settings.svelte";
+  import LabPage from "./LabPage.svelte";
+  import { enableOffline } from "./offline";
+
+  const settings = new Settings();
+  const embedded = new URLSearchParams(window.location.search).has("embed");
+  const initial = routeOf(window.location.hash);
+
+  let route = $state.raw(initial);
+  /** A new object for each navigation, so that the same link can be opened again. */
+  let visit = $state.raw({ link: initial.name === "lab" ? initial.link : null });
+  let labMounted = $state(initial.name === "lab");
+
+  function onhashchange(): void {
+    route = routeOf(window.location.hash);
+    if (route.name !== "lab") return;
+    labMounted = true;
+    if (route.link !== null) visit = { link: route.link };
+  }
+
+  onMount(() => (embedded ? undefined : enableOffline()));
+</script>
+
+<svelte:window {onhashchange} />
+
+{#if route.name === "pieces"}
+  <Lazy load={() => import("../reference/Legend.svelte")}>
+    {#snippet children({ default: Legend })}<Legend />{/snippet}
+  </Lazy>
+{:else if route.name === "learn"}
+  {@const { path } = route}
+  <Lazy load={() => import("../course/CoursePage.svelte")}>
+    {#snippet children({ default: CoursePage })}<CoursePage {settings} {path} />{/snippet}
+  </Lazy>
+{/if}
+{#if labMounted}
+  <div hidden={route.name !== "lab"}>
+    {#if embedded}
+      <Lazy load={() => import("../embed/EmbedPage.svelte")}>
+        {#snippet children({ default: EmbedPage })}<EmbedPage {settings} {visit} />{/snippet}
+      </Lazy>
+    {:else}
+      <LabPage {settings} {visit} visible={route.name === "lab"} />
+    {/if}
+  </div>
+{/if}

@@ -1,0 +1,285 @@
+<!-- The stage in one of its three views, with the view switch above and the caption below. -->
+<script lang="ts">
+  import type { ActionController } from "../actions/controller.svelte";
+  import type { Host } from "../core/types";
+  import { captionOf } from "../i18n/caption";
+  import { t } from "../i18n/t.svelte";
+  import type { LabApi } from "../model/api";
+  import type { Selection } from "../model/picture";
+  import Stage from "../stage/Stage.svelte";
+  import Caption from "../ui/Caption.svelte";
+  import Lazy from "../ui/Lazy.svelte";
+  import Tabs from "../ui/Tabs.svelte";
+  import { remInPixels, viewport } from "../ui/viewport.svelte";
+  import { type Anchor, STAGE_VIEWS } from "../ui/views";
+  import type { Workspace } from "./workspace.svelte";
+
+  type Props = {
+    lab: LabApi;
+    workspace: Workspace;
+    /** Null until the module has loaded. */
+    actions: ActionController | null;
+    /** Replaces the view switch in presentation mode. */
+    title: string;
+    /** The hosts that a lesson points at. */
+    highlighted: ReadonlySet<Host> | null;
+    onlogs: () => void;
+  };
+  let { lab, workspace, actions, title, highlighted, onlogs }: Props = $props();
+
+  const panelId = $props.id();
+  let panel = $state<HTMLElement>();
+  let caption = $state<Caption>();
+  let anchor = $state.raw<Anchor | null>(null);
+  let cornerWidth = $state(0);
+
+  const violated = $derived((lab.picture?.broken.length ?? 0) > 0);
+  const views = $derived(STAGE_VIEWS.map((id) => ({ id, label: t(`view.${id}`) })));
+  /** The width in rem that the views leave free at the top left. */
+  const reserve = $derived(viewport.phone || cornerWidth === 0 ? 0 : cornerWidth / remInPixels() + 1.5);
+
+  // During playback, captions change too quickly for the highlight to follow them.
+  const focus = $derived.by(() => {
+    if (actions?.highlighted) return actions.highlighted;
+    if (lab.playing || !lab.picture) return undefined;
+    return highlighted ?? new Set(captionOf(lab.picture).hosts);
+  });
+
+  /** Returns false if a pending action consumed the selection. */
+  function select(selection: Selection): boolean {
+    if (actions?.pick(selection)) return false;
+    lab.select(selection);
+    return true;
+  }
+
+  function openMenu(selection: Selection): void {
+    if (select(selection)) actions?.openMenu();
+  }
+
+  // The next view reports its own anchor.
+  $effect.pre(() => {
+    void workspace.view;
+    anchor = null;
+  });
+
+  /** Has a screen reader announce the caption again, or `text`. */
+  export function announce(text?: string): void {
+    caption?.repeat(text);
+  }
+
+  export function viewElement(): HTMLElement | undefined {
+    return panel;
+  }
+</script>
+
+<div class="frame" class:presenting={workspace.presenting} style:--switch-width="{reserve}rem">
+  <div class="corner" bind:offsetWidth={cornerWidth}>
+    {#if !workspace.presenting}
+      <Tabs
+        label={t("view.label")}
+        variant="segment"
+        tabs={views}
+        selected={workspace.view}
+        onselect={workspace.show}
+        {panelId}
+      />
+    {:else if workspace.view !== "diagram"}
+      <h2>{title}</h2>
+    {/if}
+  </div>
+  <div class="board" class:violated>
+    <div
+      bind:this={panel}
+      id={panelId}
+      class="view"
+      class:dotted={workspace.view !== "diagram" && !workspace.presenting}
+      class:picking={actions?.pending}
+      role="tabpanel"
+      aria-label={t(`view.${workspace.view}`)}
+    >
+      {#if lab.status === "failed" || lab.journal}
+        <Lazy load={() => import("../ui/SimulatorFailure.svelte")}>
+          {#snippet children({ default: SimulatorFailure })}<SimulatorFailure {lab} />{/snippet}
+        </Lazy>
+      {:else if !lab.picture}
+        <p class="loading" role="status">{t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}</p>
+      {:else if workspace.view === "servers"}
+        <Stage
+          picture={lab.picture}
+          selection={lab.selection}
+          path={lab.shownPath}
+          reduced={lab.reducedMotion}
+          present={workspace.presenting}
+          {focus}
+          {reserve}
+          onselect={select}
+          onanchor={(to) => (anchor = to)}
+          onmenu={openMenu}
+          ondrag={(drag) => actions?.drag(drag)}
+          onlog={onlogs}
+        />
+      {:else if workspace.view === "data"}
+        <Lazy load={() => import("../data/DataView.svelte")}>
+          {#snippet children({ default: DataView })}
+            <DataView {lab} {focus} onselect={select} onanchor={(to) => (anchor = to)} />
+          {/snippet}
+        </Lazy>
+      {:else}
+        <Lazy load={() => import("../diagram/SpaceTime.svelte")}>
+          {#snippet children({ default: SpaceTime })}
+            <SpaceTime {lab} bind:mode={workspace.diagramMode} onselect={select} />
+          {/snippet}
+        </Lazy>
+      {/if}
+      {#if actions}
+        <Lazy load={() => import("../actions")}>
+          {#snippet children({ SelectionActions })}<SelectionActions {lab} {actions} {anchor} />{/snippet}
+        </Lazy>
+      {/if}
+    </div>
+    {#if violated}
+      <Lazy load={() => import("../inspector/ViolationBar.svelte")}>
+        {#snippet children({ default: ViolationBar })}<ViolationBar {lab} onshow={workspace.show} />{/snippet}
+      </Lazy>
+    {/if}
+    <div class="caption-bar">
+      <div class="text"><Caption bind:this={caption} {lab} /></div>
+      {#if actions && !workspace.presenting}
+        <Lazy load={() => import("../actions")}>
+          {#snippet children({ CaptionActions })}<CaptionActions {lab} {actions} />{/snippet}
+        </Lazy>
+      {/if}
+    </div>
+  </div>
+</div>
+
+<style>
+  .frame {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: 0.5rem;
+    min-height: 0;
+  }
+
+  .corner {
+    position: absolute;
+    z-index: 3;
+    top: 0.75rem;
+    left: 0.875rem;
+    display: grid;
+  }
+
+  .board {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+    border: 1px solid var(--hair);
+    border-radius: var(--r-xl);
+    background: var(--board);
+    overflow: hidden;
+  }
+
+  .violated {
+    border-color: var(--danger);
+    box-shadow: 0 0 0 0.125rem var(--danger);
+  }
+
+  .view {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+  }
+
+  .dotted {
+    background: radial-gradient(circle, var(--hair) 0.0625rem, transparent 0.0875rem) 0 0 / 1.625rem 1.625rem;
+  }
+
+  .picking {
+    cursor: crosshair;
+  }
+
+  .loading {
+    display: grid;
+    place-content: center;
+    height: 100%;
+    color: var(--muted);
+  }
+
+  .caption-bar {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 0.75rem;
+    height: 3.625rem;
+    padding: 0 0.75rem 0 1.375rem;
+    border-top: 1px solid var(--hair);
+    background: var(--surface);
+    container-type: inline-size;
+  }
+
+  .text {
+    display: grid;
+    flex: 1;
+    align-content: center;
+    min-width: 0;
+    height: 100%;
+    font-size: clamp(0.9375rem, 2cqi, 1.1875rem);
+    font-weight: 600;
+    line-height: 1.25;
+  }
+
+  .presenting .corner {
+    top: 1.25rem;
+    left: 1.5rem;
+    max-width: 38%;
+    pointer-events: none;
+  }
+
+  h2 {
+    overflow: hidden;
+    font-size: 1.625rem;
+    font-weight: 800;
+    letter-spacing: -0.02em;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  .presenting .board {
+    border: 0;
+    border-radius: 0;
+  }
+
+  .presenting .caption-bar {
+    height: 4.25rem;
+    padding: 0.25rem 1.5rem 0;
+  }
+
+  .presenting .text {
+    font-size: clamp(1rem, 2.7cqi, 1.9375rem);
+    line-height: 1.05;
+    text-align: center;
+  }
+
+  @media (width < 45em) {
+    .corner {
+      position: static;
+    }
+
+    .presenting .corner {
+      display: none;
+    }
+
+    .board {
+      border-radius: var(--r-l);
+    }
+
+    .caption-bar {
+      gap: 0.25rem;
+      height: 4.25rem;
+      padding: 0 0.25rem 0 0.875rem;
+    }
+  }
+</style>

@@ -1,0 +1,100 @@
+<!-- Opens a file or link that is dropped anywhere on the page. -->
+<script lang="ts">
+  import { t } from "../i18n/t.svelte";
+  import type { LabApi } from "../model/api";
+  import { showInTopLayer } from "../ui/top-layer";
+
+  type Props = {
+    lab: LabApi;
+    /** Called before the dropped run is opened. */
+    ondrop: () => void;
+    onopened: () => void;
+  };
+  let { lab, ondrop, onopened }: Props = $props();
+
+  /** The progress message appears only if opening takes longer than this. */
+  const PROGRESS_DELAY_MS = 300;
+
+  let dragging = $state(false);
+  let opening = $state(false);
+  let startedInPage = false;
+  let controller = new AbortController();
+
+  function carriesRun({ dataTransfer, target }: DragEvent): boolean {
+    const types = dataTransfer?.types ?? [];
+    const isLink = types.includes("text/uri-list") && !(target instanceof HTMLInputElement);
+    return !startedInPage && (types.includes("Files") || isLink);
+  }
+
+  function ondragover(event: DragEvent): void {
+    if (!carriesRun(event)) return;
+    event.preventDefault();
+    dragging = true;
+  }
+
+  async function handleDrop(event: DragEvent): Promise<void> {
+    dragging = false;
+    if (!carriesRun(event)) return;
+    event.preventDefault();
+    const source = event.dataTransfer?.files[0] ?? event.dataTransfer?.getData("text/uri-list");
+    if (!source) return;
+    ondrop();
+    cancel();
+    controller = new AbortController();
+    const { signal } = controller;
+    const timer = setTimeout(() => (opening = true), PROGRESS_DELAY_MS);
+    try {
+      const { openRun } = await import("./open-run");
+      if (await openRun(lab, source, signal)) onopened();
+    } catch {
+      lab.refuse(t("lazy.failed"));
+    } finally {
+      clearTimeout(timer);
+      if (!signal.aborted) opening = false;
+    }
+  }
+
+  function cancel(): void {
+    controller.abort();
+    opening = false;
+  }
+</script>
+
+<svelte:window
+  {ondragover}
+  ondrop={handleDrop}
+  ondragleave={({ relatedTarget }) => (dragging &&= relatedTarget !== null)}
+  ondragstart={() => (startedInPage = true)}
+  ondragend={() => (startedInPage = false)}
+/>
+
+{#if dragging || opening}
+  <div class="drop" class:dragging {@attach showInTopLayer}>
+    <p role="status">{t(dragging ? "drop.here" : "drop.opening")}</p>
+    {#if !dragging}<button class="button" onclick={cancel}>{t("drop.cancel")}</button>{/if}
+  </div>
+{/if}
+
+<style>
+  .drop {
+    position: fixed;
+    z-index: 100;
+    inset: 0.75rem;
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    gap: 1rem;
+    width: auto;
+    height: auto;
+    border: 0.1875rem dashed var(--ring);
+    border-radius: var(--r-xl);
+    background: color-mix(in srgb, var(--surface) 90%, transparent);
+    color: var(--text);
+    font-size: var(--t-24);
+    font-weight: 700;
+  }
+
+  .dragging {
+    pointer-events: none;
+  }
+</style>

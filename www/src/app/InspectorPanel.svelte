@@ -1,0 +1,108 @@
+<!-- Holds the inspector: a column in a wide window, an overlay in a narrower one, and a bottom sheet on a phone. -->
+<script lang="ts">
+  import { innerHeight, innerWidth } from "svelte/reactivity/window";
+
+  import { t } from "../i18n/t.svelte";
+  import type { LabApi } from "../model/api";
+  import Lazy from "../ui/Lazy.svelte";
+  import type { Settings } from "../ui/settings.svelte";
+  import Splitter from "../ui/Splitter.svelte";
+  import { remInPixels, viewport } from "../ui/viewport.svelte";
+  import type { Tab } from "../ui/views";
+  import type { Workspace } from "./workspace.svelte";
+
+  let { lab, settings, workspace }: { lab: LabApi; settings: Settings; workspace: Workspace } = $props();
+
+  // In rem.
+  const MIN_WIDTH = 20;
+  const MIN_STAGE_WIDTH = 30;
+  const MIN_HEIGHT = 10;
+  const HEADER_AND_TIMELINE_HEIGHT = 8.5;
+
+  const maxWidth = $derived(Math.max(MIN_WIDTH, toRem(innerWidth.current) - MIN_STAGE_WIDTH));
+  const width = $derived(Math.max(MIN_WIDTH, Math.min(maxWidth, settings.inspectorWidth)));
+
+  let chosenHeight = $state<number | null>(null);
+  const maxHeight = $derived(toRem(innerHeight.current) - HEADER_AND_TIMELINE_HEIGHT);
+  const height = $derived(Math.min(maxHeight, chosenHeight ?? maxHeight / 2));
+
+  const open = $derived(workspace.inspectorOpen);
+  const sheet = $derived(viewport.phone && !workspace.presenting);
+
+  function toRem(pixels = 0): number {
+    void settings.textSize;
+    return pixels / remInPixels();
+  }
+
+  function fold(): void {
+    workspace.inspectorOpen = false;
+  }
+
+  /** On a phone, a tap on the open tab folds the sheet. */
+  function ontab(tab: Tab): void {
+    workspace.inspectorOpen = !(sheet && open && tab === workspace.tab);
+  }
+</script>
+
+{#if open || sheet}
+  <aside
+    class:sheet
+    class:overlay={!sheet && !workspace.inspectorDocked}
+    aria-label={t("header.inspector")}
+    style:width={sheet ? undefined : `${width}rem`}
+    style:height={sheet && open ? `${height}rem` : undefined}
+  >
+    {#if !sheet}
+      <Splitter
+        label={t("layout.inspectorWidth")}
+        edge="left"
+        size={width}
+        min={MIN_WIDTH}
+        max={maxWidth}
+        onresize={(size) => settings.set("inspectorWidth", size)}
+        onfold={fold}
+      />
+    {:else if open}
+      <Splitter
+        label={t("layout.inspectorHeight")}
+        edge="top"
+        size={height}
+        min={MIN_HEIGHT}
+        max={maxHeight}
+        onresize={(size) => (chosenHeight = size)}
+        onfold={fold}
+      />
+    {/if}
+    <Lazy load={() => import("../inspector/Inspector.svelte")}>
+      {#snippet children({ default: Inspector })}
+        <Inspector {lab} bind:tab={workspace.tab} folded={!open} {ontab} onshow={workspace.show} />
+      {/snippet}
+    </Lazy>
+  </aside>
+{/if}
+
+<style>
+  aside {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    grid-area: inspector;
+    min-height: 0;
+    border-left: 1px solid var(--hair);
+    background: var(--surface);
+  }
+
+  .overlay {
+    z-index: 20;
+    grid-area: main;
+    justify-self: end;
+    box-shadow: -0.5rem 0 1.5rem var(--shadow);
+  }
+
+  .sheet {
+    grid-area: sheet;
+    min-height: calc(2.875rem + 1px);
+    border-top: 1px solid var(--hair);
+    border-left: 0;
+  }
+</style>

@@ -1,0 +1,53 @@
+// The keyboard commands that concern the page rather than the run.
+import type { PageCommand } from "../actions/keys";
+import { requestSearch } from "../diagram/search-request.svelte";
+import { openTarget } from "../inspector/targets";
+import type { LabApi } from "../model/api";
+import type { Guide } from "../routing/open-address";
+import type { Workspace } from "./workspace.svelte";
+
+export type CommandContext = {
+  lab: LabApi;
+  workspace: Workspace;
+  guide: Guide | null;
+  announce: (text?: string) => void;
+  renameBranch: () => void;
+};
+
+export function runPageCommand(command: PageCommand, context: CommandContext): void {
+  const { lab, workspace } = context;
+  switch (command) {
+    case "events":
+    case "znodes":
+    case "checks":
+      return workspace.show(command);
+    case "server":
+    case "message":
+    case "votes":
+    case "log":
+    case "clients":
+    case "sessions":
+      return workspace.show(openTarget(lab, command));
+    case "diagram":
+    case "data":
+      return workspace.toggleView(command);
+    case "find":
+      workspace.show("diagram");
+      return requestSearch();
+    case "share":
+    case "help":
+      workspace.dialog = command;
+      return;
+    case "inspector":
+      workspace.inspectorOpen = !workspace.inspectorOpen;
+      return;
+    case "present":
+      return workspace.togglePresentation();
+    case "escape":
+      return workspace.escape();
+    case "repeatCaption":
+      return context.announce();
+    case "renameBranch":
+      return context.renameBranch();
+  }
+}

@@ -1,0 +1,48 @@
+<!-- Renders the dialog that is open. -->
+<script module lang="ts">
+  import { loadBundles } from "../../i18n/t.svelte";
+
+  await loadBundles("dialogs", "bugs", "actions");
+</script>
+
+<script lang="ts">
+  import type { LabApi } from "../../model/api";
+  import Lazy from "../../ui/Lazy.svelte";
+  import type { Settings } from "../../ui/settings.svelte";
+  import type { Example } from "../examples";
+  import type { Workspace } from "../workspace.svelte";
+  import HelpDialog from "./HelpDialog.svelte";
+  import NewRunDialog from "./NewRunDialog.svelte";
+  import OpenDialog from "./OpenDialog.svelte";
+  import ShareDialog from "./ShareDialog.svelte";
+
+  type Props = {
+    lab: LabApi;
+    settings: Settings;
+    workspace: Workspace;
+    /** The element that contains the current view. */
+    viewElement: HTMLElement | undefined;
+    onstart: (setup: Example) => void;
+    /** Called when another run has been opened. */
+    onopened: () => void;
+  };
+  let { lab, settings, workspace, viewElement, onstart, onopened }: Props = $props();
+
+  function onclose(): void {
+    workspace.dialog = null;
+  }
+</script>
+
+{#if workspace.dialog === "new"}
+  <NewRunDialog {lab} {onstart} {onclose} />
+{:else if workspace.dialog === "open"}
+  <OpenDialog {lab} {onopened} {onclose} />
+{:else if workspace.dialog === "bugs"}
+  <Lazy load={() => import("../../bugs/BugsDialog.svelte")} {onclose}>
+    {#snippet children({ default: BugsDialog })}<BugsDialog {onstart} {onclose} />{/snippet}
+  </Lazy>
+{:else if workspace.dialog === "share"}
+  <ShareDialog {lab} currentView={workspace.view} {viewElement} {onclose} />
+{:else if workspace.dialog === "help"}
+  <HelpDialog {settings} {onclose} />
+{/if}

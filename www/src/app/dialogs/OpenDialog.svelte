@@ -1,0 +1,93 @@
+<script lang="ts">
+  import { onDestroy } from "svelte";
+
+  import { t } from "../../i18n/t.svelte";
+  import type { LabApi } from "../../model/api";
+  import Dialog from "../../ui/Dialog.svelte";
+  import Icon from "../../ui/Icon.svelte";
+  import { openRun } from "../open-run";
+
+  let { lab, onopened, onclose }: { lab: LabApi; onopened: () => void; onclose: () => void } = $props();
+
+  let text = $state("");
+  let opening = $state(false);
+  let error = $state("");
+  let fileInput = $state<HTMLInputElement>();
+
+  const controller = new AbortController();
+  onDestroy(() => controller.abort());
+
+  async function open(source: string | File): Promise<void> {
+    if (opening) return;
+    opening = true;
+    error = "";
+    const opened = await openRun(lab, source, controller.signal);
+    opening = false;
+    if (opened) return onopened();
+    error = lab.problem?.message ?? "";
+    lab.dismiss();
+  }
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    void open(text);
+  }
+
+  function onchange({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+    const file = currentTarget.files?.[0];
+    // Allows choosing the same file again.
+    currentTarget.value = "";
+    if (file) void open(file);
+  }
+</script>
+
+<Dialog title={t("open.title")} {onclose}>
+  <form {onsubmit}>
+    <label class="field">
+      {t("open.link")}
+      <!-- svelte-ignore a11y_autofocus -->
+      <input name="link" required autofocus autocomplete="off" spellcheck="false" bind:value={text} />
+    </label>
+    <button class="button primary">{t("open.submit")}</button>
+  </form>
+  <div class="file">
+    <button class="button" onclick={() => fileInput?.click()}><Icon name="open" />{t("open.file")}</button>
+    <input bind:this={fileInput} type="file" name="file" hidden {onchange} />
+    <p class="muted">{t("open.formats")}</p>
+  </div>
+  <p role="status">{opening ? t("drop.opening") : ""}</p>
+  {#if error}<p class="error" role="alert">{error}</p>{/if}
+</Dialog>
+
+<style>
+  form,
+  .file {
+    display: flex;
+    align-items: end;
+    gap: 0.75rem;
+  }
+
+  .field {
+    flex: 1;
+  }
+
+  .file {
+    align-items: center;
+    margin-top: 1.25rem;
+  }
+
+  .file .button {
+    flex: none;
+  }
+
+  p {
+    font-size: var(--t-13);
+  }
+
+  .error {
+    margin-top: 1rem;
+    color: var(--danger);
+    font-size: var(--t-14);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,145 @@
+<!-- Shares the current step as a link, an embed or an image, and the run as files. -->
+<script lang="ts">
+  import { onMount, untrack } from "svelte";
+
+  import { currentLanguage, t } from "../../i18n/t.svelte";
+  import type { Export, LabApi } from "../../model/api";
+  import { zlabFile } from "../../model/zlab";
+  import Dialog from "../../ui/Dialog.svelte";
+  import { download } from "../../ui/download";
+  import Icon from "../../ui/Icon.svelte";
+  import { embedCode, isLoopback, linkTo } from "../../ui/links";
+  import LoadError from "../../ui/LoadError.svelte";
+  import { STAGE_VIEWS, type StageView } from "../../ui/views";
+  import CopyField from "./CopyField.svelte";
+
+  type Props = { lab: LabApi; currentView: StageView; viewElement: HTMLElement | undefined; onclose: () => void };
+  let { lab, currentView, viewElement, onclose }: Props = $props();
+
+  /** Some mail and chat programs truncate longer links. */
+  const SAFE_LINK_LENGTH = 8000;
+
+  let view = $state(untrack(() => currentView));
+  let fragment = $state("");
+  let error = $state("");
+  let failedExport = $state.raw<(() => Promise<void>) | null>(null);
+
+  const link = $derived(fragment && linkTo(fragment));
+  const embed = $derived(link && embedCode(link, t("page.title"), currentLanguage(), view));
+
+  async function exportRun(format: "zlab" | "script" | "jsonl"): Promise<Export | null> {
+    const file = await lab.exportAs(format);
+    error = file ? "" : t("problem.refused", { message: lab.problem?.message ?? "" });
+    return file;
+  }
+
+  onMount(async () => {
+    fragment = (await exportRun("zlab"))?.text ?? "";
+  });
+
+  async function saveRun(format: "script" | "jsonl"): Promise<void> {
+    const file = await exportRun(format);
+    if (file) download(file.name, file.text, file.type);
+  }
+
+  async function withExporter(task: (exporter: typeof import("../../export")) => Promise<void> | void): Promise<void> {
+    const attempt = async (): Promise<void> => {
+      const exporter = await import("../../export");
+      failedExport = null;
+      error = "";
+      try {
+        await task(exporter);
+      } catch (cause) {
+        error = t("problem.refused", { message: cause instanceof Error ? cause.message : String(cause) });
+      }
+    };
+    await attempt().catch(() => (failedExport = attempt));
+  }
+
+  const saveImage = (format: "png" | "svg"): Promise<void> =>
+    withExporter(async ({ exportImage }) => {
+      const onScreen = view === currentView ? viewElement : undefined;
+      download(`${view}.${format}`, await exportImage(lab, view, format, onScreen));
+    });
+
+  const saveTranscript = (): Promise<void> =>
+    withExporter(({ transcriptText }) => download("transcript.txt", transcriptText(lab), "text/plain"));
+</script>
+
+{#snippet save(label: string, onclick: () => unknown)}
+  <button class="button" disabled={!fragment} {onclick}><Icon name="download" size={16} />{label}</button>
+{/snippet}
+
+<Dialog title={t("share.title")} {onclose}>
+  <section>
+    <CopyField label={t("share.link")} value={link} action={t("share.copyLink")} primary />
+    <p class="muted">
+      {t(link.length > SAFE_LINK_LENGTH ? "share.long" : "share.note")}
+      {#if link}<a href={link} target="_blank" rel="noopener">{t("share.newTab")}</a>{/if}
+    </p>
+    {#if isLoopback(window.location.hostname)}<p class="muted">{t("share.local")}</p>{/if}
+  </section>
+  <section>
+    <div class="row">
+      <h3>{t("share.slides")}</h3>
+      <div class="segment" role="group" aria-label={t("view.label")}>
+        {#each STAGE_VIEWS as name (name)}
+          <button aria-pressed={view === name} onclick={() => (view = name)}>{t(`view.${name}`)}</button>
+        {/each}
+      </div>
+    </div>
+    <CopyField label={t("share.embed")} value={embed} action={t("share.copyEmbed")} />
+    <div class="row">
+      {@render save(t("share.png"), () => saveImage("png"))}
+      {@render save(t("share.svg"), () => saveImage("svg"))}
+    </div>
+  </section>
+  <section>
+    <h3>{t("share.files")}</h3>
+    <div class="row">
+      {@render save(t("share.run"), () => download("run.zlab", zlabFile(fragment)))}
+      {@render save(t("share.transcript"), saveTranscript)}
+      {@render save(t("share.script"), () => saveRun("script"))}
+      {@render save(t("share.trace"), () => saveRun("jsonl"))}
+    </div>
+    <p class="muted">{t("share.scriptNote")}</p>
+    {#if failedExport}<LoadError retry={failedExport} />{/if}
+    {#if error}<p class="error" role="alert">{error}</p>{/if}
+  </section>
+</Dialog>
+
+<style>
+  section {
+    display: grid;
+    gap: 0.625rem;
+  }
+
+  section + section {
+    margin-top: 1rem;
+    padding-top: 0.875rem;
+    border-top: 1px solid var(--hair);
+  }
+
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.5rem;
+  }
+
+  .row h3 {
+    flex: auto;
+  }
+
+  .row .button {
+    padding-inline: 0.625rem;
+  }
+
+  p {
+    font-size: var(--t-13);
+  }
+
+  .error {
+    color: var(--danger);
+  }
+</style>

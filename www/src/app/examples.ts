@@ -1,0 +1,22 @@
+// Short runs that the scenario menu offers.
+import { paxosSetup } from "../model/paxos-presets";
+import { ensembleSetup, type RunSetup } from "../model/presets";
+
+export type Example = RunSetup & {
+  /** Applied one by one before playback. The run proceeds until it is quiet, before and after each. */
+  prepare?: string[];
+  /** Applied together when playback starts. */
+  play?: string[];
+  /** The znode whose value the server cards show. */
+  path?: string;
+};
+
+export const EXAMPLES = {
+  election: ensembleSetup(),
+  write: { ...ensembleSetup(), prepare: [], play: ['c1: create /hello "hello"'], path: "/hello" },
+  lock: { ...ensembleSetup({ clients: 2 }), prepare: ["c1: create /lock"], play: ["c1: lock /lock", "c2: lock /lock"] },
+  paxos: paxosSetup({ preset: "two" }),
+} satisfies Record<string, Example>;
+
+export type ExampleName = keyof typeof EXAMPLES;
+export const EXAMPLE_NAMES = Object.keys(EXAMPLES) as ExampleName[];

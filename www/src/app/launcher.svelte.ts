@@ -1,0 +1,106 @@
+// Opens runs: from the URL, from the tab's saved session, or from a menu.
+import { t } from "../i18n/t.svelte";
+import type { LabApi } from "../model/api";
+import { storedRun } from "../model/storage.svelte";
+import { findLink } from "../model/zlab";
+import { type Guide, openAddress } from "../routing/open-address";
+import { type Example, type ExampleName, EXAMPLES } from "./examples";
+
+export class Launcher {
+  readonly #lab: LabApi;
+  #guide = $state.raw<Guide | null>(null);
+  #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
+  #failedAddress = $state<string | null>(null);
+  #restore: boolean;
+
+  /** With `restore`, the first visit reopens the run that this tab had before a reload. */
+  constructor(lab: LabApi, restore: boolean) {
+    this.#lab = lab;
+    this.#restore = restore;
+  }
+
+  /** The lesson or scenario of the current run. */
+  get guide(): Guide | null {
+    return this.#guide?.run === this.#lab.runs ? this.#guide : null;
+  }
+
+  /** An address whose lesson, scenario or script could not be downloaded. */
+  get failedAddress(): string | null {
+    return this.#failedAddress;
+  }
+
+  /** The name of the current run. */
+  get title(): string {
+    const { bugs, picture, runs } = this.#lab;
+    if (this.guide) return this.guide.title();
+    if (this.#example?.run === runs) return t(`example.${this.#example.name}`);
+    if (!picture) return t("scenario.menu");
+    if (bugs.length > 0) return t("title.bug", { bugs: [...bugs] });
+    if (picture.servers.some(({ paxos }) => paxos)) return t("title.paxos");
+    return t("title.ensemble", { count: picture.servers.length });
+  }
+
+  /** Opens what the URL names. Falls back to the default run if nothing else is open. */
+  async visit(address: string | null): Promise<void> {
+    const isGuided = address !== null && /^#\/(lesson|scenario)\//.test(address);
+    const saved = this.#restore && !isGuided ? storedRun() : null;
+    this.#restore = false;
+    this.#failedAddress = null;
+    if (saved !== null && (await this.#lab.openLink(saved))) return;
+    if (address !== null) {
+      await this.open(address).catch((error: unknown) => {
+        console.warn(error);
+        this.#failedAddress = address;
+      });
+    }
+    if (!this.#lab.picture) await this.startExample("election");
+  }
+
+  /** Rejects if a download fails. */
+  async open(address: string): Promise<void> {
+    // Mail programs often include the punctuation that follows a link.
+    const opened = await openAddress(this.#lab, findLink(address) ?? address);
+    this.#failedAddress = null;
+    if (typeof opened === "object") this.#guide = opened;
+    if (opened && address.startsWith("#/lesson/")) this.#lab.play();
+    else if (opened && address.startsWith("#/bug/")) this.#autoplay();
+  }
+
+  async startExample(name: ExampleName): Promise<void> {
+    await this.start(EXAMPLES[name], name);
+  }
+
+  async start({ script, actions, prepare, play = [], path }: Example, name?: ExampleName): Promise<void> {
+    const lab = this.#lab;
+    if (!(await lab.open(script, actions))) return;
+    const run = lab.runs;
+    if (name) this.#example = { name, run };
+    if (path) lab.setScenarioPath(path);
+    if (prepare) await lab.runUntilQuiet();
+    for (const line of prepare ?? []) {
+      if (lab.runs === run && (await lab.act(line))) await lab.runUntilQuiet();
+    }
+    for (const line of play) {
+      if (lab.runs === run) await lab.act(line);
+    }
+    if (lab.runs === run && (!prepare || play.length > 0)) this.#autoplay();
+  }
+
+  /** Closes the lesson or scenario and keeps its run. */
+  closeGuide(): void {
+    this.#guide = null;
+    this.#lab.setQuestion(() => false);
+    this.#lab.wait("question", false);
+    this.clearAddress();
+  }
+
+  /** Removes a run's address from the URL once that run is no longer open, so that a reload does not reopen it. */
+  clearAddress(): void {
+    this.#failedAddress = null;
+    if (window.location.hash) window.history.replaceState(null, "", "#/lab");
+  }
+
+  #autoplay(): void {
+    if (!this.#lab.reducedMotion) this.#lab.play();
+  }
+}

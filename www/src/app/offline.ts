@@ -1,0 +1,13 @@
+/** Lets the first view load before the service worker downloads everything else. */
+const DELAY_MS = 3000;
+
+/** Registers the service worker that makes the page work offline. Returns a function that cancels this. */
+export function enableOffline(): (() => void) | undefined {
+  const isFramed = window.top !== window;
+  if (isFramed || !import.meta.env.PROD || !("serviceWorker" in navigator)) return undefined;
+  const timer = setTimeout(() => {
+    // After a failure, the next visit tries again.
+    navigator.serviceWorker.register("./sw.js").catch(() => undefined);
+  }, DELAY_MS);
+  return () => clearTimeout(timer);
+}

@@ -1,0 +1,73 @@
+// Which views, panels and dialogs of the lab are open.
+import type { DiagramMode } from "../diagram/mode";
+import type { Settings } from "../ui/settings.svelte";
+import { viewport } from "../ui/viewport.svelte";
+import { isTab, type Show, type StageView, type Tab } from "../ui/views";
+
+export type DialogName = "new" | "open" | "bugs" | "share" | "help";
+
+export class Workspace {
+  view = $state<StageView>("servers");
+  diagramMode = $state<DiagramMode>("arrows");
+  tab = $state<Tab>("events");
+  dialog = $state<DialogName | null>(null);
+  presenting = $state(false);
+
+  readonly #settings: Settings;
+  /** In a narrow window the inspector covers part of the stage, so it starts closed and its state is not saved. */
+  #overlayOpen = $state(false);
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+  }
+
+  /** True if the inspector has a column of its own. */
+  get inspectorDocked(): boolean {
+    return viewport.wide && !this.presenting;
+  }
+
+  get inspectorOpen(): boolean {
+    return this.inspectorDocked ? !this.#settings.inspectorFolded : this.#overlayOpen;
+  }
+
+  set inspectorOpen(open: boolean) {
+    if (open === this.inspectorOpen) return;
+    if (this.inspectorDocked) this.#settings.set("inspectorFolded", !open);
+    else this.#overlayOpen = open;
+  }
+
+  readonly show: Show = (target) => {
+    if (isTab(target)) {
+      this.tab = target;
+      this.inspectorOpen = true;
+    } else {
+      this.view = target;
+      this.uncoverStage();
+    }
+  };
+
+  showDiagram(mode: DiagramMode): void {
+    this.diagramMode = mode;
+    this.show("diagram");
+  }
+
+  /** Switches to a view, or from that view back to the servers. */
+  toggleView(view: StageView): void {
+    this.show(this.view === view ? "servers" : view);
+  }
+
+  togglePresentation(): void {
+    this.presenting = !this.presenting;
+    this.uncoverStage();
+  }
+
+  uncoverStage(): void {
+    this.#overlayOpen = false;
+  }
+
+  /** Closes the inspector's overlay, or else leaves presentation mode. */
+  escape(): void {
+    if (this.#overlayOpen && !this.inspectorDocked) this.uncoverStage();
+    else this.presenting = false;
+  }
+}
