@@ -11,7 +11,7 @@ import { start } from "./i18n/t.svelte";
 const target = document.getElementById("app");
 if (!target) throw new Error("index.html has no #app");
 try {
-  await start("ui", "narration", "protocol", "stage");
+  await start();
 } catch (error) {
   // No messages are available, so index.html holds the text of this error.
   target.dataset["failed"] = "";

@@ -1,4 +1,4 @@
-// The contrast and the distances that the visual specification states, recomputed from tokens.css.
+// Checks the contrast and the perceptual distance of the colors in tokens.css.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 
@@ -7,7 +7,7 @@ const css = readFileSync(new URL("../src/styles/tokens.css", import.meta.url), "
 type Tokens = Map<string, string>;
 type Rgb = [number, number, number];
 
-/** The declarations of the first block whose selector, in front of it, ends in `selector`, after `from`. */
+/** The declarations of the first block after `from` whose selector ends in `selector`. */
 function block(selector: string, from = 0): Tokens {
   const start = css.indexOf(selector, from);
   const open = css.indexOf("{", start);
@@ -15,12 +15,21 @@ function block(selector: string, from = 0): Tokens {
   return new Map([...body.matchAll(/--([\w-]+):\s*([^;]+);/g)].map((m) => [m[1] ?? "", (m[2] ?? "").trim()]));
 }
 
-const light = block('[data-theme="light"] {');
-const dark = block('[data-theme="dark"] {');
-const system = block(":root:not([data-theme]) {", css.indexOf("prefers-color-scheme: dark"));
+/** The values that one theme gives to the tokens that depend on the theme. */
+function themed(tokens: Tokens, theme: "light" | "dark"): Tokens {
+  const pattern = new RegExp(`var\\(--if-${theme}, (#\\w+|rgb\\([^)]+\\))\\)`);
+  return new Map([...tokens].flatMap(([name, value]) => {
+    const color = pattern.exec(value)?.[1];
+    return color ? [[name, color] as const] : [];
+  }));
+}
+
 const shared = block(":root,\n[data-theme] {");
-const moreLight = block('[data-theme="light"] {', css.indexOf("prefers-contrast: more"));
-const moreDark = block('[data-theme="dark"] {', css.indexOf("prefers-contrast: more"));
+const light = themed(shared, "light");
+const dark = themed(shared, "dark");
+const highContrast = block("[data-theme] {", css.indexOf("prefers-contrast: more"));
+const moreLight = themed(highContrast, "light");
+const moreDark = themed(highContrast, "dark");
 const forced = block("[data-theme][data-theme] {");
 
 const THEMES: [string, Tokens][] = [["light", light], ["dark", dark]];
@@ -42,7 +51,7 @@ function contrast(a: Rgb, b: Rgb): number {
 
 type Matrix = [Rgb, Rgb, Rgb];
 /** Machado, Oliveira and Fernandes 2009, severity 1. */
-const SIGHTS: Record<string, Matrix> = {
+const VISION_TYPES: Record<string, Matrix> = {
   normal: [[1, 0, 0], [0, 1, 0], [0, 0, 1]],
   protan: [[0.152286, 1.052583, -0.204868], [0.114503, 0.786281, 0.099216], [-0.003882, -0.048116, 1.051998]],
   deutan: [[0.367322, 0.860646, -0.227968], [0.280085, 0.672501, 0.047413], [-0.01182, 0.04294, 0.968881]],
@@ -51,9 +60,9 @@ const SIGHTS: Record<string, Matrix> = {
 
 const times = (m: Matrix, v: Rgb): Rgb => m.map((row) => row[0] * v[0] + row[1] * v[1] + row[2] * v[2]) as Rgb;
 
-/** OKLab of a colour as it is seen with this sight. */
-function oklab(color: Rgb, sight: Matrix): Rgb {
-  const seen = times(sight, color.map(linear) as Rgb).map((c) => Math.max(0, Math.min(1, c))) as Rgb;
+/** OKLab of a colour under a type of color vision. */
+function oklab(color: Rgb, vision: Matrix): Rgb {
+  const seen = times(vision, color.map(linear) as Rgb).map((c) => Math.max(0, Math.min(1, c))) as Rgb;
   const lms = times([
     [0.4122214708, 0.5363325363, 0.0514459929], [0.2119034982, 0.6806995451, 0.1073969566], [0.0883024619, 0.2817188376, 0.6299787005],
   ], seen).map(Math.cbrt) as Rgb;
@@ -62,15 +71,15 @@ function oklab(color: Rgb, sight: Matrix): Rgb {
   ], lms);
 }
 
-/** The two names of a group that are nearest to each other with any sight, and how near. */
+/** The closest pair of colors in a group under any type of color vision. */
 function nearest(tokens: Tokens, names: string[]): { distance: number; pair: string } {
   let best = { distance: Infinity, pair: "" };
-  for (const [sight, matrix] of Object.entries(SIGHTS)) {
+  for (const [vision, matrix] of Object.entries(VISION_TYPES)) {
     names.forEach((a, i) => {
       for (const b of names.slice(i + 1)) {
         const [p, q] = [oklab(rgb(tokens, a), matrix), oklab(rgb(tokens, b), matrix)];
         const distance = Math.hypot(p[0] - q[0], p[1] - q[1], p[2] - q[2]);
-        if (distance < best.distance) best = { distance, pair: `${a} and ${b}, ${sight}` };
+        if (distance < best.distance) best = { distance, pair: `${a} and ${b}, ${vision}` };
       }
     });
   }
@@ -82,8 +91,8 @@ const FAMILIES = ["election", "sync", "broadcast", "client", "heartbeat", "lost"
 const EPOCHS = ["e1", "e2", "e3", "e4", "e5", "e6"];
 
 describe("tokens", () => {
-  it("say the same for the dark theme twice", () => {
-    expect([...system]).toEqual([...dark]);
+  it("define every themed color for both themes", () => {
+    expect(light.size).toBeGreaterThan(40);
     expect([...light.keys()].sort()).toEqual([...dark.keys()].sort());
     expect([...moreLight.keys()].sort()).toEqual([...moreDark.keys()].sort());
   });
@@ -97,7 +106,7 @@ describe("tokens", () => {
   for (const [name, theme] of THEMES) {
     const against = (a: string, b: string): number => contrast(rgb(theme, a), rgb(theme, b));
 
-    it(`read well in the ${name} theme`, () => {
+    it(`have enough text contrast in the ${name} theme`, () => {
       for (const ground of ["bg", "board", "surface", "raised", "spot", "sel"]) {
         expect(against("text", ground), `text on ${ground}`).toBeGreaterThanOrEqual(7);
         expect(against("muted", ground), `muted on ${ground}`).toBeGreaterThanOrEqual(4.5);
@@ -106,18 +115,18 @@ describe("tokens", () => {
         expect(against(ink, "surface"), ink).toBeGreaterThanOrEqual(4.5);
         expect(against(ink, "board"), ink).toBeGreaterThanOrEqual(4.5);
       }
-      expect(against("muted", "holec"), "what is expected in a slot").toBeGreaterThanOrEqual(4.5);
+      expect(against("muted", "holec"), "text in an empty slot").toBeGreaterThanOrEqual(4.5);
       expect(against("ink-btn-text", "ink-btn")).toBeGreaterThanOrEqual(7);
       expect(against("board", "text"), "a note").toBeGreaterThanOrEqual(7);
     });
 
-    it(`has inks that read on every fill in the ${name} theme`, () => {
+    it(`have legible labels on every fill in the ${name} theme`, () => {
       for (const family of FAMILIES) expect(against(`i-${family}`, `m-${family}`), family).toBeGreaterThanOrEqual(4.5);
       for (const role of ["following", "leading", "observing"]) expect(against(`face-${role}`, role), role).toBeGreaterThanOrEqual(4.5);
       for (const epoch of EPOCHS) expect(against("cell-ink", epoch), epoch).toBeGreaterThanOrEqual(6);
     });
 
-    it(`sets everything with a meaning off its ground in the ${name} theme`, () => {
+    it(`contrast meaningful shapes with their background in the ${name} theme`, () => {
       for (const role of ROLES) expect(against(role, "board"), role).toBeGreaterThanOrEqual(3);
       for (const family of FAMILIES) expect(against(`m-${family}`, "board"), family).toBeGreaterThanOrEqual(3);
       for (const ground of ["board", "surface", "bg"]) {
@@ -126,12 +135,12 @@ describe("tokens", () => {
       }
     });
 
-    it(`tells roles apart with any sight in the ${name} theme`, () => {
+    it(`distinguish roles under color blindness in the ${name} theme`, () => {
       const { distance, pair } = nearest(theme, ROLES);
       expect(distance, pair).toBeGreaterThanOrEqual(0.15);
     });
 
-    it(`tells packets and epochs as far apart as stated in the ${name} theme`, () => {
+    it(`distinguish packets and epochs under color blindness in the ${name} theme`, () => {
       const families = nearest(theme, FAMILIES.map((family) => `m-${family}`));
       expect(families.distance, families.pair).toBeGreaterThanOrEqual(name === "light" ? 0.118 : 0.147);
       const epochs = nearest(theme, EPOCHS);
@@ -139,7 +148,7 @@ describe("tokens", () => {
     });
   }
 
-  it("have the figures of the specification", () => {
+  it("keep their documented contrast ratios", () => {
     const near = (tokens: Tokens, a: string, b: string): number => contrast(rgb(tokens, a), rgb(tokens, b));
     expect(near(light, "text", "board")).toBeCloseTo(16.2, 0);
     expect(near(dark, "text", "board")).toBeCloseTo(15.2, 0);
@@ -153,7 +162,7 @@ describe("tokens", () => {
     expect(nearest(dark, ROLES).distance).toBeCloseTo(0.151, 2);
   });
 
-  it("sharpen lines and quiet words where more contrast is asked for", () => {
+  it("strengthen lines and muted text in high-contrast mode", () => {
     for (const [more, theme] of [[moreLight, light], [moreDark, dark]] as const) {
       const board = rgb(theme, "board");
       expect(contrast(rgb(more, "muted"), board)).toBeGreaterThan(contrast(rgb(theme, "muted"), board));

@@ -12,7 +12,7 @@ const here = (path: string): string => fileURLToPath(new URL(`../${path}`, impor
 const MANIFEST = "manifest.json";
 
 /** The first value of a colour is that of the light theme. */
-const colourOf = (tokens: string, name: string): string | undefined => new RegExp(`--${name}: (#\\w+);`).exec(tokens)?.[1];
+const colourOf = (tokens: string, name: string): string | undefined => new RegExp(`--${name}: var\\(--if-light, (#\\w+)`).exec(tokens)?.[1];
 
 const icon = (src: string, sizes: string, purpose = "any") => ({ src, sizes, type: "image/png", purpose });
 

@@ -19,13 +19,15 @@
     workspace: Workspace;
     /** Null until the module has loaded. */
     actions: ActionController | null;
+    /** True while a lesson or scenario is open. */
+    guided: boolean;
     /** Replaces the view switch in presentation mode. */
     title: string;
     /** The hosts that a lesson points at. */
     highlighted: ReadonlySet<Host> | null;
     onlogs: () => void;
   };
-  let { lab, workspace, actions, title, highlighted, onlogs }: Props = $props();
+  let { lab, workspace, actions, guided, title, highlighted, onlogs }: Props = $props();
 
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
@@ -125,9 +127,14 @@
           {/snippet}
         </Lazy>
       {:else}
-        <Lazy load={() => import("../diagram/SpaceTime.svelte")}>
-          {#snippet children({ default: SpaceTime })}
-            <SpaceTime {lab} bind:mode={workspace.diagramMode} onselect={select} />
+        <Lazy load={() => Promise.all([import("../diagram/SpaceTime.svelte"), import("../timeline")])}>
+          {#snippet children([{ default: SpaceTime }, { branchName }])}
+            <SpaceTime
+              {lab}
+              bind:mode={workspace.diagramMode}
+              branchName={(lane) => branchName(lane, lab.picture)}
+              onselect={select}
+            />
           {/snippet}
         </Lazy>
       {/if}
@@ -143,7 +150,7 @@
       </Lazy>
     {/if}
     <div class="caption-bar">
-      <div class="text"><Caption bind:this={caption} {lab} /></div>
+      <div class="text"><Caption bind:this={caption} {lab} hints={!guided && !workspace.presenting} /></div>
       {#if actions && !workspace.presenting}
         <Lazy load={() => import("../actions")}>
           {#snippet children({ CaptionActions })}<CaptionActions {lab} {actions} />{/snippet}

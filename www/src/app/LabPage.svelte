@@ -93,6 +93,10 @@
   }
 
   $effect(() => {
+    if (!launcher.guide) untrack(() => workspace.endGuide());
+  });
+
+  $effect(() => {
     const { link } = visit;
     untrack(() => {
       if (link !== null) {
@@ -162,15 +166,15 @@
     {#if launcher.guide}
       {@const { guide } = launcher}
       <div class="guide" class:covered={viewport.phone && workspace.inspectorOpen}>
-        <Lazy load={() => import("../lesson/Rail.svelte")}>
-          {#snippet children({ default: Rail })}
-            <Rail
+        <Lazy load={() => import("../course/GuidePanel.svelte")}>
+          {#snippet children({ default: GuidePanel })}
+            <GuidePanel
               {lab}
-              open={guide}
+              {guide}
               onclose={() => launcher.closeGuide()}
               onshow={workspace.show}
-              ontab={(tab) => (workspace.tab = tab)}
-              onlight={(hosts) => (highlighted = hosts)}
+              onarrange={(arrangement) => workspace.arrange(arrangement)}
+              onhighlight={(hosts) => (highlighted = hosts)}
             />
           {/snippet}
         </Lazy>
@@ -194,6 +198,7 @@
         {lab}
         {workspace}
         {actions}
+        guided={launcher.guide !== null}
         title={launcher.title}
         highlighted={launcher.guide && highlighted}
         onlogs={() => workspace.show(openTarget(lab, "log"))}
@@ -269,7 +274,7 @@
     display: flex;
     flex: none;
     flex-direction: column;
-    width: clamp(18.5rem, 24vw, 24rem);
+    width: clamp(18.5rem, 28vw, 21rem);
     border-right: 1px solid var(--hair);
     background: var(--surface);
     overflow-y: auto;
@@ -320,7 +325,7 @@
 
     .guide {
       width: auto;
-      max-height: 36dvh;
+      max-height: 40dvh;
       border-top: 1px solid var(--hair);
       border-right: 0;
     }

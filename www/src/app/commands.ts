@@ -15,7 +15,8 @@ export type CommandContext = {
 };
 
 export function runPageCommand(command: PageCommand, context: CommandContext): void {
-  const { lab, workspace } = context;
+  const { lab, workspace, guide } = context;
+  const lesson = guide && "lesson" in guide ? guide.lesson : null;
   switch (command) {
     case "events":
     case "znodes":
@@ -45,6 +46,10 @@ export function runPageCommand(command: PageCommand, context: CommandContext): v
       return workspace.togglePresentation();
     case "escape":
       return workspace.escape();
+    case "lessonNext":
+      return void lesson?.next();
+    case "lessonBack":
+      return void lesson?.back();
     case "repeatCaption":
       return context.announce();
     case "renameBranch":

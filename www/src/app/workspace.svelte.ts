@@ -16,6 +16,8 @@ export class Workspace {
   readonly #settings: Settings;
   /** In a narrow window the inspector covers part of the stage, so it starts closed and its state is not saved. */
   #overlayOpen = $state(false);
+  /** Overrides the saved state of the docked inspector during a lesson. */
+  #guidedOpen = $state<boolean | null>(null);
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -27,13 +29,15 @@ export class Workspace {
   }
 
   get inspectorOpen(): boolean {
-    return this.inspectorDocked ? !this.#settings.inspectorFolded : this.#overlayOpen;
+    if (!this.inspectorDocked) return this.#overlayOpen;
+    return this.#guidedOpen ?? !this.#settings.inspectorFolded;
   }
 
   set inspectorOpen(open: boolean) {
     if (open === this.inspectorOpen) return;
-    if (this.inspectorDocked) this.#settings.set("inspectorFolded", !open);
-    else this.#overlayOpen = open;
+    if (!this.inspectorDocked) this.#overlayOpen = open;
+    else if (this.#guidedOpen !== null) this.#guidedOpen = open;
+    else this.#settings.set("inspectorFolded", !open);
   }
 
   readonly show: Show = (target) => {
@@ -45,6 +49,17 @@ export class Workspace {
       this.uncoverStage();
     }
   };
+
+  /** Shows what a step of a lesson needs. Without a tab, the inspector is folded. */
+  arrange({ view, tab }: { view: StageView; tab: Tab | null }): void {
+    this.show(view);
+    this.tab = tab ?? this.tab;
+    this.#guidedOpen = tab !== null;
+  }
+
+  endGuide(): void {
+    this.#guidedOpen = null;
+  }
 
   showDiagram(mode: DiagramMode): void {
     this.diagramMode = mode;

@@ -1,12 +1,13 @@
 // The message bundles. The English files define the keys, so an unknown key is a type error.
 import type actions from "./messages/en/actions.json";
 import type broken from "./messages/en/broken.json";
+import type bugs from "./messages/en/bugs.json";
 import type course from "./messages/en/course.json";
 import type data from "./messages/en/data.json";
 import type diagram from "./messages/en/diagram.json";
+import type dialogs from "./messages/en/dialogs.json";
 import type explain from "./messages/en/explain.json";
 import type faults from "./messages/en/faults.json";
-import type first from "./messages/en/first.json";
 import type inspector from "./messages/en/inspector.json";
 import type lesson from "./messages/en/lesson.json";
 import type narration from "./messages/en/narration.json";
@@ -15,21 +16,20 @@ import type paxos from "./messages/en/paxos.json";
 import type pieces from "./messages/en/pieces.json";
 import type protocol from "./messages/en/protocol.json";
 import type reference from "./messages/en/reference.json";
-import type runs from "./messages/en/runs.json";
 import type stage from "./messages/en/stage.json";
-import type stored from "./messages/en/stored.json";
 import type timeline from "./messages/en/timeline.json";
 import type ui from "./messages/en/ui.json";
 
 type Bundles = {
   actions: typeof actions;
   broken: typeof broken;
+  bugs: typeof bugs;
   course: typeof course;
   data: typeof data;
   diagram: typeof diagram;
+  dialogs: typeof dialogs;
   explain: typeof explain;
   faults: typeof faults;
-  first: typeof first;
   inspector: typeof inspector;
   lesson: typeof lesson;
   narration: typeof narration;
@@ -38,9 +38,7 @@ type Bundles = {
   pieces: typeof pieces;
   protocol: typeof protocol;
   reference: typeof reference;
-  runs: typeof runs;
   stage: typeof stage;
-  stored: typeof stored;
   timeline: typeof timeline;
   ui: typeof ui;
 };
