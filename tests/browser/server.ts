@@ -1,5 +1,4 @@
-// A plain file server for the built page, under a path of one's choice: what any web host does.
-// It knows nothing of the page and sends no header that a plain host would not send.
+// A static file server for the built page. It sends only the headers that any web host sends.
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -11,6 +10,7 @@ export const TYPES: Record<string, string> = {
   ".css": "text/css; charset=utf-8",
   ".json": "application/json",
   ".svg": "image/svg+xml",
+  ".woff2": "font/woff2",
   ".wasm": "application/wasm",
 };
 
@@ -18,20 +18,20 @@ export const TYPES: Record<string, string> = {
 export const BLANK = "/.blank";
 
 export type FileServer = {
-  /** Where the page is, with a slash at the end. */
+  /** Ends with a slash. */
   url: string;
   close: () => Promise<void>;
 };
 
-/** Serves `folder` below `path` ("/" or "/some/where/") on this port of this machine, or on a free one. */
-export const serve = async (folder: string, path: string, wanted = 0): Promise<FileServer> => {
+/** Serves `folder` under `path` on the loopback interface. Port 0 picks a free port. */
+export const serve = async (folder: string, path: string, listenPort = 0): Promise<FileServer> => {
   const server = createServer((request, response) => {
-    const asked = new URL(request.url ?? "/", "http://host").pathname;
-    if (asked === BLANK) {
+    const pathname = new URL(request.url ?? "/", "http://host").pathname;
+    if (pathname === BLANK) {
       response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html>");
       return;
     }
-    const name = asked.startsWith(path) ? asked.slice(path.length) || "index.html" : undefined;
+    const name = pathname.startsWith(path) ? pathname.slice(path.length) || "index.html" : undefined;
     const file = name === undefined ? undefined : join(folder, normalize(`/${decodeURIComponent(name)}`));
     if (file === undefined) {
       response.writeHead(404).end();
@@ -47,7 +47,7 @@ export const serve = async (folder: string, path: string, wanted = 0): Promise<F
       () => response.writeHead(404).end(),
     );
   });
-  await new Promise<void>((ready) => server.listen(wanted, "127.0.0.1", ready));
+  await new Promise<void>((ready) => server.listen(listenPort, "127.0.0.1", ready));
   const { port } = server.address() as AddressInfo;
   return {
     url: `http://127.0.0.1:${port}${path}`,

@@ -1,4 +1,4 @@
-// The tests that need a browser. Their packages are the page's, which they stand beside.
+// The browser tests use the packages of www.
 import { createRequire } from "node:module";
 
 import type { ViteUserConfig } from "vitest/config";
@@ -15,9 +15,9 @@ const config: ViteUserConfig = {
   test: {
     include: ["*.test.ts"],
     environment: "node",
-    // Each file starts a browser of its own, which mostly waits for its pictures.
+    // Each file starts its own browser, which mostly waits for rendering.
     maxWorkers: 2,
-    // Longer than anything here takes on a busy machine, as in harness.ts.
+    // Generous, for busy machines.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 30_000 } },

@@ -1,4 +1,4 @@
-// What the build does beside translating and bundling.
+// The project's Vite plugins.
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -11,8 +11,8 @@ import { type Plugin, runnerImport } from "vite";
 const here = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
 
 /**
- * What the page may load, written into the page itself: a plain file server sends no such header.
- * `zablab up` sends the same text. Only in the build, as Vite's own server puts styles inline.
+ * Adds the content security policy to index.html, because a static host sends no such header.
+ * `zablab up` sends the same text. The development server needs inline styles and has no policy.
  */
 export const policy: Plugin = {
   name: "content-security-policy",
@@ -29,7 +29,7 @@ export const policy: Plugin = {
   ],
 };
 
-/** The module `virtual:first-run`: what the core, as it is now, answers to the run that a first visit begins with. */
+/** Provides `virtual:first-run`, the recorded answers for the default run. */
 const FIRST_RUN = "virtual:first-run";
 export const firstRun: Plugin = {
   name: "first-run",
@@ -41,30 +41,27 @@ export const firstRun: Plugin = {
       configFile: false, root: here("."), plugins: [svelte()],
     });
     for (const file of dependencies) this.addWatchFile(file);
-    // A text is read faster than the same as code.
+    // Browsers parse JSON faster than the equivalent object literal.
     const known = JSON.stringify(JSON.stringify(await module.firstRun(here("src/core/wasm"))));
     return `export default JSON.parse(${known});`;
   },
 };
 
-/** Has the early script run as soon as it is there; without `async` it waits for the style sheet. */
-export const atOnce: Plugin = {
-  name: "early-at-once",
+/** Marks the early script `async`, so that it does not wait for the style sheet. */
+export const asyncEarlyScript: Plugin = {
+  name: "async-early-script",
   apply: "build",
   transformIndexHtml: {
     order: "post",
     handler: (html) => {
       const early = /<script(?=[^>]+\/early-)/;
-      if (!early.test(html)) throw new Error("the page names no early script");
+      if (!early.test(html)) throw new Error("index.html has no early script");
       return html.replace(early, "<script async");
     },
   },
 };
 
-/**
- * Vite wraps each `import()` in a function that first loads the styles and scripts which the part needs.
- * There are none (see `build`), and this function is a kilobyte of what a first visit waits for.
- */
+/** Removes Vite's preload helper. The page has one style sheet and no module preloading. */
 const PRELOADER = "\0vite/preload-helper.js";
 export const plainImports: Plugin = {
   name: "plain-imports",
@@ -74,8 +71,8 @@ export const plainImports: Plugin = {
 };
 
 /**
- * The page is never rendered on a server. The bundler does not see that Svelte's flag for this stays false, and keeps all
- * the code that takes over such a page.
+ * Removes Svelte's hydration code. The page is never server-rendered, but the bundler cannot prove
+ * it.
  */
 export const noHydration: Plugin = {
   name: "no-hydration",
@@ -86,7 +83,7 @@ export const noHydration: Plugin = {
   },
 };
 
-const small = {
+const compressors = {
   br: (bytes: Buffer) => promisify(brotliCompress)(bytes, {
     params: { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length },
   }),
@@ -94,8 +91,8 @@ const small = {
 };
 
 /**
- * Writes each file twice more, as small as it gets: `zablab up` sends these (native/src/admin/page.rs),
- * and so do other servers that look for them. A file that does not get smaller stays alone.
+ * Writes a Brotli and a gzip copy of each file that both make smaller. `zablab up` serves them
+ * (native/src/admin/page.rs), as do many web servers.
  */
 export const compressed: Plugin = {
   name: "compressed",
@@ -106,9 +103,9 @@ export const compressed: Plugin = {
     await Promise.all(files.filter((file) => file.isFile()).map(async ({ parentPath, name }) => {
       const file = join(parentPath, name);
       const bytes = await readFile(file);
-      const made = await Promise.all(Object.entries(small).map(async ([ending, pack]) => ({ ending, packed: await pack(bytes) })));
-      if (made.some(({ packed }) => packed.length >= bytes.length)) return;
-      await Promise.all(made.map(({ ending, packed }) => writeFile(`${file}.${ending}`, packed)));
+      const copies = await Promise.all(Object.entries(compressors).map(async ([extension, compress]) => ({ extension, data: await compress(bytes) })));
+      if (copies.some(({ data }) => data.length >= bytes.length)) return;
+      await Promise.all(copies.map(({ extension, data }) => writeFile(`${file}.${extension}`, data)));
     }));
   },
 };

@@ -1,54 +1,50 @@
-// Keeps the page for times without a network. The build writes this file with the names of all files of one version
-// (offline.ts), so a browser notices each new version.
-//
-// The files of a version are kept together, or not at all: names in assets/ follow from the content, and the page itself is
-// only taken if it belongs to them. A version goes when no window uses it any more.
+// Caches the page for offline use. The build (offline.ts) fills in the version and the file names.
+// A version is cached completely or not at all, and is deleted when no window uses it.
 const VERSION = "%VERSION%";
 const FILES = ["%FILES%"];
-/** The files that the page of this version begins with. */
-const NAMED = ["%NAMED%"];
+/** The files that this version's index.html refers to. */
+const ENTRY_FILES = ["%ENTRY_FILES%"];
 
 const { scope } = self.registration;
-/** Other pages of this host have caches, too. */
-const OURS = `${scope} `;
+/** Other pages on the same origin may have caches of their own. */
+const CACHE_PREFIX = `${scope} `;
 const urlOf = (name) => new URL(name, scope).href;
-/** A network that does not answer is none. */
-const PATIENCE_MS = 4000;
+/** After this long, the cached page is used. */
+const NETWORK_TIMEOUT_MS = 4000;
 
-const keep = async () => {
-  // What else is asked for again may come from the browser's own cache.
+const cacheVersion = async () => {
+  // Only index.html must be revalidated: the names of assets contain a content hash.
   const page = await fetch(urlOf("./"), { cache: "no-cache" });
   const text = await page.text();
-  if (!page.ok || !NAMED.every((name) => text.includes(name))) throw new Error("the host has another version by now");
-  const cache = await caches.open(OURS + VERSION);
+  if (!page.ok || !ENTRY_FILES.every((name) => text.includes(name))) throw new Error("the host now serves another version");
+  const cache = await caches.open(CACHE_PREFIX + VERSION);
   await cache.addAll(FILES.map(urlOf));
   await cache.put(urlOf("./"), new Response(text, { headers: page.headers }));
 };
 
-const forgetOthers = async () => {
+const deleteOldVersions = async () => {
   const names = await caches.keys();
-  await Promise.all(names.filter((name) => name.startsWith(OURS) && name !== OURS + VERSION).map((name) => caches.delete(name)));
-  // The first visit goes on without a network, too.
+  await Promise.all(names.filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE_PREFIX + VERSION).map((name) => caches.delete(name)));
+  // Lets the first visit continue offline.
   await self.clients.claim();
 };
 
-/** The page as its host has it now; without an answer as it was kept. */
-const freshOrKept = async (request) => {
-  const kept = await (await caches.open(OURS + VERSION)).match(urlOf("./"));
-  if (!kept) return fetch(request);
-  const late = new Promise((done) => { setTimeout(() => done(kept), PATIENCE_MS); });
-  return Promise.race([fetch(request).catch(() => kept), late]);
+const networkFirst = async (request) => {
+  const cached = await (await caches.open(CACHE_PREFIX + VERSION)).match(urlOf("./"));
+  if (!cached) return fetch(request);
+  const timeout = new Promise((done) => { setTimeout(() => done(cached), NETWORK_TIMEOUT_MS); });
+  return Promise.race([fetch(request).catch(() => cached), timeout]);
 };
 
-const keptOrFresh = async (request) => (await caches.match(request)) ?? fetch(request);
+const cacheFirst = async (request) => (await caches.match(request)) ?? fetch(request);
 
-self.addEventListener("install", (event) => event.waitUntil(keep()));
-self.addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
+self.addEventListener("install", (event) => event.waitUntil(cacheVersion()));
+self.addEventListener("activate", (event) => event.waitUntil(deleteOldVersions()));
 self.addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
   const url = origin + pathname;
-  // All else is not the page's: a server may have more than it.
-  if (request.mode === "navigate" && (url === scope || url === urlOf("index.html"))) event.respondWith(freshOrKept(request));
-  else if (url.startsWith(urlOf("assets/")) || FILES.some((name) => urlOf(name) === url)) event.respondWith(keptOrFresh(request));
+  // Other URLs on this host do not belong to the page.
+  if (request.mode === "navigate" && (url === scope || url === urlOf("index.html"))) event.respondWith(networkFirst(request));
+  else if (url.startsWith(urlOf("assets/")) || FILES.some((name) => urlOf(name) === url)) event.respondWith(cacheFirst(request));
 });

@@ -1,22 +1,21 @@
-// Prints what the page in dist/ weighs on its way to a reader, and fails if that is over budget.
-// The budgets are for what the first view needs; what is loaded later is held to one of its own.
+// Prints the transfer size of the built page, and fails if a part exceeds its limit.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { basename } from "node:path";
 
 const KB = 1000;
 const DIST = new URL("../dist/", import.meta.url);
 
-/** The size of a file as it is sent; the build has compressed what gets smaller (plugins.ts). */
-const sent = (ending) => (file) => {
+/** The compressed size of a file, or its plain size if the build did not compress it. */
+const transferSize = (extension) => (file) => {
   const size = (name) => statSync(new URL(name, DIST), { throwIfNoEntry: false })?.size;
-  return size(`${file}.${ending}`) ?? size(file);
+  return size(`${file}.${extension}`) ?? size(file);
 };
-const gzip = sent("gz");
-const brotli = sent("br");
+const gzip = transferSize("gz");
+const brotli = transferSize("br");
 const read = (file) => readFileSync(new URL(file, DIST));
-const sum = (files, weigh) => files.reduce((total, file) => total + weigh(file), 0);
+const sum = (files, sizeOf) => files.reduce((total, file) => total + sizeOf(file), 0);
 
-/** The scripts that a script needs before it runs, itself included; what it imports later is not among them. */
+/** A script and all its static imports. */
 const withImports = (file, found = new Set()) => {
   if (found.has(file)) return found;
   found.add(file);
@@ -35,18 +34,20 @@ const named = (pattern) => [...html.matchAll(pattern)].map(([, path]) => path.re
 const styles = named(/<link[^>]+rel="stylesheet"[^>]+href="([^"]+)"/g);
 const entries = named(/<script[^>]+src="([^"]+)"/g);
 const workers = all.filter((file) => /(^|\/)worker-[^/]+\.js$/.test(file));
-const shell = [...new Set([...entries, ...workers].flatMap((file) => [...withImports(file)]))];
-const lazy = all.filter((file) => file.endsWith(".js") && !shell.includes(file));
+const firstView = [...new Set([...entries, ...workers].flatMap((file) => [...withImports(file)]))];
+const lazy = all.filter((file) => file.endsWith(".js") && !firstView.includes(file));
+const fonts = all.filter((file) => file.endsWith(".woff2"));
 const wasm = all.filter((file) => file.endsWith(".wasm"));
 
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 30 * KB],
-  ["scripts of the first view, worker included", "gzip", sum(shell, gzip), 120 * KB],
+  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 120 * KB],
   ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), 25 * KB]),
+  ["fonts", "woff2", sum(fonts, gzip), 100 * KB],
   ["wasm", "brotli", sum(wasm, brotli), 700 * KB],
 ];
 if (entries.length === 0 || wasm.length === 0) {
-  console.log("dist/ has no script or no wasm: the page was not built whole");
+  console.log("dist/ is incomplete: it has no script or no WebAssembly module");
   process.exitCode = 1;
 }
 for (const [what, how, size, budget] of rows) {

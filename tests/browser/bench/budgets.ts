@@ -1,5 +1,5 @@
-// Measures the built page against its budgets, and prints one table: `npm run bench` in www/, or `npm run bench -- -t seek`
-// for one part. It wants a quiet machine, and fails only if it cannot measure. The method is in docs/develop/verification.md.
+// Measures the built page against its budgets and prints a table. Run `npm run bench` in www on an
+// idle machine, or `npm run bench -- -t seek` for one part. It fails only if it cannot measure.
 import { afterAll, describe, test } from "vitest";
 
 import { core } from "./core";

@@ -1,12 +1,12 @@
-// How fast the page's module is, in Node.
+// The speed of the WebAssembly module, measured in Node.
 import type { Request } from "../../../www/src/core/types";
 import { ask, linkOf, newCore, RUNS } from "./runs";
 import { quantile, type Row } from "./table";
 
-/** So many steps of the busy run. */
+/** The number of steps of the busy run that are measured. */
 const PART = 20_000;
 
-/** Seconds of the processor. */
+/** CPU time in seconds. */
 function spent(work: () => void): number {
   const before = process.cpuUsage();
   work();

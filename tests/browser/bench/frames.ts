@@ -1,10 +1,10 @@
-// What a frame of the stage costs with hundreds of messages on their way.
+// Frame rate and main-thread time per frame with many messages in flight.
 import { pausedTab, type Tab } from "./tab";
 import type { Row } from "./table";
 
 const WATCH_MS = 3_000;
 
-/** Gives clients so much work that this many messages are under way between the servers; the step from which on they are. */
+/** Issues writes until `messages` are in flight, and returns that position. */
 const crowd = (tab: Tab, servers: number, messages: number): Promise<number> => tab.page.evaluate(async ({ servers, messages }) => {
   const { lab } = window.zablab;
   const clients = ["c1", "c2", "c3"];
@@ -19,12 +19,12 @@ const crowd = (tab: Tab, servers: number, messages: number): Promise<number> => 
   const writes = Math.ceil((1.1 * messages) / (servers - 1) / clients.length);
   for (const client of clients) await lab.act(`${client}: create /${client} sequential times ${writes}`);
   await until(() => (lab.picture?.flights.length ?? 0) >= messages);
-  // While one reads a sentence nothing moves, and a frame costs nothing.
+  // Skip the pauses for captions, during which frames cost nothing.
   lab.setReading(() => 0);
   return lab.cursor.position;
 }, { servers, messages });
 
-/** Plays from there for a while, and again whenever there are fewer messages. */
+/** Plays from `from`, and rewinds whenever too few messages are in flight. */
 async function watch(tab: Tab, from: number, messages: number): Promise<{ fps: number; ms: number }> {
   let count = 0;
   const cost = await tab.cost(async () => {
@@ -48,7 +48,7 @@ async function watch(tab: Tab, from: number, messages: number): Promise<{ fps: n
 async function measure(servers: number, messages: number, { slower = 1, deviceScaleFactor = 1 } = {}): Promise<{ fps: number; ms: number }> {
   const tab = await pausedTab({ deviceScaleFactor });
   const from = await crowd(tab, servers, messages);
-  // The first time, code is loaded and compiled.
+  // Warm-up.
   await watch(tab, from, messages);
   await tab.slowDown(slower);
   const seen = await watch(tab, from, messages);

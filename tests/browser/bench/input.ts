@@ -1,16 +1,15 @@
-// How soon the page answers a key or a click, and what it does while nobody touches it.
+// Input latency, and CPU use while paused.
 import { countFrames, framesAskedIn } from "../harness";
 import { pausedTab } from "./tab";
 import { quantile, type Row } from "./table";
 
-/** Steps, panes, the diagram; then the server that was clicked crashes or starts. */
+/** Steps, tabs and the diagram; the last key crashes or starts the selected server. */
 const KEYS = [".", ".", ".", "v", ".", ".", "l", ",", "t", ".", "s", ".", "e", "x"];
 const ROUNDS = 6;
-/** A quick hand. */
 const BETWEEN_MS = 60;
-/** The browser reports no shorter input. */
+/** The shortest duration that the browser reports. */
 const SHORTEST_MS = 16;
-/** By then the page has kept its run, and its timers are over. */
+/** Long enough for the page to save its run and finish its timers. */
 const SETTLE_MS = 4_000;
 const IDLE_MS = 3_000;
 

@@ -1,4 +1,4 @@
-// What a first visit has to load, and how long it waits on a slow network with a slow processor.
+// Transfer sizes and load times of a first visit, on a slow network and CPU.
 import { spawnSync } from "node:child_process";
 
 import { DIST } from "../harness";
@@ -6,10 +6,10 @@ import { slowHost } from "./slow-host";
 import { newTab } from "./tab";
 import type { Row } from "./table";
 
-/** So long after the page is ready, shifts of its layout still count. */
+/** How long after loading layout shifts are still counted. */
 const SETTLE_MS = 2_000;
 
-/** What `npm run size` says; of the parts that are loaded later only the largest. */
+/** The output of `npm run size`, with only the largest lazily loaded script. */
 export function size(): Row[] {
   const { stdout, stderr } = spawnSync(process.execPath, [`${DIST}/../tools/size.js`], { encoding: "utf8" });
   const rows = [...stdout.matchAll(/^(.+?) +([\d.]+) kB (\w+) +of +([\d.]+)/gm)]
@@ -19,7 +19,7 @@ export function size(): Row[] {
   return [...rows.filter((row) => !later.includes(row)), { ...later[0], measure: "largest script that is loaded later, gzip" }];
 }
 
-/** Seconds until something is painted and until a button is there; and the sum of all shifts. */
+/** Returns the seconds until first paint and until `button` exists, and the total layout shift. */
 async function visit(route: string, button: string): Promise<{ paint: number; ready: number; shift: number }> {
   const tab = await newTab({}, await slowHost());
   await tab.slowDown(4);

@@ -1,4 +1,4 @@
-// A page with a long run: opening its link, its memory, seeking in it, and its space-time diagram.
+// A long run: opening its link, memory use, seeking and the space-time diagram.
 import { waitFor } from "../harness";
 import { linkOf, type Run, STEPS } from "./runs";
 import { newTab, type Tab } from "./tab";
@@ -6,11 +6,11 @@ import { quantile, type Row } from "./table";
 
 const MB = 1e6;
 const SEEKS = 60;
-/** Frames that are drawn at each zoom, and the story time from one to the next: it plays at four times the speed. */
+/** The frames measured per zoom level, and the playback time between them at 4× speed. */
 const DRAWS = 40;
 const DRAW_MS = 4_000 / 60;
 
-/** With the milliseconds from the navigation to its moment, and to all its steps. */
+/** Milliseconds from navigation until the linked step is shown, and until all steps have loaded. */
 export type Long = { tab: Tab; shown: number; whole: number };
 
 export async function openLong(run: Run): Promise<Long> {
@@ -20,7 +20,7 @@ export async function openLong(run: Run): Promise<Long> {
   await tab.go(link);
   const shown = await page.waitForFunction(() => document.querySelector("[data-host=s1]") && performance.now(), undefined, { polling: 20 });
   const whole = await page.waitForFunction((steps) => window.zablab.lab.cursor.position === steps && performance.now(), STEPS, { polling: 100 });
-  // The page writes the run down for a reload, which takes time and memory, too.
+  // Saving the run for a reload also takes time and memory.
   await waitFor(page, () => window.sessionStorage.getItem("zablab.run"));
   return { tab, shown: Number(await shown.jsonValue()), whole: Number(await whole.jsonValue()) };
 }
@@ -41,7 +41,7 @@ export async function memory({ tab }: Long): Promise<Row[]> {
   ];
 }
 
-/** Steps all over the run, each far from the one before. */
+/** Positions spread over the run, each far from the previous one. */
 const scattered = (index: number): number => Math.floor((((index + 1) * 0.618034) % 1) * STEPS);
 const goTo = (tab: Tab, position: number): Promise<void> => tab.page.evaluate((to) => window.zablab.lab.seekPosition(to), position);
 
@@ -54,7 +54,7 @@ export async function seek({ tab }: Long): Promise<Row[]> {
   ];
 }
 
-/** What each frame of the whole page costs while time passes in the middle of the run. */
+/** The cost of each frame during playback in the middle of the run. */
 async function draws(tab: Tab): Promise<number[]> {
   await goTo(tab, STEPS / 2);
   await tab.painted();
@@ -67,14 +67,14 @@ async function draws(tab: Tab): Promise<number[]> {
 
 export async function diagram({ tab }: Long): Promise<Row[]> {
   const { page } = tab;
-  // The first time, code is compiled.
+  // Warm-up.
   await draws(tab);
   const without = await draws(tab);
   const open = await tab.cost(async () => {
     await page.keyboard.press("s");
     await waitFor(page, () => document.querySelector(".strip .tick"));
   });
-  /** False if it goes no further. */
+  /** Returns false at the zoom limit. */
   const zoom = (end: "first" | "last"): Promise<boolean> => page.evaluate((end) => {
     const button = document.querySelector<HTMLElement>(`.diagram .zoom button:${end}-child`);
     if (!button) throw new Error("the diagram has no zoom");

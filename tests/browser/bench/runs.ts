@@ -1,4 +1,4 @@
-// The long runs that are measured, and the core in Node that makes links of them.
+// The long runs of the benchmarks, and their links.
 import { deflateRawSync } from "node:zlib";
 
 import type { Answer, Done, Request } from "../../../www/src/core/types";
@@ -8,14 +8,14 @@ import { loadCore } from "../../../www/tests/support/real";
 export const STEPS = 100_000;
 const ROUND_STEPS = 200;
 
-/** Two writes and a read; now and then a server crashes, and comes back in the next round. */
+/** Two writes and a read. Every 25 rounds, a server crashes for one round. */
 const round = (number: number): string => [
   ...(number % 25 === 10 ? [`crash ${5 - (Math.floor(number / 25) % 5)}`] : []),
   ...(number % 25 === 11 ? ["start all"] : []),
   `c1: create /n${number % 50}`, `c2: set /n${number % 50} "${number}"`, `c3: get /n${number % 50} watch`, `auto ${ROUND_STEPS}`,
 ].join("\n");
 
-/** The start and the moves of a run with at least so many steps. */
+/** Returns the lines of a run with at least `steps` steps. */
 export type Run = (steps: number) => string[];
 
 export const RUNS = {
@@ -37,7 +37,7 @@ export async function newCore(): Promise<Core> {
   return new Core();
 }
 
-/** The link to the end of a run of so many steps (docs/develop/formats.md, section 2). The core adds the hash. */
+/** Returns a link to the end of the run (docs/develop/formats.md). The simulator adds the hash. */
 export async function linkOf(run: Run, steps: number): Promise<string> {
   const content = Buffer.from(`zablab run 1\ncore 0.1.0\n${run(steps).join("\n")}\ncursor 0 0\nhash ${"0".repeat(16)}\n`);
   const head = Buffer.from("ZLAB\x01\0\0\0\0");

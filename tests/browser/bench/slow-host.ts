@@ -1,4 +1,5 @@
-// A host behind what Lighthouse calls slow 4G. The browser's own throttle would have to be set for each worker, too.
+// A server throttled like Lighthouse's slow 4G. The browser's throttling does not apply to
+// workers.
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -9,7 +10,7 @@ import { DIST } from "../harness";
 import { type FileServer, TYPES } from "../server";
 
 const ROUND_TRIP_MS = 150;
-/** 1.6 Mbit/s, for all answers together. */
+/** 1.6 Mbit/s, shared by all responses. */
 const BYTES_PER_MS = 200;
 const PIECE = 4_000;
 

@@ -1,4 +1,4 @@
-// The page in a browser of its own, with the instruments of the debugger.
+// The page in its own browser, instrumented through the DevTools protocol.
 import { readFile } from "node:fs/promises";
 
 import type { BrowserContextOptions } from "playwright-core";
@@ -10,13 +10,13 @@ const PATIENCE_MS = 300_000;
 
 export type Tab = Awaited<ReturnType<typeof newTab>>;
 
-/** Nothing is loaded yet. */
+/** Opens a blank tab. */
 export async function newTab(options: BrowserContextOptions = {}, host?: FileServer) {
   const server = host ?? await serve(DIST, "/");
   const browser = await startBrowser();
   const page = await browser.newPage({ viewport: SIZES.desktop, locale: "en", ...options });
   page.setDefaultTimeout(PATIENCE_MS);
-  // Else all files would be loaded once more in the middle of a measurement.
+  // The service worker would download all files during a measurement.
   await page.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, "serviceWorker"); });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -30,7 +30,7 @@ export async function newTab(options: BrowserContextOptions = {}, host?: FileSer
     go: (route = "") => page.goto(server.url + route, { waitUntil: "commit" }),
     slowDown: (rate: number) => devtools.send("Emulation.setCPUThrottlingRate", { rate }),
 
-    /** Milliseconds that the main thread works for something, until it is painted. Others may use the machine meanwhile. */
+    /** Main-thread CPU time in milliseconds from the start of `work` to the next paint. */
     async cost(work: () => Promise<unknown>): Promise<number> {
       const before = await metric("TaskDuration");
       await work();
@@ -38,7 +38,7 @@ export async function newTab(options: BrowserContextOptions = {}, host?: FileSer
       return 1000 * (await metric("TaskDuration") - before);
     },
 
-    /** Bytes that the processes of the page, with its worker, have to themselves. Linux only. */
+    /** The anonymous resident memory of the renderer process in bytes. Linux only. */
     async resident(): Promise<number> {
       const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
       const states = await Promise.all(processInfo.filter(({ type }) => type === "renderer").map(({ id }) => readFile(`/proc/${id}/status`, "utf8").catch(() => "")));
@@ -52,7 +52,7 @@ export async function newTab(options: BrowserContextOptions = {}, host?: FileSer
   };
 }
 
-/** The lab as one finds it who has been there before, paused. */
+/** Opens the default run, paused and without the welcome panel. */
 export async function pausedTab(options: BrowserContextOptions = {}): Promise<Tab> {
   const tab = await newTab(options);
   await tab.page.addInitScript(() => window.localStorage.setItem("zablab.first", "closed"));
