@@ -1,4 +1,4 @@
-// Asks the core of an open page, in the words of scripts, and brings its run to where a test begins.
+// Queries and prepares the run of an open page in the script language.
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
@@ -10,7 +10,7 @@ export const holds = (page: Page, predicate: string): Promise<void> => expect.po
   { message: predicate },
 ).toBe(true);
 
-/** Steps on until it is. */
+/** Steps forward until a predicate is true. */
 export const reach = (page: Page, predicate: string): Promise<void> => page.evaluate(async (predicate) => {
   const { lab } = window.zablab;
   for (let steps = 0; steps < 400; steps += 1) {
@@ -20,7 +20,7 @@ export const reach = (page: Page, predicate: string): Promise<void> => page.eval
   throw new Error(`not reached: ${predicate} ${lab.problem?.message ?? ""}`);
 }, predicate);
 
-/** Opens what these lines of a script lead to, paused at their end. */
+/** Opens a script, paused at its end. */
 export const prepare = (page: Page, ...lines: string[]): Promise<void> => page.evaluate(async (script) => {
   const { lab } = window.zablab;
   if (!await lab.openPlayed(`${script}\nwait 1us\n`)) throw new Error(lab.problem?.message);
@@ -28,7 +28,7 @@ export const prepare = (page: Page, ...lines: string[]): Promise<void> => page.e
     if (lab.frameAt(position + 1)) lab.seekPosition(position += 1);
     else await lab.stepForward();
   }
-  // Where a message is drawn depends on when it arrives, which the core finds out by running ahead.
+  // A message's position depends on its arrival time, which the simulator finds by running ahead.
   const { position } = lab.cursor;
   await lab.stepForward();
   lab.seekPosition(position);
@@ -36,15 +36,15 @@ export const prepare = (page: Page, ...lines: string[]): Promise<void> => page.e
 
 /** S3 leads, and C1 has a session at S1. */
 export const SERVING = ["start all", "run until epoch(1) == 1 and epoch(2) == 1 within 5s", "c1: connect 1,2,3", "run for 100ms"];
-/** Then its write is on S3's way to both followers. */
+/** The same, with C1's write proposed to both followers. */
 export const PROPOSING = [...SERVING, "c1: create /a", "run until last_logged(3) == (1,2) within 1s"];
 
-/** Does something, and waits until the core has taken the act. */
+/** Performs an action, and waits until the simulator has applied it. */
 export async function acting(page: Page, act: () => Promise<unknown>): Promise<void> {
   const before = await page.evaluateHandle(() => window.zablab.lab.cursor);
   await act();
   await page.waitForFunction((before) => window.zablab.lab.cursor !== before && window.zablab.lab.acted, before, { polling: 20 });
 }
 
-/** The last step, as the core writes it. */
+/** The last step, in the script language. */
 export const lastStep = (page: Page): Promise<string | null | undefined> => page.evaluate(() => window.zablab.lab.picture?.frame.step);

@@ -1,5 +1,4 @@
-// The built page in Chromium: opening it as different readers would, and what must hold whenever
-// it is open (nothing on the console, no failed request, nothing asked of other hosts).
+// Opens the built page in Chromium. Every visit fails on console errors and failed requests.
 import { mkdir, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
@@ -12,9 +11,9 @@ import type { TestContext } from "vitest";
 import { installClock } from "./clock";
 import { BLANK, serve } from "./server";
 
-/** The same engine without a browser's own windows, which would take a fifth of the processor time. */
+/** The headless shell uses about a fifth less CPU time than the full browser. */
 const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
-/** Longer than anything here takes on a busy machine. */
+/** Generous, for busy machines. */
 const PATIENCE_MS = 30_000;
 const FLAGS = [
   "--no-sandbox",
@@ -24,7 +23,7 @@ const FLAGS = [
   "--disable-component-update",
   "--disable-sync",
   "--in-process-gpu",
-  // A page lives for seconds: optimizing its module in the background costs more than it saves.
+  // A page lives for seconds, so optimizing its module costs more than it saves.
   "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering",
 ];
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -47,44 +46,43 @@ export type Reader = {
   language?: Language;
   theme?: Theme;
   size?: Size;
-  /** True for one who has asked the system for less motion. */
+  /** Emulates `prefers-reduced-motion`, which also turns autoplay off. */
   calm?: boolean;
-  /** True for one who has closed the card of the first minute: no question holds the run up. */
+  /** Skips the welcome panel. */
   greeted?: boolean;
-  /** True for one whose browser may keep the page for times without a network. */
+  /** Allows the service worker. */
   keeps?: boolean;
-  /** What follows the page's address, such as `#/lab`. */
+  /** Appended to the page's URL, such as `#/lab`. */
   route?: string;
-  /** What is done to the page before it is opened. */
+  /** Runs before the page is loaded. */
   prepare?: (page: Page) => Promise<void>;
 };
 
-/** One opened page, and what went wrong in it. */
+/** An open page. */
 export type Visit = {
   page: Page;
-  /** All addresses that were asked for. */
+  /** The URLs of all requests. */
   requests: string[];
-  /** Errors and warnings of the console, uncaught errors, failed requests. */
+  /** Console errors and warnings, uncaught exceptions and failed requests. */
   faults: string[];
-  /** Ends the visit; throws if anything went wrong during it. */
+  /** Ends the visit. Throws if there are faults. */
   close: () => Promise<void>;
 };
 
-/** Who says when a test has failed or is over. */
 export type Test = Pick<TestContext, "onTestFailed" | "onTestFinished">;
 
 export type Lab = {
   url: string;
-  /** Tests that run at the same time say which one the visit belongs to. */
+  /** Concurrent tests must pass their context. */
   open: (reader?: Reader, test?: Test) => Promise<Visit>;
-  /** Ends the server alone: the network is gone. */
+  /** Stops only the server, to simulate a network failure. */
   stop: () => Promise<void>;
   close: () => Promise<void>;
 };
 
 export const startBrowser = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
 
-/** Starts a browser and a server for the page, at the root of its host or below `path`. */
+/** Starts a browser, and a server that serves `folder` under `path`. */
 export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
   const server = await serve(folder, path);
   const browser = await startBrowser();
@@ -108,7 +106,7 @@ const newPage = async (browser: Browser, locale: Language, hasTouch: boolean, ke
   context.setDefaultTimeout(PATIENCE_MS);
   await context.addInitScript(installClock);
   await context.addInitScript(countFrames);
-  // Else a page of one visit would be loaded again behind it.
+  // The service worker would download all files in the background.
   if (!keeps) await context.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, "serviceWorker"); });
   return context.newPage();
 };
@@ -137,14 +135,14 @@ const visit = async (browser: Browser, idle: IdlePages, url: string, reader: Rea
   }
   const { requests, faults } = watch(context, page);
   let isClosed = false;
-  // What went wrong in the page is likelier the cause of a failure than its consequence.
+  // An error in the page often explains a failed test.
   test.onTestFailed(() => { for (const fault of faults) console.error(fault); });
   test.onTestFinished(async () => { if (!isClosed) await context.close(); });
   await reader.prepare?.(page);
   await page.goto(url + route);
   await page.locator("#app > *").first().waitFor();
   const close = async (): Promise<void> => {
-    // What closing itself cuts off is no fault of the page.
+    // Checked first, because closing the page aborts requests.
     if (faults.length > 0) throw new Error(`the page is not clean:\n${faults.join("\n")}`);
     for (const event of ["request", "requestfailed", "response"]) context.removeAllListeners(event);
     for (const event of ["pageerror", "console"]) page.removeAllListeners(event);
@@ -163,12 +161,11 @@ const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "f
   const requests: string[] = [];
   const faults: string[] = [];
   context.on("request", (request) => requests.push(request.url()));
-  // Chromium may call a body aborted that was read to its end as a stream (the module's). Whether it
-  // came is asked of the page: without it there is no core.
+  // Chromium may report a fully read stream, such as the module, as aborted.
   const answered = new Set<string>();
   context.on("requestfailed", (request) => {
     const read = request.url().endsWith(".wasm") && answered.has(request.url());
-    // It asks for the icon again whenever the address changes, and gives up the request before.
+    // Chromium requests the icon again on each URL change, and aborts the previous request.
     const isIcon = request.url().endsWith("/icon.svg");
     if ((read || isIcon) && request.failure()?.errorText === "net::ERR_ABORTED") return;
     faults.push(`${request.url()}: ${request.failure()?.errorText ?? "failed"}`);
@@ -188,12 +185,12 @@ const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "f
 
 declare global {
   interface Window {
-    /** How many animation frames the page has asked for. */
+    /** The number of calls to `requestAnimationFrame`. */
     framesAsked: number;
   }
 }
 
-/** Runs in the page before anything of its own. */
+/** Runs in the page before its own scripts. */
 export const countFrames = (): void => {
   window.framesAsked = 0;
   const ask = window.requestAnimationFrame.bind(window);
@@ -203,12 +200,12 @@ export const countFrames = (): void => {
   };
 };
 
-/** Waits until the page says so. It is asked by the clock: to ask each frame would count as the page's. */
+/** Waits for a condition in the page. Polls by timer, so that no animation frames are requested. */
 export const waitFor = async (page: Page, holds: () => unknown): Promise<void> => {
   await page.waitForFunction(holds, undefined, { polling: 50 });
 };
 
-/** How many animation frames the page asks for while nobody touches it for `ms`. */
+/** Counts the animation frames that the page requests within `ms`. */
 export const framesAskedIn = (page: Page, ms: number): Promise<number> =>
   page.evaluate(async (wait) => {
     const before = window.framesAsked;
@@ -221,12 +218,9 @@ const AXE = createRequire(new URL("../../www/package.json", import.meta.url)).re
 type Finding = { id: string; help: string; nodes: { target: string[]; failureSummary: string }[] };
 declare const axe: { run: (what: unknown, how: unknown) => Promise<{ violations: Finding[] }> };
 
-/**
- * What axe finds in the page or in a part of it, against the guidelines (targets too, which it does
- * not look at unasked) and good practice; a line for each place.
- */
+/** Returns one line for each axe violation, including target size and best practices. */
 export const axeFindings = async (page: Page, { within, only }: { within?: string; only?: string[] } = {}): Promise<string[]> => {
-  // Evaluated by the debugger: the page's own policy lets no foreign script in.
+  // Evaluated through the debugger, because the content security policy forbids injected scripts.
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(await readFile(AXE, "utf8"));
   const violations = await page.evaluate(async ({ within, only }) => {
     const run = await axe.run(within === undefined ? document : { include: [[within]] }, {
@@ -243,8 +237,8 @@ export const axeFindings = async (page: Page, { within, only }: { within?: strin
 };
 
 /**
- * What is too wide: the page itself, and whatever inside it scrolls sideways or is cut off there,
- * except what matches `may`; and controls that lie beyond the window's edge.
+ * Returns horizontal overflow: of the page, of elements that do not match `may`, and controls
+ * outside the window.
  */
 export const sideways = (page: Page, may: string): Promise<string[]> => page.evaluate((may) => {
   const found: string[] = [];
@@ -254,7 +248,7 @@ export const sideways = (page: Page, may: string): Promise<string[]> => page.eva
   const root = document.documentElement;
   if (root.scrollWidth > root.clientWidth) say(`${root.scrollWidth - root.clientWidth} px too wide`, root);
   for (const element of document.querySelectorAll<HTMLElement>("body, body *:not(svg, svg *)")) {
-    // Words for ears only are cut on purpose, and a single line of text in a field scrolls by itself.
+    // Visually hidden text and form fields overflow by design.
     if (element.clientWidth <= 1 || element.matches("input, select") || element.closest(may)) continue;
     const over = element.scrollWidth - element.clientWidth;
     if (over > 1 && getComputedStyle(element).overflowX !== "visible") say(`${over} px hidden`, element);
@@ -265,7 +259,7 @@ export const sideways = (page: Page, may: string): Promise<string[]> => page.eva
   return found;
 }, may);
 
-/** With `PICTURES=1` in the environment, keeps a picture of the page as `target/pictures/NAME.png`, to be looked at. */
+/** With `PICTURES=1`, saves a screenshot as `target/pictures/NAME.png`. */
 export const picture = async (page: Page, name: string): Promise<void> => {
   if (!process.env["PICTURES"]) return;
   await mkdir(PICTURES, { recursive: true });

@@ -1,4 +1,4 @@
-// A language that needs 40 % more room than English, and the texts that have none.
+// Pseudo-localization with texts 40% longer than English, and a check for clipped text.
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
@@ -7,11 +7,11 @@ import { DIST } from "./harness";
 
 const MESSAGES = join(DIST, "../src/i18n/messages/en");
 
-/** Each word grows, as it would in German; placeholders and the protocol's capitals stay. */
+/** Lengthens each word, except placeholders and words in capitals. */
 const longer = (text: string): string =>
   text.replace(/\{\w+\}|\\.|[A-Z]?[a-z]+/g, (word) => (/^\w/.test(word) ? word + "ëñàïéñ".slice(0, Math.round(word.length * 0.4)) : word));
 
-/** From now on the page gets these texts in place of its English ones. */
+/** Replaces the English messages of the page. */
 export async function speakLonger(page: Page): Promise<void> {
   const files = (await readdir(MESSAGES)).filter((file) => file.endsWith(".json"));
   const bundles = new Map(await Promise.all(files.map(async (file) => {
@@ -20,7 +20,8 @@ export async function speakLonger(page: Page): Promise<void> {
   })));
   await page.route(/\/assets\/[^/]+\.js$/, async (route) => {
     const script = await readFile(join(DIST, new URL(route.request().url()).pathname), "utf8");
-    // A script has a bundle if it has its first key as a key. It has one as its default, or several by their names.
+    // A bundle is recognized by its first key. A script exports one as default, or several by
+    // name.
     const inside = [...bundles].filter(([, texts]) => new RegExp(`\\{"${Object.keys(texts)[0]}":`).test(script));
     if (inside.length === 0) return route.continue();
     const body = inside.map(([name, texts]) => `export ${inside.length > 1 ? `const ${name} =` : "default"} ${JSON.stringify(texts)};`).join("\n");
@@ -28,7 +29,7 @@ export async function speakLonger(page: Page): Promise<void> {
   });
 }
 
-/** Texts that stick out of their button, or are cut off where nothing scrolls and no ellipsis says so. */
+/** Returns texts that overflow a button, or are clipped without a scrollbar or an ellipsis. */
 export const clipped = (page: Page): Promise<string[]> => page.evaluate(() => {
   const isCut = (text: Node): boolean => {
     const range = document.createRange();
@@ -39,7 +40,7 @@ export const clipped = (page: Page): Promise<string[]> => page.evaluate(() => {
       if (/auto|scroll/.test(overflow) || textOverflow === "ellipsis") return false;
       if (overflow === "visible" && !around.matches(".button")) continue;
       const box = around.getBoundingClientRect();
-      // For ears only.
+      // Visually hidden.
       if (box.width <= 1) return false;
       if (Math.max(box.left - own.left, own.right - box.right, box.top - own.top, own.bottom - box.bottom) > 2) return true;
     }
@@ -49,7 +50,7 @@ export const clipped = (page: Page): Promise<string[]> => page.evaluate(() => {
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   for (let text; (text = texts.nextNode());) {
     const { parentElement: parent, textContent: words } = text;
-    // Time is drawn past the edges of the diagram.
+    // The diagram is drawn beyond its edges.
     if (words?.trim() && parent?.checkVisibility() && !parent.closest(".strip") && isCut(text)) found.push(`cut off: "${words.trim().slice(0, 40)}"`);
   }
   return found;

@@ -1,9 +1,8 @@
-// Figures beside their budgets, as a table in Markdown.
+// Formats measurements and their budgets as a Markdown table.
 
-/** A figure without a bound only explains others. */
+/** A row without `most` or `least` has no budget. */
 export type Row = { measure: string; figure: number; unit: string; most?: number; least?: number };
 
-/** The value that this share of all values does not exceed. */
 export const quantile = (values: readonly number[], share: number): number =>
   [...values].sort((a, b) => a - b)[Math.ceil(share * values.length) - 1] ?? NaN;
 
