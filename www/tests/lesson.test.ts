@@ -1,13 +1,13 @@
 // The lessons as they are written, and the player: the core has the answers, and says whether a task is done.
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
-import { codeOf, missesOf, type Sheet, sheetsIn } from "../src/course/code";
+import { encodeSheet, commonMistakes, type Sheet, findSheets } from "../src/course/code";
 import { setLanguage } from "../src/i18n/t.svelte";
 import { openLesson } from "../src/lesson";
 import { cardOf, LESSONS } from "../src/lesson/catalogue";
-import { fill, practiceOf } from "../src/lesson/practice";
-import { forget, nextPlace, results, resultText, visit } from "../src/lesson/progress";
-import { textOf } from "../src/lesson/text";
+import { fill, generatePractice } from "../src/lesson/practice";
+import { forget, resumePoint, results, serializeResult, visit } from "../src/lesson/progress";
+import { parseLesson } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
 import { proofOf, SEEDS } from "../tools/proof";
 import { loadCore, realPort } from "./support/real";
@@ -33,17 +33,17 @@ describe("the files of a lesson", () => {
 
   test("draw the same for a seed, and in time all that they allow", () => {
     const file = `# draw n: 2 3\n# draw a b: 1..{n}\n${ASKS}\n`;
-    expect(practiceOf(file, 7)).toEqual(practiceOf(file, 7));
-    const draws = new Set(Array.from({ length: 99 }, (_, seed) => [...practiceOf(file, seed).drawn.values()].join("")));
+    expect(generatePractice(file, 7)).toEqual(generatePractice(file, 7));
+    const draws = new Set(Array.from({ length: 99 }, (_, seed) => [...generatePractice(file, seed).drawn.values()].join("")));
     expect([...draws].sort()).toEqual(["212", "221", "312", "313", "321", "323", "331", "332"]);
     expect(fill("{a+1} {a-b} {c} multi { x }", new Map([["a", "5"], ["b", "2"], ["c", "set"]]))).toBe("6 3 set multi { x }");
   });
 
   test("are refused with the place that is wrong", () => {
-    expect(() => practiceOf(`# draw a b: 1\n${ASKS}`, 1)).toThrow("no value is left for b");
-    expect(() => practiceOf(`# draw a: 1\n${ASKS}`, 1)).toThrow("{b}: expected a name that is drawn");
-    expect(() => practiceOf("start all", 1)).toThrow('"start all": expected "predict practice');
-    expect(() => textOf("## q1\n@tab logs")).toThrow('"@tab logs" under "## q1"');
+    expect(() => generatePractice(`# draw a b: 1\n${ASKS}`, 1)).toThrow("no value is left for b");
+    expect(() => generatePractice(`# draw a: 1\n${ASKS}`, 1)).toThrow("{b}: expected a name that is drawn");
+    expect(() => generatePractice("start all", 1)).toThrow('"start all": expected "predict practice');
+    expect(() => parseLesson("## q1\n@tab logs")).toThrow('"@tab logs" under "## q1"');
   });
 });
 
@@ -110,7 +110,7 @@ describe("the player", () => {
       await stop();
       expect(lab.picture?.servers[2]?.up?.role).toBe("Looking");
     }
-    expect(results().map(resultText)).toEqual(["el-1:q:q2:0:1:takes-over"]);
+    expect(results().map(serializeResult)).toEqual(["el-1:q:q2:0:1:takes-over"]);
   });
 
   test("leaves a task to the reader, who may spoil it and start over", async () => {
@@ -121,7 +121,7 @@ describe("the player", () => {
     await lesson.resume();
     await lab.act("crash 2");
     expect([await stop(), lesson.solved, lab.picture?.servers[2]?.up?.role]).toEqual(["g1 why", true, "Leading"]);
-    expect(results().map(resultText)).toEqual(["el-1:t:g1:1:1:"]);
+    expect(results().map(serializeResult)).toEqual(["el-1:t:g1:1:1:"]);
   });
 
   test("hurries to the moment in which a task is done, and does not do it for the reader", async () => {
@@ -140,7 +140,7 @@ describe("the player", () => {
     await lesson.practise(6);
     lesson.say("anything");
     await stop();
-    expect(results().map(resultText)).toEqual(["el-1:p:practice:1:2:"]);
+    expect(results().map(serializeResult)).toEqual(["el-1:p:practice:1:2:"]);
     await lesson.goBack();
     expect([lesson.part?.name, lab.way, lesson.run]).toEqual(["end", lesson.part?.position, lab.runs]);
   });
@@ -148,9 +148,9 @@ describe("the player", () => {
   test("says which parts there are, and remembers where to go on", async () => {
     expect((await begun("el-1/q9")).lab.problem?.message).toMatch(/no part “q9”.* q1, /);
     visit("el-1", "q1");
-    expect(nextPlace()?.address).toBe("#/lesson/el-1/q1");
+    expect(resumePoint()?.address).toBe("#/lesson/el-1/q1");
     visit("el-1", "end");
-    expect(nextPlace()?.address).toBe("#/lesson/zb-3");
+    expect(resumePoint()?.address).toBe("#/lesson/zb-3");
   });
 });
 
@@ -158,7 +158,7 @@ test("answer codes are found in a mail, and a damaged one is named by its line",
   const sheet = (name: string, said: string): Sheet =>
     ({ name, finished: ["el-1"], results: [{ lesson: "el-1", kind: "question", part: "q2", well: said ? 0 : 1, tries: 1, said }] });
   const [li, ada] = [sheet("李明", "takes-over"), sheet("Ada L.", "")];
-  const mail = `Mine: ${codeOf(li).replace(/.{30}/, "$&\n")} Thanks.\n${codeOf(ada).slice(0, -9)}\n${codeOf(ada)}, ${codeOf(ada)}`;
-  expect(sheetsIn(mail)).toEqual({ sheets: [li, ada], damaged: [3] });
-  expect(missesOf([li, ada])).toEqual([{ lesson: "el-1", part: "q2", said: "takes-over", count: 1, of: 2 }]);
+  const mail = `Mine: ${encodeSheet(li).replace(/.{30}/, "$&\n")} Thanks.\n${encodeSheet(ada).slice(0, -9)}\n${encodeSheet(ada)}, ${encodeSheet(ada)}`;
+  expect(findSheets(mail)).toEqual({ sheets: [li, ada], damaged: [3] });
+  expect(commonMistakes([li, ada])).toEqual([{ lesson: "el-1", part: "q2", said: "takes-over", count: 1, of: 2 }]);
 });

@@ -6,13 +6,13 @@ import protocol from "../src/i18n/messages/en/protocol.json";
 import { cardOf, isLesson, LESSONS } from "../src/lesson/catalogue";
 import { Lab } from "../src/model/lab.svelte";
 import { spareCore } from "../src/model/spare";
-import { addressOf, ENTRIES, wordsOfEntry } from "../src/reference/entries";
+import { addressOf, ENTRIES, describeEntry } from "../src/reference/entries";
 import { openScenario } from "../src/reference/open";
-import { LIBRARIES, linesOf, SHOWN } from "../src/reference/recipes";
-import { fileOf, hasBug, isCrowd, SCENARIOS } from "../src/reference/scenarios";
+import { LIBRARIES, excerptOf, EXAMPLES } from "../src/reference/recipes";
+import { fileOf, hasBug, hasTooManyClients, SCENARIOS } from "../src/reference/scenarios";
 import { marksOf, scriptOf } from "../src/reference/scripts";
-import { allLessons, curesOf, ORDERS } from "../src/reference/teaching";
-import { TEXTS, textsOf } from "../src/reference/texts";
+import { loadAllLessons, correctionsOf, CLASS_PLANS } from "../src/reference/teaching";
+import { TEXTS, loadArticles } from "../src/reference/texts";
 import { loadCore, realPort } from "./support/real";
 
 let lab: Lab;
@@ -24,7 +24,7 @@ beforeAll(async () => {
 const ROOT = new URL("../../", import.meta.url);
 const IDS = SCENARIOS.map(({ id }) => id);
 const open = (address: string) => openScenario(lab, address, () => spareCore(realPort()));
-const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> => (await textsOf(name)).map(({ key }) => key);
+const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> => (await loadArticles(name)).map(({ key }) => key);
 
 test("each script of lessons/ is a lesson, or a scenario of one with its words", async () => {
   const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) => /script.*\.txt$/.test(file));
@@ -35,20 +35,20 @@ test("each script of lessons/ is a lesson, or a scenario of one with its words",
 
 test.each(SCENARIOS)("scenario $id of lesson $lesson has a question, its mark, and a warning if it has a bug", async ({ id, mark }) => {
   const script = await scriptOf(id);
-  const text = (await textsOf("scenarios")).find(({ key }) => key === id);
+  const text = (await loadArticles("scenarios")).find(({ key }) => key === id);
   expect([text?.en.title.at(-1), text?.["zh-CN"].title.at(-1)]).toEqual(["?", "？"]);
   expect(marksOf(script)).toContain(mark ?? "start");
   expect(hasBug(id)).toBe(/^given bug/m.test(script));
 });
 
 // It takes long, so it is done with `WHOLE=1`. scenarios.test.ts always plays them.
-test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !isCrowd(id)))("scenario %s opens before its end", async (id) => {
+test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !hasTooManyClients(id)))("scenario %s opens before its end", async (id) => {
   expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
   expect(lab.cursor.position).toBeLessThan(lab.way);
 });
 
 test.each(TEXTS)("the texts of %s are whole, and name the same zxids in both languages", async (name) => {
-  for (const { key, en, "zh-CN": zh } of await textsOf(name)) {
+  for (const { key, en, "zh-CN": zh } of await loadArticles(name)) {
     for (const words of [en, zh]) expect(words.paragraphs, key).toHaveLength(name === "recipes" ? 4 : 1);
     const [english = "", chinese = ""] = [en, zh].map(({ title, paragraphs }) => title + paragraphs.join(""));
     expect(new Set(chinese.match(/e\d+·\d+/g)), key).toEqual(new Set(english.match(/e\d+·\d+/g)));
@@ -80,7 +80,7 @@ test.each(ENTRIES)("the index finds $key in $scenario", async (entry) => {
   const opened = await open(addressOf(entry));
   expect(opened?.entry, lab.problem?.message).toBe(entry);
   lab.showHeartbeats = opened?.quiet === true;
-  expect(Object.values(wordsOfEntry(entry))).not.toContain("");
+  expect(Object.values(describeEntry(entry))).not.toContain("");
   const { picture, selection } = lab;
   expect([picture?.broken, lab.bugs]).toEqual([[], []]);
   expect(picture && entry.find(picture.frame)).toEqual(selection);
@@ -99,29 +99,29 @@ test("the index has each packet that the lab has words for, and each field of a 
 
 test("each recipe has its lines in both programs", async () => {
   const recipes = await keysOf("recipes");
-  expect(Object.keys(SHOWN)).toEqual(recipes);
+  expect(Object.keys(EXAMPLES)).toEqual(recipes);
   for (const { program } of LIBRARIES) {
     expect([...program.matchAll(/shown: ([a-z]+)$/gm)].map(([, name]) => name)).toEqual(recipes);
-    for (const recipe of recipes) expect(linesOf(program, recipe)).not.toMatch(/shown:|assert |must\(/);
+    for (const recipe of recipes) expect(excerptOf(program, recipe)).not.toMatch(/shown:|assert |must\(/);
   }
-  expect(linesOf("x\n  // shown: a\n  if\n    then\n  // end\ny", "a")).toBe("if\n  then");
+  expect(excerptOf("x\n  // shown: a\n  if\n    then\n  // end\ny", "a")).toBe("if\n  then");
 });
 
 test("words, questions, exercises and recipes lead to lessons and scenarios that exist", async () => {
   expect((await keysOf("glossary")).filter((key) => !isLesson(key.split("/")[0] ?? ""))).toEqual([]);
   expect(await keysOf("discussion")).toEqual(LESSONS);
-  expect(IDS).toEqual(expect.arrayContaining([...await keysOf("exercises"), ...Object.values(SHOWN).map(({ scenario }) => scenario)]));
+  expect(IDS).toEqual(expect.arrayContaining([...await keysOf("exercises"), ...Object.values(EXAMPLES).map(({ scenario }) => scenario)]));
 });
 
-const MISCONCEPTIONS = await textsOf("misconceptions");
+const MISCONCEPTIONS = await loadArticles("misconceptions");
 
 test.each(MISCONCEPTIONS.map(({ key, en }) => [key, en.title]))("a lesson cures misconception %s: %s", async (key) => {
-  expect(curesOf(await allLessons(), Number(key))).not.toEqual([]);
+  expect(correctionsOf(await loadAllLessons(), Number(key))).not.toEqual([]);
 });
 
 test("the running orders take 45 and 90 minutes, and give each lesson its time", () => {
-  expect(ORDERS.map(({ minutes }) => minutes)).toEqual([45, 90]);
-  for (const { from, to, lesson } of ORDERS.flatMap(({ steps }) => steps)) {
+  expect(CLASS_PLANS.map(({ minutes }) => minutes)).toEqual([45, 90]);
+  for (const { from, to, lesson } of CLASS_PLANS.flatMap(({ steps }) => steps)) {
     if (lesson) expect(to - from, lesson).toBeGreaterThanOrEqual(cardOf(lesson).minutes);
   }
 });

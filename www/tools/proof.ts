@@ -6,10 +6,10 @@ import { type Language, LANGUAGES } from "../src/i18n/language";
 import { readingMs } from "../src/i18n/reading";
 import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
 import { tellIn } from "../src/i18n/tell";
-import type { Card, Prepared } from "../src/lesson/catalogue";
-import { openPractice, partsOf, PRACTICE, type Question, WAY } from "../src/lesson/parts";
-import { fill, practiceOf } from "../src/lesson/practice";
-import { answerOf, type LessonText, type Section, sectionOf, textOf } from "../src/lesson/text";
+import type { Card, PreparedRun } from "../src/lesson/catalogue";
+import { openPractice, partsOf, PRACTICE, type Question, LESSON_BRANCH } from "../src/lesson/parts";
+import { fill, generatePractice } from "../src/lesson/practice";
+import { parseAnswer, type LessonText, type Section, sectionOf, parseLesson } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
 import { type Picture, pictureAt } from "../src/model/picture";
 import type { BranchRecord } from "../src/model/record";
@@ -27,10 +27,10 @@ const TASK_MS = 20_000;
 const SHARE_MAX = 0.85;
 
 const fileOf = (id: string, name: string): Promise<string> => readFile(new URL(`../../lessons/${id}/${name}`, import.meta.url), "utf8");
-const keysOf = (section: Section | undefined): string[] => section?.items.map((item) => answerOf(item).key) ?? [];
+const keysOf = (section: Section | undefined): string[] => section?.items.map((item) => parseAnswer(item).key) ?? [];
 const clock = (ms: number): string => new Date(ms).toISOString().slice(14, 19);
 const pictureOf = (record: BranchRecord, position: number): Picture => {
-  const picture = pictureAt(record, { branch: WAY, position, fraction: 0 }, { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 });
+  const picture = pictureAt(record, { branch: LESSON_BRANCH, position, fraction: 0 }, { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 });
   if (!picture) throw new Error(`the run has no step ${position}`);
   return picture;
 };
@@ -46,7 +46,7 @@ class Reading {
     this.#lab = lab;
   }
 
-  async lesson({ link, milestones, steps }: Prepared, text: LessonText, english: LessonText): Promise<void> {
+  async lesson({ link, milestones, steps }: PreparedRun, text: LessonText, english: LessonText): Promise<void> {
     const parts = partsOf(milestones, steps, english);
     if (!(await this.#lab.openWay(link, 0))) throw this.#refused("run.json");
     if (this.#lab.problem) this.faults.push("the module plays run.json otherwise than the native core did");
@@ -64,7 +64,7 @@ class Reading {
       } else if (part.is === "task") {
         for (const hint of section.items) this.lines.push(`      hint: ${hint}`);
         this.ms += TASK_MS;
-        while (from <= next && !(await this.#lab.check(part.predicate, { branch: WAY, position: from }))) {
+        while (from <= next && !(await this.#lab.check(part.predicate, { branch: LESSON_BRANCH, position: from }))) {
           if (this.#lab.problem) throw this.#refused(`goal ${part.name}`);
           from += 1;
         }
@@ -78,7 +78,7 @@ class Reading {
 
   /** Gives the right answer. */
   async practice(file: string, seed: number, words: Section): Promise<string> {
-    const practice = practiceOf(file, seed);
+    const practice = generatePractice(file, seed);
     const filled = (text: string): string => fill(text, practice.drawn);
     const section = { ...words, say: filled(words.say), why: filled(words.why), items: words.items.map(filled) };
     const part = await openPractice(this.#lab, practice);
@@ -88,10 +88,10 @@ class Reading {
   }
 
   async #question(part: Question, section: Section): Promise<string> {
-    const right = await this.#lab.predict(part.line, { branch: WAY, position: part.position });
+    const right = await this.#lab.predict(part.line, { branch: LESSON_BRANCH, position: part.position });
     if (right === null) throw this.#refused(part.line);
     if (!keysOf(section).includes(right)) this.faults.push(`${part.name} has no words for its right answer "${right}"`);
-    for (const { key, words } of section.items.map(answerOf)) this.#read(key === right ? "[x]" : "[ ]", words);
+    for (const { key, words } of section.items.map(parseAnswer)) this.#read(key === right ? "[x]" : "[ ]", words);
     this.ms += QUESTION_MS;
     await this.#play(part.position, part.known);
     this.#read("why:", section.why);
@@ -117,7 +117,7 @@ class Reading {
   }
 
   async #record(): Promise<BranchRecord> {
-    const way = await this.#lab.beside(WAY);
+    const way = await this.#lab.beside(LESSON_BRANCH);
     if (!way) throw this.#refused("the run");
     return way.record;
   }
@@ -133,10 +133,10 @@ class Reading {
   }
 }
 
-const drawOf = (file: string, seed: number): string => [...practiceOf(file, seed).drawn].map((pair) => pair.join("=")).join(" ");
+const drawOf = (file: string, seed: number): string => [...generatePractice(file, seed).drawn].map((pair) => pair.join("=")).join(" ");
 
 /** What the words lack, beside the script and the English ones. */
-function* faultsOf({ milestones, steps }: Prepared, text: LessonText, english: LessonText): Generator<string> {
+function* faultsOf({ milestones, steps }: PreparedRun, text: LessonText, english: LessonText): Generator<string> {
   const names = [...partsOf(milestones, steps, english).map(({ name }) => name).filter((name) => name !== "end"), "end", PRACTICE];
   if (text.sections.map(({ name }) => name).join() !== names.join()) yield `expected the sections ${names.join(", ")}`;
   if (!text.title || !text.about) yield "expected a title and a line below it";
@@ -162,8 +162,8 @@ export type Proof = {
 
 /** Reads a lesson in each language, and its practice with so many seeds. The core must be loaded. */
 export async function proofOf(id: string, seeds: number): Promise<Proof> {
-  const run = JSON.parse(await fileOf(id, "run.json")) as Prepared;
-  const english = textOf(await fileOf(id, "en.md"));
+  const run = JSON.parse(await fileOf(id, "run.json")) as PreparedRun;
+  const english = parseLesson(await fileOf(id, "en.md"));
   const card = { minutes: 0, title: { "en": "", "zh-CN": "" }, about: { "en": "", "zh-CN": "" } };
   const proof: Proof = { readings: new Map(), spread: new Map(), card, faults: [] };
   const lab = new Lab(realPort());
@@ -173,7 +173,7 @@ export async function proofOf(id: string, seeds: number): Promise<Proof> {
     const reading = new Reading(lab);
     await attempt(async () => {
       await setLanguage(language);
-      const text = textOf(await fileOf(id, `${language}.md`));
+      const text = parseLesson(await fileOf(id, `${language}.md`));
       proof.card.title[language] = text.title;
       proof.card.about[language] = text.about;
       reading.faults.push(...faultsOf(run, text, english));

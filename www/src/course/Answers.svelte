@@ -1,18 +1,18 @@
-<!-- Answer codes: a student copies one, a teacher reads those of a class. -->
+<!-- Answer codes: students copy their own, and a teacher evaluates those of a class. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import { isLesson, LESSONS, numberOf, wordsOf } from "../lesson/catalogue";
-  import { finished, forget, results, scoreOf } from "../lesson/progress";
-  import { answerOf, sectionOf } from "../lesson/text";
-  import Words from "../lesson/Words.svelte";
-  import { codeOf, missesOf, type Sheet, sheetsIn } from "./code";
+  import { isLesson, LESSONS, numberOf, loadTexts } from "../lesson/catalogue";
+  import { finished, clearProgress, results, scoreOf } from "../lesson/progress";
+  import { parseAnswer, sectionOf } from "../lesson/text";
+  import RichText from "../lesson/RichText.svelte";
+  import { encodeSheet, commonMistakes, type Sheet, findSheets } from "./code";
 
   const KINDS = ["question", "task", "practice"] as const;
-  const MISSES_SHOWN = 8;
+  const MISTAKES_SHOWN = 8;
 
   let name = $state("");
-  let kept = $state.raw({ finished: finished(), results: results() });
-  const code = $derived(codeOf({ name, ...kept }));
+  let progress = $state.raw({ finished: finished(), results: results() });
+  const code = $derived(encodeSheet({ name, ...progress }));
   let copied = $state("");
   let field: HTMLInputElement;
   const copy = async (): Promise<void> => {
@@ -20,19 +20,19 @@
       await navigator.clipboard.writeText(code);
       copied = code;
     } catch {
-      // Not allowed here: the field is selected, so that a key copies it.
+      // Without clipboard access, select the code so that the user can copy it.
       field.select();
     }
   };
   const clear = (): void => {
-    if (!window.confirm(t("answers.sure"))) return;
-    forget();
-    kept = { finished: [], results: [] };
+    if (!window.confirm(t("answers.confirmClear"))) return;
+    clearProgress();
+    progress = { finished: [], results: [] };
   };
 
   let pasted = $state("");
-  const { sheets, damaged } = $derived(sheetsIn(pasted));
-  const misses = $derived(missesOf(sheets).slice(0, MISSES_SHOWN));
+  const { sheets, damaged } = $derived(findSheets(pasted));
+  const mistakes = $derived(commonMistakes(sheets).slice(0, MISTAKES_SHOWN));
 </script>
 
 {#snippet table(rows: readonly Sheet[])}
@@ -46,8 +46,8 @@
           <th scope="row">{row.name || t("answers.nameless")}</th>
           <td>{LESSONS.filter((id) => row.finished.includes(id)).map(numberOf).join(", ") || "–"}</td>
           {#each KINDS as kind (kind)}
-            {@const { well, tries } = scoreOf(row.results, kind)}
-            <td>{tries > 0 ? `${well}/${tries}` : "–"}</td>
+            {@const { correct, tries } = scoreOf(row.results, kind)}
+            <td>{tries > 0 ? `${correct}/${tries}` : "–"}</td>
           {/each}
         </tr>
       {/each}
@@ -56,16 +56,16 @@
 {/snippet}
 
 <h1>{t("course.page.answers")}</h1>
-<div class="both">
+<div class="columns">
   <section class="own">
     <h2>{t("answers.own")}</h2>
     <p class="muted">{t("answers.own.about")}</p>
     <label class="field">{t("answers.name")}<input name="name" autocomplete="name" maxlength="60" bind:value={name} /></label>
-    {@render table([{ name: name.trim(), ...kept }])}
+    {@render table([{ name: name.trim(), ...progress }])}
     <label class="field">{t("answers.code")}<input name="code" class="mono" readonly value={code} bind:this={field} /></label>
-    <div class="acts">
+    <div class="actions">
       <button class="button primary" aria-live="polite" onclick={copy}>{t(copied === code ? "answers.copied" : "answers.copy")}</button>
-      <button class="button quiet" onclick={clear}>{t("answers.forget")}</button>
+      <button class="button quiet" onclick={clear}>{t("answers.clear")}</button>
     </div>
   </section>
   <section class="class">
@@ -78,16 +78,18 @@
       <p role="alert">{t("answers.none")}</p>
     {/if}
     {#if sheets.length > 0}{@render table(sheets)}{/if}
-    {#if misses.length > 0}<h3>{t("answers.misses")}</h3>{/if}
-    {#each misses as { lesson, part, said, count, of } (`${lesson} ${part} ${said}`)}
+    {#if mistakes.length > 0}<h3>{t("answers.mistakes")}</h3>{/if}
+    {#each mistakes as { lesson, part, choice, count, of } (`${lesson} ${part} ${choice}`)}
       {#if isLesson(lesson)}
-        {#await wordsOf(lesson) then words}
-          {@const section = sectionOf(words[currentLanguage()], part)}
-          <div class="miss">
+        {#await loadTexts(lesson) then texts}
+          {@const section = sectionOf(texts[currentLanguage()], part)}
+          <div class="mistake">
             <a href="#/lesson/{lesson}/{part}">{t("lesson.number", { number: numberOf(lesson) })}</a>
-            <p><Words text={section?.say ?? part} /></p>
-            <b><Words text={t("answers.miss", { count, of, said: section?.items.map(answerOf).find(({ key }) => key === said)?.words ?? said })} /></b>
+            <p><RichText text={section?.body ?? part} /></p>
+            <b><RichText text={t("answers.mistake", { count, of, choice: section?.items.map(parseAnswer).find(({ key }) => key === choice)?.label ?? choice })} /></b>
           </div>
+        {:catch}
+          <p role="alert">{t("answers.loadFailed")}</p>
         {/await}
       {/if}
     {/each}
@@ -95,15 +97,15 @@
 </div>
 
 <style>
-  .both { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr)); align-items: start; gap: 24px; margin-top: 16px; }
-  section { display: grid; gap: 14px; padding: clamp(12px, 2vw, 24px); border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--surface); }
+  .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr)); align-items: start; gap: 1.5rem; margin-top: 1rem; }
+  section { display: grid; gap: 0.875rem; padding: clamp(0.75rem, 2vw, 1.5rem); border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--surface); }
   h2 { font-size: var(--t-20); }
-  textarea { padding: 8px 10px; color: inherit; resize: vertical; }
+  textarea { padding: 0.5rem 0.625rem; color: inherit; resize: vertical; }
   table { width: 100%; border-collapse: collapse; font-size: var(--t-14); }
-  th, td { padding: 6px 6px 6px 0; border-bottom: 1px solid var(--hair); text-align: start; }
+  th, td { padding: 0.375rem 0.375rem 0.375rem 0; border-bottom: 1px solid var(--hair); text-align: start; }
   thead th { color: var(--muted); font-weight: 400; font-size: var(--t-12); }
   tbody th { overflow-wrap: anywhere; }
   [role="alert"] { color: var(--danger); }
-  .acts { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 10px; }
-  .miss { padding-inline-start: 10px; border-inline-start: 3px solid var(--line); font-size: var(--t-14); }
+  .actions { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0.625rem; }
+  .mistake { padding-inline-start: 0.625rem; border-inline-start: 3px solid var(--line); font-size: var(--t-14); }
 </style>

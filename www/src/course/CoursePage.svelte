@@ -1,4 +1,4 @@
-<!-- The pages at `#/learn`: the map of the course, and what goes with it. -->
+<!-- The pages under `#/learn`: the course overview and the reference pages. -->
 <script module lang="ts">
   import { loadBundles, t } from "../i18n/t.svelte";
 
@@ -6,21 +6,20 @@
 </script>
 
 <script lang="ts">
-  import { onMount } from "svelte";
-
-  import { keepPage } from "../shell/offline";
-  import type { Settings } from "../shell/settings.svelte";
-  import TopBar from "../shell/TopBar.svelte";
+  import Header from "../ui/Header.svelte";
+  import Lazy from "../ui/Lazy.svelte";
+  import type { Settings } from "../ui/settings.svelte";
+  import SettingsMenu from "../ui/SettingsMenu.svelte";
   import Answers from "./Answers.svelte";
   import Home from "./Home.svelte";
 
-  let { settings, path }: { settings: Settings; /** What follows `#/learn/`. */ path: string } = $props();
+  /** `path` is the part of the route after `#/learn/`. */
+  let { settings, path }: { settings: Settings; path: string } = $props();
 
   const PAGES = ["home", "scenarios", "glossary", "index", "recipes", "teach", "handout", "answers"] as const;
-  const page = $derived(PAGES.find((one) => one === (path.split("/")[0] || "home")));
+  const page = $derived(PAGES.find((item) => item === (path.split("/")[0] || "home")));
 
   let main: HTMLElement;
-  onMount(keepPage);
   $effect(() => {
     void page;
     window.scrollTo(0, 0);
@@ -33,17 +32,24 @@
 </script>
 
 <div class="course">
-  <div class="bar"><TopBar {settings}><a class="button" href="#/lab">{t("course.lab")}</a></TopBar></div>
+  <div class="bar">
+    <Header home="#/lab">
+      <a class="button quiet" href="#/lab">{t("course.lab")}</a>
+      {#snippet tools()}<SettingsMenu {settings} />{/snippet}
+    </Header>
+  </div>
   <nav aria-label={t("course.pages")}>
-    {#each PAGES as one (one)}
-      <a href="#/learn{one === 'home' ? '' : `/${one}`}" aria-current={one === page ? "page" : undefined}>{t(`course.page.${one}`)}</a>
+    {#each PAGES as name (name)}
+      <a href="#/learn{name === 'home' ? '' : `/${name}`}" aria-current={name === page ? "page" : undefined}>{t(`course.page.${name}`)}</a>
     {/each}
   </nav>
   <main tabindex="-1" bind:this={main}>
     {#if page === "answers"}
       <Answers />
     {:else if page && page !== "home"}
-      {#await import("../reference/ReferencePage.svelte") then { default: ReferencePage }}<ReferencePage {page} />{/await}
+      <Lazy load={() => import("../reference/ReferencePage.svelte")}>
+        {#snippet children({ default: ReferencePage })}<ReferencePage {page} />{/snippet}
+      </Lazy>
     {:else}
       {#if !page}<p role="alert">{t("course.unknown", { path })}</p>{/if}
       <Home reduced={settings.reduced} />
@@ -52,14 +58,13 @@
 </div>
 
 <style>
-  .bar { height: 3.5rem; }
   a { color: inherit; text-decoration: none; }
-  nav, main { max-width: 84rem; margin-inline: auto; padding-inline: clamp(14px, 3vw, 32px); }
-  nav { display: flex; flex-wrap: wrap; gap: 0 20px; padding-top: 4px; }
-  nav a { padding-block: 8px 5px; border-bottom: 3px solid transparent; color: var(--muted); font-size: var(--t-14); font-weight: 650; }
+  nav, main { max-width: 84rem; margin-inline: auto; padding-inline: clamp(0.875rem, 3vw, 2rem); }
+  nav { display: flex; flex-wrap: wrap; gap: 0 1.25rem; padding-top: 0.25rem; }
+  nav a { padding-block: 0.5rem 0.3125rem; border-bottom: 3px solid transparent; color: var(--muted); font-size: var(--t-14); font-weight: 650; }
   nav a:hover, nav [aria-current] { color: var(--text); }
   nav [aria-current] { border-color: currentcolor; }
-  main { padding-block: 16px 48px; outline: none; }
+  main { padding-block: 1rem 3rem; outline: none; }
   [role="alert"] { color: var(--danger); font-weight: 650; overflow-wrap: anywhere; }
 
   @media print {

@@ -1,20 +1,18 @@
-<!-- An election to look at, played once by a core of its own. -->
+<!-- A demonstration election, played once in its own simulator. -->
 <script lang="ts">
   import { untrack } from "svelte";
 
+  import { captionOf, readingTime } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
   import { Lab } from "../model/lab.svelte";
-  import type { Picture } from "../model/picture";
-  import Icon from "../shell/Icon.svelte";
-  import { readingMs, tellIn } from "../shell/narrator";
+  import Icon from "../ui/Icon.svelte";
   import Stage from "../stage/Stage.svelte";
 
   let { reduced }: { reduced: boolean } = $props();
 
   const SCRIPT = "zablab script 1\ngiven servers 3\nstart all\nrun until all(s in all: serving(s)) within 5s\n";
   const lab = new Lab();
-  const textOf = (picture: Picture): string => tellIn(picture, picture.moment?.told ?? []).text;
-  lab.setReading((picture) => readingMs(textOf(picture)));
+  lab.setReading(readingTime);
   lab.setQuestion((next) => next > lab.way);
   void lab.openPlayed(SCRIPT, untrack(() => reduced) ? Infinity : 3).then(() => { if (!reduced) lab.play(); });
   $effect(() => lab.setReducedMotion(reduced));
@@ -28,15 +26,15 @@
 
 <figure>
   <div class="scene" inert>
-    {#if lab.picture}<Stage picture={lab.picture} selection={null} onselect={() => false} {reduced} corner={0} />{/if}
+    {#if lab.picture}<Stage picture={lab.picture} selection={null} onselect={() => false} {reduced} path={null} reserve={0} />{/if}
   </div>
   <figcaption>
-    <p>{lab.failure ?? (lab.picture ? textOf(lab.picture) : "")}</p>
-    <button class="button" aria-label={t(lab.playing ? "time.pause" : "time.play")} onclick={toggle}><Icon name={lab.playing ? "pause" : "play"} size={16} /></button>
+    <p>{lab.failure ?? (lab.picture ? captionOf(lab.picture).text : "")}</p>
+    <button class="button icon" aria-label={t(lab.playing ? "course.demo.pause" : "course.demo.play")} onclick={toggle}><Icon name={lab.playing ? "pause" : "play"} size={16} /></button>
   </figcaption>
 </figure>
 
 <style>
   .scene { position: relative; height: 20rem; border: 1px solid var(--hair); border-radius: var(--r-xl); background: var(--board); overflow: hidden; }
-  figcaption { display: flex; align-items: start; justify-content: space-between; gap: 12px; height: 3.25rem; padding: 8px 4px 0; font-size: var(--t-14); font-weight: 600; line-height: 1.4; }
+  figcaption { display: flex; align-items: center; justify-content: space-between; gap: 0.75rem; height: 3.25rem; padding: 0.5rem 0.25rem 0; font-size: var(--t-14); font-weight: 600; line-height: 1.4; }
 </style>

@@ -5,6 +5,7 @@
 import type { Bundle, Key } from "./bundles";
 import {
   type Catalogue,
+  fetchFirst,
   fetchMessages,
   LAZY_BUNDLES,
   rememberLanguage,
@@ -24,6 +25,8 @@ let messages = $state.raw<Catalogue>({});
 let requestedLanguage: Language = FALLBACK;
 /** The bundles that a language change must fetch. `ui` stands for the whole first view. */
 let loadedBundles: readonly string[] = ["ui"];
+/** Counts calls of `setLanguage`, so that the last one wins whichever file arrives first. */
+let languageChanges = 0;
 let hasRequestedAll = false;
 
 /** Returns a message, or an empty string while its bundle is not loaded. */
@@ -55,11 +58,14 @@ export function start(...bundles: Bundle[]): Promise<void> {
   return load(bundles);
 }
 
-/** Changes the language and stores the choice. */
-export function setLanguage(to: Language): Promise<void> {
+/** Changes the language and stores the choice. If its messages are unavailable, nothing changes. */
+export async function setLanguage(to: Language): Promise<void> {
+  const change = ++languageChanges;
+  await fetchFirst(to);
+  if (change !== languageChanges) return;
   rememberLanguage(to);
   requestedLanguage = to;
-  return load([]);
+  await load([]);
 }
 
 async function load(bundles: readonly string[]): Promise<void> {

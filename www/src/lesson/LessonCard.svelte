@@ -1,238 +1,227 @@
+<!-- The current step of a lesson: its text, its question or task, and the navigation. -->
 <script lang="ts">
-  // The card of a lesson: what is said at this moment, a question or a task, and the way on.
-  import { tick, untrack } from "svelte";
+  import { type Snippet, tick, untrack } from "svelte";
 
   import type { Host } from "../core/types";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { called, serverHost } from "../model/hosts";
-  import Icon from "../shell/Icon.svelte";
-  import type { Tab } from "../shell/tabs";
-  import type { OpenLesson } from ".";
-  import { LESSONS, numberOf } from "./catalogue";
-  import LessonHead from "./LessonHead.svelte";
-  import { fill, newSeed } from "./practice";
-  import { visit } from "./progress";
-  import { answerOf, sectionOf } from "./text";
-  import Words from "./Words.svelte";
+  import Icon from "../ui/Icon.svelte";
+  import type { Show } from "../ui/views";
+  import type { LessonId, LessonTexts } from "./catalogue";
+  import { applyLayout, type Arrangement } from "./layout";
+  import type { Lesson } from "./lesson.svelte";
+  import LessonButtons from "./LessonButtons.svelte";
+  import LessonHeader from "./LessonHeader.svelte";
+  import { fill } from "./practice";
+  import { recordVisit } from "./progress";
+  import RichText from "./RichText.svelte";
+  import { layoutAt, parseAnswer, sectionOf } from "./text";
 
-  let { lab, open, onclose, ontab, onshow, onlight }: {
-    lab: LabApi; open: OpenLesson; onclose: () => void;
-    /** Where there is an inspector: to choose the tab of a new part, and to bring it into sight. */
-    ontab?: (tab: Tab) => void; onshow?: (tab: Tab) => void;
-    /** Hears of whom the words speak while they are read; null at other times. */
-    onlight?: (hosts: ReadonlySet<Host> | null) => void;
-  } = $props();
-  const { id, lesson, words } = $derived(open);
-  const { part, phase, practice, isLeft } = $derived(lesson);
-  const next = $derived(LESSONS[numberOf(id)]);
-
-  const text = $derived(words[currentLanguage()]);
-  const section = $derived(sectionOf(text, part?.name ?? ""));
-  /** A tab stays until a section names another. */
-  const directions = $derived(words.en.sections.slice(0, lesson.at + (practice ? 2 : 1)).findLast(({ tab }) => tab));
-  const filled = (words = ""): string => (practice ? fill(words, practice.drawn) : words);
-  const items = $derived(section?.items.map((item) => filled(item)) ?? []);
-  const wordsOf = (key: string | null): string => items.map(answerOf).find((one) => one.key === key)?.words ?? "";
-
-  const isTold = $derived(phase === "why" || phase === "after");
-  const isOver = $derived(practice ? isTold : part?.name === "end");
-  const plays = $derived(!isOver && (phase === "plays" || phase === "after"));
-  const asks = $derived(part?.is === "question" && !isTold);
-  const acts = $derived(part?.is === "task" && phase === "reads");
-  const isRight = $derived(lesson.solved || (lesson.said !== null && lesson.said === lesson.answer));
-  const verdict = $derived(part?.is === "task" ? t(isRight ? "lesson.done" : "lesson.shown")
-    : t(isRight ? "lesson.right" : "lesson.answer", { right: wordsOf(lesson.answer) }));
-
-  /** A click so soon after the button has become "Skip" was meant for what it said before. */
-  const UNSEEN_MS = 700;
-  const hurries = $derived(plays || (acts && lab.playing));
-  const skips = $derived((asks || acts) && !hurries);
-  let skipsSince = 0;
-  $effect(() => { if (skips) skipsSince = performance.now(); });
-  const goOn = ({ detail }: MouseEvent): void => {
-    if (skips && detail > 0 && performance.now() - skipsSince < UNSEEN_MS) return;
-    if (acts && hurries) void lesson.hurry();
-    else lesson.goOn();
+  type Props = {
+    lab: LabApi;
+    open: { id: LessonId; lesson: Lesson; texts: LessonTexts };
+    onclose: () => void;
+    /** Called at each step with the view and the inspector tab that the step needs. */
+    onarrange?: (arrangement: Arrangement) => void;
+    /** Opens the step's inspector tab on request. Omitted where there is no inspector. */
+    onshow?: Show;
+    /** Called with the hosts that the text names while it is read, and with null afterwards. */
+    onhighlight?: (hosts: ReadonlySet<Host> | null) => void;
+    /** Further reading, shown at the end of the lesson. */
+    related?: Snippet;
   };
+  let { lab, open, onclose, onarrange, onshow, onhighlight, related }: Props = $props();
 
+  const { id, lesson, texts } = $derived(open);
+  const { part, phase, practice, diverged, explained } = $derived(lesson);
+  const text = $derived(texts[currentLanguage()]);
+  const section = $derived(sectionOf(text, part?.name ?? ""));
+  const filled = (template = ""): string => (practice ? fill(template, practice.draw) : template);
+  const items = $derived(section?.items.map((item) => filled(item)) ?? []);
+
+  const isFinished = $derived(practice ? explained : part?.name === "end");
+  const isPlaying = $derived(!isFinished && (phase === "playing" || phase === "continuing"));
+  const isQuestion = $derived(part?.is === "question" && !explained);
+  const isTask = $derived(part?.is === "task" && phase === "reading");
+  const mode = $derived(isTask ? "task" : isPlaying || diverged ? "watching" : "reading");
+
+  const isCorrect = $derived(lesson.solved || (lesson.choice !== null && lesson.choice === lesson.answer));
+  const verdict = $derived(
+    part?.is === "task"
+      ? t(isCorrect ? "lesson.taskDone" : "lesson.taskShown")
+      : t(isCorrect ? "lesson.correct" : "lesson.answer", { answer: labelOf(lesson.answer) }),
+  );
+
+  let arrangement = $state.raw<Arrangement>();
   let card = $state.raw<HTMLElement>();
+  let buttons = $state.raw<{ focusMain: () => void }>();
   let body: HTMLElement;
+
+  function labelOf(key: string | null): string {
+    return items.map(parseAnswer).find((answer) => answer.key === key)?.label ?? "";
+  }
+
+  function hostsNamedIn(prose: string): Set<Host> {
+    const words = new Set(prose.match(/\w+/g));
+    const { servers = [], clients = [] } = untrack(() => lab.picture) ?? {};
+    return new Set([
+      ...servers.map(({ sid }) => serverHost(sid)).filter((host) => words.has(called(host, servers))),
+      ...clients.filter(({ name }) => words.has(name.toUpperCase())).map(({ host }) => host),
+    ]);
+  }
+
   $effect(() => {
-    void [lab.picture, lab.playing, lesson.moving];
-    untrack(() => lesson.see());
+    void [lab.picture, lab.playing, lesson.seeking];
+    untrack(() => lesson.sync());
   });
-  // The address is that of the part: to be sent to somebody, and for a reload.
+
   $effect(() => {
-    if (!part) return;
-    visit(id, part.name);
-    if (window.location.hash.startsWith("#/learn") || !ontab) return;
-    const query = /\?.*/.exec(window.location.hash)?.[0] ?? "";
-    window.history.replaceState(null, "", `#/lesson/${id}/${part.name}${practice ? `/${practice.seed}` : ""}${query}`);
+    if (part) recordVisit(id, part.name);
   });
+
+  // The layout refers to the step's position, so it is applied once the lab has arrived there.
+  let arrangedFor: unknown[] = [];
   $effect(() => {
-    void [part, lab.runs];
+    const current = [part, lab.runs];
+    if (!part || lesson.seeking || current.every((value, i) => value === arrangedFor[i])) return;
+    arrangedFor = current;
     untrack(() => {
-      const server = lab.picture?.servers.find(({ sid }) => sid === directions?.sid);
-      lab.select(server ? { kind: "server", sid: server.sid } : null);
-      ontab?.(directions?.tab ?? "story");
+      arrangement = applyLayout(lab, layoutAt(texts.en, part.name));
+      onarrange?.(arrangement);
     });
   });
+
   $effect(() => {
-    if (plays || acts || isLeft || lesson.moving) return;
-    const names = new Set(filled(isTold ? section?.why : section?.say).match(/\w+/g));
-    const { servers = [], clients = [] } = untrack(() => lab.picture) ?? {};
-    onlight?.(new Set([
-      ...servers.map(({ sid }) => serverHost(sid)).filter((host) => names.has(called(host, servers))),
-      ...clients.filter(({ name }) => names.has(name.toUpperCase())).map(({ host }) => host),
-    ]));
-    return () => onlight?.(null);
+    if (mode !== "reading" || lesson.seeking) return;
+    const hosts = hostsNamedIn(filled(explained ? section?.explanation : section?.body));
+    untrack(() => onhighlight?.(hosts));
+    return () => onhighlight?.(null);
   });
+
   $effect(() => {
-    void [part, isTold];
-    body.scrollTop = acts && lesson.hints > 0 ? body.scrollHeight : 0;
+    void [part, explained];
+    body.scrollTop = isTask && lesson.hints > 0 ? body.scrollHeight : 0;
   });
-  // What had the focus goes away with what it was for.
+
+  // Keeps the focus in the card when the focused button disappears.
   $effect.pre(() => {
-    void [part, phase, isLeft];
-    const hasFocus = (): boolean => untrack(() => card?.contains(document.activeElement) === true && !document.activeElement?.matches(":disabled"));
-    if (hasFocus()) void tick().then(() => { if (!hasFocus()) card?.querySelector<HTMLElement>(".on")?.focus(); });
+    void [part, phase, diverged];
+    const hasFocus = (): boolean => {
+      const focused = document.activeElement;
+      return untrack(() => card?.contains(focused) === true && !focused?.matches(":disabled"));
+    };
+    if (hasFocus()) void tick().then(() => hasFocus() || buttons?.focusMain());
   });
 </script>
 
 <section
-  class="lesson" aria-label={text.title} bind:this={card}
-  data-part={part?.name} data-doing={acts ? "acts" : plays || isLeft ? "watches" : "reads"} data-moving={lesson.moving || undefined}
+  class="lesson"
+  aria-label={text.title}
+  bind:this={card}
+  data-part={part?.name}
+  data-mode={mode}
+  data-seeking={lesson.seeking || undefined}
 >
-  <LessonHead {id} title={text.title} {lesson} {onclose} />
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keys) -->
+  <LessonHeader {id} title={text.title} {lesson} {onclose} />
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
   <div class="body" tabindex="0" bind:this={body}>
-    {#if isTold && !isLeft}<p class="before muted"><Words text={filled(section?.say)} /></p>{/if}
-    <div class="said" role="status">
-      {#if isLeft}
-        <p class="box">{t("lesson.left")}</p>
-      {:else if isTold}
-        <div class="box" class:right={isRight}>
-          {#if lesson.said !== null && !isRight}<p class="muted"><Words text={t("lesson.said", { said: wordsOf(lesson.said) })} /></p>{/if}
-          <h2>{#if isRight}<Icon name="tick" />{/if}<span><Words text={verdict} /></span></h2>
+    {#if explained && !diverged}
+      <p class="recap muted"><RichText text={filled(section?.body)} /></p>
+    {/if}
+    <div class="prose" role="status">
+      {#if diverged}
+        <p class="box">{t("lesson.diverged")}</p>
+      {:else if explained}
+        <div class="box" class:correct={isCorrect}>
+          {#if lesson.choice !== null && !isCorrect}
+            <p class="muted"><RichText text={t("lesson.choice", { choice: labelOf(lesson.choice) })} /></p>
+          {/if}
+          <h2>{#if isCorrect}<Icon name="check" />{/if}<span><RichText text={verdict} /></span></h2>
         </div>
-        <p><Words text={filled(section?.why)} /></p>
+        <p><RichText text={filled(section?.explanation)} /></p>
       {:else}
-        {#if lesson.at === 0}<p class="about muted"><Words text={text.about} /></p>{/if}
-        <p class:asked={asks && lesson.said !== null}><Words text={filled(section?.say)} /></p>
-        {#if acts}{#each items.slice(0, lesson.hints) as hint (hint)}<p class="hint"><Words text={hint} /></p>{/each}{/if}
+        {#if lesson.at === 0}<p class="about muted"><RichText text={text.about} /></p>{/if}
+        <p class:answered={isQuestion && lesson.choice !== null}><RichText text={filled(section?.body)} /></p>
+        {#if isTask}
+          {#each items.slice(0, lesson.hints) as hint (hint)}
+            <p class="hint"><RichText text={hint} /></p>
+          {/each}
+        {/if}
       {/if}
     </div>
-    {#if asks && !isLeft}
+    {#if isQuestion && !diverged}
       <div class="answers" role="group" aria-label={t("lesson.answers")}>
-        {#each items.map(answerOf) as { key, words: what } (key)}
-          <button class="button" data-answer={key} aria-pressed={lesson.said === key} disabled={lesson.said !== null} onclick={() => lesson.say(key)}>
-            <span><Words text={what} /></span>
+        {#each items.map(parseAnswer) as { key, label } (key)}
+          <button
+            class="button"
+            data-answer={key}
+            aria-pressed={lesson.choice === key}
+            disabled={lesson.choice !== null}
+            onclick={() => lesson.choose(key)}
+          >
+            <span><RichText text={label} /></span>
           </button>
         {/each}
       </div>
     {/if}
-    {#if isOver && !practice && ontab}
-      {#await import("../reference/MoreToWatch.svelte") then { default: MoreToWatch }}<MoreToWatch lesson={id} />{/await}
-    {/if}
+    {#if isFinished && !practice}{@render related?.()}{/if}
   </div>
-  <div class="ways">
-    {#if acts && !isLeft}
-      {@const hasHint = lesson.hints < items.length}
-      <div class="row">
-        <button class="button" data-hint={hasHint || undefined} data-show={!hasHint || undefined} onclick={() => (hasHint ? lesson.hint() : lesson.show())}>
-          {t(hasHint ? "lesson.hint" : "lesson.show")}
-        </button>
-        <button class="button" data-anew onclick={() => void lesson.resume()}>{t("lesson.anew")}</button>
-      </div>
-    {:else if isOver}
-      <div class="row">
-        <button class="button" class:primary={!practice} class:on={!practice} data-practise onclick={() => void lesson.practise(newSeed())}>
-          <Icon name="dice" size={16} />{t(practice ? "lesson.again" : "lesson.practise")}
-        </button>
-      </div>
-    {/if}
-    <button class="button last" data-last aria-label={t("lesson.last")} aria-disabled={lesson.at === 0 && phase === "reads"} onclick={() => void lesson.goBack()}>
-      <Icon name="back" size={16} /><span>{t("lesson.last")}</span>
-    </button>
-    {#if onshow && directions?.tab && !acts && !isOver}
-      {@const { tab } = directions}
-      <button class="button tab" data-tab onclick={() => onshow(tab)}><Icon name="list" size={16} />{t(`tab.${tab}`)}</button>
-    {/if}
-    {#if isLeft}
-      <button class="button primary on" data-back onclick={() => void lesson.resume()}>{t("lesson.back")}</button>
-    {:else if isOver}
-      <a class="button on" class:primary={practice} data-next href={next ? `#/lesson/${next}` : "#/learn"}>
-        {t(next ? "lesson.next" : "lesson.all")}<Icon name="forward" size={16} />
-      </a>
-    {:else}
-      {@const isNext = !plays && !asks && !acts}
-      <button class="button on" class:primary={isNext} data-on={isNext || undefined} data-skip={!isNext || undefined} onclick={goOn}>
-        {t(isNext ? "lesson.on" : hurries ? "lesson.ahead" : "lesson.skip")}<Icon name={hurries ? "end" : "forward"} size={16} />
-      </button>
-    {/if}
-  </div>
+  <LessonButtons
+    bind:this={buttons}
+    {id}
+    {lesson}
+    step={isFinished ? "finished" : isTask ? "task" : isPlaying ? "playing" : isQuestion ? "question" : "text"}
+    isLabPlaying={lab.playing}
+    hasHint={lesson.hints < items.length}
+    tab={arrangement?.tab ?? null}
+    {onshow}
+  />
 </section>
 
 <style>
-  .lesson { display: flex; flex-direction: column; gap: 14px; height: 100%; min-height: 0; }
-  :global(.embed) .lesson { padding: 10px 14px; }
+  /* Hides counts and flags that would give the answer away. */
+  :global(body:has(.lesson [data-answer]:enabled) [data-spoiler]) { visibility: hidden; }
 
-  /* A shade at the lower edge says that there is more. */
+  .lesson { display: flex; flex: 1 1 auto; flex-direction: column; gap: 0.875rem; height: 100%; min-height: 0; font-size: 1rem; line-height: 1.5; }
+
+  /* The shadow at the bottom edge appears only while there is more to scroll to. */
   .body {
     display: flex;
-    flex: 1;
+    flex: 1 1 auto;
     flex-direction: column;
     gap: inherit;
     min-height: 0;
-    margin: -5px;
-    padding: 5px;
+    margin: -0.3125rem;
+    padding: 0.3125rem;
     background:
-      linear-gradient(transparent, var(--surface) 40%) bottom / 100% 24px no-repeat local,
-      linear-gradient(transparent, var(--shadow2)) bottom / 100% 12px no-repeat var(--surface);
+      linear-gradient(transparent, var(--surface) 40%) bottom / 100% 1.5rem no-repeat local,
+      linear-gradient(transparent, var(--shadow2)) bottom / 100% 0.75rem no-repeat var(--surface);
     overflow-y: auto;
   }
 
-  .said { display: grid; gap: inherit; }
-  .box, .answers { padding: 12px; border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--raised); }
-  .right { border-color: var(--ok); }
-  h2 { display: flex; gap: 6px; font-size: inherit; font-weight: 700; text-wrap: pretty; }
-  h2 :global(svg) { flex: none; height: 1lh; color: var(--ok); }
-  .hint { padding-inline-start: 10px; border-inline-start: 3px solid var(--line); }
-  .answers { display: grid; gap: 9px; }
-  .answers .button { justify-content: start; gap: 10px; min-height: 44px; padding-block: 6px; font-weight: 500; line-height: 1.35; text-align: start; white-space: normal; }
-  .answers .button::before { flex: none; width: 16px; height: 16px; border: 1.5px solid var(--line); border-radius: 50%; content: ""; }
-  .answers .button[aria-pressed="true"]::before { border: 5px solid var(--text); }
-  .answers :disabled { cursor: default; }
-  .ways, .row { display: flex; flex-wrap: wrap; gap: 12px 8px; }
-  .ways .button { min-height: 44px; text-decoration: none; }
-  a:not(.primary) { color: inherit; }
-  .row { width: 100%; }
-  .row > *, .on { flex: 1; }
-
-  .before { font-size: var(--t-14); }
+  .prose { display: grid; gap: inherit; }
+  .box { padding: 0.75rem; border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--raised); }
+  .correct { border-color: var(--ok); }
+  h2 { display: flex; gap: 0.375rem; font-size: inherit; font-weight: 700; text-wrap: pretty; }
+  h2 :global(svg) { margin-top: 0.1875rem; color: var(--ok); }
+  .hint { padding-inline-start: 0.625rem; border-inline-start: 3px solid var(--line); }
+  .recap { font-size: var(--t-14); }
+  .answers { display: grid; gap: 0.5625rem; }
+  .answers .button { justify-content: start; gap: 0.625rem; height: auto; min-height: 2.75rem; padding-block: 0.375rem; font-size: 0.9375rem; font-weight: 500; line-height: 1.35; text-align: start; white-space: normal; }
+  .answers .button::before { flex: none; box-sizing: border-box; width: 1rem; height: 1rem; border: 1.5px solid var(--line); border-radius: 50%; content: ""; }
+  .answers .button[aria-pressed="true"]::before { border: 0.3125rem solid var(--text); }
 
   @media (width < 45em), (height < 54em) {
-    .before { display: none; }
-  }
-
-  @media (width >= 80em) {
-    .tab { display: none; }
-  }
-
-  @media (width < 80em) {
-    .last span { display: none; }
+    .recap { display: none; }
   }
 
   @media (width < 45em), (height < 32.5em) {
-    .lesson { gap: 8px; font-size: 0.9375rem; line-height: 1.4; }
+    .lesson { gap: 0.5rem; font-size: 0.9375rem; line-height: 1.4; }
     .lesson:lang(zh) { line-height: 1.55; }
-    .box { padding: 6px 10px; border-radius: var(--r-m); }
-    .answers { gap: 7px; padding: 0; border: 0; background: none; }
-    .answers .button { padding-block: 2px; }
-    .about, .asked, .answers :disabled[aria-pressed="false"] { display: none; }
-    .row { display: contents; }
-    .last { order: -1; }
-    .ways .button { padding-inline: 8px; }
+    .box { padding: 0.375rem 0.625rem; border-radius: var(--r-m); }
+    .answers { gap: 0.4375rem; }
+    .answers .button { padding-block: 0.125rem; }
+    .about, .answered, .answers :disabled[aria-pressed="false"] { display: none; }
   }
 </style>

@@ -1,9 +1,8 @@
-// The course: its lessons in their order, and what each of them is made of (docs/learn/lessons.md).
+// The lessons of the course, and the loading of their files (docs/learn/lessons.md).
 import type { Milestone } from "../core/types";
 import type { Language } from "../i18n/language";
-import { type LessonText, textOf } from "./text";
+import { type LessonText, parseLesson } from "./text";
 
-/** In the order in which a beginner needs them. */
 export const CHAPTERS = [
   { name: "basics", lessons: ["ensemble", "el-1", "zb-3"] },
   { name: "elections", lessons: ["newest-wins", "majority", "epochs"] },
@@ -16,30 +15,30 @@ export type Chapter = (typeof CHAPTERS)[number];
 export type LessonId = Chapter["lessons"][number];
 export const LESSONS: readonly LessonId[] = CHAPTERS.flatMap(({ lessons }) => lessons);
 
-/** The run as the core has played it. `steps`: how many it has. */
-export type Prepared = { link: string; steps: number; milestones: Milestone[] };
-export type LessonWords = { readonly [L in Language]: LessonText };
-/** What lists show of a lesson. */
+/** A lesson's run, precomputed by the simulator. */
+export type PreparedRun = { link: string; steps: number; milestones: Milestone[] };
+export type LessonTexts = { readonly [L in Language]: LessonText };
+/** The summary of a lesson that lists show. */
 export type Card = { minutes: number; title: Record<Language, string>; about: Record<Language, string> };
 
 const cards = import.meta.glob<Card>("./*/card.json", { base: "../../../lessons", import: "default", eager: true });
-const runs = import.meta.glob<Prepared>("./*/run.json", { base: "../../../lessons", import: "default" });
+const runs = import.meta.glob<PreparedRun>("./*/run.json", { base: "../../../lessons", import: "default" });
 const texts = import.meta.glob<string>("./*/{en.md,zh-CN.md,practice.txt}", { base: "../../../lessons", query: "?raw", import: "default" });
 
 const fileOf = <T>(files: Record<string, T>, id: LessonId, name: string): T => {
   const file = files[`./${id}/${name}`];
-  if (!file) throw new Error(`there is no lessons/${id}/${name}`);
+  if (!file) throw new Error(`lessons/${id}/${name} does not exist`);
   return file;
 };
 
 export const isLesson = (id: string): id is LessonId => (LESSONS as readonly string[]).includes(id);
 export const numberOf = (id: LessonId): number => LESSONS.indexOf(id) + 1;
-export const chapterOf = (id: LessonId): Chapter => CHAPTERS.find(({ lessons }) => lessons.some((one) => one === id)) ?? CHAPTERS[0];
+export const chapterOf = (id: LessonId): Chapter => CHAPTERS.find(({ lessons }) => lessons.some((item) => item === id)) ?? CHAPTERS[0];
 export const cardOf = (id: LessonId): Card => fileOf(cards, id, "card.json");
-export const runOf = (id: LessonId): Promise<Prepared> => fileOf(runs, id, "run.json")();
-export const practiceFileOf = (id: LessonId): Promise<string> => fileOf(texts, id, "practice.txt")();
+export const loadRun = (id: LessonId): Promise<PreparedRun> => fileOf(runs, id, "run.json")();
+export const loadPractice = (id: LessonId): Promise<string> => fileOf(texts, id, "practice.txt")();
 
-export const wordsOf = async (id: LessonId): Promise<LessonWords> => {
+export const loadTexts = async (id: LessonId): Promise<LessonTexts> => {
   const [english, chinese] = await Promise.all([fileOf(texts, id, "en.md")(), fileOf(texts, id, "zh-CN.md")()]);
-  return { "en": textOf(english), "zh-CN": textOf(chinese) };
+  return { "en": parseLesson(english), "zh-CN": parseLesson(chinese) };
 };

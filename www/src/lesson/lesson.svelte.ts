@@ -1,53 +1,54 @@
-// A lesson under way: which part of it one is at, what one has said, and what came of it.
+// The state of an open lesson: the current part, the user's answer, and the result.
 //
-// Time stands still at each part until the reader lets it go on. What is right is not written anywhere: a question is
-// answered by the core, which runs a copy ahead, and whether a task is done is read off the state. A reader who acts
-// unasked is on another branch, and finds back. Not here: words and looks (LessonCard.svelte).
+// Playback waits at each part. The lesson's files contain no answers: the simulator answers a
+// question by running a copy ahead, and checks a task's predicate against the current state.
 import type { LabApi } from "../model/api";
-import { openPractice, type Part, type Question, type Task, WAY } from "./parts";
-import { type Drawn, practiceOf } from "./practice";
+import { LESSON_BRANCH, openPractice, type Part, type Question, type Task } from "./parts";
+import { type Draw, generatePractice } from "./practice";
 
-/** A part is read, and played. A question or a task then has its why, and a question is played on after that. */
-export type Phase = "reads" | "plays" | "why" | "after";
+/**
+ * A part is read and then played. A question or a task is then explained, and a question plays on
+ * to the next part.
+ */
+export type Phase = "reading" | "playing" | "explaining" | "continuing";
 
 export type Plan = {
   link: string;
   parts: readonly Part[];
-  /** Its `practice.txt`. */
+  /** The content of `practice.txt`. */
   practice: string;
-  /** Whether what follows a part is jumped over. */
+  /** Returns true if the run jumps from this part to the next instead of playing. */
   skips: (name: string) => boolean;
-  /** What a branch is called on which the reader does a task. */
-  own: () => string;
-  /** Hears how a question or a task has ended. */
-  onresult: (part: Question | Task, well: boolean, said: string | null) => void;
+  /** Returns the name of the branch on which the user attempts a task. */
+  taskBranchName: () => string;
+  onresult: (part: Question | Task, correct: boolean, choice: string | null) => void;
 };
 
-/** How far a task is hurried at once: longer than the timeouts of the lessons, and more moments than an election has. */
-const HURRY_US = 45_000_000;
-const HURRY_STEPS = 200;
+/** Limits of one fast-forward in a task. They exceed every lesson's timeouts and elections. */
+const FAST_FORWARD_US = 45_000_000;
+const FAST_FORWARD_STEPS = 200;
 
 export class Lesson {
   readonly parts: readonly Part[];
   readonly #lab: LabApi;
   readonly #plan: Plan;
   #at = $state(0);
-  #phase = $state.raw<Phase>("reads");
-  #practice = $state.raw<{ seed: number; drawn: Drawn; question: Question } | null>(null);
-  #said = $state.raw<string | null>(null);
+  #phase = $state.raw<Phase>("reading");
+  #practice = $state.raw<{ seed: number; draw: Draw; question: Question } | null>(null);
+  #choice = $state.raw<string | null>(null);
   #answer = $state.raw<string | null>(null);
   #hints = $state(0);
   #solved = $state(false);
   #run = $state(-1);
-  /** How many moves the lab has still to make. The words do not wait for them. */
-  #moves = $state(0);
-  #last = Promise.resolve();
-  /** True if the lab has the lesson's own run, and not that of a practice. */
-  #hasWay = false;
-  /** True once time was stopped here: if it moves again, the reader has let it go on. */
-  #held = false;
-  #checks = false;
-  #checked = "";
+  /** The number of queued seeks. The text does not wait for them. */
+  #pendingSeeks = $state(0);
+  #seekQueue = Promise.resolve();
+  /** True if the lab holds the lesson's run rather than a practice run. */
+  #hasLessonRun = false;
+  /** True once playback has stopped here. If it moves again, the user has pressed Play. */
+  #hasStopped = false;
+  #isChecking = false;
+  #lastChecked = "";
 
   constructor(lab: LabApi, plan: Plan) {
     this.parts = plan.parts;
@@ -55,233 +56,252 @@ export class Lesson {
     this.#plan = plan;
   }
 
-  /** During a practice, the last part. */
+  /** The index of the current part. During practice it is the last one. */
   get at(): number { return this.#at; }
   get part(): Part | undefined { return this.#practice?.question ?? this.parts[this.#at]; }
   get phase(): Phase { return this.#phase; }
-  get practice() { return this.#practice; }
+  get practice(): { seed: number; draw: Draw } | null { return this.#practice; }
+  /** The number of hints shown. */
   get hints(): number { return this.#hints; }
-  /** What was said to the present question, and what the core says. */
-  get said(): string | null { return this.#said; }
+  /** The user's answer to the current question. */
+  get choice(): string | null { return this.#choice; }
+  /** The correct answer to the current question. */
   get answer(): string | null { return this.#answer; }
-  /** True if the reader has done the present task, and was not shown it. */
+  /** True if the user has completed the current task without the demonstration. */
   get solved(): boolean { return this.#solved; }
-  /** True until the picture is where the words are. */
-  get moving(): boolean { return this.#moves > 0; }
-  /** Which of the lab's runs it is about. */
-  get run(): number { return this.moving ? this.#lab.runs : this.#run; }
+  /** True until the lab shows the position that the text describes. */
+  get seeking(): boolean { return this.#pendingSeeks > 0; }
+  /** The value of `lab.runs` while the lab shows this lesson. */
+  get run(): number { return this.seeking ? this.#lab.runs : this.#run; }
+  /** True once the current question or task is resolved. */
+  get explained(): boolean { return this.#phase === "explaining" || this.#phase === "continuing"; }
 
+  /** The result of the current question, in the form that embeds report. */
   get answered(): { question: string; said: string; answer: string } | null {
-    const { part, said, answer } = this;
-    return part && said !== null && answer !== null ? { question: part.name, said, answer } : null;
+    const { part, choice, answer } = this;
+    if (!part || choice === null || answer === null) return null;
+    return { question: part.name, said: choice, answer };
   }
 
-  /** True for one who has left its way unasked. */
-  get isLeft(): boolean {
-    if (this.moving || this.#target === null) return false;
-    const isOnWay = this.#lab.cursor.branch === WAY;
-    return this.#task ? isOnWay : !isOnWay && !this.#solved;
+  /** True if the user is on another branch than the one that the current part needs. */
+  get diverged(): boolean {
+    if (this.seeking || this.#nextPosition === null) return false;
+    const isOnLessonBranch = this.#lab.cursor.branch === LESSON_BRANCH;
+    return this.#openTask ? isOnLessonBranch : !isOnLessonBranch && !this.#solved;
   }
 
-  /** The task that waits to be done. */
-  get #task(): Task | null { return this.part?.is === "task" && this.#phase === "reads" ? this.part : null; }
-  get #stands(): boolean { return this.#phase === "reads" || this.#phase === "why"; }
-  get #isTold(): boolean { return this.#phase === "why" || this.#phase === "after"; }
+  get #openTask(): Task | null {
+    return this.part?.is === "task" && this.#phase === "reading" ? this.part : null;
+  }
 
-  /** The position that the present words speak of. */
-  get #spot(): number {
+  get #isWaiting(): boolean { return this.#phase === "reading" || this.#phase === "explaining"; }
+
+  /** The position that the current text describes. */
+  get #position(): number {
     const { part } = this;
-    if (!this.#isTold) return part?.position ?? 0;
-    return part?.is === "question" ? part.known : this.#target ?? 0;
+    if (!this.explained) return part?.position ?? 0;
+    return part?.is === "question" ? part.known : (this.#nextPosition ?? 0);
   }
 
-  /** Where the next words are; null after the last. */
-  get #target(): number | null {
+  /** The position of the next text, or null after the last. */
+  get #nextPosition(): number | null {
     const { part } = this;
-    return part?.is === "question" && !this.#isTold ? part.known : this.parts[this.#at + 1]?.position ?? null;
+    if (part?.is === "question" && !this.explained) return part.known;
+    return this.parts[this.#at + 1]?.position ?? null;
   }
 
-  /** Whether time stands still before this moment. */
-  holds(next: number): boolean {
-    if (this.moving) return true;
-    if (this.#lab.cursor.branch !== WAY || next <= this.#spot) return false;
-    if (this.#stands) {
-      if (this.#held && !this.#task) this.#turn();
-      this.#held = true;
+  /** Returns true if playback must wait before the step at position `next`. */
+  shouldWait(next: number): boolean {
+    if (this.seeking) return true;
+    if (this.#lab.cursor.branch !== LESSON_BRANCH || next <= this.#position) return false;
+    if (this.#isWaiting) {
+      if (this.#hasStopped && !this.#openTask) this.#finishReading();
+      this.#hasStopped = true;
     }
-    if (!this.#stands && next > (this.#target ?? Infinity)) this.#reach();
-    return this.#stands;
+    if (!this.#isWaiting && next > (this.#nextPosition ?? Infinity)) this.#showNextText();
+    return this.#isWaiting;
   }
 
-  /** Looks at the run as it is drawn now: the reader may have moved it by steps. */
-  see(): void {
-    if (this.moving) return;
-    const { cursor: { branch, position }, playing, atEnd } = this.#lab;
-    if (this.#task) return void this.#check(this.#task);
-    if (branch !== WAY) return;
-    if (this.#stands && position > this.#spot) this.#phase = this.#isTold ? "after" : "plays";
-    const target = this.#target;
-    if (this.#stands || target === null) return;
-    // While it plays, what is told at the target is read first.
-    if (position > target || (!playing && (position === target || atEnd))) this.#reach();
-  }
-
-  /** Lets time go on; if it does already, jumps to the next words. A task is left undone. */
-  goOn(): void {
-    if (this.#task) return void this.goTo(this.#at + 1);
-    if (!this.#stands) return this.#reach();
-    this.#turn();
-    if (!this.#stands) void this.#seek();
-  }
-
-  /** Runs through what the reader has set going, until the task is done or its time is over. */
-  async hurry(): Promise<void> {
-    const [lab, task, { deeds }] = [this.#lab, this.#task, this.#lab];
-    if (!task) return;
-    const end = (lab.picture?.at_us ?? 0) + HURRY_US;
-    const isLeftAlone = (): boolean => this.#task === task && lab.deeds === deeds && !this.moving;
-    for (let steps = 0; steps < HURRY_STEPS && (lab.picture?.at_us ?? end) < end; steps += 1) {
-      if (await lab.check(task.predicate, lab.cursor) || !isLeftAlone() || !await lab.stepForward()) break;
+  /** Follows the lab's cursor, which the user may have moved by stepping. */
+  sync(): void {
+    if (this.seeking) return;
+    const { cursor, playing, atEnd } = this.#lab;
+    if (this.#openTask) return void this.#checkTask(this.#openTask);
+    if (cursor.branch !== LESSON_BRANCH) return;
+    if (this.#isWaiting && cursor.position > this.#position) {
+      this.#phase = this.explained ? "continuing" : "playing";
     }
-    if (!isLeftAlone()) return;
-    // The next act lets it go on.
-    lab.play();
-    lab.wait("question", true);
-    await this.#check(task);
+    const target = this.#nextPosition;
+    if (this.#isWaiting || target === null) return;
+    // During playback, the caption at the target is shown first.
+    const hasArrived = !playing && (cursor.position === target || atEnd);
+    if (cursor.position > target || hasArrived) this.#showNextText();
   }
 
-  /** To the words before these. */
-  goBack(): Promise<void> {
-    return this.goTo(this.#phase === "reads" && !this.#practice ? Math.max(0, this.#at - 1) : this.#at);
+  /** Continues playback, or jumps to the next text if it is playing. An open task is skipped. */
+  next(): void {
+    if (this.diverged) return void this.resume();
+    if (this.#openTask) return void this.goTo(this.#at + 1);
+    if (this.#nextPosition === null) return;
+    if (!this.#isWaiting) return this.#showNextText();
+    this.#finishReading();
+    if (!this.#isWaiting) void this.#seek();
   }
 
-  goTo(at: number): Promise<void> {
+  /** Returns to the previous text. */
+  back(): Promise<void> {
+    const isAtStart = this.#phase === "reading" && !this.#practice;
+    return this.goTo(isAtStart ? Math.max(0, this.#at - 1) : this.#at);
+  }
+
+  goTo(index: number): Promise<void> {
     this.#practice = null;
-    this.#arrive(at);
+    this.#enterPart(index);
     return this.#seek();
   }
 
-  /** An answer; time goes on to show what is right. */
-  say(key: string): void {
-    if (this.part?.is !== "question" || this.#isTold || this.#said !== null) return;
-    this.#said = key;
-    this.#phase = "plays";
+  /** Steps through the effects of the user's actions, until the task is done or a limit is hit. */
+  async fastForward(): Promise<void> {
+    const lab = this.#lab;
+    const task = this.#openTask;
+    if (!task) return;
+    const actions = lab.deeds;
+    const end = (lab.picture?.at_us ?? 0) + FAST_FORWARD_US;
+    const isCurrent = (): boolean => this.#openTask === task && lab.deeds === actions && !this.seeking;
+    for (let steps = 0; steps < FAST_FORWARD_STEPS && (lab.picture?.at_us ?? end) < end; steps += 1) {
+      if (await lab.check(task.predicate, lab.cursor)) break;
+      if (!isCurrent() || !(await lab.stepForward())) break;
+    }
+    if (!isCurrent()) return;
+    // The user's next action resumes playback.
+    lab.play();
+    lab.wait("question", true);
+    await this.#checkTask(task);
+  }
+
+  /** Records the user's answer, and plays the run to reveal the correct one. */
+  choose(key: string): void {
+    if (this.part?.is !== "question" || this.explained || this.#choice !== null) return;
+    this.#choice = key;
+    this.#phase = "playing";
     void this.#seek();
   }
 
-  hint(): void { this.#hints += 1; }
+  showHint(): void { this.#hints += 1; }
 
-  /** Does what the task asks for, as the script does. */
-  show(): void {
-    if (!this.#task) return;
-    this.#phase = "plays";
+  /** Plays the script's solution of the open task. */
+  showSolution(): void {
+    if (!this.#openTask) return;
+    this.#phase = "playing";
     void this.#seek();
   }
 
-  /** Back to its way, where one left it; a task begins anew. */
+  /** Returns to the lesson's branch. An open task starts over. */
   resume(): Promise<void> {
-    return this.#stands ? this.#seek() : this.#move(async () => { await this.#lab.switchBranch(WAY); });
+    if (this.#isWaiting) return this.#seek();
+    return this.#enqueue(async () => { await this.#lab.switchBranch(LESSON_BRANCH); });
   }
 
-  /** Opens the situation of a seed. */
-  practise(seed: number): Promise<void> {
-    return this.#move(async () => {
-      const practice = practiceOf(this.#plan.practice, seed);
+  /** Opens the practice question for a seed. */
+  startPractice(seed: number): Promise<void> {
+    return this.#enqueue(async () => {
+      const practice = generatePractice(this.#plan.practice, seed);
       const question = await openPractice(this.#lab, practice);
-      this.#hasWay = false;
+      this.#hasLessonRun = false;
       this.#run = this.#lab.runs;
       if (!question) return;
-      await this.#lab.beside(WAY);
-      this.#practice = { seed, drawn: practice.drawn, question };
-      this.#arrive(this.parts.length - 1);
-      await this.#ask();
+      await this.#lab.beside(LESSON_BRANCH);
+      this.#practice = { seed, draw: practice.draw, question };
+      this.#enterPart(this.parts.length - 1);
+      await this.#computeAnswer();
     });
   }
 
-  #arrive(at: number): void {
-    this.#at = at;
-    this.#phase = "reads";
-    this.#said = null;
+  #enterPart(index: number): void {
+    this.#at = index;
+    this.#phase = "reading";
+    this.#choice = null;
     this.#answer = null;
     this.#hints = 0;
     this.#solved = false;
   }
 
-  /** The present words are read. */
-  #turn(): void {
+  #finishReading(): void {
     const { part } = this;
-    this.#phase = this.#isTold ? "after" : "plays";
-    if (!part || (part.is === "question" && !this.#isTold)) return;
-    if (part.is === "task" || this.#plan.skips(part.name) || this.#target === this.#spot) this.#reach();
+    this.#phase = this.explained ? "continuing" : "playing";
+    if (!part || (part.is === "question" && !this.explained)) return;
+    const isThere = this.#nextPosition === this.#position;
+    if (part.is === "task" || this.#plan.skips(part.name) || isThere) this.#showNextText();
   }
 
-  /** On to the next words. */
-  #reach(): void {
-    const { part, said } = this;
-    if (!part || this.#target === null) return;
-    if (part.is === "mark" || this.#isTold) return void this.goTo(this.#at + 1);
-    this.#phase = "why";
+  #showNextText(): void {
+    const { part, choice } = this;
+    if (!part || this.#nextPosition === null) return;
+    if (part.is === "mark" || this.explained) return void this.goTo(this.#at + 1);
+    this.#phase = "explaining";
     void this.#seek().then(() => {
-      if (this.part === part) this.#plan.onresult(part, said !== null && said === this.#answer, said);
+      if (this.part !== part) return;
+      this.#plan.onresult(part, choice !== null && choice === this.#answer, choice);
     });
   }
 
-  /** Brings the picture to what the words speak of. */
+  /** Moves the lab to the position that the current text describes. */
   #seek(): Promise<void> {
-    return this.#move(async () => {
+    return this.#enqueue(async () => {
       const lab = this.#lab;
-      if (!this.#practice && !this.#hasWay) {
-        this.#hasWay = await lab.openWay(this.#plan.link, this.#spot);
-        if (!this.#hasWay) return;
+      if (!this.#practice && !this.#hasLessonRun) {
+        this.#hasLessonRun = await lab.openWay(this.#plan.link, this.#position);
+        if (!this.#hasLessonRun) return;
         this.#run = lab.runs;
       }
-      if (lab.cursor.branch !== WAY) await lab.switchBranch(WAY);
-      lab.seekPosition(this.#spot);
-      if (!this.#task) return this.#ask();
-      // What the script does next must not do it for the reader.
+      if (lab.cursor.branch !== LESSON_BRANCH) await lab.switchBranch(LESSON_BRANCH);
+      lab.seekPosition(this.#position);
+      if (!this.#openTask) return this.#computeAnswer();
+      // A task gets its own branch, so that the script does not solve it.
       await lab.leaveWay();
-      // Where nothing happens by itself, only an act begins a branch.
-      if (lab.cursor.branch === WAY) await lab.act("wait 1us");
-      lab.nameBranch(lab.cursor.branch, this.#plan.own());
+      // In an idle run, only an action creates a branch.
+      if (lab.cursor.branch === LESSON_BRANCH) await lab.act("wait 1us");
+      lab.nameBranch(lab.cursor.branch, this.#plan.taskBranchName());
     });
   }
 
-  /** One after the other. Afterwards it plays, as far as `holds` lets it; a task waits for the first act. */
-  #move(move: () => Promise<void>): Promise<void> {
+  /** Runs seeks in order. Playback then resumes as far as `shouldWait` allows. */
+  #enqueue(seek: () => Promise<void>): Promise<void> {
     const lab = this.#lab;
-    this.#moves += 1;
+    this.#pendingSeeks += 1;
     lab.pause();
-    this.#last = this.#last.then(move).finally(() => {
-      this.#moves -= 1;
-      if (this.moving) return;
-      this.#held = false;
-      // What was told last is not read once more.
+    this.#seekQueue = this.#seekQueue.then(seek).finally(() => {
+      this.#pendingSeeks -= 1;
+      if (this.seeking) return;
+      this.#hasStopped = false;
+      // Pausing discards the reading time that remains for the current caption.
       lab.pause();
       lab.play();
-      if (this.#task) lab.wait("question", true);
+      // A task waits for the user's first action.
+      if (this.#openTask) lab.wait("question", true);
     });
-    return this.#last;
+    return this.#seekQueue;
   }
 
-  async #ask(): Promise<void> {
+  async #computeAnswer(): Promise<void> {
     const { part } = this;
     if (part?.is !== "question" || this.#answer !== null) return;
-    const answer = await this.#lab.predict(part.line, { branch: WAY, position: part.position });
+    const answer = await this.#lab.predict(part.line, { branch: LESSON_BRANCH, position: part.position });
     if (this.part === part) this.#answer = answer;
   }
 
-  async #check(task: Task): Promise<void> {
+  async #checkTask(task: Task): Promise<void> {
     const { branch, position } = this.#lab.cursor;
-    const place = `${this.#run} ${branch} ${position}`;
-    if (branch === WAY || this.#checks || place === this.#checked) return;
-    this.#checks = true;
-    this.#checked = place;
-    const holds = await this.#lab.check(task.predicate, { branch, position });
-    this.#checks = false;
-    // The run may have gone on meanwhile.
-    if (!holds || this.#task !== task) return this.see();
+    const key = `${this.#run} ${branch} ${position}`;
+    if (branch === LESSON_BRANCH || this.#isChecking || key === this.#lastChecked) return;
+    this.#isChecking = true;
+    this.#lastChecked = key;
+    const isDone = await this.#lab.check(task.predicate, { branch, position });
+    this.#isChecking = false;
+    // The cursor may have moved during the check.
+    if (!isDone || this.#openTask !== task) return this.sync();
     this.#solved = true;
-    this.#phase = "why";
+    this.#phase = "explaining";
     this.#lab.wait("question", true);
     this.#plan.onresult(task, true, null);
   }

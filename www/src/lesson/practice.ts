@@ -1,27 +1,28 @@
-// A lesson's practice: a script with gaps, filled by seed. What is right is not known here; the core says it.
+// Generates practice questions from a script template and a seed. The simulator computes the answer.
 
-/** What was drawn, by the names of the gaps. */
-export type Drawn = ReadonlyMap<string, string>;
+/** The random values, by variable name. */
+export type Draw = ReadonlyMap<string, string>;
 
 export type Practice = {
-  drawn: Drawn;
-  /** The script up to the question, and the same up to where the answer shows. */
-  asked: string;
-  shown: string;
-  /** The question. */
+  draw: Draw;
+  /** The script up to the question. */
+  setup: string;
+  /** The script up to the point where the answer is visible. */
+  script: string;
+  /** The `predict` line. */
   line: string;
 };
 
 /** Fills `{a}`, `{a+1}` and `{a-b}`. */
-export const fill = (text: string, drawn: Drawn): string => text.replace(/\{(\w+(?:[+-]\w+)*)\}/g, (gap, sum: string) => {
-  const numbers = [...sum.matchAll(/(-?)(\w+)/g)].map(([, minus, name = ""]) => (minus ? -1 : 1) * Number(drawn.get(name) ?? name));
-  const value = drawn.get(sum) ?? numbers.reduce((a, b) => a + b);
-  if (Number.isNaN(value)) throw new Error(`${gap}: expected a name that is drawn, or a sum of numbers that are`);
+export const fill = (text: string, draw: Draw): string => text.replace(/\{(\w+(?:[+-]\w+)*)\}/g, (placeholder, sum: string) => {
+  const numbers = [...sum.matchAll(/(-?)(\w+)/g)].map(([, minus, name = ""]) => (minus ? -1 : 1) * Number(draw.get(name) ?? name));
+  const value = draw.get(sum) ?? numbers.reduce((a, b) => a + b);
+  if (Number.isNaN(value)) throw new Error(`${placeholder}: expected a known variable, or a sum of numeric variables`);
   return String(value);
 });
 
-/** Numbers below a limit, the same for the same seed (SplitMix32). */
-const lots = (seed: number): ((limit: number) => number) => {
+/** Returns a seeded generator of integers below a limit (SplitMix32). */
+const createRandom = (seed: number): ((limit: number) => number) => {
   let state = seed;
   return (limit) => {
     state = (state + 0x9e3779b9) | 0;
@@ -31,33 +32,33 @@ const lots = (seed: number): ((limit: number) => number) => {
   };
 };
 
-const valuesOf = (word: string): string[] => {
+const expandRange = (word: string): string[] => {
   const [, from, to] = /^(\d+)\.\.(\d+)$/.exec(word) ?? [];
   return from === undefined ? [word] : Array.from({ length: Number(to) - Number(from) + 1 }, (_, n) => String(Number(from) + n));
 };
 
-/** The situation that a seed makes of a `practice.txt`. */
-export const practiceOf = (file: string, seed: number): Practice => {
-  const lot = lots(seed);
-  const drawn = new Map<string, string>();
+/** Instantiates a `practice.txt` for a seed. */
+export const generatePractice = (file: string, seed: number): Practice => {
+  const random = createRandom(seed);
+  const draw = new Map<string, string>();
   for (const [line] of file.matchAll(/^# draw .*/gm)) {
     const [, names, words] = /^# draw ([\w ]+): (.+)/.exec(line.trim()) ?? [];
     if (!names || !words) throw new Error(`"${line}": expected "# draw NAME…: VALUE…"`);
-    let values = fill(words, drawn).split(/ +/).flatMap(valuesOf);
+    let values = fill(words, draw).split(/ +/).flatMap(expandRange);
     for (const name of names.trim().split(/ +/)) {
-      const value = values[lot(values.length)];
+      const value = values[random(values.length)];
       if (value === undefined) throw new Error(`"${line}": no value is left for ${name}`);
-      drawn.set(name, value);
+      draw.set(name, value);
       values = values.filter((other) => other !== value);
     }
   }
-  const lines = fill(file, drawn).trimEnd().split(/\r?\n/);
+  const lines = fill(file, draw).trimEnd().split(/\r?\n/);
   const line = lines.pop() ?? "";
   const until = /^predict practice .+? after (.+ within \S+)/.exec(line)?.[1];
   if (!until) throw new Error(`"${line}": expected "predict practice TERM after PREDICATE within DURATION" as the last line`);
-  const asked = `${lines.join("\n")}\n`;
-  return { drawn, asked, shown: `${asked}run until ${until}\n`, line };
+  const setup = `${lines.join("\n")}\n`;
+  return { draw, setup, script: `${setup}run until ${until}\n`, line };
 };
 
-/** A seed that is short enough to be read out in a class. */
+/** Returns a seed that is short enough to read out in class. */
 export const newSeed = (): number => 1 + Math.floor(Math.random() * 9999);

@@ -1,75 +1,73 @@
-// How far this reader has come, and what came of the questions and tasks: kept in this browser, and nowhere else.
+// The user's progress and results, stored only in this browser.
 import { type LessonId, LESSONS } from "./catalogue";
 import { PRACTICE, type Question, type Task } from "./parts";
 
 const FINISHED = "zablab.lessons";
 const RESULTS = "zablab.results";
-const PLACE = "zablab.place";
+const POSITION = "zablab.place";
 
-/** Of a question the first answer counts; a task counts once it is done; a practice counts every time. */
-export type Result = { lesson: string; kind: "question" | "task" | "practice"; part: string; well: number; tries: number; said: string };
+/** A question records the first answer, a task whether it was ever solved, and practice every attempt. */
+export type Result = { lesson: string; kind: "question" | "task" | "practice"; part: string; correct: number; tries: number; choice: string };
 
 const KINDS = { q: "question", t: "task", p: "practice" } as const;
 
-export const resultText = ({ lesson, kind, part, well, tries, said }: Result): string => [lesson, kind[0], part, well, tries, said].join(":");
+export const serializeResult = ({ lesson, kind, part, correct, tries, choice }: Result): string => [lesson, kind[0], part, correct, tries, choice].join(":");
 
-/** The other way round; null if it is none. */
-export const resultOf = (text: string): Result | null => {
-  const [, lesson, letter, part, well, tries, said = ""] = /^([\w-]+):([qtp]):([\w-]+):(\d{1,6}):(\d{1,6}):(\S*)$/.exec(text) ?? [];
-  if (!lesson || !part || Number(well) > Number(tries)) return null;
-  return { lesson, kind: KINDS[letter as keyof typeof KINDS], part, well: Number(well), tries: Number(tries), said };
+/** Parses the output of `serializeResult`, or returns null. */
+export const parseResult = (text: string): Result | null => {
+  const [, lesson, letter, part, correct, tries, choice = ""] = /^([\w-]+):([qtp]):([\w-]+):(\d{1,6}):(\d{1,6}):(\S*)$/.exec(text) ?? [];
+  if (!lesson || !part || Number(correct) > Number(tries)) return null;
+  return { lesson, kind: KINDS[letter as keyof typeof KINDS], part, correct: Number(correct), tries: Number(tries), choice };
 };
 
-/** For a browser that keeps nothing: it lasts as long as the page. */
-const unkept = new Map<string, readonly string[]>();
+/** Replaces the storage until the page is closed, if the browser refuses to write. */
+const memory = new Map<string, readonly string[]>();
 
 const read = (key: string): readonly string[] => {
   try {
-    return unkept.get(key) ?? window.localStorage.getItem(key)?.match(/\S+/g) ?? [];
+    return memory.get(key) ?? window.localStorage.getItem(key)?.match(/\S+/g) ?? [];
   } catch {
     return [];
   }
 };
 
-const write = (key: string, words: readonly string[]): void => {
+const write = (key: string, values: readonly string[]): void => {
   try {
-    window.localStorage.setItem(key, words.join(" "));
+    window.localStorage.setItem(key, values.join(" "));
   } catch {
-    unkept.set(key, words);
+    memory.set(key, values);
   }
 };
 
 export const finished = (): LessonId[] => LESSONS.filter((id) => read(FINISHED).includes(id));
-export const results = (): Result[] => read(RESULTS).flatMap((text) => resultOf(text) ?? []);
-export const forget = (): void => { for (const key of [FINISHED, RESULTS, PLACE]) write(key, []); };
+export const results = (): Result[] => read(RESULTS).flatMap((text) => parseResult(text) ?? []);
+export const clearProgress = (): void => { for (const key of [FINISHED, RESULTS, POSITION]) write(key, []); };
 
-/** The reader is at this part. */
-export const visit = (id: LessonId, part: string): void => {
-  write(PLACE, [id, part]);
+export const recordVisit = (id: LessonId, part: string): void => {
+  write(POSITION, [id, part]);
   if (part === "end") write(FINISHED, [...new Set([...finished(), id])]);
 };
 
-/** Where to go on: where one stopped, else at the next lesson that is not finished; null if all are. */
-export const nextPlace = (): { id: LessonId; address: string } | null => {
-  const [[last, part], done] = [read(PLACE), finished()];
+/** Returns the last visited part or the next unfinished lesson, or null if all are finished. */
+export const resumePoint = (): { id: LessonId; address: string } | null => {
+  const [[last, part], done] = [read(POSITION), finished()];
   const from = Math.max(0, LESSONS.findIndex((id) => id === last));
-  const id = [...LESSONS.slice(from), ...LESSONS].find((one) => !done.includes(one));
+  const id = [...LESSONS.slice(from), ...LESSONS].find((item) => !done.includes(item));
   return id ? { id, address: `#/lesson/${id}${id === last && part ? `/${part}` : ""}` } : null;
 };
 
-/** A question or a task has ended. */
-export const note = (lesson: LessonId, { name: part, is }: Question | Task, isWell: boolean, said: string | null): void => {
+export const recordResult = (lesson: LessonId, { name: part, is }: Question | Task, isCorrect: boolean, choice: string | null): void => {
   const all = results();
-  const before = all.find((one) => one.lesson === lesson && one.part === part);
-  const [kind, well] = [part === PRACTICE ? PRACTICE : is, Number(isWell)] as const;
-  if (is === "question" && said === null) return;
-  if (!before) all.push({ lesson, kind, part, well, tries: 1, said: kind === "question" && !isWell ? said ?? "" : "" });
-  else if (kind === "task") before.well ||= well;
-  else if (kind === "practice") Object.assign(before, { well: before.well + well, tries: before.tries + 1 });
-  write(RESULTS, all.map(resultText));
+  const previous = all.find((item) => item.lesson === lesson && item.part === part);
+  const [kind, correct] = [part === PRACTICE ? PRACTICE : is, Number(isCorrect)] as const;
+  if (is === "question" && choice === null) return;
+  if (!previous) all.push({ lesson, kind, part, correct, tries: 1, choice: kind === "question" && !isCorrect ? choice ?? "" : "" });
+  else if (kind === "task") previous.correct ||= correct;
+  else if (kind === "practice") Object.assign(previous, { correct: previous.correct + correct, tries: previous.tries + 1 });
+  write(RESULTS, all.map(serializeResult));
 };
 
-/** How many of a kind went well, and of how many. */
-export const scoreOf = (all: readonly Result[], kind: Result["kind"]): { well: number; tries: number } => all
-  .filter((one) => one.kind === kind)
-  .reduce((sum, { well, tries }) => ({ well: sum.well + well, tries: sum.tries + tries }), { well: 0, tries: 0 });
+/** Sums the results of item kind. */
+export const scoreOf = (all: readonly Result[], kind: Result["kind"]): { correct: number; tries: number } => all
+  .filter((item) => item.kind === kind)
+  .reduce((sum, { correct, tries }) => ({ correct: sum.correct + correct, tries: sum.tries + tries }), { correct: 0, tries: 0 });

@@ -1,40 +1,40 @@
-<!-- The line of HTML, and the link, for any part of any lesson. -->
+<!-- The embed code and the link for a step of a lesson. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
   import { cardOf, type LessonId, numberOf } from "../lesson/catalogue";
-  import { embedOf, isLocal, linkTo } from "../shell/share";
+  import { embedCode, isLoopback, linkTo } from "../ui/links";
   import Code from "./Code.svelte";
-  import type { Taught } from "./teaching";
+  import type { LoadedLesson } from "./teaching";
 
-  let { lessons }: { lessons: readonly Taught[] } = $props();
+  let { lessons }: { lessons: readonly LoadedLesson[] } = $props();
 
-  /** So many characters of a part's words name it in the list. */
-  const NAMED = 60;
+  /** The number of characters of a step's text that label it in the list. */
+  const LABEL_LENGTH = 60;
 
   let id = $state<LessonId>("ensemble");
   let at = $state(0);
   const language = $derived(currentLanguage());
-  const parts = $derived(lessons.find((one) => one.id === id)?.words[language].sections.filter(({ name }) => name !== "practice") ?? []);
+  const parts = $derived(lessons.find((item) => item.id === id)?.texts[language].sections.filter(({ name }) => name !== "practice") ?? []);
   const link = $derived(linkTo(`#/lesson/${id}${at > 0 ? `/${parts[at]?.name}` : ""}`));
 </script>
 
 <section class="ref-card" data-part="embed">
   <h2>{t("teach.embed")}</h2>
-  <p class="muted">{t("teach.embed.about")} {isLocal(window.location.hostname) ? t("teach.embed.local") : ""}</p>
+  <p class="muted">{t("teach.embed.about")} {isLoopback(window.location.hostname) ? t("teach.embed.local") : ""}</p>
   <div class="ref-two">
     <label class="field">
       {t("teach.embed.lesson")}
       <select bind:value={id} onchange={() => { at = 0; }}>
-        {#each lessons as one (one.id)}<option value={one.id}>{numberOf(one.id)}. {one.words[language].title}</option>{/each}
+        {#each lessons as item (item.id)}<option value={item.id}>{numberOf(item.id)}. {item.texts[language].title}</option>{/each}
       </select>
     </label>
     <label class="field">
       {t("teach.embed.part")}
       <select bind:value={at}>
-        {#each parts as { say }, n (n)}<option value={n}>{n + 1}. {say.replaceAll("`", "").slice(0, NAMED)}…</option>{/each}
+        {#each parts as { body }, n (n)}<option value={n}>{n + 1}. {body.replaceAll("`", "").slice(0, LABEL_LENGTH)}…</option>{/each}
       </select>
     </label>
-    <Code name="HTML" code={embedOf(link, cardOf(id).title[language], language)} wraps />
+    <Code name="HTML" code={embedCode(link, cardOf(id).title[language], language, "servers")} wraps />
     <Code name={t("teach.embed.link")} code={link.replace("#", `?lang=${language}#`)} wraps />
   </div>
 </section>

@@ -1,18 +1,18 @@
-<!-- The words of the course, in English with the Chinese beside them. A key is `lesson/word`. -->
+<!-- The course's terms in English and Chinese. Each key has the form `lesson/term`. -->
 <script lang="ts">
   import { currentLanguage } from "../i18n/t.svelte";
   import { isLesson } from "../lesson/catalogue";
   import LessonLink from "./LessonLink.svelte";
   import Search from "./Search.svelte";
-  import { allWordsOf, matches, type Text } from "./texts";
+  import { searchableText, matches, type Article } from "./texts";
 
-  let { texts }: { texts: Text[] } = $props();
+  let { texts }: { texts: Article[] } = $props();
 
-  let sought = $state("");
-  const found = $derived(texts.filter((text) => matches(sought, ...allWordsOf(text))));
+  let query = $state("");
+  const found = $derived(texts.filter((text) => matches(query, ...searchableText(text))));
 </script>
 
-<Search bind:sought found={found.length} all={texts.length} />
+<Search bind:query found={found.length} all={texts.length} />
 <div class="ref-card" style:--ref-first="1.1fr" hidden={found.length === 0}>
   <dl>
     {#each found as text (text.key)}

@@ -1,14 +1,15 @@
-<!-- One sheet for students: the rules on its front, exercises on its back. -->
+<!-- A printable sheet with the rules on the front and exercises on the back. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import { linkTo } from "../shell/share";
-  import { textsOf } from "./texts";
+  import { linkTo } from "../ui/links";
+  import type { Article } from "./texts";
   import WriteFigure from "./WriteFigure.svelte";
+
+  let { summary, exercises }: { summary: Article[]; exercises: Article[] } = $props();
 
   const language = $derived(currentLanguage());
 </script>
 
-{#await Promise.all([textsOf("summary"), textsOf("exercises")]) then [summary, exercises]}
   <p><button class="button primary" onclick={() => window.print()}>{t("handout.print")}</button></p>
   <article class="ref-card" data-theme="light">
     <h2>{t("handout.rules")}</h2>
@@ -22,16 +23,15 @@
     <div class="head"><h2>{t("handout.exercises")}</h2><span>{t("handout.name")}</span></div>
     <ol>{#each exercises as text (text.key)}<li>{text[language].title}</li>{/each}</ol>
   </article>
-{/await}
 
 <style>
   article { max-width: 52rem; color: var(--text); overflow-wrap: anywhere; }
   h3 { font-size: 1.05em; }
-  .rules { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(17rem, 100%), 1fr)); gap: 18px 28px; margin-block: 24px; }
+  .rules { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(17rem, 100%), 1fr)); gap: 1.125rem 1.75rem; margin-block: 1.5rem; }
   .head { display: grid; grid-template-columns: 1fr 1fr; }
   .head span, li { border-bottom: 1px solid var(--line); }
   ol { padding-inline-start: 1.5em; }
-  li { min-height: 27mm; padding-block: 8px; break-inside: avoid; }
+  li { min-height: 27mm; padding-block: 0.5rem; break-inside: avoid; }
 
   @media print {
     @page { margin: 16mm; }

@@ -1,4 +1,4 @@
-<!-- A link to a lesson or to a part of it: its number, and with `titled` its question. -->
+<!-- A link to a lesson or one of its parts. `titled` adds the title to the number. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
   import { cardOf, type LessonId, numberOf } from "../lesson/catalogue";

@@ -1,13 +1,13 @@
-<!-- Each recipe: how it works and fails, beside the lines that bear the failure. -->
+<!-- Each recipe's design and failure modes, beside the code that handles them. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import Words from "../lesson/Words.svelte";
+  import RichText from "../lesson/RichText.svelte";
   import Code from "./Code.svelte";
   import LessonLink from "./LessonLink.svelte";
-  import { LIBRARIES, linesOf, SHOWN } from "./recipes";
-  import type { Text } from "./texts";
+  import { LIBRARIES, excerptOf, EXAMPLES } from "./recipes";
+  import type { Article } from "./texts";
 
-  let { texts }: { texts: Text[] } = $props();
+  let { texts }: { texts: Article[] } = $props();
 
   const PARTS = [0, 1, 2, 3] as const;
   let library = $state.raw<(typeof LIBRARIES)[number]>(LIBRARIES[0]);
@@ -15,39 +15,39 @@
 
 <div class="choice">
   <div class="segment" role="group" aria-label={t("recipe.library")}>
-    {#each LIBRARIES as one (one.name)}
-      <button aria-pressed={one === library} onclick={() => { library = one; }}>{one.name}</button>
+    {#each LIBRARIES as item (item.name)}
+      <button aria-pressed={item === library} onclick={() => { library = item; }}>{item.name}</button>
     {/each}
   </div>
 </div>
 {#each texts as text (text.key)}
   {@const { title, paragraphs } = text[currentLanguage()]}
-  {@const shown = SHOWN[text.key]}
+  {@const example = EXAMPLES[text.key]}
   <section class="ref-card">
     <h2>{title}</h2>
     <div class="ref-two">
       <div>
         {#each PARTS as part (part)}
           <h3>{t(`recipe.part.${part}`)}</h3>
-          <p><Words text={paragraphs[part] ?? ""} /></p>
+          <p><RichText text={paragraphs[part] ?? ""} /></p>
         {/each}
-        {#if shown}
+        {#if example}
           <div class="ref-links">
-            <LessonLink id={shown.lesson} titled />
-            <a href="#/scenario/{shown.scenario}">{t("scenario.name", { id: shown.scenario })}</a>
+            <LessonLink id={example.lesson} titled />
+            <a href="#/scenario/{example.scenario}">{t("scenario.name", { id: example.scenario })}</a>
           </div>
         {/if}
       </div>
-      <Code name={library.file} code={linesOf(library.program, text.key)} />
+      <Code name={library.file} code={excerptOf(library.program, text.key)} />
     </div>
   </section>
 {/each}
 
 <style>
-  .choice { position: sticky; z-index: 1; top: 0; margin-block: -8px; padding-block: 8px; background: var(--bg); }
-  p { margin-bottom: 12px; }
+  .choice { position: sticky; z-index: 1; top: 0; margin-block: -0.5rem; padding-block: 0.5rem; background: var(--bg); }
+  p { margin-bottom: 0.75rem; }
 
-  /* No line of the programs is cut off. */
+  /* Wide enough for the longest line of code. */
   @media (width >= 60em) {
     section .ref-two { grid-template-columns: 1fr minmax(35rem, 1fr); }
   }

@@ -1,28 +1,30 @@
-<!-- The teacher's kit. -->
+<!-- Material for teachers: class plans, embed codes, misconceptions and discussion questions. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
   import { isLesson } from "../lesson/catalogue";
   import EmbedLine from "./EmbedLine.svelte";
   import LessonLink from "./LessonLink.svelte";
-  import { allLessons, curesOf, ORDERS } from "./teaching";
-  import { textsOf } from "./texts";
+  import { CLASS_PLANS, correctionsOf, type LoadedLesson } from "./teaching";
+  import type { Article } from "./texts";
 
-  const all = Promise.all([allLessons(), textsOf("misconceptions"), textsOf("discussion"), textsOf("exercises")]);
+  type Props = { lessons: LoadedLesson[]; misconceptions: Article[]; discussion: Article[]; exercises: Article[] };
+  let { lessons, misconceptions, discussion, exercises }: Props = $props();
+
   const language = $derived(currentLanguage());
 </script>
 
 <div class="ref-two">
-  {#each ORDERS as { minutes, steps }, n (minutes)}
+  {#each CLASS_PLANS as { minutes, steps }, n (minutes)}
     <div class="column">
       <section class="ref-card">
         <h2>{t("teach.order", { minutes })}</h2>
         <table>
           <thead><tr><th>{t("teach.minutes")}</th><th>{t("teach.what")}</th></tr></thead>
           <tbody>
-            {#each steps as { from, to, how, lesson } (from)}
+            {#each steps as { from, to, activity, lesson } (from)}
               <tr>
                 <td>{from}–{to}</td>
-                <td>{#if lesson}<LessonLink id={lesson} titled /><br />{/if}<span class:muted={lesson}>{t(`teach.step.${how}`)}</span></td>
+                <td>{#if lesson}<LessonLink id={lesson} titled /><br />{/if}<span class:muted={lesson}>{t(`teach.step.${activity}`)}</span></td>
               </tr>
             {/each}
           </tbody>
@@ -39,7 +41,6 @@
   {/each}
 </div>
 
-{#await all then [lessons, misconceptions, discussion, exercises]}
   <EmbedLine {lessons} />
 
   <section class="ref-card" data-part="misconceptions">
@@ -51,7 +52,7 @@
           <dt>{t("teach.quote", { text: text[language].title })}</dt>
           <dd>
             {text[language].paragraphs[0]}
-            <div class="ref-links">{#each curesOf(lessons, Number(text.key)) as cure (cure.id)}<LessonLink {...cure} />{/each}</div>
+            <div class="ref-links">{#each correctionsOf(lessons, Number(text.key)) as link (link.id)}<LessonLink {...link} />{/each}</div>
           </dd>
         </div>
       {/each}
@@ -82,12 +83,11 @@
       {/each}
     </dl>
   </section>
-{/await}
 
 <style>
-  .column { display: grid; gap: 20px; }
+  .column { display: grid; gap: 1.25rem; }
   table { width: 100%; border-collapse: collapse; }
   th { color: var(--muted); font-size: var(--t-14); text-align: start; }
-  td { padding-block: 6px; border-top: 1px solid var(--hair); vertical-align: top; }
-  tr > :first-child { padding-inline-end: 16px; white-space: nowrap; }
+  td { padding-block: 0.375rem; border-top: 1px solid var(--hair); vertical-align: top; }
+  tr > :first-child { padding-inline-end: 1rem; white-space: nowrap; }
 </style>

@@ -1,9 +1,9 @@
-<!-- The way of a write, in one colour, for paper. -->
+<!-- A monochrome sequence diagram of a write, for printing. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
 
   const LINES = ["client", "leader", "follower", "follower"] as const;
-  /** From a time on a line to a time on another. */
+  /** Send time, sender's line, arrival time, receiver's line and label. */
   const ARROWS = [
     [100, 0, 135, 1, "create"], [150, 1, 215, 2, "PROPOSAL"], [150, 1, 215, 3, ""], [290, 2, 345, 1, "ACK"],
     [385, 1, 420, 0, "OK"], [385, 1, 450, 2, "COMMIT"], [385, 1, 450, 3, ""], [520, 3, 590, 1, "ACK"],

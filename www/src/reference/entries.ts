@@ -1,32 +1,30 @@
-// The index. An entry names a scenario and how to know its moment in the core's frames, so no number of a step can go stale.
+// The index. An entry finds its step by a predicate over frames, so it has no step number to go stale.
 import type { Frame, ServerFrame, LogEntryState, ZnodeFrame } from "../core/types";
 import { isKey, t } from "../i18n/t.svelte";
+import type { Target } from "../inspector/targets";
 import type { Selection } from "../model/picture";
-import type { Tab } from "../shell/tabs";
 
 export type Entry = {
-  /** As in an address: `packet.SYNC`. */
+  /** The last segment of the entry's URL, such as `packet.SYNC`. */
   key: string;
   name: string;
   scenario: string;
-  /** The search begins at this mark; without one, where the scenario opens. */
+  /** The search begins at this mark, or else where the scenario opens. */
   mark: string | undefined;
-  tab: Tab;
-  /** The znode that has it. */
-  path?: string;
-  /** What is to be selected; undefined if this is not the frame. */
+  tab: Target;
+  /** Returns the selection to make, or undefined if the frame does not show the entry. */
   find: (frame: Frame) => Selection | undefined;
 };
 
-/** Entries of one kind with these names, which a place (`zb-4`, `zb-4/sync`) shows. */
-const entries = (kind: string, tab: Tab, find: (frame: Frame, name: string) => Selection | undefined) =>
-  (place: string, ...names: string[]): Entry[] => names.map((name) => {
-    const [scenario = "", mark] = place.split("/");
+/** Returns a factory for the entries of one kind that a route (`zb-4`, `zb-4/sync`) shows. */
+const entries = (kind: string, tab: Target, find: (frame: Frame, name: string) => Selection | undefined) =>
+  (route: string, ...names: string[]): Entry[] => names.map((name) => {
+    const [scenario = "", mark] = route.split("/");
     return { key: `${kind}.${name.replace(" ", "-")}`, name, scenario, mark, tab, find: (frame) => find(frame, name) };
   });
 
 const server = (is: (server: ServerFrame, name: string) => boolean) => (frame: Frame, name: string): Selection | undefined => {
-  const found = frame.servers.find((one) => is(one, name));
+  const found = frame.servers.find((item) => is(item, name));
   return found && { kind: "server", sid: found.sid };
 };
 
@@ -35,9 +33,9 @@ const hostOf = (host: string | undefined): Selection => {
   return host.startsWith("s") ? { kind: "server", sid: Number(host.slice(1)) } : { kind: "client", host };
 };
 
-/** By the code of a beat, or the name of an event or a fault. */
-const told = (what: string) => (frame: Frame): Selection | undefined => {
-  const found = frame.told.find((one) => ("event" in one ? one.event === what || what in one : one.tells === what));
+/** Matches a narration key, an event name or a fault name. */
+const narrated = (kind: string) => (frame: Frame): Selection | undefined => {
+  const found = frame.told.find((item) => ("event" in item ? item.event === kind || kind in item : item.tells === kind));
   return found && hostOf(found.host);
 };
 
@@ -47,18 +45,18 @@ const packets = entries("packet", "message", ({ sent }, name) => {
 });
 const roles = entries("state", "server", server(({ up }, name) => (up?.role.toUpperCase() ?? "DOWN") === name));
 const phases = entries("phase", "server", server(({ up }, name) => up?.phase.toUpperCase() === name));
-const records: (place: string, ...names: LogEntryState[]) => Entry[] =
+const records: (route: string, ...names: LogEntryState[]) => Entry[] =
   entries("record", "log", server(({ log }, name) => log.at(-1)?.state === name));
 const clients = entries("client", "clients", (frame, name) =>
   hostOf(frame.clients.find(({ state }) => state.toUpperCase() === name)?.host) ?? undefined);
 const errors = entries("error", "clients", (frame, name) =>
   hostOf(frame.clients.find(({ done }) => done.some(({ result }) => result === name))?.host) ?? undefined);
 const events = entries("event", "clients", (frame, name) =>
-  hostOf(frame.told.find((one) => "event" in one && one.event === "ClientNotified" && one["kind"] === name)?.host) ?? undefined);
-const file = (place: string, name: string, tells: string, tab: Tab): Entry[] => entries("file", tab, told(tells))(place, name);
-const fields = (place: string, path: string, is: (znode: ZnodeFrame) => boolean, ...names: string[]): Entry[] => {
-  const find = ({ trees }: Frame) => (trees.some(({ znodes }) => znodes.some((one) => one.path === path && is(one))) ? null : undefined);
-  return entries("field", "tree", find)(place, ...names).map((entry) => ({ ...entry, path }));
+  hostOf(frame.told.find((item) => "event" in item && item.event === "ClientNotified" && item["kind"] === name)?.host) ?? undefined);
+const file = (route: string, name: string, key: string, tab: Target): Entry[] => entries("file", tab, narrated(key))(route, name);
+const fields = (route: string, path: string, is: (znode: ZnodeFrame) => boolean, ...names: string[]): Entry[] => {
+  const find = ({ trees }: Frame) => (trees.some(({ znodes }) => znodes.some((item) => item.path === path && is(item))) ? ({ kind: "znode", path } as const) : undefined);
+  return entries("field", "tree", find)(route, ...names);
 };
 
 export const INDEX = {
@@ -82,13 +80,13 @@ export const INDEX = {
   servers: [
     roles("el-6", "LOOKING", "FOLLOWING", "LEADING"), roles("sy-6-b/start", "OBSERVING"), roles("av-8", "SETTLING"), roles("fa-6", "DOWN"),
     roles("se-1-b/start", "STANDALONE"),
-    entries("state", "server", told("halted.sync"))("fa-5", "HALTED"),
+    entries("state", "server", narrated("halted.sync"))("fa-5", "HALTED"),
     entries("state", "server", server(({ up }) => up?.read_only === true))("av-3-b", "read-only"),
     phases("zb-2", "ELECTION", "DISCOVERY", "SYNCHRONIZATION", "BROADCAST"),
   ].flat(),
   records: [
-    records("pk-1", "memory", "disk", "acked", "applied"), entries("record", "log", told("committed"))("pk-1", "committed"),
-    entries("record", "log", told("Truncated"))("sy-3", "truncated"), records("fa-2", "torn"), records("sy-2-b", "snapshot"),
+    records("pk-1", "memory", "disk", "acked", "applied"), entries("record", "log", narrated("committed"))("pk-1", "committed"),
+    entries("record", "log", narrated("Truncated"))("sy-3", "truncated"), records("fa-2", "torn"), records("sy-2-b", "snapshot"),
   ].flat(),
   clients: [clients("se-1", "CONNECTED"), clients("se-2", "DISCONNECTED", "EXPIRED"), clients("dm-1", "CLOSED")].flat(),
   events: events("wa-1", "NodeCreated", "NodeDataChanged", "NodeChildrenChanged", "NodeDeleted"),
@@ -116,9 +114,8 @@ export const ENTRIES: readonly Entry[] = Object.values(INDEX).flat();
 
 export const addressOf = ({ scenario, key }: Entry): string => `#/scenario/${scenario}/${key}`;
 
-/** What the lab has words for already is said in those. The bundles `reference`, `protocol` and `pieces` must be loaded. */
-export function wordsOfEntry({ key, name }: Entry): { name: string; means: string } {
-  const said = (...keys: string[]): string => keys.filter(isKey).map((one) => t(one))[0] ?? "";
-  if (key.startsWith("record.")) return { name: said(`pieces.tile.${name}`), means: said(`pieces.tile.${name}.is`) };
-  return { name, means: said(`index.${key}`, `packet.${name}`) };
+/** Returns an entry's name and definition. The bundle `reference` must be loaded. */
+export function describeEntry({ key, name }: Entry): { name: string; definition: string } {
+  const message = (...keys: string[]): string | undefined => keys.filter(isKey).map((found) => t(found))[0];
+  return { name: message(`index.${key}.name`) ?? name, definition: message(`index.${key}`, `packet.${name}`) ?? "" };
 }

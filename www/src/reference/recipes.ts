@@ -1,4 +1,4 @@
-// The recipes, with their lines as the tested programs have them.
+// The recipes' code, excerpted from the programs that the process tests run.
 import java from "../../../tests/process/Production.java?raw";
 import python from "../../../tests/process/production.py?raw";
 import type { LessonId } from "../lesson/catalogue";
@@ -8,8 +8,8 @@ export const LIBRARIES = [
   { name: "Curator (Java)", file: "tests/process/Production.java", program: java },
 ] as const;
 
-/** Where each can be watched, by its key in texts/. */
-export const SHOWN: { readonly [recipe: string]: { lesson: LessonId; scenario: string } } = {
+/** The lesson and the scenario that show each recipe, by its key in `texts/`. */
+export const EXAMPLES: { readonly [recipe: string]: { lesson: LessonId; scenario: string } } = {
   lock: { lesson: "locks", scenario: "rc-7-e" },
   fence: { lesson: "fencing", scenario: "rc-3-b" },
   create: { lesson: "lost-answer", scenario: "rc-7-c" },
@@ -19,9 +19,9 @@ export const SHOWN: { readonly [recipe: string]: { lesson: LessonId; scenario: s
   naming: { lesson: "recipes", scenario: "rc-2" },
 };
 
-/** What stands between the comments `shown: NAME` and `end`, without their indentation. */
-export function linesOf(program: string, recipe: string): string {
+/** Returns the lines between the comments `shown: NAME` and `end`, dedented. */
+export function excerptOf(program: string, recipe: string): string {
   const [, indent = "", lines] = new RegExp(`^( *)(?:#|//) shown: ${recipe}$([^]*?)^ *(?:#|//) end$`, "m").exec(program) ?? [];
-  if (!lines) throw new Error(`the program has no lines "shown: ${recipe}"`);
+  if (!lines) throw new Error(`the program has no excerpt marked "shown: ${recipe}"`);
   return lines.replaceAll(`\n${indent}`, "\n").trim();
 }

@@ -1,8 +1,9 @@
-// The scripts of lessons/ that are no lesson themselves, by the lesson that each belongs to.
+// The scenarios: scripts in `lessons/` that are not lessons, grouped by their related lesson.
 import type { LessonId } from "../lesson/catalogue";
+import type { StageView } from "../ui/views";
 
-/** `av-4-b` is lessons/av-4/script-b.txt. After a slash stands the mark at which it opens; else it opens after its start-up. */
-const PLACES: { readonly [L in LessonId]: readonly string[] } = {
+/** `av-4-b` is lessons/av-4/script-b.txt. A scenario opens at the mark after the slash, or else after its start-up. */
+const SCENARIOS_BY_LESSON: { readonly [L in LessonId]: readonly string[] } = {
   "ensemble": ["av-2", "av-9", "av-9-b/first", "se-1-b"],
   "el-1": ["el-5", "el-5-b/crash", "el-6", "el-6-b", "el-7", "el-7-b", "el-7-c", "fa-9/wrong"],
   "zb-3": ["pk-1/write", "av-8/slow", "av-8-b/slow"],
@@ -48,20 +49,23 @@ const PLACES: { readonly [L in LessonId]: readonly string[] } = {
 
 export type Scenario = { id: string; lesson: LessonId; mark: string | undefined };
 
-export const SCENARIOS: readonly Scenario[] = Object.entries(PLACES).flatMap(([lesson, places]) => places.map((place) => {
-  const [id = "", mark] = place.split("/");
+export const SCENARIOS: readonly Scenario[] = Object.entries(SCENARIOS_BY_LESSON).flatMap(([lesson, routes]) => routes.map((route) => {
+  const [id = "", mark] = route.split("/");
   return { id, lesson: lesson as LessonId, mark };
 }));
 
-/** Fifty clients do not fit on the stage. These are for the simulator, and each has a variant with five. */
-export const isCrowd = (id: string): boolean => id === "rc-6" || id === "rc-7";
+/** Fifty clients do not fit on the stage. These run only in the command-line simulator. */
+export const hasTooManyClients = (id: string): boolean => id === "rc-6" || id === "rc-7";
 
 export const fileOf = (id: string): string => id.replace(/^(\w+-\d+)(-\w)?$/, "lessons/$1/script$2.txt");
 
 export const commandOf = (id: string): string => `zablab-sim run ${fileOf(id)}`;
 
-export const scenariosOf = (lesson: LessonId): string[] => SCENARIOS.filter((one) => one.lesson === lesson).map(({ id }) => id);
+export const scenariosOf = (lesson: LessonId): string[] => SCENARIOS.filter((item) => item.lesson === lesson).map(({ id }) => id);
 
-/** Whether its script has `given bug`, for lists, which do not load the scripts. */
+/** Returns true if the script has `given bug`. Lists use this instead of loading the scripts. */
 export const hasBug = (id: string): boolean =>
   /^bg-\d+$/.test(id) || ["av-4-b", "bg-18-b", "el-9-b", "fa-1-c", "fa-10-b", "px-6", "px-8"].includes(id);
+
+/** Returns the view that shows a scenario's subject: the tree for znodes, watches and recipes. */
+export const viewOf = (id: string): StageView => (/^(dm|rc|wa)-/.test(id) ? "data" : "servers");

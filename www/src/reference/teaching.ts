@@ -1,7 +1,7 @@
-// Running orders for a class, and where the lessons cure a misconception.
-import { type LessonId, LESSONS, type LessonWords, wordsOf } from "../lesson/catalogue";
+// Class plans, and the lesson steps that correct each misconception.
+import { type LessonId, LESSONS, type LessonTexts, loadTexts } from "../lesson/catalogue";
 
-type Step = [minutes: number, how: "open" | "together" | "pairs" | "pause" | "four" | "eight" | "close", lesson?: LessonId];
+type Step = [minutes: number, activity: "open" | "together" | "pairs" | "pause" | "four" | "eight" | "close", lesson?: LessonId];
 
 const BEGINNING: Step[] = [[3, "open"], [8, "together", "ensemble"], [8, "together", "el-1"], [8, "pairs", "zb-3"]];
 const STEPS: Step[][] = [
@@ -12,19 +12,19 @@ const STEPS: Step[][] = [
   ],
 ];
 
-export const ORDERS = STEPS.map((all) => {
+export const CLASS_PLANS = STEPS.map((all) => {
   let minutes = 0;
-  const steps = all.map(([takes, how, lesson]) => ({ from: minutes, to: minutes += takes, how, lesson }));
+  const steps = all.map(([duration, activity, lesson]) => ({ from: minutes, to: minutes += duration, activity, lesson }));
   return { minutes, steps };
 });
 
-export type Taught = { id: LessonId; words: LessonWords };
+export type LoadedLesson = { id: LessonId; texts: LessonTexts };
 
-export const allLessons = (): Promise<Taught[]> => Promise.all(LESSONS.map(async (id) => ({ id, words: await wordsOf(id) })));
+export const loadAllLessons = (): Promise<LoadedLesson[]> => Promise.all(LESSONS.map(async (id) => ({ id, texts: await loadTexts(id) })));
 
-/** In each lesson the first section with `@cures` and this number. */
-export const curesOf = (lessons: readonly Taught[], misconception: number): { id: LessonId; part: string }[] =>
-  lessons.flatMap(({ id, words }) => {
-    const section = words.en.sections.find(({ cures }) => cures.includes(misconception));
+/** Returns each lesson's first section that corrects a misconception. */
+export const correctionsOf = (lessons: readonly LoadedLesson[], misconception: number): { id: LessonId; part: string }[] =>
+  lessons.flatMap(({ id, texts }) => {
+    const section = texts.en.sections.find(({ corrects }) => corrects.includes(misconception));
     return section ? [{ id, part: section.name }] : [];
   });

@@ -1,14 +1,14 @@
-// The longer texts of these pages. A file of texts/ is a list of `## key: title`, each with its paragraphs.
+// Loads the reference pages' prose. A file in `texts/` is a list of articles, each headed `## key: title`.
 import type { Language } from "../i18n/language";
 
 export const TEXTS = ["scenarios", "glossary", "recipes", "misconceptions", "discussion", "exercises", "summary"] as const;
 
-export type Words = { title: string; paragraphs: string[] };
-export type Text = { key: string } & Record<Language, Words>;
+export type Content = { title: string; paragraphs: string[] };
+export type Article = { key: string } & Record<Language, Content>;
 
 const files = import.meta.glob<string>("./texts/*/*.md", { query: "?raw", import: "default" });
 
-async function read(name: string, language: Language): Promise<Map<string, Words>> {
+async function read(name: string, language: Language): Promise<Map<string, Content>> {
   const file = await files[`./texts/${language}/${name}.md`]?.() ?? "";
   return new Map(file.split(/^## /m).slice(1).map((part) => {
     const [head = "", ...paragraphs] = part.trim().split(/[\r\n]+/);
@@ -18,8 +18,8 @@ async function read(name: string, language: Language): Promise<Map<string, Words
   }));
 }
 
-/** In both languages, so that a search finds either, and a change of language needs no wait. */
-export async function textsOf(name: (typeof TEXTS)[number]): Promise<Text[]> {
+/** Loads both languages, so that a search matches either and a language change is instant. */
+export async function loadArticles(name: (typeof TEXTS)[number]): Promise<Article[]> {
   const [english, chinese] = await Promise.all([read(name, "en"), read(name, "zh-CN")]);
   return [...new Set([...english.keys(), ...chinese.keys()])].map((key) => {
     const [en, zh] = [english.get(key), chinese.get(key)];
@@ -28,8 +28,8 @@ export async function textsOf(name: (typeof TEXTS)[number]): Promise<Text[]> {
   });
 }
 
-/** True if each word that is sought is in one of the texts. */
-export const matches = (sought: string, ...texts: string[]): boolean =>
-  sought.toLowerCase().split(/\s+/).every((word) => texts.some((text) => text.toLowerCase().includes(word)));
+/** Returns true if every word of the query occurs in one of the texts. */
+export const matches = (query: string, ...texts: string[]): boolean =>
+  query.toLowerCase().split(/\s+/).every((word) => texts.some((text) => text.toLowerCase().includes(word)));
 
-export const allWordsOf = (text: Text): string[] => [text.en, text["zh-CN"]].flatMap(({ title, paragraphs }) => [title, ...paragraphs]);
+export const searchableText = (text: Article): string[] => [text.en, text["zh-CN"]].flatMap(({ title, paragraphs }) => [title, ...paragraphs]);

@@ -1,4 +1,4 @@
-// The scripts about what clients see and do.
+// The scenario scripts about the data model, recipes, sessions and watches.
 export default import.meta.glob<string>("./lessons/{dm,rc,se,wa}-*/script*.txt", {
   base: "../../../..", query: "?raw", import: "default", eager: true,
 });
