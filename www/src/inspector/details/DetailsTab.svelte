@@ -1,0 +1,128 @@
+<!-- The selection in detail, followed by the sections about the whole ensemble that relate to it. -->
+<script lang="ts">
+  import { t } from "../../i18n/t.svelte";
+  import type { LabApi } from "../../model/api";
+  import Icon from "../../ui/Icon.svelte";
+  import Lazy from "../../ui/Lazy.svelte";
+  import { serverName } from "../names";
+  import { getPanel } from "../navigation";
+  import Section from "../Section.svelte";
+  import { sharedSections } from "../targets";
+  import AllLogs from "./AllLogs.svelte";
+  import AllSessions from "./AllSessions.svelte";
+  import AllVotes from "./AllVotes.svelte";
+  import AllWatches from "./AllWatches.svelte";
+  import Ballots from "./Ballots.svelte";
+  import ClientDetails from "./ClientDetails.svelte";
+  import Heading from "./Heading.svelte";
+  import MessageDetails from "./MessageDetails.svelte";
+  import MessageList from "./MessageList.svelte";
+  import NetworkDetails from "./NetworkDetails.svelte";
+  import ProcessDetails from "./ProcessDetails.svelte";
+  import ServerDetails from "./ServerDetails.svelte";
+
+  let { lab }: { lab: LabApi } = $props();
+
+  const panel = getPanel();
+  const selection = $derived(lab.selection);
+  const servers = $derived(lab.picture?.servers ?? []);
+  const clients = $derived(lab.picture?.clients ?? []);
+  const ensemble = $derived(lab.picture?.ensemble);
+  const isPaxos = $derived(servers.some(({ paxos }) => paxos));
+  const server = $derived(selection?.kind === "server" ? servers.find(({ sid }) => sid === selection.sid) : undefined);
+  const client = $derived(selection?.kind === "client" ? clients.find(({ host }) => host === selection.host) : undefined);
+  const shared = $derived(sharedSections(selection, isPaxos));
+  const overviewTitle = $derived(isPaxos ? "Paxos" : t("inspector.ensemble"));
+
+  const isElecting = $derived(servers.some(({ up }) => up?.role === "Looking"));
+  const hasSessions = $derived(clients.some(({ session }) => session !== null));
+  const watchCount = $derived(clients.reduce((sum, { watches }) => sum + watches.length, 0));
+  const messages = $derived(
+    lab.picture?.flights.filter(({ flight: { from, to }, lost }) => {
+      if (selection?.kind !== "way") return !lost;
+      return !lost && [from, to].every((host) => host === selection.a || host === selection.b);
+    }) ?? [],
+  );
+
+  const selectionKey = $derived(JSON.stringify(selection));
+  $effect.pre(() => {
+    void selectionKey;
+    panel()?.scrollTo({ top: 0 });
+  });
+
+  function showOverview(): void {
+    lab.select(null);
+    panel()?.focus({ preventScroll: true });
+  }
+</script>
+
+<div class="details">
+  {#if selection}
+    <button type="button" class="inspector-link back" onclick={showOverview}><Icon name="back" size={12} />{overviewTitle}</button>
+  {/if}
+
+  {#if server?.paxos}
+    <ProcessDetails {lab} {server} paxos={server.paxos} />
+  {:else if server}
+    <ServerDetails {lab} {server} />
+  {:else if client}
+    <ClientDetails {lab} {client} />
+  {:else if selection?.kind === "flight"}
+    <MessageDetails {lab} id={selection.id} />
+  {:else if selection?.kind === "way" || selection?.kind === "partition"}
+    <NetworkDetails {lab} link={selection.kind === "way" ? selection : null} />
+  {:else if selection?.kind === "znode"}
+    {@const { path } = selection}
+    <Lazy load={() => import("../../data/ZnodeDetails.svelte")}>
+      {#snippet children({ default: ZnodeDetails })}<ZnodeDetails {lab} {path} />{/snippet}
+    </Lazy>
+  {:else}
+    <Heading
+      title={overviewTitle}
+      facts={[
+        ensemble && t("inspector.ensemble.up", { up: ensemble.up, voters: ensemble.voters, quorum: ensemble.quorum }),
+        ensemble?.phase === "broadcast" && ensemble.leader !== null && t("inspector.events.leads", { server: serverName(ensemble.leader) }),
+      ]}
+    />
+  {/if}
+
+  {#if shared.includes("logs")}
+    <Section id="logs" title={t("inspector.log.all")} openByDefault={!selection}><AllLogs {lab} /></Section>
+  {/if}
+  {#if shared.includes("votes")}
+    <Section id="votes" title={t("inspector.votes")} openByDefault={isElecting}><AllVotes {lab} /></Section>
+  {/if}
+  {#if shared.includes("ballots")}
+    <Section id="ballots" title={t("inspector.ballots")}><Ballots {lab} /></Section>
+  {/if}
+  {#if shared.includes("sessions")}
+    <Section id="sessions" title={t("inspector.sessions.all")} openByDefault={!selection && hasSessions}><AllSessions {lab} /></Section>
+  {/if}
+  {#if shared.includes("watches")}
+    <Section id="watches" title={t("inspector.watches.all")} summary={String(watchCount)} openByDefault={!selection && watchCount > 0}>
+      <AllWatches {lab} />
+    </Section>
+  {/if}
+  {#if shared.includes("messages")}
+    <Section id="messages" title={t("inspector.messages")} summary={String(messages.length)} openByDefault={!server && !client}>
+      <MessageList {lab} {messages} />
+    </Section>
+  {/if}
+</div>
+
+<style>
+  .details {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.625rem;
+  }
+
+  .back {
+    display: flex;
+    align-items: center;
+    gap: 0.125rem;
+    margin: -0.75rem 0 -0.625rem -0.1875rem;
+    color: var(--muted);
+    font-size: var(--t-12);
+  }
+</style>

@@ -1,0 +1,178 @@
+<!-- The events up to the cursor, grouped by phase. The current step is a marker, because the caption describes it. -->
+<script lang="ts">
+  import { t } from "../../i18n/t.svelte";
+  import type { LabApi } from "../../model/api";
+  import { called, serverHost } from "../../model/hosts";
+  import { epochLook } from "../../pieces/epoch";
+  import { formatDuration } from "../names";
+  import { getPanel, goTo, hasModifier } from "../navigation";
+  import { type EventGroup, groupsAt } from "./groups";
+  import PhaseGroup from "./PhaseGroup.svelte";
+  import { eventRow } from "./text";
+
+  let { lab }: { lab: LabApi } = $props();
+
+  const GROUPS_PER_PAGE = 30;
+  /** The number of recent phases that are open by default. */
+  const OPEN_GROUPS = 4;
+  const COLORS: Partial<Record<EventGroup["phase"], string>> = {
+    election: "m-election",
+    sync: "m-sync",
+    idle: "line",
+    prepare: "m-sync",
+    accept: "m-broadcast",
+    chosen: "ok",
+  };
+
+  const panel = getPanel();
+  let list = $state<HTMLElement>();
+  let marker = $state<HTMLElement>();
+  let pages = $state(1);
+
+  const record = $derived(lab.course?.record);
+  const frame = $derived(lab.picture?.frame);
+  const servers = $derived(lab.picture?.servers ?? []);
+  const moment = $derived(lab.picture?.moment);
+  const current = $derived(moment?.position ?? 0);
+  const details = $derived(record && moment ? eventRow(record, moment).details : []);
+  const groups = $derived(frame ? groupsAt(lab.phases, frame) : []);
+  const shown = $derived(groups.slice(-pages * GROUPS_PER_PAGE));
+
+  function colorOf({ phase, epoch }: EventGroup): string {
+    return `var(--${phase === "broadcast" ? epochLook(epoch ?? 0).fill : (COLORS[phase] ?? "danger")})`;
+  }
+
+  function titleOf({ phase, epoch }: EventGroup): string {
+    const name = t(`inspector.phase.${phase}`);
+    return epoch ? `${name} · ${t("inspector.epoch", { epoch: String(epoch) })}` : name;
+  }
+
+  function summaryOf({ phase, leader, duration_us }: EventGroup): string {
+    if (phase !== "broadcast" || leader === null) return formatDuration(duration_us);
+    return t("inspector.events.leads", { server: called(serverHost(leader), servers) });
+  }
+
+  /** The clicked row turns into the marker, so the marker takes the focus. */
+  function seek(position: number): void {
+    marker?.focus({ preventScroll: true });
+    following = true;
+    goTo(lab, position);
+  }
+
+  /** The marker is the list's only tab stop. The arrow keys reach the other rows. */
+  function onkeydown(event: KeyboardEvent): void {
+    const step = { ArrowUp: -1, ArrowDown: 1, PageUp: -10, PageDown: 10 }[event.key];
+    if (!step || !list || hasModifier(event)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const rows = [...list.querySelectorAll("button")];
+    const index = rows.findIndex((row) => row === event.target) + step;
+    rows[Math.max(0, Math.min(rows.length - 1, index))]?.focus();
+  }
+
+  /** Whether the panel keeps the marker in view. Scrolling up turns this off. */
+  let following = true;
+  /** The step that the panel last scrolled to. Unfolding a phase does not scroll. */
+  let scrolledTo = -1;
+
+  $effect(() => {
+    const scroller = panel();
+    if (!scroller || !list) return;
+    let lastTop = scroller.scrollTop;
+    const onscroll = (): void => {
+      const { scrollTop, scrollHeight, clientHeight } = scroller;
+      if (scrollHeight - scrollTop - clientHeight < 24) following = true;
+      else if (scrollTop < lastTop) following = false;
+      lastTop = scrollTop;
+    };
+    // Observers run after layout, so scrolling here does not force an extra one.
+    const observer = new ResizeObserver((entries) => {
+      const resized = entries.some(({ target }) => target === scroller);
+      if (following && (resized || scrolledTo !== current)) scroller.scrollTop = scroller.scrollHeight;
+      scrolledTo = current;
+    });
+    observer.observe(list);
+    observer.observe(scroller);
+    scroller.addEventListener("scroll", onscroll, { passive: true });
+    return () => {
+      observer.disconnect();
+      scroller.removeEventListener("scroll", onscroll);
+    };
+  });
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from its buttons) -->
+<div class="events" role="group" aria-label={t("inspector.events.list")} {onkeydown} bind:this={list}>
+  {#if record && moment}
+    {#if groups.length > shown.length}
+      <button type="button" class="inspector-link" tabindex="-1" onclick={() => (pages += 1)}>
+        {t("inspector.events.earlierPhases", { count: groups.length - shown.length })}
+      </button>
+    {/if}
+    {#each shown as group, index (group.first)}
+      <section style:--color={colorOf(group)}>
+        <PhaseGroup
+          {record}
+          first={group.first}
+          last={Math.min(group.last, current - 1)}
+          heartbeats={lab.showHeartbeats}
+          title={titleOf(group)}
+          summary={summaryOf(group)}
+          openByDefault={index >= shown.length - OPEN_GROUPS}
+          onseek={seek}
+        />
+      </section>
+    {/each}
+    {@const lastGroup = shown.at(-1)}
+    <div class="current" style:--color={lastGroup && colorOf(lastGroup)}>
+      <button type="button" aria-current="step" bind:this={marker} onclick={() => seek(current)}>
+        {t("inspector.events.current")}
+      </button>
+      {#if details.length > 0}<p class="inspector-note">{details.join(" ")}</p>{/if}
+    </div>
+  {:else}
+    <p class="muted">{t("inspector.events.none")}</p>
+  {/if}
+</div>
+
+<style>
+  section,
+  .current {
+    padding-inline-start: 0.75rem;
+    border-inline-start: 0.25rem solid var(--color, var(--line));
+  }
+
+  section + section {
+    margin-top: 1rem;
+  }
+
+  .current button {
+    display: flex;
+    align-items: center;
+    gap: 0.5rem;
+    width: 100%;
+    min-height: 1.625rem;
+    padding: 0;
+    border: 0;
+    background: none;
+    font-size: var(--t-12);
+    font-weight: 700;
+    white-space: nowrap;
+  }
+
+  .current button::after {
+    content: "";
+    flex: 1;
+    border-top: 0.125rem solid var(--text);
+  }
+
+  .current p {
+    padding-inline-start: 3rem;
+  }
+
+  @media (pointer: coarse) {
+    .current button {
+      min-height: var(--control);
+    }
+  }
+</style>

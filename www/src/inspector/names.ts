@@ -1,0 +1,57 @@
+// Display names of hosts, operations, messages and durations.
+import type { Ballot, Hex, Host, MessageFrame, ServerFrame, Sid } from "../core/types";
+import { formatSeconds, formatZxid } from "../i18n/format";
+import { isKey, t } from "../i18n/t.svelte";
+import { called, serverHost } from "../model/hosts";
+import type { Picture } from "../model/picture";
+
+export type Hosts = Pick<Picture, "servers" | "clients">;
+
+export const serverName = (sid: Sid): string => `S${sid}`;
+
+/** Returns the name of a server, or the script's name of a client or Paxos process. */
+export function hostName({ servers, clients }: Hosts, host: Host): string {
+  return clients.find((client) => client.host === host)?.name.toUpperCase() ?? called(host, servers);
+}
+
+export function ballotName({ round, proposer }: Ballot, servers: readonly ServerFrame[]): string {
+  return `${round}·${called(serverHost(proposer), servers)}`;
+}
+
+/** Formats an election round in decimal, unless it is too large for a number. */
+export function formatRound(round: Hex): string {
+  const value = Number(round);
+  return Number.isSafeInteger(value) ? String(value) : round;
+}
+
+/** Formats a duration in seconds, with two decimals below one second. */
+export function formatDuration(micros: number): string {
+  return formatSeconds(Math.max(0, micros), micros < 1_000_000 ? 2 : 1);
+}
+
+const API_NAMES = new Map([
+  ["set", "setData"],
+  ["get", "getData"],
+  ["children", "getChildren"],
+  ["session", "createSession"],
+  ["close", "closeSession"],
+]);
+
+/** Formats a request or transaction under ZooKeeper's name, such as `setData /a "1"`. */
+export function formatOperation({ op, path, value }: { op: string; path: string | null; value?: string }): string {
+  const data = value === undefined ? null : JSON.stringify(value);
+  return [API_NAMES.get(op) ?? op, path, data].filter(Boolean).join(" ");
+}
+
+/** Returns a title such as "PROPOSAL 5:2" or "NOTIFICATION for S3". */
+export function messageTitle({ kind, ballot, zxid }: MessageFrame): string {
+  const key = `kind.${kind}`;
+  const name = isKey(key) ? t(key) : (API_NAMES.get(kind) ?? kind);
+  if (ballot !== null) return ballot < 0 ? name : t("inspector.message.vote", { name, server: serverName(ballot) });
+  // A packet that refers to no transaction has the zxid -1.
+  return zxid === null || zxid.epoch === 0xffff_ffff ? name : `${name} ${formatZxid(zxid)}`;
+}
+
+export function messageRoute(hosts: Hosts, { from, to }: MessageFrame): string {
+  return `${hostName(hosts, from)} → ${hostName(hosts, to)}`;
+}
