@@ -1,0 +1,210 @@
+<!-- One server's znode tree, with the clients that own and watch its znodes. Fills its parent. -->
+<script module lang="ts">
+  import { loadBundles, t } from "../i18n/t.svelte";
+
+  await loadBundles("data");
+</script>
+
+<script lang="ts">
+  import { untrack } from "svelte";
+  import { SvelteMap } from "svelte/reactivity";
+
+  import type { LabApi } from "../model/api";
+  import type { Selection } from "../model/picture";
+  import { measure, UNMEASURED } from "../ui/measure";
+  import type { Anchor } from "../ui/views";
+  import { layoutTree } from "./layout";
+  import { isAncestor, searchTree } from "./paths";
+  import ServerPicker from "./ServerPicker.svelte";
+  import { TreeSource } from "./source.svelte";
+  import TreeScene from "./TreeScene.svelte";
+
+  type Props = {
+    lab: LabApi;
+    onselect: (selection: Selection) => unknown;
+    onanchor?: (anchor: Anchor | null) => void;
+    /** The hosts that the caption is about. */
+    focus?: ReadonlySet<string> | null | undefined;
+    /** True for an exported image, which has no selection ring. */
+    still?: boolean;
+  };
+  let { lab, onselect, onanchor, focus, still = false }: Props = $props();
+
+  /** The padding of the viewport on both sides together, in layout units. */
+  const PADDING = { x: 28, y: 36 };
+  /** Larger trees get a search field. */
+  const SEARCH_MIN = 24;
+  /** A step that deletes more znodes is a bulk change, whose znodes are not drawn. */
+  const DELETED_MAX = 4;
+
+  const source = $derived(new TreeSource(lab));
+  const expanded = new SvelteMap<string, boolean>();
+  const pageStarts = new SvelteMap<string, number>();
+  let size = $state.raw(UNMEASURED);
+  let query = $state("");
+
+  const selectedPath = $derived(lab.selection?.kind === "znode" ? lab.selection.path : null);
+  /** The last selected path. It outlives the selection so that selecting a client moves nothing. */
+  let reveal = $state<string | null>(null);
+  const deleted = $derived(source.changes.deleted.length > DELETED_MAX ? [] : source.changes.deleted);
+  const changed = $derived(new Set([...source.changes.written, ...deleted]));
+  const matches = $derived(searchTree(source.tree, query));
+  const scene = $derived.by(() => {
+    const { tree, clients } = source;
+    if (tree.size === 0 || size.width === 0) return null;
+    const room = { width: size.width - PADDING.x, height: size.height - PADDING.y };
+    return layoutTree({ tree, clients, deleted, reveal, expanded, pageStarts }, room);
+  });
+
+  $effect.pre(() => {
+    const path = selectedPath;
+    untrack(() => {
+      if (path === null) return;
+      if (scene?.nodes.some(({ item }) => item.kind === "znode" && item.path === path)) return;
+      reveal = path;
+      for (const overrides of [expanded, pageStarts]) {
+        for (const key of overrides.keys()) if (isAncestor(key, path)) overrides.delete(key);
+      }
+    });
+  });
+
+  let selected = $state.raw<HTMLElement | null>(null);
+  function trackSelected(element: HTMLElement): () => void {
+    selected = element;
+    return () => {
+      if (selected === element) selected = null;
+    };
+  }
+
+  let viewport = $state.raw<HTMLElement>();
+  function reportAnchor(): void {
+    const box = selected?.getBoundingClientRect();
+    onanchor?.(box ? { x: box.x, y: box.y, width: box.width, height: box.height } : null);
+  }
+  // Unlike `scrollIntoView`, this does not scroll the page around an embed.
+  $effect(() => {
+    if (!selected || !viewport) return;
+    const [box, view] = [selected.getBoundingClientRect(), viewport.getBoundingClientRect()];
+    if (box.top >= view.top && box.bottom <= view.bottom) return;
+    viewport.scrollTop += box.top - view.top - (view.height - box.height) / 2;
+  });
+  $effect(() => {
+    void [scene, selected];
+    untrack(reportAnchor);
+  });
+  $effect(() => () => onanchor?.(null));
+
+  function selectNextMatch(event: SubmitEvent): void {
+    event.preventDefault();
+    const path = matches[(matches.indexOf(selectedPath ?? "") + 1) % matches.length];
+    if (path !== undefined) onselect({ kind: "znode", path });
+  }
+</script>
+
+<section class="data-view" aria-label={t("data.title")}>
+  <header>
+    {#if source.tree.size > SEARCH_MIN && !still}
+      <form role="search" aria-label={t("data.title")} onsubmit={selectNextMatch}>
+        <span role="status">
+          {query.trim() === "" ? "" : t("data.matches", { count: matches.length })}
+        </span>
+        <input
+          class="input"
+          type="search"
+          placeholder={t("data.search")}
+          aria-label={t("data.search")}
+          bind:value={query}
+        />
+      </form>
+    {/if}
+    <ServerPicker {source} />
+  </header>
+  <!-- The click only clears the selection, which Escape does too. -->
+  <div
+    class="viewport"
+    role="presentation"
+    bind:this={viewport}
+    onscroll={reportAnchor}
+    onclick={({ target }) => {
+      if (target instanceof Element && !target.closest("button")) onselect(null);
+    }}
+    {@attach measure((measured) => (size = measured))}
+  >
+    {#if scene}
+      <TreeScene
+        {scene}
+        selection={still ? null : lab.selection}
+        {changed}
+        focus={focus ?? undefined}
+        {trackSelected}
+        {onselect}
+        onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
+        onpage={({ parent, start }) => pageStarts.set(parent, start)}
+      />
+    {:else if source.tree.size === 0}
+      <p class="empty">
+        {t(source.servers.some(({ paxos }) => paxos) ? "data.paxos" : "data.noServer")}
+      </p>
+    {/if}
+  </div>
+  {#if scene?.nodes.length === 1}<p class="hint">{t("data.empty")}</p>{/if}
+</section>
+
+<style>
+  .data-view {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    width: 100%;
+    height: 100%;
+  }
+
+  header {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: end;
+    gap: 0.25rem 0.75rem;
+    min-height: 3.25rem;
+    padding: 0.625rem 0.875rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+  }
+
+  form {
+    display: flex;
+    align-items: center;
+    gap: 0.5rem;
+    color: var(--muted);
+    font-size: 0.8125rem;
+    white-space: nowrap;
+  }
+
+  form input {
+    width: 12rem;
+    color: var(--text);
+  }
+
+  .viewport {
+    display: flex;
+    flex: 1;
+    min-height: 0;
+    padding: 0.875rem 0.875rem 1.375rem;
+    overflow: auto;
+  }
+
+  .empty,
+  .hint {
+    padding: 0 1rem;
+    color: var(--muted);
+    text-align: center;
+  }
+
+  .empty {
+    margin: auto;
+  }
+
+  .hint {
+    position: absolute;
+    inset: calc(50% + 4rem) 0 auto;
+  }
+</style>

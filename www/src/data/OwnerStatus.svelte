@@ -1,0 +1,94 @@
+<!-- What the owner of a znode holds, waits for or wrongly believes. -->
+<script lang="ts">
+  import type { ClaimFrame, ClientFrame } from "../core/types";
+  import { formatSeconds } from "../i18n/format";
+  import { t } from "../i18n/t.svelte";
+  import { claimText } from "./labels";
+
+  type Props = {
+    client: ClientFrame;
+    claim: ClaimFrame | null;
+    /** The name of the client that this one waits for, if known. */
+    predecessor: string | null;
+    compact: boolean;
+  };
+  let { client, claim, predecessor, compact }: Props = $props();
+</script>
+
+{#snippet padlock()}
+  <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M5 9h10v8H5zM7 9V6.5a3 3 0 016 0V9" /></svg>
+{/snippet}
+
+{#if claim?.stale}
+  <div class="belief">
+    <b>{@render padlock()}{claimText(claim, "believes")}</b>
+    {#if client.expired_us !== undefined}
+      {t("data.expiredAt", { time: formatSeconds(client.expired_us) })}
+    {/if}
+  </div>
+{:else if claim?.held}
+  <span class="flag holds" class:compact>
+    {@render padlock()}{compact ? t("data.holds.short") : claimText(claim, "holds")}
+  </span>
+{:else if claim}
+  <span class="flag" class:compact>
+    {predecessor && !compact ? t("data.waitsFor", { client: predecessor }) : t("data.waits")}
+  </span>
+{/if}
+
+<style>
+  svg {
+    flex: none;
+    width: 0.875rem;
+    fill: none;
+    stroke: currentcolor;
+    stroke-width: 2.3;
+    stroke-linejoin: round;
+  }
+
+  .flag,
+  b {
+    display: inline-flex;
+    align-items: center;
+    gap: 0.3125rem;
+    font-size: 0.875rem;
+    font-weight: 700;
+    white-space: nowrap;
+  }
+
+  .flag {
+    padding: 0 0.75rem;
+    border-radius: 0.875rem;
+    background: var(--groove);
+    line-height: 1.75rem;
+  }
+
+  .compact {
+    padding: 0 0.5rem;
+    font-size: 0.75rem;
+    line-height: 1.25rem;
+  }
+
+  .holds {
+    background: var(--ok);
+    color: var(--surface);
+  }
+
+  .belief {
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    width: 100%;
+    height: 100%;
+    border: 0.125rem dashed var(--danger);
+    border-radius: 1rem;
+    background: color-mix(in oklab, var(--danger) 9%, var(--surface));
+    font-size: 0.8125rem;
+    line-height: 1.35;
+    white-space: nowrap;
+  }
+
+  b {
+    color: var(--danger);
+  }
+</style>

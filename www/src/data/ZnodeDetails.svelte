@@ -1,0 +1,166 @@
+<!-- Everything about one znode: its value on each server, its Stat, its ACL and its watches. -->
+<script module lang="ts">
+  import { loadBundles, t } from "../i18n/t.svelte";
+
+  await loadBundles("data");
+</script>
+
+<script lang="ts">
+  import { formatZxid } from "../i18n/format";
+  import type { LabApi } from "../model/api";
+  import { clientName } from "./labels";
+  import { isAncestor, nameOf, parentOf, ROOT, shortName } from "./paths";
+  import Replicas from "./Replicas.svelte";
+  import { TreeSource } from "./source.svelte";
+  import { splitAclEntry, statFields } from "./stat";
+
+  let { lab, path }: { lab: LabApi; path: string } = $props();
+
+  /** Longer data does not fit in the list of replicas and gets its own section. */
+  const SHORT_DATA = 40;
+
+  const source = $derived(new TreeSource(lab));
+  /** The shown server, or another one if only others have the znode. */
+  const server = $derived(
+    source.tree.has(path)
+      ? source.server
+      : source.running.find(({ sid }) => source.trees.get(sid)?.has(path)),
+  );
+  const znode = $derived(server && source.trees.get(server.sid)?.get(path));
+  const title = $derived(shortName(nameOf(path), 60));
+  const owner = $derived(
+    source.clients.find(({ session }) => session !== null && session === znode?.ephemeral_owner),
+  );
+  const claim = $derived(owner?.claims.find((candidate) => candidate.znode === path));
+  const watches = $derived(
+    (["data", "exists", "child", "persistent", "recursive"] as const).flatMap((kind) => {
+      const clients = source.clients.filter((client) =>
+        client.watches.some(
+          (watch) =>
+            watch.kind === kind &&
+            (watch.path === path || (kind === "recursive" && isAncestor(watch.path, path))),
+        ),
+      );
+      return clients.length > 0 ? [{ kind, names: clients.map(clientName).join(", ") }] : [];
+    }),
+  );
+  const hasStaleHolder = $derived(
+    source.clients.some(({ claims }) =>
+      claims.some((other) => other.stale && other.path === claim?.path),
+    ),
+  );
+</script>
+
+<div class="details" data-znode-details>
+  <header>
+    <h2><bdi>{title}</bdi></h2>
+    <p>
+      {#if znode && owner}{t("data.details.ownedBy", { client: clientName(owner) })}
+      {:else if znode}{t(`data.details.${znode.kind}`)}
+      {:else}{t("data.details.absent")}{/if}
+    </p>
+    {#if title !== nameOf(path) || parentOf(path) !== ROOT}<p><bdi class="code">{path}</bdi></p>{/if}
+  </header>
+  <Replicas {source} {path} />
+  {#if znode && server}
+    {#if znode.data && znode.data.length > SHORT_DATA}
+      <section>
+        <h3>{t("data.details.data")}</h3>
+        <p class="code long"><bdi>{znode.data}</bdi></p>
+      </section>
+    {/if}
+    <section>
+      <h3>{t("data.details.stat", { server: `S${server.sid}` })}</h3>
+      <dl class="code">
+        {#each statFields(znode) as field (field.name)}
+          <dt title={t(`data.stat.${field.name}`)}>{field.name}</dt>
+          <dd>
+            {#if "zxid" in field}<span class="decimal">{formatZxid(field.zxid)}</span>{/if}
+            {field.value}
+          </dd>
+        {/each}
+      </dl>
+    </section>
+    <section>
+      <h3>ACL</h3>
+      <dl class="code">
+        {#each znode.acl.map(splitAclEntry) as { id, permissions }, index (index)}
+          <dt><bdi>{id}</bdi></dt>
+          <dd class="permissions" title={t("data.details.permissions")}>{permissions}</dd>
+        {/each}
+      </dl>
+    </section>
+  {/if}
+  {#if watches.length > 0}
+    <section>
+      <h3>{t("data.details.watches")}</h3>
+      <dl>
+        {#each watches as { kind, names } (kind)}
+          <dt>{t(`data.watch.${kind}`)}</dt>
+          <dd>{names}</dd>
+        {/each}
+      </dl>
+    </section>
+  {/if}
+  {#if znode && owner && claim?.held && hasStaleHolder}
+    <section>
+      <h3>{t("data.fencing")}</h3>
+      <p>{t("data.fencing.text", { client: clientName(owner), zxid: formatZxid(znode.czxid) })}</p>
+    </section>
+  {/if}
+</div>
+
+<style>
+  .details {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 1.25rem;
+    font-size: 0.8125rem;
+    line-height: 1.4;
+    overflow-wrap: anywhere;
+  }
+
+  h2 {
+    font: 700 1.0625rem / 1.3 var(--mono);
+  }
+
+  header p {
+    margin-top: 0.1875rem;
+    color: var(--muted);
+  }
+
+  h3 {
+    margin-bottom: 0.4375rem;
+    font-size: 0.8125rem;
+  }
+
+  dl {
+    display: grid;
+    grid-template-columns: auto auto;
+    align-items: baseline;
+    gap: 0.375rem 0.625rem;
+  }
+
+  dt,
+  .decimal {
+    color: var(--muted);
+  }
+
+  dd {
+    text-align: end;
+  }
+
+  .permissions {
+    white-space: nowrap;
+  }
+
+  .code {
+    font-family: var(--mono);
+    font-size: 0.78125rem;
+    font-variant-ligatures: none;
+  }
+
+  .long {
+    white-space: pre-wrap;
+  }
+</style>

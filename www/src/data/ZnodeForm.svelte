@@ -1,0 +1,207 @@
+<!-- Creates a znode, or edits or deletes the selected one, and shows the reply. -->
+<script lang="ts">
+  import { isKey, t } from "../i18n/t.svelte";
+  import type { LabApi } from "../model/api";
+  import { clientName } from "./labels";
+  import { ROOT } from "./paths";
+  import type { TreeSource } from "./source.svelte";
+  import { canSend, type Write, ZnodeWriter } from "./writer.svelte";
+
+  type Props = {
+    lab: LabApi;
+    source: TreeSource;
+    /** The znode to edit, or the suggested parent of the new znode. */
+    path: string;
+    creating: boolean;
+  };
+  let { lab, source, path, creating }: Props = $props();
+
+  const MODES = [
+    "PERSISTENT",
+    "PERSISTENT_SEQUENTIAL",
+    "EPHEMERAL",
+    "EPHEMERAL_SEQUENTIAL",
+  ] as const;
+  const NEW_CLIENT = "";
+
+  const writer = $derived(new ZnodeWriter(lab));
+  const znode = $derived(source.tree.get(path));
+  const storedData = $derived(creating ? "" : (znode?.data ?? ""));
+  // The fields start from the selection and are overwritten by typing.
+  let data = $derived.by(() => {
+    void path;
+    return storedData;
+  });
+  let newPath = $derived(path === ROOT ? ROOT : `${path}/`);
+  let mode = $state<(typeof MODES)[number]>("PERSISTENT");
+  let pickedClient = $state<string | null>(null);
+
+  const clients = $derived(source.clients.filter(canSend));
+  const sender = $derived(
+    pickedClient === NEW_CLIENT
+      ? NEW_CLIENT
+      : ((clients.find(({ name }) => name === pickedClient) ?? clients[0])?.name ?? NEW_CLIENT),
+  );
+
+  $effect(() => {
+    void [path, creating];
+    writer.reset();
+  });
+
+  function send(write: Write): void {
+    const name = sender === NEW_CLIENT ? null : sender;
+    if (name === null) pickedClient = null;
+    void writer.send(name, write);
+  }
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    const flags = {
+      ephemeral: mode.startsWith("EPHEMERAL"),
+      sequential: mode.endsWith("SEQUENTIAL"),
+    };
+    send(creating ? { op: "create", path: newPath, data, ...flags } : { op: "set", path, data });
+  }
+
+  function errorText(code: string): string {
+    const key = `data.code.${code}`;
+    return isKey(key) ? t(key) : t("data.code.other", { code });
+  }
+</script>
+
+<form aria-label={t(creating ? "data.form.new" : "data.form.edit")} {onsubmit}>
+  {#if creating}
+    <label class="field">
+      {t("data.form.path")}
+      <input
+        class="code"
+        name="path"
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+        bind:value={newPath}
+        {@attach (input) => input.focus()}
+      />
+    </label>
+  {:else}
+    <h3 class="code"><bdi>{path}</bdi></h3>
+  {/if}
+  {#if creating || znode}
+    <label class="field">
+      {t("data.form.data")}
+      <textarea
+        class="input code"
+        name="data"
+        rows="2"
+        autocapitalize="off"
+        spellcheck="false"
+        bind:value={data}
+      ></textarea>
+    </label>
+    {#if creating}
+      <label class="field">
+        {t("data.form.mode")}
+        <select name="mode" bind:value={mode}>
+          {#each MODES as value (value)}<option {value}>{t(`data.mode.${value}`)}</option>{/each}
+        </select>
+      </label>
+    {/if}
+    <div class="actions">
+      <label class="field">
+        {t("data.form.client")}
+        <select
+          name="client"
+          value={sender}
+          onchange={(event) => (pickedClient = event.currentTarget.value)}
+        >
+          {#each clients as client (client.host)}
+            <option value={client.name}>{clientName(client)}</option>
+          {/each}
+          <option value={NEW_CLIENT}>{t("data.form.newClient")}</option>
+        </select>
+      </label>
+      <button class="button">{t(creating ? "data.form.create" : "data.form.save")}</button>
+      {#if !creating && path !== ROOT}
+        <button class="button" type="button" onclick={() => send({ op: "delete", path })}>
+          {t("data.form.delete")}
+        </button>
+      {/if}
+    </div>
+  {/if}
+  <div class="outcome" role="status">
+    {#if writer.error}
+      <p class="error">{writer.error}</p>
+    {:else if writer.request}
+      {@const { call, client } = writer.request}
+      {@const args = { client: clientName(client), op: call.op }}
+      {#if call.result === null}
+        <p>{t("data.form.pending", args)}</p>
+        <button class="button" type="button" onclick={() => void writer.awaitReply()}>
+          {t("data.form.awaitReply")}
+        </button>
+      {:else if call.result === "OK"}
+        <p class="ok">{t("data.form.succeeded", args)}</p>
+      {:else}
+        <p class="error">{errorText(call.result)}</p>
+      {/if}
+    {/if}
+  </div>
+</form>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.625rem;
+    padding-top: 0.875rem;
+    border-top: 1px solid var(--hair);
+    font-size: 0.8125rem;
+    overflow-wrap: anywhere;
+  }
+
+  form .code {
+    font-family: var(--mono);
+    font-variant-ligatures: none;
+  }
+
+  form textarea {
+    padding-block: 0.375rem;
+    color: inherit;
+    font-size: inherit;
+    resize: vertical;
+  }
+
+  .actions {
+    display: flex;
+    align-items: end;
+    gap: 0.5rem;
+  }
+
+  .actions .field {
+    flex: 1;
+    min-width: 0;
+  }
+
+  .actions .button {
+    margin-bottom: 0.125rem;
+  }
+
+  .outcome {
+    display: grid;
+    justify-items: start;
+    gap: 0.5rem;
+  }
+
+  .error,
+  .ok {
+    font-weight: 600;
+  }
+
+  .error {
+    color: var(--danger);
+  }
+
+  .ok {
+    color: var(--ok);
+  }
+</style>

@@ -1,0 +1,122 @@
+<!-- The inspector's tab for browsing, searching and editing znodes. -->
+<script module lang="ts">
+  import { loadBundles, t } from "../i18n/t.svelte";
+
+  await loadBundles("data");
+</script>
+
+<script lang="ts">
+  import { untrack } from "svelte";
+  import { SvelteMap } from "svelte/reactivity";
+
+  import { formatZxid } from "../i18n/format";
+  import type { LabApi } from "../model/api";
+  import { parentOf, ROOT, searchTree } from "./paths";
+  import Replicas from "./Replicas.svelte";
+  import { flatRows, treeRows } from "./rows";
+  import ServerPicker from "./ServerPicker.svelte";
+  import { TreeSource } from "./source.svelte";
+  import ZnodeForm from "./ZnodeForm.svelte";
+  import ZnodeList from "./ZnodeList.svelte";
+
+  let { lab }: { lab: LabApi } = $props();
+
+  const source = $derived(new TreeSource(lab));
+  const expanded = new SvelteMap<string, boolean>();
+  let query = $state("");
+  let creating = $state(false);
+
+  const selected = $derived(lab.selection?.kind === "znode" ? lab.selection.path : null);
+  const isSearching = $derived(query.trim() !== "");
+  const rows = $derived(
+    isSearching ? flatRows(searchTree(source.tree, query)) : treeRows(source.tree, expanded),
+  );
+  const total = $derived(source.server?.up?.nodes ?? 0);
+  /** A zxid that is in the shown tree although its log entry is not committed. */
+  const uncommitted = $derived.by(() => {
+    const { up, log = [] } = source.server ?? {};
+    const applied = up ? formatZxid(up.last_applied) : null;
+    const state = log.find(({ zxid }) => formatZxid(zxid) === applied)?.state;
+    return state === "disk" || state === "memory" ? applied : null;
+  });
+
+  $effect.pre(() => {
+    let path = selected ?? ROOT;
+    untrack(() => {
+      while (path !== ROOT) {
+        path = parentOf(path);
+        expanded.set(path, true);
+      }
+    });
+  });
+
+  function select(path: string): void {
+    creating = false;
+    lab.select({ kind: "znode", path });
+  }
+</script>
+
+<div class="znodes">
+  {#if source.tree.size === 0}
+    <p>{t(source.servers.some(({ paxos }) => paxos) ? "data.paxos" : "data.noServer")}</p>
+  {:else}
+    <div class="tools">
+      <input
+        class="input"
+        type="search"
+        placeholder={t("data.search")}
+        aria-label={t("data.search")}
+        bind:value={query}
+      />
+      <button class="button" aria-expanded={creating} onclick={() => (creating = !creating)}>
+        {t("data.form.new")}
+      </button>
+    </div>
+    <div><ServerPicker {source} /></div>
+    {#if isSearching}<p role="status">{t("data.matches", { count: rows.length })}</p>{/if}
+    {#if rows.length > 0}
+      <ZnodeList
+        {source}
+        {rows}
+        flat={isSearching}
+        {selected}
+        onselect={select}
+        onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
+      />
+    {/if}
+    {#if total > source.tree.size + 1}
+      <p>{t("data.truncated", { shown: source.tree.size, total })}</p>
+    {/if}
+    {#if uncommitted}<p>{t("data.uncommitted", { zxid: uncommitted })}</p>{/if}
+    {#if creating || selected !== null}
+      <ZnodeForm {lab} {source} path={selected ?? ROOT} {creating} />
+    {:else}
+      <p>{t("data.hint")}</p>
+    {/if}
+    {#if selected !== null && !creating}<Replicas {source} path={selected} />{/if}
+  {/if}
+</div>
+
+<style>
+  .znodes {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.5rem;
+    font-size: 0.8125rem;
+  }
+
+  .tools {
+    display: flex;
+    align-items: center;
+    gap: 0.5rem;
+  }
+
+  .tools input {
+    flex: 1;
+    min-width: 0;
+  }
+
+  p {
+    color: var(--muted);
+  }
+</style>

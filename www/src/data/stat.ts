@@ -1,0 +1,29 @@
+import type { Zxid, ZnodeFrame } from "../core/types";
+import { formatSeconds, formatZxidHex } from "../i18n/format";
+
+export type StatField = { name: string; value: string; zxid?: Zxid };
+
+/** Returns the fields of a znode's `Stat`, named and ordered as zkCli prints them. */
+export function statFields(znode: ZnodeFrame) {
+  const zxid = (value: Zxid) => ({ value: formatZxidHex(value), zxid: value });
+  const time = (ms: number) => ({ value: formatSeconds(ms * 1000) });
+  return [
+    { name: "cZxid", ...zxid(znode.czxid) },
+    { name: "ctime", ...time(znode.ctime) },
+    { name: "mZxid", ...zxid(znode.mzxid) },
+    { name: "mtime", ...time(znode.mtime) },
+    { name: "pZxid", ...zxid(znode.pzxid) },
+    { name: "cversion", value: String(znode.cversion) },
+    { name: "dataVersion", value: String(znode.version) },
+    { name: "aclVersion", value: String(znode.aversion) },
+    { name: "ephemeralOwner", value: znode.ephemeral_owner ?? "0x0" },
+    { name: "dataLength", value: String(znode.data_length) },
+    { name: "numChildren", value: String(znode.num_children) },
+  ] as const satisfies StatField[];
+}
+
+/** Splits an ACL entry such as `digest:bob:HASH:rw` into its identity and permissions. */
+export function splitAclEntry(entry: string): { id: string; permissions: string } {
+  const colon = entry.lastIndexOf(":");
+  return { id: entry.slice(0, colon), permissions: entry.slice(colon + 1) };
+}
