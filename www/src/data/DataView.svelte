@@ -133,6 +133,7 @@
     {#if scene}
       <TreeScene
         {scene}
+        {source}
         selection={still ? null : lab.selection}
         {changed}
         focus={focus ?? undefined}

@@ -1,29 +1,30 @@
 <!-- What the owner of a znode holds, waits for or wrongly believes. -->
 <script lang="ts">
-  import type { ClaimFrame, ClientFrame } from "../core/types";
+  import type { ClaimFrame } from "../core/types";
   import { formatSeconds } from "../i18n/format";
   import { t } from "../i18n/t.svelte";
   import { claimText } from "./labels";
 
   type Props = {
-    client: ClientFrame;
+    /** The time at which the owner's session expired without its knowledge, in microseconds. */
+    expiredAt: number | undefined;
     claim: ClaimFrame | null;
     /** The name of the client that this one waits for, if known. */
     predecessor: string | null;
     compact: boolean;
   };
-  let { client, claim, predecessor, compact }: Props = $props();
+  let { expiredAt, claim, predecessor, compact }: Props = $props();
 </script>
 
 {#snippet padlock()}
   <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M5 9h10v8H5zM7 9V6.5a3 3 0 016 0V9" /></svg>
 {/snippet}
 
-{#if claim?.stale}
-  <div class="belief">
+{#if claim?.lost}
+  <div class="belief" data-spoiler>
     <b>{@render padlock()}{claimText(claim, "believes")}</b>
-    {#if client.expired_us !== undefined}
-      {t("data.expiredAt", { time: formatSeconds(client.expired_us) })}
+    {#if expiredAt !== undefined}
+      {t("data.expiredAt", { time: formatSeconds(expiredAt) })}
     {/if}
   </div>
 {:else if claim?.held}

@@ -4,7 +4,7 @@
   import { t } from "../i18n/t.svelte";
   import { dataPreview } from "./paths";
   import type { TreeSource } from "./source.svelte";
-  import { replicasOf } from "./trees";
+  import { replicasOf } from "./replicas";
 
   let { source, path }: { source: TreeSource; path: string } = $props();
 

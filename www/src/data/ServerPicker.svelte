@@ -11,7 +11,7 @@
 {#if source.server?.up}
   {@const { server } = source}
   <div class="picker">
-    <ServerPiece {server} scale={0.3} />
+    <ServerPiece {server} scale={0.55} />
     <span>{t("data.source", { server: `S${server.sid}` })}</span>
     <ZxidChip zxid={source.server.up.last_applied} />
     {#if source.running.length > 1}

@@ -28,7 +28,7 @@
   aria-hidden="true"
 >
   {#each scene.owners as owner (owner.item.path)}
-    {#if focus?.has(owner.client.host) && !owner.item.claim?.stale}
+    {#if focus?.has(owner.client.host) && !owner.item.claim?.lost}
       <rect class="spot" {...owner.area} rx="20" />
     {/if}
     {#if owner.item.znode}<path class="ownership" d={ownership(owner)} />{/if}

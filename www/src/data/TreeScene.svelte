@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Attachment } from "svelte/attachments";
 
-  import type { ClientFrame } from "../core/types";
+  import type { ClaimFrame, ClientFrame } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { Selection } from "../model/picture";
   import ClientPiece from "../pieces/ClientPiece.svelte";
@@ -12,11 +12,13 @@
   import OwnerStatus from "./OwnerStatus.svelte";
   import { ROOT } from "./paths";
   import { type Box, type Point, type Scene, visibleWatchers } from "./scene";
+  import type { TreeSource } from "./source.svelte";
   import TreeLines from "./TreeLines.svelte";
   import ZnodeCard from "./ZnodeCard.svelte";
 
   type Props = {
     scene: Scene;
+    source: TreeSource;
     selection: Selection;
     /** The paths that the current step wrote or deleted. */
     changed: ReadonlySet<string>;
@@ -27,7 +29,7 @@
     onexpand: (path: string, expanded: boolean) => void;
     onpage: (item: PageItem) => void;
   };
-  let { scene, selection, changed, focus, trackSelected, onselect, onexpand, onpage }: Props =
+  let { scene, source, selection, changed, focus, trackSelected, onselect, onexpand, onpage }: Props =
     $props();
 
   const compact = $derived(scene.vertical);
@@ -37,11 +39,9 @@
   const at = ({ x, y }: Point): string => `left:${rem(x)};top:${rem(y)}`;
   const inBox = (box: Box): string => `${at(box)};width:${rem(box.width)};height:${rem(box.height)}`;
 
-  /** Returns the owner of the znode that `client` watches, which is the client it waits for. */
-  function predecessorOf(client: ClientFrame): string | null {
-    const watched = scene.arrows.filter(({ clients }) => clients.includes(client));
-    const target = watched.length === 1 ? watched[0]?.target : undefined;
-    return target?.znode && target.owner && target.claim ? clientName(target.owner) : null;
+  function predecessorOf(claim: ClaimFrame | null): string | null {
+    const client = source.clients.find(({ host }) => host === claim?.waits_for);
+    return client ? clientName(client) : null;
   }
 </script>
 
@@ -55,7 +55,7 @@
     onclick={() => onselect({ kind: "client", host: client.host })}
     {@attach selected && trackSelected}
   >
-    <ClientPiece name={clientName(client)} expired={client.expired_us !== undefined} {scale} />
+    <ClientPiece name={clientName(client)} expired={client.expired_unaware === true} {scale} />
   </button>
 {/snippet}
 
@@ -94,7 +94,7 @@
     {#if !compact && item.znode}
       <span
         class="label owner"
-        class:spot={focus?.has(client.host) && !item.claim?.stale}
+        class:spot={focus?.has(client.host) && !item.claim?.lost}
         style={at({ x: box.x + box.width / 2, y: (card.y + card.height + box.y) / 2 + 2 })}
         >{t("data.owner")}</span
       >
@@ -103,19 +103,19 @@
       {@render pawn(
         client,
         t(item.znode ? "data.owns" : "data.owned", { client: name, path: item.path }),
-        compact ? 0.68 : 1,
+        compact ? 0.74 : 1,
       )}
       {#if client.paused}<span class="paused" class:compact>{t("data.paused")}</span>{/if}
     </div>
     <div class="placed row" style={inBox(status)}>
-      <OwnerStatus {client} claim={item.claim} predecessor={predecessorOf(client)} {compact} />
+      <OwnerStatus claim={item.claim} expiredAt={source.expiredAt?.get(client.host)} predecessor={predecessorOf(item.claim)} {compact} />
     </div>
   {/each}
   {#each scene.watchers as { path, clients, box } (path)}
     {@const visible = visibleWatchers(clients)}
     <div class="placed row" style={inBox(box)}>
       {#each visible as client (client.host)}
-        {@render pawn(client, t("data.watching", { client: clientName(client), path }), 0.68)}
+        {@render pawn(client, t("data.watching", { client: clientName(client), path }), 0.74)}
       {/each}
       {#if visible.length < clients.length}<b>+{clients.length - visible.length}</b>{/if}
     </div>
@@ -201,7 +201,7 @@
   .page,
   .fold {
     border: 1px dashed var(--line);
-    border-radius: 0.6875rem;
+    border-radius: 0.7475rem;
     background: var(--raised);
     font-size: 0.8125rem;
     font-weight: 600;

@@ -26,7 +26,7 @@
   class:changed
   class:card={hasSubtitle(item)}
   class:ephemeral={znode?.kind === "ephemeral"}
-  class:held={znode && claim?.held && !claim.stale}
+  class:held={znode && claim?.held && !claim.lost}
   class:missing={!znode}
   data-znode={item.path}
   title={item.path}

@@ -12,7 +12,7 @@
   import { isAncestor, nameOf, parentOf, ROOT, shortName } from "./paths";
   import Replicas from "./Replicas.svelte";
   import { TreeSource } from "./source.svelte";
-  import { splitAclEntry, statFields } from "./stat";
+  import { statFields } from "./stat";
 
   let { lab, path }: { lab: LabApi; path: string } = $props();
 
@@ -22,15 +22,13 @@
   const source = $derived(new TreeSource(lab));
   /** The shown server, or another one if only others have the znode. */
   const server = $derived(
-    source.tree.has(path)
+    source.tree.get(path)
       ? source.server
-      : source.running.find(({ sid }) => source.trees.get(sid)?.has(path)),
+      : source.running.find(({ sid }) => source.trees.get(sid)?.get(path)),
   );
   const znode = $derived(server && source.trees.get(server.sid)?.get(path));
   const title = $derived(shortName(nameOf(path), 60));
-  const owner = $derived(
-    source.clients.find(({ session }) => session !== null && session === znode?.ephemeral_owner),
-  );
+  const owner = $derived(source.clients.find(({ host }) => host === znode?.owner));
   const claim = $derived(owner?.claims.find((candidate) => candidate.znode === path));
   const watches = $derived(
     (["data", "exists", "child", "persistent", "recursive"] as const).flatMap((kind) => {
@@ -46,7 +44,7 @@
   );
   const hasStaleHolder = $derived(
     source.clients.some(({ claims }) =>
-      claims.some((other) => other.stale && other.path === claim?.path),
+      claims.some((other) => other.lost && other.path === claim?.path),
     ),
   );
 </script>
@@ -84,9 +82,9 @@
     <section>
       <h3>ACL</h3>
       <dl class="code">
-        {#each znode.acl.map(splitAclEntry) as { id, permissions }, index (index)}
+        {#each znode.acl as { id, perms }, index (index)}
           <dt><bdi>{id}</bdi></dt>
-          <dd class="permissions" title={t("data.details.permissions")}>{permissions}</dd>
+          <dd class="permissions" title={t("data.details.permissions")}>{perms}</dd>
         {/each}
       </dl>
     </section>

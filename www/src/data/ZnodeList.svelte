@@ -8,7 +8,7 @@
   import { dataPreview, nameOf, parentOf, shortName } from "./paths";
   import type { Row } from "./rows";
   import type { TreeSource } from "./source.svelte";
-  import { replicasOf } from "./trees";
+  import { replicasOf } from "./replicas";
 
   type Props = {
     source: TreeSource;
@@ -84,7 +84,7 @@
     const znode = source.tree.get(path);
     if (!znode) return "";
     if (expanded === false) return t("data.children", { count: znode.num_children });
-    const owner = source.clients.find(({ session }) => session && session === znode.ephemeral_owner);
+    const owner = source.clients.find(({ host }) => host === znode.owner);
     if (owner) return t("data.row.owner", { client: clientName(owner) });
     return znode.kind === "persistent" ? "" : t(`data.kind.${znode.kind}`);
   }

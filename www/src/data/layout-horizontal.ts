@@ -36,7 +36,7 @@ function measureBlock(item: Item, next: Item | undefined, gaps: Gaps): Block {
     block.left = Math.max(block.left, left);
     block.right = Math.max(block.right, right);
   };
-  if (item.claim?.stale) cover(BELIEF.width / 2, BELIEF.width / 2);
+  if (item.claim?.lost) cover(BELIEF.width / 2, BELIEF.width / 2);
   const watchers = watchersWidth(splitWatchers(item, next).others.length);
   if (watchers > 0 && hasRoomBelow(item)) cover(watchers / 2, Math.max(watchers / 2, SIDE_ARROW));
   else if (watchers > 0) cover(0, half + foldButtonWidth(item) + SIDE_ARROW + watchers);
@@ -66,7 +66,7 @@ export function layoutHorizontal(root: ZnodeItem, gaps: Gaps): Scene {
     const x = box.x + box.width / 2;
     const bottom = box.y + box.height;
     if (item.owner) {
-      const size = item.claim?.stale ? BELIEF : { width: box.width, height: STATUS_HEIGHT };
+      const size = item.claim?.lost ? BELIEF : { width: box.width, height: STATUS_HEIGHT };
       const status = extend({ ...size, x: x - size.width / 2, y: clientY + OWNER.height + 8 });
       const width = Math.max(box.width, status.width) + 20;
       const height = status.y + status.height - box.y + 24;

@@ -30,7 +30,7 @@ export function layoutVertical(root: ZnodeItem, width: number): Scene {
     const right = Math.max(width, box.x + box.width + OWNER_COLUMN + 8);
     const left = right - OWNER_COLUMN;
     const owner = { ...OWNER, x: left + (OWNER_COLUMN - OWNER.width) / 2, y: box.y - 6 };
-    const status = item.claim?.stale
+    const status = item.claim?.lost
       ? { x: box.x, y: box.y + box.height + 10, width: right - box.x, height: BELIEF_HEIGHT }
       : { x: left, y: owner.y + OWNER.height + 3, width: OWNER_COLUMN, height: STATUS_HEIGHT };
     const bottom = status.y + status.height;

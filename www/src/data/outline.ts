@@ -2,15 +2,13 @@
 import type { ClaimFrame, ClientFrame, ZnodeFrame } from "../core/types";
 import {
   childrenOf,
-  hasSequenceSuffix,
   isAncestor,
   parentOf,
   ROOT,
   shortName,
-  sortSiblings,
   SYSTEM_PATH,
 } from "./paths";
-import type { Tree } from "./trees";
+import type { Tree } from "../model/data";
 
 export type ZnodeItem = {
   kind: "znode";
@@ -66,13 +64,12 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
       watchers.set(path, [...(watchers.get(path) ?? []), client]);
     }
   }
-  const staleOwners = new Map(
-    clients.flatMap((client) =>
-      client.claims.flatMap(({ stale, znode }) => (stale && znode ? [[znode, client]] : [])),
-    ) as [string, ClientFrame][],
-  );
+  const formerOwners = new Map<string, ClientFrame>();
+  for (const client of clients) {
+    for (const { lost, znode } of client.claims) if (lost && znode) formerOwners.set(znode, client);
+  }
   const missing = missingByParent(tree, [
-    ...staleOwners.keys(),
+    ...formerOwners.keys(),
     ...watchers.keys(),
     ...options.deleted,
   ]);
@@ -83,12 +80,7 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
 
   const createItem = (path: string, parent: string, rank: number | null): ZnodeItem => {
     const znode = tree.get(path) ?? null;
-    const session = znode?.ephemeral_owner;
-    const owner = session
-      ? clients.find((client) => client.session === session)
-      : znode
-        ? undefined
-        : staleOwners.get(path);
+    const owner = znode ? clients.find(({ host }) => host === znode.owner) : formerOwners.get(path);
     const name = path.slice(parent === ROOT ? 1 : parent.length + 1) || ROOT;
     return {
       kind: "znode",
@@ -110,7 +102,8 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
     const parent = item.path;
     const existing = childrenOf(tree, parent).filter((path) => showsSystem || path !== SYSTEM_PATH);
     const absent = missing.get(parent);
-    const paths = absent ? sortSiblings([...existing, ...absent]) : existing;
+    // Missing znodes come first, where a deleted lock or queue znode used to be.
+    const paths = absent ? [...absent, ...existing] : existing;
     const isExpanded =
       options.expanded.get(parent) ?? (isRevealed(parent) || queue.length < AUTO_EXPAND_MAX);
     if (!isExpanded) {
@@ -123,7 +116,7 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
     const wanted = options.pageStarts.get(parent) ?? revealedPage * size;
     const start = Math.max(0, Math.min(wanted, paths.length - size));
     const end = Math.min(paths.length, start + size);
-    const sequential = existing.filter(hasSequenceSuffix);
+    const sequential = existing.filter((path) => tree.get(path)?.sequence !== undefined);
     const page = paths.slice(start, end).map((path) => {
       const index = sequential.length > 1 ? sequential.indexOf(path) : -1;
       return createItem(path, parent, index < 0 ? null : index + 1);
@@ -145,9 +138,9 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
 function missingByParent(tree: Tree, paths: readonly string[]): Map<string, Set<string>> {
   const groups = new Map<string, Set<string>>();
   for (const path of paths) {
-    if (tree.has(path)) continue;
+    if (tree.get(path)) continue;
     let parent = parentOf(path);
-    while (parent !== ROOT && !tree.has(parent)) parent = parentOf(parent);
+    while (parent !== ROOT && !tree.get(parent)) parent = parentOf(parent);
     groups.set(parent, (groups.get(parent) ?? new Set<string>()).add(path));
   }
   return groups;

@@ -1,21 +1,17 @@
-// Znode paths: parsing, display names, sibling order and search.
+// Znode paths: parsing, display names and search.
 import type { ZnodeFrame } from "../core/types";
-import type { Tree } from "./trees";
+import type { Tree } from "../model/data";
 
 export const ROOT = "/";
 /** The subtree that ZooKeeper reserves for itself. */
 export const SYSTEM_PATH = "/zookeeper";
 
-/** The counter that the server appends to the name of a sequential znode. */
-const SEQUENCE_SUFFIX = /\d{10}$/;
 /** The prefix by which a recipe recognizes its own znode after a connection loss. */
 const PROTECTION_PREFIX = /^_c_[0-9a-f-]{16,}-(?=.)/;
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf("/")) || ROOT;
 
 export const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1) || ROOT;
-
-export const hasSequenceSuffix = (path: string): boolean => SEQUENCE_SUFFIX.test(path);
 
 export const isAncestor = (ancestor: string, path: string): boolean =>
   ancestor !== path && (ancestor === ROOT || path.startsWith(`${ancestor}/`));
@@ -38,36 +34,16 @@ export function dataPreview({ data }: ZnodeFrame, max: number): string {
   return `"${chars.length > max ? `${chars.slice(0, max - 1).join("")}…` : chars.join("")}"`;
 }
 
-/** Sequential znodes sort last, by their counter. Other names sort naturally. */
-function sortKey(path: string): string {
-  const name = nameOf(path);
-  if (hasSequenceSuffix(name)) return `\uffff${name.slice(-10)}${name}`;
-  return name.replaceAll(/\d+/g, (digits) => digits.padStart(10, "0"));
-}
-
-export function sortSiblings(paths: readonly string[]): string[] {
-  return paths
-    .map((path) => ({ path, key: sortKey(path) }))
-    .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
-    .map(({ path }) => path);
-}
-
 const childIndexes = new WeakMap<Tree, Map<string, string[]>>();
 
-/** Returns the paths of a znode's children in display order. */
+/** Returns the paths of a znode's children in display order. Results are cached per tree. */
 export function childrenOf(tree: Tree, parent: string): readonly string[] {
-  let index = childIndexes.get(tree);
-  if (!index) {
-    index = new Map();
-    for (const path of sortSiblings([...tree.keys()])) {
-      if (path === ROOT) continue;
-      const siblings = index.get(parentOf(path));
-      if (siblings) siblings.push(path);
-      else index.set(parentOf(path), [path]);
-    }
-    childIndexes.set(tree, index);
-  }
-  return index.get(parent) ?? [];
+  if (!tree.get(parent)?.num_children) return [];
+  const index = childIndexes.get(tree) ?? new Map<string, string[]>();
+  childIndexes.set(tree, index);
+  const children = index.get(parent) ?? tree.children(parent).map(({ path }) => path);
+  index.set(parent, children);
+  return children;
 }
 
 /** Returns the paths, in tree order, whose path or data contains `query`, ignoring case. */
@@ -79,6 +55,6 @@ export function searchTree(tree: Tree, query: string): string[] {
     if (texts.some((text) => text.toLowerCase().includes(needle))) matches.push(path);
     childrenOf(tree, path).forEach(visit);
   };
-  if (needle !== "" && tree.has(ROOT)) visit(ROOT);
+  if (needle !== "" && tree.get(ROOT)) visit(ROOT);
   return matches;
 }

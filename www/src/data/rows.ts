@@ -1,6 +1,6 @@
 // Flattens a tree into the rows of the Znodes tab.
 import { childrenOf, ROOT, SYSTEM_PATH } from "./paths";
-import type { Tree } from "./trees";
+import type { Tree } from "../model/data";
 
 export type Row = {
   path: string;
@@ -26,7 +26,7 @@ export function treeRows(tree: Tree, overrides: ReadonlyMap<string, boolean>): R
     if (!expanded) return;
     children.forEach((child, index) => visit(child, depth + 1, index + 1, children.length));
   };
-  if (tree.has(ROOT)) visit(ROOT, 0, 1, 1);
+  if (tree.get(ROOT)) visit(ROOT, 0, 1, 1);
   return rows;
 }
 

@@ -1,8 +1,9 @@
-import type { ClientFrame, Frame, ServerFrame, Sid } from "../core/types";
+import type { ClientFrame, Frame, Host, ServerFrame, Sid } from "../core/types";
 import type { LabApi } from "../model/api";
-import { type Tree, type Trees, treesAt } from "./trees";
+import type { Tree } from "../model/data";
+import { parentOf } from "./paths";
 
-const EMPTY_TREE: Tree = new Map();
+const EMPTY_TREE: Tree = { size: 0, get: () => undefined, children: () => [], all: () => [] };
 
 /** The server that the user has picked. All views of a run show the same server's tree. */
 let picked = $state.raw<{ lab: LabApi; run: number; sid: Sid } | null>(null);
@@ -15,24 +16,31 @@ export class TreeSource {
     this.#lab = lab;
   }
 
-  readonly frame: Frame | undefined = $derived.by(() => this.#lab.picture?.frame);
+  readonly #frame: Frame | undefined = $derived.by(() => this.#lab.picture?.frame);
+  readonly #data = $derived.by(() => this.#lab.picture?.data);
+  readonly #leader = $derived.by(() => this.#lab.picture?.ensemble?.leader);
   readonly servers: ServerFrame[] = $derived.by(() => this.#lab.picture?.servers ?? []);
   readonly clients: ClientFrame[] = $derived.by(() => this.#lab.picture?.clients ?? []);
-
-  readonly trees: Trees = $derived.by(() =>
-    treesAt((position) => this.#lab.frameAt(position), this.frame?.position ?? -1),
+  readonly expiredAt: ReadonlyMap<Host, number> | undefined = $derived.by(
+    () => this.#lab.picture?.expiredAt,
   );
 
   /** The servers that have a tree. */
-  readonly running: ServerFrame[] = $derived(this.servers.filter(({ sid }) => this.trees.has(sid)));
+  readonly running: ServerFrame[] = $derived(
+    this.servers.filter(({ sid }) => (this.#data?.on(sid).size ?? 0) > 0),
+  );
 
-  /** The server whose tree is shown: the picked one, else the leader, else one that serves. */
+  readonly trees: ReadonlyMap<Sid, Tree> = $derived(
+    new Map(this.running.map(({ sid }) => [sid, this.#data?.on(sid) ?? EMPTY_TREE])),
+  );
+
+  /** The server whose tree is shown: the picked one, else the leader, else one that is up to date. */
   readonly server: ServerFrame | undefined = $derived.by(() => {
     const sid = picked?.lab === this.#lab && picked.run === this.#lab.runs ? picked.sid : null;
     return (
       this.running.find((server) => server.sid === sid) ??
-      this.running.find(({ up, deposed }) => up?.role === "Leading" && up.serving && !deposed) ??
-      this.running.find(({ up }) => up?.serving) ??
+      this.running.find((server) => server.sid === this.#leader) ??
+      this.running.find(({ behind }) => !behind) ??
       this.running[0]
     );
   });
@@ -41,10 +49,13 @@ export class TreeSource {
 
   /** The paths that the current step wrote or deleted in the shown tree. */
   readonly changes: { written: string[]; deleted: string[] } = $derived.by(() => {
-    const change = this.frame?.trees.find(({ sid }) => sid === this.server?.sid);
+    const change = this.#frame?.trees.find(({ sid }) => sid === this.server?.sid);
     // A tree that was just loaded lists all of its znodes, which are not writes.
     const written = change && change.znodes.length < this.tree.size ? change.znodes : [];
-    return { written: written.map(({ path }) => path), deleted: change?.gone ?? [] };
+    const deleted = change?.gone ?? [];
+    // The parent of a created or deleted znode changes too, but only in its Stat.
+    const parents = new Set([...written.map(({ path }) => path), ...deleted].map(parentOf));
+    return { written: written.map(({ path }) => path).filter((path) => !parents.has(path)), deleted };
   });
 
   pick(sid: Sid): void {

@@ -1,7 +1,7 @@
 import type { Zxid, ZnodeFrame } from "../core/types";
 import { formatSeconds, formatZxidHex } from "../i18n/format";
 
-export type StatField = { name: string; value: string; zxid?: Zxid };
+type StatField = { name: string; value: string; zxid?: Zxid };
 
 /** Returns the fields of a znode's `Stat`, named and ordered as zkCli prints them. */
 export function statFields(znode: ZnodeFrame) {
@@ -20,10 +20,4 @@ export function statFields(znode: ZnodeFrame) {
     { name: "dataLength", value: String(znode.data_length) },
     { name: "numChildren", value: String(znode.num_children) },
   ] as const satisfies StatField[];
-}
-
-/** Splits an ACL entry such as `digest:bob:HASH:rw` into its identity and permissions. */
-export function splitAclEntry(entry: string): { id: string; permissions: string } {
-  const colon = entry.lastIndexOf(":");
-  return { id: entry.slice(0, colon), permissions: entry.slice(colon + 1) };
 }

@@ -1,34 +1,39 @@
-<!-- From far away: a bar on each host's line for what it sends. -->
+<!-- In the overview, bars on each lane show how many messages the host sends. -->
 <script lang="ts">
-  import type { MessageFrame, Host } from "../core/types";
-  import type { Times } from "../model/compare";
+  import type { Host, MessageFrame } from "../core/types";
   import { densityOf } from "../model/density";
-  import type { BranchRecord } from "../model/record";
+  import type { Track } from "./layout";
 
-  let { course, rows, from, to, scale, shows }: {
-    course: { record: BranchRecord; times: Times };
-    rows: ReadonlyMap<Host, number>;
-    /** Story times, and pixels of a story millisecond. */
+  type Props = {
+    track: Track;
+    lanes: ReadonlyMap<Host, number>;
     from: number;
     to: number;
     scale: number;
-    shows: (flight: MessageFrame) => boolean;
-  } = $props();
+    filter: (message: MessageFrame) => boolean;
+  };
+  let { track, lanes, from, to, scale, filter }: Props = $props();
 
-  /** Pixels of a bar with its air. */
-  const BAR = 6;
+  const BAR_SPACING = 6;
 
-  const stretches = $derived({ from, step: BAR / scale, count: Math.ceil(((to - from) * scale) / BAR) });
-  const sent = $derived(densityOf(course.record, course.times, stretches, shows));
-  /** Twice as much is one step higher. */
-  const heightOf = (count: number): number => Math.min(12, 2 + 2 * Math.log2(1 + count));
-  const bars = (counts: readonly number[]): string =>
-    counts.map((count, index) => (count === 0 ? "" : `M${(index + 0.5) * BAR} ${-heightOf(count)}V${heightOf(count)}`)).join("");
+  const counts = $derived.by(() => {
+    const count = Math.ceil(((to - from) * scale) / BAR_SPACING);
+    return densityOf(track.record, track.times, { from, step: BAR_SPACING / scale, count }, filter);
+  });
+
+  function bar(count: number, index: number): string {
+    const half = Math.min(12, 2 + 2 * Math.log2(1 + count));
+    return count === 0 ? "" : `M${(index + 0.5) * BAR_SPACING} ${-half}V${half}`;
+  }
 </script>
 
-{#each rows as [host, y] (host)}
-  <path class="bars" transform="translate(0 {y})" d={bars(sent.get(host) ?? [])} />
+{#each lanes as [host, y] (host)}
+  <path transform="translate(0 {y})" d={(counts.get(host) ?? []).map(bar).join("")} />
 {/each}
+
 <style>
-  .bars { stroke: var(--muted); stroke-width: 4; }
+  path {
+    stroke: var(--muted);
+    stroke-width: 4;
+  }
 </style>

@@ -1,32 +1,48 @@
-<!-- What happened first on one branch and not on the other, in words; a click goes there. -->
+<!-- The first event that happens on only one side of a comparison. A click goes to it. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
-  import { tellIn } from "../i18n/tell";
   import type { LabApi } from "../model/api";
   import type { Difference } from "../model/compare";
-  import { timeText } from "../panes/words";
+  import { formatTime } from "./names";
+  import { narrationText } from "./rows";
 
-  let { lab, moment, ongo }: { lab: LabApi; moment: Difference | null; ongo: (position: number) => void } = $props();
+  type Props = { lab: LabApi; difference: Difference | null; ongo: (position: number) => void };
+  let { lab, difference, ongo }: Props = $props();
 </script>
 
-{#if moment && lab.picture}
-  <button class="difference" onclick={() => ongo(moment.position)}>
-    <b>{t("diagram.only", { time: timeText(moment.at_us) })}</b>
-    {tellIn(lab.picture, moment.told).text}
-    {#if moment.breaks.length > 0}<strong>{t("diagram.breaks", { invariants: moment.breaks })}</strong>{/if}
+{#if difference}
+  {@const { position, at_us, told, breaks } = difference}
+  <button onclick={() => ongo(position)}>
+    <b>{t("diagram.difference", { time: formatTime(at_us) })}</b>
+    {narrationText(lab, told)}
+    {#if breaks.length > 0}<strong>{t("diagram.violates", { invariants: breaks })}</strong>{/if}
   </button>
 {:else}
-  <p class="muted">{t("diagram.same")}</p>
+  <p class="muted">{t("diagram.noDifference")}</p>
 {/if}
 
 <style>
-  button, p { display: block; width: 100%; padding: 1px 10px 5px; font-size: var(--t-14); line-height: 1.4; text-align: start; }
-  button { border: 0; background: none; cursor: pointer; }
-  strong { color: var(--danger); }
-  button:hover { text-decoration: underline; text-underline-offset: 3px; }
-  button:focus-visible { outline-offset: -3px; }
+  button,
+  p {
+    min-height: 1.5rem;
+    padding: 0;
+    font-size: 0.8125rem;
+    line-height: 1.35;
+    text-align: start;
+  }
 
-  @media (width < 45em) {
-    button, p { font-size: var(--t-12); }
+  button {
+    border: 0;
+    background: none;
+    cursor: pointer;
+  }
+
+  button:hover {
+    text-decoration: underline;
+    text-underline-offset: 0.1875rem;
+  }
+
+  strong {
+    color: var(--danger);
   }
 </style>

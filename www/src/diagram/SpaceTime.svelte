@@ -1,138 +1,217 @@
-<!-- The space-time diagram: one branch over time, or two branches or runs beside each other. -->
+<!-- The space-time diagram of one branch, or of two branches or runs. Fills its parent. -->
+<script module lang="ts">
+  import { loadBundles, t } from "../i18n/t.svelte";
+
+  await loadBundles("diagram");
+</script>
+
 <script lang="ts">
   import { tick } from "svelte";
 
-  import { t } from "../i18n/t.svelte";
   import type { MessageId } from "../core/types";
-  import type { LabApi } from "../model/api";
+  import type { LabApi, Lane } from "../model/api";
   import { eventAt } from "../model/events";
   import type { Selection } from "../model/picture";
-  import Icon from "../shell/Icon.svelte";
-  import { asked } from "./asked.svelte";
-  import { Chosen } from "./chosen.svelte";
-  import Compare from "./Compare.svelte";
-  import { Find } from "./find.svelte";
-  import FindBar from "./FindBar.svelte";
-  import One from "./One.svelte";
-  import OrderLine from "./OrderLine.svelte";
-  import Table from "./Table.svelte";
-  import type { Shown, View } from "./view";
+  import Icon from "../ui/Icon.svelte";
+  import Lazy from "../ui/Lazy.svelte";
+  import { measure, UNMEASURED } from "../ui/measure";
+  import BranchDiagram from "./BranchDiagram.svelte";
+  import CausalityBar from "./CausalityBar.svelte";
+  import CompareBranches from "./CompareBranches.svelte";
+  import EventTable from "./EventTable.svelte";
+  import { MessageSelection } from "./message-selection.svelte";
+  import type { DiagramMode } from "./mode";
+  import { searchRequest } from "./search-request.svelte";
+  import { EventSearch } from "./search.svelte";
+  import SearchBar from "./SearchBar.svelte";
+  import { Zoom } from "./zoom.svelte";
 
-  let { lab, row, view = $bindable(), onselect }: {
+  type Props = {
     lab: LabApi;
-    /** From one line to the next, in pixels. */
-    row: number;
-    view: View;
-    onselect: (selection: Selection) => void;
-  } = $props();
-
-  /** Pixels of a story millisecond. */
-  const SCALES = [0.0015, 0.004, 0.012, 0.03, 0.06, 0.12, 0.24, 0.48];
-  let zoom = $state(6);
-  const scale = $derived(SCALES[zoom] ?? 0.24);
-  const zoomBy = (by: 1 | -1): void => { zoom = Math.min(SCALES.length - 1, Math.max(0, zoom + by)); };
-  /** While one is in the diagram these are not for the speed. */
-  const press = (event: KeyboardEvent): void => {
-    const by = event.key === "+" || event.key === "=" ? 1 : event.key === "-" ? -1 : null;
-    if (by === null || event.ctrlKey || event.metaKey || (event.target instanceof Element && event.target.matches("input, select"))) return;
-    event.preventDefault();
-    zoomBy(by);
+    mode?: DiagramMode;
+    onselect: (selection: Selection) => unknown;
+    /** Without it, branches cannot be compared. */
+    branchName?: (branch: Lane) => string;
+    /** Shows only the arrows and the zoom, and leaves the wheel to the surrounding page. */
+    embedded?: boolean;
   };
+  let { lab, mode = $bindable("arrows"), onselect, branchName, embedded = false }: Props = $props();
 
-  const views = $derived<Shown[]>(lab.lanes.length > 1 ? ["one", "table", "compare", "twin"] : ["one", "table", "twin"]);
-  const shown = $derived(views.find((one) => one === view) ?? "one");
-  const comparing = $derived(shown === "compare" || shown === "twin");
+  /** In a narrower diagram, the modes are a drop-down list. */
+  const SEGMENTS_WIDTH = 820;
 
-  const chosen = $derived(new Chosen(lab));
-  /** On a phone one asks for it. */
-  let finds = $state(false);
+  const messages = $derived(new MessageSelection(lab));
+  const search = $derived(new EventSearch(lab));
+  const zoom = new Zoom(({ target }) => {
+    const scroller = target instanceof Element ? target.closest("[data-scroller]") : null;
+    return !embedded && (!scroller || scroller.scrollHeight <= scroller.clientHeight + 1);
+  });
+  let room = $state.raw(UNMEASURED);
+  let isSearchOpen = $state(false);
+  let searchBar = $state.raw<SearchBar>();
+
+  const modes = $derived<DiagramMode[]>(
+    branchName && lab.lanes.length > 1
+      ? ["arrows", "table", "compare", "twin"]
+      : ["arrows", "table", "twin"],
+  );
+  const shown = $derived(modes.includes(mode) ? mode : "arrows");
+  const isComparing = $derived(shown === "compare" || shown === "twin");
+  const currentEvent = $derived.by(() => {
+    const { first } = messages;
+    const index = first ? search.events.findIndex(({ life }) => life === first) : -1;
+    return index >= 0 ? index : eventAt(search.events, lab.cursor.position);
+  });
+
+  async function openSearch(): Promise<void> {
+    isSearchOpen = true;
+    if (isComparing) mode = "arrows";
+    await tick();
+    searchBar?.focus();
+  }
+
+  function closeSearch(): void {
+    isSearchOpen = false;
+    search.reset();
+  }
+
   $effect(() => {
-    if (!asked.search) return;
-    asked.search = false;
-    finds = true;
-    if (view !== "table") view = "one";
-    void tick().then(() => document.querySelector<HTMLElement>("[data-find]")?.focus());
+    if (!searchRequest.pending) return;
+    searchRequest.pending = false;
+    void openSearch();
   });
-  const find = $derived(new Find(lab));
-  /** The place of what is chosen among the events, or of the present moment. */
-  const at = $derived.by(() => {
-    const { first } = chosen;
-    const index = first ? find.events.findIndex(({ life }) => life === first) : -1;
-    return index >= 0 ? index : eventAt(find.events, lab.cursor.position);
-  });
-  const goTo = (index: number): void => {
-    const event = find.events[index];
+
+  /** Selects a message, and goes to its sending unless it is in flight at the cursor. */
+  function selectMessage({ flight: { id }, sent }: { flight: { id: MessageId }; sent: number }) {
+    lab.pause();
+    const isInFlight = lab.picture?.flights.some(({ flight, lost }) => flight.id === id && !lost);
+    if (!isInFlight) lab.seekPosition(sent);
+    onselect({ kind: "flight", id });
+  }
+
+  function goToEvent(index: number): void {
+    const event = search.events[index];
     if (!event) return;
-    if (event.life) return choose(event.life);
+    if (event.life) return selectMessage(event.life);
     onselect(null);
     lab.pause();
     lab.seekPosition(event.position);
-  };
+  }
 
-  const choose = (arrow: { flight: { id: MessageId }; sent: number }): void => {
-    const { id } = arrow.flight;
-    lab.pause();
-    if (!lab.picture?.flights.some(({ flight, lost }) => flight.id === id && !lost)) lab.seekPosition(arrow.sent);
-    onselect({ kind: "flight", id });
-  };
+  /** Inside the diagram, + and - zoom instead of changing the playback speed. */
+  function onkeydown(event: KeyboardEvent): void {
+    const { key, target, ctrlKey, metaKey } = event;
+    if (!["+", "=", "-"].includes(key) || ctrlKey || metaKey) return;
+    if (target instanceof Element && target.matches("input, select")) return;
+    event.preventDefault();
+    zoom.change(key === "-" ? -1 : 1);
+  }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions (its buttons take the keys) -->
-<section onkeydown={press} class="diagram" class:comparing aria-label={t("diagram.title")}>
-  <div class="tools">
-    <div class="segment" role="group" aria-label={t("diagram.title")}>
-      {#each views as one (one)}
-        <button data-view={one} aria-pressed={shown === one} onclick={() => { view = one; }}>{t(`diagram.view.${one}`)}</button>
-      {/each}
-    </div>
-    {#if !comparing}
-      <button class="button finder" aria-label={t("diagram.find")} aria-expanded={finds} onclick={() => { finds = !finds; }}><Icon name="find" size={16} /></button>
-      <FindBar {lab} {find} {at} open={finds} ongo={goTo} />
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (keys bubble up from the controls) -->
+<section class="diagram" aria-label={t("diagram.title")} {onkeydown}>
+  <div class="toolbar" class:floating={embedded} data-export="skip">
+    {#if !embedded}
+      {#if room.width < SEGMENTS_WIDTH}
+        <select class="input" aria-label={t("diagram.mode")} bind:value={() => shown, (to) => (mode = to)}>
+          {#each modes as value (value)}<option {value}>{t(`diagram.mode.${value}`)}</option>{/each}
+        </select>
+      {:else}
+        <div class="segment" role="group" aria-label={t("diagram.mode")}>
+          {#each modes as value (value)}
+            <button aria-pressed={shown === value} onclick={() => (mode = value)}>
+              {t(`diagram.mode.${value}`)}
+            </button>
+          {/each}
+        </div>
+      {/if}
+      <button
+        class="button quiet icon"
+        aria-label={t("diagram.search")}
+        title={t("diagram.search")}
+        aria-expanded={isSearchOpen && !isComparing}
+        onclick={() => (isSearchOpen && !isComparing ? closeSearch() : void openSearch())}
+      >
+        <Icon name="search" />
+      </button>
     {/if}
-    {#if shown !== "table"}<span class="zoom">
-      <button class="button" aria-label={t("diagram.farther")} aria-disabled={zoom === 0} onclick={() => zoomBy(-1)}><Icon name="minus" size={16} /></button>
-      <button class="button" aria-label={t("diagram.nearer")} aria-disabled={zoom === SCALES.length - 1} onclick={() => zoomBy(1)}><Icon name="plus" size={16} /></button>
-    </span>{/if}
+    {#each [-1, 1] as const as by (by)}
+      {@const label = t(by < 0 ? "diagram.zoomOut" : "diagram.zoomIn")}
+      <button
+        class="button quiet icon"
+        aria-label={label}
+        title={label}
+        aria-disabled={shown === "table" || !zoom.canChange(by)}
+        onclick={() => zoom.change(by)}
+      >
+        <Icon name={by < 0 ? "minus" : "plus"} />
+      </button>
+    {/each}
   </div>
-  {#if shown === "compare"}
-    <Compare {lab} {row} {scale} onzoom={zoomBy} {onselect} onchoose={choose} />
-  {:else if shown === "twin"}
-    {#await import("./TwoRuns.svelte") then { default: TwoRuns }}<TwoRuns {lab} {row} {scale} onzoom={zoomBy} {onselect} onchoose={choose} />{/await}
-  {:else}
-    <OrderLine {lab} {chosen} />
-    {#if shown === "table"}<Table {lab} {chosen} {find} onchoose={choose} />{:else}
-    <One {lab} {chosen} {find} {row} {scale} onzoom={zoomBy} {onselect} onchoose={choose} />
-    {/if}
+  {#if isSearchOpen && !isComparing}
+    <SearchBar bind:this={searchBar} {lab} {search} current={currentEvent} ongo={goToEvent} />
   {/if}
+  <div class="body" data-scroller {@attach measure((size) => (room = size))}>
+    {#if shown === "compare" && branchName}
+      <CompareBranches {lab} {room} {zoom} {branchName} {onselect} onmessage={selectMessage} />
+    {:else if shown === "twin"}
+      <Lazy load={() => import("./CompareRuns.svelte")}>
+        {#snippet children({ default: CompareRuns })}
+          <CompareRuns {lab} {zoom} {onselect} onmessage={selectMessage} />
+        {/snippet}
+      </Lazy>
+    {:else if shown === "table"}
+      <EventTable {lab} {messages} {search} {room} onmessage={selectMessage} />
+    {:else}
+      <BranchDiagram {lab} {messages} {search} {room} {zoom} {onselect} onmessage={selectMessage} />
+    {/if}
+  </div>
+  {#if !isComparing && (messages.first || !embedded)}<CausalityBar {lab} {messages} />{/if}
 </section>
 
 <style>
   .diagram {
+    position: relative;
     display: flex;
-    flex: 0 1 auto;
     flex-direction: column;
-    min-height: 0;
-    margin-top: 8px;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-l);
+    width: 100%;
+    height: 100%;
     background: var(--board);
+  }
+
+  .toolbar {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: end;
+    gap: 0.125rem;
+    height: 3.5rem;
+    padding: 0.375rem 0.625rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+  }
+
+  .floating {
+    position: absolute;
+    z-index: 1;
+    top: 0;
+    right: 0;
+    height: auto;
+    padding: 0.125rem;
+  }
+
+  .toolbar select,
+  .segment {
+    margin-right: 0.375rem;
+  }
+
+  .toolbar select {
+    width: auto;
+    min-width: 0;
+  }
+
+  .body {
+    flex: 1;
+    min-height: 0;
+    border-top: 1px solid var(--hair);
     overflow: hidden auto;
-  }
-
-  .diagram > :global(:not(.table)) { flex: none; }
-  .tools { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; padding: 3px 6px; border-bottom: 1px solid var(--hair); background: var(--surface); }
-  .segment { padding: 2px; }
-  .segment button { min-height: 26px; font-size: var(--t-12); }
-  .zoom { display: flex; gap: 4px; margin-inline-start: auto; }
-  .zoom .button { width: 32px; min-height: 30px; padding: 0; box-shadow: none; }
-
-  .finder { display: none; }
-
-  @media (width < 45em) {
-    .finder { display: inline-flex; width: 44px; padding: 0; box-shadow: none; }
-  }
-
-  @media (pointer: coarse) {
-    .zoom .button, .segment button { min-height: 44px; min-width: 44px; }
   }
 </style>

@@ -1,43 +1,49 @@
-// The second run beside a branch of the lab, from its start to the end of its core. It goes on as the branch does.
 import type { LabApi } from "../model/api";
 import type { BranchRecord } from "../model/record";
-import { type Schedule, varied, type Variant } from "../model/schedule";
+import { type Schedule, type Variant, varied } from "../model/schedule";
 import { spareCore } from "../model/spare";
 import { Twin } from "../model/twin";
 
+/** A variant of the lab's run in a second simulator, which keeps pace with the current branch. */
 export class OtherRun {
-  /** Another object whenever it has gone on; null until it has caught up once. */
-  known = $state.raw<{ record: BranchRecord; missed: readonly number[] } | null>(null);
-  /** Why it cannot be had, in the words of the core. */
-  refused = $state<string | null>(null);
+  /** A new object after each advance. Null until the run has caught up once. */
+  progress = $state.raw<{ record: BranchRecord; skipped: readonly number[] } | null>(null);
+  /** The simulator's error message, if the run has failed. */
+  error = $state<string | null>(null);
   readonly #core = spareCore();
   readonly #twin: Promise<Twin>;
-  #last: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
 
   constructor(schedule: Schedule, variant: Variant) {
     this.#twin = Twin.open(this.#core, { ...schedule, given: varied(schedule.given, variant) });
-    this.#twin.catch((error: unknown) => this.#refuse(error));
+    this.#twin.catch((error: unknown) => this.#fail(error));
   }
 
   follow(branch: BranchRecord): void {
-    this.#next(async (twin) => {
+    this.#enqueue(async (twin) => {
       await twin.follow(branch);
-      this.known = { record: twin.record, missed: [...twin.missed] };
+      this.progress = { record: twin.record, skipped: [...twin.missed] };
     });
   }
 
-  /** Makes it the run of the lab. */
-  enter(lab: LabApi, position: number, entered: () => void): void {
-    this.#next(async (twin) => { if (await lab.openLink(await twin.link(position))) entered(); });
+  /** Replaces the lab's run with this one. */
+  openIn(lab: LabApi, position: number, onopened: () => void): void {
+    this.#enqueue(async (twin) => {
+      if (await lab.openLink(await twin.link(position))) onopened();
+    });
   }
 
-  close(): void { this.#core.close(); }
-
-  #next(task: (twin: Twin) => Promise<void>): void {
-    this.#last = this.#last.then(async () => task(await this.#twin)).catch((error: unknown) => this.#refuse(error));
+  close(): void {
+    this.#core.close();
   }
 
-  #refuse(error: unknown): void {
-    this.refused = error instanceof Error ? error.message : String(error);
+  #enqueue(task: (twin: Twin) => Promise<void>): void {
+    this.#queue = this.#queue
+      .then(async () => task(await this.#twin))
+      .catch((error: unknown) => this.#fail(error));
+  }
+
+  #fail(error: unknown): void {
+    this.error = error instanceof Error ? error.message : String(error);
   }
 }

@@ -1,52 +1,66 @@
-// An event of the diagram in words, as a row of its table.
-import type { Frame } from "../core/types";
-import { t } from "../i18n/t.svelte";
-import { tellIn } from "../i18n/tell";
+// The text of the diagram's events, for the table and the search.
+import type { Frame, Narration } from "../core/types";
+import { sentencesFor } from "../i18n/caption";
+import { formatZxidHex } from "../i18n/format";
+import { currentLanguage, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
 import type { Event } from "../model/events";
 import type { Life } from "../model/record";
-import { timeText } from "../panes/words";
-import { hostName, kindName, messageName } from "./words";
+import { describeMessage, formatTime, hostName, messageTitle } from "./names";
 
-export type Row = { time: string; who: string; what: string; came: string };
+export type Row = { time: string; host: string; event: string; result: string };
 
 export function rowOf(lab: LabApi, { position, host, life }: Event): Row {
-  const servers = lab.picture?.servers ?? [];
   const frame = lab.frameAt(position);
-  const time = timeText(frame?.at_us ?? 0);
+  const time = formatTime(frame?.at_us ?? 0);
   if (life) {
-    const { from, to } = life.flight;
-    return { time, who: hostName(from, servers), what: t("diagram.table.sends", { what: kindName(life.flight), to: hostName(to, servers) }), came: endOf(lab, life) };
+    const { flight } = life;
+    const to = hostName(flight.to, lab.picture);
+    const event = t("diagram.table.sends", { message: messageTitle(flight), to });
+    return { time, host: hostName(flight.from, lab.picture), event, result: outcomeOf(lab, life) };
   }
-  const sent = (frame?.sent ?? []).filter(({ quiet }) => lab.showHeartbeats || !quiet);
+  const messages = (frame?.sent ?? [])
+    .filter(({ quiet }) => lab.showHeartbeats || !quiet)
+    .map((message) => describeMessage(message, lab.picture));
   return {
     time,
-    who: host === null ? "" : hostName(host, servers),
-    what: wordsOf(lab, frame),
-    came: sent.length === 0 ? "" : t("diagram.table.sent", { messages: sent.map((flight) => messageName(flight, servers)) }),
+    host: host === null ? "" : hostName(host, lab.picture),
+    event: stepText(lab, frame),
+    result: messages.length === 0 ? "" : t("diagram.table.sent", { messages }),
   };
 }
 
-/** What came of a message, as far as the reader has seen it. */
-function endOf(lab: LabApi, { end, lost }: Life): string {
+/** Returns all sentences of a step as one text. */
+export function narrationText({ picture }: LabApi, items: readonly Narration[]): string {
+  const sentences = picture ? sentencesFor(picture, items) : [];
+  return sentences.map(({ text }) => text).join(currentLanguage() === "en" ? " " : "");
+}
+
+/** Describes a message's delivery or loss, if the user has seen it. */
+function outcomeOf(lab: LabApi, { end, lost }: Life): string {
   const seen = lab.lanes.find(({ current }) => current)?.seen ?? 0;
-  if (end === null || end > seen) return t("diagram.table.flying");
+  if (end === null || end > seen) return t("diagram.table.inFlight");
   const frame = lab.frameAt(end);
-  const time = timeText(frame?.at_us ?? 0);
+  const time = formatTime(frame?.at_us ?? 0);
   if (lost) return t("diagram.table.lost", { time });
-  const text = wordsOf(lab, frame);
-  return text === "" ? t("diagram.table.arrived", { time }) : t("diagram.table.told", { time, text });
+  const text = stepText(lab, frame);
+  return t(text === "" ? "diagram.table.delivered" : "diagram.table.handled", { time, text });
 }
 
-/** What is told of a step, and the invariants that it broke, in the words of the core. */
-function wordsOf(lab: LabApi, frame: Frame | undefined): string {
-  if (!frame || !lab.picture) return "";
-  return [tellIn(lab.picture, frame.told).text, ...frame.broken.map(({ invariant, message }) => `${invariant}: ${message}`)].filter(Boolean).join(" ");
+function stepText(lab: LabApi, frame: Frame | undefined): string {
+  if (!frame) return "";
+  const violations = frame.broken.map(({ invariant, message }) => `${invariant}: ${message}`);
+  return [narrationText(lab, frame.told), ...violations].filter(Boolean).join(" ");
 }
 
-/** All that can be read of an event, and what a message carries. */
-export function textOf(lab: LabApi, { position, life }: Event): string {
-  if (!life) return wordsOf(lab, lab.frameAt(position));
+/** Returns an event's visible text and, for a message, its fields and its zxid in hex. */
+export function searchableText(lab: LabApi, { position, life }: Event): string {
+  if (!life) return stepText(lab, lab.frameAt(position));
   const { flight } = life;
-  return [flight.letters, messageName(flight, lab.picture?.servers ?? []), ...flight.fields.map(({ value }) => value)].join(" ");
+  return [
+    flight.letters,
+    describeMessage(flight, lab.picture),
+    flight.zxid ? formatZxidHex(flight.zxid) : "",
+    ...flight.fields.map(({ value }) => value),
+  ].join(" ");
 }

@@ -1,0 +1,175 @@
+<!-- Messages as arrows from their sending to their delivery, named where there is room. -->
+<script lang="ts">
+  import type { MessageFrame, MessageId } from "../core/types";
+  import { familyOf } from "../pieces/datagrams";
+  import Marks from "../pieces/Marks.svelte";
+  import { type MessageForm, messagePill } from "../pieces/message";
+  import { familyInk, token } from "../pieces/token";
+  import type { Arrow } from "../model/span";
+  import { placeLabels, type Point } from "./labels";
+  import type { LaneLayout } from "./layout";
+  import { messageTitle } from "./names";
+
+  type Props = {
+    arrows: readonly Arrow[];
+    layout: LaneLayout;
+    xOf: (time: number) => number;
+    /** The end of what the user has seen. Later deliveries and losses are not revealed. */
+    seen: number;
+    selected: MessageId | null;
+    /** If set, all other messages fade. */
+    highlighted: ReadonlySet<MessageId> | null;
+  };
+  let { arrows, layout, xOf, seen, selected, highlighted }: Props = $props();
+
+  /** With more arrows, labels would hide them and cost too much time. */
+  const LABELED_MAX = 240;
+  const TOKEN_RADIUS = 9;
+
+  const pill = (message: MessageFrame, form: MessageForm) =>
+    messagePill(message, { form, small: true });
+  const isFaint = ({ id }: MessageFrame): boolean =>
+    highlighted !== null && id !== selected && !highlighted.has(id);
+
+  const drawn = $derived.by(() => {
+    const segments = arrows.map((arrow) => ({
+      arrow,
+      from: { x: xOf(arrow.from), y: layout.lanes.get(arrow.flight.from) ?? 0 },
+      to: { x: xOf(arrow.to), y: layout.lanes.get(arrow.flight.to) ?? 0 },
+    }));
+    // The selected message and its causal past get the first pick, and are drawn on top.
+    const rank = ({ flight }: Arrow): number => (flight.id === selected ? 0 : isFaint(flight) ? 2 : 1);
+    segments.sort((a, b) => rank(a.arrow) - rank(b.arrow));
+    const labels = placeLabels(
+      segments.slice(0, LABELED_MAX),
+      ({ arrow }, form) => pill(arrow.flight, form).box.width,
+    );
+    // Unlabeled messages that a host sends in one step share a token, which shows their number.
+    const origin = ({ flight, sent }: Arrow): string => `${flight.from} ${sent}`;
+    const unlabeled = segments.filter((_, index) => !labels[index]).map(({ arrow }) => arrow);
+    const stacks = new Map<string, Arrow[]>(unlabeled.map((arrow) => [origin(arrow), []]));
+    for (const arrow of unlabeled) stacks.get(origin(arrow))?.push(arrow);
+    return segments
+      .map((segment, index) => {
+        const stack = stacks.get(origin(segment.arrow)) ?? [];
+        const stacked = stack[0] === segment.arrow ? stack.length : 0;
+        return { ...segment, label: labels[index] ?? null, stacked };
+      })
+      .reverse();
+  });
+
+  /** A lost message ends between the lanes. */
+  const lostAt = (from: Point, to: Point): Point => ({ x: to.x, y: from.y + (to.y - from.y) * 0.8 });
+  const angle = (from: Point, to: Point): number =>
+    (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+</script>
+
+{#each drawn as { arrow, from, to } (arrow.flight.id)}
+  {@const { flight, held } = arrow}
+  {@const isSent = arrow.from <= seen}
+  {@const isPending = arrow.to > seen}
+  {@const isLost = arrow.lost && !isPending}
+  {@const tip = isLost ? lostAt(from, to) : to}
+  {#if isSent}
+    <g
+      class="arrow"
+      class:faint={isFaint(flight)}
+      class:selected={flight.id === selected}
+      data-message={flight.id}
+      style:color="var(--m-{familyInk(familyOf(flight))})"
+    >
+      <title>{messageTitle(flight)}</title>
+      <path class="target" d="M{from.x} {from.y}L{tip.x} {tip.y}" data-export="skip" />
+      <path
+        class="line"
+        d="M{from.x} {from.y}L{tip.x} {tip.y}"
+        stroke-dasharray={held || isPending ? "2 5" : isLost ? "6 4" : undefined}
+      />
+      <circle cx={from.x} cy={from.y} r="4.5" />
+      {#if !isPending}
+        <path
+          class={isLost ? "cross" : "head"}
+          d={isLost ? "M-4 -4 4 4M-4 4 4 -4" : "M0 0L-11 -5V5Z"}
+          transform="translate({tip.x} {tip.y}) rotate({angle(from, tip)})"
+        />
+      {/if}
+    </g>
+  {/if}
+{/each}
+{#each drawn as { arrow, from, label, stacked } (arrow.flight.id)}
+  {@const { flight } = arrow}
+  {@const { x, y } = label ?? from}
+  {#if arrow.from <= seen && (label || stacked > 0)}
+    <g class="label" class:faint={isFaint(flight)} data-message={flight.id} transform="translate({x} {y})">
+      <title>{messageTitle(flight)}</title>
+      {#if label}
+        {#if flight.id === selected}
+          <rect x={-label.width / 2 - 4} y="-17" width={label.width + 8} height="37" rx="18" />
+        {/if}
+        <Marks marks={pill(flight, label.form).marks} />
+      {:else}
+        {@const { letters, reply } = flight}
+        {@const family = familyOf(flight)}
+        <Marks marks={token({ family, letters, reply, s: TOKEN_RADIUS, lettersInside: true }).marks} />
+        {#if stacked > 1}<text x="12" y="-7">+{stacked - 1}</text>{/if}
+      {/if}
+    </g>
+  {/if}
+{/each}
+
+<style>
+  .arrow,
+  .label {
+    cursor: pointer;
+  }
+
+  .faint {
+    opacity: 0.2;
+  }
+
+  .target {
+    stroke: transparent;
+    stroke-width: 12;
+  }
+
+  .line,
+  .cross {
+    fill: none;
+    stroke: currentcolor;
+    stroke-width: 2;
+  }
+
+  .selected .line {
+    stroke-width: 4;
+  }
+
+  .cross {
+    stroke: var(--m-lost);
+    stroke-width: 3;
+  }
+
+  .head,
+  circle {
+    fill: currentcolor;
+  }
+
+  circle {
+    stroke: var(--board);
+    stroke-width: 1.5;
+  }
+
+  rect {
+    fill: var(--board);
+    stroke: var(--ring);
+    stroke-width: 3;
+  }
+
+  text {
+    fill: var(--text);
+    stroke: var(--board);
+    stroke-width: 3;
+    paint-order: stroke;
+    font-size: 12px;
+    font-weight: 700;
+  }
+</style>

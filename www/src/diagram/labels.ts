@@ -1,0 +1,45 @@
+// Places message labels on their arrows without overlaps.
+import type { MessageForm } from "../pieces/message";
+
+export type Point = { x: number; y: number };
+export type Segment = { from: Point; to: Point };
+export type Label = Point & { form: MessageForm; width: number };
+
+export const LABEL_HEIGHT = 28;
+const MARGIN = 3;
+/** Where a label may go, as a share of the arrow's length, in order of preference. */
+const STOPS = [0.5, 0.34, 0.66, 0.22, 0.78];
+
+/**
+ * Returns a label for each arrow, or null if there is no room. Short names are placed for all
+ * arrows first and then extended, so that one long label does not displace several others.
+ */
+export function placeLabels<T extends Segment>(
+  arrows: readonly T[],
+  widthOf: (arrow: T, form: MessageForm) => number,
+): (Label | null)[] {
+  const labels: (Label | null)[] = arrows.map(() => null);
+  const isFree = (candidate: Label, own: number): boolean =>
+    labels.every(
+      (other, index) =>
+        !other ||
+        index === own ||
+        Math.abs(other.y - candidate.y) >= LABEL_HEIGHT ||
+        Math.abs(other.x - candidate.x) >= (other.width + candidate.width) / 2 + MARGIN,
+    );
+  const tryForm = (arrow: T, index: number, form: MessageForm): boolean => {
+    const width = widthOf(arrow, form);
+    const { from, to } = arrow;
+    for (const share of STOPS) {
+      const x = from.x + (to.x - from.x) * share;
+      const candidate = { x, y: from.y + (to.y - from.y) * share, form, width };
+      if (!isFree(candidate, index)) continue;
+      labels[index] = candidate;
+      return true;
+    }
+    return false;
+  };
+  arrows.forEach((arrow, index) => tryForm(arrow, index, "name") || tryForm(arrow, index, "brief"));
+  arrows.forEach((arrow, index) => labels[index] && tryForm(arrow, index, "full"));
+  return labels;
+}

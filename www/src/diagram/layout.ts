@@ -1,0 +1,72 @@
+// The geometry of the space-time diagram. Lengths are layout units.
+import type { Host } from "../core/types";
+import type { Lane } from "../model/api";
+import type { Times } from "../model/compare";
+import { serverHost } from "../model/hosts";
+import type { BranchRecord } from "../model/record";
+
+/** A branch and the positions of its steps on the time axis. */
+export type Track = { record: BranchRecord; times: Times };
+
+export type LaneLayout = {
+  /** The y coordinate of each host's lane. */
+  lanes: ReadonlyMap<Host, number>;
+  spacing: number;
+  /** The height of all lanes, without the time axis. */
+  height: number;
+};
+
+export const AXIS_HEIGHT = 22;
+export const LANE_SPACING_MIN = 26;
+const LANE_SPACING_MAX = 128;
+/** In a narrower diagram, the lane heads omit the epoch. */
+export const NARROW_WIDTH = 480;
+
+/** Returns the servers, then the clients that ever act. A counterexample declares many idle ones. */
+export const hostsOf = (record: BranchRecord): Host[] => [
+  ...record.sids.map(serverHost),
+  ...record.clientHosts.filter(
+    (host) => record.client(host, 0) !== record.client(host, record.length),
+  ),
+];
+
+/** Spreads the lanes over `room`, which includes the time axis. Too many lanes overflow it. */
+export function layoutLanes(hosts: readonly Host[], room: number): LaneLayout {
+  const available = room - AXIS_HEIGHT;
+  const even = available / Math.max(1, hosts.length);
+  const spacing = Math.min(LANE_SPACING_MAX, Math.max(LANE_SPACING_MIN, even));
+  const height = Math.max(available, Math.round(spacing * hosts.length));
+  const top = (height - spacing * hosts.length) / 2;
+  const lanes = new Map(hosts.map((host, index) => [host, Math.round(top + spacing * (index + 0.5))]));
+  return { lanes, spacing, height };
+}
+
+/**
+ * Keeps items that are at least `distance` apart. The choice depends on a fixed grid, so that
+ * labels do not flicker while the diagram scrolls.
+ */
+export function thinOut<T>(items: readonly T[], xOf: (item: T) => number, distance: number): T[] {
+  const cellWidth = distance * 1.5;
+  const taken = new Set<number>();
+  return items.filter((item) => {
+    const cell = Math.floor(xOf(item) / cellWidth);
+    if (taken.has(cell) || xOf(item) - cell * cellWidth > cellWidth - distance) return false;
+    taken.add(cell);
+    return true;
+  });
+}
+
+export type BranchPair = readonly [older: number, newer: number];
+
+/**
+ * Returns the two branches to compare. The previous pair stays while it includes the current
+ * branch. Otherwise the current branch is compared with its parent, or with the newest branch.
+ */
+export function choosePair(branches: readonly Lane[], previous: BranchPair): BranchPair {
+  const current = branches.find((branch) => branch.current);
+  const exists = previous.every((id) => branches.some((branch) => branch.id === id));
+  if (!current || (exists && previous.includes(current.id))) return previous;
+  const other =
+    current.parent?.branch ?? branches.findLast(({ id }) => id !== current.id)?.id ?? current.id;
+  return [Math.min(current.id, other), Math.max(current.id, other)];
+}
