@@ -1,4 +1,4 @@
-// What goes with the course: every script has its place and its words, and every link leads to its moment.
+// The reference pages: every script is listed and described, and every link opens the right step.
 import { readdir, readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 
@@ -26,7 +26,7 @@ const IDS = SCENARIOS.map(({ id }) => id);
 const open = (address: string) => openScenario(lab, address, () => spareCore(realPort()));
 const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> => (await loadArticles(name)).map(({ key }) => key);
 
-test("each script of lessons/ is a lesson, or a scenario of one with its words", async () => {
+test("each script of lessons/ is a lesson, or a scenario with a description", async () => {
   const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) => /script.*\.txt$/.test(file));
   const placed = [...LESSONS.map((id) => `lessons/${id}/script.txt`), ...IDS.map(fileOf)];
   expect(placed.sort()).toEqual(files.map((file) => `lessons/${file}`).sort());
@@ -41,17 +41,17 @@ test.each(SCENARIOS)("scenario $id of lesson $lesson has a question, its mark, a
   expect(hasBug(id)).toBe(/^given bug/m.test(script));
 });
 
-// It takes long, so it is done with `WHOLE=1`. scenarios.test.ts always plays them.
+// Slow, so it runs only with `WHOLE=1`. scenarios.test.ts always plays the scripts.
 test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !hasTooManyClients(id)))("scenario %s opens before its end", async (id) => {
   expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
   expect(lab.cursor.position).toBeLessThan(lab.way);
 });
 
-test.each(TEXTS)("the texts of %s are whole, and name the same zxids in both languages", async (name) => {
+test.each(TEXTS)("the texts of %s are complete, and name the same zxids in both languages", async (name) => {
   for (const { key, en, "zh-CN": zh } of await loadArticles(name)) {
     for (const words of [en, zh]) expect(words.paragraphs, key).toHaveLength(name === "recipes" ? 4 : 1);
     const [english = "", chinese = ""] = [en, zh].map(({ title, paragraphs }) => title + paragraphs.join(""));
-    expect(new Set(chinese.match(/e\d+·\d+/g)), key).toEqual(new Set(english.match(/e\d+·\d+/g)));
+    expect(new Set(chinese.match(/\d+:\d+/g)), key).toEqual(new Set(english.match(/\d+:\d+/g)));
     expect(chinese, key).not.toMatch(/\p{sc=Han}[,;:!?.]|\p{sc=Han} \w|\w \p{sc=Han}/u);
   }
 });
@@ -66,11 +66,11 @@ test("a scenario opens after its start-up, or at a mark", async () => {
 });
 
 test.each([
-  ["zb-99", "No scenario is called “zb-99”"],
-  ["dm-4/third", "no moment “third”. It has start, read, and second."],
-  ["dm-4/packet.SNAP", "no moment “packet.SNAP”"],
+  ["zb-99", "There is no scenario “zb-99”"],
+  ["dm-4/third", "no mark “third”. Its marks are start, read, and second."],
+  ["dm-4/packet.SNAP", "no mark “packet.SNAP”"],
   ["rc-6", "zablab-sim run lessons/rc-6/script.txt"],
-])("the address %s says why it does not open, and leaves the run alone", async (address, why) => {
+])("the address %s is rejected with a reason, and keeps the current run", async (address, why) => {
   const { runs } = lab;
   expect(await open(`#/scenario/${address}`)).toBeNull();
   expect([lab.problem?.message, lab.runs]).toEqual([expect.stringContaining(why), runs]);
@@ -87,7 +87,7 @@ test.each(ENTRIES)("the index finds $key in $scenario", async (entry) => {
   if (selection?.kind === "flight") expect(picture?.flights.map(({ flight }) => flight.id)).toContain(selection.id);
 });
 
-test("the index has each packet that the lab has words for, and each field of a Stat", async () => {
+test("the index has each packet that the lab describes, and each field of a Stat", async () => {
   const packets = Object.keys(protocol).filter((key) => /^packet\.(?!UNKNOWN|other|session)/.test(key));
   const stat = /pub struct Stat \{[^}]*/.exec(await readFile(new URL("core/src/wire/records.rs", ROOT), "utf8"))?.[0] ?? "";
   const fields = [...stat.matchAll(/pub (\w+):/g)].map(([, name]) => `field.${name}`);
@@ -97,7 +97,7 @@ test("the index has each packet that the lab has words for, and each field of a 
   expect([...packets, ...fields].map(keyOf).filter((key) => !known.includes(key))).toEqual([]);
 });
 
-test("each recipe has its lines in both programs", async () => {
+test("each recipe has an excerpt in both programs", async () => {
   const recipes = await keysOf("recipes");
   expect(Object.keys(EXAMPLES)).toEqual(recipes);
   for (const { program } of LIBRARIES) {
@@ -107,7 +107,7 @@ test("each recipe has its lines in both programs", async () => {
   expect(excerptOf("x\n  // shown: a\n  if\n    then\n  // end\ny", "a")).toBe("if\n  then");
 });
 
-test("words, questions, exercises and recipes lead to lessons and scenarios that exist", async () => {
+test("terms, questions, exercises and recipes link to lessons and scenarios that exist", async () => {
   expect((await keysOf("glossary")).filter((key) => !isLesson(key.split("/")[0] ?? ""))).toEqual([]);
   expect(await keysOf("discussion")).toEqual(LESSONS);
   expect(IDS).toEqual(expect.arrayContaining([...await keysOf("exercises"), ...Object.values(EXAMPLES).map(({ scenario }) => scenario)]));
@@ -115,11 +115,11 @@ test("words, questions, exercises and recipes lead to lessons and scenarios that
 
 const MISCONCEPTIONS = await loadArticles("misconceptions");
 
-test.each(MISCONCEPTIONS.map(({ key, en }) => [key, en.title]))("a lesson cures misconception %s: %s", async (key) => {
+test.each(MISCONCEPTIONS.map(({ key, en }) => [key, en.title]))("a lesson corrects misconception %s: %s", async (key) => {
   expect(correctionsOf(await loadAllLessons(), Number(key))).not.toEqual([]);
 });
 
-test("the running orders take 45 and 90 minutes, and give each lesson its time", () => {
+test("the class plans take 45 and 90 minutes, and allow enough time for each lesson", () => {
   expect(CLASS_PLANS.map(({ minutes }) => minutes)).toEqual([45, 90]);
   for (const { from, to, lesson } of CLASS_PLANS.flatMap(({ steps }) => steps)) {
     if (lesson) expect(to - from, lesson).toBeGreaterThanOrEqual(cardOf(lesson).minutes);

@@ -1,4 +1,4 @@
-// Prints lessons as a reader meets them, and what is wrong with them; writes their `card.json` (docs/learn/lessons.md).
+// Prints lessons as they play, reports their defects and writes their `card.json` (docs/learn/lessons.md).
 import { existsSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -7,8 +7,8 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { createServer } from "vite";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
-const refuse = (why) => {
-  console.error(`${why}\nusage: npm run lesson -- [--zh] [--quiet] [--seeds N] ID…`);
+const refuse = (reason) => {
+  console.error(`${reason}\nusage: npm run lesson -- [--zh] [--quiet] [--seeds N] ID…`);
   process.exit(2);
 };
 const options = { zh: { type: "boolean" }, quiet: { type: "boolean" }, seeds: { type: "string" } };
@@ -19,26 +19,26 @@ const { values, positionals: ids } = (() => {
     return refuse(error.message);
   }
 })();
-if (ids.length === 0) refuse("no lesson is named");
+if (ids.length === 0) refuse("no lesson given");
 if (!/^\d+$/.test(values.seeds ?? "0")) refuse(`--seeds ${values.seeds}: expected a number`);
-for (const id of ids) if (!existsSync(here(`../../lessons/${id}/run.json`))) refuse(`there is no lessons/${id}/run.json`);
+for (const id of ids) if (!existsSync(here(`../../lessons/${id}/run.json`))) refuse(`lessons/${id}/run.json does not exist`);
 
 const vite = await createServer({
   configFile: false, root: here(".."), plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false })], logLevel: "error",
   server: { middlewareMode: true, ws: false, watch: null }, ssr: { external: ["svelte"] }, optimizeDeps: { noDiscovery: true },
 });
-const { loadCore, proofOf, SEEDS } = await vite.ssrLoadModule(here("proof.ts"));
+const { loadCore, checkLesson, SEEDS } = await vite.ssrLoadModule(here("check-lesson.ts"));
 await loadCore();
 for (const id of ids) {
-  const { readings, spread, card, faults } = await proofOf(id, Number(values.seeds ?? SEEDS));
+  const { readings, answerSpread, card, defects } = await checkLesson(id, Number(values.seeds ?? SEEDS));
   if (!values.quiet) {
     console.log(readings.get(values.zh ? "zh-CN" : "en").join("\n"));
-    for (const [right, draws] of spread) console.log(`${right} is right for: ${[...new Set(draws)].join(" | ")}`);
+    for (const [correct, draws] of answerSpread) console.log(`${correct} is correct for: ${[...new Set(draws)].join(" | ")}`);
   }
   const times = [...readings].map(([language, lines]) => `${language} ${lines.at(-1)}`);
-  console.log(`${id}: ${times.join(", ")}; practice: ${[...spread].map(([right, { length }]) => `${length} ${right}`).join(", ")}`);
-  for (const fault of faults) console.log(`${id}: FAULT ${fault}`);
-  if (faults.length > 0) process.exitCode = 1;
+  console.log(`${id}: ${times.join(", ")}; practice: ${[...answerSpread].map(([correct, { length }]) => `${length} ${correct}`).join(", ")}`);
+  for (const defect of defects) console.log(`${id}: DEFECT ${defect}`);
+  if (defects.length > 0) process.exitCode = 1;
   writeFileSync(here(`../../lessons/${id}/card.json`), `${JSON.stringify(card, null, 2)}\n`);
 }
 await vite.close();

@@ -16,7 +16,7 @@ export type Importance = (typeof Importance)[keyof typeof Importance];
 
 /** Patterns over item keys and event names. The first match wins, and the default is `Normal`. */
 const RULES: readonly (readonly [RegExp, Importance])[] = [
-  [/unwritten$|^(halted|refused|leader\.deposed|lock|read\.stale)\b/, Importance.Critical],
+  [/unwritten$|^(halted|refused|leader\.deposed|lock|master|read\.stale)\b/, Importance.Critical],
   [/^vote\.news\.unreachable$/, Importance.Normal],
   [/^(Halted|Stopped|StartRefused|Truncated|ClientExpired)$/, Importance.Critical],
   [/^(vote\.stale|replied|count|votes\.count|Requested|Applied)$/, Importance.Detail],

@@ -1,5 +1,5 @@
 // Opens a lesson in a lab.
-import { loadBundles, t } from "../i18n/t.svelte";
+import { currentLanguage, loadBundles, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
 import { isLesson, type LessonId, type LessonTexts, loadPractice, loadRun, loadTexts } from "./catalogue";
 import { Lesson } from "./lesson.svelte";
@@ -14,6 +14,7 @@ export type OpenLesson = {
   id: LessonId;
   lesson: Lesson;
   texts: LessonTexts;
+  title: () => string;
   /** The value of `lab.runs` while the lab shows this lesson. */
   readonly run: number;
 };
@@ -51,5 +52,5 @@ export async function openLesson(lab: LabApi, address: string): Promise<OpenLess
     lab.refuse(t("lesson.unknownPart", { name, all: [...names, PRACTICE] }));
   }
   lab.setQuestion((next) => lab.runs === lesson.run && lesson.shouldWait(next));
-  return { Card: LessonCard, id, lesson, texts, get run() { return lesson.run; } };
+  return { Card: LessonCard, id, lesson, texts, title: () => texts[currentLanguage()].title, get run() { return lesson.run; } };
 }

@@ -1,6 +1,6 @@
 // Opens a scenario (`#/scenario/zb-4`), optionally at a mark (`…/sync`) or an index entry (`…/packet.reply`).
 import type { Client } from "../core/client";
-import { loadBundles, t } from "../i18n/t.svelte";
+import { currentLanguage, loadBundles, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
 import type { Selection } from "../model/picture";
 import { spareCore } from "../model/spare";
@@ -14,6 +14,7 @@ export type OpenScenario = {
   Card: typeof ScenarioCard;
   scenario: Scenario;
   text: Article;
+  title: () => string;
   entry: Entry | undefined;
   /** True if the entry is a packet that is shown only when heartbeats are. */
   quiet: boolean;
@@ -52,7 +53,7 @@ export async function openScenario(lab: LabApi, address: string, spare: () => Cl
   lab.seekPosition(at);
   lab.select(selection);
   const quiet = selection?.kind === "flight" && lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
-  return { Card: ScenarioCard, scenario, text, entry, quiet, run };
+  return { Card: ScenarioCard, scenario, text, title: () => text[currentLanguage()].title, entry, quiet, run };
 }
 
 /** Counts a script's steps in a second simulator, so that the lab's history is unaffected. Returns 0 on failure. */

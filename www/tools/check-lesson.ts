@@ -1,11 +1,11 @@
-// Reads a lesson as a reader meets it, with the page's model and the real core, and says what is wrong with it.
-// For who writes one (lesson.js), and for the tests.
+// Plays a lesson with the page's model and the real simulator, times it and reports its defects.
+// Used by `lesson.js` and by the tests.
 import { readFile } from "node:fs/promises";
 
+import { captionOf, readingTime } from "../src/i18n/caption";
 import { type Language, LANGUAGES } from "../src/i18n/language";
 import { readingMs } from "../src/i18n/reading";
 import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
-import { tellIn } from "../src/i18n/tell";
 import type { Card, PreparedRun } from "../src/lesson/catalogue";
 import { openPractice, partsOf, PRACTICE, type Question, LESSON_BRANCH } from "../src/lesson/parts";
 import { fill, generatePractice } from "../src/lesson/practice";
@@ -17,13 +17,13 @@ import { realPort } from "../tests/support/real";
 
 export { loadCore } from "../tests/support/real";
 
-/** With how many seeds a practice is tried. */
+/** The number of seeds with which a practice is tested. */
 export const SEEDS = 12;
 const MINUTES_MAX = 8;
-/** What a reader is given to think about a question, and to find out how a task is done. */
+/** The time allowed for thinking about a question, and for solving a task. */
 const QUESTION_MS = 10_000;
 const TASK_MS = 20_000;
-/** No answer of a practice is right in a greater share of its draws. */
+/** The largest share of a practice's seeds for which the same answer may be correct. */
 const SHARE_MAX = 0.85;
 
 const fileOf = (id: string, name: string): Promise<string> => readFile(new URL(`../../lessons/${id}/${name}`, import.meta.url), "utf8");
@@ -35,10 +35,10 @@ const pictureOf = (record: BranchRecord, position: number): Picture => {
   return picture;
 };
 
-/** One reading, in one language. */
+/** One pass through a lesson, in item language. */
 class Reading {
   readonly lines: string[] = [];
-  readonly faults: string[] = [];
+  readonly defects: string[] = [];
   ms = 0;
   readonly #lab: Lab;
 
@@ -48,60 +48,60 @@ class Reading {
 
   async lesson({ link, milestones, steps }: PreparedRun, text: LessonText, english: LessonText): Promise<void> {
     const parts = partsOf(milestones, steps, english);
-    if (!(await this.#lab.openWay(link, 0))) throw this.#refused("run.json");
-    if (this.#lab.problem) this.faults.push("the module plays run.json otherwise than the native core did");
+    if (!(await this.#lab.openWay(link, 0))) throw this.#failure("run.json");
+    if (this.#lab.problem) this.defects.push("the WebAssembly module and the native simulator disagree on run.json");
     this.#read("#", `${text.title} ${text.about}`);
     for (const [at, part] of parts.entries()) {
       const section = sectionOf(text, part.name);
       if (!section) continue;
       const next = parts[at + 1]?.position ?? steps;
       let from = part.position;
-      await this.#stand(section, from);
+      await this.#pauseAt(section, from);
       if (part.is === "question") {
         await this.#question(part, section);
         from = part.known;
-        if (from > next) this.faults.push(`the answer to ${part.name} shows at step ${from}, after the next section (${next})`);
+        if (from > next) this.defects.push(`the answer to ${part.name} shows at step ${from}, after the next section (${next})`);
       } else if (part.is === "task") {
         for (const hint of section.items) this.lines.push(`      hint: ${hint}`);
         this.ms += TASK_MS;
         while (from <= next && !(await this.#lab.check(part.predicate, { branch: LESSON_BRANCH, position: from }))) {
-          if (this.#lab.problem) throw this.#refused(`goal ${part.name}`);
+          if (this.#lab.problem) throw this.#failure(`goal ${part.name}`);
           from += 1;
         }
-        if (from > next) this.faults.push(`goal ${part.name} is not reached before the next section`);
+        if (from > next) this.defects.push(`goal ${part.name} is not reached before the next section`);
         await this.#play(part.position, from);
-        this.#read("why:", section.why);
+        this.#read("why:", section.explanation);
       }
       if (!sectionOf(english, part.name)?.skips && part.is !== "task") await this.#play(from, next);
     }
   }
 
-  /** Gives the right answer. */
-  async practice(file: string, seed: number, words: Section): Promise<string> {
+  /** Plays a practice question and returns the correct answer. */
+  async practice(file: string, seed: number, template: Section): Promise<string> {
     const practice = generatePractice(file, seed);
-    const filled = (text: string): string => fill(text, practice.drawn);
-    const section = { ...words, say: filled(words.say), why: filled(words.why), items: words.items.map(filled) };
+    const filled = (text: string): string => fill(text, practice.draw);
+    const section = { ...template, body: filled(template.body), explanation: filled(template.explanation), items: template.items.map(filled) };
     const part = await openPractice(this.#lab, practice);
-    if (!part) throw this.#refused(`practice.txt with ${drawOf(file, seed)}`);
-    await this.#stand(section, part.position);
+    if (!part) throw this.#failure(`practice.txt with ${drawOf(file, seed)}`);
+    await this.#pauseAt(section, part.position);
     return this.#question(part, section);
   }
 
   async #question(part: Question, section: Section): Promise<string> {
-    const right = await this.#lab.predict(part.line, { branch: LESSON_BRANCH, position: part.position });
-    if (right === null) throw this.#refused(part.line);
-    if (!keysOf(section).includes(right)) this.faults.push(`${part.name} has no words for its right answer "${right}"`);
-    for (const { key, words } of section.items.map(parseAnswer)) this.#read(key === right ? "[x]" : "[ ]", words);
+    const correct = await this.#lab.predict(part.line, { branch: LESSON_BRANCH, position: part.position });
+    if (correct === null) throw this.#failure(part.line);
+    if (!keysOf(section).includes(correct)) this.defects.push(`${part.name} has no text for its correct answer "${correct}"`);
+    for (const { key, label } of section.items.map(parseAnswer)) this.#read(key === correct ? "[x]" : "[ ]", label);
     this.ms += QUESTION_MS;
     await this.#play(part.position, part.known);
-    this.#read("why:", section.why);
-    return right;
+    this.#read("why:", section.explanation);
+    return correct;
   }
 
-  async #stand(section: Section, position: number): Promise<void> {
+  async #pauseAt(section: Section, position: number): Promise<void> {
     const { servers } = pictureOf(await this.#record(), position);
     this.lines.push("", `## ${section.name} (step ${position}: ${servers.map(({ sid, up }) => `S${sid} ${up?.role ?? "down"}`).join(", ")})`);
-    this.#read(">", section.say);
+    this.#read(">", section.body);
   }
 
   async #play(from: number, to: number): Promise<void> {
@@ -111,96 +111,96 @@ class Reading {
       const next = Math.min(story.stopAfter(at) ?? to, to);
       this.ms += story.at(next) - story.at(at);
       const picture = pictureOf(record, next);
-      if (picture.moment?.position === next) this.#read("   ", tellIn(picture, picture.moment.told).text);
+      if (picture.moment?.position === next) this.#read("   ", captionOf(picture).text, readingTime(picture));
       at = next;
     }
   }
 
   async #record(): Promise<BranchRecord> {
-    const way = await this.#lab.beside(LESSON_BRANCH);
-    if (!way) throw this.#refused("the run");
-    return way.record;
+    const branch = await this.#lab.beside(LESSON_BRANCH);
+    if (!branch) throw this.#failure("the run");
+    return branch.record;
   }
 
-  #read(sign: string, text: string): void {
-    this.lines.push(`${clock(this.ms)} ${sign} ${text}`);
-    this.ms += readingMs(text);
+  #read(prefix: string, text: string, ms = readingMs(text)): void {
+    this.lines.push(`${clock(this.ms)} ${prefix} ${text}`);
+    this.ms += ms;
   }
 
-  #refused(what: string): Error {
+  #failure(what: string): Error {
     const { problem } = this.#lab;
     return new Error(`${what}${problem?.line ? `, line ${problem.line}` : ""}: ${problem?.message}`);
   }
 }
 
-const drawOf = (file: string, seed: number): string => [...generatePractice(file, seed).drawn].map((pair) => pair.join("=")).join(" ");
+const drawOf = (file: string, seed: number): string => [...generatePractice(file, seed).draw].map((pair) => pair.join("=")).join(" ");
 
-/** What the words lack, beside the script and the English ones. */
-function* faultsOf({ milestones, steps }: PreparedRun, text: LessonText, english: LessonText): Generator<string> {
+/** Compares a lesson's text with its script and with the English text. */
+function* defectsOf({ milestones, steps }: PreparedRun, text: LessonText, english: LessonText): Generator<string> {
   const names = [...partsOf(milestones, steps, english).map(({ name }) => name).filter((name) => name !== "end"), "end", PRACTICE];
   if (text.sections.map(({ name }) => name).join() !== names.join()) yield `expected the sections ${names.join(", ")}`;
   if (!text.title || !text.about) yield "expected a title and a line below it";
   for (const kind of ["question", "task"]) if (!milestones.some(({ is }) => is === kind)) yield `the script has no ${kind}`;
-  for (const { name, say } of text.sections) if (!say) yield `${name} says nothing`;
+  for (const { name, body } of text.sections) if (!body) yield `${name} has no text`;
   const practice = { is: "question" as const, name: PRACTICE, answers: keysOf(sectionOf(english, PRACTICE)) };
-  for (const one of [...milestones, practice]) {
-    if (one.is === "mark") continue;
-    const section = sectionOf(text, one.name);
-    if (!section?.why || section.items.length === 0) yield `${one.name} needs ${one.is === "task" ? "hints" : "answers"} and a why`;
-    const answers = one.is === "question" ? [...new Set(one.answers)].sort().join(", ") : null;
-    if (answers && keysOf(section).sort().join(", ") !== answers) yield `${one.name}: expected the answers ${answers}`;
+  for (const item of [...milestones, practice]) {
+    if (item.is === "mark") continue;
+    const section = sectionOf(text, item.name);
+    if (!section?.explanation || section.items.length === 0) yield `${item.name} needs ${item.is === "task" ? "hints" : "answers"} and an explanation`;
+    const answers = item.is === "question" ? [...new Set(item.answers)].sort().join(", ") : null;
+    if (answers && keysOf(section).sort().join(", ") !== answers) yield `${item.name}: expected the answers ${answers}`;
   }
 }
 
-export type Proof = {
+export type Report = {
   readings: Map<Language, string[]>;
-  /** The draws of the practice, by their right answer. */
-  spread: Map<string, string[]>;
+  /** The practice's random values, grouped by the correct answer. */
+  answerSpread: Map<string, string[]>;
   card: Card;
-  faults: string[];
+  defects: string[];
 };
 
-/** Reads a lesson in each language, and its practice with so many seeds. The core must be loaded. */
-export async function proofOf(id: string, seeds: number): Promise<Proof> {
+/** Checks a lesson in each language, and its practice with `seeds` seeds. Call `loadCore` first. */
+export async function checkLesson(id: string, seeds: number): Promise<Report> {
   const run = JSON.parse(await fileOf(id, "run.json")) as PreparedRun;
   const english = parseLesson(await fileOf(id, "en.md"));
   const card = { minutes: 0, title: { "en": "", "zh-CN": "" }, about: { "en": "", "zh-CN": "" } };
-  const proof: Proof = { readings: new Map(), spread: new Map(), card, faults: [] };
+  const report: Report = { readings: new Map(), answerSpread: new Map(), card, defects: [] };
   const lab = new Lab(realPort());
-  const attempt = (task: () => Promise<void>): Promise<unknown> => task().catch((error: Error) => proof.faults.push(error.message));
+  const attempt = (task: () => Promise<void>): Promise<unknown> => task().catch((error: Error) => report.defects.push(error.message));
   await loadBundles("narration");
   for (const language of LANGUAGES) {
     const reading = new Reading(lab);
     await attempt(async () => {
       await setLanguage(language);
       const text = parseLesson(await fileOf(id, `${language}.md`));
-      proof.card.title[language] = text.title;
-      proof.card.about[language] = text.about;
-      reading.faults.push(...faultsOf(run, text, english));
+      report.card.title[language] = text.title;
+      report.card.about[language] = text.about;
+      reading.defects.push(...defectsOf(run, text, english));
       await reading.lesson(run, text, english);
       const practice = sectionOf(text, PRACTICE);
       if (practice) await reading.practice(await fileOf(id, "practice.txt"), 1, practice);
     });
-    if (reading.ms > MINUTES_MAX * 60_000) reading.faults.push(`it takes ${clock(reading.ms)}, more than ${MINUTES_MAX} minutes`);
-    proof.card.minutes = Math.max(proof.card.minutes, Math.ceil(reading.ms / 60_000));
-    proof.readings.set(language, [...reading.lines, clock(reading.ms)]);
-    proof.faults.push(...reading.faults.map((fault) => `${language}.md: ${fault}`));
+    if (reading.ms > MINUTES_MAX * 60_000) reading.defects.push(`it takes ${clock(reading.ms)}, more than ${MINUTES_MAX} minutes`);
+    report.card.minutes = Math.max(report.card.minutes, Math.ceil(reading.ms / 60_000));
+    report.readings.set(language, [...reading.lines, clock(reading.ms)]);
+    report.defects.push(...reading.defects.map((defect) => `${language}.md: ${defect}`));
   }
   await attempt(async () => {
-    const [file, words] = [await fileOf(id, "practice.txt"), sectionOf(english, PRACTICE)];
+    const [file, template] = [await fileOf(id, "practice.txt"), sectionOf(english, PRACTICE)];
     const reading = new Reading(lab);
     const answers = new Map<string, string>();
-    for (let seed = 1; words && seed <= seeds; seed += 1) {
+    for (let seed = 1; template && seed <= seeds; seed += 1) {
       const draw = drawOf(file, seed);
-      const right = answers.get(draw) ?? await reading.practice(file, seed, words);
-      answers.set(draw, right);
-      proof.spread.set(right, [...proof.spread.get(right) ?? [], draw]);
+      const correct = answers.get(draw) ?? await reading.practice(file, seed, template);
+      answers.set(draw, correct);
+      report.answerSpread.set(correct, [...report.answerSpread.get(correct) ?? [], draw]);
     }
-    proof.faults.push(...new Set(reading.faults));
-    for (const [right, { length }] of proof.spread) {
-      if (length > seeds * SHARE_MAX) proof.faults.push(`practice.txt: "${right}" is right in ${length} of ${seeds} draws`);
+    report.defects.push(...new Set(reading.defects));
+    for (const [correct, { length }] of report.answerSpread) {
+      if (length > seeds * SHARE_MAX) report.defects.push(`practice.txt: "${correct}" is correct in ${length} of ${seeds} draws`);
     }
   });
   lab.dispose();
-  return proof;
+  return report;
 }

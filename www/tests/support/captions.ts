@@ -1,0 +1,34 @@
+// The style rules for captions.
+import type { Language } from "../../src/i18n/language";
+
+const WORDS_MAX = 15;
+/** Each Latin word or number counts as one character. */
+const CHINESE_MAX = 30;
+
+/** The actors that are not hosts. */
+const OTHER_ACTORS = {
+  en: /^(A partition|The network|The simulator|An attacker) /,
+  "zh-CN": /^(网络|一条连接|模拟器|攻击者)/,
+};
+const UNFINISHED = /[{}]|undefined|null|NaN|\[object| {2}|\b(step|event|why|op|error|word)\.\w/;
+const FALLBACK = /records an event|记录了一个事件/;
+/** The English words that Chinese captions keep, in addition to capitalized names. */
+const KEPT = /\b(zxid|epoch|myid|watch|fsync|digest|sync|multi|create|delete|exists|check|ping|reconfig|reply|jute\.maxbuffer|zoo\.cfg|[a-z]*[A-Z]\w*)\b/g;
+
+/** Returns the rules that a sentence violates. `hosts` are the names that may begin it. */
+export function styleDefects(text: string, language: Language, hosts: readonly string[]): string[] {
+  // A quoted value or a path counts as one word, and may contain anything.
+  const own = text.replace(/“[^”]*”|\/[\w./-]*\w/g, "X");
+  const isEnglish = language === "en";
+  const length = own.match(isEnglish ? /\S*\w\S*/g : /\p{sc=Han}|\w[\w:.·]*/gu)?.length ?? 0;
+  const rules: [boolean, string][] = [
+    [length <= (isEnglish ? WORDS_MAX : CHINESE_MAX), "too long"],
+    [hosts.some((host) => text.startsWith(host)) || OTHER_ACTORS[language].test(text), "no actor"],
+    [own.endsWith(isEnglish ? "." : "。"), "no full stop"],
+    [!UNFINISHED.test(own), "unfinished"],
+    [!FALLBACK.test(own), "no message"],
+    [isEnglish ? !/\p{sc=Han}/u.test(own) : !/[a-z]{3,} [a-z]{3,}/.test(own.replace(KEPT, "")), "untranslated"],
+    [!/0x[\da-f]{6}/.test(own), "raw session id"],
+  ];
+  return rules.filter(([holds]) => !holds).map(([, defect]) => `${defect}: ${text}`);
+}
