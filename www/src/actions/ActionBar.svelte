@@ -1,0 +1,135 @@
+<!-- The actions of the selection: at most three buttons, and a menu with the rest. -->
+<script lang="ts">
+  import { t } from "../i18n/t.svelte";
+  import type { Picture, Selection } from "../model/picture";
+  import Icon from "../ui/Icon.svelte";
+  import type { MenuEntry } from "../ui/menu";
+  import Menu from "../ui/Menu.svelte";
+  import { faultsOfSelection } from "./active-faults";
+  import { type Action, ACTION_ICONS, type ActionId, type Actions } from "./available";
+  import type { ActionController } from "./controller.svelte";
+  import { hostName, selectionName } from "./queries";
+
+  type Props = {
+    actions: ActionController;
+    available: Actions;
+    picture: Picture;
+    selection: NonNullable<Selection>;
+    /** Shows the selection's name, for a bar that does not point at it. */
+    named: boolean;
+  };
+  let { actions, available, picture, selection, named }: Props = $props();
+
+  /** Icons are dropped where these labels need the room. */
+  const LINK_ACTIONS: readonly ActionId[] = ["blockForward", "blockBackward"];
+
+  let bar: HTMLElement;
+  /** The element that gets the focus back when the bar closes. */
+  let opener: Element | null = null;
+
+  const name = $derived(selectionName(selection, picture) ?? t("actions.partition"));
+  const ends = $derived(
+    selection.kind === "way" ? { a: hostName(selection.a, picture), b: hostName(selection.b, picture) } : {},
+  );
+  const label = ({ id }: Action): string => t(`action.${id}`, ends);
+
+  const items = $derived<MenuEntry[]>([
+    ...faultsOfSelection(selection, picture).map(({ remedy, description, lines }) => ({
+      label: remedy,
+      hint: description,
+      icon: "heal" as const,
+      onselect: () => void actions.run({ lines }),
+    })),
+    ...available.more.map((action) => ({
+      label: label(action),
+      icon: ACTION_ICONS[action.id],
+      onselect: () => void actions.run(action.effect),
+    })),
+  ]);
+
+  const buttons = (): HTMLElement[] => [...bar.querySelectorAll<HTMLElement>(":scope > button")];
+
+  $effect(() => {
+    if (!actions.takeFocusRequest()) return;
+    opener = document.activeElement;
+    buttons()[0]?.focus();
+  });
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key === "Escape" && (opener instanceof HTMLElement || opener instanceof SVGElement)) {
+      event.preventDefault();
+      opener.focus();
+      opener = null;
+    }
+    const by = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    // After a click, the arrow keys keep stepping through time.
+    if (!by || event.shiftKey || !bar.querySelector(":focus-visible")) return;
+    event.preventDefault();
+    const all = buttons();
+    all.at((all.findIndex((button) => button === event.target) + by) % all.length)?.focus();
+  }
+</script>
+
+<div bind:this={bar} class="bar" role="toolbar" tabindex="-1" aria-label={t("actions.for", { name })} {onkeydown}>
+  {#if named}<b class="name"><bdi>{name}</bdi></b>{/if}
+  <!-- Keyed by index, so that the focus stays on the button when Crash turns into Start. -->
+  {#each available.primary as action, index (index)}
+    <!-- A click must not take the focus: Space would then repeat it instead of playing. -->
+    <button
+      class="button quiet strong"
+      data-action={action.id}
+      onmousedown={(event) => event.preventDefault()}
+      onclick={() => void actions.run(action.effect)}
+    >
+      {#if !LINK_ACTIONS.includes(action.id)}<Icon name={ACTION_ICONS[action.id]} size={16} />{/if}
+      {label(action)}
+    </button>
+  {/each}
+  {#if items.length > 0}
+    <Menu label={t("actions.more")} class="button quiet strong icon" {items}>
+      {#snippet trigger()}<Icon name="more" />{/snippet}
+    </Menu>
+  {/if}
+</div>
+
+<style>
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    padding: 0.25rem;
+    outline: none;
+  }
+
+  .bar > .button {
+    gap: 0.375rem;
+  }
+
+  .name {
+    max-width: 9rem;
+    padding: 0 0.625rem;
+    border-right: 1px solid var(--hair);
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  @media (width < 45em) {
+    .bar {
+      padding: 0.125rem;
+    }
+
+    .bar > .button.quiet {
+      gap: 0.25rem;
+      min-height: 2.75rem;
+      padding: 0 0.4375rem;
+    }
+
+    .name {
+      flex-basis: 100%;
+      max-width: 16rem;
+      padding-top: 0.25rem;
+      border: 0;
+    }
+  }
+</style>

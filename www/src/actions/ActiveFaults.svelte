@@ -1,0 +1,77 @@
+<!-- The menu that lists the active faults, and offers those that need no selection. -->
+<script lang="ts">
+  import { t } from "../i18n/t.svelte";
+  import type { LabApi } from "../model/api";
+  import Icon from "../ui/Icon.svelte";
+  import type { MenuEntry } from "../ui/menu";
+  import Menu from "../ui/Menu.svelte";
+  import { activeFaults } from "./active-faults";
+  import type { ActionController } from "./controller.svelte";
+  import { canHeal } from "./queries";
+
+  let { lab, actions }: { lab: LabApi; actions: ActionController } = $props();
+
+  let open = $state(false);
+
+  const faults = $derived(lab.picture ? activeFaults(lab.picture) : []);
+  const count = $derived(faults.length);
+
+  function entries(): MenuEntry[] {
+    const { picture } = lab;
+    if (!picture) return [];
+    const items: MenuEntry[] = faults.map(({ description, remedy, lines }) => ({
+      label: remedy,
+      hint: description,
+      icon: "heal",
+      onselect: () => void actions.run({ lines }),
+    }));
+    if (canHeal(picture)) items.push({ label: t("action.healAll"), icon: "heal", key: "f", onselect: () => actions.healAll() });
+    if (items.length > 0) {
+      items.unshift({ heading: t("actions.active") });
+      items.push("separator");
+    }
+    if (picture.servers.length > 1) {
+      items.push(
+        { label: t("actions.partition.start"), icon: "partition", key: "p", onselect: () => actions.choosePartition(null) },
+        { label: t("action.blockLink"), icon: "cut", key: "c", onselect: () => actions.chooseLink(null) },
+      );
+    }
+    items.push(
+      { label: t("actions.randomFaults"), icon: "dice", onselect: () => actions.openFaults("Trouble") },
+      { label: t("actions.script"), icon: "list", onselect: () => void actions.run({ form: { kind: "script" } }) },
+      { label: t("action.allFaults"), icon: "more", key: "Shift+F", onselect: () => actions.openFaults() },
+    );
+    return items;
+  }
+</script>
+
+<Menu
+  label={count > 0 ? t("actions.faults.count", { count }) : t("actions.faults")}
+  align="end"
+  items={open ? entries() : []}
+  bind:open
+>
+  {#snippet trigger()}
+    <Icon name="warning" size={16} /><span class="label">{t("actions.faults")}</span>
+    {#if count > 0}<span class="count">{count}</span>{/if}
+  {/snippet}
+</Menu>
+
+<style>
+  .count {
+    min-width: 1.25rem;
+    padding: 0 0.3125rem;
+    border-radius: 0.625rem;
+    background: var(--danger);
+    color: var(--surface);
+    font-size: var(--t-12);
+    font-weight: 700;
+    line-height: 1.25rem;
+  }
+
+  @media (width < 45em) {
+    .label {
+      display: none;
+    }
+  }
+</style>

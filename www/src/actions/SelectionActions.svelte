@@ -1,0 +1,92 @@
+<!-- Everything that actions show over the stage. Mount it in the positioned box that holds the stage. -->
+<script lang="ts">
+  import { untrack } from "svelte";
+
+  import type { LabApi } from "../model/api";
+  import Lazy from "../ui/Lazy.svelte";
+  import type { Anchor } from "../ui/views";
+  import ActionBar from "./ActionBar.svelte";
+  import { actionsFor } from "./available";
+  import type { ActionController } from "./controller.svelte";
+  import Floating from "./Floating.svelte";
+  import PendingPrompt from "./PendingPrompt.svelte";
+  import type { Rect } from "./placement";
+  import StageHint from "./StageHint.svelte";
+
+  type Props = {
+    lab: LabApi;
+    actions: ActionController;
+    /** Where the selection is drawn, or null if the current view does not show it. */
+    anchor: Anchor | null;
+    /** Whether to invite the user to select something. */
+    hint?: boolean;
+  };
+  let { lab, actions, anchor, hint = true }: Props = $props();
+
+  let layer = $state<HTMLElement>();
+  let layerSize = $state.raw<DOMRectReadOnly>();
+
+  const { picture, selection } = $derived(lab);
+  const { pending, form, dialog } = $derived(actions);
+  const available = $derived(picture && actionsFor(selection, picture));
+  const selectionAnchor = $derived(selection ? anchor : null);
+
+  function stage(): Rect {
+    void layerSize;
+    const { x = 0, y = 0, width = 0, height = 0 } = layer?.getBoundingClientRect() ?? {};
+    return { x, y, width, height };
+  }
+
+  // Playback pauses while the user chooses a message.
+  const choosingMessage = $derived(pending?.kind === "message" && picture?.flights.some(({ lost }) => !lost) === true);
+  $effect(() => {
+    const choosing = choosingMessage;
+    untrack(() => lab.wait("message", choosing));
+  });
+
+  const runs = $derived(lab.runs);
+  $effect(() => {
+    void runs;
+    // A new run may be opened in order to show the fault dialog.
+    untrack(() => actions.dialog ?? actions.cancel());
+  });
+</script>
+
+<div class="layer" bind:this={layer} bind:contentRect={layerSize}>
+  {#if picture}
+    <StageHint {lab} invite={hint && !selection && !pending && !form} />
+    {#if form}
+      <Floating anchor={selectionAnchor} {stage}>
+        <Lazy load={() => import("./forms/FormPanel.svelte")}>
+          {#snippet children({ default: FormPanel })}
+            {#key form}<FormPanel {lab} {picture} {form} onclose={() => actions.cancel()} />{/key}
+          {/snippet}
+        </Lazy>
+      </Floating>
+    {:else if pending}
+      <Floating anchor={actions.highlighted && selection?.kind === "server" ? anchor : null} {stage}>
+        <PendingPrompt {actions} {pending} {picture} />
+      </Floating>
+    {:else if selection && available && available.primary.length > 0}
+      <Floating {anchor} {stage}>
+        <ActionBar {actions} {available} {picture} {selection} named={!anchor} />
+      </Floating>
+    {/if}
+  {/if}
+</div>
+
+{#if dialog && picture}
+  <Lazy load={() => import("./faults/FaultsDialog.svelte")} onclose={() => actions.closeDialog()}>
+    {#snippet children({ default: FaultsDialog })}
+      <FaultsDialog {lab} {actions} {picture} initial={dialog?.fault ?? null} />
+    {/snippet}
+  </Lazy>
+{/if}
+
+<style>
+  .layer {
+    position: absolute;
+    inset: 0;
+    pointer-events: none;
+  }
+</style>

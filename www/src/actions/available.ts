@@ -1,0 +1,260 @@
+// Lists the actions that apply to a selection, and what each of them does.
+import type { ClientFrame, Host, LinkDirection, ServerFrame, Sid } from "../core/types";
+import { isUp, scriptHost, scriptName, serverHost, sidOf } from "../model/hosts";
+import type { FlightNow, Picture, Selection } from "../model/picture";
+import type { IconName } from "../ui/icons";
+import type { FaultName } from "./faults/catalog";
+import { canHeal, canReorder, hasFault, hasSession, isBlocked, isDatagram, isPaused, isPaxos, needsConnect } from "./queries";
+import type { Retiming } from "./retime";
+import { connectLine, linkLines, type Operation } from "./script";
+
+export const ACTION_ICONS = {
+  crash: "crash", crashKeep: "crash", powerOff: "crash", start: "restart", wipe: "wipe",
+  pause: "hold", resume: "release", slowDisk: "slow",
+  partition: "partition", isolate: "partition", blockLink: "cut", block: "cut", blockForward: "cut", blockBackward: "cut",
+  heal: "heal", healAll: "heal", slowLink: "slow", duplicateAll: "copy",
+  hold: "hold", release: "release", deliver: "deliver", drop: "crash", duplicate: "copy",
+  delay: "slow", earlier: "undo", later: "redo",
+  request: "write", command: "list", connect: "heal", addClient: "plus", switchServer: "restart", disconnect: "cut",
+  close: "crash", expire: "clock",
+  setData: "write", createChild: "plus", delete: "wipe", getData: "search", watch: "bell",
+  propose: "write", prepare: "flag", accept: "check", read: "search",
+  allFaults: "more",
+} as const satisfies Record<string, IconName>;
+export type ActionId = keyof typeof ACTION_ICONS;
+
+/** A form that opens beside the selection, with its initial values. */
+export type Form =
+  | { kind: "request"; client?: Host; server?: Sid; operation?: Operation | "command"; path?: string; watch?: boolean }
+  | { kind: "connect"; client?: Host; server?: Sid }
+  | { kind: "proposal"; server: Sid; operation: "propose" | "prepare" }
+  | { kind: "script" };
+
+export type Effect =
+  /** Script lines, run in order until one fails. */
+  | { lines: string[] }
+  /** One scheduler step (docs/develop/formats.md, section 2). */
+  | { step: string }
+  | { retime: Retiming; message: string }
+  | { form: Form }
+  /** Asks for the servers on one side of a partition, or for the other end of a link. */
+  | { choose: "partition" | "blockLink" }
+  /** Opens the fault dialog at one fault, or at the list. */
+  | { dialog: FaultName | null };
+
+export type Action = { id: ActionId; effect: Effect };
+
+/** `primary` has at most three actions, which are shown as buttons. `more` goes in a menu. */
+export type Actions = { primary: Action[]; more: Action[] };
+
+const PRIMARY_MAX = 3;
+const NONE: Actions = { primary: [], more: [] };
+
+type Candidate = Action | false | undefined;
+
+const run = (id: ActionId, ...lines: string[]): Action => ({ id, effect: { lines } });
+const open = (id: ActionId, form: Form): Action => ({ id, effect: { form } });
+const dialog = (id: ActionId, fault: FaultName | null): Action => ({ id, effect: { dialog: fault } });
+
+function arrange(primary: Candidate[], more: Candidate[]): Actions {
+  const present = (list: Candidate[]): Action[] => list.flatMap((action) => action || []);
+  const first = present(primary);
+  return { primary: first.slice(0, PRIMARY_MAX), more: [...first.slice(PRIMARY_MAX), ...present(more)] };
+}
+
+export function actionsFor(selection: Selection, picture: Picture): Actions {
+  switch (selection?.kind) {
+    case "server": {
+      const server = picture.servers.find(({ sid }) => sid === selection.sid);
+      return server ? serverActions(server, picture) : NONE;
+    }
+    case "client": {
+      const client = picture.clients.find(({ host }) => host === selection.host);
+      return client ? clientActions(client, picture) : NONE;
+    }
+    case "flight": {
+      const message = picture.flights.find(({ flight }) => flight.id === selection.id);
+      return message && !message.lost ? messageActions(message, picture) : NONE;
+    }
+    case "way":
+      return linkActions(selection.a, selection.b, picture);
+    case "partition":
+      return partitionActions(picture);
+    case "znode":
+      return znodeActions(selection.path);
+    case undefined:
+      return NONE;
+  }
+}
+
+/** Returns one action of a selection, if it applies. */
+export function findAction(id: ActionId, selection: Selection, picture: Picture): Action | undefined {
+  const { primary, more } = actionsFor(selection, picture);
+  return [...primary, ...more].find((action) => action.id === id);
+}
+
+/** Returns the lines that unblock some links, leaving other faults in place where possible. */
+export function healLines(links: readonly LinkDirection[], picture: Picture): string[] {
+  // Only a plain `heal` can unblock a client's link.
+  if (links.some(({ from, to }) => sidOf(from) === null || sidOf(to) === null)) return ["heal"];
+  return linkLines("heal", links.map(({ from, to }) => [scriptHost(from, picture), scriptHost(to, picture)]));
+}
+
+function serverActions(server: ServerFrame, picture: Picture): Actions {
+  const { sid, paxos } = server;
+  const name = scriptName(server);
+  const host = serverHost(sid);
+  const others = picture.servers.filter((other) => other.sid !== sid);
+  const reachesOthers = others.some((other) => !isBlocked(host, serverHost(other.sid), picture) || !isBlocked(serverHost(other.sid), host, picture));
+  const blocked = picture.cuts.filter(({ from, to }) => (from === host && sidOf(to) !== null) || (to === host && sidOf(from) !== null));
+
+  const partition: Candidate = others.length > 0 && { id: "partition", effect: { choose: "partition" } };
+  const heal = blocked.length > 0 && run("heal", ...healLines(blocked, picture));
+  const network: Candidate[] = [
+    reachesOthers && run("isolate", `partition ${name} from ${others.map(scriptName).join(",")}`),
+    reachesOthers && { id: "blockLink", effect: { choose: "blockLink" } },
+  ];
+  const allFaults = dialog("allFaults", null);
+  if (!isUp(server)) {
+    return arrange([run("start", `start ${name}`), run("wipe", `wipe ${name}`)], [heal, partition, ...network, allFaults]);
+  }
+
+  const paused = hasFault("Pause", host, picture);
+  const proposer: Candidate[] = paxos?.proposer
+    ? [
+        paxos.up?.stage === "Ready" && run("accept", `${name}: accept`),
+        open("propose", { kind: "proposal", server: sid, operation: "propose" }),
+        open("prepare", { kind: "proposal", server: sid, operation: "prepare" }),
+      ]
+    : [];
+  return arrange(
+    [
+      paused && run("resume", `resume ${name}`),
+      ...(paused ? [] : proposer),
+      run("crash", `crash ${name}`),
+      !paused && run("pause", `pause ${name}`),
+      !reachesOthers && heal,
+      partition,
+    ],
+    [
+      reachesOthers && heal,
+      paxos?.acceptor && run("read", `${name}: read`),
+      !paxos && open("request", { kind: "request", server: sid }),
+      !paxos && open("addClient", { kind: "connect", server: sid }),
+      ...network,
+      run("crashKeep", `crash ${name} keep all`),
+      run("powerOff", `power-off ${name}`),
+      dialog("slowDisk", "SlowDisk"),
+      allFaults,
+    ],
+  );
+}
+
+function clientActions(client: ClientFrame, picture: Picture): Actions {
+  const { name, host, paused } = client;
+  const connected = client.state === "Connected";
+  const inSession = hasSession(client);
+  const running = client.server !== null || client.session !== null;
+  const crash = running && run("crash", `${name}: crash`);
+  const allFaults = dialog("allFaults", null);
+  // A paused client ignores requests.
+  if (paused) return arrange([run("resume", `${name}: resume`), crash], [allFaults]);
+
+  // A session keeps its original server list, and continues with the next server in it.
+  const reconnect = connectLine(name, picture.servers.map(({ sid }) => sid));
+  return arrange(
+    [
+      open("request", { kind: "request", client: host }),
+      !inSession && open("connect", { kind: "connect", client: host }),
+      !needsConnect(client) && run("pause", `${name}: pause`),
+      inSession && run("close", `${name}: close`),
+    ],
+    [
+      open("command", { kind: "request", client: host, operation: "command" }),
+      inSession && connected && run("switchServer", `${name}: disconnect`, reconnect),
+      inSession && !connected && run("switchServer", reconnect),
+      connected && run("disconnect", `${name}: disconnect`),
+      inSession && run("expire", `pause-until-expired ${name}`),
+      crash,
+      allFaults,
+    ],
+  );
+}
+
+function messageActions({ flight, held, cut }: FlightNow, picture: Picture): Actions {
+  const { id, lane } = flight;
+  const step = (action: ActionId, text: string): Action => ({ id: action, effect: { step: text } });
+  const retime = (action: "delay" | "earlier" | "later"): Action => ({ id: action, effect: { retime: action, message: id } });
+  const inFlight = picture.flights.filter(({ lost }) => !lost).map((message) => message.flight);
+  const datagram = isDatagram(flight, picture);
+  const moving = !held && !cut && !isPaused(flight.to, picture);
+  const isNext = datagram || inFlight.find((other) => other.lane === lane)?.id === id;
+  const reorders = moving && inFlight.some((other) => canReorder(flight, other, picture));
+  return arrange(
+    [
+      held ? step("release", `release ${lane}`) : step("hold", `hold ${id}`),
+      moving && isNext && step("deliver", `deliver ${id}`),
+      step("drop", `drop ${id}`),
+    ],
+    [
+      datagram && step("duplicate", `duplicate ${id}`),
+      moving && retime("delay"),
+      reorders && retime("earlier"),
+      reorders && retime("later"),
+      dialog("allFaults", null),
+    ],
+  );
+}
+
+function linkActions(a: Host, b: Host, picture: Picture): Actions {
+  const [from, to] = [scriptHost(a, picture), scriptHost(b, picture)];
+  const [forward, backward] = [isBlocked(a, b, picture), isBlocked(b, a, picture)];
+  // A script can block a client's link in only one direction per line.
+  const betweenServers = sidOf(a) !== null && sidOf(b) !== null;
+  return arrange(
+    [
+      betweenServers && (forward || backward) && run("heal", `heal ${from} from ${to}`),
+      !betweenServers && (forward || backward) && run("healAll", "heal"),
+      betweenServers && !forward && !backward && run("block", `partition ${from} from ${to}`),
+      !forward && run("blockForward", `partition ${from}->${to}`),
+      !backward && run("blockBackward", `partition ${to}->${from}`),
+    ],
+    [
+      dialog("slowLink", "Delay"),
+      picture.faults?.datagrams && run("duplicateAll", `duplicate-all ${from}->${to}`, `duplicate-all ${to}->${from}`),
+      betweenServers && canHeal(picture) && run("healAll", "heal"),
+      dialog("allFaults", null),
+    ],
+  );
+}
+
+function partitionActions(picture: Picture): Actions {
+  if (picture.cuts.length === 0) return NONE;
+  return arrange([run("heal", ...healLines(picture.cuts, picture))], [run("healAll", "heal"), dialog("allFaults", null)]);
+}
+
+function znodeActions(path: string): Actions {
+  const isRoot = path === "/";
+  const request = (id: ActionId, operation: Operation, rest = {}): Action => open(id, { kind: "request", operation, path, ...rest });
+  return arrange(
+    [
+      request("setData", "set"),
+      request("createChild", "create", { path: `${isRoot ? "" : path}/child` }),
+      !isRoot && request("delete", "delete"),
+    ],
+    [request("getData", "get"), request("watch", "get", { watch: true })],
+  );
+}
+
+/** Returns the form for a request or a proposal that suits the selection, if there is one. */
+export function defaultForm(selection: Selection, picture: Picture): Form | null {
+  const server = selection?.kind === "server" ? selection.sid : undefined;
+  if (isPaxos(picture)) {
+    const proposers = picture.servers.filter(({ paxos }) => paxos?.proposer && paxos.up);
+    const proposer = proposers.find(({ sid }) => sid === server) ?? proposers[0];
+    return proposer ? { kind: "proposal", server: proposer.sid, operation: "propose" } : null;
+  }
+  if (selection?.kind === "client") return { kind: "request", client: selection.host };
+  if (selection?.kind === "znode") return { kind: "request", operation: "set", path: selection.path };
+  return server === undefined ? { kind: "request" } : { kind: "request", server };
+}

@@ -1,0 +1,7 @@
+export { default as ActiveFaults } from "./ActiveFaults.svelte";
+export { default as CaptionActions } from "./CaptionActions.svelte";
+export type { Page } from "./commands";
+export { ActionController } from "./controller.svelte";
+export type { PageCommand } from "./keys";
+export { default as SelectionActions } from "./SelectionActions.svelte";
+export { default as Undo } from "./Undo.svelte";

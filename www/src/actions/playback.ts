@@ -1,0 +1,42 @@
+// Playback commands shared by the keyboard and the timeline. Each either moves or shows a notice.
+import type { LabApi, StepBy } from "../model/api";
+import { clearNotice, showNotice } from "./notice.svelte";
+
+export const SPEEDS = [0.25, 0.5, 1, 2, 4];
+
+export function changeSpeed(lab: LabApi, by: 1 | -1): void {
+  lab.setSpeed(SPEEDS[SPEEDS.indexOf(lab.speed) + by] ?? lab.speed);
+}
+
+export async function stepForward(lab: LabApi, by: StepBy = {}): Promise<void> {
+  clearNotice();
+  if (await lab.stepForward(by)) return;
+  // Messages may still be in flight after the last milestone.
+  if (by.chapter) await runUntilQuiet(lab);
+  else showNotice(by.server === undefined ? "actions.notice.quiet" : "actions.notice.noServerStep");
+}
+
+export function stepBack(lab: LabApi, by: StepBy = {}): void {
+  clearNotice();
+  if (!lab.stepBack(by)) showNotice("actions.notice.atStart");
+}
+
+export async function runUntilQuiet(lab: LabApi): Promise<void> {
+  clearNotice();
+  const before = lab.cursor.position;
+  const settled = await lab.runUntilQuiet();
+  if (!settled) showNotice("actions.notice.notQuiet");
+  else if (lab.cursor.position === before) showNotice("actions.notice.quiet");
+}
+
+export async function advanceBy(lab: LabApi, ms: number): Promise<void> {
+  clearNotice();
+  if (!(await lab.advanceBy(ms))) showNotice("actions.notice.cannotAdvance");
+}
+
+/** Goes to the end of what has been played. From there, it runs until the ensemble is quiet. */
+export async function goToEnd(lab: LabApi): Promise<void> {
+  if (lab.storyNow >= lab.duration) return runUntilQuiet(lab);
+  clearNotice();
+  lab.toEnd();
+}

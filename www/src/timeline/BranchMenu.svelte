@@ -1,0 +1,75 @@
+<!-- Switches between branches, and renames or compares them. -->
+<script lang="ts">
+  import { formatSeconds } from "../i18n/format";
+  import { t } from "../i18n/t.svelte";
+  import type { LabApi, Lane } from "../model/api";
+  import Icon from "../ui/Icon.svelte";
+  import type { MenuEntry } from "../ui/menu";
+  import Menu from "../ui/Menu.svelte";
+  import { branchName } from "./branch-name";
+
+  type Props = { lab: LabApi; comparing: boolean; oncompare: (() => void) | undefined; onrename: () => void };
+  let { lab, comparing, oncompare, onrename }: Props = $props();
+
+  let open = $state(false);
+
+  const servers = $derived(lab.picture?.servers ?? []);
+  const nameOf = (branch: Lane | undefined): string => (branch ? branchName(branch, { servers }) : "");
+  const name = $derived(nameOf(lab.lanes.find(({ current }) => current)));
+
+  function origin({ parent }: Lane): { hint?: string } {
+    const from = lab.lanes.find(({ id }) => id === parent?.branch);
+    if (!parent || !from) return {};
+    // The fork's time is known only if the current branch passes through it.
+    const time = passesThrough(parent) ? lab.frameAt(parent.position)?.at_us : undefined;
+    if (time === undefined) return { hint: t("timeline.branch.from", { parent: nameOf(from) }) };
+    return { hint: t("timeline.branch.fromAt", { parent: nameOf(from), time: formatSeconds(time) }) };
+  }
+
+  function passesThrough(fork: { branch: number; position: number }): boolean {
+    let end = Infinity;
+    let branch = lab.lanes.find(({ current }) => current);
+    while (branch && branch.id !== fork.branch) {
+      const { parent } = branch;
+      end = Math.min(end, parent?.position ?? 0);
+      branch = lab.lanes.find(({ id }) => id === parent?.branch);
+    }
+    return branch !== undefined && fork.position <= end;
+  }
+
+  function entries(): MenuEntry[] {
+    const items: MenuEntry[] = lab.lanes.map((branch) => ({
+      label: nameOf(branch),
+      ...origin(branch),
+      checked: branch.current,
+      onselect: () => void lab.switchBranch(branch.id),
+    }));
+    items.push("separator", { label: t("timeline.branch.rename"), icon: "write", key: "b", onselect: onrename });
+    if (oncompare) {
+      const label = t(comparing ? "timeline.branch.stopComparing" : "timeline.branch.compare");
+      items.push({ label, icon: "compare", onselect: oncompare });
+    }
+    return items;
+  }
+</script>
+
+<Menu label={t("timeline.branch.menu", { name })} align="end" items={open ? entries() : []} bind:open>
+  {#snippet trigger()}
+    <Icon name="branch" size={16} /><bdi>{name}</bdi>
+  {/snippet}
+</Menu>
+
+<style>
+  bdi {
+    max-width: 9.5rem;
+    overflow: hidden;
+    line-height: 1.5;
+    text-overflow: ellipsis;
+  }
+
+  @media (width < 60em) {
+    bdi {
+      display: none;
+    }
+  }
+</style>

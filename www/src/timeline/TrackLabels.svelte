@@ -1,0 +1,203 @@
+<!-- The track's phases, with outages above them and actions below. Redrawn per step, not per frame. -->
+<script lang="ts">
+  import type { LabApi } from "../model/api";
+  import type { Span } from "../model/phases";
+  import { estimate } from "../pieces/text";
+  import { type Annotation, formatDuration, outageLabels, phaseColor, phaseLabels } from "./annotations";
+  import { type Band, placeBands, placeBeside, placeTicks } from "./layout";
+
+  type Props = {
+    lab: LabApi;
+    annotations: readonly Annotation[];
+    /** Pixels per millisecond of playback. */
+    scale: number;
+    width: number;
+    rem: number;
+    slim: boolean;
+    /** Hides the ticks, whose row shows the measurement. */
+    measuring: boolean;
+  };
+  let { lab, annotations, scale, width, rem, slim, measuring }: Props = $props();
+
+  /** `estimate` assumes a wide fallback font, and the bundled font is narrower. */
+  const LABEL_REM = 0.68;
+
+  const measure = (text: string): number => estimate(text, LABEL_REM * rem, 600);
+
+  function bandOf<T extends Span>(span: T, labels: string[]): Band<T> {
+    return { left: span.from.story * scale, right: span.to.story * scale, labels: slim ? [] : labels, data: span };
+  }
+
+  const phases = $derived(placeBands(lab.phases.map((span) => bandOf(span, phaseLabels(span))), measure, 0.5 * rem));
+  const outages = $derived(placeBands(lab.outages.map((span) => bandOf(span, outageLabels(span))), measure, 0.5 * rem));
+  const outsideLabels = $derived(
+    placeBeside(outages, outages.map(({ labels }) => measure(labels[0] ?? "") + 0.5 * rem), width),
+  );
+  const ticks = $derived(
+    slim || measuring ? [] : placeTicks(annotations.map((tick) => ({ ...tick, x: tick.story * scale })), width, measure, 0.75 * rem),
+  );
+
+  /** An open span is drawn up to the end of the track, where the unplayed part covers it. */
+  const phaseWidth = ({ left, right, data }: Band<Span>): number => (data.open ? width : right) - left;
+</script>
+
+<div class="labels" class:slim aria-hidden="true">
+  {#each phases as band, index (index)}
+    {@const color = phaseColor(band.data)}
+    <div
+      class="phase"
+      class:stalled={color === null}
+      data-phase={band.data.phase}
+      title="{phaseLabels(band.data)[0]}, {formatDuration(band.data.to.at_us - band.data.from.at_us)}"
+      style:left="{band.left}px"
+      style:width="{phaseWidth(band)}px"
+      style:background-color={color}
+    >
+      {#if band.label}
+        <div style:width="{band.right - band.left}px"><span>{band.label}</span></div>
+      {/if}
+    </div>
+  {/each}
+  {#each outages as band, index (index)}
+    {@const x = outsideLabels[index] ?? null}
+    <div class="outage" data-outage title={outageLabels(band.data)[0]} style:left="{band.left}px" style:width="{band.right - band.left}px">
+      {#if band.label}<span>{band.label}</span>{/if}
+    </div>
+    {#if x !== null && !slim}
+      <div class="outside" data-outage style:left="{x}px"><span>{band.labels[0]}</span></div>
+    {/if}
+  {/each}
+  {#each ticks as tick, index (index)}
+    <div
+      class="tick-label"
+      class:flipped={tick.flipped}
+      class:violation={tick.violation}
+      title="{tick.time} {tick.label}"
+      style:left="{tick.flipped ? tick.x - tick.room : tick.x}px"
+      style:width="{tick.room}px"
+    >
+      {#if tick.shows !== "none"}
+        <span>{#if tick.shows !== "label"}{tick.time}{/if}{#if tick.shows !== "time"}<b>{tick.label}</b>{/if}</span>
+      {/if}
+    </div>
+  {/each}
+</div>
+
+<style>
+  /* Pale tints, so that the dark ink of epoch colors is legible on them in both themes. */
+  .labels {
+    --phase-election: color-mix(in oklab, var(--m-election) 55%, var(--i-sync));
+    --phase-sync: color-mix(in oklab, var(--m-sync) 35%, var(--i-sync));
+  }
+
+  .labels.slim {
+    --phase-election: var(--m-election);
+    --phase-sync: var(--m-sync);
+  }
+
+  .labels > div {
+    position: absolute;
+  }
+
+  span {
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
+  .phase {
+    top: var(--band-top);
+    height: var(--band-height);
+    border-radius: var(--band-radius);
+    box-shadow: inset -0.125rem 0 var(--surface);
+    color: var(--cell-ink);
+  }
+
+  .phase > div,
+  .outage {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    height: 100%;
+  }
+
+  .stalled {
+    background: repeating-linear-gradient(135deg, var(--peg) 0 0.125rem, var(--raised) 0.125rem 0.4375rem);
+    color: var(--text);
+  }
+
+  .stalled span {
+    padding: 0 0.125rem;
+    border-radius: 0.25rem;
+    background: var(--raised);
+  }
+
+  .outage,
+  .outside {
+    top: 0.125rem;
+    height: 1.25rem;
+    font-weight: 700;
+  }
+
+  .outage {
+    border-radius: var(--band-radius);
+    background: var(--danger);
+    color: var(--surface);
+    forced-color-adjust: none;
+  }
+
+  .outside {
+    padding: 0.125rem 0.25rem;
+    color: var(--danger);
+  }
+
+  .slim .outage {
+    top: 0.6875rem;
+    height: 0.25rem;
+  }
+
+  .tick-label {
+    top: 3.1875rem;
+    display: flex;
+    align-items: end;
+    height: 1.25rem;
+    border-left: 1px solid var(--line);
+    color: var(--muted);
+    font-weight: 500;
+  }
+
+  .tick-label span {
+    display: flex;
+    gap: 0.375rem;
+    padding: 0 0.0625rem 0 0.3125rem;
+  }
+
+  .flipped {
+    justify-content: end;
+    border-right: 1px solid var(--line);
+    border-left: 0;
+  }
+
+  .flipped span {
+    padding: 0 0.3125rem 0 0.0625rem;
+  }
+
+  b {
+    color: var(--text);
+    font-weight: 600;
+  }
+
+  .violation {
+    border-color: var(--danger);
+  }
+
+  .violation b {
+    color: var(--danger);
+  }
+
+  @media (forced-colors: active) {
+    .phase {
+      border: 1px solid CanvasText;
+    }
+  }
+</style>

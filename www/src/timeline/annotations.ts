@@ -1,0 +1,77 @@
+// The texts and colors of the track: phases, outages, and the ticks under them.
+import { formatSeconds } from "../i18n/format";
+import { t } from "../i18n/t.svelte";
+import type { LabApi, Outage, PhaseSpan } from "../model/api";
+import type { Picture } from "../model/picture";
+import { epochLook } from "../pieces/epoch";
+import { actionLabel, capitalize } from "./action-label";
+import type { Tick } from "./layout";
+import { recordedActions } from "./recorded-actions";
+
+/** A tick whose position is still in playback time. */
+export type Annotation = Omit<Tick, "x"> & { story: number; position: number; violation: boolean };
+
+const PRIORITY = { violation: 4, fault: 3, request: 2, outage: 1, start: 0 };
+
+/** Formats a duration with two significant digits or more: `70 ms`, `0.23 s`, `10.4 s`. */
+export function formatDuration(micros: number): string {
+  if (micros < 99_500) return `${Math.round(micros / 1000)} ms`;
+  return formatSeconds(micros, micros < 1_000_000 ? 2 : 1);
+}
+
+const formatTime = (micros: number): string => formatSeconds(micros, micros === 0 ? 0 : micros < 2_000_000 ? 2 : 1);
+
+/** Returns a phase's labels, from the longest to the shortest. */
+export function phaseLabels({ phase, epoch }: PhaseSpan): string[] {
+  const name = t(`timeline.phase.${phase}`);
+  if (phase !== "broadcast" || !epoch) return [name];
+  return [t("timeline.phase.withEpoch", { name, epoch }), t("timeline.epoch", { epoch })];
+}
+
+/** Returns the CSS color of a phase, or null for one without progress, which is hatched. */
+export function phaseColor({ phase, epoch }: PhaseSpan): string | null {
+  switch (phase) {
+    case "election":
+    case "prepare":
+      return "var(--phase-election)";
+    case "sync":
+    case "accept":
+      return "var(--phase-sync)";
+    case "broadcast":
+      return `var(--${epochLook(epoch ?? 0).fill})`;
+    case "chosen":
+      return `var(--${epochLook(1).fill})`;
+    default:
+      return null;
+  }
+}
+
+export function outageLabels({ from, to, open }: Outage): string[] {
+  const duration = formatDuration(to.at_us - from.at_us);
+  if (to.at_us === from.at_us) return [t("timeline.outage.start")];
+  const length = open ? `${duration}…` : duration;
+  return [t("timeline.outage", { duration: length }), length];
+}
+
+/** Returns the ticks for the steps up to `seen`. */
+export function annotationsOf(lab: Pick<LabApi, "course" | "marks" | "outages">, names: Pick<Picture, "servers">, seen: number): Annotation[] {
+  if (!lab.course) return [];
+  const { record, story } = lab.course;
+  const at = (position: number, kind: keyof typeof PRIORITY, label = ""): Annotation => ({
+    position,
+    story: story.at(position),
+    time: formatTime(record.frame(position)?.at_us ?? 0),
+    label,
+    priority: PRIORITY[kind],
+    violation: kind === "violation",
+  });
+  const isRequest = (line: string): boolean => /^\S+: (?!pause|resume|crash|close|disconnect)/.test(line);
+  return [
+    at(0, "start"),
+    ...lab.outages.flatMap(({ from, to, open }) => (open ? [from] : [from, to])).map(({ position }) => at(position, "outage")),
+    ...recordedActions(record, seen).map(({ position, line, message }) =>
+      at(position, isRequest(line) ? "request" : "fault", capitalize(actionLabel(line, message, names))),
+    ),
+    ...lab.marks.filter(({ mark }) => mark === "broken").map(({ position }) => at(position, "violation", t("timeline.violation"))),
+  ];
+}

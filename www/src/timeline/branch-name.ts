@@ -1,0 +1,16 @@
+import { t } from "../i18n/t.svelte";
+import type { Lane } from "../model/api";
+import type { Picture } from "../model/picture";
+import { actionLabel, capitalize, isAutomatic } from "./action-label";
+
+/** Returns the user's name for a branch, or else a name after the action that created it. */
+export function branchName(branch: Lane, picture: Pick<Picture, "servers"> | null): string {
+  const { id, name, parent, step, undone, message } = branch;
+  if (name !== null) return name;
+  if (parent === null) return t("timeline.branch.main");
+  const names = picture ?? { servers: [] };
+  if (undone) return t("timeline.branch.undo", { action: actionLabel(undone, message, names) });
+  // A branch that starts with a delivery was created by delivering that message early.
+  if (step && (!isAutomatic(step) || step.startsWith("deliver "))) return capitalize(actionLabel(step, message, names));
+  return t("timeline.branch.numbered", { number: id + 1 });
+}

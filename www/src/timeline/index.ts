@@ -1,0 +1,2 @@
+export { branchName } from "./branch-name";
+export { default as Timeline } from "./Timeline.svelte";

@@ -1,0 +1,89 @@
+// Lays out the track's labels so that none overlap. Positions and widths are in pixels.
+
+/** Returns the width of a label. */
+export type Measure = (text: string) => number;
+
+/** A range of the track, with alternative labels from the longest to the shortest. */
+export type Band<T> = { left: number; right: number; labels: readonly string[]; data: T };
+export type PlacedBand<T> = Band<T> & { label: string };
+
+/** A point of the track. Ticks with a higher priority get their labels first. */
+export type Tick = { x: number; time: string; label: string; priority: number };
+export type PlacedTick<T extends Tick> = T & {
+  shows: "both" | "label" | "time" | "none";
+  /** The width available to the text. */
+  room: number;
+  /** True if the text is to the left of the tick, because the track ends on the right. */
+  flipped: boolean;
+};
+
+/** The track is at least this long, in milliseconds of playback. */
+const LENGTH_MIN_MS = 8000;
+const GROWTH = 1.15;
+const BAND_MIN_PX = 3;
+const TICK_GAP_PX = 4;
+
+/**
+ * Returns the length of the track for what has been played. It grows in jumps, so that labels
+ * rarely move, and it says nothing about what will happen.
+ */
+export function trackLength(played: number): number {
+  const jumps = Math.ceil(Math.log(Math.max(1, played / LENGTH_MIN_MS)) / Math.log(GROWTH));
+  return LENGTH_MIN_MS * GROWTH ** jumps;
+}
+
+/** Gives each band its longest label that fits. Bands that are too narrow to see are skipped. */
+export function placeBands<T>(bands: readonly Band<T>[], measure: Measure, padding: number): PlacedBand<T>[] {
+  const placed: PlacedBand<T>[] = [];
+  for (const band of bands) {
+    const left = Math.max(band.left, placed.at(-1)?.right ?? 0);
+    if (band.right < left) continue;
+    const right = Math.max(band.right, left + BAND_MIN_PX);
+    const label = band.labels.find((text) => measure(text) + padding <= right - left) ?? "";
+    placed.push({ ...band, left, right, label });
+  }
+  return placed;
+}
+
+/** Returns where to put a label beside a band that is too narrow for it, or null if nowhere. */
+export function placeBeside(bands: readonly PlacedBand<unknown>[], widths: readonly number[], width: number): (number | null)[] {
+  let occupied = 0;
+  return bands.map(({ left, right, label }, index) => {
+    const needed = widths[index] ?? 0;
+    const roomAfter = (bands[index + 1]?.left ?? width) - right;
+    const x = label !== "" ? null : needed <= roomAfter ? right : needed <= left - occupied ? left - needed : null;
+    occupied = x === right ? right + needed : right;
+    return x;
+  });
+}
+
+/** Labels as many ticks as fit, by priority and then newest first. `padding` is per label. */
+export function placeTicks<T extends Tick>(ticks: readonly T[], width: number, measure: Measure, padding: number): PlacedTick<T>[] {
+  const placed: PlacedTick<T>[] = [];
+  const extent = ({ x, room, flipped }: PlacedTick<T>): [number, number] => (flipped ? [x - room, x] : [x, x + room]);
+  const isFree = (from: number, to: number): boolean =>
+    from >= 0 && to <= width && placed.every((other) => extent(other)[1] < from || extent(other)[0] > to);
+  const textWidth = ({ time, label }: T, shows: string): number =>
+    measure(shows === "both" ? `${time}  ${label}` : shows === "label" ? label : time) + padding;
+
+  for (const tick of ticks.toSorted((a, b) => b.priority - a.priority || b.x - a.x)) {
+    const { x } = tick;
+    if (!isFree(Math.max(0, x - TICK_GAP_PX), x)) continue;
+    const shows = tick.label === "" ? "time" : "label";
+    const room = textWidth(tick, shows);
+    if (isFree(x, x + room)) placed.push({ ...tick, shows, room, flipped: false });
+    else if (shows === "label" && isFree(x - room, x)) placed.push({ ...tick, shows, room, flipped: true });
+    else if (shows === "label") placed.push({ ...tick, shows: "none", room: 0, flipped: false });
+  }
+
+  // The remaining room goes to the times of labeled ticks.
+  placed.sort((a, b) => a.x - b.x);
+  placed.forEach((tick, index) => {
+    if (tick.shows !== "label") return;
+    const [previous, next] = [placed[index - 1], placed[index + 1]];
+    const available = tick.flipped ? tick.x - (previous ? extent(previous)[1] : 0) : (next ? extent(next)[0] : width) - tick.x;
+    const room = textWidth(tick, "both");
+    if (room < available) Object.assign(tick, { shows: "both", room });
+  });
+  return placed;
+}
