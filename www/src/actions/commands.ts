@@ -64,7 +64,7 @@ function confirmsPartition(pending: PendingAction | null, target: HTMLElement | 
 function belongsToElement(key: string, target: HTMLElement): boolean {
   if (target.closest(`${TEXT_FIELD}, select, [role=menu]`)) return true;
   // These keys scroll a side panel.
-  if (/^(Home|End|Page)/.test(key)) return target.closest("aside, [role=tabpanel]") !== null;
+  if (/^(Home|End|Page)/.test(key)) return target.closest("aside") !== null;
   // Space activates a control, but on the stage it plays and pauses.
   return key === " " && target.closest("button, a, label, summary") !== null && !target.closest("[data-host]");
 }
