@@ -23,10 +23,7 @@ export function stepBack(lab: LabApi, by: StepBy = {}): void {
 
 export async function runUntilQuiet(lab: LabApi): Promise<void> {
   clearNotice();
-  const before = lab.cursor.position;
-  const settled = await lab.runUntilQuiet();
-  if (!settled) showNotice("actions.notice.notQuiet");
-  else if (lab.cursor.position === before) showNotice("actions.notice.quiet");
+  if (!(await lab.runUntilQuiet())) showNotice("actions.notice.quiet");
 }
 
 export async function advanceBy(lab: LabApi, ms: number): Promise<void> {

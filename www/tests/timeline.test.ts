@@ -1,0 +1,117 @@
+// The timeline's labels and their layout.
+import fc from "fast-check";
+import { beforeAll, describe, expect, test } from "vitest";
+
+import { loadBundles } from "../src/i18n/t.svelte";
+import { actionLabel } from "../src/timeline/action-label";
+import { annotationsOf, formatDuration, outageLabels, phaseLabels } from "../src/timeline/annotations";
+import { branchName } from "../src/timeline/branch-name";
+import { placeBands, placeBeside, placeTicks, trackLength } from "../src/timeline/layout";
+import { flight } from "./support/frames";
+import { loadCore } from "./support/real";
+import { labAfter, pictureOf, SERVING } from "./support/scripted";
+
+beforeAll(() => Promise.all([loadCore(), loadBundles("timeline")]));
+
+test.each([
+  ["hold 13o.8", "hold PROPOSAL 1:2 S3→S1"],
+  ["release 13o", "release S3→S1"],
+  ["lose 13o.8", "drop PROPOSAL 1:2 S3→S1"],
+  ["crash 2 keep all", "crash S2"],
+  ["start 1,3", "start S1, S3"],
+  ["start all", "start all servers"],
+  ["cut 1 from 2", "block S1–S2"],
+  ["partition 1,2 from 3..5", "partition S1, S2 | S3–S5"],
+  ["cut 1->c1", "block S1→C1"],
+  ["heal", "heal all links"],
+  ['c1: create /first "hello there"', "C1: create /first"],
+  ["c1: pause", "pause C1"],
+  ["c2: connect 2,3", "connect C2"],
+  ["reset 13", "reset a connection"],
+  ["elect", "force an election"],
+  ["trouble seed 7 every 2s times 5", "start random faults"],
+])("the label of `%s`", (line, label) => {
+  const message = flight("13o.8", { from: "s3", to: "s1", zxid: { epoch: 1, counter: 2 } });
+  expect(actionLabel(line, message, { servers: [] })).toBe(label);
+});
+
+test("durations keep two significant digits", () => {
+  expect([70_000, 230_000, 10_420_000].map(formatDuration)).toEqual(["70 ms", "0.23 s", "10.4 s"]);
+});
+
+test("a failover shows its phases, outage and cause, but only once they have been played", async () => {
+  const lab = await labAfter(...SERVING);
+  const labels = () => annotationsOf(lab, pictureOf(lab)).flatMap(({ label }) => label || []);
+  await lab.act("pause 3");
+  expect(labels().at(-1)).toBe("Pause S3");
+  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-2)).toEqual(["Broadcast · epoch 1", "Leader silent"]);
+  expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual(["Outage"]);
+  await lab.runUntilQuiet();
+  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-3)).toEqual(["Election", "Sync", "Broadcast · epoch 2"]);
+  expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual([expect.stringMatching(/^Outage \d+\.\d s$/)]);
+});
+
+test("a branch is named after the action that created it, and keeps that name", async () => {
+  const lab = await labAfter(...SERVING);
+  const names = () => lab.lanes.map((branch) => branchName(branch, lab.picture));
+  await lab.act("c1: pause");
+  await lab.undo();
+  await lab.act("crash 1");
+  await lab.runUntilQuiet();
+  expect(names()).toEqual(["Original run", "Undo: pause C1"]);
+  lab.stepBack();
+  await lab.act("partition 2 from 1,3");
+  expect(names()[2]).toBe("Partition S2 | S1, S3");
+  lab.nameBranch(1, "mine");
+  expect(names()[1]).toBe("mine");
+});
+
+describe("the layout", () => {
+  const measure = (text: string): number => 7 * text.length;
+  const widths = fc.integer({ min: 120, max: 1800 });
+  const fraction = fc.double({ min: 0, max: 1, noNaN: true });
+  const label = fc.string({ maxLength: 30 });
+
+  function expectDisjoint(extents: (readonly [number, number])[], width: number): void {
+    let end = 0;
+    for (const [from, to] of extents.toSorted((a, b) => a[0] - b[0] || a[1] - b[1])) {
+      expect(from).toBeGreaterThanOrEqual(end - 1e-6);
+      end = to;
+    }
+    expect(end).toBeLessThanOrEqual(width + 1e-6);
+  }
+
+  test("never overlaps the labels of ticks", () => {
+    const ticks = fc.array(fc.record({ x: fraction, label, priority: fc.nat(4) }), { maxLength: 80, size: "max" });
+    fc.assert(
+      fc.property(widths, ticks, (width, all) => {
+        const placed = placeTicks(all.map((tick) => ({ ...tick, x: tick.x * width, time: "10.0 s" })), width, measure, 12);
+        expectDisjoint(placed.map(({ x, room, flipped }) => (flipped ? [x - room, x] : [x, x + room])), width);
+      }),
+    );
+  });
+
+  test("never overlaps bands or their labels", () => {
+    fc.assert(
+      fc.property(widths, fc.array(fraction, { maxLength: 60, size: "max" }), label, (width, points, text) => {
+        const edges = points.map((point) => point * width).sort((a, b) => a - b);
+        const bands = edges.flatMap((left, index) => (index % 2 ? [] : [{ left, right: edges[index + 1] ?? width, labels: [text], data: null }]));
+        const placed = placeBands(bands, measure, 8);
+        const beside = placeBeside(placed, placed.map(() => 60), width).flatMap((x) => (x === null ? [] : [[x, x + 60] as const]));
+        // The last band may be widened past the end in order to be visible.
+        expectDisjoint([...placed.map(({ left, right }) => [left, right] as const), ...beside], width + 3);
+        for (const band of placed) expect(measure(band.label)).toBeLessThanOrEqual(band.right - band.left);
+      }),
+    );
+  });
+
+  test("prefers an action's label to a time, and flips it at the end of the track", () => {
+    const tick = (x: number, text: string, priority: number) => ({ x, time: "5.0 s", label: text, priority });
+    const placed = placeTicks([tick(0, "", 0), tick(100, "", 1), tick(110, "Pause S3", 3), tick(395, "Crash S1", 3)], 400, measure, 12);
+    expect(placed.map(({ x, shows, flipped }) => [x, shows, flipped])).toEqual([[0, "time", false], [110, "both", false], [395, "both", true]]);
+  });
+
+  test("has room for what has been played", () => {
+    fc.assert(fc.property(fc.nat(1e8), (played) => trackLength(played) >= played));
+  });
+});
