@@ -1,11 +1,11 @@
-// Every key of the help, and every drag, long press and swipe: what each does to the run, as the core tells it.
+// The actions and the timeline by keyboard, mouse and touch. Their logic is tested in Node.
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { COMMANDS, meant } from "../../www/src/shell/keys";
+import { fastForward } from "./clock";
 import { acting, holds, lastStep, prepare, PROPOSING, reach, SERVING } from "./core";
-import { type Lab, launch, picture, type Reader, SIZES, type Visit } from "./harness";
-import { opened, skim, state } from "./reader";
+import { axeFindings, type Lab, launch, picture, type Reader, SIZES, type Visit } from "./harness";
+import { opened, state } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -13,231 +13,254 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-/** Both followers have the write on their disks, and their ACKs are under way: that of S1 comes first. */
+/** Both followers have logged the write, and S1's ACK is ahead of S2's. */
 const ACKING = [...PROPOSING, "run until last_durable(2) == (1,2) within 1s"];
 
-async function visit(reader: Reader, ...lines: string[]): Promise<Visit> {
-  const visit = await lab.open({ calm: true, greeted: true, ...reader });
-  await opened(visit.page);
-  await visit.page.locator(".faults").waitFor();
-  await visit.page.locator("#about-s1").waitFor({ state: "attached" });
-  await prepare(visit.page, ...lines);
-  return visit;
+type Point = { x: number; y: number };
+
+async function visit(reader: Reader, ...script: string[]): Promise<Visit> {
+  const result = await lab.open({ calm: true, greeted: true, ...reader });
+  await opened(result.page);
+  await result.page.getByRole("slider").waitFor();
+  await prepare(result.page, ...script);
+  return result;
 }
 
-const position = async (page: Page): Promise<number> => (await state(page)).position;
-const mark = (page: Page) => page.evaluate(() => window.zablab.lab.picture?.frame.mark);
-const cuts = (page: Page) => page.evaluate(() =>
-  window.zablab.lab.picture?.cuts.filter(({ from, to }) => from < to).map(({ from, to }) => from + to).join(" "));
-/** Whose ACK is still under way when the write is committed. */
-const lateAck = async (page: Page): Promise<string | undefined> => {
-  await reach(page, "exists(3,/a)");
-  return (await state(page)).flights.find(({ kind }) => kind === "ACK")?.from;
-};
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole("button", { name, exact: true });
+const menuItem = (page: Page, name: string | RegExp): Locator => page.getByRole("menu").locator("button", { hasText: name });
+const action = (page: Page, id: string): Locator => page.locator(`[data-action=${id}]`);
+const card = (page: Page, sid: number): Locator => page.locator(`[data-host=s${sid}]`);
 
-type Point = { x: number; y: number };
-const middle = async (of: Locator): Promise<Point> => {
-  const box = await of.boundingBox();
-  if (!box) throw new Error("it is not drawn");
-  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-};
+const blockedLinks = (page: Page): Promise<string | undefined> =>
+  page.evaluate(() => window.zablab.lab.picture?.cuts.filter(({ from, to }) => from < to).map(({ from, to }) => from + to).join(" "));
+
+async function boxOf(locator: Locator): Promise<Point & { width: number; height: number }> {
+  const box = await locator.boundingBox();
+  if (!box) throw new Error(`${String(locator)} is not visible`);
+  return box;
+}
+
+async function centerOf(locator: Locator): Promise<Point> {
+  const { x, y, width, height } = await boxOf(locator);
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
 const between = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
-const server = (page: Page, sid: number): Promise<Point> => middle(page.locator(`[data-host=s${sid}]`));
 
-async function drag(page: Page, from: Point, to: Point, meanwhile?: () => Promise<unknown>): Promise<void> {
+async function drag(page: Page, from: Point, to: Point): Promise<void> {
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 2 });
-  await meanwhile?.();
   await page.mouse.up();
 }
 
-test("every key does what the help says", async () => {
+/** Returns the track's labels that are clipped, outside the track, or overlap another label. */
+const labelDefects = (page: Page): Promise<string[]> =>
+  page.getByRole("slider").evaluate((track) => {
+    const bounds = track.getBoundingClientRect();
+    const labels = [...track.querySelectorAll("span")].map((span) => ({ span, box: span.getBoundingClientRect() }));
+    return labels
+      .filter(
+        ({ span, box }) =>
+          span.scrollWidth > span.clientWidth + 1 ||
+          box.left < bounds.left - 1 ||
+          box.right > bounds.right + 1 ||
+          labels.some(({ box: other }) => other !== box && other.left < box.right - 1 && box.left < other.right - 1 && other.top < box.bottom && box.top < other.bottom),
+      )
+      .map(({ span }) => span.textContent);
+  });
+
+test("the keyboard moves through time, injects faults and sends requests", async () => {
   const { page, close } = await visit({}, ...ACKING);
-  const used = new Set<string | undefined>();
-  const press = async (...all: string[]): Promise<void> => {
-    for (const keys of all) {
-      const key = keys.split("+").at(-1) ?? "";
-      used.add(meant({ key, shift: keys.includes("Shift"), control: keys.includes("Control"), alt: false }, true)?.command);
-      await page.keyboard.press(keys);
-    }
+  const press = async (...keys: string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key);
   };
   const act = (...keys: string[]): Promise<void> => acting(page, () => press(...keys));
-  const moves = async (key: string): Promise<number> => {
+  const direction = async (key: string): Promise<number> => {
     const now = (): Promise<number> => page.evaluate(() => window.zablab.lab.storyNow);
     const before = await now();
     await press(key);
-    await expect.poll(now, { message: key }).not.toBe(before);
-    return Math.sign(await now() - before);
+    await expect.poll(now, { message: key, interval: 10 }).not.toBe(before);
+    return Math.sign((await now()) - before);
   };
 
-  // Time.
-  await press("End");
-  const end = await position(page);
-  await press("Home");
-  await holds(page, "steps() == 0");
-  for (const key of [".", "ArrowRight", "PageUp", "Shift+ArrowRight", "Shift+ArrowRight"]) expect(await moves(key)).toBe(1);
-  expect(await mark(page)).not.toBeNull();
-  await press("End");
-  await holds(page, `steps() == ${end}`);
-  for (const key of [",", "ArrowLeft", "PageDown", "Shift+ArrowLeft"]) expect(await moves(key)).toBe(-1);
-  expect(await mark(page)).toBe("committed");
   await press("2");
-  for (const key of [">", "<"]) {
-    await moves(key);
-    expect(await page.evaluate(() => window.zablab.lab.picture?.frame.servers.map(({ sid }) => sid))).toContain(2);
-  }
-  await press("=", "-", "-", " ");
-  expect(await page.evaluate(() => [window.zablab.lab.speed, window.zablab.lab.playing])).toEqual([0.5, true]);
-  await press(" ");
+  for (const key of [",", "ArrowLeft", "<", "PageDown", "Shift+ArrowLeft", "Home"]) expect(await direction(key), key).toBe(-1);
+  for (const key of [".", "ArrowRight", ">", "PageUp", "Shift+ArrowRight", "End", "End"]) expect(await direction(key), key).toBe(1);
+  await press("End");
+  await page.getByText("The run is idle").waitFor();
+  await press("=", "-", "-");
+  await button(page, /^Speed 0.5×/).waitFor();
 
-  // Messages.
   await prepare(page, ...ACKING);
-  await act("1", "ArrowDown", "}");
-  expect(await lateAck(page)).toBe("s1");
-  await prepare(page, ...ACKING);
-  await act("2", "ArrowUp", "{");
-  expect(await lateAck(page)).toBe("s1");
   await press("1", "ArrowDown", "u");
-  await page.getByText("A TCP connection delivers nothing twice").first().waitFor();
-  for (const [key, step] of [["h", /^hold/], ["h", /^release/], ["a", /^deliver/]] as const) {
+  await page.getByText("TCP delivers each message only once").waitFor();
+  for (const [key, step] of [["}", /^retime/], ["h", /^hold/], ["h", /^release/], ["d", /^lose/]] as const) {
     await act(key);
-    expect(await lastStep(page)).toMatch(step);
+    expect(await lastStep(page), key).toMatch(step);
   }
-  await act("2", "ArrowDown", "d");
-  await reach(page, "role(2) == LOOKING");
-  await prepare(page, "given paxos peers 3", 'A1: prepare "x"', "run for 5ms");
-  // The pieces of Paxos are loaded with its first run; until then, no piece can take the focus.
-  await page.locator("[data-host=s2].mat").waitFor();
-  await act("2", "ArrowDown", "u");
-  expect((await state(page)).flights.filter(({ to }) => to === "s2")).toHaveLength(2);
 
-  // Servers, links and branches.
-  await prepare(page, "given servers 5", ...SERVING);
-  await act("p", "1", "2", "3", "3", "4", "4", "1", "1", "Enter");
-  expect(await cuts(page)).toBe("s1s3 s1s4 s1s5 s2s3 s2s4 s2s5");
+  await prepare(page, ...SERVING);
+  await act("p", "1", "2", "1", "Enter");
+  expect(await blockedLinks(page)).toBe("s1s2 s2s3");
   await act("f");
-  await act("1", "c", "4");
-  expect(await cuts(page)).toBe("s1s4");
-  await act("5", "x");
-  for (const [key, role] of [["Control+z", "LEADING"], ["Control+Shift+z", "DOWN"]] as const) {
-    await press(key);
-    await holds(page, `role(5) == ${role}`);
-  }
-  const own = (await state(page)).branch;
-  for (const [key, branch] of [["]", own + 1], ["[", own]] as const) {
-    await press(key);
-    await expect.poll(async () => (await state(page)).branch).toBe(branch);
-  }
-  await act("5", "x");
-  await holds(page, "role(5) != DOWN");
-  await page.locator("[data-rename]").waitFor();
-  await press("b");
-  await page.locator("input:focus").fill("mine");
+  await act("1", "c", "2");
+  expect(await blockedLinks(page)).toBe("s1s2");
+  await press("3", "Enter");
+  await action(page, "crash").and(page.locator(":focus")).waitFor();
+  await act("ArrowRight", "Enter");
+  expect(await lastStep(page)).toBe("pause 3");
+  await press("Escape", "Control+z");
+  await button(page, "Branch: Undo: pause S3").waitFor();
+  await press("[");
+  await button(page, "Branch: Original run").waitFor();
+  await press("]", "b");
+  await page.locator("dialog input:focus").fill("mine");
   await press("Enter");
-  await expect.poll(() => page.evaluate(() => window.zablab.lab.lanes.find(({ current }) => current)?.name)).toBe("mine");
-
-  // The page.
+  await button(page, "Branch: mine").waitFor();
   await page.locator("dialog").waitFor({ state: "detached" });
-  for (const [key, tab] of Object.entries({ e: "story", i: "server", m: "message", v: "votes", l: "log", t: "tree", o: "clients", S: "sessions", k: "checks" })) {
+  await act("2", "x");
+  await holds(page, "role(2) == DOWN");
+
+  await press("1", "w");
+  await page.locator("[name=path]:focus").fill("/typed");
+  await act("Enter");
+  await press("Escape");
+  await reach(page, "exists(1,/typed)");
+
+  // The page's commands.
+  for (const [key, tab] of Object.entries({ t: "Znodes", i: "Details", k: "Checks", e: "Events", D: "Data", s: "Space-time", g: "Servers" })) {
     await press(key);
-    await page.locator(`#tab-${tab}[aria-selected=true]`).waitFor();
+    await page.getByRole("tab", { name: tab, selected: true }).waitFor();
   }
-  const heard = page.locator(".narration + [aria-live]");
-  await heard.filter({ hasText: "S5 starts" }).waitFor();
-  await press("R");
-  await heard.filter({ hasText: /Server 1.*Server 5.*tolerated/s }).waitFor();
-  await press("r");
-  await heard.filter({ hasText: "S5 starts" }).waitFor();
-  const opens = { "ContextMenu": ".act-menu", "F": "[data-fault=Crash]", "y": "dialog", "?": "dialog", "w": "[name=path]:focus", "/": "[data-find]:focus" };
-  for (const [key, what] of Object.entries(opens)) {
-    await press("1", key);
-    await page.locator(what).waitFor();
+  for (const [key, selector] of Object.entries({ F: "[data-fault=Crash]", "?": "dialog kbd" })) {
+    await press(key);
+    await page.locator(selector).first().waitFor();
     await press("Escape");
-    await page.locator(what).waitFor({ state: "detached" });
+    await page.locator("dialog").waitFor({ state: "detached" });
   }
-  await press("g");
-  await page.locator("section.diagram").waitFor({ state: "detached" });
-
-  // A lesson.
-  await page.goto(`${lab.url}#/lesson/el-1`);
-  await page.locator(".lesson [data-on]").waitFor();
-  await skim(page);
-  await press("=", "=", "=", "n");
-  await page.locator(".parts li:nth-child(2) [aria-current]").waitFor();
-  await press("N");
-  await page.locator(".parts li:first-child [aria-current]").waitFor();
-
-  expect(COMMANDS.filter((command) => !used.has(command))).toEqual([]);
-  await close();
-}, 240_000);
-
-test("a mouse draws cuts and walls, and drags messages and time", async () => {
-  const { page, close } = await visit({}, ...SERVING);
-  const [s1, s2, s3] = [await server(page, 1), await server(page, 2), await server(page, 3)];
-  const [on13, on23] = [between(s1, s3, 0.5), between(s2, s3, 0.5)];
-  const wall = [between(on13, on23, -0.3), between(on13, on23, 1.2)] as const;
-  await drag(page, ...wall, () => page.keyboard.press("Escape"));
-  await acting(page, () => drag(page, wall[0], between(on13, on23, 0.4)));
-  expect(await cuts(page)).toBe("s1s3");
-  await acting(page, () => drag(page, ...wall, () => picture(page, "drawing-a-wall")));
-  expect(await cuts(page)).toBe("s1s3 s2s3");
-  await acting(page, () => page.locator(".faults [data-act=healAll]").click());
-  for (const what of [".faults [data-act=wall]", "[data-host=s2]"]) await page.locator(what).click();
-  await acting(page, () => page.locator("[data-build]").click());
-  expect(await cuts(page)).toBe("s1s2 s2s3");
-
-  const ack = (nth: number): Promise<Point> => middle(page.locator("[data-layer=messages] > g").nth(nth));
-  await prepare(page, ...ACKING);
-  await acting(page, async () => drag(page, await ack(1), between(s2, s3, 0.8)));
-  expect(await lateAck(page)).toBe("s1");
-  await prepare(page, ...ACKING);
-  const first = await ack(0);
-  await page.mouse.click(first.x, first.y, { button: "right" });
-  await acting(page, () => page.locator(".act-menu [data-act=later]").click());
-  expect(await lateAck(page)).toBe("s1");
-  await prepare(page, ...ACKING);
-  await acting(page, async () => drag(page, await ack(0), { x: s1.x, y: 5 }));
-  await reach(page, "role(1) == LOOKING");
-
-  const end = await position(page);
-  const axis = await middle(page.getByRole("slider"));
-  await drag(page, axis, { x: 0, y: axis.y });
-  await holds(page, "time() == 0");
-  await page.getByRole("button", { name: "To the end" }).click();
-  await holds(page, `steps() == ${end}`);
-  await page.getByRole("button", { name: "One step back" }).click({ modifiers: ["Shift"] });
-  expect(await mark(page)).toBe("committed");
-  await page.getByRole("button", { name: "Undo" }).click();
-  await holds(page, "count(MessageLost) == 0 and last_durable(1) == (1,2) and role(1) == FOLLOWING");
-  await page.getByRole("button", { name: "Redo" }).click();
-  await expect.poll(() => lastStep(page)).toMatch(/^lose/);
-  await page.getByRole("button", { name: "To the start" }).click();
-  await holds(page, "steps() == 0");
   await close();
 });
 
-test("a finger swipes through the story, rests on a step, and pauses a server", async () => {
-  const { page, close } = await visit({ size: SIZES.phone }, ...PROPOSING);
+test("the mouse adds a client, causes an outage and measures it", async () => {
+  const { page, close } = await visit({}, ...SERVING.slice(0, 2));
+  await page.getByText("Select anything on the stage").waitFor();
+
+  // There is no client yet.
+  await card(page, 2).click({ position: { x: 30, y: 30 } });
+  await button(page, "More actions").click();
+  await menuItem(page, "Request").click();
+  const form = page.getByRole("dialog", { name: "Send a request" });
+  await form.getByLabel("Data", { exact: true }).fill("v1");
+  await button(page, "Send").click();
+  await button(page, "Skip to the reply").click();
+  await form.getByRole("log").getByText("OK").waitFor();
+  expect((await state(page)).clients).toEqual([2]);
+
+  await form.getByLabel("Operation").selectOption("command");
+  await form.getByLabel("Command").fill("get -w /a");
+  await page.keyboard.press("Enter");
+  await form.getByRole("alert").filter({ hasText: /^Column 5: / }).waitFor();
+  expect(await axeFindings(page, { within: ".floating" })).toEqual([]);
+  await form.getByRole("button", { name: "Close" }).click();
+
+  await card(page, 3).click({ position: { x: 30, y: 30 } });
+  await acting(page, () => action(page, "pause").click());
+  expect(await page.getByRole("toolbar").getByRole("button").allInnerTexts()).toEqual(["Resume", "Crash", "Partition", ""]);
+  const pausedAt = (await state(page)).at_us;
+  await button(page, /^Speed/).click();
+  await button(page, "3 s").click();
+  await expect.poll(async () => (await state(page)).at_us).toBe(pausedAt + 3_000_000);
+  await button(page, /^Speed/).click();
+  await button(page, "Run until quiet").click();
+  await holds(page, "epoch(1) == 2");
+
+  const track = page.getByRole("slider");
+  await track.getByText("Pause S3").waitFor();
+  const outage = await boxOf(track.locator("[data-outage]").first());
+  await drag(page, { x: outage.x + 2, y: outage.y + 30 }, { x: outage.x + outage.width - 1, y: outage.y + 30 });
+  await picture(page, "controls-outage");
+  expect(await track.locator("[data-outage]").last().innerText()).toContain(await track.locator("output").innerText());
+  await button(page, "Step forward").click();
+  expect(await labelDefects(page)).toEqual([]);
+  expect(await axeFindings(page, { within: "footer" })).toEqual([]);
+
+  // Drags on the stage.
+  await prepare(page, ...ACKING);
+  const ack = (await state(page)).flights.find(({ kind }) => kind === "ACK")?.id;
+  await acting(page, async () => drag(page, await centerOf(page.locator(`[data-message="${ack}"]`)), { x: 400, y: 5 }));
+  expect(await lastStep(page)).toMatch(/^lose/);
+  await button(page, "Undo").click();
+  await holds(page, "count(MessageLost) == 0");
+  await button(page, "Redo").click();
+  await expect.poll(() => lastStep(page)).toMatch(/^lose/);
+
+  await prepare(page, ...SERVING);
+  const [s1, s2, s3] = [await centerOf(card(page, 1)), await centerOf(card(page, 2)), await centerOf(card(page, 3))];
+  const [link12, link13] = [between(s1, s2, 0.5), between(s1, s3, 0.5)];
+  await acting(page, () => drag(page, between(link12, link13, -0.2), between(link12, link13, 1.2)));
+  expect(await blockedLinks(page)).toBe("s1s2 s1s3");
+  await page.locator("[data-partition]").first().click();
+  await acting(page, () => action(page, "heal").click());
+  expect(await blockedLinks(page)).toBe("");
+  await close();
+});
+
+test("a phone offers the same actions in Chinese, beside the selection and on screen", async () => {
+  const { page, close } = await visit({ size: SIZES.phone, language: "zh-CN", theme: "dark" }, ...PROPOSING);
   const devtools = await page.context().newCDPSession(page);
-  const touch = (type: "touchStart" | "touchMove" | "touchEnd", ...touchPoints: Point[]) => devtools.send("Input.dispatchTouchEvent", { type, touchPoints });
-  const text = await middle(page.locator(".narration"));
-  for (const [by, durable] of [[-100, "(1,2)"], [100, "(1,1)"]] as const) {
-    await touch("touchStart", text);
-    await touch("touchMove", { ...text, x: text.x + by });
-    await touch("touchEnd");
-    await holds(page, `last_durable(3) == ${durable}`);
-  }
-  await touch("touchStart", await middle(page.getByRole("button", { name: "One step on" })));
+  const touch = (type: "touchStart" | "touchMove" | "touchEnd", ...touchPoints: Point[]) =>
+    devtools.send("Input.dispatchTouchEvent", { type, touchPoints });
+
+  const caption = await centerOf(page.locator(".narration"));
+  await touch("touchStart", caption);
+  await touch("touchMove", { ...caption, x: caption.x - 100 });
+  await touch("touchEnd");
+  await holds(page, "last_durable(3) == (1,2)");
+  await touch("touchStart", await centerOf(button(page, "前进一步")));
   await holds(page, "exists(3,/a)");
   await touch("touchEnd");
-  expect(await mark(page)).toBe("committed");
 
-  await page.locator("[data-host=s2]").tap();
-  for (const act of ["pause", "resume"]) {
-    await page.locator("[data-host=s2]").tap();
-    await acting(page, () => page.locator(`.act-menu [data-act=${act}]`).tap());
-    expect(await lastStep(page)).toBe(`${act} 2`);
+  for (const sid of [3, 2, 1]) {
+    await page.evaluate((sid) => window.zablab.lab.select({ kind: "server", sid }), sid);
+    const [bar, selected] = [await boxOf(page.getByRole("toolbar", { name: `对S${sid}的操作` })), await boxOf(card(page, sid))];
+    expect(bar.x >= 0 && bar.x + bar.width <= SIZES.phone.width).toBe(true);
+    expect(bar.y >= selected.y + selected.height || bar.y + bar.height <= selected.y).toBe(true);
+    expect((await boxOf(action(page, "crash"))).height).toBeGreaterThanOrEqual(44);
   }
+  await action(page, "partition").tap();
+  await button(page, "S2").tap();
+  await acting(page, () => action(page, "applyPartition").tap());
+  expect(await blockedLinks(page)).toBe("s1s3 s2s3");
+
+  await button(page, "故障（当前1个）").tap();
+  await menuItem(page, "全部故障").tap();
+  await page.locator("[data-fault=SlowDisk]").tap();
+  expect(await page.locator("dialog code").innerText()).toBe("slow-disk 1 500ms");
+  expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
+  await acting(page, () => page.locator("dialog [type=submit]").tap());
+  await button(page, "故障（当前2个）").tap();
+  await acting(page, () => menuItem(page, "S1每次落盘需要500毫秒").tap());
+  expect(await lastStep(page)).toBe("slow-disk 1 1ms");
+  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  expect(await labelDefects(page)).toEqual([]);
+  await picture(page, "controls-phone");
+  await close();
+});
+
+test("playback pauses before a held message is lost, and resumes when it is released", async () => {
+  const { page, close } = await visit({}, ...PROPOSING);
+  const proposal = (await state(page)).flights.find(({ kind }) => kind === "PROPOSAL")?.id;
+  await page.locator(`[data-message="${proposal}"]`).click();
+  await acting(page, () => action(page, "hold").click());
+  await page.evaluate(() => {
+    window.zablab.lab.setReading(() => 0);
+    window.zablab.lab.setSpeed(4);
+  });
+  await button(page, "Play").click();
+  await fastForward(page, () => window.zablab.lab.waitsFor("held"));
+  await page.getByText("the held message may be lost").waitFor();
+  await action(page, "release").click();
+  await button(page, "Pause playback").waitFor();
   await close();
 });
