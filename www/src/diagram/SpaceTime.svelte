@@ -151,7 +151,7 @@
   {#if isSearchOpen && !isComparing}
     <SearchBar bind:this={searchBar} {lab} {search} current={currentEvent} ongo={goToEvent} />
   {/if}
-  <div class="body" data-scroller {@attach measure((size) => (room = size))}>
+  <div class="body" data-scroller data-export="content" {@attach measure((size) => (room = size))}>
     {#if shown === "compare" && branchName}
       <CompareBranches {lab} {room} {zoom} {branchName} {onselect} onmessage={selectMessage} />
     {:else if shown === "twin"}

@@ -1,40 +1,53 @@
-// The parameters in the address of an embed: docs/learn/embedding.md. Pure.
+// Parses the query parameters of an embed. See docs/learn/embedding.md.
 import { languageOf } from "../i18n/language";
-import { type Theme, THEMES } from "../shell/settings.svelte";
+import { type Theme, THEMES } from "../ui/settings.svelte";
+import { STAGE_VIEWS, type StageView } from "../ui/views";
 
 export type Options = {
-  /** The address of a lesson. */
+  /** The fragment of the lesson to open. */
   lesson: string | null;
-  /** A part of the lesson, from 1; of any other run a position. */
+  /** A lesson's section, from 1, or a position in any other run. */
   step: number | null;
-  /** Null: whatever is no shared moment plays. */
+  /** If null, everything plays except a shared run or a given step. */
   autoplay: boolean | null;
+  /** Whether a lesson's text and questions are shown. */
   rail: boolean;
   keys: boolean;
   theme: Theme | null;
-  /** Of the page that may steer it. */
+  /** If null, a lesson chooses the view, and other runs show the servers. */
+  view: StageView | null;
+  /** The origin of the page that may control the embed. */
   origin: string | null;
 };
 
-/** A parameter that cannot be read, and what it might be instead. */
-export type Wrong = { name: string; value: string; like: string };
+export type InvalidOption = { name: string; value: string; examples: string };
 
-const originOf = (value: string): string | undefined =>
-  (/^https?:\/\/[^*]+$/.test(value) && URL.canParse(value) ? new URL(value).origin : undefined);
+// Safari 16 has no `URL.canParse`.
+function parseOrigin(value: string): string | null {
+  try {
+    return /^https?:\/\/[^*]+$/.test(value) ? new URL(value).origin : null;
+  } catch {
+    return null;
+  }
+}
 
-/** What is wrong counts as absent. */
-export function optionsOf(query: string): { options: Options; wrong: Wrong[] } {
-  const all = new URLSearchParams(query);
-  const wrong: Wrong[] = [];
-  const read = <T>(name: string, like: string, parse: (value: string) => T | null | undefined): T | null => {
-    const value = all.get(name);
+/** An invalid parameter is reported and otherwise treated as absent. */
+export function parseOptions(query: string): { options: Options; invalid: InvalidOption[] } {
+  const parameters = new URLSearchParams(query);
+  const invalid: InvalidOption[] = [];
+  function read<T>(name: string, examples: string, parse: (value: string) => T | null): T | null {
+    const value = parameters.get(name);
     if (value === null) return null;
-    const parsed = parse(value) ?? null;
-    if (parsed === null) wrong.push({ name, value, like });
+    const parsed = parse(value);
+    if (parsed === null) invalid.push({ name, value, examples });
     return parsed;
-  };
-  const flag = (name: string): boolean | null => read(name, "0, 1", (value) => (/^[01]$/.test(value) ? value === "1" : null));
-  // The page has taken it already.
+  }
+  const oneOf = <T extends string>(name: string, values: readonly T[]): T | null =>
+    read(name, values.join(", "), (value) => values.find((known) => known === value) ?? null);
+  const flag = (name: string): boolean | null =>
+    read(name, "0, 1", (value) => (/^[01]$/.test(value) ? value === "1" : null));
+
+  // The page applies the language, so it is only validated here.
   read("lang", "en, zh-CN", languageOf);
   const options = {
     lesson: read("lesson", "el-1", (value) => (value ? `#/lesson/${value}` : null)),
@@ -42,8 +55,9 @@ export function optionsOf(query: string): { options: Options; wrong: Wrong[] } {
     autoplay: flag("autoplay"),
     rail: flag("rail") ?? true,
     keys: flag("keys") ?? true,
-    theme: read("theme", THEMES.join(", "), (value) => THEMES.find((theme) => theme === value)),
-    origin: read("origin", "https://example.org", originOf),
+    theme: oneOf("theme", THEMES),
+    view: oneOf("view", STAGE_VIEWS),
+    origin: read("origin", "https://example.org", parseOrigin),
   };
-  return { options, wrong };
+  return { options, invalid };
 }

@@ -1,0 +1,20 @@
+// The narration up to the cursor as plain text.
+import { narrationText } from "../diagram/rows";
+import { bugWarning } from "../i18n/bugs";
+import { formatSeconds } from "../i18n/format";
+import { t } from "../i18n/t.svelte";
+import type { LabApi } from "../model/api";
+
+/** Returns the last `limit` narrated steps, oldest first. */
+export const transcriptLines = (lab: LabApi, limit: number): { time: string; text: string }[] =>
+  lab
+    .moments(limit)
+    .map(({ at_us, told }) => ({ time: formatSeconds(at_us, 3), text: narrationText(lab, told) }));
+
+export function transcriptText(lab: LabApi): string {
+  const lines = transcriptLines(lab, Infinity);
+  const width = lines.at(-1)?.time.length ?? 0;
+  const header = [t("page.title"), bugWarning(lab.bugs)].filter(Boolean);
+  const body = lines.map(({ time, text }) => `${time.padStart(width)}  ${text}`);
+  return [...header, "", ...body, ""].join("\n");
+}
