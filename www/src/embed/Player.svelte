@@ -45,8 +45,8 @@
   });
   $effect(() => {
     if (!lesson || session.address === null) return;
-    const { index, parts } = lesson.lesson;
-    parent.notify({ is: "step", lesson: lesson.id, step: index + 1, steps: parts.length });
+    const { at, parts } = lesson.lesson;
+    parent.notify({ is: "step", lesson: lesson.id, step: at + 1, steps: parts.length });
   });
   $effect(() => {
     const answered = lesson?.lesson.answered;

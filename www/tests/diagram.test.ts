@@ -1,0 +1,124 @@
+import { afterAll, beforeAll, expect, test } from "vitest";
+
+import { LABEL_HEIGHT, placeLabels } from "../src/diagram/labels";
+import { AXIS_HEIGHT, layoutLanes } from "../src/diagram/layout";
+import { hostName } from "../src/diagram/names";
+import { rowOf } from "../src/diagram/rows";
+import { EventSearch } from "../src/diagram/search.svelte";
+import { loadBundles } from "../src/i18n/t.svelte";
+import { densityOf, signsOf } from "../src/model/density";
+import { eventsOf } from "../src/model/events";
+import { Lab } from "../src/model/lab.svelte";
+import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
+import { loadCore, realPort } from "./support/real";
+
+/** The default run, up to its first commit. */
+let lab: Lab;
+beforeAll(async () => {
+  await loadCore();
+  await loadBundles("narration", "protocol", "diagram");
+  lab = new Lab(realPort());
+  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
+});
+afterAll(() => lab.dispose());
+
+function course(): NonNullable<Lab["course"]> {
+  if (!lab.course) throw new Error("no run is open");
+  return lab.course;
+}
+
+test("lists every message once, in order, with its result", () => {
+  const { record } = course();
+  const events = eventsOf(record, false);
+  const positions = events.map(({ position }) => position);
+  expect(positions).toEqual(positions.toSorted((a, b) => a - b));
+  expect(events.flatMap(({ life }) => life ?? [])).toEqual(
+    record.lives.filter(({ flight }) => !flight.quiet),
+  );
+  expect(eventsOf(record, true).length).toBeGreaterThan(events.length);
+  const rows = events.map((event) => rowOf(lab, event));
+  expect(rows).toContainEqual({
+    time: "1.096 s",
+    host: "S3",
+    event: "sends PROPOSAL 1:1 to S1",
+    result: expect.stringMatching(/^1\.106 s: S1 .*1:1/),
+  });
+  expect(rows.filter(({ event }) => event === "")).toEqual([]);
+});
+
+test("searches the visible text and hex zxids, and filters by host and category", () => {
+  const search = new EventSearch(lab);
+  const found = (query: string) => {
+    search.query = query;
+    return search.matches.flatMap((index) => search.events[index]?.life?.flight ?? []);
+  };
+  expect(found("commit S2")).toMatchObject([{ kind: "COMMIT", to: "s2" }]);
+  expect(found("proposal 0x100000001")).toHaveLength(2);
+  found("1:1 ack");
+  const [first = -1, second] = search.matches;
+  expect(first).toBeGreaterThanOrEqual(0);
+  expect(search.next(-1, 1)).toBe(first);
+  expect(search.next(first, 1)).toBe(second);
+  expect(search.next(first, -1)).toBe(search.matches.at(-1));
+  expect([found("no such text"), search.next(0, 1)]).toEqual([[], null]);
+
+  search.hosts = "not s2";
+  expect(search.events.some(({ host }) => host === "s2")).toBe(false);
+  expect([search.hasLane("s2"), search.hasLane("s1")]).toEqual([false, true]);
+  search.hosts = "only s2";
+  search.category = "broadcast";
+  const messages = search.events.map(({ life }) => life?.flight);
+  expect(messages.length).toBeGreaterThan(1);
+  for (const message of messages) {
+    expect(message?.family).toBe("broadcast");
+    expect([message?.from, message?.to]).toContain("s2");
+  }
+  expect(search.hasLane("s1")).toBe(true);
+});
+
+test("the overview counts every message once and keeps the most severe milestone", () => {
+  const { record, story } = course();
+  const step = lab.duration / 10;
+  const counts = densityOf(record, story, { from: 0, step, count: 11 }, ({ quiet }) => !quiet);
+  const end = story.place(11 * step).position;
+  for (const host of ["s1", "s2", "s3", "c1"]) {
+    const sent = record.lives.filter(
+      (life) => life.flight.from === host && !life.flight.quiet && life.sent < end,
+    );
+    expect(counts.get(host)?.reduce((sum, count) => sum + count, 0)).toBe(sent.length);
+  }
+  const milestones = (spacing: number): string[] =>
+    signsOf(record, story, 0, lab.duration, spacing).map(({ mark, host }) => `${mark} ${host}`);
+  expect(milestones(1)).toEqual(["elected s3", "committed s3"]);
+  expect(milestones(1e9)).toEqual(["elected s3"]);
+});
+
+test("names a client as its script does", () => {
+  const clients = (lab.picture?.clients ?? []).map((client) => ({ ...client, name: "c" }));
+  expect(hostName("c1", { servers: [], clients })).toBe("C");
+});
+
+test.each([1, 4, 8, 12])("fits %i lanes into a low stage", (count) => {
+  const hosts = Array.from({ length: count }, (_, index) => `s${index + 1}`);
+  const { lanes, height } = layoutLanes(hosts, 350);
+  expect(height + AXIS_HEIGHT).toBe(350);
+  for (const y of lanes.values()) expect(Math.min(y, height - y)).toBeGreaterThanOrEqual(13);
+});
+
+test("labels use the longest form that fits and never overlap", () => {
+  const widths = { full: 150, name: 90, brief: 40, token: 20 };
+  const arrow = { from: { x: 0, y: 0 }, to: { x: 120, y: 100 } };
+  expect(placeLabels([arrow], (_, form) => widths[form])).toMatchObject([{ form: "full" }]);
+
+  const crowd = placeLabels(Array<typeof arrow>(8).fill(arrow), (_, form) => widths[form]);
+  const labels = crowd.filter((label) => label !== null);
+  expect(labels.length).toBeGreaterThan(1);
+  expect(labels.length).toBeLessThan(crowd.length);
+  for (const [index, a] of labels.entries()) {
+    for (const b of labels.slice(index + 1)) {
+      const isBeside = Math.abs(a.x - b.x) >= (a.width + b.width) / 2;
+      expect(isBeside || Math.abs(a.y - b.y) >= LABEL_HEIGHT).toBe(true);
+    }
+  }
+});
