@@ -1,50 +1,61 @@
-// What the panes of the inspector look up, in runs of the real core.
+// The data behind the inspector's sections, in runs of the real simulator.
 import { readFile } from "node:fs/promises";
-import { beforeAll, expect, test } from "vitest";
+import { assert, beforeAll, expect, test } from "vitest";
 
 import { INVARIANTS } from "../src/core/types";
+import { invariantGroups } from "../src/inspector/checks/invariants";
+import { violationsOf } from "../src/inspector/checks/violations";
+import { ballotsAt } from "../src/inspector/details/ballots";
+import { foldFrames } from "../src/inspector/details/fold";
+import { corruptAction, isDamaged, logTable, syncsAt } from "../src/inspector/details/logs";
+import { type SessionRow, sessionRows } from "../src/inspector/details/sessions";
+import { roundsAt, tallyRows } from "../src/inspector/details/votes";
+import { firedWatchesAt, watchRows } from "../src/inspector/details/watches";
+import { sections } from "../src/inspector/sections.svelte";
+import { openTarget } from "../src/inspector/targets";
 import { Lab } from "../src/model/lab.svelte";
-import { ballotsAt } from "../src/panes/ballots";
-import { groupsFor } from "../src/panes/invariants";
-import { damageOf, isDamaged, logTable, syncsAt } from "../src/panes/logs";
-import { sessionRows } from "../src/panes/sessions";
-import { soFar } from "../src/panes/so-far";
-import { ledgersAt, voteTable } from "../src/panes/votes";
-import { wakesAt, watchTable } from "../src/panes/watches";
-import { breaksOf } from "../src/panes/witnesses";
+import type { Picture } from "../src/model/picture";
 import { frame } from "./support/frames";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
-const lesson = (name: string): Promise<string> => readFile(new URL(`../../lessons/${name}.txt`, import.meta.url), "utf8");
+const read = (path: string): Promise<string> => readFile(new URL(path, import.meta.url), "utf8");
+const lesson = (name: string): Promise<string> => read(`../../lessons/${name}.txt`);
 
-/** A script, from its start to the first moment at which something is so. */
-async function played(script: string, holds: (lab: Lab) => unknown): Promise<Lab> {
+function pictureOf({ picture }: Lab): Picture {
+  assert(picture);
+  return picture;
+}
+
+const sessionsOf = (lab: Lab): SessionRow[] => sessionRows(lab, lab.cursor.position, pictureOf(lab));
+
+/** Opens a script and steps forward until the condition holds. */
+async function play(script: string, condition: (lab: Lab) => unknown): Promise<Lab> {
   const lab = new Lab(realPort());
   lab.setReducedMotion(true);
   expect(await lab.openPlayed(script), lab.problem?.message).toBe(true);
-  await until(lab, holds);
+  await stepUntil(lab, condition);
   return lab;
 }
 
-async function until(lab: Lab, holds: (lab: Lab) => unknown): Promise<void> {
-  for (let n = 0; n < 600 && !holds(lab); n += 1) await lab.stepForward();
-  expect(holds(lab)).toBeTruthy();
+async function stepUntil(lab: Lab, condition: (lab: Lab) => unknown): Promise<void> {
+  for (let steps = 0; steps < 600 && !condition(lab); steps += 1) await lab.stepForward();
+  expect(condition(lab)).toBeTruthy();
 }
 
-test("what is folded depends on branch and step alone", () => {
-  const sum = soFar({ us: 0 }, ({ us }, { at_us }) => ({ us: us + at_us }));
-  const main = Array.from({ length: 700 }, (_, at) => frame(at, 1));
-  const other = main.map((one, at) => (at < 300 ? one : frame(at, 2)));
-  for (const at of [699, 3, 512, 299, 300, 511]) {
-    expect(sum({ frameAt: (at) => main[at] }, at).us).toBe(at + 1);
-    expect(sum({ frameAt: (at) => other[at] }, at).us).toBe(at + 1 + Math.max(0, at - 299));
+test("a fold depends only on the branch and the position", () => {
+  const sum = foldFrames({ total: 0 }, ({ total }, { at_us }) => ({ total: total + at_us }));
+  const main = Array.from({ length: 700 }, (_, position) => frame(position, 1));
+  const branch = main.map((shared, position) => (position < 300 ? shared : frame(position, 2)));
+  for (const position of [699, 3, 512, 299, 300, 511]) {
+    expect(sum({ frameAt: (step) => main[step] }, position).total).toBe(position + 1);
+    expect(sum({ frameAt: (step) => branch[step] }, position).total).toBe(position + 1 + Math.max(0, position - 299));
   }
 });
 
-test("each invariant of the core is in one group", () => {
-  const listed = [false, true].flatMap(groupsFor).flatMap(({ rules }) => rules.map(({ id }) => id));
+test("every invariant is in exactly one group", () => {
+  const listed = [false, true].flatMap(invariantGroups).flatMap(({ invariants }) => invariants.map(({ id }) => id));
   expect(listed.sort()).toEqual(Object.keys(INVARIANTS).sort());
 });
 
@@ -54,72 +65,104 @@ test.each([
   ["bg-14/script", "early ACK", "asked NEWLEADER"],
   ["fa-1/script-c", "early ACK", "asked PROPOSAL"],
   ["bg-34/script", "wrong ACKEPOCH", "asked LEADERINFO"],
-])("the break of %s has the witnesses %s and %s, each in flight where it leads", async (name, ...expected) => {
-  const lab = await played(await lesson(name), ({ picture }) => picture?.broken.length);
-  const found = breaksOf(lab)[0]!;
-  expect(found.messages.map(({ is, flight }) => `${is} ${flight.kind}`)).toEqual(expected);
-  for (const { position, flight } of found.messages) {
+])("the violation in %s has the witnesses %s and %s, each in flight at its step", async (name, ...expected) => {
+  const lab = await play(await lesson(name), ({ picture }) => picture?.broken.length);
+  const [violation] = violationsOf(lab);
+  assert(violation);
+  expect(violation.messages.map(({ role, message }) => `${role} ${message.kind}`)).toEqual(expected);
+  for (const { position, message } of violation.messages) {
     lab.seekPosition(position);
-    expect(lab.picture?.flights.map((now) => now.flight)).toContainEqual(flight);
-    expect(breaksOf(lab)[0]).toBe(found);
+    expect(pictureOf(lab).flights.map(({ flight }) => flight)).toContainEqual(message);
+    expect(violationsOf(lab)[0]).toBe(violation);
   }
 });
 
 test.each([
-  ["sy-1/script", "diff.window"], ["sy-2/script", "trunc.other"], ["sy-2/script-b", "snap.other"],
-  ["sy-3/script", "trunc.ahead"], ["sy-4/script", "snap.old"],
-])("%s is explained as %s", async (name, why) => {
-  const found = (lab: Lab) => syncsAt(lab, lab.cursor.position).find((one) => one.why !== "diff.same");
-  expect(found(await played(await lesson(name), found))?.why).toBe(why);
+  ["sy-1/script", "diff.window"],
+  ["sy-2/script", "trunc.other"],
+  ["sy-2/script-b", "snap.other"],
+  ["sy-3/script", "trunc.ahead"],
+  ["sy-4/script", "snap.old"],
+])("the synchronization in %s has the reason %s", async (name, why) => {
+  const find = (lab: Lab) => syncsAt(lab, lab.cursor.position).find((sync) => sync.why !== "diff.same");
+  expect(find(await play(await lesson(name), find))?.why).toBe(why);
 });
 
-test.each([0, 1, 2])("record %i of a log is seen damaged, also when its server is down", async (column) => {
+test.each([0, 1, 2])("corrupted entry %i stays visible after its server crashes", async (column) => {
   const script = "zablab script 1\ngiven servers 3\ngiven log all: (1,1)..(1,2)\ngiven log all: (2,1)\nstart all\nrun for 1s\n";
-  const lab = await played(script, ({ picture }) => picture?.servers[0]?.up?.serving);
-  const row = () => logTable(lab.picture!.servers).rows[0]!;
-  const damage = damageOf(row().server, row().tiles[column]!);
-  for (const line of ["line" in damage ? damage.line : "", "crash 1"]) {
+  const lab = await play(script, ({ picture }) => picture?.servers[0]?.up?.serving);
+  const cell = () => {
+    const [row] = logTable(pictureOf(lab).servers).rows;
+    const entry = row?.entries[column];
+    assert(row && entry);
+    return { ...row, action: corruptAction(row.server, entry) };
+  };
+  const { action } = cell();
+  assert("line" in action);
+  for (const line of [action.line, "crash 1"]) {
     expect(await lab.act(line)).toBe(true);
-    const { server, tiles } = row();
-    expect(tiles.findIndex((one) => one && isDamaged(server, one))).toBe(column);
-    expect(tiles.map((one) => one?.state)).not.toContain("torn");
-    expect(damageOf(server, tiles[column]!)).toEqual({ why: "already" });
+    const { server, entries, action } = cell();
+    expect(entries.findIndex((entry) => entry && isDamaged(server, entry))).toBe(column);
+    expect(entries.map((entry) => entry?.state)).not.toContain("torn");
+    expect(action).toEqual({ reason: "alreadyDamaged" });
   }
 });
 
-test("a server waits 200 ms after a quorum, and its ledger keeps the vote that it gave up", async () => {
-  const ledger = (lab: Lab) => ledgersAt(lab, lab.cursor.position)[1];
-  const lab = await played("zablab script 1\ngiven servers 3\nstart 1,2\nrun for 1s\n", (lab) => ledger(lab)?.wait);
-  const { servers, at_us } = lab.picture!;
-  expect(ledger(lab)?.wait).toEqual({ since_us: at_us, due_us: at_us + 200_000 });
-  const { rows } = voteTable(servers[0]!.up!, servers, ledger(lab)?.cast);
-  expect(rows.map(({ candidate, cells }) => [candidate, cells[0]?.state])).toEqual([[2, "in"], [1, "changed"]]);
-  await until(lab, () => !ledger(lab));
-  expect(lab.picture?.at_us).toBe(ledgersAt(lab, lab.cursor.position - 1)[1]?.wait?.due_us);
+test("a server waits 200 ms after a quorum, and its tally keeps the vote that it changed", async () => {
+  const round = (lab: Lab) => roundsAt(lab, lab.cursor.position)[1];
+  const lab = await play("zablab script 1\ngiven servers 3\nstart 1,2\nrun for 1s\n", (lab) => round(lab)?.wait);
+  const { servers, at_us } = pictureOf(lab);
+  expect(round(lab)?.wait).toEqual({ since_us: at_us, due_us: at_us + 200_000 });
+  assert(servers[0]?.up);
+  const rows = tallyRows(servers[0].up, servers, round(lab)?.cast);
+  expect(rows.map(({ candidate, slots }) => [candidate, slots[0]?.state])).toEqual([[2, "in"], [1, "changed"]]);
+  await stepUntil(lab, () => !round(lab));
+  expect(pictureOf(lab).at_us).toBe(roundsAt(lab, lab.cursor.position - 1)[1]?.wait?.due_us);
 });
 
-test("a session outlives its client, and its end wakes all who watch its znode; another one moves", async () => {
-  const rows = (lab: Lab) => sessionRows(lab, lab.cursor.position, lab.picture!);
-  const lab = await played(await readFile(new URL("fixtures/sessions.txt", import.meta.url), "utf8"), (lab) => rows(lab)[0]?.state === "alone");
-  expect(rows(lab)[0]).toMatchObject({ host: "c1", timeout_ms: 4000, ephemerals: ["/master"], deadlines: [{ sid: 3 }] });
-  expect(watchTable(lab.picture!.clients).find(({ path }) => path === "/master")?.hosts).toEqual(["c2", "c3"]);
-  await until(lab, () => wakesAt(lab, lab.cursor.position)[0]?.hosts.length === 2);
-  expect(wakesAt(lab, lab.cursor.position).map(({ path, change }) => `${path} ${change}`)).toEqual(["/master NodeDeleted", "/config NodeDataChanged"]);
-  expect(watchTable(lab.picture!.clients)).toEqual([]);
-  expect(rows(lab)[0]).toMatchObject({ state: "expired", deadlines: [], ephemerals: [] });
-  const from = rows(lab)[1]?.client?.server;
-  await lab.act(`crash ${from}`);
-  await until(lab, () => rows(lab)[1]?.state === "moved");
-  expect(rows(lab)[1]?.from).toBe(from);
+test("a session outlives its client, its expiry fires watches, and another session moves", async () => {
+  const lab = await play(await read("fixtures/sessions.txt"), (lab) => sessionsOf(lab)[0]?.host && !sessionsOf(lab)[0]?.client);
+  const fired = () => firedWatchesAt(lab, lab.cursor.position);
+  expect(sessionsOf(lab)[0]).toMatchObject({ host: "c1", state: "active", timeout_ms: 4000, ephemerals: ["/master"], deadlines: [{ sid: 3 }] });
+  expect(watchRows(pictureOf(lab).clients).find(({ path }) => path === "/master")?.hosts).toEqual(["c2", "c3"]);
+
+  await stepUntil(lab, () => fired()[0]?.hosts.length === 2);
+  expect(fired().map(({ path, type }) => `${path} ${type}`)).toEqual(["/master NodeDeleted", "/config NodeDataChanged"]);
+  expect(watchRows(pictureOf(lab).clients)).toEqual([]);
+  expect(sessionsOf(lab)[0]).toMatchObject({ state: "expired", deadlines: [], ephemerals: [] });
+
+  const server = sessionsOf(lab)[1]?.client?.server;
+  await lab.act(`crash ${server}`);
+  await stepUntil(lab, () => sessionsOf(lab)[1]?.previousServer);
+  expect(sessionsOf(lab)[1]).toMatchObject({ state: "active", previousServer: server });
 });
 
-test("the ballots of two proposers: one refused, one chosen, one that takes its value over", async () => {
+test("a paused client believes that it is connected after its session has expired", async () => {
+  const script = (await read("fixtures/sessions.txt")).replace("ann: crash", "ann: pause");
+  const lab = await play(script, (lab) => sessionsOf(lab)[0]?.state === "expired");
+  expect(sessionsOf(lab)[0]).toMatchObject({ unaware: true, client: { state: "Connected", paused: true } });
+  await lab.act("ann: resume");
+  await stepUntil(lab, () => !sessionsOf(lab)[0]?.unaware);
+  expect(sessionsOf(lab)[0]?.state).toBe("expired");
+});
+
+test("of three ballots, one is rejected, one is chosen, and one adopts the chosen value", async () => {
   const rows = (lab: Lab) => ballotsAt(lab, lab.cursor.position);
-  const lab = await played(await lesson("px-3/script"), (lab) => rows(lab)[2]?.value);
+  const lab = await play(await lesson("px-3/script"), (lab) => rows(lab)[2]?.value);
   expect(rows(lab)).toMatchObject([
-    { value: "v1", answers: { s1: { accepted: true }, s2: { promised: true, refused: true } } },
+    { value: "v1", responses: { s1: { accepted: true }, s2: { promised: true, rejected: true } } },
     { value: "v2", adopted: false },
-    { value: "v2", adopted: true, answers: { s1: { reported: { value: "v1" } }, s2: { reported: { value: "v2" } } } },
+    { value: "v2", adopted: true, responses: { s1: { reported: { value: "v1" } }, s2: { reported: { value: "v2" } } } },
   ]);
   expect(rows(lab).map(({ chosen }) => chosen !== undefined)).toEqual([false, true, false]);
+  expect([openTarget(lab, "votes"), sections.requested]).toEqual(["details", "ballots"]);
+});
+
+test("a target keeps the selection only if its section is shown with it", async () => {
+  const lab = await play(await read("fixtures/sessions.txt"), () => true);
+  lab.select({ kind: "server", sid: 1 });
+  expect([openTarget(lab, "log"), sections.requested, lab.selection?.kind]).toEqual(["details", "logs", "server"]);
+  expect([openTarget(lab, "sessions"), sections.requested, lab.selection]).toEqual(["details", "sessions", null]);
+  expect([openTarget(lab, "server"), lab.selection?.kind]).toEqual(["details", "server"]);
+  expect([openTarget(lab, "story"), openTarget(lab, "tree")]).toEqual(["events", "znodes"]);
 });
