@@ -133,7 +133,8 @@ test("writes through a client, reports errors, and compares the replicas", async
 
 describe("a tree with 10,000 znodes", () => {
   const treeOf = (paths: string[]): Tree => {
-    const children = Map.groupBy(paths, parentOf);
+    const children = new Map<string, string[]>(paths.map((path) => [parentOf(path), []]));
+    for (const path of paths) children.get(parentOf(path))?.push(path);
     const znodes = new Map(
       ["/", ...paths].map((path) => {
         const num_children = children.get(path)?.length ?? 0;
