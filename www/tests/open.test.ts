@@ -5,7 +5,7 @@ import { beforeAll, beforeEach, expect, test } from "vitest";
 import { openRun } from "../src/app/open-run";
 import { Lab } from "../src/model/lab.svelte";
 import { ensembleSetup } from "../src/model/presets";
-import { zlabFile } from "../src/model/zlab";
+import { linkToFile } from "../src/model/file";
 import { loadCore, realPort } from "./support/real";
 
 let lab: Lab;
@@ -50,7 +50,7 @@ test.each([
 test("a run opens from a URL, from a text that contains one, and from a .zlab file", async () => {
   const link = await exampleLink();
   const bytes = Buffer.from(link.replace("#/lab/z1.", ""), "base64url");
-  expect(Buffer.from(await zlabFile(link).arrayBuffer())).toEqual(bytes);
+  expect(Buffer.from(await linkToFile(link).arrayBuffer())).toEqual(bytes);
   for (const source of [` (https://host/zab/${link}). `, file(`See ${link}.\n`), file(bytes)]) {
     expect(await open(source)).toBe(true);
   }

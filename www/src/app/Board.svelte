@@ -1,5 +1,7 @@
 <!-- The stage in one of its three views, with the view switch above and the caption below. -->
 <script lang="ts">
+  import { tick } from "svelte";
+
   import type { ActionController } from "../actions/controller.svelte";
   import type { Host } from "../core/types";
   import { captionOf } from "../i18n/caption";
@@ -31,6 +33,7 @@
 
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
+  let stage = $state<Stage>();
   let caption = $state<Caption>();
   let anchor = $state.raw<Anchor | null>(null);
   let cornerWidth = $state(0);
@@ -64,9 +67,19 @@
     anchor = null;
   });
 
-  /** Has a screen reader announce the caption again, or `text`. */
-  export function announce(text?: string): void {
-    caption?.repeat(text);
+  export function announceCaption(): void {
+    caption?.repeat();
+  }
+
+  /** Has a screen reader announce the state of all servers and clients. */
+  export async function announceState(): Promise<void> {
+    workspace.show("servers");
+    await tick();
+    caption?.repeat(stage?.describe());
+  }
+
+  export function focusServer(sid: number): void {
+    stage?.focusServer(sid);
   }
 
   export function viewElement(): HTMLElement | undefined {
@@ -107,6 +120,7 @@
         <p class="loading" role="status">{t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}</p>
       {:else if workspace.view === "servers"}
         <Stage
+          bind:this={stage}
           picture={lab.picture}
           selection={lab.selection}
           path={lab.shownPath}

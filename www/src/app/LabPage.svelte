@@ -57,16 +57,20 @@
   /** The welcome panel belongs to the default run of a first visit. */
   let welcome = $state(firstRun !== null && !isWelcomeDismissed());
 
+  const comparing = $derived(workspace.view === "diagram" && workspace.diagramMode === "compare");
+
   async function loadControls(): Promise<typeof import("../timeline")> {
     const [{ ActionController }, module] = await Promise.all([import("../actions"), import("../timeline")]);
     actions = new ActionController(lab, {
       select: (selection) => lab.select(selection),
+      focusServer: (sid) => board?.focusServer(sid),
       command: (command) =>
         runPageCommand(command, {
           lab,
           workspace,
           guide: launcher.guide,
-          announce: (text) => board?.announce(text),
+          announceCaption: () => board?.announceCaption(),
+          announceState: () => board?.announceState(),
           renameBranch: () => timeline?.renameBranch(),
         }),
     });
@@ -219,8 +223,8 @@
             bind:this={timeline}
             {lab}
             compact={workspace.presenting}
-            comparing={workspace.view === "diagram" && workspace.diagramMode === "compare"}
-            oncompare={() => workspace.showDiagram("compare")}
+            {comparing}
+            oncompare={() => workspace.showDiagram(comparing ? "arrows" : "compare")}
           />
         {/snippet}
       </Lazy>

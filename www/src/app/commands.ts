@@ -10,7 +10,8 @@ export type CommandContext = {
   lab: LabApi;
   workspace: Workspace;
   guide: Guide | null;
-  announce: (text?: string) => void;
+  announceCaption: () => void;
+  announceState: () => void;
   renameBranch: () => void;
 };
 
@@ -51,7 +52,9 @@ export function runPageCommand(command: PageCommand, context: CommandContext): v
     case "lessonBack":
       return void lesson?.back();
     case "repeatCaption":
-      return context.announce();
+      return context.announceCaption();
+    case "readState":
+      return context.announceState();
     case "renameBranch":
       return context.renameBranch();
   }

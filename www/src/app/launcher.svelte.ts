@@ -1,10 +1,12 @@
 // Opens runs: from the URL, from the tab's saved session, or from a menu.
 import { t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
-import { storedRun } from "../model/storage.svelte";
-import { findLink } from "../model/zlab";
+import { restoreRun } from "../model/storage.svelte";
 import { type Guide, openAddress } from "../routing/open-address";
 import { type Example, type ExampleName, EXAMPLES } from "./examples";
+
+/** Marks a history entry whose address has been opened, so that the saved run continues it. */
+const OPENED = "opened";
 
 export class Launcher {
   readonly #lab: LabApi;
@@ -43,10 +45,11 @@ export class Launcher {
   /** Opens what the URL names. Falls back to the default run if nothing else is open. */
   async visit(address: string | null): Promise<void> {
     const isGuided = address !== null && /^#\/(lesson|scenario)\//.test(address);
-    const saved = this.#restore && !isGuided ? storedRun() : null;
+    const wasOpen = address === null || window.history.state === OPENED;
+    const restore = this.#restore && wasOpen && !isGuided;
     this.#restore = false;
     this.#failedAddress = null;
-    if (saved !== null && (await this.#lab.openLink(saved))) return;
+    if (restore && (await restoreRun(this.#lab))) return;
     if (address !== null) {
       await this.open(address).catch((error: unknown) => {
         console.warn(error);
@@ -58,8 +61,8 @@ export class Launcher {
 
   /** Rejects if a download fails. */
   async open(address: string): Promise<void> {
-    // Mail programs often include the punctuation that follows a link.
-    const opened = await openAddress(this.#lab, findLink(address) ?? address);
+    const opened = await openAddress(this.#lab, address);
+    window.history.replaceState(OPENED, "");
     this.#failedAddress = null;
     if (typeof opened === "object") this.#guide = opened;
     if (opened && address.startsWith("#/lesson/")) this.#lab.play();

@@ -6,7 +6,7 @@
   import type { LabApi } from "../model/api";
   import { rescue } from "../model/spare";
   import { storeRun } from "../model/storage.svelte";
-  import { zlabFile } from "../model/zlab";
+  import { linkToFile } from "../model/file";
   import { download } from "./download";
 
   let { lab }: { lab: LabApi } = $props();
@@ -29,7 +29,7 @@
     {:then link}
       <p class="muted">{t("stopped.what")}</p>
       <div>
-        <button class="button" onclick={() => download("run.zlab", zlabFile(link))}>{t("stopped.save")}</button>
+        <button class="button" onclick={() => download("run.zlab", linkToFile(link))}>{t("stopped.save")}</button>
         <button class="button" onclick={() => restart(link)}>{t("stopped.again")}</button>
       </div>
     {:catch error}

@@ -4,7 +4,7 @@
 
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Export, LabApi } from "../../model/api";
-  import { zlabFile } from "../../model/zlab";
+  import { linkToFile } from "../../model/file";
   import Dialog from "../../ui/Dialog.svelte";
   import { download } from "../../ui/download";
   import Icon from "../../ui/Icon.svelte";
@@ -97,7 +97,7 @@
   <section>
     <h3>{t("share.files")}</h3>
     <div class="row">
-      {@render save(t("share.run"), () => download("run.zlab", zlabFile(fragment)))}
+      {@render save(t("share.run"), () => download("run.zlab", linkToFile(fragment)))}
       {@render save(t("share.transcript"), saveTranscript)}
       {@render save(t("share.script"), () => saveRun("script"))}
       {@render save(t("share.trace"), () => saveRun("jsonl"))}
