@@ -48,7 +48,7 @@ describe("the catalogues", () => {
   test("leave the space between Chinese and Latin to the style sheet, except in SVG text", () => {
     for (const [name, messages] of catalogues) {
       // SVG text has no `text-autospace`.
-      if (!name.startsWith("zh") || name.endsWith("/stage")) continue;
+      if (!name.startsWith("zh") || /\/(stage|diagram|data)$/.test(name)) continue;
       for (const [key, message] of Object.entries(messages)) {
         expect(JSON.stringify(message), `${name} ${key}`).not.toMatch(/\p{sc=Han} [\w{]|[\w}] \p{sc=Han}/u);
       }

@@ -89,7 +89,7 @@ export const EVENTS: TraceLine[] = [
   line("FaultInjected", { ZooCfg: { server: 2, names: [1, 2] } }),
   ...["Pause", "Resume"].map((name) => line("FaultInjected", { [name]: { host: "s2" } })),
   at("Started", { notes: [] }), at("Started", { notes: ["the disk is empty: a new history begins"] }),
-  at("StartRefused", { why: "the log is damaged" }), at("Stopped", { why: "x" }),
+  at("StartRefused", { why: "not serving" }), at("Stopped", { why: "x" }),
   ...[0, 1, 2].map((count) => at("Crashed", { keep: {}, lost: count })),
   at("DiskSynced", { through: "0x1" }), at("DiskFailed", { ticket: "0x1" }), at("DiskRefused", { ticket: "0x1", why: "x" }),
   at("SnapshotWritten", { zxid }), at("MessageSent", { lane: "12a", number: 7, to: "s1", bytes: 9 }),

@@ -1,6 +1,6 @@
 // The question for first-time visitors: which server becomes leader, and which one after that leader crashes?
 import type { Frame, Narration, NarrationItem } from "../../core/types";
-import { isBeat } from "../../i18n/narrate";
+import { isNarrationItem } from "../../i18n/narrate";
 import type { LabApi } from "../../model/api";
 import { serverHost } from "../../model/hosts";
 
@@ -114,7 +114,7 @@ export class ElectionQuestion {
 
   #reveal(leader: number, lab: LabApi): void {
     const vote = narrationSince(lab, 0)
-      .filter(isBeat)
+      .filter(isNarrationItem)
       .findLast((item) => item.tells.startsWith("vote.adopted.") && namesLeader(item, leader));
     const reason = vote ? [vote] : [];
     this.#answer = { leader, reason, position: lab.cursor.position, edits: lab.deeds };
@@ -140,7 +140,7 @@ function narrationSince(lab: LabApi, start: number): Narration[] {
  * nothing, because a better vote follows. If the simulator has not run far enough ahead, any quorum counts.
  */
 function revealsLeader(narration: readonly Narration[], lab: LabApi): boolean {
-  const quorums = narration.filter(isBeat).filter(({ tells }) => tells === "votes.quorum");
+  const quorums = narration.filter(isNarrationItem).filter(({ tells }) => tells === "votes.quorum");
   if (quorums.length === 0) return false;
   const leader = nextLeader(lab);
   return leader === null || quorums.some((item) => namesLeader(item, leader));
