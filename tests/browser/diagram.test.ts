@@ -1,8 +1,10 @@
-// The space-time diagram: a reader finds the message that an act followed from, goes there, and draws time past the present.
+// The space-time diagram and the data view, and their export as images.
+import { readFile } from "node:fs/promises";
+
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { axeFindings, launch, SIZES, waitFor } from "./harness";
-import type { Lab } from "./harness";
+import { axeFindings, type Lab, launch, SIZES, waitFor } from "./harness";
 import { opened, state } from "./reader";
 
 let lab: Lab;
@@ -11,83 +13,154 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-test("a click on a message goes to its sending, and leaves only what led to it clear", async () => {
-  const { page, close } = await lab.open({ greeted: true });
-  await page.locator("button[data-host=s1]").waitFor();
-  await page.evaluate(() => { window.zablab.lab.pause(); });
+/** Plays script lines on a running ensemble, and stops at their end. */
+async function play(page: Page, servers: number, lines: string[]): Promise<void> {
   await opened(page);
-  await page.evaluate(async () => {
+  const script = [
+    "zablab script 1",
+    `given servers ${servers}`,
+    "given delay 10ms",
+    "start all",
+    `run until all(s in 1..${servers}: serving(s)) within 20s`,
+    ...lines.flatMap((line) => [line, ...(line.startsWith("run") ? [] : ["run for 200ms"])]),
+  ];
+  await page.evaluate(async (text) => {
     const { lab } = window.zablab;
-    while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
-  });
-  await page.keyboard.press("s");
+    if (!(await lab.openPlayed(text))) throw new Error(lab.problem?.message);
+    await lab.reach(lab.way);
+    lab.seekPosition(lab.way);
+  }, script.join("\n"));
+}
+
+/** Exports the current view, and returns the texts of the image. */
+async function exportedTexts(page: Page): Promise<string[]> {
+  await page.getByRole("button", { name: "Share" }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "SVG image" }).click();
+  const svg = await readFile(await (await download).path(), "utf8");
+  await page.keyboard.press("Escape");
+  expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<style|<foreignObject/);
+  return page.evaluate((text) => {
+    const image = new DOMParser().parseFromString(text, "image/svg+xml");
+    if (image.querySelector("parsererror")) throw new Error("the SVG is not well-formed");
+    return [...image.querySelectorAll("text")].map(({ textContent }) => textContent);
+  }, svg);
+}
+
+test("the diagram fits, traces a message's causes, and compares branches", async () => {
+  const size = { width: 1280, height: 720 };
+  const { page, close } = await lab.open({ greeted: true, calm: true, size });
+  await play(page, 5, ["c: connect 1", 'c: create /a "x"']);
+  await page.getByRole("tab", { name: "Space-time" }).click();
   const diagram = page.getByRole("region", { name: "Space-time diagram" });
-  await diagram.locator("[data-flight]").first().waitFor();
-  expect(await axeFindings(page, { within: ".diagram" })).toEqual([]);
+  await diagram.getByRole("button", { name: "C", exact: true }).waitFor();
+  const overflow = await diagram
+    .locator("[data-scroller]")
+    .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
+  expect(overflow).toBe(0);
 
-  const before = (await state(page)).position;
-  const id = await page.evaluate(() => {
-    const { lab } = window.zablab;
-    const sent = lab.course?.record.lives.filter((life) => life.sent <= lab.cursor.position) ?? [];
-    // Those of one moment lie on each other, the last one on top.
-    return sent.filter(({ flight }) => flight.kind === "COMMIT").at(-1)?.flight.id ?? "";
-  });
-  await diagram.locator(`[data-flight="${id}"] > g`).last().click();
-  await waitFor(page, () => document.querySelector("#pane h2")?.textContent?.includes("COMMIT"));
-  expect((await state(page)).position).toBeLessThanOrEqual(before);
-  expect((await state(page)).flights.map((flight) => flight.id)).toContain(id);
+  const commit = await page.evaluate(
+    () =>
+      window.zablab.lab.course?.record.lives.findLast(({ flight }) => flight.kind === "COMMIT")
+        ?.flight.id,
+  );
+  await diagram.locator(`.label[data-message="${commit}"]`).click();
+  await diagram.getByText("messages are in its causal past").waitFor();
+  expect((await state(page)).flights.map(({ id }) => id)).toContain(commit);
   expect(await diagram.locator(".arrow.faint").count()).toBeGreaterThan(0);
-  expect(await diagram.locator(".arrow:not(.faint, .chosen)").count()).toBeGreaterThan(3);
+  expect(await diagram.locator(".arrow:not(.faint, .selected)").count()).toBeGreaterThan(3);
+  expect(await exportedTexts(page)).toEqual(expect.arrayContaining(["PROPOSAL", "LEADING", "1:2"]));
 
-  // By keys: the table of the same events, a search in it, and the order of two messages.
+  // The table offers the same by keyboard.
   await diagram.getByRole("button", { name: "Table" }).click();
-  await diagram.getByRole("searchbox").fill("proposal s1");
+  await page.keyboard.press("/");
+  await diagram.getByRole("searchbox").fill("proposal 1:1 →s1");
   await page.keyboard.press("Enter");
-  await diagram.getByRole("status").getByText("PROPOSAL e1·1 S3→S1").waitFor();
-  await diagram.locator("tr.chosen button").focus();
+  await diagram.getByRole("status").getByText("PROPOSAL 1:1 S5→S1").waitFor();
+  await diagram.locator("tr.selected button").focus();
   await page.keyboard.press("End");
   await page.keyboard.press("Shift+Enter");
-  await diagram.getByText("was sent before COMMIT e1·1 S3→S2").waitFor();
+  await diagram.getByText("PROPOSAL 1:1 S5→S1 happened before").waitFor();
   expect(await axeFindings(page, { within: ".diagram" })).toEqual([]);
-  await diagram.getByRole("button", { name: "Arrows" }).click();
-  expect(await diagram.locator(".news").count()).toBe(1);
+  await diagram.getByRole("button", { name: "Diagram" }).click();
+  expect(await diagram.locator(".causal-path").count()).toBe(1);
+  await diagram.getByRole("button", { name: "Search and filter" }).click();
 
-  // Time is drawn past the present: to the right is back.
-  const box = await diagram.locator(".strip").boundingBox();
-  if (!box) throw new Error("it is seen");
-  const there = await state(page);
-  await page.mouse.move(box.x + 200, box.y + box.height - 8);
+  // Dragging to the right goes back in time.
+  const { position } = await state(page);
+  await diagram.locator(".axis").hover({ position: { x: 100, y: 10 } });
   await page.mouse.down();
-  await page.mouse.move(box.x + 420, box.y + box.height - 8, { steps: 4 });
+  await diagram.locator(".axis").hover({ position: { x: 400, y: 10 } });
   await page.mouse.up();
-  expect((await state(page)).position).toBeLessThan(there.position);
+  expect((await state(page)).position).toBeLessThan(position);
 
-  await page.keyboard.press("s");
-  await diagram.waitFor({ state: "detached" });
-  await close();
-});
-
-test("who has made a branch sees it beside the one it left, with the first difference in words", async () => {
-  const { page, close } = await lab.open({ greeted: true, size: SIZES.tablet });
-  await page.locator("button[data-host=s1]").waitFor();
-  await page.evaluate(() => { window.zablab.lab.pause(); });
-  await opened(page);
   await page.evaluate(async () => {
     const { lab } = window.zablab;
-    while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
-    const proposal = lab.course?.record.lives.find(({ flight }) => flight.kind === "PROPOSAL" && flight.to === "s1");
+    const proposal = lab.course?.record.lives.find(({ flight }) => flight.kind === "PROPOSAL");
     lab.seekPosition(proposal?.sent ?? 0);
     await lab.step(`hold ${proposal?.flight.id}`);
     lab.pause();
   });
-  await page.getByRole("button", { name: "Compare", exact: true }).click();
-  const diagram = page.getByRole("region", { name: "Space-time diagram" });
-  await diagram.getByRole("button", { name: "Only here, 1.096 s: You hold the message PROPOSAL e1·1 S3→S1" }).waitFor();
+  await diagram.getByRole("button", { name: "Compare branches" }).click();
+  const differences = diagram.getByRole("button", { name: "Only here" });
+  await differences.filter({ hasText: /hold/i }).waitFor();
   expect(await axeFindings(page, { within: ".diagram" })).toEqual([]);
-  // What happened only there leads there, and both stay beside each other.
-  await diagram.getByRole("button", { name: "Only here, 1.106 s: S1 gets the proposal" }).click();
+  await differences.first().click();
   await waitFor(page, () => window.zablab.lab.cursor.branch === 0);
-  expect((await state(page)).at_us).toBe(1_106_000);
-  expect(await diagram.locator(".part").count()).toBe(2);
+  expect(await diagram.locator(".side").count()).toBe(2);
+  await close();
+});
+
+test("the data view shows a lock queue, and the Znodes tab edits the tree", async () => {
+  const { page, close } = await lab.open({ greeted: true, calm: true });
+  await play(page, 3, [
+    "c1: connect 1 timeout 4s",
+    "c2: connect 2",
+    "c3: connect 3",
+    ...["c1", "c2", "c3"].map((client) => `${client}: lock /locks`),
+    "c1: pause",
+    "run for 8s",
+  ]);
+  await page.getByRole("tab", { name: "Data" }).click();
+  const view = page.getByRole("region", { name: "Znode tree" });
+  for (const text of ["Believes it holds the lock", "deleted with C1’s session", "waits for C2"]) {
+    await view.getByText(text).waitFor();
+  }
+  expect(await view.locator("[data-watch]").getAttribute("data-watch")).toMatch(/lock-0+1$/);
+  await view.getByRole("button", { name: /^lock-0000000001/ }).click();
+  await page.getByRole("tab", { name: "Details" }).click();
+  const details = page.locator("[data-znode-details]");
+  expect(await details.innerText()).toMatch(/cZxid.*0x1000000.*world:anyone\s+cdrwa.*Fencing/s);
+
+  await page.getByRole("tab", { name: "Znodes" }).click();
+  const send = async (button: string, outcome: string): Promise<void> => {
+    const form = page.getByRole("form");
+    await form.getByRole("button", { name: button }).click();
+    await form.getByRole("button", { name: "Skip to the reply" }).click();
+    await form.getByText(outcome).waitFor();
+  };
+  await page.getByRole("button", { name: "New znode" }).click();
+  await page.getByRole("textbox", { name: "Path" }).fill("/missing/child");
+  await send("Create", "NONODE");
+  await page.getByRole("textbox", { name: "Path" }).fill("/<b>");
+  await page.getByRole("textbox", { name: "Data" }).fill("v1");
+  await send("Create", "succeeded");
+  await page.getByRole("tree").press("Home");
+  await page.keyboard.press("ArrowDown");
+  await page.getByRole("form", { name: "Edit znode" }).getByRole("textbox").fill("v2");
+  await send("Save", "succeeded");
+  expect(await axeFindings(page)).toEqual([]);
+  expect(await exportedTexts(page)).toEqual(
+    expect.arrayContaining(["<b>", '"v2"', "holds the lock"]),
+  );
+  await send("Delete", "succeeded");
+  expect(await page.getByRole("treeitem", { name: "<b>" }).count()).toBe(0);
+
+  await page.setViewportSize(SIZES.phone);
+  const viewport = view.locator(".viewport");
+  await view.locator(".znode.compact").first().waitFor();
+  expect(await viewport.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(
+    0,
+  );
   await close();
 });

@@ -1,4 +1,4 @@
-// A moment inside somebody else's page: one line that is pasted there shows it, and that page can steer it.
+// The lab in an iframe: the embed code shows a shared step, and the parent page can control it.
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,9 +10,9 @@ import type { Lab, Visit } from "./harness";
 import { opened, state } from "./reader";
 import { type FileServer, serve } from "./server";
 
-declare const heard: object[];
+declare const received: object[];
 
-/** A teacher's own site, at another origin. */
+/** The parent page's site, which has another origin than the lab. */
 let site: Lab;
 let folder: string;
 let host: FileServer;
@@ -25,24 +25,34 @@ afterAll(async () => {
 });
 
 const slides = async (body: string): Promise<Visit> => {
-  const listens = "const heard = []; onmessage = ({ data }) => heard.push(data);";
-  await writeFile(join(folder, "index.html"), `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script>${listens}</script>
-    <div id="app"><h1>Elections</h1>${body}<div style="height: 200vh"></div></div>`);
+  const listener = "const received = []; onmessage = ({ data }) => received.push(data);";
+  await writeFile(
+    join(folder, "index.html"),
+    `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script>${listener}</script>
+    <div id="app"><h1>Elections</h1>${body}<div style="height: 200vh"></div></div>`,
+  );
   return site.open({ calm: true, greeted: true });
 };
 const send = (page: Page, command: object): Promise<void> =>
-  page.evaluate(({ command, url }) => window.frames[0]?.postMessage({ zablab: 1, ...command }, url), { command, url: host.url });
+  page.evaluate(
+    ({ command, url }) => window.frames[0]?.postMessage({ zablab: 1, ...command }, url),
+    { command, url: host.url },
+  );
 
-test("the pasted line shows the moment that was shared, lets the page scroll, and obeys nobody", async () => {
+test("the embed code shows the shared step, lets the page scroll, and ignores other origins", async () => {
   const teacher = await slides("");
   await teacher.page.goto(host.url);
   await opened(teacher.page);
-  await teacher.page.evaluate(async () => { for (let n = 0; n < 12; n += 1) await window.zablab.lab.stepForward(); });
+  await teacher.page.evaluate(async () => {
+    for (let n = 0; n < 12; n += 1) await window.zablab.lab.stepForward();
+  });
   const shared = await state(teacher.page);
   await teacher.page.getByRole("button", { name: "Share" }).click();
-  await teacher.page.getByText("served by your own computer").waitFor();
-  const pasted = () => teacher.page.locator("#share-embed").inputValue();
-  await expect.poll(pasted).toMatch(/^<iframe src="http:[^"]*\/some\/where\/\?embed&amp;lang=en#\/lab\/z1\.[^"]*" /);
+  await teacher.page.getByText("served from your computer").waitFor();
+  const pasted = () => teacher.page.getByRole("textbox", { name: "Embed code" }).inputValue();
+  await expect
+    .poll(pasted)
+    .toMatch(/^<iframe src="http:[^"]*\/some\/where\/\?embed&amp;lang=en#\/lab\/z1\.[^"]*" /);
   const line = await pasted();
   await teacher.close();
 
@@ -55,49 +65,71 @@ test("the pasted line shows the moment that was shared, lets the page scroll, an
   await frame.getByRole("dialog").getByRole("listitem").nth(11).waitFor();
   await page.keyboard.press("Escape");
   expect(await position()).toBe(shared.position);
-  expect(await frame.getByRole("link", { name: "Open the whole lab" }).getAttribute("href")).toMatch(/^\/some\/where\/\?lang=en#\/lab\/z1\./);
+  expect(await frame.getByRole("link", { name: "Open in Zablab" }).getAttribute("href")).toMatch(
+    /^\/some\/where\/\?lang=en#\/lab\/z1\./,
+  );
   await frame.getByRole("slider").press("PageDown");
   await expect.poll(position).toBeGreaterThan(shared.position);
-  await frame.locator(".stage").hover();
+  await frame.locator(".scene").hover();
   await page.mouse.wheel(0, 200);
   await expect.poll(() => page.evaluate(() => window.scrollY)).toBeGreaterThan(0);
-  expect(await page.evaluate(() => heard)).toEqual([]);
+  expect(await page.evaluate(() => received)).toEqual([]);
   await close();
 });
 
-test("it loads when it is seen, and talks with the page whose origin it was given", async () => {
+test("an embed loads when it becomes visible, and exchanges messages with the given origin", async () => {
   const address = `${host.url}?embed=1&lesson=el-1&step=3&theme=dark&origin=${site.url}`;
-  const { page, requests, close } = await slides(`<iframe src="${address}" width="800" height="450" style="margin-top: 200vh"></iframe>`);
+  const { page, requests, close } = await slides(
+    `<iframe src="${address}" width="800" height="450" style="margin-top: 200vh"></iframe>`,
+  );
   const frame = page.frameLocator("iframe");
-  const hears = (news: object) =>
-    expect.poll(() => page.evaluate(() => heard)).toContainEqual(expect.objectContaining({ zablab: 1, ...news }));
+  const receives = (notification: object) =>
+    expect
+      .poll(() => page.evaluate(() => received))
+      .toContainEqual(expect.objectContaining({ zablab: 1, ...notification }));
   await frame.locator(".embed > button").waitFor({ state: "attached" });
   expect(requests.filter((url) => /worker|\.wasm/.test(url))).toEqual([]);
   await page.locator("iframe").scrollIntoViewIfNeeded();
-  await hears({ is: "ready", bugs: [] });
-  await hears({ is: "step", lesson: "el-1", step: 3, steps: 8 });
+  await receives({ is: "ready", bugs: [] });
+  await receives({ is: "step", lesson: "el-1", step: 3, steps: 8 });
   expect(await frame.locator("html").getAttribute("data-theme")).toBe("dark");
   await frame.getByRole("button", { name: "A follower" }).click();
-  await hears({ is: "answered", question: "q1", said: "follows", answer: "wins" });
+  await receives({ is: "answered", question: "q1", said: "follows", answer: "wins" });
   await send(page, { do: "goto", step: 9 });
-  await hears({ is: "error", message: "This lesson has no part 9, only 1 to 8." });
+  await receives({ is: "error", message: "This lesson has no section 9. Choose 1 to 8." });
   await send(page, { zablab: 2, do: "play" });
-  await hears({ is: "error", message: "version 2; this page knows 1" });
+  await receives({ is: "error", message: "unsupported version 2, expected 1" });
 
   await send(page, { do: "goto", to: "#/bug/M02" });
   await send(page, { do: "step", by: 30 });
-  await hears({ is: "ready", bugs: ["M02"] });
-  await hears({ is: "event", broken: expect.arrayContaining(["L2"]) as string[] });
+  await receives({ is: "ready", bugs: ["M02"] });
+  await receives({ is: "event", broken: expect.arrayContaining(["L2"]) as string[] });
   await send(page, { do: "seek", position: 3 });
-  await expect.poll(() => page.evaluate(() => heard.at(-1))).toMatchObject({ is: "event", position: 3, broken: [] });
-  for (const [what, name] of [["play", "Pause"], ["pause", "Play"]] as const) {
+  await expect
+    .poll(() => page.evaluate(() => received.at(-1)))
+    .toMatchObject({ is: "event", position: 3, broken: [] });
+  for (const [what, name] of [
+    ["play", "Pause playback"],
+    ["pause", "Play"],
+  ] as const) {
     await send(page, { do: what });
-    await frame.getByRole("button", { name }).waitFor();
+    await frame.getByRole("button", { name, exact: true }).waitFor();
+  }
+  for (const [view, name] of [
+    ["data", "Znode tree"],
+    ["diagram", "Space-time diagram"],
+  ] as const) {
+    await send(page, { do: "setView", view });
+    await frame.getByRole("region", { name }).waitFor();
   }
   await send(page, { do: "setTheme", theme: "light" });
   await send(page, { do: "setLang", lang: "zh-CN" });
-  await frame.locator("html[data-theme=light]").getByRole("note", { name: "错误协议" }).waitFor();
-  // Neither is the reader's own choice.
-  expect(await frame.locator("main").evaluate(() => Object.keys(localStorage).sort())).toEqual(["zablab.place"]);
+  await frame.locator("html[data-theme=light]").getByRole("region", { name: "时空图" }).waitFor();
+  // Neither is saved as the user's setting.
+  expect(
+    await frame
+      .locator("main")
+      .evaluate(() => Object.keys(localStorage).filter((key) => key !== "zablab.place")),
+  ).toEqual([]);
   await close();
 });

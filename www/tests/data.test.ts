@@ -89,13 +89,9 @@ test("draws a lock queue in order, with watches and an expired holder", async ()
     ["lock-0000000003", 3, "c4", false],
   ]);
   expect(scene.owners[0]?.item).toMatchObject({ znode: null, claim: { lost: true } });
-  expect(scene.arrows.map(({ clients, target }) => `${clients[0]?.name} ${target.label}`).sort()).toEqual([
-    "c3 lock-0000000001",
-    "c4 lock-0000000002",
-    "c5 app/ready",
-    "c5 config",
-    "c5 locks",
-  ]);
+  expect(
+    scene.arrows.map(({ clients, target }) => `${clients[0]?.name} ${target.label}`).sort(),
+  ).toEqual(["c3 lock-0000000001", "c4 lock-0000000002", "c5 app/ready", "c5 config", "c5 locks"]);
 });
 
 test("writes through a client, reports errors, and compares the replicas", async () => {
@@ -111,21 +107,29 @@ test("writes through a client, reports errors, and compares the replicas", async
   expect(await send(null, { ...create, path: "/a b" })).toBe("OK");
   expect(await send("c1", { ...create, path: "/a b" })).toBe("NODEEXISTS");
   expect(await send("c1", { ...create, path: "a" })).toBe("BADARGUMENTS");
-  expect(await send("c1", { ...create, path: "/a b/e-", ephemeral: true, sequential: true })).toBe("OK");
+  expect(await send("c1", { ...create, path: "/a b/e-", ephemeral: true, sequential: true })).toBe(
+    "OK",
+  );
   expect(await send("c1", { op: "delete", path: "/a b" })).toBe("NOTEMPTY");
   await writer.send("c1", { op: "set", path: "/a b", data: "x".repeat(1000) });
   expect(writer.error).toContain("too long");
 
   const znode = new TreeSource(lab).tree.get("/a b/e-0000000000");
   expect(znode).toMatchObject({ data: create.data, kind: "ephemeral", owner: "c1" });
-  expect(znode && statFields(znode).map(({ name }) => name).join(" ")).toBe(
+  expect(
+    znode &&
+      statFields(znode)
+        .map(({ name }) => name)
+        .join(" "),
+  ).toBe(
     "cZxid ctime mZxid mtime pZxid cversion dataVersion aclVersion ephemeralOwner dataLength numChildren",
   );
 
   await writer.send("c1", { op: "set", path: "/a b", data: "new" });
   lab.pause();
   const updated = (): number[] =>
-    replicasOf(new TreeSource(lab).trees, "/a b").find(({ znode }) => znode?.data === "new")?.sids ?? [];
+    replicasOf(new TreeSource(lab).trees, "/a b").find(({ znode }) => znode?.data === "new")
+      ?.sids ?? [];
   while (updated().length === 0) await lab.stepForward();
   expect(updated()).toEqual([3]);
   while (updated().length < 3) await lab.stepForward();
@@ -150,7 +154,9 @@ describe("a tree with 10,000 znodes", () => {
   };
   const range = (count: number): number[] => [...Array(count).keys()];
   const wide = treeOf(["/q", ...range(10_000).map((n) => `/q/n${n}`)]);
-  const bushy = treeOf(range(100).flatMap((a) => [`/d${a}`, ...range(99).map((b) => `/d${a}/n${b}`)]));
+  const bushy = treeOf(
+    range(100).flatMap((a) => [`/d${a}`, ...range(99).map((b) => `/d${a}/n${b}`)]),
+  );
 
   test.each(ROOMS)("is paged and folded in $width units", (room) => {
     for (const [tree, reveal] of [
@@ -159,7 +165,9 @@ describe("a tree with 10,000 znodes", () => {
     ] as const) {
       const scene = sceneOf({ tree, reveal }, room);
       expect(scene.nodes.length).toBeLessThan(100);
-      expect(scene.nodes.map(({ item }) => item)).toContainEqual(expect.objectContaining({ path: reveal }));
+      expect(scene.nodes.map(({ item }) => item)).toContainEqual(
+        expect.objectContaining({ path: reveal }),
+      );
       expectNoOverlap(scene, room);
     }
   });

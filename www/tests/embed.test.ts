@@ -4,20 +4,50 @@ import { parseCommand } from "../src/embed/messages";
 import { parseOptions } from "../src/embed/options";
 
 test("parses all parameters", () => {
-  expect(parseOptions("?embed=1&lesson=el-1&step=3&autoplay=0&rail=0&theme=dark&lang=zh&keys=0&view=data&origin=https://example.org/course/")).toEqual({
-    options: { lesson: "#/lesson/el-1", step: 3, autoplay: false, rail: false, keys: false, theme: "dark", view: "data", origin: "https://example.org" },
+  expect(
+    parseOptions(
+      "?embed=1&lesson=el-1&step=3&autoplay=0&rail=0&theme=dark&lang=zh&keys=0&view=data&origin=https://example.org/course/",
+    ),
+  ).toEqual({
+    options: {
+      lesson: "#/lesson/el-1",
+      step: 3,
+      autoplay: false,
+      rail: false,
+      keys: false,
+      theme: "dark",
+      view: "data",
+      origin: "https://example.org",
+    },
     invalid: [],
   });
 });
 
-test.each(["step=-1", "autoplay=yes", "theme=blue", "lang=fr", "origin=*", "origin=null", "origin=https://[", "view=tree", "lesson="])("reports and ignores %s", (query) => {
+test.each([
+  "step=-1",
+  "autoplay=yes",
+  "theme=blue",
+  "lang=fr",
+  "origin=*",
+  "origin=null",
+  "origin=https://[",
+  "view=tree",
+  "lesson=",
+])("reports and ignores %s", (query) => {
   const [name, value] = query.split("=");
-  expect(parseOptions(query)).toMatchObject({ options: parseOptions("").options, invalid: [{ name, value }] });
+  expect(parseOptions(query)).toMatchObject({
+    options: parseOptions("").options,
+    invalid: [{ name, value }],
+  });
 });
 
 test("parses commands and ignores unrelated messages", () => {
   expect(parseCommand({ zablab: 1, do: "step" })).toEqual({ do: "step", by: 1 });
-  expect(parseCommand({ zablab: 1, do: "goto", to: "https://example.org/#/bug/M02" })).toEqual({ do: "goto", to: "#/bug/M02", step: null });
+  expect(parseCommand({ zablab: 1, do: "goto", to: "https://example.org/#/bug/M02" })).toEqual({
+    do: "goto",
+    to: "#/bug/M02",
+    step: null,
+  });
   expect([null, "slide:start", { do: "play" }].map(parseCommand)).toEqual([null, null, null]);
 });
 

@@ -46,7 +46,9 @@
   const selectedPath = $derived(lab.selection?.kind === "znode" ? lab.selection.path : null);
   /** The last selected path. It outlives the selection so that selecting a client moves nothing. */
   let reveal = $state<string | null>(null);
-  const deleted = $derived(source.changes.deleted.length > DELETED_MAX ? [] : source.changes.deleted);
+  const deleted = $derived(
+    source.changes.deleted.length > DELETED_MAX ? [] : source.changes.deleted,
+  );
   const changed = $derived(new Set([...source.changes.written, ...deleted]));
   const matches = $derived(searchTree(source.tree, query));
   const scene = $derived.by(() => {

@@ -27,7 +27,9 @@
       <dt>{names(sids)}</dt>
       <dd>
         {#if znode}
-          <bdi class="value">{dataPreview(znode, 120) || (znode.data === null ? "null" : '""')}</bdi>
+          <bdi class="value">
+            {dataPreview(znode, 120) || (znode.data === null ? "null" : '""')}
+          </bdi>
           {#if replicas.length > 1}
             <small>
               {t("data.replica.state", {

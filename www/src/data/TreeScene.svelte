@@ -29,15 +29,25 @@
     onexpand: (path: string, expanded: boolean) => void;
     onpage: (item: PageItem) => void;
   };
-  let { scene, source, selection, changed, focus, trackSelected, onselect, onexpand, onpage }: Props =
-    $props();
+  let {
+    scene,
+    source,
+    selection,
+    changed,
+    focus,
+    trackSelected,
+    onselect,
+    onexpand,
+    onpage,
+  }: Props = $props();
 
   const compact = $derived(scene.vertical);
   const selectedPath = $derived(selection?.kind === "znode" ? selection.path : null);
   const selectedHost = $derived(selection?.kind === "client" ? selection.host : null);
 
   const at = ({ x, y }: Point): string => `left:${rem(x)};top:${rem(y)}`;
-  const inBox = (box: Box): string => `${at(box)};width:${rem(box.width)};height:${rem(box.height)}`;
+  const inBox = (box: Box): string =>
+    `${at(box)};width:${rem(box.width)};height:${rem(box.height)}`;
 
   function predecessorOf(claim: ClaimFrame | null): string | null {
     const client = source.clients.find(({ host }) => host === claim?.waits_for);
@@ -78,8 +88,10 @@
             class="fold"
             aria-expanded={folded === 0}
             aria-label={t(folded > 0 ? "data.unfold" : "data.fold", { path })}
-            onclick={() => onexpand(path, folded > 0)}>{folded > 0 ? `+${folded}` : "−"}</button
+            onclick={() => onexpand(path, folded > 0)}
           >
+            {folded > 0 ? `+${folded}` : "−"}
+          </button>
         {/if}
       </div>
     {:else}
@@ -96,8 +108,9 @@
         class="label owner"
         class:spot={focus?.has(client.host) && !item.claim?.lost}
         style={at({ x: box.x + box.width / 2, y: (card.y + card.height + box.y) / 2 + 2 })}
-        >{t("data.owner")}</span
       >
+        {t("data.owner")}
+      </span>
     {/if}
     <div class="placed row" style={inBox(box)}>
       {@render pawn(
@@ -108,7 +121,12 @@
       {#if client.paused}<span class="paused" class:compact>{t("data.paused")}</span>{/if}
     </div>
     <div class="placed row" style={inBox(status)}>
-      <OwnerStatus claim={item.claim} expiredAt={source.expiredAt?.get(client.host)} predecessor={predecessorOf(item.claim)} {compact} />
+      <OwnerStatus
+        claim={item.claim}
+        expiredAt={source.expiredAt?.get(client.host)}
+        predecessor={predecessorOf(item.claim)}
+        {compact}
+      />
     </div>
   {/each}
   {#each scene.watchers as { path, clients, box } (path)}

@@ -57,7 +57,9 @@
       {:else if znode}{t(`data.details.${znode.kind}`)}
       {:else}{t("data.details.absent")}{/if}
     </p>
-    {#if title !== nameOf(path) || parentOf(path) !== ROOT}<p><bdi class="code">{path}</bdi></p>{/if}
+    {#if title !== nameOf(path) || parentOf(path) !== ROOT}<p>
+        <bdi class="code">{path}</bdi>
+      </p>{/if}
   </header>
   <Replicas {source} {path} />
   {#if znode && server}

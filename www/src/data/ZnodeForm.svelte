@@ -95,8 +95,7 @@
         rows="2"
         autocapitalize="off"
         spellcheck="false"
-        bind:value={data}
-      ></textarea>
+        bind:value={data}></textarea>
     </label>
     {#if creating}
       <label class="field">

@@ -1,13 +1,6 @@
 // Chooses the part of a data tree to draw, and attaches owners and watchers to its znodes.
 import type { ClaimFrame, ClientFrame, ZnodeFrame } from "../core/types";
-import {
-  childrenOf,
-  isAncestor,
-  parentOf,
-  ROOT,
-  shortName,
-  SYSTEM_PATH,
-} from "./paths";
+import { childrenOf, isAncestor, parentOf, ROOT, shortName, SYSTEM_PATH } from "./paths";
 import type { Tree } from "../model/data";
 
 export type ZnodeItem = {

@@ -55,7 +55,10 @@ export class TreeSource {
     const deleted = change?.gone ?? [];
     // The parent of a created or deleted znode changes too, but only in its Stat.
     const parents = new Set([...written.map(({ path }) => path), ...deleted].map(parentOf));
-    return { written: written.map(({ path }) => path).filter((path) => !parents.has(path)), deleted };
+    return {
+      written: written.map(({ path }) => path).filter((path) => !parents.has(path)),
+      deleted,
+    };
   });
 
   pick(sid: Sid): void {

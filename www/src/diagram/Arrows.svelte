@@ -38,7 +38,8 @@
       to: { x: xOf(arrow.to), y: layout.lanes.get(arrow.flight.to) ?? 0 },
     }));
     // The selected message and its causal past get the first pick, and are drawn on top.
-    const rank = ({ flight }: Arrow): number => (flight.id === selected ? 0 : isFaint(flight) ? 2 : 1);
+    const rank = ({ flight }: Arrow): number =>
+      flight.id === selected ? 0 : isFaint(flight) ? 2 : 1;
     segments.sort((a, b) => rank(a.arrow) - rank(b.arrow));
     const labels = placeLabels(
       segments.slice(0, LABELED_MAX),
@@ -59,7 +60,10 @@
   });
 
   /** A lost message ends between the lanes. */
-  const lostAt = (from: Point, to: Point): Point => ({ x: to.x, y: from.y + (to.y - from.y) * 0.8 });
+  const lostAt = (from: Point, to: Point): Point => ({
+    x: to.x,
+    y: from.y + (to.y - from.y) * 0.8,
+  });
   const angle = (from: Point, to: Point): number =>
     (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 </script>
@@ -100,7 +104,12 @@
   {@const { flight } = arrow}
   {@const { x, y } = label ?? from}
   {#if arrow.from <= seen && (label || stacked > 0)}
-    <g class="label" class:faint={isFaint(flight)} data-message={flight.id} transform="translate({x} {y})">
+    <g
+      class="label"
+      class:faint={isFaint(flight)}
+      data-message={flight.id}
+      transform="translate({x} {y})"
+    >
       <title>{messageTitle(flight)}</title>
       {#if label}
         {#if flight.id === selected}
@@ -110,7 +119,9 @@
       {:else}
         {@const { letters, reply } = flight}
         {@const family = familyOf(flight)}
-        <Marks marks={token({ family, letters, reply, s: TOKEN_RADIUS, lettersInside: true }).marks} />
+        <Marks
+          marks={token({ family, letters, reply, s: TOKEN_RADIUS, lettersInside: true }).marks}
+        />
         {#if stacked > 1}<text x="12" y="-7">+{stacked - 1}</text>{/if}
       {/if}
     </g>

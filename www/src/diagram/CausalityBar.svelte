@@ -36,8 +36,10 @@
       class="button quiet strong"
       title={t("diagram.order.shift")}
       data-export="skip"
-      onclick={() => (messages.awaitsSecond = true)}>{t("diagram.order.begin")}</button
+      onclick={() => (messages.awaitsSecond = true)}
     >
+      {t("diagram.order.begin")}
+    </button>
   {/if}
 </div>
 

@@ -28,7 +28,10 @@
   let pair = $state.raw<BranchPair>([0, 1]);
   let loaded = $state.raw<Loaded | null>(null);
   $effect.pre(() => {
-    pair = choosePair(lab.lanes, untrack(() => pair));
+    pair = choosePair(
+      lab.lanes,
+      untrack(() => pair),
+    );
   });
   $effect(() => {
     const wanted = pair;
@@ -48,7 +51,10 @@
   const axis = $derived.by(() => {
     if (!loaded || !lab.course) return null;
     const [older, newer] = loaded.records;
-    const withTiming = (record: BranchRecord) => ({ record, story: record.story(lab.showHeartbeats) });
+    const withTiming = (record: BranchRecord) => ({
+      record,
+      story: record.story(lab.showHeartbeats),
+    });
     return alongside([withTiming(older), withTiming(newer)], loaded.fork);
   });
 

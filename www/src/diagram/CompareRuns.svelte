@@ -60,7 +60,10 @@
     if (lab.bugs.length > 0) options.push({ value: "correct", label: t("diagram.twin.correct") });
     for (const algorithm of isPaxos ? [] : ELECTIONS) {
       if (algorithm === electionOf(setup)) continue;
-      options.push({ value: `election-alg ${algorithm}`, label: t(`diagram.election.${algorithm}`) });
+      options.push({
+        value: `election-alg ${algorithm}`,
+        label: t(`diagram.election.${algorithm}`),
+      });
     }
     for (const bug of bugsFor(isPaxos)) {
       const label = t("diagram.twin.bug", { bug, description: bugSentence(bug) });
@@ -107,7 +110,9 @@
   const lastSeen = $derived(lab.lanes.find(({ current }) => current)?.seen ?? 0);
   const seen = $derived(runs?.[0].track.times.at(lastSeen) ?? 0);
   const fork = $derived.by(() => {
-    const times = (runs ?? []).flatMap(({ track, first }) => (first ? track.times.at(first.position) : []));
+    const times = (runs ?? []).flatMap(({ track, first }) =>
+      first ? track.times.at(first.position) : [],
+    );
     return Math.min(...times) <= seen ? Math.min(...times) : null;
   });
 
@@ -115,7 +120,8 @@
     (runs ?? []).map(({ track, first }, index) => {
       const lines = index === 0 ? setup : varied(setup, variant);
       const bugs = bugsOf(lines);
-      const protocol = bugs.length > 0 ? t("diagram.twin.buggy", { bugs }) : t("diagram.twin.correct");
+      const protocol =
+        bugs.length > 0 ? t("diagram.twin.buggy", { bugs }) : t("diagram.twin.correct");
       // Once the runs differ, each shows what it does instead, even if that happens later.
       const difference = fork === null ? null : first;
       const until = Math.max(seen, difference ? track.times.at(difference.position) : 0);
@@ -183,7 +189,11 @@
   <div class="variant" data-export="skip">
     <label>
       <span>{t("diagram.twin.with")}</span>
-      <select class="input" value={variant} onchange={(event) => (picked = event.currentTarget.value)}>
+      <select
+        class="input"
+        value={variant}
+        onchange={(event) => (picked = event.currentTarget.value)}
+      >
         {#each variants as { value, label } (value)}<option {value}>{label}</option>{/each}
       </select>
     </label>

@@ -88,7 +88,9 @@
     ),
   );
   /** The time at x = 0. It rarely changes, so a new chunk does not move the existing elements. */
-  const origin = $derived(Math.floor(left / (CHUNKS_PER_ORIGIN * chunk)) * CHUNKS_PER_ORIGIN * chunk);
+  const origin = $derived(
+    Math.floor(left / (CHUNKS_PER_ORIGIN * chunk)) * CHUNKS_PER_ORIGIN * chunk,
+  );
   const xOf = (time: number): number => (time - origin) * scale;
   const yOf = (host: Host): number => lanes.get(host) ?? 0;
   const translation = $derived(`translate(${Math.round((origin - left) * scale)} 0)`);
@@ -163,20 +165,35 @@
     width = measured.width;
   })}
 >
-  <svg viewBox="0 0 {width} {height}" style:width={rem(width)} style:height={rem(height)} aria-hidden="true">
+  <svg
+    viewBox="0 0 {width} {height}"
+    style:width={rem(width)}
+    style:height={rem(height)}
+    aria-hidden="true"
+  >
     {#each lanes as [host, y] (host)}<path class="grid" d="M0 {y}H{width}" />{/each}
     <g class="scrolled" transform={translation}>
       {#each ticks as { story } (story)}<path class="grid" d="M{xOf(story)} 0V{height}" />{/each}
       {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
     </g>
-    {#if fork !== null}<path class="fork" d="M{Math.round((fork - left) * scale)} 0V{height}" />{/if}
+    {#if fork !== null}<path
+        class="fork"
+        d="M{Math.round((fork - left) * scale)} 0V{height}"
+      />{/if}
     <!-- This viewport hides the roles and writes that the user has not seen yet. -->
     <svg width={Math.round(Math.min(width, Math.max(0, (seen - left) * scale + 8)))} {height}>
       <g class="scrolled" transform={translation}>
-        {#each span?.lines.filter(({ host }) => lanes.has(host)) ?? [] as { host, bands, writes } (host)}
+        {#each span?.lines.filter( ({ host }) => lanes.has(host) ) ?? [] as { host, bands, writes } (host)}
           {#each writes as write, index (index)}
             {@const length = Math.max(0, write.to - write.from) * scale}
-            <rect class="write" x={xOf(write.from)} y={yOf(host) - 11} width={length} height="22" rx="3" />
+            <rect
+              class="write"
+              x={xOf(write.from)}
+              y={yOf(host) - 11}
+              width={length}
+              height="22"
+              rx="3"
+            />
           {/each}
           {#each bands as role, index (index)}
             <g transform="translate({xOf(role.from)} {yOf(host)})">
@@ -205,10 +222,18 @@
       <Milestones {track} {lanes} {from} {to} {seen} {zoom} {xOf} />
     </g>
   </svg>
-  <svg class="axis" viewBox="0 0 {width} {AXIS_HEIGHT}" style:width={rem(width)} style:height={rem(AXIS_HEIGHT)} aria-hidden="true">
+  <svg
+    class="axis"
+    viewBox="0 0 {width} {AXIS_HEIGHT}"
+    style:width={rem(width)}
+    style:height={rem(AXIS_HEIGHT)}
+    aria-hidden="true"
+  >
     <g class="scrolled" transform={translation}>
       {#each ticks as { story, at_us } (story)}
-        <text class:strong={story === marked?.story} x={xOf(story)} y="15" text-anchor="middle">{formatTime(at_us)}</text>
+        <text class:strong={story === marked?.story} x={xOf(story)} y="15" text-anchor="middle">
+          {formatTime(at_us)}
+        </text>
       {/each}
       {#each idlePeriods as { story, length_us } (story)}
         <rect class="backdrop" x={xOf(story) - 34} width="68" height={AXIS_HEIGHT} />

@@ -56,7 +56,11 @@
         : t("diagram.search.count", { rank: search.matches.indexOf(current) + 1 || "–", total })}
     </span>
     {#if total > 0}
-      <button class="button quiet icon" aria-label={t("diagram.search.previous")} onclick={() => go(-1)}>
+      <button
+        class="button quiet icon"
+        aria-label={t("diagram.search.previous")}
+        onclick={() => go(-1)}
+      >
         <Icon name="back" size={16} />
       </button>
       <button class="button quiet icon" aria-label={t("diagram.search.next")} onclick={() => go(1)}>

@@ -109,7 +109,9 @@
         <LaneHeads
           {lab}
           {track}
-          position={isCurrent ? lab.cursor.position : track.times.place(Math.min(now, seen)).position}
+          position={isCurrent
+            ? lab.cursor.position
+            : track.times.place(Math.min(now, seen)).position}
           {layout}
           {narrow}
           {onselect}
@@ -125,7 +127,10 @@
           mirrored={!isCurrent}
           heartbeats={lab.showHeartbeats}
           selected={isCurrent && lab.selection?.kind === "flight" ? lab.selection.id : null}
-          marked={difference && { story: track.times.at(difference.position), at_us: difference.at_us }}
+          marked={difference && {
+            story: track.times.at(difference.position),
+            at_us: difference.at_us,
+          }}
           {fork}
           onpan={(time) => (pannedTo = time)}
           onpick={(arrow, time) => onpick(side, arrow, track.times.place(time).position)}

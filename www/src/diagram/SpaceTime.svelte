@@ -113,7 +113,11 @@
   <div class="toolbar" class:floating={embedded} data-export="skip">
     {#if !embedded}
       {#if room.width < SEGMENTS_WIDTH}
-        <select class="input" aria-label={t("diagram.mode")} bind:value={() => shown, (to) => (mode = to)}>
+        <select
+          class="input"
+          aria-label={t("diagram.mode")}
+          bind:value={() => shown, (to) => (mode = to)}
+        >
           {#each modes as value (value)}<option {value}>{t(`diagram.mode.${value}`)}</option>{/each}
         </select>
       {:else}

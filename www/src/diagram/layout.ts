@@ -37,7 +37,9 @@ export function layoutLanes(hosts: readonly Host[], room: number): LaneLayout {
   const spacing = Math.min(LANE_SPACING_MAX, Math.max(LANE_SPACING_MIN, even));
   const height = Math.max(available, Math.round(spacing * hosts.length));
   const top = (height - spacing * hosts.length) / 2;
-  const lanes = new Map(hosts.map((host, index) => [host, Math.round(top + spacing * (index + 0.5))]));
+  const lanes = new Map(
+    hosts.map((host, index) => [host, Math.round(top + spacing * (index + 0.5))]),
+  );
   return { lanes, spacing, height };
 }
 

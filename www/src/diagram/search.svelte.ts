@@ -77,6 +77,8 @@ export class EventSearch {
 
   #includes(host: Host | null): boolean {
     if (this.hosts === "all") return true;
-    return this.hosts.startsWith("not") ? this.hosts !== `not ${host}` : this.hosts === `only ${host}`;
+    return this.hosts.startsWith("not")
+      ? this.hosts !== `not ${host}`
+      : this.hosts === `only ${host}`;
   }
 }

@@ -75,7 +75,10 @@
   {#if session}
     <Player {session} {options} {parent} />
   {:else}
-    <button class="button primary large" onclick={() => void ensureSession().execute({ do: "play" })}>
+    <button
+      class="button primary large"
+      onclick={() => void ensureSession().execute({ do: "play" })}
+    >
       <Icon name="play" />{t("embed.play")}
     </button>
   {/if}

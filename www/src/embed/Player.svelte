@@ -117,7 +117,10 @@
 
 {#if showsTranscript}
   <Lazy load={() => import("./Transcript.svelte")} onclose={closeTranscript}>
-    {#snippet children({ default: Transcript })}<Transcript {lab} onclose={closeTranscript} />{/snippet}
+    {#snippet children({ default: Transcript })}<Transcript
+        {lab}
+        onclose={closeTranscript}
+      />{/snippet}
   </Lazy>
 {/if}
 

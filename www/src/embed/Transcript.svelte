@@ -25,7 +25,10 @@
       <li><span class="muted">{time}</span> {text}</li>
     {/each}
   </ol>
-  <button class="button" onclick={() => download("transcript.txt", transcriptText(lab), "text/plain")}>
+  <button
+    class="button"
+    onclick={() => download("transcript.txt", transcriptText(lab), "text/plain")}
+  >
     {t("embed.download")}
   </button>
 </Dialog>

@@ -31,7 +31,9 @@ export async function exportImage(
   if (!picture) throw new Error("no run is open");
   const paint = createPaint();
   const visible = view === "diagram" && onScreen ? contentOf(onScreen) : null;
-  const drawing = visible ? snapshot(visible, paint) : await renderOffScreen(lab, picture, view, paint);
+  const drawing = visible
+    ? snapshot(visible, paint)
+    : await renderOffScreen(lab, picture, view, paint);
   const text = {
     warning: bugWarning(lab.bugs),
     caption: captionOf(picture).text,

@@ -93,15 +93,18 @@ function serializeBox(box: Rect, style: CSSStyleDeclaration, paint: Paint): stri
     if (!attributes.includes('"none"')) parts.push(`<path d="${d}"${attributes}/>`);
   };
 
-  const [, color, dx, dy] = /^(.+\)) (-?[\d.]+)px (-?[\d.]+)px 0px 0px$/.exec(style.boxShadow) ?? [];
-  if (color) fill(outline({ ...box, x: box.x + Number(dx), y: box.y + Number(dy) }, radii, 0), color);
+  const [, color, dx, dy] =
+    /^(.+\)) (-?[\d.]+)px (-?[\d.]+)px 0px 0px$/.exec(style.boxShadow) ?? [];
+  if (color)
+    fill(outline({ ...box, x: box.x + Number(dx), y: box.y + Number(dy) }, radii, 0), color);
   fill(outline(box, radii, 0), style.backgroundColor);
 
-  const [top = 0, right = 0, bottom = 0, left = 0] = ["top", "right", "bottom", "left"].map((side) =>
-    pixels(`border-${side}-width`),
+  const [top = 0, right = 0, bottom = 0, left = 0] = ["top", "right", "bottom", "left"].map(
+    (side) => pixels(`border-${side}-width`),
   );
   if (top > 0 && [right, bottom, left].every((width) => width === top)) {
-    const dashes = style.borderTopStyle === "solid" ? "" : ` stroke-dasharray="${3 * top} ${2 * top}"`;
+    const dashes =
+      style.borderTopStyle === "solid" ? "" : ` stroke-dasharray="${3 * top} ${2 * top}"`;
     const stroke = `${paint("stroke", style.borderTopColor)} stroke-width="${top}"${dashes}`;
     parts.push(`<path d="${outline(box, radii, top / 2)}" fill="none"${stroke}/>`);
     return parts.join("");

@@ -7,6 +7,9 @@ const ESCAPES: Record<string, string> = { '"': '\\"', "\\": "\\\\", "\n": "\\n",
 
 /** Returns a string literal. Control characters without an escape sequence become spaces. */
 export function quoted(text: string): string {
-  const escaped = text.replaceAll(/["\\\p{Cc}\p{Cs}\u2028\u2029]/gu, (char) => ESCAPES[char] ?? " ");
+  const escaped = text.replaceAll(
+    /["\\\p{Cc}\p{Cs}\u2028\u2029]/gu,
+    (char) => ESCAPES[char] ?? " ",
+  );
   return `"${escaped}"`;
 }
