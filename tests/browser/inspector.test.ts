@@ -1,12 +1,20 @@
-// The inspector with something to show: a break and its witnesses, sessions and watches, a log that is cut, the wait after
-// a quorum, ballots, and messages by keys.
+// The inspector's tabs: events, details of each kind of selection, and invariant violations.
 import { readFile } from "node:fs/promises";
 
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { SIZES, axeFindings, launch, picture, sideways, waitFor } from "./harness";
-import type { Lab, Reader } from "./harness";
+import {
+  axeFindings,
+  type Lab,
+  launch,
+  picture,
+  type Reader,
+  sideways,
+  SIZES,
+  type Visit,
+  waitFor,
+} from "./harness";
 import { opened, state } from "./reader";
 
 let lab: Lab;
@@ -15,138 +23,175 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-const SESSIONS = "www/tests/fixtures/sessions.txt";
-/** A script, a tab, and what the picture's JSON has at the moment that is wanted. */
-const SCENES = {
-  checks: ["lessons/bg-2/script.txt", "checks", '"invariant":"L2"'],
-  sessions: [SESSIONS, "sessions", '"step":"[^"]*crash'],
-  tree: [SESSIONS, "tree", '"step":"[^"]*crash'],
-  log: ["lessons/sy-2/script.txt", "log", '"kind":"TRUNC"'],
-  votes: ["lessons/el-1/script.txt", "votes", '"Decide"'],
-  ballots: ["lessons/px-3/script.txt", "votes", '"adopted":true'],
-  message: ["lessons/sy-2/script.txt", "message", '"kind":"TRUNC"'],
-} as const;
+const read = (path: string): Promise<string> =>
+  readFile(new URL(`../../${path}`, import.meta.url), "utf8");
+const lesson = (name: string): Promise<string> => read(`lessons/${name}/script.txt`);
 
-const stepTo = (page: Page, wanted: string): Promise<void> => page.evaluate(async (wanted) => {
-  const { lab } = window.zablab;
-  for (let n = 0; !new RegExp(wanted).test(JSON.stringify(lab.picture)); n += 1) {
-    if (n === 400) throw new Error(`${wanted} never comes`);
-    await lab.stepForward();
-  }
-}, wanted);
-
-async function show(page: Page, scene: keyof typeof SCENES): Promise<void> {
-  const [file, tab, wanted] = SCENES[scene];
-  const script = await readFile(new URL(`../../${file}`, import.meta.url), "utf8");
-  expect(await page.evaluate((script) => window.zablab.lab.openPlayed(script), script)).toBe(true);
-  await stepTo(page, wanted);
-  await page.locator(`#tab-${tab}`).click();
-  await page.locator("#pane .pane-body").waitFor();
-}
-
-async function visit(reader: Reader = {}) {
+async function visit(reader: Reader = {}): Promise<Visit> {
   const visit = await lab.open({ calm: true, greeted: true, ...reader });
   await opened(visit.page);
   return visit;
 }
 
-const said = (page: Page, text: string | RegExp): Promise<void> => page.locator("#pane").getByText(text).first().waitFor();
-const selected = (page: Page) => page.evaluate(() => {
-  const { selection, picture } = window.zablab.lab;
-  return picture?.flights.find(({ flight }) => selection?.kind === "flight" && flight.id === selection.id)?.flight.kind;
-});
+/** Steps forward until the JSON of the frame at the cursor matches `pattern`. */
+const stepTo = (page: Page, pattern: string): Promise<void> =>
+  page.evaluate(async (pattern) => {
+    const { lab } = window.zablab;
+    for (let steps = 0; !new RegExp(pattern).test(JSON.stringify(lab.picture?.frame)); steps += 1) {
+      if (steps === 400) throw new Error(`no step matches ${pattern}`);
+      await lab.stepForward();
+    }
+  }, pattern);
 
-test("a break names the message that was sent too early, shows it in the diagram, and gives a link", async () => {
+async function play(page: Page, script: string, pattern: string): Promise<void> {
+  expect(await page.evaluate((script) => window.zablab.lab.openPlayed(script), script)).toBe(true);
+  await stepTo(page, pattern);
+}
+
+const panelOf = (page: Page): Locator => page.locator("aside [role=tabpanel]");
+const shows = (page: Page, text: string | RegExp): Promise<void> =>
+  panelOf(page).getByText(text).first().waitFor();
+const openTab = (page: Page, name: string): Promise<void> =>
+  page.getByRole("tab", { name }).click();
+
+const selectedKind = (page: Page): Promise<string | undefined> =>
+  page.evaluate(() => {
+    const { selection, picture } = window.zablab.lab;
+    const id = selection?.kind === "flight" ? selection.id : null;
+    return picture?.flights.find(({ flight }) => flight.id === id)?.flight.kind;
+  });
+
+async function expectAccessible(page: Page, name: string): Promise<void> {
+  await picture(page, `inspector-${name}`);
+  const overflow = await sideways(page, "aside .region, body :not(aside, aside *, :has(aside))");
+  expect([...(await axeFindings(page, { within: "aside" })), ...overflow]).toEqual([]);
+}
+
+test("a violation names the guilty message, shows it in the diagram, and can be linked to", async () => {
   const { page, close } = await visit();
-  await show(page, "checks");
+  await play(page, await lesson("bg-2"), '"invariant":"L2"');
   const { position } = await state(page);
-  await page.locator("#tab-story").click();
-  await page.locator(".board").getByRole("button", { name: "Sent too early ACK e2·0 S1 → S3" }).click();
-  await page.locator("section.diagram").waitFor();
-  await said(page, "in memory (S1)");
-  expect(await selected(page)).toBe("ACK");
-  await picture(page, "inspector-witness");
+  await page.getByRole("tab", { name: "Checks 1" }).waitFor();
+  await page
+    .locator("[data-violation]")
+    .getByRole("button", { name: "Sent too early ACK 2:0 S1 → S3" })
+    .click();
+  await page.getByRole("tab", { name: "Space-time", selected: true }).waitFor();
+  await shows(page, "in memory (S1)");
+  expect(await selectedKind(page)).toBe("ACK");
+  expect(await panelOf(page).locator("[data-invariant=L2]").getAttribute("data-state")).toBe(
+    "violated",
+  );
+  expect(await axeFindings(page, { within: "[data-violation]" })).toEqual([]);
+  await expectAccessible(page, "checks");
 
-  await page.locator("#pane [data-witness=asked]").click();
-  await said(page, "L2 breaks later");
-  expect(await selected(page)).toBe("NEWLEADER");
-  expect(await page.locator("[data-rule=L2]").getAttribute("data-state")).toBe("holds");
+  await panelOf(page).locator("[data-witness=asked]").click();
+  await shows(page, "L2 is violated later");
+  await shows(page, /\d+ invariants hold/);
+  expect(await selectedKind(page)).toBe("NEWLEADER");
 
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.locator("#pane").getByRole("button", { name: "Copy link" }).click();
-  await said(page, "Copied");
+  await panelOf(page).getByRole("button", { name: "Copy link" }).click();
+  await shows(page, "Copied");
   const route = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
   await close();
   const other = await visit({ route });
-  await other.page.locator(".board [data-witness=early]").waitFor();
+  await other.page.locator("[data-violation] [data-witness=early]").waitFor();
   expect((await state(other.page)).position).toBe(position);
   await other.close();
 }, 120_000);
 
-test("by keys, messages are held and dropped, and a record is damaged", async () => {
+test("the keyboard reaches events, messages and log entries", async () => {
   const { page, close } = await visit();
-  const press = async (...keys: string[]): Promise<void> => { for (const key of keys) await page.keyboard.press(key); };
-  await show(page, "message");
-  const list = page.getByRole("listbox", { name: "Messages in flight" });
+  const panel = panelOf(page);
+  const press = async (...keys: string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await play(page, await lesson("sy-2"), '"kind":"TRUNC"');
+  await panel
+    .getByRole("heading", { name: /^Election \d\.\d+ s$/ })
+    .first()
+    .waitFor();
+  const rows = panel.locator("[data-position]");
+  const previous = Number(await rows.last().getAttribute("data-position"));
+  expect(previous).toBeLessThan((await state(page)).position);
+  await panel.getByRole("button", { name: "This step" }).focus();
+  await press("ArrowUp", "Enter");
+  expect((await state(page)).position).toBe(previous);
+  expect(Number(await rows.last().getAttribute("data-position"))).toBeLessThan(previous);
+  await panel.locator("[aria-current=step]:focus").waitFor();
+
+  await stepTo(page, '"kind":"TRUNC"');
+  await openTab(page, "Details");
+  await shows(page, "S2 does not have S3's last transaction, 5:3");
+  expect(await panel.locator(".arriving").count()).toBe(2);
+  const list = panel.getByRole("listbox", { name: "Messages in flight" });
   await list.focus();
   await press("End", "h");
   await list.getByRole("option", { name: /NEWLEADER.*held/, selected: true }).waitFor();
   await press("ArrowUp");
-  expect(await selected(page)).toBe("COMMIT");
-  await picture(page, "inspector-held");
+  await panel.getByRole("heading", { name: /^COMMIT/ }).waitFor();
   await press("d");
   await waitFor(page, () => window.zablab.lab.picture?.flights.some(({ lost }) => lost));
-  expect(await list.evaluate((one) => one === document.activeElement)).toBe(true);
+  expect(await list.evaluate((element) => element === document.activeElement)).toBe(true);
 
-  await show(page, "log");
-  await said(page, "e5·3, lay inside the window but is not in S2's log");
-  expect(await page.locator("#pane .coming").count()).toBe(2);
-  await stepTo(page, '"mark":"truncated"');
-  await page.getByRole("button", { name: /e5·3.*cut off/ }).click();
-  await said(page, "nothing to damage");
-  await press("ArrowLeft", "ArrowUp", "Tab", "Tab", "Enter");
-  await said(page, "damaged on disk");
-  expect(await page.evaluate(() => window.zablab.lab.picture?.servers[1]?.damaged)).toEqual({ epoch: 5, counter: 2 });
-  await page.getByRole("button", { name: "Widen" }).click();
-  await page.locator("#pane .region.wide").waitFor();
-  await picture(page, "inspector-wide");
+  await play(page, await lesson("sy-2"), '"mark":"truncated"');
+  await panel.getByRole("button", { name: /5:3.*truncated/ }).click();
+  await shows(page, "cannot be corrupted");
+  await press("ArrowLeft", "ArrowUp");
+  await panel.getByRole("button", { name: "Corrupt on disk" }).press("Enter");
+  await shows(page, "This log is corrupt");
+  expect(await page.evaluate(() => window.zablab.lab.picture?.servers[1]?.damaged)).toEqual({
+    epoch: 5,
+    counter: 2,
+  });
+  await expectAccessible(page, "logs");
   await close();
 }, 120_000);
 
-test("a session's bar runs out by the leader's timer, and the bells fire", async () => {
+test("details mark the beliefs of an expired client and a deposed leader", async () => {
   const { page, close } = await visit();
-  await show(page, "tree");
-  await page.getByRole("rowheader", { name: /master data watch wakes BOB.* CAT/ }).waitFor();
-  await page.getByRole("rowheader", { name: /config fired at/ }).waitFor();
-  await page.locator("button[data-host=s3]").click();
-  await said(page, "Ends sessions and znodes");
-  await picture(page, "inspector-timers");
-  await page.locator("#tab-sessions").click();
-  const share = (): Promise<number> => page.locator("[data-session=c1] .pane-bar i").evaluate((bar) => parseFloat(bar.style.width));
-  const before = await share();
-  await stepTo(page, '"mark":"expired"');
-  await said(page, /ANN\s+expired/);
-  await page.evaluate(() => { const { lab } = window.zablab; lab.seekPosition(lab.cursor.position - 1); });
-  expect(await share()).toBeLessThan(before / 2);
+  const panel = panelOf(page);
+  const script = await read("www/tests/fixtures/sessions.txt");
+  await play(page, script.replace("ann: crash", "ann: pause"), '"step":"[^"]*pause');
+  await openTab(page, "Details");
+  const session = panel.locator("[data-session=c1]");
+  await session.getByText(/S3 expires it in \d/).waitFor();
+  await stepTo(page, '"expired_unaware":true');
+  expect(await session.textContent()).toMatch(/Actual state\s*expired.*Connected to S3\s*Unaware/s);
   await stepTo(page, '"kind":"NodeDeleted"');
   await page.evaluate(() => window.zablab.lab.stepForward());
-  await said(page, "Woke 2 clients");
+  await shows(page, "Notified 2 clients");
+  await session.getByRole("button", { name: "ANN" }).click();
+  await shows(page, /Session expired at \d/);
+
+  await page.locator("button[data-host=s3]").click();
+  await shows(page, "Session and znode expiry");
+  await page.evaluate(() => window.zablab.lab.act("pause 3"));
+  await stepTo(page, '"deposed":');
+  await shows(page, "Deposed, but does not know");
+  await shows(page, "Voter · leader · paused");
   await close();
 }, 120_000);
 
-test.each([["desktop", "en", "light"], ["phone", "zh-CN", "dark"]] as const)("axe finds nothing, and all fits: %s, %s, %s", async (size, language, theme) => {
-  const { page, close } = await visit({ size: SIZES[size], language, theme });
-  const found: string[] = [];
-  for (const scene of Object.keys(SCENES) as (keyof typeof SCENES)[]) {
-    await show(page, scene);
-    if (scene === "checks") found.push(...await axeFindings(page, { within: ".board > .broken" }));
-    if (scene === "checks" && size === "phone") await page.locator(".inspector .handle").click();
-    if (scene === "votes") await page.locator("#pane .pick button").first().click();
-    if (scene === "votes") await page.locator("#pane .waiting").waitFor();
-    if (scene === "log") await page.locator("#pane .record").last().click();
-    found.push(...await axeFindings(page, { within: ".inspector" }), ...await sideways(page, ".faults, .lanes, .inspector .region"));
-    await picture(page, `inspector-${scene}-${size}`);
-  }
-  expect(found).toEqual([]);
+test("every kind of details is accessible and fits a phone, in Chinese and the dark theme", async () => {
+  const { page, close } = await visit({ size: SIZES.phone, language: "zh-CN", theme: "dark" });
+  const panel = panelOf(page);
+  await play(page, await lesson("el-1"), '"Decide"');
+  await openTab(page, "事件");
+  await expectAccessible(page, "events-phone");
+  await openTab(page, "详情");
+  await panel.locator("[data-section=votes] li:has([data-finalize-wait]) button").first().click();
+  await shows(page, "收到的选票");
+  await expectAccessible(page, "server-phone");
+
+  await play(page, await read("www/tests/fixtures/sessions.txt"), '"step":"[^"]*crash');
+  await panel.getByRole("button", { name: "BOB" }).click();
+  await shows(page, "客户端BOB");
+  await expectAccessible(page, "client-phone");
+
+  await play(page, await lesson("px-3"), '"adopted":true');
+  await shows(page, "必须沿用v2");
+  await expectAccessible(page, "paxos-phone");
   await close();
-}, 180_000);
+}, 120_000);

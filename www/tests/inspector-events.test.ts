@@ -47,5 +47,10 @@ test("groups reveal nothing after the cursor", () => {
     { phase: "election", leader: null, epoch: null, first: 0, last: 9, duration_us: 10_000 },
     { phase: "sync", leader: 3, epoch: null, first: 10, last: 12, duration_us: 2000 },
   ]);
-  expect(groupsAt(phases, point(20)).at(-1)).toMatchObject({ phase: "broadcast", epoch: 1, first: 20, last: 20 });
+  expect(groupsAt(phases, point(20)).at(-1)).toMatchObject({
+    phase: "broadcast",
+    epoch: 1,
+    first: 20,
+    last: 20,
+  });
 });

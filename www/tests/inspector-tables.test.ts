@@ -10,31 +10,61 @@ import { tallyRows } from "../src/inspector/details/votes";
 import { BranchRecord } from "../src/model/record";
 import { ELECTION, frame, server } from "./support/frames";
 
-const entry = (zxid: Zxid, state: LogEntry["state"] = "applied"): LogEntry => ({ zxid, op: "set", path: "/a", state });
-const [a, b, c] = [{ epoch: 1, counter: 1 }, { epoch: 1, counter: 2 }, { epoch: 2, counter: 1 }] as const;
+const entry = (zxid: Zxid, state: LogEntry["state"] = "applied"): LogEntry => ({
+  zxid,
+  op: "set",
+  path: "/a",
+  state,
+});
+const [a, b, c] = [
+  { epoch: 1, counter: 1 },
+  { epoch: 1, counter: 2 },
+  { epoch: 2, counter: 1 },
+] as const;
 
 const record = new BranchRecord();
 record.append(ELECTION);
-const serversAt = (position: number): ServerFrame[] => record.sids.flatMap((sid) => record.server(sid, position) ?? []);
+const serversAt = (position: number): ServerFrame[] =>
+  record.sids.flatMap((sid) => record.server(sid, position) ?? []);
 
 describe("logTable", () => {
   test("has one column per zxid, in zxid order", () => {
     const u32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
     const log = fc.array(fc.record({ epoch: u32, counter: u32 }), { maxLength: 8 });
     const byZxid = (x: Zxid, y: Zxid): number => x.epoch - y.epoch || x.counter - y.counter;
-    const distinct = (zxids: Zxid[]): string[] => [...new Set(zxids.toSorted(byZxid).map(formatZxid))];
+    const distinct = (zxids: Zxid[]): string[] => [
+      ...new Set(zxids.toSorted(byZxid).map(formatZxid)),
+    ];
     fc.assert(
       fc.property(fc.array(log, { minLength: 1, maxLength: 5 }), (logs) => {
-        const table = logTable(logs.map((zxids, index) => server(index + 1, zxids.toSorted(byZxid).map((zxid) => entry(zxid)))));
+        const table = logTable(
+          logs.map((zxids, index) =>
+            server(
+              index + 1,
+              zxids.toSorted(byZxid).map((zxid) => entry(zxid)),
+            ),
+          ),
+        );
         expect(table.columns).toEqual(distinct(logs.flat()));
-        expect(table.rows.map(({ entries }) => entries.flatMap((cell) => (cell ? formatZxid(cell.zxid) : [])))).toEqual(logs.map(distinct));
+        expect(
+          table.rows.map(({ entries }) =>
+            entries.flatMap((cell) => (cell ? formatZxid(cell.zxid) : [])),
+          ),
+        ).toEqual(logs.map(distinct));
       }),
     );
   });
 
   test("marks the last column that any server knows to be committed", () => {
-    const servers = [server(1, [entry(a), entry(b, "disk")]), server(2, [entry(a, "disk"), entry(b, "committed"), entry(c, "memory")])];
-    expect(logTable(servers)).toMatchObject({ columns: ["1:1", "1:2", "2:1"], committed: 1, committedLog: null });
+    const servers = [
+      server(1, [entry(a), entry(b, "disk")]),
+      server(2, [entry(a, "disk"), entry(b, "committed"), entry(c, "memory")]),
+    ];
+    expect(logTable(servers)).toMatchObject({
+      columns: ["1:1", "1:2", "2:1"],
+      committed: 1,
+      committedLog: null,
+    });
     expect(logTable([server(1)])).toMatchObject({ columns: [], committed: -1 });
   });
 
@@ -52,17 +82,30 @@ describe("logTable", () => {
     expect(truncatedAt(lab, 1).size).toBe(0);
     const table = logTable(frames[3]?.servers ?? [], truncatedAt(lab, 3));
     expect(table.columns).toEqual(["1:1", "1:2", "2:1"]);
-    expect(table.rows[0]?.entries.map((cell) => cell?.state)).toEqual(["applied", "truncated", "applied"]);
+    expect(table.rows[0]?.entries.map((cell) => cell?.state)).toEqual([
+      "applied",
+      "truncated",
+      "applied",
+    ]);
   });
 
   test("shows the leader's committedLog", () => {
-    expect(logTable(serversAt(record.length - 1)).committedLog).toEqual({ sid: 3, firstColumn: 0, lastColumn: 1, from: "1:1", to: "1:2" });
+    expect(logTable(serversAt(record.length - 1)).committedLog).toEqual({
+      sid: 3,
+      firstColumn: 0,
+      lastColumn: 1,
+      from: "1:1",
+      to: "1:2",
+    });
   });
 });
 
 test("finds an applied entry that is not known to be committed", () => {
   const down = server(1, [entry(a), entry(b, "disk")]);
-  const applied = (last_applied: Zxid): ServerFrame => ({ ...down, up: { last_applied } as ServerState });
+  const applied = (last_applied: Zxid): ServerFrame => ({
+    ...down,
+    up: { last_applied } as ServerState,
+  });
   expect(uncommittedInTree(applied(b))).toEqual(entry(b, "disk"));
   expect(uncommittedInTree(applied(a))).toBeNull();
   expect(uncommittedInTree(down)).toBeNull();
@@ -72,7 +115,9 @@ describe("votes", () => {
   test("a tally has a row per candidate and a slot per voter", () => {
     const up = record.server(3, 52)?.up;
     const rows = up ? tallyRows(up, serversAt(52)) : [];
-    expect(rows.map(({ candidate, slots }) => [candidate, ...slots.map(({ state }) => state)])).toEqual([
+    expect(
+      rows.map(({ candidate, slots }) => [candidate, ...slots.map(({ state }) => state)]),
+    ).toEqual([
       [3, "open", "open", "in"],
       [2, "in", "in", "open"],
     ]);
@@ -80,7 +125,11 @@ describe("votes", () => {
 
   test("the record keeps the notifications that a server received", () => {
     const received = record.notifications("s3", 52, 12);
-    expect(received.map(({ position, flight }) => [position, flight.from])).toEqual([[50, "s1"], [51, "s1"], [52, "s2"]]);
+    expect(received.map(({ position, flight }) => [position, flight.from])).toEqual([
+      [50, "s1"],
+      [51, "s1"],
+      [52, "s2"],
+    ]);
     expect(record.notifications("s3", 51, 1).map(({ position }) => position)).toEqual([51]);
     expect(record.notifications("s3", 49, 12)).toEqual([]);
     const fork = record.fork(51);

@@ -28,7 +28,8 @@ function pictureOf({ picture }: Lab): Picture {
   return picture;
 }
 
-const sessionsOf = (lab: Lab): SessionRow[] => sessionRows(lab, lab.cursor.position, pictureOf(lab));
+const sessionsOf = (lab: Lab): SessionRow[] =>
+  sessionRows(lab, lab.cursor.position, pictureOf(lab));
 
 /** Opens a script and steps forward until the condition holds. */
 async function play(script: string, condition: (lab: Lab) => unknown): Promise<Lab> {
@@ -50,12 +51,16 @@ test("a fold depends only on the branch and the position", () => {
   const branch = main.map((shared, position) => (position < 300 ? shared : frame(position, 2)));
   for (const position of [699, 3, 512, 299, 300, 511]) {
     expect(sum({ frameAt: (step) => main[step] }, position).total).toBe(position + 1);
-    expect(sum({ frameAt: (step) => branch[step] }, position).total).toBe(position + 1 + Math.max(0, position - 299));
+    expect(sum({ frameAt: (step) => branch[step] }, position).total).toBe(
+      position + 1 + Math.max(0, position - 299),
+    );
   }
 });
 
 test("every invariant is in exactly one group", () => {
-  const listed = [false, true].flatMap(invariantGroups).flatMap(({ invariants }) => invariants.map(({ id }) => id));
+  const listed = [false, true]
+    .flatMap(invariantGroups)
+    .flatMap(({ invariants }) => invariants.map(({ id }) => id));
   expect(listed.sort()).toEqual(Object.keys(INVARIANTS).sort());
 });
 
@@ -65,17 +70,22 @@ test.each([
   ["bg-14/script", "early ACK", "asked NEWLEADER"],
   ["fa-1/script-c", "early ACK", "asked PROPOSAL"],
   ["bg-34/script", "wrong ACKEPOCH", "asked LEADERINFO"],
-])("the violation in %s has the witnesses %s and %s, each in flight at its step", async (name, ...expected) => {
-  const lab = await play(await lesson(name), ({ picture }) => picture?.broken.length);
-  const [violation] = violationsOf(lab);
-  assert(violation);
-  expect(violation.messages.map(({ role, message }) => `${role} ${message.kind}`)).toEqual(expected);
-  for (const { position, message } of violation.messages) {
-    lab.seekPosition(position);
-    expect(pictureOf(lab).flights.map(({ flight }) => flight)).toContainEqual(message);
-    expect(violationsOf(lab)[0]).toBe(violation);
-  }
-});
+])(
+  "the violation in %s has the witnesses %s and %s, each in flight at its step",
+  async (name, ...expected) => {
+    const lab = await play(await lesson(name), ({ picture }) => picture?.broken.length);
+    const [violation] = violationsOf(lab);
+    assert(violation);
+    expect(violation.messages.map(({ role, message }) => `${role} ${message.kind}`)).toEqual(
+      expected,
+    );
+    for (const { position, message } of violation.messages) {
+      lab.seekPosition(position);
+      expect(pictureOf(lab).flights.map(({ flight }) => flight)).toContainEqual(message);
+      expect(violationsOf(lab)[0]).toBe(violation);
+    }
+  },
+);
 
 test.each([
   ["sy-1/script", "diff.window"],
@@ -84,50 +94,76 @@ test.each([
   ["sy-3/script", "trunc.ahead"],
   ["sy-4/script", "snap.old"],
 ])("the synchronization in %s has the reason %s", async (name, why) => {
-  const find = (lab: Lab) => syncsAt(lab, lab.cursor.position).find((sync) => sync.why !== "diff.same");
+  const find = (lab: Lab) =>
+    syncsAt(lab, lab.cursor.position).find((sync) => sync.why !== "diff.same");
   expect(find(await play(await lesson(name), find))?.why).toBe(why);
 });
 
-test.each([0, 1, 2])("corrupted entry %i stays visible after its server crashes", async (column) => {
-  const script = "zablab script 1\ngiven servers 3\ngiven log all: (1,1)..(1,2)\ngiven log all: (2,1)\nstart all\nrun for 1s\n";
-  const lab = await play(script, ({ picture }) => picture?.servers[0]?.up?.serving);
-  const cell = () => {
-    const [row] = logTable(pictureOf(lab).servers).rows;
-    const entry = row?.entries[column];
-    assert(row && entry);
-    return { ...row, action: corruptAction(row.server, entry) };
-  };
-  const { action } = cell();
-  assert("line" in action);
-  for (const line of [action.line, "crash 1"]) {
-    expect(await lab.act(line)).toBe(true);
-    const { server, entries, action } = cell();
-    expect(entries.findIndex((entry) => entry && isDamaged(server, entry))).toBe(column);
-    expect(entries.map((entry) => entry?.state)).not.toContain("torn");
-    expect(action).toEqual({ reason: "alreadyDamaged" });
-  }
-});
+test.each([0, 1, 2])(
+  "corrupted entry %i stays visible after its server crashes",
+  async (column) => {
+    const script =
+      "zablab script 1\ngiven servers 3\ngiven log all: (1,1)..(1,2)\ngiven log all: (2,1)\nstart all\nrun for 1s\n";
+    const lab = await play(script, ({ picture }) => picture?.servers[0]?.up?.serving);
+    const cell = () => {
+      const [row] = logTable(pictureOf(lab).servers).rows;
+      const entry = row?.entries[column];
+      assert(row && entry);
+      return { ...row, action: corruptAction(row.server, entry) };
+    };
+    const { action } = cell();
+    assert("line" in action);
+    for (const line of [action.line, "crash 1"]) {
+      expect(await lab.act(line)).toBe(true);
+      const { server, entries, action } = cell();
+      expect(entries.findIndex((entry) => entry && isDamaged(server, entry))).toBe(column);
+      expect(entries.map((entry) => entry?.state)).not.toContain("torn");
+      expect(action).toEqual({ reason: "alreadyDamaged" });
+    }
+  },
+);
 
 test("a server waits 200 ms after a quorum, and its tally keeps the vote that it changed", async () => {
   const round = (lab: Lab) => roundsAt(lab, lab.cursor.position)[1];
-  const lab = await play("zablab script 1\ngiven servers 3\nstart 1,2\nrun for 1s\n", (lab) => round(lab)?.wait);
+  const lab = await play(
+    "zablab script 1\ngiven servers 3\nstart 1,2\nrun for 1s\n",
+    (lab) => round(lab)?.wait,
+  );
   const { servers, at_us } = pictureOf(lab);
   expect(round(lab)?.wait).toEqual({ since_us: at_us, due_us: at_us + 200_000 });
   assert(servers[0]?.up);
   const rows = tallyRows(servers[0].up, servers, round(lab)?.cast);
-  expect(rows.map(({ candidate, slots }) => [candidate, slots[0]?.state])).toEqual([[2, "in"], [1, "changed"]]);
+  expect(rows.map(({ candidate, slots }) => [candidate, slots[0]?.state])).toEqual([
+    [2, "in"],
+    [1, "changed"],
+  ]);
   await stepUntil(lab, () => !round(lab));
   expect(pictureOf(lab).at_us).toBe(roundsAt(lab, lab.cursor.position - 1)[1]?.wait?.due_us);
 });
 
 test("a session outlives its client, its expiry fires watches, and another session moves", async () => {
-  const lab = await play(await read("fixtures/sessions.txt"), (lab) => sessionsOf(lab)[0]?.host && !sessionsOf(lab)[0]?.client);
+  const lab = await play(
+    await read("fixtures/sessions.txt"),
+    (lab) => sessionsOf(lab)[0]?.host && !sessionsOf(lab)[0]?.client,
+  );
   const fired = () => firedWatchesAt(lab, lab.cursor.position);
-  expect(sessionsOf(lab)[0]).toMatchObject({ host: "c1", state: "active", timeout_ms: 4000, ephemerals: ["/master"], deadlines: [{ sid: 3 }] });
-  expect(watchRows(pictureOf(lab).clients).find(({ path }) => path === "/master")?.hosts).toEqual(["c2", "c3"]);
+  expect(sessionsOf(lab)[0]).toMatchObject({
+    host: "c1",
+    state: "active",
+    timeout_ms: 4000,
+    ephemerals: ["/master"],
+    deadlines: [{ sid: 3 }],
+  });
+  expect(watchRows(pictureOf(lab).clients).find(({ path }) => path === "/master")?.hosts).toEqual([
+    "c2",
+    "c3",
+  ]);
 
   await stepUntil(lab, () => fired()[0]?.hosts.length === 2);
-  expect(fired().map(({ path, type }) => `${path} ${type}`)).toEqual(["/master NodeDeleted", "/config NodeDataChanged"]);
+  expect(fired().map(({ path, type }) => `${path} ${type}`)).toEqual([
+    "/master NodeDeleted",
+    "/config NodeDataChanged",
+  ]);
   expect(watchRows(pictureOf(lab).clients)).toEqual([]);
   expect(sessionsOf(lab)[0]).toMatchObject({ state: "expired", deadlines: [], ephemerals: [] });
 
@@ -140,7 +176,10 @@ test("a session outlives its client, its expiry fires watches, and another sessi
 test("a paused client believes that it is connected after its session has expired", async () => {
   const script = (await read("fixtures/sessions.txt")).replace("ann: crash", "ann: pause");
   const lab = await play(script, (lab) => sessionsOf(lab)[0]?.state === "expired");
-  expect(sessionsOf(lab)[0]).toMatchObject({ unaware: true, client: { state: "Connected", paused: true } });
+  expect(sessionsOf(lab)[0]).toMatchObject({
+    unaware: true,
+    client: { state: "Connected", paused: true },
+  });
   await lab.act("ann: resume");
   await stepUntil(lab, () => !sessionsOf(lab)[0]?.unaware);
   expect(sessionsOf(lab)[0]?.state).toBe("expired");
@@ -152,7 +191,11 @@ test("of three ballots, one is rejected, one is chosen, and one adopts the chose
   expect(rows(lab)).toMatchObject([
     { value: "v1", responses: { s1: { accepted: true }, s2: { promised: true, rejected: true } } },
     { value: "v2", adopted: false },
-    { value: "v2", adopted: true, responses: { s1: { reported: { value: "v1" } }, s2: { reported: { value: "v2" } } } },
+    {
+      value: "v2",
+      adopted: true,
+      responses: { s1: { reported: { value: "v1" } }, s2: { reported: { value: "v2" } } },
+    },
   ]);
   expect(rows(lab).map(({ chosen }) => chosen !== undefined)).toEqual([false, true, false]);
   expect([openTarget(lab, "votes"), sections.requested]).toEqual(["details", "ballots"]);
@@ -161,8 +204,16 @@ test("of three ballots, one is rejected, one is chosen, and one adopts the chose
 test("a target keeps the selection only if its section is shown with it", async () => {
   const lab = await play(await read("fixtures/sessions.txt"), () => true);
   lab.select({ kind: "server", sid: 1 });
-  expect([openTarget(lab, "log"), sections.requested, lab.selection?.kind]).toEqual(["details", "logs", "server"]);
-  expect([openTarget(lab, "sessions"), sections.requested, lab.selection]).toEqual(["details", "sessions", null]);
+  expect([openTarget(lab, "log"), sections.requested, lab.selection?.kind]).toEqual([
+    "details",
+    "logs",
+    "server",
+  ]);
+  expect([openTarget(lab, "sessions"), sections.requested, lab.selection]).toEqual([
+    "details",
+    "sessions",
+    null,
+  ]);
   expect([openTarget(lab, "server"), lab.selection?.kind]).toEqual(["details", "server"]);
   expect([openTarget(lab, "story"), openTarget(lab, "tree")]).toEqual(["events", "znodes"]);
 });

@@ -85,7 +85,7 @@ test.each([
 });
 
 test("checks expressions in Svelte markup", async () => {
-  const path = "www/src/panes/A.svelte";
+  const path = "www/src/inspector/A.svelte";
   expect(await logic("<p>\n{#if tray.have >= tray.need}met{/if}\n</p>", path)).toEqual([2]);
   expect(await logic("<th>zxid</th><Tile {zxid} epoch={epoch} /> > x", path)).toEqual([]);
 });
@@ -114,5 +114,5 @@ test("rejects colors outside tokens.css", async () => {
   expect(await colors(script, "www/src/stage/a.ts")).toEqual([1]);
   const component =
     '<a href="#/lab">a</a>\n<rect fill="#abc" />\n<style>\np { color: #abcdef; }\n</style>';
-  expect(await colors(component, "www/src/panes/A.svelte")).toEqual([2, 4]);
+  expect(await colors(component, "www/src/inspector/A.svelte")).toEqual([2, 4]);
 });

@@ -12,7 +12,6 @@ import type faults from "./messages/en/faults.json";
 import type inspector from "./messages/en/inspector.json";
 import type lesson from "./messages/en/lesson.json";
 import type narration from "./messages/en/narration.json";
-import type panes from "./messages/en/panes.json";
 import type paxos from "./messages/en/paxos.json";
 import type pieces from "./messages/en/pieces.json";
 import type protocol from "./messages/en/protocol.json";
@@ -35,7 +34,6 @@ type Bundles = {
   inspector: typeof inspector;
   lesson: typeof lesson;
   narration: typeof narration;
-  panes: typeof panes;
   paxos: typeof paxos;
   pieces: typeof pieces;
   protocol: typeof protocol;

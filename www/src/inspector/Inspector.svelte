@@ -53,9 +53,22 @@
   });
 </script>
 
-<Tabs label={t("inspector.title")} {tabs} selected={folded ? null : shown} onselect={select} {panelId} />
+<Tabs
+  label={t("inspector.title")}
+  {tabs}
+  selected={folded ? null : shown}
+  onselect={select}
+  {panelId}
+/>
 {#if !folded}
-  <div bind:this={panel} id={panelId} class="panel" role="tabpanel" aria-label={t(`inspector.tab.${shown}`)} tabindex="0">
+  <div
+    bind:this={panel}
+    id={panelId}
+    class="panel"
+    role="tabpanel"
+    aria-label={t(`inspector.tab.${shown}`)}
+    tabindex="0"
+  >
     {#if shown === "events"}
       <EventsTab {lab} />
     {:else if shown === "details"}

@@ -20,7 +20,9 @@
   const reports = $derived(lab.picture?.broken ?? []);
   const violations = $derived(violationsOf(lab).slice(0, reports.length));
   /** Of several violations in one step, the first is the cause of the others. */
-  const latest = $derived(violations.find(({ position }) => position === violations.at(-1)?.position));
+  const latest = $derived(
+    violations.find(({ position }) => position === violations.at(-1)?.position),
+  );
   const id = $derived((latest?.report ?? reports.at(-1))?.invariant);
 
   function showChecks(): void {
@@ -43,7 +45,9 @@
         <Witnesses {lab} violation={latest} brief {onfollow} />
         <div class="buttons">
           <CopyLink {lab} position={latest.position} />
-          <button type="button" class="button" onclick={showChecks}>{t("checks.open", { count: reports.length })}</button>
+          <button type="button" class="button" onclick={showChecks}>
+            {t("checks.open", { count: reports.length })}
+          </button>
         </div>
       {/key}
     {/if}

@@ -11,7 +11,9 @@ export const serverName = (sid: Sid): string => `S${sid}`;
 
 /** Returns the name of a server, or the script's name of a client or Paxos process. */
 export function hostName({ servers, clients }: Hosts, host: Host): string {
-  return clients.find((client) => client.host === host)?.name.toUpperCase() ?? called(host, servers);
+  return (
+    clients.find((client) => client.host === host)?.name.toUpperCase() ?? called(host, servers)
+  );
 }
 
 export function ballotName({ round, proposer }: Ballot, servers: readonly ServerFrame[]): string {
@@ -38,7 +40,15 @@ const API_NAMES = new Map([
 ]);
 
 /** Formats a request or transaction under ZooKeeper's name, such as `setData /a "1"`. */
-export function formatOperation({ op, path, value }: { op: string; path: string | null; value?: string }): string {
+export function formatOperation({
+  op,
+  path,
+  value,
+}: {
+  op: string;
+  path: string | null;
+  value?: string;
+}): string {
   const data = value === undefined ? null : JSON.stringify(value);
   return [API_NAMES.get(op) ?? op, path, data].filter(Boolean).join(" ");
 }
@@ -47,7 +57,8 @@ export function formatOperation({ op, path, value }: { op: string; path: string 
 export function messageTitle({ kind, ballot, zxid }: MessageFrame): string {
   const key = `kind.${kind}`;
   const name = isKey(key) ? t(key) : (API_NAMES.get(kind) ?? kind);
-  if (ballot !== null) return ballot < 0 ? name : t("inspector.message.vote", { name, server: serverName(ballot) });
+  if (ballot !== null)
+    return ballot < 0 ? name : t("inspector.message.vote", { name, server: serverName(ballot) });
   // A packet that refers to no transaction has the zxid -1.
   return zxid === null || zxid.epoch === 0xffff_ffff ? name : `${name} ${formatZxid(zxid)}`;
 }

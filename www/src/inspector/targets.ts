@@ -5,7 +5,17 @@ import type { Tab } from "../ui/views";
 import { sections } from "./sections.svelte";
 
 /** Lesson files use these names. */
-export const TARGETS = ["story", "server", "message", "votes", "log", "tree", "clients", "sessions", "checks"] as const;
+export const TARGETS = [
+  "story",
+  "server",
+  "message",
+  "votes",
+  "log",
+  "tree",
+  "clients",
+  "sessions",
+  "checks",
+] as const;
 export type Target = (typeof TARGETS)[number];
 
 type Lab = Pick<LabApi, "picture" | "selection" | "select">;

@@ -27,7 +27,9 @@
   const reports = $derived(lab.picture?.broken);
   const violated = $derived(new Set(reports?.map(({ invariant }) => invariant)));
   const violations = $derived(violationsOf(lab));
-  const checked = $derived(groups.flatMap(({ invariants }) => invariants).filter(({ everyStep }) => everyStep).length);
+  const checked = $derived(
+    groups.flatMap(({ invariants }) => invariants).filter(({ everyStep }) => everyStep).length,
+  );
 
   const panel = getPanel();
   $effect(() => {
@@ -39,7 +41,11 @@
 </script>
 
 <div class="checks">
-  <h2>{violated.size > 0 ? t("checks.violated", { count: violated.size }) : t("checks.hold", { count: checked })}</h2>
+  <h2>
+    {violated.size > 0
+      ? t("checks.violated", { count: violated.size })
+      : t("checks.hold", { count: checked })}
+  </h2>
   {#each violations as violation (violation)}
     {@const { invariant, message } = violation.report}
     {@const later = violation.position > lab.cursor.position}
@@ -59,7 +65,9 @@
     <Section
       id="checks.{name}"
       title={t(`checks.group.${name}`)}
-      summary={failed > 0 ? t("checks.group.violated", { count: failed }) : t("checks.group.hold", { count: holding })}
+      summary={failed > 0
+        ? t("checks.group.violated", { count: failed })
+        : t("checks.group.hold", { count: holding })}
       openByDefault={failed > 0 || isPaxos}
     >
       <ul class="inspector-list">

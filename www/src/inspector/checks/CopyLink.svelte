@@ -23,9 +23,21 @@
   }
 </script>
 
-<button type="button" class="button" aria-live="polite" onclick={copy} onblur={() => (copied = false)}>
+<button
+  type="button"
+  class="button"
+  aria-live="polite"
+  onclick={copy}
+  onblur={() => (copied = false)}
+>
   {t(copied ? "checks.copied" : "checks.copy")}
 </button>
 {#if link}
-  <input class="input" readonly value={link} aria-label={t("checks.link")} {@attach (field) => field.select()} />
+  <input
+    class="input"
+    readonly
+    value={link}
+    aria-label={t("checks.link")}
+    {@attach (field) => field.select()}
+  />
 {/if}

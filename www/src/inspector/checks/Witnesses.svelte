@@ -32,9 +32,19 @@
 <ul class:brief aria-label={t("checks.witnesses", { id: violation.report.invariant })}>
   {#each violation.messages as { role, position, message } (message.id)}
     <li>
-      <button type="button" data-witness={role} aria-current={selectedId === message.id} onclick={() => follow(position, { kind: "flight", id: message.id })}>
-        <span class="role" class:guilty={role === "early" || role === "wrong"}>{t(`checks.witness.${role}`)}</span>
-        <b>{messageTitle(message)} <span class="route">{messageRoute({ servers, clients }, message)}</span></b>
+      <button
+        type="button"
+        data-witness={role}
+        aria-current={selectedId === message.id}
+        onclick={() => follow(position, { kind: "flight", id: message.id })}
+      >
+        <span class="role" class:guilty={role === "early" || role === "wrong"}>
+          {t(`checks.witness.${role}`)}
+        </span>
+        <b>
+          {messageTitle(message)}
+          <span class="route">{messageRoute({ servers, clients }, message)}</span>
+        </b>
         <time>{timeOf(position)}</time>
       </button>
     </li>
@@ -42,14 +52,23 @@
   {#if violation.transaction}
     {@const { zxid, sid, position, replicas } = violation.transaction}
     <li>
-      <button type="button" data-witness="record" onclick={() => follow(position, { kind: "server", sid })}>
+      <button
+        type="button"
+        data-witness="record"
+        onclick={() => follow(position, { kind: "server", sid })}
+      >
         <span class="role">{t("checks.witness.transaction")}</span>
         <b>{t("checks.logged", { zxid: formatZxid(zxid), server: serverName(sid) })}</b>
         <time>{timeOf(position)}</time>
         {#if !brief && replicas.length > 0}
           <small>
             {t("checks.replicas", {
-              list: replicas.map(({ sid, state }) => t("checks.replica", { server: serverName(sid), state: t(`inspector.entry.${state}`) })),
+              list: replicas.map(({ sid, state }) =>
+                t("checks.replica", {
+                  server: serverName(sid),
+                  state: t(`inspector.entry.${state}`),
+                }),
+              ),
             })}
           </small>
         {/if}
@@ -59,7 +78,12 @@
   {#if !brief || violation.messages.length === 0}
     {@const sid = violation.report.servers[0]}
     <li>
-      <button type="button" data-witness="step" onclick={() => follow(violation.position, sid === undefined ? null : { kind: "server", sid })}>
+      <button
+        type="button"
+        data-witness="step"
+        onclick={() =>
+          follow(violation.position, sid === undefined ? null : { kind: "server", sid })}
+      >
         <span class="role">{t("checks.witness.step")}</span>
         <b>{t("checks.position", { position: violation.position })}</b>
         <time>{timeOf(violation.position)}</time>

@@ -1,11 +1,23 @@
 // Locates the messages and the transaction that the simulator names as evidence of a violation.
-import type { Frame, LogEntry, MessageFrame, Sid, ViolationFrame, ViolationMessage, Zxid } from "../../core/types";
+import type {
+  Frame,
+  LogEntry,
+  MessageFrame,
+  Sid,
+  ViolationFrame,
+  ViolationMessage,
+  Zxid,
+} from "../../core/types";
 import type { LabApi } from "../../model/api";
 import { serverHost } from "../../model/hosts";
 import type { BranchRecord, Life } from "../../model/record";
 
 /** A message and the step that sent it. `arrived` marks the one that the violating step delivered. */
-export type WitnessMessage = { role: ViolationMessage["is"] | "arrived"; position: number; message: MessageFrame };
+export type WitnessMessage = {
+  role: ViolationMessage["is"] | "arrived";
+  position: number;
+  message: MessageFrame;
+};
 
 /** A transaction, the step that logged it, and its state on each server at the violation. */
 export type WitnessTransaction = {
@@ -47,7 +59,11 @@ export function violationsOf(lab: Pick<LabApi, "course" | "marks">): Violation[]
   });
 }
 
-function findMessages(record: BranchRecord, { witnesses }: ViolationFrame, position: number): WitnessMessage[] {
+function findMessages(
+  record: BranchRecord,
+  { witnesses }: ViolationFrame,
+  position: number,
+): WitnessMessage[] {
   const found: WitnessMessage[] = [];
   const add = (role: WitnessMessage["role"], life: Life | undefined): void => {
     if (!life || found.some(({ message }) => message.id === life.flight.id)) return;
@@ -56,13 +72,22 @@ function findMessages(record: BranchRecord, { witnesses }: ViolationFrame, posit
   for (const witness of witnesses) {
     const isTimely = ({ sent, end, lost }: Life): boolean =>
       witness.is === "asked" ? !lost && end !== null && end <= position : sent === position;
-    add(witness.is, record.lives.findLast((life) => isTimely(life) && matches(life.flight, witness)));
+    add(
+      witness.is,
+      record.lives.findLast((life) => isTimely(life) && matches(life.flight, witness)),
+    );
   }
-  add("arrived", record.around(position).find(({ end, lost, flight }) => end === position && !lost && !flight.quiet));
+  add(
+    "arrived",
+    record
+      .around(position)
+      .find(({ end, lost, flight }) => end === position && !lost && !flight.quiet),
+  );
   return found;
 }
 
-const isSameZxid = (a: Zxid | null, b: Zxid): boolean => a?.epoch === b.epoch && a.counter === b.counter;
+const isSameZxid = (a: Zxid | null, b: Zxid): boolean =>
+  a?.epoch === b.epoch && a.counter === b.counter;
 
 function matches(message: MessageFrame, { kind, from, to, zxid }: ViolationMessage): boolean {
   return (
@@ -73,9 +98,14 @@ function matches(message: MessageFrame, { kind, from, to, zxid }: ViolationMessa
   );
 }
 
-function findTransaction(record: BranchRecord, { record: zxid, servers }: ViolationFrame, position: number): WitnessTransaction | null {
+function findTransaction(
+  record: BranchRecord,
+  { record: zxid, servers }: ViolationFrame,
+  position: number,
+): WitnessTransaction | null {
   if (!zxid) return null;
-  const entryIn = (log: readonly LogEntry[] = []): LogEntry | undefined => log.find((entry) => isSameZxid(entry.zxid, zxid));
+  const entryIn = (log: readonly LogEntry[] = []): LogEntry | undefined =>
+    log.find((entry) => isSameZxid(entry.zxid, zxid));
   const replicas = record.sids.flatMap((sid) => {
     const entry = entryIn(record.server(sid, position)?.log);
     return entry ? [{ sid, state: entry.state }] : [];

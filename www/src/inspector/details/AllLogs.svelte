@@ -13,7 +13,16 @@
 
   let { lab }: { lab: LabApi } = $props();
 
-  const STATES = ["memory", "disk", "acked", "committed", "applied", "snapshot", "truncated", "torn"] as const;
+  const STATES = [
+    "memory",
+    "disk",
+    "acked",
+    "committed",
+    "applied",
+    "snapshot",
+    "truncated",
+    "torn",
+  ] as const;
   const EXAMPLE = { epoch: 1, counter: 2 };
 
   let picked = $state.raw<Cell | null>(null);
@@ -33,11 +42,21 @@
   <LogGrid {lab} {table} bind:picked />
   <ul class="key inspector-note">
     {#if table.committed !== -1}
-      <li><i class="committed"></i>{t("inspector.log.committed", { zxid: table.columns[table.committed] ?? "" })}</li>
+      <li>
+        <i class="committed"></i>{t("inspector.log.committed", {
+          zxid: table.columns[table.committed] ?? "",
+        })}
+      </li>
     {/if}
     {#if table.committedLog}
       {@const { sid, from, to } = table.committedLog}
-      <li><i class="bracket"></i>{t("inspector.log.committedLog", { server: serverName(sid), from, to })}</li>
+      <li>
+        <i class="bracket"></i>{t("inspector.log.committedLog", {
+          server: serverName(sid),
+          from,
+          to,
+        })}
+      </li>
     {/if}
   </ul>
   {#if row && entry}
@@ -47,19 +66,35 @@
       <b>{t("inspector.log.entryOn", { zxid: formatZxid(entry.zxid), server })}</b>
       <EntrySummary server={row.server} {entry} />
       {#if "line" in action}
-        <div><button type="button" class="button" onclick={() => lab.act(action.line)}>{t("inspector.corrupt")}</button></div>
+        <div>
+          <button type="button" class="button" onclick={() => lab.act(action.line)}>
+            {t("inspector.corrupt")}
+          </button>
+        </div>
       {/if}
-      <p class="inspector-note" aria-live="polite">{t(`inspector.corrupt.${"reason" in action ? action.reason : "hint"}`, { server })}</p>
+      <p class="inspector-note" aria-live="polite">
+        {t(`inspector.corrupt.${"reason" in action ? action.reason : "hint"}`, { server })}
+      </p>
     </div>
   {/if}
   {#each syncs as sync (sync.learner)}<SyncReason {lab} {sync} />{/each}
   {#each servers as server (server.sid)}
     {@const uncommitted = uncommittedInTree(server)}
     {#if uncommitted}
-      <p class="inspector-note">{t("inspector.log.uncommitted", { server: serverName(server.sid), zxid: formatZxid(uncommitted.zxid) })}</p>
+      <p class="inspector-note">
+        {t("inspector.log.uncommitted", {
+          server: serverName(server.sid),
+          zxid: formatZxid(uncommitted.zxid),
+        })}
+      </p>
     {/if}
   {/each}
-  <button type="button" class="inspector-link" aria-expanded={showLegend} onclick={() => (showLegend = !showLegend)}>
+  <button
+    type="button"
+    class="inspector-link"
+    aria-expanded={showLegend}
+    onclick={() => (showLegend = !showLegend)}
+  >
     {t("inspector.log.legend")}
   </button>
   {#if showLegend}

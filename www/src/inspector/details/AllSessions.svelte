@@ -14,7 +14,9 @@
   const clients = $derived(lab.picture?.clients ?? []);
   const data = $derived(lab.picture?.data);
   const sessions = $derived(data ? sessionRows(lab, position, { servers, clients, data }) : []);
-  const sessionless = $derived(clients.filter((client) => !sessions.some(({ host }) => host === client.host)));
+  const sessionless = $derived(
+    clients.filter((client) => !sessions.some(({ host }) => host === client.host)),
+  );
 </script>
 
 {#snippet link(host: string)}
@@ -36,7 +38,9 @@
   </div>
 {/each}
 {#each sessionless as client (client.host)}
-  <div class="inspector-line">{@render link(client.host)}<span class="muted">{describeBelief(client)}</span></div>
+  <div class="inspector-line">
+    {@render link(client.host)}<span class="muted">{describeBelief(client)}</span>
+  </div>
 {/each}
 {#if sessions.length > 0}<p class="inspector-note">{t("inspector.sessions.hint")}</p>{/if}
 

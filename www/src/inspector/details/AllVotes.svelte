@@ -23,11 +23,15 @@
     <li class="inspector-list">
       <div class="inspector-line">
         <span>
-          <button type="button" class="inspector-link" onclick={() => open(sid)}>{serverName(sid)}</button>
+          <button type="button" class="inspector-link" onclick={() => open(sid)}>
+            {serverName(sid)}
+          </button>
           {#if up?.vote}<VoteValue vote={up.vote} />{/if}
         </span>
         <span class="inspector-note">
-          {up ? `${up.role.toUpperCase()} · ${t("inspector.votes.round", { round: formatRound(up.round) })}` : t("inspector.slot.down")}
+          {up
+            ? `${up.role.toUpperCase()} · ${t("inspector.votes.round", { round: formatRound(up.round) })}`
+            : t("inspector.slot.down")}
         </span>
       </div>
       {#if up && up.tally.length > 0}<Tally {lab} {sid} {up} />{/if}

@@ -14,7 +14,8 @@
   const rows = $derived(watchRows(clients));
   const fired = $derived(firedWatchesAt(lab, position));
 
-  const namesOf = (hosts: string[]): string[] => hosts.map((host) => hostName({ clients, servers: [] }, host));
+  const namesOf = (hosts: string[]): string[] =>
+    hosts.map((host) => hostName({ clients, servers: [] }, host));
 </script>
 
 {#if rows.length === 0}
@@ -29,8 +30,12 @@
 {/if}
 {#each fired as { path, type, position, hosts } (`${position} ${type} ${path}`)}
   <div class="inspector-card">
-    <div class="inspector-line"><span class="inspector-code"><b>{type}</b> {path}</span><TimeLink {lab} {position} /></div>
+    <div class="inspector-line">
+      <span class="inspector-code"><b>{type}</b> {path}</span><TimeLink {lab} {position} />
+    </div>
     <Meter share={hosts.length / clients.length} />
-    <p class="inspector-note">{t("inspector.watches.notified", { count: hosts.length, names: namesOf(hosts) })}</p>
+    <p class="inspector-note">
+      {t("inspector.watches.notified", { count: hosts.length, names: namesOf(hosts) })}
+    </p>
   </div>
 {/each}

@@ -12,11 +12,16 @@
   const position = $derived(lab.cursor.position);
   const servers = $derived(lab.picture?.servers ?? []);
   const rows = $derived(ballotsAt(lab, position));
-  const acceptors = $derived(servers.filter(({ paxos }) => paxos?.acceptor).map(({ sid }) => serverHost(sid)));
+  const acceptors = $derived(
+    servers.filter(({ paxos }) => paxos?.acceptor).map(({ sid }) => serverHost(sid)),
+  );
   /** More than one value is chosen only if an invariant is violated. */
-  const chosenValues = $derived(new Set(rows.filter(({ chosen }) => chosen !== undefined).map(({ value }) => value ?? "")));
+  const chosenValues = $derived(
+    new Set(rows.filter(({ chosen }) => chosen !== undefined).map(({ value }) => value ?? "")),
+  );
 
-  const learnersOf = (value: string): string[] => servers.flatMap(({ paxos }) => (paxos?.up?.learned === value ? paxos.name : []));
+  const learnersOf = (value: string): string[] =>
+    servers.flatMap(({ paxos }) => (paxos?.up?.learned === value ? paxos.name : []));
 </script>
 
 {#if rows.length === 0}
@@ -27,7 +32,9 @@
       {@const names = learnersOf(value)}
       <p>
         <b>{t("inspector.ballots.isChosen", { value })}</b>
-        {names.length > 0 ? t("inspector.ballots.learned", { names }) : t("inspector.ballots.notLearned")}
+        {names.length > 0
+          ? t("inspector.ballots.learned", { names })
+          : t("inspector.ballots.notLearned")}
       </p>
     {:else}
       <p>{t("inspector.ballots.notChosen")}</p>
@@ -38,7 +45,9 @@
       <div class="inspector-line">
         <span>
           <b>{ballotName(ballot, servers)}</b>
-          {value === undefined ? t("inspector.ballots.preparing") : t(adopted ? "inspector.ballots.adopts" : "inspector.ballots.proposes", { value })}
+          {value === undefined
+            ? t("inspector.ballots.preparing")
+            : t(adopted ? "inspector.ballots.adopts" : "inspector.ballots.proposes", { value })}
           {#if chosen !== undefined}<b class="good">{t("inspector.ballots.chosen")}</b>{/if}
         </span>
         <TimeLink {lab} {position} />
@@ -50,7 +59,12 @@
             <b>{called(host, servers)}</b>
             {#if promised}<span>{t("inspector.ballots.promised")}</span>{/if}
             {#if reported}
-              <span class="muted">{t("inspector.ballots.reported", { value: reported.value, ballot: ballotName(reported.ballot, servers) })}</span>
+              <span class="muted">
+                {t("inspector.ballots.reported", {
+                  value: reported.value,
+                  ballot: ballotName(reported.ballot, servers),
+                })}
+              </span>
             {/if}
             {#if accepted}<b class="good">{t("inspector.ballots.accepted")}</b>{/if}
             {#if rejected}<b class="bad">{t("inspector.ballots.rejected")}</b>{/if}

@@ -23,7 +23,10 @@
   const data = $derived(lab.picture?.data);
   const expiredAt = $derived(lab.picture?.expiredAt.get(client.host));
   const session = $derived(
-    data && sessionRows(lab, position, { servers, clients, data }).find(({ host }) => host === client.host),
+    data &&
+      sessionRows(lab, position, { servers, clients, data }).find(
+        ({ host }) => host === client.host,
+      ),
   );
   const calls = $derived([...client.done, ...client.pending].reverse());
 
@@ -42,22 +45,36 @@
 
 <Heading
   title={t("inspector.client.title", { name })}
-  facts={[client.expired_unaware ? t("inspector.client.Expired") : describeBelief(client), client.paused && t("inspector.server.paused")]}
+  facts={[
+    client.expired_unaware ? t("inspector.client.Expired") : describeBelief(client),
+    client.paused && t("inspector.server.paused"),
+  ]}
 />
 {#if client.expired_unaware}
   <Notice
     stale
-    title={expiredAt === undefined ? t("inspector.session.unaware") : t("inspector.client.expiredAt", { time: formatSeconds(expiredAt) })}
+    title={expiredAt === undefined
+      ? t("inspector.session.unaware")
+      : t("inspector.client.expiredAt", { time: formatSeconds(expiredAt) })}
     text={t("inspector.client.unaware", { client: name })}
   />
 {/if}
 {#each client.claims.filter(({ lost }) => lost) as { verb, path } (`${verb} ${path}`)}
-  <Notice stale title={t("inspector.claim.believes", { path })} text={t("inspector.claim.believes.text", { client: name })} />
+  <Notice
+    stale
+    title={t("inspector.claim.believes", { path })}
+    text={t("inspector.claim.believes.text", { client: name })}
+  />
 {/each}
-{#if client.paused}<Notice title={t("inspector.paused")} text={t("inspector.client.paused.text", { client: name })} />{/if}
+{#if client.paused}<Notice
+    title={t("inspector.paused")}
+    text={t("inspector.client.paused.text", { client: name })}
+  />{/if}
 
 <Section id="client.session" title={t("inspector.session")}>
-  {#if session}<SessionState {lab} {session} />{:else}<p class="muted">{t("inspector.client.noSession")}</p>{/if}
+  {#if session}<SessionState {lab} {session} />{:else}<p class="muted">
+      {t("inspector.client.noSession")}
+    </p>{/if}
 </Section>
 
 {#if client.claims.length > 0}
@@ -91,7 +108,9 @@
             {#if call.found !== null}
               <b class="inspector-code clamped">{call.found || '""'}</b>
             {:else}
-              <span class={call.result === null ? "muted" : call.result === "OK" ? "good" : "bad"}>{resultOf(call)}</span>
+              <span class={call.result === null ? "muted" : call.result === "OK" ? "good" : "bad"}>
+                {resultOf(call)}
+              </span>
             {/if}
           </div>
           {#if call.zxid && call.zxid.epoch !== 0xffff_ffff}<ZxidChip zxid={call.zxid} />{/if}
@@ -101,9 +120,18 @@
   {/if}
 </Section>
 
-<Section id="client.watches" title={t("inspector.watches")} summary={String(client.watches.length)} openByDefault={client.watches.length > 0}>
+<Section
+  id="client.watches"
+  title={t("inspector.watches")}
+  summary={String(client.watches.length)}
+  openByDefault={client.watches.length > 0}
+>
   {#each client.watches as { path, kind } (`${kind} ${path}`)}
-    <div class="inspector-line"><span class="inspector-code">{path}</span><span class="muted kind">{t(`inspector.watch.${kind}`)}</span></div>
+    <div class="inspector-line">
+      <span class="inspector-code">{path}</span><span class="muted kind">
+        {t(`inspector.watch.${kind}`)}
+      </span>
+    </div>
   {:else}
     <p class="muted">{t("inspector.watches.none")}</p>
   {/each}

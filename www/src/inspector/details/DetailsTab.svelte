@@ -29,8 +29,12 @@
   const clients = $derived(lab.picture?.clients ?? []);
   const ensemble = $derived(lab.picture?.ensemble);
   const isPaxos = $derived(servers.some(({ paxos }) => paxos));
-  const server = $derived(selection?.kind === "server" ? servers.find(({ sid }) => sid === selection.sid) : undefined);
-  const client = $derived(selection?.kind === "client" ? clients.find(({ host }) => host === selection.host) : undefined);
+  const server = $derived(
+    selection?.kind === "server" ? servers.find(({ sid }) => sid === selection.sid) : undefined,
+  );
+  const client = $derived(
+    selection?.kind === "client" ? clients.find(({ host }) => host === selection.host) : undefined,
+  );
   const shared = $derived(sharedSections(selection, isPaxos));
   const overviewTitle = $derived(isPaxos ? "Paxos" : t("inspector.ensemble"));
 
@@ -58,7 +62,9 @@
 
 <div class="details">
   {#if selection}
-    <button type="button" class="inspector-link back" onclick={showOverview}><Icon name="back" size={12} />{overviewTitle}</button>
+    <button type="button" class="inspector-link back" onclick={showOverview}>
+      <Icon name="back" size={12} />{overviewTitle}
+    </button>
   {/if}
 
   {#if server?.paxos}
@@ -80,31 +86,58 @@
     <Heading
       title={overviewTitle}
       facts={[
-        ensemble && t("inspector.ensemble.up", { up: ensemble.up, voters: ensemble.voters, quorum: ensemble.quorum }),
-        ensemble?.phase === "broadcast" && ensemble.leader !== null && t("inspector.events.leads", { server: serverName(ensemble.leader) }),
+        ensemble &&
+          t("inspector.ensemble.up", {
+            up: ensemble.up,
+            voters: ensemble.voters,
+            quorum: ensemble.quorum,
+          }),
+        ensemble?.phase === "broadcast" &&
+          ensemble.leader !== null &&
+          t("inspector.events.leads", { server: serverName(ensemble.leader) }),
       ]}
     />
   {/if}
 
   {#if shared.includes("logs")}
-    <Section id="logs" title={t("inspector.log.all")} openByDefault={!selection}><AllLogs {lab} /></Section>
+    <Section id="logs" title={t("inspector.log.all")} openByDefault={!selection}>
+      <AllLogs {lab} />
+    </Section>
   {/if}
   {#if shared.includes("votes")}
-    <Section id="votes" title={t("inspector.votes")} openByDefault={isElecting}><AllVotes {lab} /></Section>
+    <Section id="votes" title={t("inspector.votes")} openByDefault={isElecting}>
+      <AllVotes {lab} />
+    </Section>
   {/if}
   {#if shared.includes("ballots")}
     <Section id="ballots" title={t("inspector.ballots")}><Ballots {lab} /></Section>
   {/if}
   {#if shared.includes("sessions")}
-    <Section id="sessions" title={t("inspector.sessions.all")} openByDefault={!selection && hasSessions}><AllSessions {lab} /></Section>
+    <Section
+      id="sessions"
+      title={t("inspector.sessions.all")}
+      openByDefault={!selection && hasSessions}
+    >
+      <AllSessions {lab} />
+    </Section>
   {/if}
   {#if shared.includes("watches")}
-    <Section id="watches" title={t("inspector.watches.all")} summary={String(watchCount)} openByDefault={!selection && watchCount > 0}>
+    <Section
+      id="watches"
+      title={t("inspector.watches.all")}
+      summary={String(watchCount)}
+      openByDefault={!selection && watchCount > 0}
+    >
       <AllWatches {lab} />
     </Section>
   {/if}
   {#if shared.includes("messages")}
-    <Section id="messages" title={t("inspector.messages")} summary={String(messages.length)} openByDefault={!server && !client}>
+    <Section
+      id="messages"
+      title={t("inspector.messages")}
+      summary={String(messages.length)}
+      openByDefault={!server && !client}
+    >
       <MessageList {lab} {messages} />
     </Section>
   {/if}

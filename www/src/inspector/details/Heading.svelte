@@ -1,6 +1,9 @@
 <!-- The name of the selection, with one line about its state. -->
 <script lang="ts">
-  let { title, facts = [] }: { title: string; facts?: readonly (string | false | null | undefined)[] } = $props();
+  let {
+    title,
+    facts = [],
+  }: { title: string; facts?: readonly (string | false | null | undefined)[] } = $props();
 </script>
 
 <div>

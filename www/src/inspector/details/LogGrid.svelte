@@ -14,13 +14,21 @@
   import { hasModifier } from "../navigation";
   import { cellKey, cellOf, isDamaged, isInSnapshot, isSyncing, type LogTable } from "./logs";
 
-  let { lab, table, picked = $bindable() }: { lab: LabApi; table: LogTable; picked: Cell | null } = $props();
+  let {
+    lab,
+    table,
+    picked = $bindable(),
+  }: { lab: LabApi; table: LogTable; picked: Cell | null } = $props();
 
   let region: HTMLElement;
   const selectedSid = $derived(lab.selection?.kind === "server" ? lab.selection.sid : null);
   const newest = $derived(table.columns.at(-1));
   // A string changes only with its content, whereas `flights` is new in every animation frame.
-  const arrivingKeys = $derived(lab.picture?.flights.flatMap(({ flight, lost }) => (lost ? [] : (cellOf(flight) ?? []))).join() ?? "");
+  const arrivingKeys = $derived(
+    lab.picture?.flights
+      .flatMap(({ flight, lost }) => (lost ? [] : (cellOf(flight) ?? [])))
+      .join() ?? "",
+  );
   const arriving = $derived(new Set(arrivingKeys.split(",")));
 
   $effect(() => {
@@ -34,7 +42,9 @@
 
   /** The grid is one tab stop. The arrow keys pick an entry, starting with the newest. */
   function onkeydown(event: KeyboardEvent): void {
-    const [down, right] = { ArrowLeft: [0, -1], ArrowRight: [0, 1], ArrowUp: [-1, 0], ArrowDown: [1, 0] }[event.key] ?? [];
+    const [down, right] =
+      { ArrowLeft: [0, -1], ArrowRight: [0, 1], ArrowUp: [-1, 0], ArrowDown: [1, 0] }[event.key] ??
+      [];
     if (down === undefined || right === undefined || hasModifier(event)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -45,14 +55,22 @@
     const index = rows.findIndex((row) => row.includes(from));
     const row = rows[index === -1 ? 0 : index + down] ?? [];
     const sameColumn = row.find(({ dataset }) => dataset["column"] === from.dataset["column"]);
-    const to = index !== -1 && right !== 0 ? row[row.indexOf(from) + right] : (sameColumn ?? row.at(-1));
+    const to =
+      index !== -1 && right !== 0 ? row[row.indexOf(from) + right] : (sameColumn ?? row.at(-1));
     to?.focus();
     to?.click();
   }
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (it scrolls, and handles the keys of its entries) -->
-<div class="region" role="region" aria-label={t("inspector.log.grid")} tabindex="0" {onkeydown} bind:this={region}>
+<div
+  class="region"
+  role="region"
+  aria-label={t("inspector.log.grid")}
+  tabindex="0"
+  {onkeydown}
+  bind:this={region}
+>
   <table>
     {#if table.committedLog}
       {@const { firstColumn, lastColumn } = table.committedLog}
@@ -70,18 +88,32 @@
         {@const { sid } = server}
         <tr class:selected={selectedSid === sid} class:syncing={isSyncing(server)}>
           <th scope="row">
-            <button type="button" class="server" onclick={() => lab.select({ kind: "server", sid })}>
+            <button
+              type="button"
+              class="server"
+              onclick={() => lab.select({ kind: "server", sid })}
+            >
               <ServerPiece {server} scale={0.6} />
-              <span class="visually-hidden">{serverName(sid)} {server.up?.role.toUpperCase() ?? t("inspector.slot.down")}</span>
-              {#if server.current_epoch !== undefined}<small>{t("inspector.epoch", { epoch: String(server.current_epoch) })}</small>{/if}
+              <span class="visually-hidden">
+                {serverName(sid)}
+                {server.up?.role.toUpperCase() ?? t("inspector.slot.down")}
+              </span>
+              {#if server.current_epoch !== undefined}<small>
+                  {t("inspector.epoch", { epoch: String(server.current_epoch) })}
+                </small>{/if}
             </button>
           </th>
           {#if table.hasEarlier}
-            <td class="earlier">{#if server.earlier > 0}{t("inspector.log.earlier", { count: server.earlier })}{/if}</td>
+            <td class="earlier">
+              {#if server.earlier > 0}{t("inspector.log.earlier", { count: server.earlier })}{/if}
+            </td>
           {/if}
           {#each table.columns as column, index (column)}
             {@const entry = entries[index]}
-            <td class:committed={index === table.committed} data-about={entry && `tile ${sid} ${entry.zxid.epoch} ${entry.zxid.counter}`}>
+            <td
+              class:committed={index === table.committed}
+              data-about={entry && `tile ${sid} ${entry.zxid.epoch} ${entry.zxid.counter}`}
+            >
               {#if entry}
                 <button
                   type="button"
@@ -92,7 +124,11 @@
                   aria-pressed={picked?.sid === sid && picked.column === column}
                   onclick={() => (picked = { sid, column })}
                 >
-                  <LogTile zxid={entry.zxid} state={entry.state} damaged={isDamaged(server, entry)} />
+                  <LogTile
+                    zxid={entry.zxid}
+                    state={entry.state}
+                    damaged={isDamaged(server, entry)}
+                  />
                 </button>
               {:else if arriving.has(cellKey(sid, column))}
                 <span class="arriving" title={t("inspector.message.inFlight")}>

@@ -27,7 +27,11 @@
 {#if message && status}
   <Heading
     title={messageTitle(message)}
-    facts={[messageRoute({ servers, clients }, message), t(`inspector.message.${status}`), t("inspector.message.bytes", { count: message.bytes })]}
+    facts={[
+      messageRoute({ servers, clients }, message),
+      t(`inspector.message.${status}`),
+      t("inspector.message.bytes", { count: message.bytes }),
+    ]}
   />
   <p class="purpose">{purposeOf(message.kind)}</p>
   {#if message.fields.length > 0}

@@ -33,7 +33,14 @@
 
   async function onkeydown(event: KeyboardEvent): Promise<void> {
     const by = (step: number): number => (selected === -1 ? lastIndex : selected + step);
-    const index = { ArrowDown: by(1), ArrowUp: by(-1), PageDown: by(PAGE_SIZE), PageUp: by(-PAGE_SIZE), Home: 0, End: Infinity }[event.key];
+    const index = {
+      ArrowDown: by(1),
+      ArrowUp: by(-1),
+      PageDown: by(PAGE_SIZE),
+      PageUp: by(-PAGE_SIZE),
+      Home: 0,
+      End: Infinity,
+    }[event.key];
     if (index === undefined || hasModifier(event)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -75,9 +82,13 @@
 </ul>
 {#if messages.length > PAGE_SIZE}
   <div class="inspector-line">
-    <button type="button" class="inspector-link" onclick={() => select(first - PAGE_SIZE)}>{t("inspector.messages.previous")}</button>
+    <button type="button" class="inspector-link" onclick={() => select(first - PAGE_SIZE)}>
+      {t("inspector.messages.previous")}
+    </button>
     {first + 1}–{Math.min(first + PAGE_SIZE, messages.length)}
-    <button type="button" class="inspector-link" onclick={() => select(first + PAGE_SIZE)}>{t("inspector.messages.next")}</button>
+    <button type="button" class="inspector-link" onclick={() => select(first + PAGE_SIZE)}>
+      {t("inspector.messages.next")}
+    </button>
   </div>
 {/if}
 <p id="{uid}-hint" class={messages.length > 0 ? "inspector-note keys" : "muted"}>

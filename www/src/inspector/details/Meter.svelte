@@ -3,7 +3,9 @@
   let { share, color = "m-client" }: { share: number; color?: string } = $props();
 </script>
 
-<div aria-hidden="true"><i style:scale="{Math.max(0, Math.min(1, share))} 1" style:border-color="var(--{color})"></i></div>
+<div aria-hidden="true">
+  <i style:scale="{Math.max(0, Math.min(1, share))} 1" style:border-color="var(--{color})"></i>
+</div>
 
 <style>
   div {

@@ -41,18 +41,32 @@
 {:else}
   <Heading
     title={t("inspector.partition.title")}
-    facts={[cuts.length === 0 ? t("inspector.partition.none") : faults && t(faults.quorum ? "inspector.partition.quorum" : "inspector.partition.noQuorum")]}
+    facts={[
+      cuts.length === 0
+        ? t("inspector.partition.none")
+        : faults &&
+          t(faults.quorum ? "inspector.partition.quorum" : "inspector.partition.noQuorum"),
+    ]}
   />
   {#if cuts.length > 0}
     <Section id="partition.links" title={t("inspector.partition.links")}>
       <dl class="inspector-pairs">
         {#each senders as sender (sender)}
           <dt>{t("inspector.partition.from", { host: nameOf(sender) })}</dt>
-          <dd>{cuts.filter(({ from }) => from === sender).map(({ to }) => nameOf(to)).join(", ")}</dd>
+          <dd>
+            {cuts
+              .filter(({ from }) => from === sender)
+              .map(({ to }) => nameOf(to))
+              .join(", ")}
+          </dd>
         {/each}
       </dl>
       {#if faults && faults.away.length > 0}
-        <p>{t("inspector.partition.unavailable", { names: faults.away.map((sid) => nameOf(serverHost(sid))) })}</p>
+        <p>
+          {t("inspector.partition.unavailable", {
+            names: faults.away.map((sid) => nameOf(serverHost(sid))),
+          })}
+        </p>
       {/if}
     </Section>
   {/if}

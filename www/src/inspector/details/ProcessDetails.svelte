@@ -13,7 +13,9 @@
 
   const servers = $derived(lab.picture?.servers ?? []);
   const { up, name, acceptor, proposer, learner } = $derived(paxos);
-  const role = $derived(acceptor && proposer ? "peer" : acceptor ? "acceptor" : proposer ? "proposer" : "learner");
+  const role = $derived(
+    acceptor && proposer ? "peer" : acceptor ? "acceptor" : proposer ? "proposer" : "learner",
+  );
   const status = $derived.by(() => {
     if (!up) return t("inspector.slot.down");
     return proposer ? t(`inspector.paxos.stage.${up.stage}`) : t("inspector.paxos.running");
@@ -34,7 +36,10 @@
 {/snippet}
 
 <Heading title={t(`inspector.paxos.${role}`, { name })} facts={[status]} />
-{#if server.paused}<Notice title={t("inspector.paused")} text={t("inspector.server.paused.text", { server: name })} />{/if}
+{#if server.paused}<Notice
+    title={t("inspector.paused")}
+    text={t("inspector.server.paused.text", { server: name })}
+  />{/if}
 
 {#if up}
   <Section id="process.state" title={t("inspector.paxos.state")}>
@@ -73,7 +78,11 @@
       <dd>{t(`inspector.disk.${server.disk}`)}</dd>
       {#if up.timer}
         <dt>{t("inspector.paxos.timer")}</dt>
-        <dd>{t("inspector.timeLeft", { time: formatDuration(up.timer.due_us - (lab.picture?.at_us ?? 0)) })}</dd>
+        <dd>
+          {t("inspector.timeLeft", {
+            time: formatDuration(up.timer.due_us - (lab.picture?.at_us ?? 0)),
+          })}
+        </dd>
       {/if}
     </dl>
   </Section>

@@ -20,13 +20,21 @@
   );
   const missing = $derived(
     (["expected", "down", "cut"] as const).flatMap((state) => {
-      const names = progress.slots.filter((slot) => slot.state === state).map(({ sid }) => serverName(sid));
-      return names.length > 0 ? t("inspector.quorum.missing", { names, state: t(`inspector.slot.${state}`) }) : [];
+      const names = progress.slots
+        .filter((slot) => slot.state === state)
+        .map(({ sid }) => serverName(sid));
+      return names.length > 0
+        ? t("inspector.quorum.missing", { names, state: t(`inspector.slot.${state}`) })
+        : [];
     }),
   );
 </script>
 
-<Section id="quorum" {title} summary={t("inspector.quorum.count", { have: progress.have, need: progress.need })}>
+<Section
+  id="quorum"
+  {title}
+  summary={t("inspector.quorum.count", { have: progress.have, need: progress.need })}
+>
   <Slots slots={progress.slots} family={subject === "acks" ? "broadcast" : "sync"} />
   {#if missing.length > 0}<p class="inspector-note">{missing.join(" · ")}</p>{/if}
 </Section>

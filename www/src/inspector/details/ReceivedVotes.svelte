@@ -18,10 +18,13 @@
   const servers = $derived(lab.picture?.servers ?? []);
   const received = $derived(record?.notifications(host, position, LIMIT).reverse() ?? []);
   const inFlight = $derived(
-    lab.picture?.flights.filter(({ flight, lost }) => !lost && flight.to === host && flight.kind === "NOTIFICATION") ?? [],
+    lab.picture?.flights.filter(
+      ({ flight, lost }) => !lost && flight.to === host && flight.kind === "NOTIFICATION",
+    ) ?? [],
   );
 
-  const fieldOf = ({ fields }: MessageFrame, name: string): string => fields.find((field) => field.name === name)?.value ?? "";
+  const fieldOf = ({ fields }: MessageFrame, name: string): string =>
+    fields.find((field) => field.name === name)?.value ?? "";
 
   function decidingField(step: number): VoteField | null {
     return lab.frameAt(step)?.compared?.find((decision) => decision.sid === sid)?.field ?? null;
@@ -29,7 +32,9 @@
 
   function outcome(items: readonly Narration[]): string {
     const own = items.filter((item) => item.host === host);
-    return sentencesFor({ servers, clients: [], flights: [] }, own).map(({ text }) => text).join(" ");
+    return sentencesFor({ servers, clients: [], flights: [] }, own)
+      .map(({ text }) => text)
+      .join(" ");
   }
 </script>
 
@@ -39,7 +44,9 @@
     {#if message.vote}<VoteValue vote={message.vote} {deciding} />{/if}
     <span class="inspector-note">
       {fieldOf(message, "state")} ·
-      <span class:deciding={deciding === "round"}>{t("inspector.votes.round", { round: fieldOf(message, "electionEpoch") })}</span>
+      <span class:deciding={deciding === "round"}>
+        {t("inspector.votes.round", { round: fieldOf(message, "electionEpoch") })}
+      </span>
     </span>
   </span>
 {/snippet}
@@ -51,14 +58,20 @@
     {#each inFlight as { flight, held } (flight.id)}
       <li class="inspector-line">
         {@render notification(flight, null)}
-        <button type="button" class="inspector-link" onclick={() => lab.select({ kind: "flight", id: flight.id })}>
+        <button
+          type="button"
+          class="inspector-link"
+          onclick={() => lab.select({ kind: "flight", id: flight.id })}
+        >
           {t(held ? "inspector.message.held" : "inspector.message.inFlight")}
         </button>
       </li>
     {/each}
     {#each received as { position, flight, told } (position)}
       <li>
-        <div class="inspector-line">{@render notification(flight, decidingField(position))}<TimeLink {lab} {position} /></div>
+        <div class="inspector-line">
+          {@render notification(flight, decidingField(position))}<TimeLink {lab} {position} />
+        </div>
         <p>{outcome(told)}</p>
       </li>
     {/each}

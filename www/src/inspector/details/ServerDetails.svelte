@@ -21,7 +21,9 @@
   const name = $derived(serverName(sid));
   const position = $derived(lab.cursor.position);
   const allSyncs = $derived(syncsAt(lab, position));
-  const syncs = $derived(allSyncs.filter(({ learner, leader }) => learner === sid || leader === sid));
+  const syncs = $derived(
+    allSyncs.filter(({ learner, leader }) => learner === sid || leader === sid),
+  );
 
   const membership = $derived.by(() => {
     // With reconfiguration, the server's active configuration decides whether it votes.
@@ -33,12 +35,23 @@
 
   const facts = $derived.by(() => {
     if (!up) return [t(`inspector.server.${membership}`), t("inspector.slot.down")];
-    const service = paused ? "paused" : up.serving ? "serving" : up.read_only ? "readOnly" : "notServing";
+    const service = paused
+      ? "paused"
+      : up.serving
+        ? "serving"
+        : up.read_only
+          ? "readOnly"
+          : "notServing";
     const inRecovery = up.phase === "Discovery" || up.phase === "Synchronization";
     return [
       up.role !== "Standalone" && t(`inspector.server.${membership}`),
       t(`inspector.role.${up.role}`, { leader: serverName(up.leader ?? sid) }),
-      inRecovery && t(up.phase === "Discovery" ? "inspector.server.discovery" : "inspector.server.synchronization"),
+      inRecovery &&
+        t(
+          up.phase === "Discovery"
+            ? "inspector.server.discovery"
+            : "inspector.server.synchronization",
+        ),
       t(`inspector.server.${service}`),
     ];
   });
@@ -48,26 +61,44 @@
     const { by, epoch, steps_down_us } = deposed;
     const args = { server: name, leader: serverName(by), epoch: String(epoch) };
     if (steps_down_us === null) return t("inspector.server.deposed.text", args);
-    return t("inspector.server.deposed.until", { ...args, time: formatDuration(steps_down_us - (lab.picture?.at_us ?? 0)) });
+    return t("inspector.server.deposed.until", {
+      ...args,
+      time: formatDuration(steps_down_us - (lab.picture?.at_us ?? 0)),
+    });
   });
 </script>
 
 <Heading title={t("inspector.server.title", { sid: String(sid) })} {facts} />
 {#if deposed}<Notice stale title={t("inspector.server.deposed")} text={deposedText} />{/if}
 {#if server.follows_deposed}
-  <Notice stale title={t("inspector.server.followsDeposed")} text={t("inspector.server.followsDeposed.text", { server: name })} />
+  <Notice
+    stale
+    title={t("inspector.server.followsDeposed")}
+    text={t("inspector.server.followsDeposed.text", { server: name })}
+  />
 {/if}
-{#if paused}<Notice title={t("inspector.paused")} text={t("inspector.server.paused.text", { server: name })} />{/if}
+{#if paused}<Notice
+    title={t("inspector.paused")}
+    text={t("inspector.server.paused.text", { server: name })}
+  />{/if}
 
 {#if up?.role === "Looking"}<ServerElection {lab} {sid} {up} />{/if}
 {#if up?.tray && up.tray.of !== "votes"}<Quorum progress={up.tray} />{/if}
 
-<Section id="server.log" title={t("inspector.log.title")} summary={t(up ? "inspector.newestFirst" : "inspector.log.fromDisk")}>
+<Section
+  id="server.log"
+  title={t("inspector.log.title")}
+  summary={t(up ? "inspector.newestFirst" : "inspector.log.fromDisk")}
+>
   <ServerLog {lab} {server} />
 </Section>
 
 {#if syncs.length > 0}
-  <Section id="server.sync" title={t("inspector.sync.title")} openByDefault={syncs.some(({ learner }) => learner === sid)}>
+  <Section
+    id="server.sync"
+    title={t("inspector.sync.title")}
+    openByDefault={syncs.some(({ learner }) => learner === sid)}
+  >
     {#each syncs as sync (sync.learner)}<SyncReason {lab} {sync} />{/each}
   </Section>
 {/if}
@@ -84,10 +115,18 @@
 </Section>
 
 {#if up && up.learners.length > 0}
-  <Section id="server.learners" title={t("inspector.server.learners")} summary={t("inspector.server.lastAck")}>
+  <Section
+    id="server.learners"
+    title={t("inspector.server.learners")}
+    summary={t("inspector.server.lastAck")}
+  >
     <dl class="inspector-pairs">
       {#each up.learners as { sid, synced, last_acked } (sid)}
-        <dt>{serverName(sid)} · {t(synced ? "inspector.server.synced" : "inspector.server.synchronization")}</dt>
+        <dt>
+          {serverName(sid)} · {t(
+            synced ? "inspector.server.synced" : "inspector.server.synchronization",
+          )}
+        </dt>
         <dd><ZxidValue zxid={last_acked} /></dd>
       {/each}
     </dl>

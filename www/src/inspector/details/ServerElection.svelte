@@ -14,18 +14,22 @@
 
 <Section
   id="server.election"
-  title={t("inspector.phase.election")}
+  title={t("timeline.phase.election")}
   summary={t("inspector.votes.round", { round: formatRound(up.round) })}
   openByDefault={up.role === "Looking"}
 >
   <dl class="inspector-pairs">
     <dt>{t("inspector.votes.own")}</dt>
-    <dd>{#if up.vote}<VoteValue vote={up.vote} />{:else}{t("inspector.none")}{/if}</dd>
+    <dd>
+      {#if up.vote}<VoteValue vote={up.vote} />{:else}{t("inspector.none")}{/if}
+    </dd>
     <dt>{t("inspector.server.leader")}</dt>
     <dd>{up.leader === null || up.leader < 0 ? t("inspector.none") : serverName(up.leader)}</dd>
   </dl>
   {#if up.tally.length > 0}<Tally {lab} {sid} {up} />{/if}
-  <h4 class="inspector-line">{t("inspector.votes.received")} <small>{t("inspector.newestFirst")}</small></h4>
+  <h4 class="inspector-line">
+    {t("inspector.votes.received")} <small>{t("inspector.newestFirst")}</small>
+  </h4>
   <ReceivedVotes {lab} {sid} />
 </Section>
 

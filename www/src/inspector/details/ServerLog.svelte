@@ -35,11 +35,18 @@
 {/if}
 {#if entries.length > NEWEST}
   <button type="button" class="inspector-link" onclick={() => (showAll = !showAll)}>
-    {showAll ? t("inspector.showFewer") : t("inspector.showMore", { count: entries.length - NEWEST })}
+    {showAll
+      ? t("inspector.showFewer")
+      : t("inspector.showMore", { count: entries.length - NEWEST })}
   </button>
 {/if}
 {#if uncommitted}
-  <p class="inspector-note">{t("inspector.log.uncommitted", { server: serverName(server.sid), zxid: formatZxid(uncommitted.zxid) })}</p>
+  <p class="inspector-note">
+    {t("inspector.log.uncommitted", {
+      server: serverName(server.sid),
+      zxid: formatZxid(uncommitted.zxid),
+    })}
+  </p>
 {/if}
 
 <style>

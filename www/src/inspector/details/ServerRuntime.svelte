@@ -23,11 +23,18 @@
 
   function timeLeft(due_us: number): string {
     const left = due_us - (lab.picture?.at_us ?? 0);
-    return left < 0 ? t("inspector.timer.overdue") : t("inspector.timeLeft", { time: formatDuration(left) });
+    return left < 0
+      ? t("inspector.timer.overdue")
+      : t("inspector.timeLeft", { time: formatDuration(left) });
   }
 </script>
 
-<Section id="server.sessions" title={t("inspector.sessions")} summary={String(up.sessions.length)} openByDefault={up.sessions.length > 0 && up.sessions.length <= 3}>
+<Section
+  id="server.sessions"
+  title={t("inspector.sessions")}
+  summary={String(up.sessions.length)}
+  openByDefault={up.sessions.length > 0 && up.sessions.length <= 3}
+>
   {#each up.sessions as { id, timeout_ms, ephemerals } (id)}
     {@const client = clients.find(({ session }) => session === id)}
     <div>
@@ -35,7 +42,12 @@
         <span class="muted">{client?.name.toUpperCase() ?? ""}</span>
         <span class="inspector-code">{id}</span>
       </div>
-      <p class="inspector-note session">{t("inspector.server.session", { time: formatDuration(timeout_ms * 1000), count: ephemerals })}</p>
+      <p class="inspector-note session">
+        {t("inspector.server.session", {
+          time: formatDuration(timeout_ms * 1000),
+          count: ephemerals,
+        })}
+      </p>
     </div>
   {/each}
   <dl class="inspector-pairs">
@@ -55,7 +67,12 @@
   </Section>
 {/if}
 
-<Section id="server.storage" title={t("inspector.server.storage")} summary={t(`inspector.disk.${server.disk}`)} openByDefault={false}>
+<Section
+  id="server.storage"
+  title={t("inspector.server.storage")}
+  summary={t(`inspector.disk.${server.disk}`)}
+  openByDefault={false}
+>
   <dl class="inspector-pairs">
     {#each zxids as [label, zxid], index (index)}
       <dt>{label}</dt>
@@ -68,7 +85,11 @@
 
 {#if up.members}
   {@const { version, voters, observers } = up.members}
-  <Section id="server.config" title={t("inspector.server.config")} summary={t("inspector.server.configVersion", { zxid: formatZxid(version) })}>
+  <Section
+    id="server.config"
+    title={t("inspector.server.config")}
+    summary={t("inspector.server.configVersion", { zxid: formatZxid(version) })}
+  >
     <dl class="inspector-pairs">
       <dt>{t("inspector.server.voters")}</dt>
       <dd>{voters.map(serverName).join(", ")}</dd>

@@ -12,7 +12,8 @@
 
   const MAX_PATHS = 4;
 
-  const { id, host, client, state, unaware, timedOut, timeout_ms, deadlines, ephemerals } = $derived(session);
+  const { id, host, client, state, unaware, timedOut, timeout_ms, deadlines, ephemerals } =
+    $derived(session);
 </script>
 
 <dl class="inspector-pairs">
@@ -24,7 +25,9 @@
   <dt>{t("inspector.session.belief")}</dt>
   <dd class:stale={unaware}>
     {#if client}
-      {describeBelief(client, session.previousServer)}{#if unaware}<br />{t("inspector.session.unaware")}{/if}
+      {describeBelief(client, session.previousServer)}{#if unaware}<br />{t(
+          "inspector.session.unaware",
+        )}{/if}
     {:else}
       {t(host ? "inspector.session.abandoned" : "inspector.session.unclaimed")}
     {/if}
@@ -38,7 +41,9 @@
   {#if ephemerals.length > 0}
     <dt>{t("inspector.session.ephemerals")}</dt>
     <dd>
-      {#each ephemerals.slice(0, MAX_PATHS) as path (path)}<div class="inspector-code">{path}</div>{/each}
+      {#each ephemerals.slice(0, MAX_PATHS) as path (path)}<div class="inspector-code">
+          {path}
+        </div>{/each}
       {#if ephemerals.length > MAX_PATHS}+{ephemerals.length - MAX_PATHS}{/if}
     </dd>
   {/if}
@@ -47,10 +52,14 @@
   {@const left = due_us - (lab.picture?.at_us ?? 0)}
   <Meter share={left / Math.max(1, due_us - since_us)} />
   <p class="inspector-note">
-    {left < 0 ? t("inspector.session.overdue", { server: serverName(sid) }) : t("inspector.session.deadline", { server: serverName(sid), time: formatDuration(left) })}
+    {left < 0
+      ? t("inspector.session.overdue", { server: serverName(sid) })
+      : t("inspector.session.deadline", { server: serverName(sid), time: formatDuration(left) })}
   </p>
 {:else}
-  {#if state === "active" && timeout_ms !== null}<p class="inspector-note">{t("inspector.session.untracked")}</p>{/if}
+  {#if state === "active" && timeout_ms !== null}<p class="inspector-note">
+      {t("inspector.session.untracked")}
+    </p>{/if}
 {/each}
 
 <style>

@@ -4,7 +4,8 @@
   import { serverName } from "../names";
   import type { Slot } from "./votes";
 
-  let { slots, family }: { slots: readonly Slot[]; family: "election" | "sync" | "broadcast" } = $props();
+  let { slots, family }: { slots: readonly Slot[]; family: "election" | "sync" | "broadcast" } =
+    $props();
 </script>
 
 <ul style:--fill="var(--m-{family})" style:--ink="var(--i-{family})">

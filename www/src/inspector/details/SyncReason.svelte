@@ -15,11 +15,16 @@
   const names = $derived({ leader: serverName(sync.leader), learner: serverName(sync.learner) });
   const mode = $derived(sync.why.replace(/\..*/, "").toUpperCase());
   const servers = $derived(lab.picture?.servers ?? []);
-  const ongoing = $derived(servers.some((server) => server.sid === sync.learner && isSyncing(server)));
+  const ongoing = $derived(
+    servers.some((server) => server.sid === sync.learner && isSyncing(server)),
+  );
   const packets = $derived(
     (ongoing ? (lab.picture?.flights ?? []) : []).filter(
       ({ flight: { from, to, family }, lost }) =>
-        !lost && family !== "election" && from === serverHost(sync.leader) && to === serverHost(sync.learner),
+        !lost &&
+        family !== "election" &&
+        from === serverHost(sync.leader) &&
+        to === serverHost(sync.learner),
     ),
   );
 </script>
@@ -30,12 +35,20 @@
     <TimeLink {lab} position={sync.position} />
   </div>
   <p>
-    {t(`inspector.sync.${sync.why}`, { ...names, last: formatZxid(sync.last), oldest: formatZxid(sync.oldest), to: formatZxid(sync.to), count: sync.entries })}
+    {t(`inspector.sync.${sync.why}`, {
+      ...names,
+      last: formatZxid(sync.last),
+      oldest: formatZxid(sync.oldest),
+      to: formatZxid(sync.to),
+      count: sync.entries,
+    })}
   </p>
   {#if packets.length > 0}
     <p class="inspector-note">{t("inspector.sync.inFlight", names)}</p>
     <ol>
-      {#each packets.slice(0, MAX_PACKETS) as { flight } (flight.id)}<li>{messageTitle(flight)}</li>{/each}
+      {#each packets.slice(0, MAX_PACKETS) as { flight } (flight.id)}<li>
+          {messageTitle(flight)}
+        </li>{/each}
       {#if packets.length > MAX_PACKETS}<li>+{packets.length - MAX_PACKETS}</li>{/if}
     </ol>
   {/if}

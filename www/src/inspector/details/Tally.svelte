@@ -16,12 +16,18 @@
   const rows = $derived(tallyRows(up, servers, round?.cast));
 </script>
 
-<div class="tally" role="group" aria-label={t("inspector.votes.tally", { server: serverName(sid) })}>
+<div
+  class="tally"
+  role="group"
+  aria-label={t("inspector.votes.tally", { server: serverName(sid) })}
+>
   {#each rows as { candidate, slots, counted } (candidate)}
     <span class:counted>{t("inspector.votes.for", { server: serverName(candidate) })}</span>
     <div>
       <Slots {slots} family="election" />
-      {#if counted && up.tray}<b>{t("inspector.quorum.count", { have: up.tray.have, need: up.tray.need })}</b>{/if}
+      {#if counted && up.tray}<b>
+          {t("inspector.quorum.count", { have: up.tray.have, need: up.tray.need })}
+        </b>{/if}
     </div>
   {/each}
 </div>
@@ -29,7 +35,13 @@
   {@const { since_us, due_us } = round.wait}
   {@const left = due_us - (lab.picture?.at_us ?? 0)}
   <div class="inspector-card" data-finalize-wait>
-    <p><b>{t("inspector.votes.quorum")}</b> {t("inspector.votes.wait", { server: serverName(sid), time: formatDuration(due_us - since_us) })}</p>
+    <p>
+      <b>{t("inspector.votes.quorum")}</b>
+      {t("inspector.votes.wait", {
+        server: serverName(sid),
+        time: formatDuration(due_us - since_us),
+      })}
+    </p>
     <Meter share={left / (due_us - since_us)} color="m-election" />
     <p class="inspector-note">{t("inspector.timeLeft", { time: formatDuration(left) })}</p>
   </div>

@@ -9,4 +9,11 @@
   const time = $derived(formatSeconds(lab.frameAt(position)?.at_us ?? 0));
 </script>
 
-<button type="button" class="inspector-link" aria-label={t("inspector.goTo", { time })} onclick={() => goTo(lab, position)}>{time}</button>
+<button
+  type="button"
+  class="inspector-link"
+  aria-label={t("inspector.goTo", { time })}
+  onclick={() => goTo(lab, position)}
+>
+  {time}
+</button>

@@ -14,7 +14,12 @@
 {#if vote.leader < 0}
   {t("inspector.none")}
 {:else}
-  <span class="inspector-code" data-about="vote.parts">({@render field("epoch", String(vote.peer_epoch))}, {@render field("zxid", formatZxid(vote.zxid))}, {@render field("id", String(vote.leader))})</span>
+  <span class="inspector-code" data-about="vote.parts">
+    ({@render field("epoch", String(vote.peer_epoch))}, {@render field(
+      "zxid",
+      formatZxid(vote.zxid),
+    )}, {@render field("id", String(vote.leader))})
+  </span>
 {/if}
 
 <style>

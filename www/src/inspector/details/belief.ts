@@ -3,7 +3,10 @@ import type { ClientFrame, Sid } from "../../core/types";
 import { t } from "../../i18n/t.svelte";
 import { serverName } from "../names";
 
-export function describeBelief({ state, server, read_only }: ClientFrame, previousServer: Sid | null = null): string {
+export function describeBelief(
+  { state, server, read_only }: ClientFrame,
+  previousServer: Sid | null = null,
+): string {
   if (state === "Expired" || state === "Closed") return t(`inspector.client.${state}`);
   if (server === null) return t("inspector.client.disconnected");
   const args = { server: serverName(server) };

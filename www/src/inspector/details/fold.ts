@@ -27,7 +27,8 @@ export function foldFrames<T extends object>(
     }
     return pending.reduceRight((state, frame) => {
       const next = reduce(state, frame);
-      if (frame.position === position || frame.position % CHECKPOINT_INTERVAL === 0) cache.set(frame, next);
+      if (frame.position === position || frame.position % CHECKPOINT_INTERVAL === 0)
+        cache.set(frame, next);
       return next;
     }, cached ?? initial);
   };

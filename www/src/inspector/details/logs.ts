@@ -8,7 +8,13 @@ import type { Truncated } from "./truncated";
 export type LogRow = { server: ServerFrame; entries: (LogEntry | null)[] };
 
 /** A leader's `committedLog`, as column indices and as zxids. Its start may precede the table. */
-export type CommittedLog = { sid: Sid; firstColumn: number; lastColumn: number; from: string; to: string };
+export type CommittedLog = {
+  sid: Sid;
+  firstColumn: number;
+  lastColumn: number;
+  from: string;
+  to: string;
+};
 
 export type LogTable = {
   /** The zxids, such as `1:9`. */
@@ -24,17 +30,27 @@ export type LogTable = {
 /** Sorts the column labels as numbers, so that `2:9` precedes `2:10`. */
 const collator = new Intl.Collator("en", { numeric: true });
 
-export function logTable(servers: readonly ServerFrame[], truncated: Truncated = new Map()): LogTable {
+export function logTable(
+  servers: readonly ServerFrame[],
+  truncated: Truncated = new Map(),
+): LogTable {
   const logs = servers.map((server) => {
     const entries = [...(truncated.get(server.sid) ?? []), ...entriesOf(server)];
     return { server, byZxid: new Map(entries.map((entry) => [formatZxid(entry.zxid), entry])) };
   });
-  const columns = [...new Set(logs.flatMap(({ byZxid }) => [...byZxid.keys()]))].sort(collator.compare);
-  const rows = logs.map(({ server, byZxid }) => ({ server, entries: columns.map((column) => byZxid.get(column) ?? null) }));
+  const columns = [...new Set(logs.flatMap(({ byZxid }) => [...byZxid.keys()]))].sort(
+    collator.compare,
+  );
+  const rows = logs.map(({ server, byZxid }) => ({
+    server,
+    entries: columns.map((column) => byZxid.get(column) ?? null),
+  }));
   return {
     columns,
     rows,
-    committed: columns.findLastIndex((_, column) => rows.some(({ entries }) => isCommitted(entries[column]))),
+    committed: columns.findLastIndex((_, column) =>
+      rows.some(({ entries }) => isCommitted(entries[column])),
+    ),
     committedLog: committedLogOf(servers, columns),
     hasEarlier: servers.some(({ earlier }) => earlier > 0),
   };
@@ -49,7 +65,10 @@ function isCommitted(entry: LogEntry | null | undefined): boolean {
   return entry?.state === "committed" || entry?.state === "applied";
 }
 
-function committedLogOf(servers: readonly ServerFrame[], columns: readonly string[]): CommittedLog | null {
+function committedLogOf(
+  servers: readonly ServerFrame[],
+  columns: readonly string[],
+): CommittedLog | null {
   const leader = servers.find(({ up, deposed }) => up?.role === "Leading" && !deposed);
   if (!leader?.up) return null;
   const from = formatZxid(leader.up.min_committed_log);
@@ -64,10 +83,16 @@ export function isDamaged({ damaged }: ServerFrame, { zxid }: LogEntry): boolean
 }
 
 /** Returns the script line that corrupts an entry on disk, or the reason why none applies. */
-export function corruptAction(server: ServerFrame, { zxid, state }: LogEntry): { line: string } | { reason: "notOnDisk" | "alreadyDamaged" } {
-  if (state === "memory" || state === "truncated" || state === "torn") return { reason: "notOnDisk" };
+export function corruptAction(
+  server: ServerFrame,
+  { zxid, state }: LogEntry,
+): { line: string } | { reason: "notOnDisk" | "alreadyDamaged" } {
+  if (state === "memory" || state === "truncated" || state === "torn")
+    return { reason: "notOnDisk" };
   if (server.damaged && state !== "snapshot") return { reason: "alreadyDamaged" };
-  return { line: `flip-byte ${server.sid} ${state === "snapshot" ? "snapshot" : "record"} (${zxid.epoch},${zxid.counter})` };
+  return {
+    line: `flip-byte ${server.sid} ${state === "snapshot" ? "snapshot" : "record"} (${zxid.epoch},${zxid.counter})`,
+  };
 }
 
 /** Returns the table cell that a message will fill, as `host zxid`, or null if it carries no transaction. */
@@ -90,7 +115,11 @@ export function isInSnapshot(entries: readonly (LogEntry | null)[], column: numb
 export function uncommittedInTree({ up, log }: ServerFrame): LogEntry | null {
   if (!up) return null;
   const last = formatZxid(up.last_applied);
-  return log.find(({ zxid, state }) => formatZxid(zxid) === last && (state === "disk" || state === "memory")) ?? null;
+  return (
+    log.find(
+      ({ zxid, state }) => formatZxid(zxid) === last && (state === "disk" || state === "memory"),
+    ) ?? null
+  );
 }
 
 export function isSyncing({ up }: ServerFrame): boolean {
@@ -103,6 +132,8 @@ export type Sync = SyncFrame & { position: number };
 export const syncsAt = foldFrames<readonly Sync[]>([], (before, { syncs = [], position }) =>
   syncs.reduce((all, sync) => {
     const others = all.filter(({ learner }) => learner !== sync.learner);
-    return sync.why === "diff.same" && sync.last.counter === 0 ? others : [{ ...sync, position }, ...others];
+    return sync.why === "diff.same" && sync.last.counter === 0
+      ? others
+      : [{ ...sync, position }, ...others];
   }, before),
 );

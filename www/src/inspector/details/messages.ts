@@ -28,11 +28,17 @@ const SUBJECTS: Partial<Record<string, readonly QuorumSubject[]>> = {
 };
 
 /** Returns the pending quorum, at the sender or the receiver, that the message requests or answers. */
-export function quorumFor({ kind, from, to, zxid }: MessageFrame, servers: readonly ServerFrame[]): QuorumProgress | null {
+export function quorumFor(
+  { kind, from, to, zxid }: MessageFrame,
+  servers: readonly ServerFrame[],
+): QuorumProgress | null {
   const ends = servers.filter(({ sid }) => [from, to].includes(serverHost(sid)));
   const matches = (progress: QuorumProgress): boolean => {
     if (!SUBJECTS[kind]?.includes(subjectOf(progress))) return false;
-    return progress.of !== "acks" || (progress.zxid?.epoch === zxid?.epoch && progress.zxid?.counter === zxid?.counter);
+    return (
+      progress.of !== "acks" ||
+      (progress.zxid?.epoch === zxid?.epoch && progress.zxid?.counter === zxid?.counter)
+    );
   };
   return ends.flatMap(({ up }) => up?.tray ?? []).find(matches) ?? null;
 }

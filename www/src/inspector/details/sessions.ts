@@ -31,11 +31,17 @@ const historiesAt = foldFrames<ReadonlyMap<string, History>>(new Map(), (before,
     for (const { id, expires_us: due_us } of up?.sessions ?? []) {
       if (due_us === null || get(id).deadlines?.[sid]?.due_us === due_us) continue;
       // A session survives a timeout whose closeSession was never committed.
-      update(id, { timedOut: undefined, deadlines: { ...get(id).deadlines, [sid]: { sid, since_us: frame.at_us, due_us } } });
+      update(id, {
+        timedOut: undefined,
+        deadlines: { ...get(id).deadlines, [sid]: { sid, since_us: frame.at_us, due_us } },
+      });
     }
   }
   for (const line of traceEvents(frame)) {
-    if (line.event === "SessionExpired" || (line.event === "LocalSessionEnded" && line["expired"])) {
+    if (
+      line.event === "SessionExpired" ||
+      (line.event === "LocalSessionEnded" && line["expired"])
+    ) {
       update(String(line["session"]), { timedOut: frame.position });
     }
   }
@@ -70,7 +76,9 @@ export function sessionRows(
   { servers, clients, data }: Pick<Picture, "servers" | "clients" | "data">,
 ): SessionRow[] {
   const histories = historiesAt(frames, position);
-  const replicas = servers.flatMap(({ sid, up }) => up?.sessions.map((session) => ({ ...session, sid })) ?? []);
+  const replicas = servers.flatMap(
+    ({ sid, up }) => up?.sessions.map((session) => ({ ...session, sid })) ?? [],
+  );
   const lastSessions = new Map([...histories].map(([id, { host }]) => [host, id]));
   const ids = new Set([
     ...clients.flatMap(({ session, host }) => session ?? lastSessions.get(host) ?? []),
@@ -95,12 +103,18 @@ export function sessionRows(
       timedOut,
       timeout_ms: source?.timeout_ms ?? null,
       deadlines: state === "active" ? trackers.flatMap(({ sid }) => deadlines?.[sid] ?? []) : [],
-      ephemerals: znodes.filter(({ ephemeral_owner }) => ephemeral_owner === id).map(({ path }) => path),
+      ephemerals: znodes
+        .filter(({ ephemeral_owner }) => ephemeral_owner === id)
+        .map(({ path }) => path),
     };
   });
 }
 
-function stateOf(client: ClientFrame | null, timedOut: boolean, hasReplica: boolean): SessionRow["state"] {
+function stateOf(
+  client: ClientFrame | null,
+  timedOut: boolean,
+  hasReplica: boolean,
+): SessionRow["state"] {
   if (client?.expired_unaware || client?.state === "Expired") return "expired";
   if (timedOut) return client && hasReplica ? "expiring" : "expired";
   return client?.state === "Closed" && !hasReplica ? "closed" : "active";

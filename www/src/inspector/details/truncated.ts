@@ -18,14 +18,21 @@ export function truncatedAt(lab: Pick<LabApi, "marks" | "frameAt">, position: nu
   for (const { mark, position: step } of lab.marks) {
     const frame = mark === "truncated" && step <= position ? lab.frameAt(step) : undefined;
     if (!frame) continue;
-    const removed = cache.get(frame) ?? new Map(frame.servers.map(({ sid, log }) => [sid, removedEntries(lab, step, sid, log)]));
+    const removed =
+      cache.get(frame) ??
+      new Map(frame.servers.map(({ sid, log }) => [sid, removedEntries(lab, step, sid, log)]));
     cache.set(frame, removed);
     for (const [sid, entries] of removed) truncated.set(sid, entries);
   }
   return truncated;
 }
 
-function removedEntries(frames: Frames, position: number, sid: Sid, log: readonly LogEntry[]): LogEntry[] {
+function removedEntries(
+  frames: Frames,
+  position: number,
+  sid: Sid,
+  log: readonly LogEntry[],
+): LogEntry[] {
   const kept = new Set(log.map(({ zxid }) => formatZxid(zxid)));
   for (let step = position - 1; step >= Math.max(0, position - SEARCH_STEPS); step -= 1) {
     const earlier = frames.frameAt(step)?.servers.find((server) => server.sid === sid);

@@ -22,7 +22,13 @@ const EVENT_TYPES = ["NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChild
 const MAX_FIRED = 20;
 
 /** A change that fired watches. `position` is the step at which the first client was notified. */
-export type FiredWatch = { path: string; type: string; zxid: string | null; position: number; hosts: Host[] };
+export type FiredWatch = {
+  path: string;
+  type: string;
+  zxid: string | null;
+  position: number;
+  hosts: Host[];
+};
 
 /** Returns the most recent changes that fired watches, newest first. */
 export const firedWatchesAt = foldFrames<readonly FiredWatch[]>([], (before, frame) =>
@@ -34,8 +40,17 @@ export const firedWatchesAt = foldFrames<readonly FiredWatch[]>([], (before, fra
     // A change that a client missed while disconnected has no zxid, or the zxid -1.
     const reported = line["zxid"] as Zxid | null | undefined;
     const zxid = reported && reported.epoch !== 0xffff_ffff ? formatZxid(reported) : null;
-    const same = fired.find((other) => zxid !== null && other.zxid === zxid && other.path === path && other.type === type);
-    if (same) return fired.with(fired.indexOf(same), { ...same, hosts: [...new Set([...same.hosts, host])] });
-    return [{ path, type, zxid, position: frame.position, hosts: [host] }, ...fired].slice(0, MAX_FIRED);
+    const same = fired.find(
+      (other) => zxid !== null && other.zxid === zxid && other.path === path && other.type === type,
+    );
+    if (same)
+      return fired.with(fired.indexOf(same), {
+        ...same,
+        hosts: [...new Set([...same.hosts, host])],
+      });
+    return [{ path, type, zxid, position: frame.position, hosts: [host] }, ...fired].slice(
+      0,
+      MAX_FIRED,
+    );
   }, before),
 );

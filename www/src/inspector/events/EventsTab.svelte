@@ -43,8 +43,8 @@
   }
 
   function titleOf({ phase, epoch }: EventGroup): string {
-    const name = t(`inspector.phase.${phase}`);
-    return epoch ? `${name} · ${t("inspector.epoch", { epoch: String(epoch) })}` : name;
+    const name = t(`timeline.phase.${phase}`);
+    return epoch ? t("timeline.phase.withEpoch", { name, epoch: String(epoch) }) : name;
   }
 
   function summaryOf({ phase, leader, duration_us }: EventGroup): string {
@@ -88,7 +88,8 @@
     // Observers run after layout, so scrolling here does not force an extra one.
     const observer = new ResizeObserver((entries) => {
       const resized = entries.some(({ target }) => target === scroller);
-      if (following && (resized || scrolledTo !== current)) scroller.scrollTop = scroller.scrollHeight;
+      if (following && (resized || scrolledTo !== current))
+        scroller.scrollTop = scroller.scrollHeight;
       scrolledTo = current;
     });
     observer.observe(list);
@@ -102,7 +103,13 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from its buttons) -->
-<div class="events" role="group" aria-label={t("inspector.events.list")} {onkeydown} bind:this={list}>
+<div
+  class="events"
+  role="group"
+  aria-label={t("inspector.events.list")}
+  {onkeydown}
+  bind:this={list}
+>
   {#if record && moment}
     {#if groups.length > shown.length}
       <button type="button" class="inspector-link" tabindex="-1" onclick={() => (pages += 1)}>

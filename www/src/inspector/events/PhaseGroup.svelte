@@ -31,14 +31,24 @@
   const from = $derived(first);
   const to = $derived(last);
   const moments = $derived(
-    open ? record.moments(to, pages * STEPS + 1, heartbeats).filter(({ position }) => position >= from) : [],
+    open
+      ? record.moments(to, pages * STEPS + 1, heartbeats).filter(({ position }) => position >= from)
+      : [],
   );
-  const repeats = $derived(foldRepeats(moments.slice(-pages * STEPS).map((moment) => eventRow(record, moment))));
+  const repeats = $derived(
+    foldRepeats(moments.slice(-pages * STEPS).map((moment) => eventRow(record, moment))),
+  );
   const hasEarlier = $derived(moments.length > pages * STEPS || repeats.length > pages * ROWS);
 </script>
 
 <h2>
-  <button type="button" class="heading" tabindex="-1" aria-expanded={open} onclick={() => (toggled = !open)}>
+  <button
+    type="button"
+    class="heading"
+    tabindex="-1"
+    aria-expanded={open}
+    onclick={() => (toggled = !open)}
+  >
     <span>{title}</span>
     <small>{summary}</small>
   </button>
@@ -53,7 +63,13 @@
     {#each repeats.slice(-pages * ROWS) as { events, count } (events[0]?.position)}
       <li class:sequence={events.length > 1}>
         {#each events as { position, at_us, headline, details } (position)}
-          <button type="button" class="event" tabindex="-1" data-position={position} onclick={() => onseek(position)}>
+          <button
+            type="button"
+            class="event"
+            tabindex="-1"
+            data-position={position}
+            onclick={() => onseek(position)}
+          >
             <time>{formatSeconds(at_us).replace(/\s*s$/, "")}</time>
             <span>
               {headline}
@@ -63,7 +79,10 @@
           </button>
         {/each}
         {#if events.length > 1}
-          <p class="inspector-note"><b class="count">×{count}</b> {t("inspector.events.sequence", { count: events.length })}</p>
+          <p class="inspector-note">
+            <b class="count">×{count}</b>
+            {t("inspector.events.sequence", { count: events.length })}
+          </p>
         {/if}
       </li>
     {/each}

@@ -14,7 +14,10 @@ export type EventGroup = {
 };
 
 /** Returns the phases that have begun at the cursor. Nothing in the result reveals later steps. */
-export function groupsAt(phases: readonly PhaseSpan[], cursor: { position: number; at_us: number }): EventGroup[] {
+export function groupsAt(
+  phases: readonly PhaseSpan[],
+  cursor: { position: number; at_us: number },
+): EventGroup[] {
   const begun = phases.filter(({ from }) => from.position <= cursor.position);
   return begun.map(({ phase, leader, epoch, from }, index) => {
     const next = begun[index + 1]?.from;
@@ -38,7 +41,7 @@ const MAX_PERIOD = 16;
 /** Folds immediate repetitions of one event or of a sequence of events, which keeps their order. */
 export function foldRepeats<T extends { text: string }>(events: readonly T[]): Repeat<T>[] {
   const repeats: Repeat<T>[] = [];
-  for (let start = 0; start < events.length; ) {
+  for (let start = 0; start < events.length;) {
     let best = { period: 1, count: 1 };
     for (let period = 1; period <= MAX_PERIOD; period += 1) {
       let end = start + period;

@@ -33,7 +33,11 @@ export function eventRow(record: BranchRecord, moment: Moment): EventRow {
 function describe(scene: Scene, items: readonly Narration[]): Sentences {
   const headline = captionFor(scene, items).text;
   const all = items.length > 1 ? sentencesFor(scene, items).map(({ text }) => text) : [headline];
-  return { headline, details: all.filter((text) => text && text !== headline), text: all.join(" ") };
+  return {
+    headline,
+    details: all.filter((text) => text && text !== headline),
+    text: all.join(" "),
+  };
 }
 
 /** Returns the hosts and messages as they were at the step, so that its text never changes. */
@@ -41,6 +45,8 @@ function sceneAt(record: BranchRecord, position: number): Scene {
   return {
     servers: record.sids.flatMap((sid) => record.server(sid, position) ?? []),
     clients: record.clientHosts.flatMap((host) => record.client(host, position) ?? []),
-    flights: record.around(position).map(({ flight }) => ({ flight, progress: 0, held: false, cut: false, lost: false })),
+    flights: record
+      .around(position)
+      .map(({ flight }) => ({ flight, progress: 0, held: false, cut: false, lost: false })),
   };
 }

@@ -1,0 +1,72 @@
+// Playback waits for each caption, resumes after an action, and survives a reload.
+import { afterAll, beforeAll, expect, test } from "vitest";
+
+import { fastForward } from "./clock";
+import { type Lab, launch, waitFor } from "./harness";
+import { saved } from "./reader";
+
+let lab: Lab;
+beforeAll(async () => {
+  lab = await launch();
+});
+afterAll(() => lab.close());
+
+declare global {
+  interface Window {
+    /** Each caption, and how long it was shown in milliseconds of the fake clock. */
+    captions: { text: string; ms: number }[];
+  }
+}
+
+/** Runs in the page. */
+function recordCaptions(): void {
+  window.captions = [];
+  let text = "";
+  let since = 0;
+  const sample = (time: number): void => {
+    const current = document.querySelector(".narration .text")?.textContent?.trim() ?? "";
+    if (current !== text) {
+      if (text !== "") window.captions.push({ text, ms: time - since });
+      [text, since] = [current, time];
+    }
+    requestAnimationFrame(sample);
+  };
+  requestAnimationFrame(sample);
+}
+
+test("captions stay for their reading time, and an action resumes an idle run", async () => {
+  const { page, close } = await lab.open({ greeted: true });
+  await waitFor(page, () => window.zablab?.lab.playing);
+  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  await page.evaluate(() => window.zablab.lab.setSpeed(4));
+  const untilIdle = (): Promise<void> => fastForward(page, () => window.zablab.lab.resting);
+
+  // Space controls playback even on a selected server. It must not trigger one of its actions.
+  await page.locator("button[data-host=s3]").click();
+  for (let presses = 0; presses < 3; presses += 1) await page.keyboard.press("Space");
+  expect(await page.evaluate(() => window.zablab.lab.picture?.servers.every(({ up }) => up))).toBe(
+    true,
+  );
+  await untilIdle();
+
+  await page.evaluate(recordCaptions);
+  await page.getByRole("button", { name: "Crash", exact: true }).click();
+  await waitFor(page, () => window.zablab.lab.playing);
+  await untilIdle();
+  const roles = await page.evaluate(() =>
+    window.zablab.lab.picture?.servers.map(({ up }) => up?.role ?? "down"),
+  );
+  expect(roles).toEqual(["Following", "Leading", "down"]);
+
+  // Routine steps pass quickly. A decision stays for at least half of its reading time.
+  const captions = await page.evaluate(() => window.captions);
+  const decisions = captions.filter(({ text }) => /switches its vote|establish/.test(text));
+  expect(decisions.length).toBeGreaterThan(0);
+  for (const { text, ms } of decisions)
+    expect(ms, text).toBeGreaterThan((400 + 40 * text.length) / 2 / 4 - 101);
+
+  await saved(page);
+  await page.reload();
+  await waitFor(page, () => window.zablab?.lab.picture?.servers[2]?.up === null);
+  await close();
+}, 240_000);
