@@ -1,12 +1,11 @@
-// What leaves the page as a file, and what comes back.
+// Sharing and opening runs, a known bug from its list to its cause, and recovery after a simulator crash.
 import { readFile } from "node:fs/promises";
 
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { axeFindings, launch, waitFor } from "./harness";
-import type { Lab } from "./harness";
-import { opened, state, until } from "./reader";
+import { type Lab, launch } from "./harness";
+import { chooseScenario, opened, state, until } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -14,70 +13,89 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-/** Presses a button of the open dialog, and reads the file that the page hands out. */
-const saved = async (page: Page, what: string): Promise<{ name: string; bytes: Buffer }> => {
-  const [file] = await Promise.all([page.waitForEvent("download"), page.locator(`[data-save=${what}]`).click()]);
-  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
-};
+async function download(page: Page, name: string): Promise<Buffer> {
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
+  return readFile(await file.path());
+}
 
-/** Drags a file over the page and lets it go there, as the browser tells the page of it. */
-const drop = async (page: Page, name: string, content: Buffer | string): Promise<void> => {
-  await page.evaluate(({ name, bytes }) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
-    for (const type of ["dragover", "drop"]) {
-      document.querySelector(".board")?.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
-    }
-  }, { name, bytes: [...Buffer.from(content)] });
-};
+async function drop(page: Page, name: string, content: Buffer | string): Promise<void> {
+  await page.evaluate(
+    ({ name, bytes }) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
+      for (const type of ["dragover", "drop"]) {
+        document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+      }
+    },
+    { name, bytes: [...Buffer.from(content)] },
+  );
+}
 
-test("a moment leaves as a picture that stands alone, a text and a run, and the run comes back", async () => {
-  const { page, close } = await lab.open({ greeted: true, theme: "dark", language: "zh-CN" });
-  await page.locator("button[data-host=s1]").waitFor();
-  await page.evaluate(() => { window.zablab.lab.pause(); });
+test("a known bug is marked on every export, and its run comes back from a link or a file", async () => {
+  const { page, close } = await lab.open({ calm: true, greeted: true, theme: "dark" });
+  await chooseScenario(page, "Known bugs");
+  await page.getByRole("searchbox").fill("3911");
+  await page.getByRole("link", { name: "Watch" }).click();
+  const warning = page.getByRole("note", { name: "Injected bug" });
+  await warning.getByText("acknowledges NEWLEADER before").waitFor();
   await opened(page);
-  await page.evaluate(async () => { for (let n = 0; n < 12; n += 1) await window.zablab.lab.stepForward(); });
+  await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    while (lab.picture?.broken.length === 0) await lab.stepForward();
+  });
   const { position } = await state(page);
-  const sentence = (await page.locator(".narration span").innerText()).trim();
-  await page.locator(".top .share").click();
-  await waitFor(page, () => document.querySelector<HTMLInputElement>("#share-link")?.value);
 
-  const svg = (await saved(page, "svg")).bytes.toString();
-  // Nothing in it needs the page.
-  expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<style|<foreignObject/);
-  const drawn = await page.evaluate((text) => {
-    const { documentElement: root } = new DOMParser().parseFromString(text, "image/svg+xml");
-    const said = [...root.querySelectorAll("text")].map((one) => one.textContent ?? "");
-    const board = getComputedStyle(document.documentElement).getPropertyValue("--board").toLowerCase();
-    return { root: root.tagName, said, width: Number(root.getAttribute("width")), ground: root.querySelector("rect")?.getAttribute("fill") === board };
-  }, svg);
-  expect(drawn).toMatchObject({ root: "svg", ground: true });
-  expect(drawn.said).toEqual(expect.arrayContaining(["1", "2", "3"]));
-  expect(drawn.said.join("")).toContain(sentence.replaceAll(/\s+/g, " "));
+  await page.getByRole("button", { name: "Share" }).click();
+  const run = await download(page, "Run (.zlab)");
+  expect(run.toString("latin1", 0, 4)).toBe("ZLAB");
+  const svg = (await download(page, "SVG image")).toString();
+  expect(svg).toContain("INJECTED BUG (M02)");
+  expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<foreignObject/);
+  expect((await download(page, "Transcript")).toString()).toContain("INJECTED BUG (M02)");
+  expect((await download(page, "Script")).toString()).toContain("given bug M02");
+  await page.getByRole("dialog").getByRole("button", { name: "Space-time" }).click();
+  expect(await page.getByLabel("Embed code").inputValue()).toContain("view=diagram");
+  expect((await download(page, "PNG image")).toString("latin1", 1, 4)).toBe("PNG");
 
-  const png = await saved(page, "png");
-  expect([png.name, png.bytes.toString("latin1", 1, 4), png.bytes.readUInt32BE(16)]).toEqual(["moment.png", "PNG", 2 * drawn.width]);
-  const story = (await saved(page, "story")).bytes.toString().trimEnd().split("\n");
-  expect(story.at(-1)).toContain(sentence);
-  expect(story.length).toBeGreaterThan(10);
+  // A link to a violation opens the diagram. Mail programs may append punctuation.
+  await page.goto(`${await page.getByLabel("Link to this step").inputValue()}).`);
+  await page.getByRole("tabpanel", { name: "Space-time" }).waitFor();
+  await warning.getByRole("button").click();
+  await page.getByRole("group", { name: "Correct protocol" }).waitFor();
 
-  const run = await saved(page, "zlab");
-  expect([run.name, run.bytes.toString("latin1", 0, 4)]).toEqual(["run.zlab", "ZLAB"]);
-
-  // What is no run is told, and the present one stays.
   await drop(page, "notes.txt", "Buy milk.");
-  await page.locator(".problem", { hasText: "notes.txt" }).waitFor();
-  await drop(page, "half.zlab", run.bytes.subarray(0, 40));
-  await page.locator(".problem", { hasText: "half.zlab" }).waitFor();
+  await page.getByRole("alert").getByText("notes.txt").waitFor();
   expect((await state(page)).position).toBe(position);
-  expect(await axeFindings(page)).toEqual([]);
-  await drop(page, "two.txt", "zablab script 1\ngiven servers 5\nstart 1..4\nrun until any(s in 1..4: leads(s)) within 9s\n");
-  await until(page, "the script plays from its start", ({ servers, playing }) => servers.length === 5 && playing);
-  await page.locator(".problem").waitFor({ state: "detached" });
-  await page.locator(".top .open").click();
-  await page.locator("dialog [name=file]").setInputFiles({ name: "run.zlab", mimeType: "", buffer: run.bytes });
-  await page.locator("dialog").waitFor({ state: "detached" });
-  const back = await state(page);
-  expect([back.position, back.servers.length]).toEqual([position, 3]);
+  await drop(page, "five.txt", "zablab script 1\ngiven servers 5\nstart 1..4\n");
+  await until(page, "the script is open", ({ servers }) => servers.length === 5);
+  await warning.waitFor({ state: "detached" });
+
+  await chooseScenario(page, "Open");
+  const input = page.locator("input[type=file]");
+  await input.setInputFiles({ name: "half.zlab", mimeType: "", buffer: run.subarray(0, 40) });
+  await page.getByRole("dialog").getByText("half.zlab").waitFor();
+  await input.setInputFiles({ name: "run.zlab", mimeType: "", buffer: run });
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  expect((await state(page)).position).toBe(position);
+  await close();
+});
+
+test("after the simulator crashes, the run can be saved and continued", async () => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    for (let count = 0; count < 6; count += 1) await lab.stepForward();
+    lab.stepBack();
+    await lab.act("crash 1");
+  });
+  const before = await state(page);
+  // The worker sends this message after a panic.
+  await page.workers()[0]?.evaluate(() => self.postMessage({ is: "failed", message: "index out of bounds" }));
+  await page.getByRole("alert").getByText("index out of bounds").waitFor();
+  expect((await download(page, "Save the run")).toString("latin1", 0, 4)).toBe("ZLAB");
+  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Restart from here" }).click()]);
+  await opened(page);
+  expect(await state(page)).toEqual(before);
   await close();
 });

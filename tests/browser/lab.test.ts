@@ -1,11 +1,11 @@
-// The story that a first visit tells, as a reader lives it: an election, a late server, a write, a
-// crash, a step back, a branch. Asserted on the core's state; by mouse in one language, by keys
-// in the other.
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+// The frame of the lab: a first visit, new runs, panels, presentation mode and reloads.
+import type { Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { LANGUAGES, launch } from "./harness";
-import type { Lab } from "./harness";
-import { keys, mouse, pictureText, skim, state, until } from "./reader";
+import { fastForward } from "./clock";
+import { acting, holds, prepare, reach, SERVING } from "./core";
+import { framesAskedIn, type Lab, launch, waitFor } from "./harness";
+import { chooseScenario, opened, pictureText, saved, skim, state, until } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -13,92 +13,142 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-const readers = LANGUAGES.map((language, n) => {
-  const hands = n === 0 ? mouse : keys;
-  return { language, hands, by: hands.name };
+const button = (page: Page, name: string): Locator => page.getByRole("button", { name, exact: true });
+const tab = (page: Page, name: string): Locator => page.getByRole("tab", { name });
+
+/** The names of the visible controls, without the stage's pieces and the inspector's rows. */
+function controls(page: Page): Promise<string[]> {
+  return page
+    .locator("button, a[href], input, select, [role=slider], [role=separator][tabindex]")
+    .filter({ visible: true })
+    .evaluateAll((all) =>
+      all.filter((element) => !element.closest("[role=tabpanel]")).map((element) => element.ariaLabel ?? element.textContent),
+    );
+}
+
+test("a first visit explains the page, asks who will lead, and is idle when paused", async () => {
+  const { page, requests, close } = await lab.open();
+  const welcome = page.getByRole("region", { name: "Welcome" });
+  await welcome.getByText("compatible Rust implementation").waitFor();
+  expect(await welcome.getByRole("link", { name: "Take the course" }).getAttribute("href")).toBe("#/learn");
+  await waitFor(page, () => window.zablab.lab.playing);
+
+  await button(page, "Share").click();
+  await waitFor(page, () => window.zablab.lab.waitsFor("page"));
+  await page.getByRole("dialog").press("Escape");
+  await waitFor(page, () => window.zablab.lab.playing);
+
+  await skim(page);
+  await page.evaluate(() => window.zablab.lab.setSpeed(4));
+  await fastForward(page, () => window.zablab.lab.waitsFor("question"));
+  await welcome.getByText("Playback is paused").waitFor();
+  await welcome.getByRole("button", { name: "S1" }).click();
+  await until(page, "S3 leads", ({ servers }) => servers[2]?.role === "Leading");
+  await welcome.getByText("S3 was elected, not S1.").waitFor();
+  await welcome.getByText("higher server id").waitFor();
+  await welcome.getByRole("button", { name: "Crash the leader" }).click();
+  await welcome.getByText("S3 is down. Who leads next?").waitFor();
+  await page.keyboard.press("Home");
+  await welcome.getByText("Which server will become leader?").waitFor();
+
+  await welcome.getByRole("button", { name: /^Close/ }).click();
+  await opened(page);
+  await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
+  expect(requests.filter((url) => !url.startsWith(lab.url) && !/^(data|blob):/.test(url))).toEqual([]);
+
+  await page.goto(`${lab.url}?lang=en`);
+  await page.locator("[data-host=s1]").waitFor();
+  expect(await welcome.count()).toBe(0);
+  await close();
 });
 
-describe.concurrent.each(readers)("in $language, $by", ({ language, hands }) => {
-  test("an ensemble elects, admits, writes, loses its leader, and can be rewound", async (context) => {
-    const { page, close } = await lab.open({ language }, context);
-    await page.locator("button[data-host=s1]").waitFor();
+test("the frame has at most 20 controls, and its panels resize, fold and present", async () => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await prepare(page, ...SERVING);
+  await tab(page, "Events").waitFor();
+  await button(page, "Play").waitFor();
+  const atRest = await controls(page);
+  expect(atRest.length, atRest.join(", ")).toBeLessThanOrEqual(20);
 
-    // Servers 1 and 2 of 3 start with nothing in their logs: the larger number wins.
-    await hands.beginLate(page);
-    await hands.hurry(page);
-    await skim(page);
-    const elected = await until(page, "server 2 leads", ({ servers }) =>
-      servers.length === 3 && servers[1]?.role === "Leading" && servers[1].phase === "Broadcast"
-      && servers[0]?.phase === "Broadcast");
-    expect(elected.servers[0]).toMatchObject({ role: "Following", leader: 2, votes: 2 });
-    expect(elected.servers[2]).toBeNull();
+  await page.locator("[data-host=s2]").click();
+  expect(await tab(page, "Events").getAttribute("aria-selected")).toBe("true");
+  await page.keyboard.press("Escape");
 
-    // Server 3 has an even larger number, and takes nothing over.
-    await hands.start(page, 3);
-    await hands.play(page);
-    const joined = await until(page, "server 3 follows", ({ servers }) => servers[2]?.phase === "Broadcast");
-    expect(joined.servers.map((server) => [server?.role, server?.leader]))
-      .toEqual([["Following", 2], ["Leading", 2], ["Following", 2]]);
-    // Its client has found a server, and all that came of it has arrived.
-    await until(page, "the client is at rest", ({ clients, flights }) =>
-      clients[0] === 1 && flights.length === 0);
-    await hands.pause(page);
+  const panel = page.getByRole("complementary");
+  const width = async (): Promise<number | undefined> => (await panel.boundingBox())?.width;
+  await page.mouse.move(1114, 400);
+  await page.mouse.down();
+  await page.mouse.move(1014, 400);
+  await page.mouse.up();
+  expect(await width()).toBe(420);
+  await page.getByRole("separator", { name: "Panel width" }).press("ArrowRight");
+  expect(await width()).toBe(388);
+  await button(page, "Side panel").click();
+  await panel.waitFor({ state: "detached" });
+  await page.keyboard.press("k");
+  await page.getByRole("tabpanel", { name: "Checks" }).waitFor();
+  expect(await width()).toBe(388);
 
-    // A write through a follower, message by message.
-    await hands.write(page, "/first");
-    // Where the run rested, the act has made it go on already, however far: the write is read again
-    // from its beginning.
-    await hands.play(page);
-    await until(page, "the write is done", ({ results }) => results.includes("create OK"));
-    await hands.pause(page);
-    for (let step = 0; step < 400; step += 1) {
-      const { flights, results } = await state(page);
-      if (!results.includes("create OK") && flights.some(({ kind }) => kind === "create")) break;
-      await hands.back(page);
-      await page.waitForTimeout(30);
-    }
-    const seen: string[] = [];
-    for (let step = 0; step < 80; step += 1) {
-      const { flights, results } = await state(page);
-      for (const { kind } of flights) if (seen.at(-1) !== kind && !seen.includes(kind)) seen.push(kind);
-      if (results.includes("create OK")) break;
-      await hands.forward(page);
-      await page.waitForTimeout(30);
-    }
-    expect((await state(page)).results).toContain("create OK");
-    expect(seen.filter((kind) => ["create", "REQUEST", "PROPOSAL", "ACK", "COMMIT", "reply"].includes(kind)))
-      .toEqual(["create", "REQUEST", "PROPOSAL", "ACK", "COMMIT", "reply"]);
+  for (const [key, view] of [["s", "Space-time"], ["D", "Data"], ["D", "Servers"]] as const) {
+    await page.keyboard.press(key);
+    await page.getByRole("tabpanel", { name: view }).waitFor();
+  }
+  await page.keyboard.press("R");
+  await page.getByRole("status").filter({ hasText: /LEADING/i }).waitFor({ state: "attached" });
 
-    // The leader dies; the rest elects another.
-    await hands.crash(page, 2);
-    await hands.play(page);
-    const again = await until(page, "another leads", ({ servers }) =>
-      servers[1] === null && servers[2]?.role === "Leading" && servers[2].phase === "Broadcast"
-      && servers[0]?.phase === "Broadcast");
-    expect(again.servers[0]).toMatchObject({ role: "Following", leader: 3 });
-    await hands.pause(page);
+  const rem = (): Promise<string> => page.evaluate(() => getComputedStyle(document.documentElement).fontSize);
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  expect(await rem()).toBe("19.2px");
+  await button(page, "Present").click();
+  expect(await rem()).toBe("25.6px");
+  expect((await controls(page)).length).toBeLessThanOrEqual(5);
+  await page.keyboard.press("Escape");
+  await button(page, "Settings").click();
+  await button(page, "Larger").click();
+  expect(await rem()).toBe("24px");
+  await button(page, "简体中文").click();
+  await page.getByRole("link", { name: "课程" }).waitFor();
+  await close();
+});
 
-    // A step back and forth: the same picture, to the last fact and to every path that is drawn.
-    // (Not to the pixel: what is painted again in part is smoothed otherwise than as a whole. Not to the
-    // letter: attributes stand in the order in which they were set.)
-    const drawn = (): Promise<string[]> => page.locator(".board *").evaluateAll((all) =>
-      all.map((one) => [one.tagName, ...[...one.attributes].map(({ name, value }) => `${name}=${value}`).sort()].join(" ")));
-    await hands.back(page);
-    const before = { text: await pictureText(page), drawn: await drawn() };
-    await hands.back(page);
-    expect(await pictureText(page)).not.toBe(before.text);
-    await hands.forward(page);
-    expect(await pictureText(page)).toBe(before.text);
-    expect(await drawn()).toEqual(before.drawn);
+test("a new run starts running, branches, and survives another run and a reload", async () => {
+  const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab/z1.nothing" });
+  await page.getByRole("alert").getByText("incomplete or damaged").waitFor();
+  await opened(page);
 
-    // An act in the past begins a branch, and the branch that was keeps its end.
-    const here = await state(page);
-    for (let n = 0; n < 4; n += 1) await hands.back(page);
-    await hands.crash(page, 1);
-    const forked = await until(page, "a branch begins", ({ branch }) => branch !== here.branch);
-    expect(forked.branches).toBe(here.branches + 1);
-    expect(forked.servers[0]).toBeNull();
+  await chooseScenario(page, "New run");
+  await page.getByRole("combobox", { name: "Servers" }).selectOption("5");
+  await page.getByLabel("already running").check();
+  await button(page, "Start").click();
+  await until(page, "C1 is connected", ({ servers, clients }) => servers.length === 5 && clients[0] === 1);
+  await opened(page);
 
-    await close();
-  }, 240_000);
+  await page.locator("[data-host=s5]").click();
+  await acting(page, () => page.locator("[data-action=crash]").click());
+  await reach(page, "leads(4)");
+  const before = await pictureText(page);
+  await button(page, "Step forward").click();
+  await expect.poll(() => pictureText(page)).not.toBe(before);
+  await button(page, "Step back").click();
+  expect(await pictureText(page)).toBe(before);
+  await button(page, "Step back").click();
+  await acting(page, () => page.keyboard.type("1x"));
+  const branched = await state(page);
+  expect(branched).toMatchObject({ branches: 2, branch: 1 });
+
+  await saved(page);
+  await page.reload();
+  await opened(page);
+  expect(await state(page)).toEqual(branched);
+
+  await chooseScenario(page, "One write");
+  await button(page, "Scenario: One write").waitFor();
+  await holds(page, "serving(1)");
+  await saved(page);
+  await page.reload();
+  await opened(page);
+  await chooseScenario(page, "previous run");
+  await expect.poll(() => state(page)).toEqual(branched);
+  await close();
 });

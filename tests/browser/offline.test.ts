@@ -1,4 +1,4 @@
-// The page without a network: after one visit it is all there, and a new version comes whole or not at all.
+// The page works offline after one visit, and updates to a new version atomically.
 import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,13 +7,14 @@ import { pathToFileURL } from "node:url";
 import type { BrowserContext, Page } from "playwright-core";
 import { expect, test } from "vitest";
 
+import { runFor } from "./clock";
 import { DIST, launch, waitFor } from "./harness";
 import { opened } from "./reader";
 import { serve } from "./server";
 
 const PATH = "/courses/zab/";
 
-/** Another version of the page: a style sheet has changed, and so has its name. */
+/** Simulates a new version by changing and renaming the style sheet. */
 const change = async (folder: string): Promise<void> => {
   const assets = join(folder, "assets");
   const old = (await readdir(assets)).find((name) => name.endsWith(".css")) ?? "";
@@ -28,8 +29,8 @@ const change = async (folder: string): Promise<void> => {
 const versionOf = (page: Page): Promise<string> =>
   page.evaluate(() => getComputedStyle(document.body).getPropertyValue("--version").trim());
 
-/** How many versions the browser keeps. */
-const kept = (page: Page): Promise<number> => page.evaluate(async () => (await caches.keys()).length);
+/** The number of cached versions. */
+const cachedVersions = (page: Page): Promise<number> => page.evaluate(async () => (await caches.keys()).length);
 
 const visit = async (context: BrowserContext, url: string): Promise<Page> => {
   const page = await context.newPage();
@@ -38,7 +39,7 @@ const visit = async (context: BrowserContext, url: string): Promise<Page> => {
   return page;
 };
 
-test("it works without a network after one visit, and takes a new version whole", async () => {
+test("the page works offline after one visit, and updates atomically", async () => {
   const folder = await mkdtemp(join(tmpdir(), "zablab-page-"));
   await cp(DIST, folder, { recursive: true });
   const lab = await launch(PATH, folder);
@@ -47,20 +48,20 @@ test("it works without a network after one visit, and takes a new version whole"
     const { page } = await lab.open({ keeps: true, greeted: true, calm: true });
     const context = page.context();
     await opened(page);
+    await runFor(page, 3000);
     await waitFor(page, () => navigator.serviceWorker.controller);
 
     await lab.stop();
-    // What this visit has not needed yet, and then everything anew.
-    await page.locator(".top .help").click();
+    // First a part that has not been loaded yet, then the whole page.
+    await page.getByRole("button", { name: "Share" }).click();
     await page.locator("dialog[open]").waitFor();
     await page.close();
-    const alone = await visit(context, `${lab.url}?lang=zh-CN`);
-    await alone.locator(".top .share").click();
-    await waitFor(alone, () => document.querySelector<HTMLInputElement>("#share-link")?.value);
-    const [picture] = await Promise.all([alone.waitForEvent("download"), alone.locator("[data-save=png]").click()]);
-    expect(picture.suggestedFilename()).toBe("moment.png");
+    const offline = await visit(context, `${lab.url}?lang=zh-CN`);
+    await offline.getByRole("button", { name: "分享" }).click();
+    const [picture] = await Promise.all([offline.waitForEvent("download"), offline.getByRole("button", { name: "PNG" }).click()]);
+    expect(picture.suggestedFilename()).toBe("servers.png");
 
-    // Opened as a file it says what to do, in both languages.
+    // Under file://, the page explains what to do in both languages.
     const file = await context.newPage();
     await file.goto(pathToFileURL(join(folder, "index.html")).href);
     for (const part of ["font > pre", "[lang=zh-CN] > pre"]) expect(await file.locator(part).isVisible()).toBe(true);
@@ -69,21 +70,21 @@ test("it works without a network after one visit, and takes a new version whole"
     await change(folder);
     const again = await serve(folder, PATH, port);
     const fresh = await visit(context, lab.url);
-    expect([await versionOf(alone), await versionOf(fresh)]).toEqual(["", "new"]);
-    // The old one is kept as long as somebody uses it.
+    expect([await versionOf(offline), await versionOf(fresh)]).toEqual(["", "new"]);
+    // The old version stays cached while a window uses it.
     const waits = () => fresh.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state);
     await expect.poll(waits).toBe("installed");
-    expect(await kept(fresh)).toBe(2);
-    await alone.close();
+    expect(await cachedVersions(fresh)).toBe(2);
+    await offline.close();
     await fresh.close();
     await again.close();
-    // A window that opens before the browser has seen the others go keeps the old one in use.
+    // A window that opens before the browser notices the closed ones keeps the old version in use.
     await expect.poll(async () => {
       const later = await visit(context, lab.url);
-      const found = [await kept(later), await versionOf(later)];
+      const found = [await cachedVersions(later), await versionOf(later)];
       await later.close();
       return found;
-    }, { interval: 2000, timeout: 90_000 }).toEqual([1, "new"]);
+    }, { interval: 500, timeout: 90_000 }).toEqual([1, "new"]);
     await context.close();
   } finally {
     await lab.close();

@@ -1,12 +1,11 @@
-// Every route in both themes, both languages and three widths, and with longer texts: axe finds nothing, and nothing is cut off.
-// That takes minutes, and is done with `WHOLE=1`. Without it each route has one reader, and each kind of reader some route.
+// Visits the routes, menus and dialogs: axe finds nothing, nothing is cut off, and no message key is visible.
+// By default, each variant visits a quarter of the screens. With `WHOLE=1`, all combinations are checked.
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { axeFindings, LANGUAGES, launch, picture, sideways, SIZES, THEMES } from "./harness";
-import type { Lab, Size } from "./harness";
+import { axeFindings, type Lab, LANGUAGES, launch, picture, sideways, SIZES, THEMES } from "./harness";
 import { clipped, speakLonger } from "./longer";
-import { opened } from "./reader";
+import { chooseScenario, opened } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -15,68 +14,90 @@ beforeAll(async () => {
 afterAll(() => lab.close());
 
 const WHOLE = Boolean(process.env["WHOLE"]);
-const MAY_SCROLL = ".faults, .lanes, .tabs, .inspector .region";
+const WINDOWS = { ...SIZES, small: { width: 800, height: 600 } };
+const MAY_SCROLL = "[role=region], [data-scroller]";
 
-type Width = keyof typeof SIZES;
-const WIDTHS = Object.keys(SIZES) as Width[];
-const FRAMES = { desktop: { width: 800, height: 450 }, tablet: { width: 560, height: 520 }, phone: { width: 320, height: 300 } };
+/** `ready` matches once the screen is complete. With `only`, axe checks just that element. */
+type Screen = { open: (page: Page) => Promise<unknown>; ready: string; only?: boolean };
 
-/** To the first commit, or to what breaks before it. */
-const goOn = async (page: Page): Promise<void> => {
-  await opened(page);
+const route = (hash: string, ready: string): Screen => ({
+  open: (page) => page.evaluate((hash) => (window.location.hash = hash), hash),
+  ready,
+});
+const dialog = (open: Screen["open"], ready = "dialog"): Screen => ({ open, ready, only: true });
+
+async function openViolation(page: Page): Promise<void> {
+  await page.evaluate(() => (window.location.hash = "#/bug/M02"));
+  await page.getByRole("note").waitFor();
   await page.evaluate(async () => {
     const { lab } = window.zablab;
-    while (!lab.marks.some(({ mark }) => mark === "committed" || mark === "broken")) await lab.stepForward();
+    while (lab.picture?.broken.length === 0) await lab.stepForward();
   });
-};
-const click = (...all: string[]) => async (page: Page): Promise<void> => {
-  await goOn(page);
-  for (const one of all) await page.locator(one).click();
-};
-const byLink = async (page: Page): Promise<void> => {
-  await goOn(page);
-  await page.evaluate(async () => { window.location.hash = (await window.zablab.lab.exportAs("zlab"))?.text ?? ""; });
-  await page.locator(".lane.left").waitFor({ state: "attached" });
+}
+
+const SCREENS: Record<string, Screen> = {
+  scenarios: dialog((page) => page.locator("header [aria-haspopup=menu]").click(), "[role=menu]"),
+  settings: dialog((page) => page.locator("header [aria-haspopup=dialog]").click(), "[role=dialog]"),
+  new: dialog((page) => chooseScenario(page, /^(New|新建)/)),
+  open: dialog((page) => chooseScenario(page, /^(Open|打开)/)),
+  bugs: dialog((page) => chooseScenario(page, /^(Known|已知)/)),
+  share: dialog((page) => page.keyboard.press("y")),
+  help: dialog((page) => page.keyboard.press("?")),
+  violation: { open: openViolation, ready: "main [role=alert]" },
+  comparison: {
+    open: (page) => openViolation(page).then(() => page.getByRole("note").getByRole("button").click()),
+    ready: "[data-scroller] [data-message]",
+  },
+  presentation: { open: (page) => page.keyboard.press("P"), ready: "html[data-present]" },
+  lesson: route("#/lesson/el-1", "[data-part] button"),
+  practice: route("#/lesson/zb-3/practice/1", "[data-answer]"),
+  legend: route("#/pieces", "main h2:visible"),
+  answers: route("#/learn/answers", "textarea"),
+  course: route("#/learn", "a[href='#/lesson/el-1']"),
 };
 
-/** `shows`: what is there when it is complete. */
-const ROUTES: { name: string; route: string; go?: (page: Page) => Promise<void>; shows: string; sizes?: Record<Width, Size> }[] = [
-  { name: "lab", route: "#/lab", go: goOn, shows: ".time" },
-  { name: "link", route: "#/bug/M02", go: byLink, shows: ".board [role=alert]" },
-  { name: "embed", route: "?embed#/bug/M02", go: goOn, shows: "[role=alert]", sizes: FRAMES },
-  { name: "two-runs", route: "#/bug/M02", go: click("[data-twin]"), shows: ".difference" },
-  { name: "diagram", route: "#/lab", go: click(".lane.diagram"), shows: ".strip" },
-  { name: "lesson", route: "#/lesson/el-1", shows: ".lesson [data-on]" },
-  { name: "embed-lesson", route: "?embed&lesson=el-1&step=3", shows: "[data-answer]", sizes: FRAMES },
-  { name: "bugs", route: "#/lab", go: click(".top .new", "[data-door=bugs]"), shows: "[data-bug]" },
-  { name: "pieces", route: "#/pieces", shows: ".entry" },
-  { name: "practice", route: "#/lesson/zb-3/practice/1", shows: "[data-answer]" },
-  { name: "answers", route: "#/learn/answers", shows: "textarea" },
-  { name: "course", route: "#/learn", shows: ".map" },
-];
+const VARIANTS = WHOLE
+  ? Object.keys(WINDOWS).flatMap((size) =>
+      [...LANGUAGES, "longer"].flatMap((language) => THEMES.map((theme) => ({ size, language, theme }))),
+    )
+  : ([
+      { size: "desktop", language: "en", theme: "dark" },
+      { size: "small", language: "en", theme: "light" },
+      { size: "tablet", language: "longer", theme: "light" },
+      { size: "phone", language: "zh-CN", theme: "light" },
+    ] as const);
 
-const CASES = ROUTES.flatMap((route, index) => WIDTHS.flatMap((width) => [...LANGUAGES, "longer" as const].flatMap((language) => {
-  const isTurn = language === "longer" ? width === "phone" && index % 3 === 2 : width === WIDTHS[index % 3] && language === LANGUAGES[index % 2];
-  const themes = THEMES.filter((_, at) => WHOLE || at === Math.floor(index / 2) % 2);
-  return WHOLE || isTurn ? [{ ...route, width, language, themes }] : [];
-})));
+async function defects(page: Page, within?: string): Promise<string[]> {
+  const keys = (await page.locator("body").innerText()).match(/^[a-z]+(\.[a-zA-Z]{4,})+$/gm) ?? [];
+  const findings = await axeFindings(page, within ? { within } : {});
+  return [...keys, ...(await sideways(page, MAY_SCROLL)), ...(await clipped(page)), ...findings];
+}
 
-test.each(CASES)("$name on a $width in $language", async ({ name, route, go, shows, sizes = SIZES, width, language, themes }) => {
-  const speaks = language === "longer" ? { prepare: speakLonger } : { language };
-  const { page, close } = await lab.open({ route, size: sizes[width], calm: true, greeted: true, ...speaks });
-  await go?.(page);
-  await page.locator(shows).first().waitFor();
-  const wrong = [...await sideways(page, MAY_SCROLL), ...await clipped(page)];
-  if (language === "longer") {
-    expect(await page.locator("body").innerText()).toContain("ëñ");
-    await picture(page, `route-${name}-${width}-longer`);
-  } else {
-    for (const theme of themes) {
-      await page.emulateMedia({ colorScheme: theme });
-      wrong.push(...(await axeFindings(page)).map((one) => `${theme}: ${one}`));
-      await picture(page, `route-${name}-${width}-${language}-${theme}`);
+test.each(VARIANTS.map((variant, index) => ({ ...variant, index })))(
+  "$size, $language, $theme",
+  async ({ size, language, theme, index }) => {
+    const { page, close } = await lab.open({
+      size: WINDOWS[size as keyof typeof WINDOWS],
+      theme,
+      calm: true,
+      ...(language === "longer" ? { prepare: speakLonger } : { language: language === "en" ? "en" : "zh-CN" }),
+    });
+    await opened(page);
+    await page.getByRole("slider").waitFor();
+    if (language === "longer") expect(await page.locator("body").innerText()).toContain("ëñ");
+    const found = await defects(page);
+    await picture(page, `welcome-${size}-${language}-${theme}`);
+
+    const screens = Object.entries(SCREENS).filter((_, at) => WHOLE || at % VARIANTS.length === index);
+    for (const [name, { open, ready, only }] of screens) {
+      await open(page);
+      await page.locator(ready).first().waitFor();
+      found.push(...(await defects(page, only ? ready : undefined)).map((defect) => `${name}: ${defect}`));
+      await picture(page, `${name}-${size}-${language}-${theme}`);
+      await page.keyboard.press("Escape");
+      if (only) await page.locator(ready).waitFor({ state: "detached" });
     }
-  }
-  expect(wrong.join("\n")).toBe("");
-  await close();
-});
+    expect(found.join("\n")).toBe("");
+    await close();
+  },
+);

@@ -48,6 +48,7 @@
   onDestroy(() => lab.dispose());
 
   const workspace = new Workspace(untrack(() => settings));
+  if (!isNewVisit) workspace.restore();
   const launcher = new Launcher(lab, !isNewVisit);
 
   let board = $state<Board>();
@@ -106,7 +107,7 @@
       if (link !== null) {
         welcome = false;
         workspace.dialog = null;
-        workspace.show("servers");
+        if (lab.picture) workspace.show("servers");
       }
       void launcher.visit(link);
     });
@@ -149,7 +150,7 @@
   });
 </script>
 
-<svelte:window onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)} />
+<svelte:window onpagehide={() => workspace.save()} onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)} />
 
 <div class="lab" class:presenting={workspace.presenting}>
   {#if !workspace.presenting}

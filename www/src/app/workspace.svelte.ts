@@ -2,9 +2,11 @@
 import type { DiagramMode } from "../diagram/mode";
 import type { Settings } from "../ui/settings.svelte";
 import { viewport } from "../ui/viewport.svelte";
-import { isTab, type Show, type StageView, type Tab } from "../ui/views";
+import { isTab, type Show, STAGE_VIEWS, type StageView, type Tab } from "../ui/views";
 
 export type DialogName = "new" | "open" | "bugs" | "share" | "help";
+
+const STORAGE_KEY = "zablab.workspace";
 
 export class Workspace {
   view = $state<StageView>("servers");
@@ -21,6 +23,25 @@ export class Workspace {
 
   constructor(settings: Settings) {
     this.#settings = settings;
+  }
+
+  /** Saves the view and the tab for a reload. */
+  save(): void {
+    try {
+      window.sessionStorage.setItem(STORAGE_KEY, `${this.view} ${this.tab}`);
+    } catch {
+      // Without storage, a reload shows the default view.
+    }
+  }
+
+  restore(): void {
+    try {
+      const saved = window.sessionStorage.getItem(STORAGE_KEY)?.split(" ") ?? [];
+      this.view = STAGE_VIEWS.find((view) => saved.includes(view)) ?? this.view;
+      this.tab = saved.find(isTab) ?? this.tab;
+    } catch {
+      // Without storage, nothing was saved.
+    }
   }
 
   /** True if the inspector has a column of its own. */
