@@ -14,12 +14,14 @@ use zablab_core::wire::election::{PeerState, Vote};
 use crate::ids::Host;
 use crate::invariants::Invariant;
 use crate::lab::frames::{
-    CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, FaultsFrame, Frame, LearnerFrame,
-    LinkDirection, LogEntry, LogEntryState, MembersFrame, MessageCategory, MessageEnd,
-    MessageFrame, MessageId, MessageOutcome, Narration, NarrationArg, NarrationItem, PacketField,
-    PaxosFrame, PaxosState, QuorumKind, QuorumProgress, QuorumReached, QuorumSlot, QuorumSlotState,
-    ServerFrame, ServerState, SessionFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame,
-    TreeFrame, ViolationFrame, ViolationMessage, WatchFrame, WatchType, ZnodeFrame, ZnodeKind,
+    AclEntry, CallFrame, ClaimFrame, ClientFrame, ClientState, CommittedTreeFrame, DeposedFrame,
+    DiskFrame, EnsembleFrame, EnsemblePhase, FaultsFrame, Frame, LearnerFrame, LinkDirection,
+    LogEntry, LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
+    MessageOutcome, Narration, NarrationArg, NarrationItem, PacketField, PaxosFrame, PaxosState,
+    QuorumKind, QuorumProgress, QuorumReached, QuorumSlot, QuorumSlotState, ServerFrame,
+    ServerState, SessionFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, TreeFrame,
+    ViolationFrame, ViolationMessage, VoteComparison, VoteDecision, VoteField, WatchFrame,
+    WatchType, ZnodeFrame, ZnodeKind,
 };
 use crate::lab::messages::{
     BranchView, DoneForm, ExportFormat, Parent, Problem, ProblemKind, Request, ServerShort, Short,
@@ -63,6 +65,14 @@ pub fn types() -> String {
     file.add::<PeerState>();
     file.add::<Vote>();
     file.add::<Frame>();
+    file.add::<EnsembleFrame>();
+    file.add::<EnsemblePhase>();
+    file.add::<DeposedFrame>();
+    file.add::<VoteField>();
+    file.add::<VoteComparison>();
+    file.add::<VoteDecision>();
+    file.add::<CommittedTreeFrame>();
+    file.add::<AclEntry>();
     file.add::<TimelineMark>();
     file.add::<FaultsFrame>();
     file.add::<LinkDirection>();

@@ -4,6 +4,7 @@
 //! rewinding and search. A [`crate::scheduler::Scheduler`] chooses the next step, not the world.
 
 mod clients;
+mod committed;
 mod datagrams;
 mod fault_schedule;
 mod frozen;
@@ -37,6 +38,7 @@ use crate::node::Node;
 use crate::sim_config::SimConfig;
 use crate::step::Step;
 use crate::trace::{EventKind, TraceEvent};
+use committed::CommittedState;
 
 /// The complete state of a simulation at one instant.
 #[derive(Clone, Debug)]
@@ -50,6 +52,7 @@ pub struct World {
     event_queue: EventQueue,
     fault_schedule: fault_schedule::FaultSchedule,
     checker: Checker,
+    committed: CommittedState,
     /// The last time at which a fault or delay disrupted the ensemble.
     last_disruption: MonoTime,
     /// The last time at which a step was overdue.
@@ -104,6 +107,7 @@ impl World {
                 .with_election(config.timing.election)
                 .with_sync_quorum(config.timing.sync_quorum)
                 .with_acceptors(config.acceptors()),
+            committed: CommittedState::new(&config),
             last_disruption: MonoTime(0),
             last_overdue: MonoTime(0),
             next_disruption_check: MonoTime(0),
@@ -228,6 +232,11 @@ impl World {
     /// Returns the invariant checker, which also tracks the committed order.
     pub fn checker(&self) -> &Checker {
         &self.checker
+    }
+
+    /// Returns the committed state of the ensemble.
+    pub(crate) fn committed(&self) -> &CommittedState {
+        &self.committed
     }
 
     /// Returns the trace events that have not been taken yet.
@@ -579,6 +588,7 @@ impl World {
     }
 
     fn record(&mut self, host: Option<Host>, what: EventKind) {
+        self.committed.on_event(host, &what);
         let event = TraceEvent { seq: self.next_event, at: self.now, host, what };
         self.next_event += 1;
         self.events.push(event);

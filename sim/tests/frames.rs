@@ -154,6 +154,7 @@ impl AccumulatedState {
         }
         last.cuts = frame.cuts.clone().or(last.cuts.take());
         last.held = frame.held.clone().or(last.held.take());
+        last.ensemble = frame.ensemble.clone().or(last.ensemble.take());
         last.broken.extend(frame.broken.clone());
     }
 
@@ -163,6 +164,7 @@ impl AccumulatedState {
         let last = self.last.as_ref().expect("at least one frame");
         assert_eq!(last.servers, fresh.servers);
         assert_eq!(last.clients, fresh.clients);
+        assert_eq!(last.ensemble, fresh.ensemble);
         assert_eq!((&last.cuts, &last.held), (&fresh.cuts, &fresh.held));
         let mut stored = BTreeMap::new();
         store(&mut stored, &fresh);

@@ -102,6 +102,18 @@ impl DataTree {
         self.nodes.iter_from("").map(|(key, node)| (key, &node.znode))
     }
 
+    /// Returns the znodes that differ from those of `before`, parents before children, with `None`
+    /// for deleted ones. If `before` is an earlier clone, the unchanged znodes are mostly skipped.
+    pub fn changes_since<'a>(
+        &'a self,
+        before: &'a DataTree,
+    ) -> impl Iterator<Item = (PathKey<'a>, Option<&'a Znode>)> {
+        self.nodes.unshared_keys(&before.nodes).into_iter().filter_map(move |key| {
+            let [now, old] = [self, before].map(|tree| tree.nodes.get(key).map(|node| &node.znode));
+            (now != old).then_some((key, now))
+        })
+    }
+
     /// Returns the number of znodes, counting the root once.
     pub fn node_count(&self) -> u64 {
         self.nodes.len() as u64
@@ -452,6 +464,28 @@ mod tests {
         assert!(tree.children("/").eq(["zookeeper"]));
         assert!(tree.children("/zookeeper").eq(["config", "quota"]));
         assert_eq!(tree.get(path::QUOTA).expect("built-in znode exists").data, Some(Bytes::new()));
+    }
+
+    #[test]
+    fn changes_since_lists_added_changed_and_removed_znodes() {
+        let mut before = DataTree::initial();
+        for number in 0..500 {
+            load(&mut before, &format!("/n{number}"), built_in(AclKey::OPEN))
+                .expect("has a parent");
+        }
+        let mut now = before.clone();
+        assert_eq!(now.changes_since(&before).count(), 0);
+        for path in ["/n250x", "/n7/child"] {
+            load(&mut now, path, built_in(AclKey::OPEN)).expect("has a parent");
+        }
+        let changes = |tree: &DataTree, since: &DataTree| -> Vec<String> {
+            let sign = |znode: Option<&Znode>| if znode.is_some() { '+' } else { '-' };
+            let all = tree.changes_since(since);
+            all.map(|(key, znode)| format!("{}{}", sign(znode), key.to_path())).collect()
+        };
+        assert_eq!(changes(&now, &before), ["+", "+/n250x", "+/n7", "+/n7/child"]);
+        assert_eq!(changes(&before, &now), ["+", "-/n250x", "+/n7", "-/n7/child"]);
+        assert_eq!(changes(&now, &DataTree::empty()).len(), 506);
     }
 
     #[test]

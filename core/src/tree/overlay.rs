@@ -4,6 +4,7 @@
 //! transactions. It references the base only while in use, because holding shared pages would force
 //! a copy on every write to them.
 
+use alloc::vec::Vec;
 use core::cmp::Ordering;
 use core::iter;
 
@@ -110,6 +111,12 @@ impl<V: Clone> Overlay<V> {
             }
             base.next()
         })
+    }
+
+    /// Returns, in order, a superset of the keys whose entries differ between the two maps.
+    pub(super) fn unshared_keys<'a>(&'a self, other: &'a Self) -> Vec<PathKey<'a>> {
+        assert!(self.changes.len() + other.changes.len() == 0, "overlays cannot be compared");
+        self.base.unshared_keys(&other.base)
     }
 
     /// Returns the overlay's slot for `key`, copying the value from the base on first use.

@@ -123,7 +123,39 @@ impl<K, V> PageMap<K, V> {
             }
         }
     }
+
+    /// Calls `visit` in key order with both maps' values for every key that may differ. Pages that
+    /// the maps share are skipped, so comparing a map with an earlier clone is cheap.
+    pub(super) fn visit_unshared<'a>(&'a self, other: &'a Self, visit: &mut Visitor<'_, 'a, K, V>)
+    where
+        K: Ord,
+    {
+        if self.root.as_ref().map(Arc::as_ptr) == other.root.as_ref().map(Arc::as_ptr) {
+            return;
+        }
+        let (mut ours, mut theirs) = (self.iter(), other.iter());
+        let (mut our, mut their) = (ours.next(), theirs.next());
+        loop {
+            let (key, order) = match (our, their) {
+                (None, None) => return,
+                (Some((key, _)), None) => (key, Ordering::Less),
+                (None, Some((key, _))) => (key, Ordering::Greater),
+                (Some((a, _)), Some((b, _))) if core::ptr::eq(a, b) => {
+                    (ours.leaf, theirs.leaf) = ([].iter(), [].iter());
+                    (our, their) = (ours.next(), theirs.next());
+                    continue;
+                }
+                (Some((a, _)), Some((b, _))) => (a.min(b), a.cmp(b)),
+            };
+            let left = if order.is_le() { mem::replace(&mut our, ours.next()) } else { None };
+            let right = if order.is_ge() { mem::replace(&mut their, theirs.next()) } else { None };
+            visit(key, left.map(|(_, value)| value), right.map(|(_, value)| value));
+        }
+    }
 }
+
+/// A callback that receives a key and its value in each of two maps.
+type Visitor<'f, 'a, K, V> = dyn FnMut(&'a K, Option<&'a V>, Option<&'a V>) + 'f;
 
 impl<K: Clone, V: Clone> PageMap<K, V> {
     /// Returns a mutable reference to the value for `key`, copying any shared pages on its path.

@@ -3,6 +3,8 @@
 //! Siblings are adjacent and share one copy of their parent's path, and every parent precedes its
 //! children. Cloning is cheap.
 
+use alloc::vec::Vec;
+
 use super::name::{Name, NameRef};
 use super::page_map::PageMap;
 use super::path;
@@ -85,6 +87,21 @@ impl<V: Clone> PathMap<V> {
         }
         self.len -= 1;
         Some(removed)
+    }
+
+    /// Returns, in order, a superset of the keys whose entries differ between the two maps.
+    pub(super) fn unshared_keys<'a>(&'a self, other: &'a Self) -> Vec<PathKey<'a>> {
+        let mut keys = Vec::new();
+        self.by_parent.visit_unshared(&other.by_parent, &mut |parent, ours, theirs| {
+            let mut add = |name: &'a Name| keys.push(PathKey { parent, name: name.as_str() });
+            match (ours, theirs) {
+                (Some(ours), Some(theirs)) => {
+                    ours.visit_unshared(theirs, &mut |name, _, _| add(name));
+                }
+                _ => ours.or(theirs).into_iter().flat_map(PageMap::iter).for_each(|it| add(it.0)),
+            }
+        });
+        keys
     }
 
     /// Returns the entries in order, starting at the first child of `parent`.

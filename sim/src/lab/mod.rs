@@ -64,7 +64,7 @@ impl Lab {
     /// # Errors
     /// Fails if the request is invalid or cannot be executed. The run is then unchanged.
     pub fn handle(&mut self, ask: Request) -> Result<Done, Problem> {
-        let made = match ask {
+        let mut made = match ask {
             Request::Open(source) => {
                 let (run, made) = match source {
                     Source::Script(text) => open::script(&text)?,
@@ -81,6 +81,7 @@ impl Lab {
             }
         };
         let run = self.run.as_ref().ok_or_else(|| run_error("no run is open"))?;
+        frames::merge_partitions(&mut made.frames);
         Ok(Done { view: view(run), frames: made.frames, more: made.more })
     }
 }

@@ -14,7 +14,7 @@ use crate::world::World;
 
 /// Opens a run at the initial state of a script.
 pub(super) fn script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
-    let script = parse(text).map_err(|error| Problem::from(&error))?;
+    let script = parse_script(text)?;
     let given = script.lines.iter().filter_map(|line| match &line.command {
         Command::Given(given) => Some(given.clone()),
         _ => None,
@@ -26,7 +26,7 @@ pub(super) fn script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
 
 /// Runs a script to its end and opens the result at position 0.
 pub(super) fn script_run_to_end(text: &str) -> Result<(InteractiveRun, Output), Problem> {
-    let script = parse(text).map_err(|error| Problem::from(&error))?;
+    let script = parse_script(text)?;
     let moves = record_moves(&script).map_err(|(line, failure)| Problem {
         line: Some(line),
         ..run_error(failure.to_string())
@@ -36,6 +36,21 @@ pub(super) fn script_run_to_end(text: &str) -> Result<(InteractiveRun, Output), 
         &zlab::RecordedRun { cursor: BranchPosition { branch: 0, position: 0 }, ..whole },
         false,
     )
+}
+
+/// Parses a script and rejects a tick that rounds down to 0 ms, with which every timeout is 0.
+fn parse_script(text: &str) -> Result<Script, Problem> {
+    let script = parse(text).map_err(|error| Problem::from(&error))?;
+    let is_zero = |line: &&Line| matches!(line.command, Command::Given(Given::Tick(0..1000)));
+    match script.lines.iter().find(is_zero) {
+        Some(line) => Err(Problem {
+            kind: ProblemKind::Syntax,
+            message: "invalid tick: expected at least 1ms".to_owned(),
+            line: Some(line.number),
+            column: None,
+        }),
+        None => Ok(script),
+    }
 }
 
 /// The position at which a unit of a branch ends, in steps from the start of the run.

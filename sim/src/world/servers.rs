@@ -99,8 +99,13 @@ impl World {
             self.checker.on_event(sid, &event);
             self.record(Some(Host::Server(sid)), EventKind::Core(event));
         }
-        if moved && let Some(process) = self.nodes.get(&sid).and_then(Node::process) {
-            self.checker.on_state(sid, process.database());
+        if let Some(process) = self.nodes.get(&sid).and_then(Node::process) {
+            if moved {
+                self.checker.on_state(sid, process.database());
+            }
+            if process.is_serving() {
+                self.committed.on_state(&self.checker, sid, process.database());
+            }
         }
         for effect in out.effects.drain(..) {
             self.run_server_effect(sid, effect);

@@ -2,16 +2,19 @@
 
 use zablab_core::client::{SessionState, WatchKind};
 use zablab_core::process::Process;
-use zablab_core::types::{Path, ServerId, SessionId};
-use zablab_core::wire::client::Response;
+use zablab_core::recipes::Verb;
+use zablab_core::types::{ServerId, SessionId};
+use zablab_core::wire::client::{CreateMode, Request, Response};
 
 use super::COMPLETED_CALLS_MAX;
-use super::frame::{CallFrame, ClaimFrame, ClientFrame, ClientState, WatchFrame, WatchType};
-use super::message_decoder::{error_name, op_name};
-use super::znodes;
-use crate::client::{Call, Client, RecipeClaim};
+use super::frame::{CallFrame, ClientFrame, ClientState, WatchFrame, WatchType};
+use super::message_decoder::{error_name, op_name, written_data};
+use super::{claims, znodes};
+use crate::client::{Call, Client};
 use crate::ids::{ClientId, Host};
+use crate::op::ClientOp;
 use crate::script::actions::{ClientNames, client_name};
+use crate::step::Step;
 use crate::world::World;
 
 /// Builds a client's frame. A client that has not performed any operation is shown as disconnected.
@@ -28,10 +31,12 @@ pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> 
         done: Vec::new(),
         claims: Vec::new(),
         watches: Vec::new(),
+        expired_unaware: false,
     };
     let Some(client) = world.client(id) else { return blank };
     let view = client.session().map(Process::view);
-    let session = view.as_ref().map(|view| view.session);
+    let session = view.as_ref().map(|view| view.session).filter(|id| *id != SessionId(0));
+    let claim = |claim| claims::claim_frame(world, client, session, claim);
     let watches = view.into_iter().flat_map(|view| view.watches);
     let watch = |watch: zablab_core::client::WatchView| WatchFrame {
         path: watch.path.to_string(),
@@ -54,11 +59,13 @@ pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> 
         },
         read_only: matches!(client.state(), Some(SessionState::ConnectedReadOnly { .. })),
         server: server(world, id),
-        session: session.filter(|session| *session != SessionId(0)),
+        session,
         pending: client.pending_calls().map(call).collect(),
         done: recent_calls(client),
         claims: client.claims().map(claim).collect(),
         watches: watches.map(watch).collect(),
+        expired_unaware: !client.needs_session()
+            && session.is_some_and(|session| world.committed().is_expired(session)),
         ..blank
     }
 }
@@ -74,8 +81,23 @@ fn server(world: &World, id: ClientId) -> Option<ServerId> {
     }
 }
 
-fn claim((path, RecipeClaim { verb, held }): (&Path, RecipeClaim)) -> ClaimFrame {
-    ClaimFrame { verb: verb.name(), path: path.to_string(), held }
+/// Returns the znode whose data a step reads or writes. A create counts only if it has data and a
+/// fixed name, which excludes parents of locks and items of queues.
+pub(super) fn subject(step: &Step) -> Option<String> {
+    let Step::Act { op, .. } = step else { return None };
+    let path = match &**op {
+        ClientOp::Request(Request::GetData { path, .. }) => path,
+        ClientOp::Request(Request::SetData(set)) => &set.path,
+        ClientOp::Request(Request::Create(create) | Request::Create2(create))
+            if create.data.as_ref().is_some_and(|data| !data.is_empty())
+                && !CreateMode::from_wire(create.flags)?.is_sequential() =>
+        {
+            &create.path
+        }
+        ClientOp::Recipe(command) if command.verb == Verb::Follow => &command.path,
+        _ => return None,
+    };
+    Some(path.to_string())
 }
 
 fn recent_calls(client: &Client) -> Vec<CallFrame> {
@@ -94,6 +116,7 @@ fn call(call: &Call) -> CallFrame {
         result: outcome.map(|outcome| error_name(outcome.code())),
         zxid: outcome.and_then(|outcome| outcome.zxid),
         found: outcome.and_then(|outcome| read_result_text(outcome.result.as_ref().ok()?)),
+        value: written_data(&call.request),
     }
 }
 

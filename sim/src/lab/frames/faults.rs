@@ -94,12 +94,12 @@ pub(super) fn faults_frame(world: &World) -> FaultsFrame {
     }
 }
 
-fn is_running(world: &World, sid: ServerId) -> bool {
+pub(super) fn is_running(world: &World, sid: ServerId) -> bool {
     world.node(sid).is_some_and(|node| node.is_up()) && !world.net().is_paused(Host::Server(sid))
 }
 
 /// Returns true if both servers are running and can reach each other.
-fn can_communicate(world: &World, one: ServerId, other: ServerId) -> bool {
+pub(super) fn can_communicate(world: &World, one: ServerId, other: ServerId) -> bool {
     let (net, a, b) = (world.net(), Host::Server(one), Host::Server(other));
     is_running(world, one)
         && is_running(world, other)

@@ -9,9 +9,12 @@ use zablab_core::types::{ElectionEpoch, Epoch, Epochs, MonoTime, ServerId, Sessi
 use zablab_core::view::TimerKind;
 use zablab_core::wire::election::{PeerState, Vote};
 
+use super::beliefs::DeposedFrame;
+use super::ensemble::EnsembleFrame;
 use super::faults::FaultsFrame;
 use super::narration_item::Narration;
-use super::znodes::TreeFrame;
+use super::votes::{VoteComparison, VoteDecision};
+use super::znodes::{CommittedTreeFrame, TreeFrame};
 use crate::ids::{HalfConnectionId, Host};
 
 /// The changes made by one step. Frame 0 contains the full initial state.
@@ -58,6 +61,26 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub chosen: Option<Vec<Ballot>>,
+    /// The state of the ensemble as a whole, if it changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub ensemble: Option<EnsembleFrame>,
+    /// The changes to the committed data tree.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub committed: Option<CommittedTreeFrame>,
+    /// The votes that servers compared with their own in this step.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub compared: Option<Vec<VoteDecision>>,
+    /// The znode whose data a client began to read or write in this step.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub subject: Option<String>,
+    /// The action that this step completes, in script syntax. Absent for scheduled steps.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub action: Option<String>,
 }
 
 /// The kind of a marker on the timeline.
@@ -177,6 +200,30 @@ pub struct ServerFrame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub paxos: Option<PaxosFrame>,
+    /// The server's `currentEpoch`, read from its disk while it is down. Absent in Paxos.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub current_epoch: Option<Epoch>,
+    /// True while the process is paused.
+    pub paused: bool,
+    /// The position of `log[0]` in the history. Equal positions belong in one column.
+    pub log_index: u64,
+    /// Set if the server is LEADING although a leader of a later epoch was established.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub deposed: Option<DeposedFrame>,
+    /// True if the server is a learner of a deposed leader.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub follows_deposed: bool,
+    /// True if the server is running and has not applied the last committed transaction.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub behind: bool,
+    /// While LOOKING: the server's vote against the strongest known candidate that it beats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub vote_lead: Option<VoteComparison>,
 }
 
 /// The state of a Paxos process.
@@ -466,6 +513,10 @@ pub struct ClientFrame {
     pub claims: Vec<ClaimFrame>,
     /// The client's active watches.
     pub watches: Vec<WatchFrame>,
+    /// True if the ensemble has expired the session and the client has not learned of it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub expired_unaware: bool,
 }
 
 /// The state of a client's session.
@@ -495,6 +546,10 @@ pub struct CallFrame {
     pub zxid: Option<Zxid>,
     /// The result of a read as text: the znode's data or the names of its children.
     pub found: Option<String>,
+    /// The data that the request writes, as text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub value: Option<String>,
 }
 
 /// A recipe resource, such as a lock or lease, that a client has requested.
@@ -508,6 +563,26 @@ pub struct ClaimFrame {
     pub path: String,
     /// True once the client has acquired the resource.
     pub held: bool,
+    /// The client's own znode in the recipe. It remains set while the claim is `lost`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub znode: Option<String>,
+    /// The czxid of that znode, which serves as a fencing token.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub token: Option<Zxid>,
+    /// The number of znodes ahead of that znode in the committed queue.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub position: Option<u32>,
+    /// The client that owns the znode that this client is waiting for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub waits_for: Option<Host>,
+    /// True if the client believes that it holds the resource, but its znode has been deleted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub lost: bool,
 }
 
 /// A client's active watch.
@@ -577,6 +652,18 @@ pub struct MessageFrame {
     pub fields: Vec<PacketField>,
     /// The message size in bytes.
     pub bytes: u64,
+    /// The vote, if the message carries one with an epoch.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub vote: Option<Vote>,
+    /// The znode path of a client request or watch notification.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub path: Option<String>,
+    /// The data in a client request or reply, as text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub value: Option<String>,
 }
 
 /// The category of a message.

@@ -3,21 +3,25 @@
 use zablab_core::paxos::Ballot;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::Role;
+use zablab_core::tree::DataTree;
 use zablab_core::types::ServerId;
 
+use super::beliefs::Beliefs;
+use super::ensemble::{EnsembleFrame, ensemble_frame};
 use super::faults::{self, FaultsFrame};
 use super::frame::{
-    ClientFrame, Frame, LinkDirection, LogEntry, MessageEnd, MessageFrame, MessageId,
-    MessageOutcome, QuorumReached,
+    ClientFrame, ClientState, Frame, LinkDirection, LogEntry, MessageEnd, MessageFrame, MessageId,
+    MessageOutcome,
 };
 use super::frame::{LogEntryState, ServerFrame, ViolationFrame};
-use super::message_decoder::{describe, describe_datagram};
-use super::narration_item::Narration;
+use super::message_decoder::{describe, describe_datagram, read_data};
+use super::narration_item::{Narration, NarrationItem};
 use super::step_context::{PreviousState, StepContext};
 use super::step_text::format_step;
 use super::znodes::{self, Trees};
 use super::{
     client, learner_sync, log_entries, narration, server, step_context, timeline_marks, violations,
+    votes,
 };
 use crate::ids::{ClientId, HalfConnectionId, Host, Side};
 use crate::link::{Link, Segment};
@@ -36,6 +40,8 @@ pub struct FrameBuilder {
     disks: SortedMap<ServerId, Vec<LogEntry>>,
     clients: SortedMap<ClientId, ClientFrame>,
     trees: Trees,
+    committed_tree: DataTree,
+    ensemble: Option<EnsembleFrame>,
     faults: FaultsFrame,
     blocked_links: Vec<LinkDirection>,
     held_messages: Vec<MessageId>,
@@ -55,6 +61,8 @@ impl FrameBuilder {
             disks: SortedMap::new(),
             clients: SortedMap::new(),
             trees: SortedMap::new(),
+            committed_tree: world.committed().database.tree.clone(),
+            ensemble: None,
             faults: faults::faults_frame(world),
             blocked_links: blocked_links(world),
             held_messages: held_messages(world),
@@ -70,7 +78,9 @@ impl FrameBuilder {
         for (sid, _) in world.nodes() {
             builder.refresh_server(world, sid);
         }
-        znodes::diff_all(world, &mut builder.trees);
+        builder.refresh_beliefs(world, &mut Vec::new());
+        builder.ensemble = Some(ensemble_frame(world, &builder.servers, &builder.faults));
+        builder.trees = znodes::current_trees(world);
         let acted = world.clients().map(|(id, _)| id);
         for id in names.keys().copied().chain(acted).collect::<SortedSet<_>>() {
             builder.clients.insert(id, client::client_frame(world, id, names));
@@ -81,7 +91,8 @@ impl FrameBuilder {
     /// Returns a full frame of the last observed state. `events` are the events of the initial
     /// state.
     pub fn full_frame(&self, world: &World, events: &[TraceEvent]) -> Frame {
-        let (told, noise) = self.narrate(events, &SortedMap::new(), &[], &[]);
+        let (told, noise) =
+            narration::narrate_step(&self.context(world, events, &SortedMap::new()));
         Frame {
             position: self.position,
             at_us: world.now(),
@@ -90,7 +101,7 @@ impl FrameBuilder {
             noise,
             mark: timeline_marks::mark(events, self.committed > 0, self.violations > 0),
             servers: self.servers.values().cloned().collect(),
-            trees: znodes::diff_all(world, &mut SortedMap::new()),
+            trees: znodes::full_trees(world),
             clients: self.clients.values().cloned().collect(),
             filled: Vec::new(),
             faults: Some(self.faults.clone()),
@@ -101,6 +112,11 @@ impl FrameBuilder {
             broken: violations(world, 0),
             syncs: None,
             chosen: chosen(world, 0),
+            ensemble: self.ensemble.clone(),
+            committed: znodes::diff_committed(world, &mut DataTree::empty()),
+            compared: None,
+            subject: None,
+            action: None,
         }
     }
 
@@ -124,14 +140,28 @@ impl FrameBuilder {
         let (sent, ended) = message_changes(world, events);
         let before = self.previous_states(world);
         let connected = step_context::connected(&self.clients);
-        let servers = self.servers(world, cuts.is_some(), grew);
-        let clients = self.clients(world);
+        let mut news = Vec::new();
+        let servers = self.servers(world, cuts.is_some(), grew, &mut news);
+        let committed = znodes::diff_committed(world, &mut self.committed_tree);
+        let clients = self.clients(world, grew || committed.is_some(), &mut news);
+        let ensemble = Some(ensemble_frame(world, &self.servers, &self.faults));
+        let ensemble = update_if_changed(&mut self.ensemble, ensemble).flatten();
         let filled = step_context::quorums_reached(events, &before, &self.servers);
-        let (told, noise) = self.narrate(events, &before, &connected, &filled);
+        let context = self.context(world, events, &before);
+        let context = StepContext { connected: &connected, quorums_reached: &filled, ..context };
+        let compared = votes::decisions(&context);
+        let (mut told, mut noise) = narration::narrate_step(&context);
+        if noise && !news.is_empty() {
+            (told, noise) = (Vec::new(), false);
+        }
+        told.extend(news.into_iter().map(Narration::Beat));
+        let text = format_step(step, &self.names);
+        let is_action = matches!(step, Step::Act { .. } | Step::Fault(_) | Step::Ask { .. });
         Frame {
             position: self.position,
             at_us: world.now(),
-            step: Some(format_step(step, &self.names)),
+            action: is_action.then(|| text.clone()),
+            step: Some(text),
             told,
             noise,
             mark: timeline_marks::mark(events, grew, !broken.is_empty()),
@@ -147,6 +177,10 @@ impl FrameBuilder {
             broken,
             syncs: learner_sync::sync_frames(events, &self.servers),
             chosen,
+            ensemble,
+            committed,
+            compared,
+            subject: client::subject(step),
         }
     }
 
@@ -159,27 +193,32 @@ impl FrameBuilder {
         servers.collect()
     }
 
-    fn narrate(
-        &self,
-        events: &[TraceEvent],
-        before: &SortedMap<ServerId, PreviousState>,
-        connected: &[ClientId],
-        filled: &[QuorumReached],
-    ) -> (Vec<Narration>, bool) {
-        let (servers, clients) = (&self.servers, &self.clients);
-        let cuts = &self.blocked_links;
-        narration::narrate_step(&StepContext {
+    fn context<'a>(
+        &'a self,
+        world: &'a World,
+        events: &'a [TraceEvent],
+        before: &'a SortedMap<ServerId, PreviousState>,
+    ) -> StepContext<'a> {
+        StepContext {
+            world,
             events,
             before,
-            servers,
-            clients,
-            connected,
-            quorums_reached: filled,
-            blocked_links: cuts,
-        })
+            servers: &self.servers,
+            clients: &self.clients,
+            connected: &[],
+            quorums_reached: &[],
+            blocked_links: &self.blocked_links,
+        }
     }
 
-    fn servers(&mut self, world: &World, cut: bool, grew: bool) -> Vec<ServerFrame> {
+    /// Returns the servers that changed, and adds the narration of newly deposed leaders to `news`.
+    fn servers(
+        &mut self,
+        world: &World,
+        cut: bool,
+        grew: bool,
+        news: &mut Vec<NarrationItem>,
+    ) -> Vec<ServerFrame> {
         let mut seen = SortedSet::new();
         let mut moved = cut;
         for host in world.changed_hosts() {
@@ -210,16 +249,52 @@ impl FrameBuilder {
                 seen.insert(sid);
             }
         }
+        seen.extend(self.refresh_beliefs(world, news));
         seen.iter().filter_map(|sid| self.servers.get(sid).cloned()).collect()
     }
 
-    fn clients(&mut self, world: &World) -> Vec<ClientFrame> {
+    /// Updates the fields that depend on other servers. Returns the servers that changed.
+    fn refresh_beliefs(&mut self, world: &World, news: &mut Vec<NarrationItem>) -> Vec<ServerId> {
+        let mut changed = Vec::new();
+        for (sid, _) in world.nodes() {
+            let now = Beliefs::compute(world, &self.servers, sid);
+            let Some(frame) = self.servers.get_mut(&sid) else { continue };
+            if Beliefs::of(frame) == now {
+                continue;
+            }
+            let was_deposed = frame.deposed.is_some();
+            now.write_to(frame);
+            news.extend(narration::narrate_deposed(frame).filter(|_| !was_deposed));
+            changed.push(sid);
+        }
+        changed
+    }
+
+    /// Returns the clients that changed, and adds the narration of their lost locks to `news`.
+    /// `committed` is true if the step changed the committed state.
+    fn clients(
+        &mut self,
+        world: &World,
+        committed: bool,
+        news: &mut Vec<NarrationItem>,
+    ) -> Vec<ClientFrame> {
+        let is_affected = |frame: &ClientFrame| {
+            let is_expired = |session| world.committed().is_expired(session);
+            (committed && !frame.claims.is_empty())
+                || (!frame.expired_unaware
+                    && matches!(frame.state, ClientState::Connected | ClientState::Disconnected)
+                    && frame.session.is_some_and(is_expired))
+        };
+        let affected = self.clients.values().filter(|frame| is_affected(frame));
+        let affected: Vec<Host> = affected.map(|frame| frame.host).collect();
         let mut seen = Vec::new();
-        for host in world.changed_hosts() {
+        for host in world.changed_hosts().iter().chain(&affected) {
             let Host::Client(id) = *host else { continue };
             let now = client::client_frame(world, id, &self.names);
             if self.clients.get(&id) != Some(&now) {
-                self.clients.insert(id, now.clone());
+                if let Some(before) = self.clients.insert(id, now.clone()) {
+                    news.extend(narration::narrate_lost_claims(&before, &now));
+                }
                 seen.push(now);
             }
         }
@@ -235,7 +310,10 @@ impl FrameBuilder {
     fn refresh_server(&mut self, world: &World, sid: ServerId) -> bool {
         let Some(node) = world.node(sid) else { return false };
         let read = self.disks.get(&sid).map_or(&[][..], Vec::as_slice);
-        let now = server::server_frame(world, sid, node, read);
+        let mut now = server::server_frame(world, sid, node, read);
+        if let Some(before) = self.servers.get(&sid) {
+            Beliefs::of(before).write_to(&mut now);
+        }
         if self.servers.get(&sid) == Some(&now) {
             return false;
         }
@@ -272,7 +350,7 @@ fn held_messages(world: &World) -> Vec<MessageId> {
     ids
 }
 
-fn in_flight_messages(world: &World) -> Vec<MessageFrame> {
+pub(super) fn in_flight_messages(world: &World) -> Vec<MessageFrame> {
     let items = half_connections(world).flat_map(|(lane, link)| {
         link.in_flight(lane.to).filter_map(move |item| message_frame(world, link, lane, item.seq))
     });
@@ -334,11 +412,18 @@ fn message_frame(
         true => describe_datagram(parts),
         false => describe(link.port, lane.to, seq, parts),
     };
+    let to = link.end(lane.to).host;
+    let value = match to {
+        Host::Client(id) if described.kind == "reply" => world
+            .client(id)
+            .and_then(|client| read_data(parts, client.pending_calls().map(|call| &call.request))),
+        _ => described.value,
+    };
     Some(MessageFrame {
         id: MessageId::new(lane, seq),
         lane,
         from: link.end(lane.to.other()).host,
-        to: link.end(lane.to).host,
+        to,
         family: described.family,
         letters: described.letters,
         kind: described.kind,
@@ -348,5 +433,8 @@ fn message_frame(
         ballot: described.ballot,
         fields: described.fields,
         bytes: parts.iter().map(|part| part.len() as u64).sum(),
+        vote: described.vote,
+        path: described.path,
+        value,
     })
 }

@@ -108,6 +108,14 @@ pub(super) fn stopped_entries(
     prepend_snapshot(world, sid, node.disk(), entries)
 }
 
+/// Returns the position of the first entry in the server's history, counted back from the last
+/// complete entry.
+pub(super) fn first_index(world: &World, sid: ServerId, entries: &[LogEntry]) -> u64 {
+    let last = entries.iter().rposition(|entry| entry.state != LogEntryState::Torn);
+    last.map_or(0, |at| world.checker().count_before(sid, entries[at].zxid).saturating_sub(at))
+        as u64
+}
+
 /// Returns the first durable record that can no longer be read.
 pub(super) fn first_corrupt_record(world: &World, sid: ServerId, disk: &Disk) -> Option<Zxid> {
     if world.checker().is_disk_trusted(sid) {

@@ -23,6 +23,7 @@ use zablab_core::wire::quorum::{
 use zablab_core::wire::txn;
 
 use super::frame::{MessageCategory, PacketField};
+use super::znodes::display_text;
 use crate::datagram::DatagramPayload;
 use crate::ids::Side;
 use crate::paxos;
@@ -33,6 +34,8 @@ const FIRST_MESSAGE_SEQ: u64 = 1;
 const DATA_PREVIEW_MAX: usize = 64;
 /// The size in bytes of the length prefix of each client protocol frame.
 const LENGTH_PREFIX_LEN: usize = 4;
+/// The size in bytes of an encoded `Stat`.
+const STAT_LEN: usize = 68;
 
 /// A decoded message, as shown in the inspector.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,6 +48,9 @@ pub(super) struct MessageInfo {
     pub(super) zxid: Option<Zxid>,
     pub(super) ballot: Option<ServerId>,
     pub(super) fields: Vec<PacketField>,
+    pub(super) vote: Option<Vote>,
+    pub(super) path: Option<String>,
+    pub(super) value: Option<String>,
 }
 
 impl MessageInfo {
@@ -58,6 +64,9 @@ impl MessageInfo {
             zxid: None,
             ballot: None,
             fields: Vec::new(),
+            vote: None,
+            path: None,
+            value: None,
         }
     }
 
@@ -211,6 +220,7 @@ fn notification(parts: &[Bytes]) -> Option<MessageInfo> {
     info = info.with("state", format!("{state:?}").to_ascii_uppercase());
     if vote.leader.is_valid() {
         info.ballot = Some(vote.leader);
+        info.vote = Some(vote);
         info = info.with("leader", vote.leader.to_string()).with_zxid(vote.zxid);
         info = info.with("peerEpoch", vote.peer_epoch.to_string());
     }
@@ -390,7 +400,11 @@ fn request(parts: &[Bytes]) -> Option<MessageInfo> {
     let family = MessageInfo::new(MessageCategory::Client, request_label(header.op), kind);
     let info = family.with("xid", header.xid.to_string());
     Some(match Request::decode(header.op, body) {
-        Ok(request) => request_fields(info, &request),
+        Ok(request) => MessageInfo {
+            path: request.path().map(|path| path.to_string()),
+            value: written_data(&request),
+            ..request_fields(info, &request)
+        },
         Err(_) => info,
     })
 }
@@ -467,12 +481,41 @@ fn client_reply(parts: &[Bytes]) -> Option<MessageInfo> {
         let is_of_change = header.zxid.to_wire() > 0;
         let info = if is_of_change { info.with_zxid(header.zxid) } else { info };
         let info = info.with("type", kind.unwrap_or_else(|| event.kind.to_string()));
-        return Some(info.with("path", event.path.to_string()));
+        let path = event.path.to_string();
+        return Some(MessageInfo { path: Some(path.clone()), ..info.with("path", path) });
     }
     let letters = if header.err == ErrorCode::Ok.to_wire() { "OK" } else { "ERR" };
     let info = MessageInfo::new(MessageCategory::Client, letters, "reply").reply();
     let info = info.with("xid", header.xid.to_string()).with_zxid(header.zxid);
     Some(info.with("err", error_name(header.err)))
+}
+
+/// Returns the data that a request writes, as text.
+pub(super) fn written_data(request: &Request) -> Option<String> {
+    let data = match request {
+        Request::Create(create)
+        | Request::Create2(create)
+        | Request::CreateContainer(create)
+        | Request::CreateTtl(CreateTtlRequest { create, .. }) => &create.data,
+        Request::SetData(set) => &set.data,
+        _ => return None,
+    };
+    data.as_deref().filter(|data| !data.is_empty()).map(display_text)
+}
+
+/// Returns the data in a reply to `getData`, as text. A reply does not name its operation, so this
+/// returns `None` unless the client's `pending` requests rule out other replies of the same shape.
+pub(super) fn read_data<'a>(
+    parts: &[Bytes],
+    mut pending: impl Iterator<Item = &'a Request>,
+) -> Option<String> {
+    let is_unambiguous = pending.all(|request| {
+        matches!(request, Request::GetData { .. } | Request::SetData(_) | Request::Sync { .. })
+    });
+    let (_, body) = ReplyHeader::decode(frame_body(parts)?).ok().filter(|_| is_unambiguous)?;
+    let (len, rest) = body.split_first_chunk()?;
+    let (data, stat) = rest.split_at_checked(u32::from_be_bytes(*len) as usize)?;
+    (stat.len() == STAT_LEN).then(|| display_text(data))
 }
 
 fn request_label(op: i32) -> &'static str {

@@ -7,7 +7,10 @@
 //!
 //! Rendering and the translated sentences belong to the web UI.
 
+mod beliefs;
+mod claims;
 mod client;
+mod ensemble;
 mod faults;
 mod frame;
 mod frame_builder;
@@ -16,14 +19,18 @@ mod log_entries;
 mod message_decoder;
 mod narration;
 mod narration_item;
+mod partitions;
 mod quorum_progress;
 mod server;
 mod step_context;
 pub(crate) mod step_text;
 mod timeline_marks;
 mod violations;
+mod votes;
 mod znodes;
 
+pub use beliefs::DeposedFrame;
+pub use ensemble::{EnsembleFrame, EnsemblePhase};
 pub use faults::FaultsFrame;
 pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LinkDirection,
@@ -34,8 +41,12 @@ pub use frame::{
 };
 pub use frame_builder::FrameBuilder;
 pub use narration_item::{Narration, NarrationArg, NarrationItem};
+pub(crate) use partitions::merge_partitions;
 pub use step_text::{format_step, step_text};
-pub use znodes::{DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
+pub use votes::{VoteComparison, VoteDecision, VoteField};
+pub use znodes::{
+    AclEntry, CommittedTreeFrame, DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind,
+};
 
 #[doc(hidden)]
 pub use crate::compat::lab_frames::*;

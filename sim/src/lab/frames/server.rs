@@ -2,7 +2,9 @@
 
 use zablab_core::config::PeerRole;
 use zablab_core::endpoint::Endpoint;
-use zablab_core::types::{MonoTime, ServerId, Zxid};
+use zablab_core::storage::epoch::{self, CURRENT_EPOCH};
+
+use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
 use zablab_core::view::{ServerView, TallyView};
 
 use super::frame::{
@@ -10,12 +12,14 @@ use super::frame::{
     ServerFrame, ServerState, SessionFrame, TallyVote, TimerFrame,
 };
 use super::{log_entries, quorum_progress};
+use crate::disk::Disk;
+use crate::ids::Host;
 use crate::node::{DiskActivity, Node};
 use crate::paxos::{RecordIo, process_name};
 use crate::world::World;
 
-/// Builds a server's frame. For a stopped server, `read` is the result of
-/// [`log_entries::read_disk`].
+/// Builds a server's frame, except for its [`super::beliefs::Beliefs`]. For a stopped server,
+/// `read` is the result of [`log_entries::read_disk`].
 pub(super) fn server_frame(
     world: &World,
     sid: ServerId,
@@ -41,7 +45,36 @@ pub(super) fn server_frame(
     let observer = world.config().servers[&sid].role == PeerRole::Observer;
     let up = view.map(|view| state(world, node, view));
     let paxos = paxos(world, sid, node);
-    ServerFrame { sid, observer, up, disk, log, earlier, damaged, paxos }
+    let current_epoch = match &up {
+        Some(up) => Some(up.epochs.current),
+        None => stored_epoch(node.disk()).filter(|_| paxos.is_none()),
+    };
+    ServerFrame {
+        sid,
+        observer,
+        up,
+        disk,
+        log_index: log_entries::first_index(world, sid, &log),
+        log,
+        earlier,
+        damaged,
+        paxos,
+        current_epoch,
+        paused: world.net().is_paused(Host::Server(sid)),
+        deposed: None,
+        follows_deposed: false,
+        behind: false,
+        vote_lead: None,
+    }
+}
+
+/// Reads currentEpoch from a disk. An empty disk has epoch 0, and a corrupt file has none.
+fn stored_epoch(disk: &Disk) -> Option<Epoch> {
+    let file = disk.files().find(|file| file.name == CURRENT_EPOCH);
+    match file.and_then(|file| disk.read(file)) {
+        Some(bytes) => epoch::decode(&bytes).ok(),
+        None => Some(Epoch(0)),
+    }
 }
 
 fn paxos(world: &World, sid: ServerId, node: &Node) -> Option<PaxosFrame> {

@@ -14,9 +14,12 @@ use super::frame::{
 use super::narration_item::{NarrationArg, NarrationItem};
 use crate::ids::{ClientId, Host};
 use crate::trace::{EventKind, TraceEvent};
+use crate::world::World;
 
 /// The events of a step and the state around it, as input to the narration.
 pub(super) struct StepContext<'a> {
+    /// The world after the step.
+    pub(super) world: &'a World,
     pub(super) events: &'a [TraceEvent],
     /// The previous state of the servers that the step affected.
     pub(super) before: &'a SortedMap<ServerId, PreviousState>,

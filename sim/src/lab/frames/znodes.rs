@@ -1,19 +1,23 @@
-//! Computes the znodes that a step changed on each server.
+//! Computes the znodes that a step changed on each server and in the committed tree.
 
 use serde::Serialize;
-use zablab_core::sorted::{SortedMap, SortedSet};
+use zablab_core::client::acl_text;
+use zablab_core::sorted::SortedMap;
 use zablab_core::tree::data_tree::DataTree;
+use zablab_core::tree::path;
 use zablab_core::tree::znode::{Owner, Znode};
-use zablab_core::tree::{PathKey, path};
+use zablab_core::txn::Acl;
 use zablab_core::types::{ServerId, SessionId, Zxid};
 
 use crate::ids::Host;
 use crate::world::World;
 
-/// The maximum number of znodes shown per server, in path order.
-pub const ZNODES_MAX: usize = 1_000;
+/// The maximum number of znodes shown per server. Frames contain every znode.
+pub const ZNODES_MAX: usize = usize::MAX;
 /// The maximum number of characters shown of a znode's data or a read result.
 pub const DATA_MAX: usize = 1_000;
+/// The number of digits that a server appends to the name of a sequential znode.
+const SEQUENCE_DIGITS: usize = 10;
 
 /// The changes to one server's data tree.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -25,6 +29,26 @@ pub struct TreeFrame {
     pub znodes: Vec<ZnodeFrame>,
     /// The paths of the deleted znodes. When a server stops, all its znodes are listed.
     pub gone: Vec<String>,
+}
+
+/// The changes to the tree as of the last committed transaction.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct CommittedTreeFrame {
+    /// The full state of each created or changed znode.
+    pub znodes: Vec<ZnodeFrame>,
+    /// The paths of the deleted znodes.
+    pub gone: Vec<String>,
+}
+
+/// An ACL entry as zkCli prints it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct AclEntry {
+    /// The scheme and identity, such as `world:anyone`.
+    pub id: String,
+    /// The permissions, as letters from `cdrwa`.
+    pub perms: String,
 }
 
 /// A znode on a server. The fields are named as in ZooKeeper's `Stat`.
@@ -50,6 +74,16 @@ pub struct ZnodeFrame {
     /// The creation time in milliseconds, from the leader's wall clock.
     pub ctime: i64,
     pub mtime: i64,
+    /// The access control list.
+    pub acl: Vec<AclEntry>,
+    /// The client whose session owns the znode, if it is ephemeral.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub owner: Option<Host>,
+    /// The sequence number at the end of the name, which orders locks and queues.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub sequence: Option<u32>,
 }
 
 /// The type of a znode, which determines its lifetime.
@@ -67,9 +101,15 @@ pub enum ZnodeKind {
 /// The last observed tree of each server. Cloned trees share their znodes.
 pub(super) type Trees = SortedMap<ServerId, DataTree>;
 
-/// Returns the changes to every server's tree relative to `trees`, and updates `trees`.
-pub(super) fn diff_all(world: &World, trees: &mut Trees) -> Vec<TreeFrame> {
-    world.nodes().filter_map(|(sid, _)| diff_server(world, sid, trees)).collect()
+/// Returns the trees of the running servers.
+pub(super) fn current_trees(world: &World) -> Trees {
+    let running = world.nodes().filter_map(|(sid, node)| Some((sid, node.process()?)));
+    running.map(|(sid, process)| (sid, process.database().tree.clone())).collect()
+}
+
+/// Returns every znode of every running server.
+pub(super) fn full_trees(world: &World) -> Vec<TreeFrame> {
+    world.nodes().filter_map(|(sid, _)| diff_server(world, sid, &mut Trees::new())).collect()
 }
 
 /// Returns the tree changes made by the last step.
@@ -86,46 +126,52 @@ pub(super) fn display_text(data: &[u8]) -> String {
     String::from_utf8_lossy(data).chars().take(DATA_MAX).collect()
 }
 
+/// Returns the changes to the committed tree since `shown`, and updates `shown`.
+pub(super) fn diff_committed(world: &World, shown: &mut DataTree) -> Option<CommittedTreeFrame> {
+    diff(world, shown, &world.committed().database.tree)
+}
+
+/// Returns the sequence number that ends the name of a sequential znode.
+pub(super) fn sequence_number(path: &str) -> Option<u32> {
+    let digits = path.get(path.len().checked_sub(SEQUENCE_DIGITS)?..)?;
+    digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| digits.parse().ok())?
+}
+
+/// Returns the client whose session owns an ephemeral znode.
+pub(super) fn owning_client(world: &World, znode: &Znode) -> Option<Host> {
+    let Owner::Session(session) = znode.owner() else { return None };
+    world.committed().owner(session).map(Host::Client)
+}
+
 fn diff_server(world: &World, sid: ServerId, trees: &mut Trees) -> Option<TreeFrame> {
     let process = world.node(sid).and_then(|node| node.process());
-    let now = process.map(|process| &process.database().tree);
-    let before = trees.get(&sid);
-    if now.map(DataTree::digest) == before.map(DataTree::digest) {
-        return None;
-    }
-    let frame = diff_trees(sid, before, now);
-    match now {
-        Some(tree) => trees.insert(sid, tree.clone()),
-        None => trees.remove(&sid),
-    };
-    Some(frame)
+    let empty = DataTree::empty();
+    let now = process.map_or(&empty, |process| &process.database().tree);
+    let CommittedTreeFrame { znodes, gone } = diff(world, trees.entry(sid).or_default(), now)?;
+    Some(TreeFrame { sid, znodes, gone })
 }
 
-fn diff_trees(sid: ServerId, before: Option<&DataTree>, now: Option<&DataTree>) -> TreeFrame {
-    let (mut changed, mut gone) = (SortedMap::new(), SortedSet::new());
-    // Both iterators are sorted by path, so they can be merged.
-    let mut before = visible_znodes(before).peekable();
-    for (key, znode) in visible_znodes(now) {
-        while let Some((lost, _)) = before.next_if(|(old, _)| *old < key) {
-            gone.insert(lost.to_path());
-        }
-        if before.next_if(|(old, _)| *old == key).is_none_or(|(_, old)| old != znode) {
-            changed.insert(key.to_path(), znode);
+fn diff(world: &World, shown: &mut DataTree, now: &DataTree) -> Option<CommittedTreeFrame> {
+    let (mut znodes, mut gone) = (Vec::new(), Vec::new());
+    for (key, znode) in now.changes_since(shown) {
+        let path = key.to_path();
+        match znode {
+            Some(znode) => znodes.push(frame(world, now, &path, znode)),
+            None => gone.push(path::to_external(&path).to_owned()),
         }
     }
-    gone.extend(before.map(|(lost, _)| lost.to_path()));
-    TreeFrame {
-        sid,
-        znodes: changed.iter().map(|(path, znode)| frame(path, znode)).collect(),
-        gone: gone.iter().map(|path| path::to_external(path).to_owned()).collect(),
-    }
+    // Clone even an equal tree, so that the next comparison can skip the shared pages.
+    *shown = now.clone();
+    (znodes.len() + gone.len() > 0).then_some(CommittedTreeFrame { znodes, gone })
 }
 
-fn visible_znodes(tree: Option<&DataTree>) -> impl Iterator<Item = (PathKey<'_>, &Znode)> {
-    tree.into_iter().flat_map(DataTree::entries).take(ZNODES_MAX)
+fn acl_entry(acl: &Acl) -> AclEntry {
+    let text = acl_text(std::slice::from_ref(acl));
+    let (id, perms) = text.rsplit_once(':').unwrap_or_default();
+    AclEntry { id: id.to_owned(), perms: perms.to_owned() }
 }
 
-fn frame(path: &str, znode: &Znode) -> ZnodeFrame {
+fn frame(world: &World, tree: &DataTree, path: &str, znode: &Znode) -> ZnodeFrame {
     let (stat, owner) = (znode.stat(), znode.owner());
     ZnodeFrame {
         path: path::to_external(path).to_owned(),
@@ -150,5 +196,8 @@ fn frame(path: &str, znode: &Znode) -> ZnodeFrame {
         num_children: stat.num_children,
         ctime: stat.ctime.0,
         mtime: stat.mtime.0,
+        acl: tree.acls().client_acl(znode.acl).iter().flatten().map(acl_entry).collect(),
+        owner: owning_client(world, znode),
+        sequence: sequence_number(path),
     }
 }

@@ -4,7 +4,7 @@ use zablab_core::client::CallId;
 use zablab_core::recipes::{Notice, Verb};
 use zablab_core::wire::client::Response;
 
-use super::EventNarration;
+use super::{EventNarration, beliefs};
 use crate::ids::{ClientId, Host};
 use crate::lab::frames::frame::{CallFrame, ClaimFrame};
 use crate::lab::frames::narration_item::NarrationItem;
@@ -13,7 +13,7 @@ use crate::op::ClientOp;
 use crate::trace::EventKind;
 
 /// The maximum number of characters of a value in a sentence.
-const VALUE_MAX: usize = 40;
+pub(super) const VALUE_MAX: usize = 40;
 
 pub(super) fn narrate(scene: &StepContext<'_>, id: ClientId, what: &EventKind) -> EventNarration {
     let host = Host::Client(id);
@@ -65,6 +65,11 @@ pub(super) fn narrate(scene: &StepContext<'_>, id: ClientId, what: &EventKind) -
             }
             _ => EventNarration::Verbatim,
         },
+        EventKind::RecipeTold { path, notice: Notice::Held { .. } }
+            if let Some(item) = beliefs::narrate_second_holder(scene, id, path) =>
+        {
+            item.into()
+        }
         EventKind::RecipeTold { path, notice: Notice::Held { fence } }
             if let Some(claim) = claim_of(scene, id, path)
                 && is_queued_lock(claim) =>

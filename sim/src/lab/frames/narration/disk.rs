@@ -6,6 +6,7 @@
 use zablab_core::types::{ServerId, Zxid};
 
 use super::EventNarration;
+use crate::disk::DiskFull;
 use crate::ids::Host;
 use crate::lab::frames::narration_item::NarrationItem;
 use crate::lab::frames::step_context::StepContext;
@@ -44,6 +45,9 @@ pub(super) fn narrate_halt(sid: ServerId, why: &str) -> EventNarration {
 
 /// Narrates a failed recovery or a rejected write.
 pub(super) fn narrate_rejection(host: Host, why: &str) -> EventNarration {
+    if why == DiskFull.to_string() {
+        return NarrationItem::new("refused.full", host).into();
+    }
     let is_gap = why.contains("does not come after");
     NarrationItem::new(if is_gap { "refused.gap" } else { "refused.damaged" }, host).into()
 }

@@ -1,6 +1,6 @@
 //! Narrates leader election: each vote, its reason, and the progress towards a quorum.
 
-use zablab_core::trace::{Event, VoteOutcome, VoteReason};
+use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
 use zablab_core::types::ServerId;
 use zablab_core::wire::election::Vote;
 
@@ -94,6 +94,13 @@ fn narrate_notification(
             EventNarration::with_optional(kept, stale)
         }
         VoteOutcome::OutOfElection if vote.leader == sid => item("vote.news.self").into(),
+        VoteOutcome::OutOfElection
+            if vote.leader != from
+                && scene.role(sid) == Some(Role::Looking)
+                && scene.world.net().is_blocked(candidate, host) =>
+        {
+            item("vote.news.unreachable").server("leader", vote.leader).into()
+        }
         VoteOutcome::OutOfElection => item("vote.news").server("leader", vote.leader).into(),
         VoteOutcome::Answered => match scene.vote(sid).map(|vote| vote.leader) {
             Some(leader) if leader == sid => item("vote.answered.self").into(),

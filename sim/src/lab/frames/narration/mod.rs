@@ -4,6 +4,7 @@
 //! A narration item is a message key with arguments. The web UI's sentence for a key must be true
 //! whenever the key is emitted.
 
+mod beliefs;
 mod client;
 mod disk;
 mod election;
@@ -21,6 +22,8 @@ use super::step_context::StepContext;
 use crate::fault::Fault;
 use crate::ids::Host;
 use crate::trace::{EventKind, TraceEvent};
+
+pub(super) use beliefs::{narrate_deposed, narrate_lost_claims};
 
 /// How an event is narrated.
 enum EventNarration {
@@ -159,6 +162,9 @@ fn narrate_server_event(scene: &StepContext<'_>, sid: ServerId, event: &Event) -
             PacketKind::Trunc | PacketKind::Snap | PacketKind::Sync => EventNarration::Verbatim,
             _ => EventNarration::Routine,
         },
+        Event::Requested { .. } if let Some(item) = beliefs::narrate_read(scene, sid, event) => {
+            item.into()
+        }
         Event::Requested { op, .. } | Event::Replied { op, .. } if *op == OpCode::Ping as i32 => {
             EventNarration::Omitted
         }

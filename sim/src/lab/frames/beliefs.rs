@@ -1,0 +1,104 @@
+//! Compares each server's view with the committed state, to find deposed leaders and stale data.
+
+use serde::Serialize;
+use zablab_core::process::{Input, Output, Process};
+use zablab_core::sorted::SortedMap;
+use zablab_core::trace::{Phase, Role};
+use zablab_core::types::{Epoch, MonoTime, ServerId};
+
+use super::frame::ServerFrame;
+use super::votes::{self, VoteComparison};
+use crate::ids::Host;
+use crate::world::World;
+
+/// The number of timers after which the search for a leader's step-down time is abandoned.
+const LOOKAHEAD_TIMERS_MAX: usize = 64;
+
+/// The leader that has replaced a server that still acts as leader.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct DeposedFrame {
+    /// The leader of the latest established epoch.
+    pub by: ServerId,
+    /// That epoch.
+    pub epoch: Epoch,
+    /// The time at which the old leader will step down unless a message reaches it. Null if it is
+    /// paused, or if the time is unknown.
+    pub steps_down_us: Option<MonoTime>,
+}
+
+/// The fields of a [`ServerFrame`] that depend on other servers.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Beliefs {
+    deposed: Option<DeposedFrame>,
+    follows_deposed: bool,
+    behind: bool,
+    vote_lead: Option<VoteComparison>,
+}
+
+impl Beliefs {
+    /// Computes a server's beliefs. The other fields of all `servers` must be up to date.
+    pub(super) fn compute(
+        world: &World,
+        servers: &SortedMap<ServerId, ServerFrame>,
+        sid: ServerId,
+    ) -> Beliefs {
+        let up = servers.get(&sid).and_then(|frame| frame.up.as_ref());
+        let leader = up.filter(|up| up.phase == Phase::Broadcast).and_then(|up| up.leader);
+        let is_deposed = |leader| leader != sid && successor(world, servers, leader).is_some();
+        Beliefs {
+            deposed: successor(world, servers, sid).map(|(epoch, by)| DeposedFrame {
+                by,
+                epoch,
+                steps_down_us: step_down_time(world, sid),
+            }),
+            follows_deposed: leader.is_some_and(is_deposed),
+            behind: is_behind(world, sid),
+            vote_lead: votes::lead(world, servers, sid),
+        }
+    }
+
+    pub(super) fn of(frame: &ServerFrame) -> Beliefs {
+        let ServerFrame { deposed, follows_deposed, behind, vote_lead, .. } = *frame;
+        Beliefs { deposed, follows_deposed, behind, vote_lead }
+    }
+
+    pub(super) fn write_to(self, frame: &mut ServerFrame) {
+        frame.deposed = self.deposed;
+        frame.follows_deposed = self.follows_deposed;
+        frame.behind = self.behind;
+        frame.vote_lead = self.vote_lead;
+    }
+}
+
+/// Returns true if a running server has not applied the last committed transaction.
+pub(super) fn is_behind(world: &World, sid: ServerId) -> bool {
+    let process = world.node(sid).and_then(|node| node.process());
+    process.is_some_and(|it| it.database().last_zxid < world.committed().database.last_zxid)
+}
+
+/// Returns the later epoch and its leader, if `sid` still leads an earlier epoch.
+fn successor(
+    world: &World,
+    servers: &SortedMap<ServerId, ServerFrame>,
+    sid: ServerId,
+) -> Option<(Epoch, ServerId)> {
+    let up = servers.get(&sid)?.up.as_ref()?;
+    let leads = up.role == Role::Leading && up.phase == Phase::Broadcast;
+    let is_later = |(epoch, by): &(Epoch, ServerId)| *epoch > up.epochs.current && *by != sid;
+    world.committed().established.filter(|latest| leads && is_later(latest))
+}
+
+/// Fires the timers of a copy of a leader until it steps down, and returns that time.
+fn step_down_time(world: &World, sid: ServerId) -> Option<MonoTime> {
+    let node = world.node(sid).filter(|_| !world.net().is_paused(Host::Server(sid)))?;
+    let mut process = node.process().filter(|it| it.policy().steps_down_without_quorum)?.clone();
+    for _ in 0..LOOKAHEAD_TIMERS_MAX {
+        let due = node.to_global_time(process.deadline()?).max(world.now());
+        process.handle(node.clock().read(due), Input::Tick, &mut Output::new(false));
+        if process.role() != Role::Leading {
+            return Some(due);
+        }
+    }
+    None
+}

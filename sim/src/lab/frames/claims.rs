@@ -1,0 +1,99 @@
+//! Compares a client's locks, leases and registrations with the committed tree.
+
+use zablab_core::recipes::Verb;
+use zablab_core::tree::path;
+use zablab_core::types::{Path, SessionId, Zxid};
+use zablab_core::wire::client::Response;
+
+use super::frame::ClaimFrame;
+use super::znodes::{owning_client, sequence_number};
+use crate::client::{Client, RecipeClaim};
+use crate::world::World;
+
+/// The znode that represents a claim.
+#[derive(Clone, Copy)]
+enum ClaimZnode {
+    /// The recipe's path itself.
+    Single,
+    /// A sequential child whose name contains `kind`. It waits for the nearest earlier sibling
+    /// whose name contains one of `blockers`.
+    Sequential { kind: &'static str, blockers: &'static [&'static str] },
+}
+
+impl ClaimZnode {
+    fn of(verb: Verb) -> Option<ClaimZnode> {
+        let sequential = |kind, blockers| Some(ClaimZnode::Sequential { kind, blockers });
+        match verb {
+            Verb::HerdLock | Verb::Run => Some(ClaimZnode::Single),
+            Verb::Lock => sequential("-lock-", &["-lock-"]),
+            Verb::ReadLock => sequential("-read-", &["-write-"]),
+            Verb::WriteLock => sequential("-write-", &["-read-", "-write-"]),
+            // A semaphore waits for any holder, and a member never waits.
+            Verb::Acquire => sequential("-lease-", &[]),
+            Verb::Register => sequential("-member-", &[]),
+            _ => None,
+        }
+    }
+
+    fn matches(self, recipe: &str, znode: &str) -> bool {
+        match self {
+            ClaimZnode::Single => znode == recipe,
+            ClaimZnode::Sequential { kind, .. } => path::split(znode)
+                .is_some_and(|(at, name)| path::to_external(at) == recipe && name.contains(kind)),
+        }
+    }
+}
+
+pub(super) fn claim_frame(
+    world: &World,
+    client: &Client,
+    session: Option<SessionId>,
+    (recipe, RecipeClaim { verb, held }): (&Path, RecipeClaim),
+) -> ClaimFrame {
+    let mut frame = ClaimFrame {
+        verb: verb.name(),
+        path: recipe.to_string(),
+        held,
+        znode: None,
+        token: None,
+        position: None,
+        waits_for: None,
+        lost: false,
+    };
+    let (Some(shape), Some(session)) = (ClaimZnode::of(verb), session) else { return frame };
+    let committed = world.committed();
+    let tree = &committed.database.tree;
+    let Some(own) = tree.ephemerals_of(session).find(|own| shape.matches(recipe, own)) else {
+        // A client with a pending call may be deleting the znode itself.
+        let is_idle = client.pending() == 0 && committed.database.sessions.contains_key(&session);
+        frame.lost = held && (committed.is_expired(session) || is_idle);
+        if frame.lost {
+            (frame.znode, frame.token) = last_created(client, shape, recipe).unzip();
+        } else if !held && matches!(shape, ClaimZnode::Single) {
+            frame.waits_for = tree.get(recipe).and_then(|holder| owning_client(world, holder));
+        }
+        return frame;
+    };
+    frame.znode = Some(own.to_string());
+    frame.token = tree.get(own).map(|znode| znode.czxid);
+    if let (ClaimZnode::Sequential { blockers, .. }, Some(number)) = (shape, sequence_number(own)) {
+        let is_ahead = |name: &&str| sequence_number(name).is_some_and(|other| other < number);
+        let ahead = || tree.children(recipe).filter(is_ahead);
+        frame.position = Some(ahead().count() as u32);
+        let blocking = ahead().filter(|name| blockers.iter().any(|kind| name.contains(kind)));
+        let nearest = blocking.max_by_key(|name| sequence_number(name)).filter(|_| !held);
+        let nearest = nearest.map(|name| format!("{}/{name}", recipe.trim_end_matches('/')));
+        frame.waits_for = nearest.and_then(|path| owning_client(world, tree.get(&path)?));
+    }
+    frame
+}
+
+/// Returns the path and czxid of the znode that the client last created for a claim.
+fn last_created(client: &Client, shape: ClaimZnode, recipe: &str) -> Option<(String, Zxid)> {
+    client.history().iter().rev().find_map(|call| match &call.returned.as_ref()?.1.result {
+        Ok(Response::Create2 { path, stat }) if shape.matches(recipe, path) => {
+            Some((path.to_string(), stat.czxid))
+        }
+        _ => None,
+    })
+}

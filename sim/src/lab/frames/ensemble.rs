@@ -1,0 +1,200 @@
+//! Summarizes the ensemble as a whole: its phase, and whether it can commit.
+
+use serde::Serialize;
+use zablab_core::paxos::Stage;
+use zablab_core::policy::InjectedBugs;
+use zablab_core::sorted::SortedMap;
+use zablab_core::trace::{Phase, Role};
+use zablab_core::types::{Epoch, ServerId, Zxid};
+
+use super::faults::{FaultsFrame, can_communicate, is_running};
+use super::frame::{LinkDirection, ServerFrame, ServerState};
+use crate::ids::Host;
+use crate::world::World;
+
+/// The state of the ensemble as a whole.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct EnsembleFrame {
+    /// The current phase.
+    pub phase: EnsemblePhase,
+    /// The leader that the phase refers to, or the proposer in Paxos.
+    pub leader: Option<ServerId>,
+    /// That leader's epoch, once it has chosen one.
+    pub epoch: Option<Epoch>,
+    /// Whether a leader can commit. In Paxos, whether a proposer can reach a quorum.
+    pub available: bool,
+    /// The number of voters whose process is up, including paused ones.
+    pub up: u32,
+    /// The number of voters, or of acceptors in Paxos.
+    pub voters: u32,
+    /// The size of the smallest quorum.
+    pub quorum: u32,
+    /// The last transaction in the committed tree.
+    pub last_committed: Option<Zxid>,
+    /// In Paxos, the working links from proposers to acceptors and from acceptors to learners.
+    pub links: Vec<LinkDirection>,
+}
+
+/// The phase of the ensemble, as an observer of all servers would name it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum EnsemblePhase {
+    /// The servers are electing a leader.
+    Election,
+    /// An elected leader is in discovery or synchronization.
+    Sync,
+    /// A leader and a connected quorum of its followers can commit.
+    Broadcast,
+    /// The leader is down, and its followers have not noticed.
+    LeaderLost,
+    /// The leader is paused, and its followers have not timed out.
+    LeaderSilent,
+    /// The leader is partitioned from a quorum, and its followers have not timed out.
+    LeaderCutOff,
+    /// Too few voters are running and connected to form a quorum.
+    NoQuorum,
+    /// Paxos: no proposer is active.
+    Idle,
+    /// Paxos: the highest ballot is in phase 1.
+    Prepare,
+    /// Paxos: the highest ballot is in phase 2.
+    Accept,
+    /// Paxos: a value is chosen.
+    Chosen,
+}
+
+type Servers = SortedMap<ServerId, ServerFrame>;
+
+/// A phase with its leader and epoch.
+type PhaseOf = (EnsemblePhase, Option<ServerId>, Option<Epoch>);
+
+pub(super) fn ensemble_frame(
+    world: &World,
+    servers: &Servers,
+    faults: &FaultsFrame,
+) -> EnsembleFrame {
+    let is_paxos = world.config().acceptors().next().is_some();
+    let (phase, leader, epoch) = match is_paxos {
+        true => paxos_phase(world, servers, faults),
+        false => zab_phase(world, servers, faults),
+    };
+    let is_up = |sid: &&ServerId| world.node(**sid).is_some_and(|node| node.is_up());
+    let quorum = match is_paxos || world.config().standalone {
+        true => faults.voters.len() / 2 + 1,
+        false => world.checker().quorums().quorum_size(&InjectedBugs::CORRECT, &[]),
+    };
+    let last_zxid = world.committed().database.last_zxid;
+    EnsembleFrame {
+        phase,
+        leader,
+        epoch,
+        available: if is_paxos { faults.quorum } else { phase == EnsemblePhase::Broadcast },
+        up: faults.voters.iter().filter(is_up).count() as u32,
+        voters: faults.voters.len() as u32,
+        quorum: quorum as u32,
+        last_committed: (last_zxid != Zxid::ZERO).then_some(last_zxid),
+        links: if is_paxos { paxos_links(world, servers) } else { Vec::new() },
+    }
+}
+
+fn zab_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseOf {
+    let running = || {
+        let unpaused = servers.values().filter(|frame| !frame.paused);
+        unpaused.filter_map(|frame| Some((frame.sid, frame.up.as_ref()?)))
+    };
+    let committing = running().filter(|(sid, up)| can_commit(world, servers, *sid, up));
+    if let Some((sid, up)) = committing.max_by_key(|(_, up)| up.epochs.current) {
+        return (EnsemblePhase::Broadcast, Some(sid), Some(up.epochs.current));
+    }
+    if !faults.quorum {
+        return (EnsemblePhase::NoQuorum, None, None);
+    }
+    // The remaining phases describe the best-connected group of voters.
+    let group = || running().filter(|(sid, _)| is_in_group(faults, *sid));
+    let syncing = |up: &ServerState| up.role == Role::Leading && up.phase != Phase::Broadcast;
+    if let Some((sid, up)) = group().filter(|(_, up)| syncing(up)).last() {
+        let accepted = (up.phase == Phase::Synchronization).then_some(up.epochs.accepted);
+        let epoch = up.tray.as_ref().and_then(|tray| tray.epoch).or(accepted);
+        return (EnsemblePhase::Sync, Some(sid), epoch);
+    }
+    let is_electing = group().any(|(_, up)| matches!(up.role, Role::Looking | Role::Settling));
+    let followed = group().find_map(|(_, up)| up.leader.filter(|_| up.role == Role::Following));
+    let Some(leader) = followed.and_then(|sid| servers.get(&sid)).filter(|_| !is_electing) else {
+        return (EnsemblePhase::Election, None, None);
+    };
+    let reachable = faults.voters.iter().copied();
+    let reachable = reachable.filter(|voter| can_communicate(world, leader.sid, *voter));
+    let phase = match &leader.up {
+        None => EnsemblePhase::LeaderLost,
+        Some(_) if leader.paused => EnsemblePhase::LeaderSilent,
+        Some(_) if !is_quorum(world, reachable.collect()) => EnsemblePhase::LeaderCutOff,
+        Some(up) if up.role == Role::Leading => EnsemblePhase::Sync,
+        Some(_) => EnsemblePhase::LeaderLost,
+    };
+    (phase, Some(leader.sid), leader.current_epoch)
+}
+
+fn is_in_group(faults: &FaultsFrame, sid: ServerId) -> bool {
+    faults.voters.contains(&sid) && !faults.away.contains(&sid)
+}
+
+fn is_quorum(world: &World, servers: Vec<ServerId>) -> bool {
+    world.checker().quorums().is_quorum(&InjectedBugs::CORRECT, servers.into_iter())
+}
+
+/// Returns true for a standalone server, and for an established leader that can reach a quorum of
+/// synchronized followers.
+fn can_commit(world: &World, servers: &Servers, sid: ServerId, up: &ServerState) -> bool {
+    if up.role != Role::Leading || up.phase != Phase::Broadcast {
+        return up.role == Role::Standalone;
+    }
+    let follows = |follower: &ServerId| {
+        let state = servers.get(follower).and_then(|frame| frame.up.as_ref());
+        state.is_some_and(|state| state.role == Role::Following && state.leader == Some(sid))
+            && can_communicate(world, sid, *follower)
+    };
+    let synced = up.learners.iter().filter(|learner| learner.synced).map(|learner| learner.sid);
+    is_quorum(world, synced.filter(follows).chain([sid]).collect())
+}
+
+fn paxos_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseOf {
+    if world.checker().chosen().is_some() {
+        return (EnsemblePhase::Chosen, None, None);
+    }
+    if !faults.quorum {
+        return (EnsemblePhase::NoQuorum, None, None);
+    }
+    let attempts = servers.values().filter_map(|frame| {
+        let up = frame.paxos.as_ref()?.up.as_ref()?;
+        let phase = match up.stage {
+            Stage::Preparing | Stage::Ready => EnsemblePhase::Prepare,
+            Stage::Accepting => EnsemblePhase::Accept,
+            Stage::Idle | Stage::Refused | Stage::Waiting | Stage::Done => return None,
+        };
+        Some((up.ballot?, phase))
+    });
+    match attempts.max_by_key(|(ballot, _)| *ballot) {
+        Some((ballot, phase)) => (phase, Some(ballot.proposer), None),
+        None => (EnsemblePhase::Idle, None, None),
+    }
+}
+
+fn paxos_links(world: &World, servers: &Servers) -> Vec<LinkDirection> {
+    let running = || {
+        let running = servers.values().filter(|frame| is_running(world, frame.sid));
+        running.filter_map(|frame| Some((Host::Server(frame.sid), frame.paxos.as_ref()?)))
+    };
+    let mut links = Vec::new();
+    for (from, sender) in running() {
+        for (to, receiver) in running() {
+            let is_used =
+                (sender.proposer && receiver.acceptor) || (sender.acceptor && receiver.learner);
+            if is_used && from != to && !world.net().is_blocked(from, to) {
+                links.push(LinkDirection { from, to });
+            }
+        }
+    }
+    links
+}

@@ -1,0 +1,159 @@
+//! Explains votes: which of two votes wins, and which field decides.
+
+use serde::Serialize;
+use zablab_core::config::ElectionAlg;
+use zablab_core::sorted::SortedMap;
+use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
+use zablab_core::types::ServerId;
+use zablab_core::wire::election::Vote;
+
+use super::frame::{ServerFrame, ServerState};
+use super::step_context::StepContext;
+use crate::ids::Host;
+use crate::trace::EventKind;
+use crate::world::World;
+
+/// The field that decides between two votes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum VoteField {
+    /// The candidate's currentEpoch.
+    Epoch,
+    /// The candidate's last logged zxid.
+    Zxid,
+    /// The candidate's server id.
+    Id,
+    /// The election round.
+    Round,
+    /// The candidate's weight: a server without weight cannot lead.
+    Weight,
+}
+
+/// Two votes and the first field in which they differ. A vote is (peer_epoch, zxid, leader).
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct VoteComparison {
+    /// The better vote.
+    pub winner: Vote,
+    /// The worse vote.
+    pub loser: Vote,
+    /// The deciding field.
+    pub field: VoteField,
+}
+
+/// A server's comparison of a received vote with its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct VoteDecision {
+    /// The server that compared the votes.
+    pub sid: ServerId,
+    /// The sender of the received vote.
+    pub from: ServerId,
+    /// True if the server adopted the received vote, in which case `loser` is its old vote.
+    pub switched: bool,
+    /// The better vote.
+    pub winner: Vote,
+    /// The worse vote.
+    pub loser: Vote,
+    /// The deciding field.
+    pub field: VoteField,
+}
+
+/// Compares a LOOKING server's vote with the best candidate that it beats, among the server itself
+/// and the running servers that it has heard from.
+pub(super) fn lead(
+    world: &World,
+    servers: &SortedMap<ServerId, ServerFrame>,
+    sid: ServerId,
+) -> Option<VoteComparison> {
+    let up = servers.get(&sid)?.up.as_ref().filter(|up| up.role == Role::Looking)?;
+    let winner = up.vote?;
+    let rivals = up.tally.iter().map(|tally| tally.voter).chain([sid]);
+    let loser = rivals
+        .filter(|rival| *rival != winner.leader && world.checker().quorums().is_electable(*rival))
+        .filter_map(|rival| {
+            Some(candidacy(world, rival, servers.get(&rival)?.up.as_ref()?, &winner))
+        })
+        .filter(|rival| rank(rival) < rank(&winner))
+        .max_by_key(rank)?;
+    Some(VoteComparison { winner, loser, field: first_difference(&winner, &loser) })
+}
+
+/// Returns the comparisons of different votes that servers made in a step.
+pub(super) fn decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision>> {
+    let mut decisions = Vec::new();
+    // A server can handle several queued notifications in one step.
+    let mut changed = None;
+    for event in scene.events {
+        let (Some(Host::Server(sid)), EventKind::Core(core)) = (event.host, &event.what) else {
+            continue;
+        };
+        let own = changed.or_else(|| scene.before.get(&sid)?.vote);
+        match *core {
+            Event::VoteChanged { vote, reason: VoteReason::OwnVote } => changed = Some(vote),
+            Event::NotificationReceived { from, vote, verdict, .. } if from != sid => {
+                let decision = own.and_then(|own| decide(scene, (sid, own), (from, vote), verdict));
+                changed = decision.map(|decision| decision.winner).or(changed);
+                decisions.extend(decision);
+            }
+            _ => {}
+        }
+    }
+    (!decisions.is_empty()).then_some(decisions)
+}
+
+fn decide(
+    scene: &StepContext<'_>,
+    (sid, own): (ServerId, Vote),
+    (from, received): (ServerId, Vote),
+    verdict: VoteOutcome,
+) -> Option<VoteDecision> {
+    let (switched, own, reason) = match verdict {
+        VoteOutcome::Adopted(reason) => (true, own, Some(reason)),
+        VoteOutcome::Kept(reason) => (false, own, Some(reason)),
+        // In a new round, the received vote competes with the server's own candidacy.
+        VoteOutcome::JoinedRound => {
+            let own = candidacy(scene.world, sid, scene.servers.get(&sid)?.up.as_ref()?, &received);
+            let switched = scene.vote(sid)?.leader == received.leader;
+            (switched == (rank(&received) > rank(&own))).then_some((switched, own, None))?
+        }
+        _ => return None,
+    };
+    if !own.leader.is_valid() || !received.leader.is_valid() || rank(&own) == rank(&received) {
+        return None;
+    }
+    let field = match reason {
+        Some(VoteReason::Epoch) => VoteField::Epoch,
+        Some(VoteReason::Zxid) => VoteField::Zxid,
+        Some(VoteReason::Sid) => VoteField::Id,
+        Some(VoteReason::Round) => VoteField::Round,
+        Some(VoteReason::Weight) => VoteField::Weight,
+        Some(VoteReason::Equal | VoteReason::OwnVote) => return None,
+        None => first_difference(&own, &received),
+    };
+    let (winner, loser) = if switched { (received, own) } else { (own, received) };
+    Some(VoteDecision { sid, from, switched, winner, loser, field })
+}
+
+/// Returns the vote that a server would cast for itself in the round of `rival`.
+fn candidacy(world: &World, sid: ServerId, up: &ServerState, rival: &Vote) -> Vote {
+    // The older election algorithms do not compare epochs.
+    let has_epoch = world.config().timing.election == ElectionAlg::Fast;
+    let peer_epoch = if has_epoch { up.epochs.current } else { rival.peer_epoch };
+    Vote { leader: sid, zxid: up.last_logged, peer_epoch, election_epoch: rival.election_epoch }
+}
+
+fn rank(vote: &Vote) -> (u32, u64, ServerId) {
+    (vote.peer_epoch.0, vote.zxid.0, vote.leader)
+}
+
+fn first_difference(a: &Vote, b: &Vote) -> VoteField {
+    if a.peer_epoch != b.peer_epoch {
+        VoteField::Epoch
+    } else if a.zxid != b.zxid {
+        VoteField::Zxid
+    } else {
+        VoteField::Id
+    }
+}

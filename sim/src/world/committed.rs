@@ -1,0 +1,77 @@
+//! The committed state of the ensemble, against which the lab finds stale values and beliefs.
+//!
+//! It is derived from the servers and their events, and never affects a run.
+
+use zablab_core::trace::Event;
+use zablab_core::tree::{Database, PageMap};
+use zablab_core::types::{Epoch, ServerId, SessionId, Zxid};
+
+use crate::ids::{ClientId, Host};
+use crate::invariants::Checker;
+use crate::sim_config::SimConfig;
+use crate::trace::EventKind;
+
+/// The facts that an observer of all servers would know.
+#[derive(Clone, Debug)]
+pub(crate) struct CommittedState {
+    /// The state after the last committed transaction that any server has applied.
+    pub(crate) database: Database,
+    /// The highest established epoch and its leader.
+    pub(crate) established: Option<(Epoch, ServerId)>,
+    owners: PageMap<SessionId, ClientId>,
+    /// The sessions that a server has timed out, whether or not their closing was committed.
+    timed_out: PageMap<SessionId, ()>,
+}
+
+impl CommittedState {
+    pub(super) fn new(config: &SimConfig) -> CommittedState {
+        let is_paxos = config.acceptors().next().is_some();
+        CommittedState {
+            database: if is_paxos { Database::default() } else { Database::initial() },
+            established: None,
+            owners: config.clients.iter().map(|(id, client)| (client.session, *id)).collect(),
+            timed_out: PageMap::new(),
+        }
+    }
+
+    /// Returns the client to which a session belongs or belonged.
+    pub(crate) fn owner(&self, session: SessionId) -> Option<ClientId> {
+        self.owners.get(&session).copied()
+    }
+
+    /// Returns true if a session has timed out and its end is committed.
+    pub(crate) fn is_expired(&self, session: SessionId) -> bool {
+        self.timed_out.contains_key(&session) && !self.database.sessions.contains_key(&session)
+    }
+
+    pub(super) fn on_event(&mut self, host: Option<Host>, event: &EventKind) {
+        match (host, event) {
+            (Some(Host::Client(id)), EventKind::ClientConnected { session, .. }) => {
+                self.owners.insert(*session, id);
+            }
+            (Some(Host::Server(sid)), EventKind::Core(Event::Established { epoch })) => {
+                self.established = self.established.max(Some((*epoch, sid)));
+            }
+            (
+                _,
+                EventKind::Core(
+                    Event::SessionExpired { session }
+                    | Event::LocalSessionEnded { session, expired: true },
+                ),
+            ) => {
+                self.timed_out.insert(*session, ());
+            }
+            _ => {}
+        }
+    }
+
+    /// Adopts a serving server's state if that state is newer and committed.
+    pub(super) fn on_state(&mut self, checker: &Checker, sid: ServerId, database: &Database) {
+        let (known, zxid) = (self.database.last_zxid, database.last_zxid);
+        // Before the first transaction, a server's tree differs from the initial one in its
+        // configuration znode.
+        if (zxid > known || known == Zxid::ZERO) && checker.is_committed(sid, zxid) {
+            self.database = database.clone();
+        }
+    }
+}
