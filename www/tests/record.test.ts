@@ -102,7 +102,7 @@ describe("a record", () => {
       fork.append(joined);
       expectFold(fork, joined);
       expectFold(record, all);
-      record.cut(at);
+      record.truncate(at);
       expectFold(record, begin);
       record.append(joined);
       expectFold(record, joined);
@@ -172,7 +172,7 @@ describe("a message", () => {
     expect(before).toBeCloseTo(0.4);
     const story = record.story(false);
     const lead = story.of(cursor) - story.at(story.stopAt(1));
-    record.cut(1);
+    record.truncate(1);
     record.append([frame(2, 10_000, { ...shown, held: ["1a.1"] })], { plain: lead, beating: lead });
     expect(first(record, 2)?.progress).toBeCloseTo(before);
     expect(first(record, 2)?.held).toBe(true);

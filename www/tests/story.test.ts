@@ -96,7 +96,7 @@ describe("story time", () => {
       const straight = storyOf([...list.slice(0, at), ...other]);
       const cut = storyOf(list);
       const fork = cut.fork(at);
-      cut.cut(at);
+      cut.truncate(at);
       let now = list.slice(0, at).reduce((sum, { gap }) => sum + gap, 0);
       for (const { gap, shown, lead } of other) {
         now += gap;

@@ -1,15 +1,13 @@
-// Answers ahead of the core. The run that a first visit begins with was played when the page was
-// built (tools/first-run.ts): its answers are a small file that is there long before the core is.
-//
-// The core is asked the same all the same, and does it without an answer. So it stands where the
-// page thinks it does, and whatever is asked next simply waits for it.
+// Answers the first requests before the simulator has loaded. The responses for the default run are
+// recorded at build time (tools/first-run.ts). The simulator still executes each request silently,
+// so that its state matches the page's.
 import type { Port, ToWorker } from "./client";
 import type { Answer, Request } from "./types";
 
-/** What was asked, and what the core answered. */
+/** A recorded request and its response. */
 export type Known = { request: Request; answer: Extract<Answer, { ok: true }> };
 
-/** The core behind this port, with the answers that are known: as long as exactly these requests come. */
+/** Wraps a port, and answers from `known` for as long as the requests match it in order. */
 export function ahead(core: Port, known: Promise<readonly Known[]>): Port {
   let answer: (message: ToWorker, done: Known["answer"]) => void = () => undefined;
   let rest = known.catch((): readonly Known[] => []);
@@ -18,7 +16,8 @@ export function ahead(core: Port, known: Promise<readonly Known[]>): Port {
     send(message) {
       const { id, v, ...request } = message;
       rest = rest.then(([next, ...others]) => {
-        const isNext = next !== undefined && JSON.stringify(next.request) === JSON.stringify(request);
+        const isNext =
+          next !== undefined && JSON.stringify(next.request) === JSON.stringify(request);
         core.send(isNext ? { ...message, silent: true } : message);
         if (!isNext) return [];
         answer(message, next.answer);

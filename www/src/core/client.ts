@@ -1,30 +1,27 @@
-// The page's side of the worker that holds the core: a request goes out with a number, and exactly
-// one answer with the same number comes back.
-//
-// It knows ports, not workers, so that tests can put anything behind it. Not here: what is asked
-// when (model/run.ts), and the other side (worker.ts).
+// The page's side of the simulator worker. Every request has an id and gets exactly one response.
+// The client talks to a `Port`, so tests need no real worker.
 import type { Answer, Done, Problem, Request } from "./types";
 
-/** What goes to the worker. What is asked silently is done, and not answered: the answer is known. */
+/** A message to the worker. A `silent` request is executed without a response. */
 export type ToWorker = Request & { v: 1; id: number; silent?: true };
-/** What comes from it. */
+/** A message from the worker. */
 export type FromWorker =
   | { is: "loading"; loaded: number; total: number | null }
   | { is: "ready" }
   | { is: "failed"; message: string }
   | { is: "answer"; answer: Answer };
-/** The same as it travels: a text is copied in one piece. */
+/** The same on the wire. A response travels as JSON text, which is cheaper to copy than objects. */
 export type WorkerMessage = Exclude<FromWorker, { is: "answer" }> | { is: "text"; text: string };
 
-/** The other end of a connection to something that answers. */
+/** A connection to a simulator. */
 export interface Port {
   send(message: ToWorker): void;
-  /** Called once, before anything is sent. `failed` is for what ends the connection. */
+  /** Called once, before the first `send`. `failed` reports an error that ends the connection. */
   listen(received: (message: FromWorker) => void, failed: (message: string) => void): void;
   close(): void;
 }
 
-/** A request that was refused; it has changed nothing. */
+/** A request that the simulator refused. The run is unchanged. */
 export class Refused extends Error {
   readonly problem: Problem;
 
@@ -34,37 +31,40 @@ export class Refused extends Error {
   }
 }
 
-/** The worker is gone, or the answer was none: nothing can be asked any more. */
+/** The worker has failed or was closed, so no further request can succeed. */
 export class Broken extends Error {}
 
-/** What the client tells of the worker's life. */
+/** Callbacks for the worker's status. */
 export type Watcher = {
   loading(loaded: number, total: number | null): void;
   ready(): void;
   failed(message: string): void;
 };
 
-type Waiting = { resolve(done: Done): void; reject(error: Error): void };
+type Pending = { resolve(done: Done): void; reject(error: Error): void };
 
 export class Client {
   readonly #port: Port;
   readonly #watcher: Watcher;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, Pending>();
   #next = 1;
   #broken: string | null = null;
 
   constructor(port: Port, watcher: Watcher) {
     this.#port = port;
     this.#watcher = watcher;
-    port.listen((message) => this.#receive(message), (message) => this.#fail(message));
+    port.listen(
+      (message) => this.#receive(message),
+      (message) => this.#fail(message),
+    );
   }
 
-  /** How many requests have no answer yet. */
+  /** The number of requests without a response. */
   get pending(): number {
     return this.#waiting.size;
   }
 
-  /** Asks. The promise fails with [`Refused`] or [`Broken`], and with nothing else. */
+  /** Sends a request. The promise rejects only with `Refused` or `Broken`. */
   ask(request: Request): Promise<Done> {
     if (this.#broken !== null) return Promise.reject(new Broken(this.#broken));
     const id = this.#next;
@@ -75,7 +75,7 @@ export class Client {
     });
   }
 
-  /** Ends the worker; what is still waiting fails. */
+  /** Terminates the worker, and rejects the pending requests. */
   close(): void {
     this.#end("closed");
     this.#port.close();
@@ -84,17 +84,21 @@ export class Client {
   #receive(message: FromWorker): void {
     if (this.#broken !== null) return;
     switch (message.is) {
-      case "loading": return this.#watcher.loading(message.loaded, message.total);
-      case "ready": return this.#watcher.ready();
-      case "failed": return this.#fail(message.message);
-      case "answer": return this.#answer(message.answer);
+      case "loading":
+        return this.#watcher.loading(message.loaded, message.total);
+      case "ready":
+        return this.#watcher.ready();
+      case "failed":
+        return this.#fail(message.message);
+      case "answer":
+        return this.#answer(message.answer);
     }
   }
 
   #answer(answer: Answer): void {
     const waiting = answer.id === null ? undefined : this.#waiting.get(answer.id);
     if (!waiting || answer.id === null) {
-      const what = answer.ok ? "an answer to nothing" : answer.error.message;
+      const what = answer.ok ? "no such request" : answer.error.message;
       return this.#fail(`answer ${answer.id}: ${what}`);
     }
     this.#waiting.delete(answer.id);
@@ -115,25 +119,27 @@ export class Client {
   }
 }
 
-/** A real worker as a port. */
+/** Wraps a worker as a port. */
 export function workerPort(worker: Worker): Port {
   return {
     send: (message) => worker.postMessage(message),
     listen(received, failed) {
       worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
-        received(data.is === "text" ? { is: "answer", answer: JSON.parse(data.text) as Answer } : data);
+        received(
+          data.is === "text" ? { is: "answer", answer: JSON.parse(data.text) as Answer } : data,
+        );
       };
       worker.onerror = (event) => {
         event.preventDefault();
         failed(event.message || "the worker could not be started");
       };
-      worker.onmessageerror = () => failed("a message that cannot be read");
+      worker.onmessageerror = () => failed("cannot deserialize a message from the worker");
     },
     close: () => worker.terminate(),
   };
 }
 
-/** Starts the worker with the core in it. */
+/** Starts the simulator worker. */
 export function startWorker(): Port {
   return workerPort(new Worker(new URL("./worker.ts", import.meta.url), { type: "module" }));
 }

@@ -1,4 +1,4 @@
-// What the build makes of tools/first-run.ts (vite.config.ts).
+// The module that the build generates from tools/first-run.ts (see vite.config.ts).
 declare module "virtual:first-run" {
   const known: readonly import("./ahead").Known[];
   export default known;

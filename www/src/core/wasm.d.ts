@@ -1,14 +1,16 @@
-// What wasm-bindgen makes of the crate `wasm`, for type checks before it has been built.
+// The bindings of the `wasm` crate, for type checking before it has been built.
 declare module "*/zablab_wasm.js" {
   import type { Answer } from "./types";
 
-  export default function init(from: { module_or_path: Response }): Promise<{ memory: WebAssembly.Memory }>;
+  export default function init(from: {
+    module_or_path: Response;
+  }): Promise<{ memory: WebAssembly.Memory }>;
 
-  /** What a panic said; after one nothing else can be asked. */
+  /** The message of the last panic. No request can succeed after a panic. */
   export function lastPanic(): string | undefined;
 
   export class Core {
-    /** Carries a request out. */
+    /** Executes a request. */
     handle(request: unknown): Answer;
   }
 }

@@ -1,189 +1,196 @@
-// What components see of the lab: its state and its acts. The class behind it is `Lab` in
-// lab.svelte.ts; every member here is reactive there. Components know this file and picture.ts,
-// never the worker.
-import type { MessageFrame, Frame, Host, TimelineMark, Problem, Request } from "../core/types";
-import type { Cursor, Picture, Selection } from "./picture";
-import type { Arrival, BranchRecord, Moment } from "./record";
+// The interface between the lab's model and the components. `Lab` implements it, and every property
+// is reactive. Components depend on this file and on picture.ts, never on the worker.
+import type { ExportFormat, Frame, Host, Problem, Request, TimelineMark } from "../core/types";
+import type { BranchLabel, Lane } from "./branches";
+import type { Cursor, Position } from "./cursor";
+import type { HistoryState } from "./history.svelte";
 import type { Outage, PhaseSpan } from "./phases";
-import type { Position } from "./run";
+import type { Picture, Selection } from "./picture";
+import type { ActionAt, Arrival, BranchRecord, Moment } from "./record";
+import type { StepBy } from "./steps";
 import type { Fold, Story } from "./story";
 
-export type { Fold, Outage, PhaseSpan };
+export type { ActionAt, ExportFormat, Fold, Lane, Outage, PhaseSpan, StepBy };
 
-/** How far the core has come. */
+/** The state of the simulator worker. */
 export type Status = "loading" | "ready" | "failed";
 
-/** Bytes of the core that have arrived; `total` is null if the host does not say. */
+/** The download progress of the simulator in bytes. `total` is null if the server omits it. */
 export type Loading = { loaded: number; total: number | null };
 
-/** One branch, as a lane under the scrubber. Times are story milliseconds. */
-export type Lane = {
-  id: number;
-  /** The branch that it left and where; null for the first one. */
-  parent: { branch: number; position: number; story: number } | null;
-  /** What begins it: the step in the words of the core ("crash 3"); empty if nothing was done, null for the first one. */
-  step: string | null;
-  /** The message that this step was done to, if it is known. */
-  message: MessageFrame | null;
-  /** The action that was undone, in script syntax, if the branch was created by Undo. */
-  undone: string | null;
-  /** Given by the reader, else null. */
-  name: string | null;
-  /** Steps from the beginning of the run to its end. */
-  length: number;
-  /** How far the reader has seen it, in steps. */
-  seen: number;
-  current: boolean;
-};
-
-/** A mark on the time axis, and the step that made it. */
+/** A marker on the timeline, and the step that produced it. */
 export type MarkAt = { story: number; position: number; mark: TimelineMark; frame: Frame | null };
 
-/** Which steps a step button skips: only those of one server, or all up to a chapter mark. */
-export type StepBy = { server?: number; chapter?: boolean };
-
-/** What time stands still for: a message that is chosen, or held, a fault that is chosen, a question, or something that covers the page. */
+/** A reason to suspend playback: a selected or held message, a prompt, a question or a dialog. */
 export type Wait = "message" | "held" | "fault" | "question" | "page";
 
 /**
- * What was refused; `link`: an address that leads to no run; `trace`: one whose run goes otherwise with this core; `told`:
- * in the reader's words already.
+ * A failed request. Besides the simulator's kinds: `link` is an invalid link, `trace` a link whose
+ * trace differs in this version, and `told` a message that is already translated.
  */
-export type Refusal = { kind: Problem["kind"] | "link" | "trace" | "told"; message: string; line?: number };
+export type Refusal = {
+  kind: Problem["kind"] | "link" | "trace" | "told";
+  message: string;
+  line?: number;
+  column?: number;
+};
 
-/** A file that was asked for. */
+/** An exported file. */
 export type Export = { name: string; type: string; text: string };
 
-export interface LabApi {
+/** The state of a run that its link does not contain. It can be stored as JSON. */
+export type ViewState = { cursor: Cursor; labels: BranchLabel[]; history: HistoryState };
+
+/** The connection to the simulator. */
+export interface SessionApi {
   readonly status: Status;
-  /** Why it is "failed". */
+  /** The reason for the status `failed`. */
   readonly failure: string | null;
-  /** If the core failed in the middle of a run: the requests that make this run again. Else null. */
+  /** After the simulator has failed during a run, the requests that reproduce the run. */
   readonly journal: readonly Request[] | null;
   readonly loading: Loading;
-  /** True while the worker has been busy with one request for more than 150 ms. */
+  /** True while a request has been pending for more than 150 ms. */
   readonly working: boolean;
-  /** The last request that was refused; stays until dismissed or until the next success. */
+  /** The last failed request. It remains until it is dismissed or an action succeeds. */
   readonly problem: Refusal | null;
   dismiss(): void;
-  /** For what is no run, and never comes to the core. */
+  /** Reports a translated error that did not come from the simulator. */
   refuse(message: string): void;
+  /** The bugs injected into this run's servers. */
+  readonly bugs: readonly string[];
+  /** Evaluates a `predict` line from a position, on a copy of the run. Null if it has no answer. */
+  predict(line: string, place: Position): Promise<string | null>;
+  /** Evaluates a script predicate at a position. */
+  check(predicate: string, place: Position): Promise<boolean>;
+  exportAs(format: ExportFormat): Promise<Export | null>;
+  dispose(): void;
+}
 
-  /** null until something is open. */
+/** Opening runs. */
+export interface OpenApi {
+  /** Opens a script's initial state and performs `actions`, which cannot be undone. */
+  open(script: string, actions?: readonly string[]): Promise<boolean>;
+  /** Opens a link (`#/lab/z1.…`), and restores `view` if it is given. */
+  openLink(link: string, view?: ViewState): Promise<boolean>;
+  /** Runs a script to its end and opens it at a position, as a prepared run. */
+  openPlayed(script: string, from?: number): Promise<boolean>;
+  /** Opens a prepared run. Its later steps are hidden until reached, and are never discarded. */
+  openWay(link: string, from: number): Promise<boolean>;
+  /** Continues from the cursor on a new branch, without the prepared steps. */
+  leaveWay(): Promise<boolean>;
+  /** The number of prepared steps. */
+  readonly way: number;
+  /** The number of runs opened so far. */
+  readonly runs: number;
+  /** The link of the previous run, with all its branches. */
+  readonly left: string | null;
+  /** Sets the previous run from an earlier visit, unless there already is one. */
+  setLeft(link: string): void;
+  /** Swaps the current run and the previous one. */
+  openLeft(): Promise<boolean>;
+  viewState(): ViewState;
+}
+
+/** The recorded steps. Story time is the timeline's coordinate, in ms of playback at speed 1. */
+export interface RecordApi {
+  /** Null until a run is open. */
   readonly picture: Picture | null;
   readonly cursor: Cursor;
-  /** The newest notifications of the election that arrived at a host up to the cursor, oldest first. */
+  /** The last election notifications that a host received up to the cursor, oldest first. */
   notifications(host: Host, limit: number): Arrival[];
-  /** The newest moments that were told up to the cursor, oldest first. */
+  /** The last narrated steps up to the cursor, oldest first. */
   moments(limit: number): Moment[];
-  /** What a step of the present branch changed; undefined if it is not known. */
+  /** A frame of the current branch, if it is recorded. */
   frameAt(position: number): Frame | undefined;
-  /** All that is known of the present branch, seen or not, for who draws more of it than a picture. */
+  /** The whole current branch, including the steps that the user has not seen. */
   readonly course: { record: BranchRecord; story: Story } | null;
-  /** The same of another branch, and up to which step it is like the present one; null if it cannot be had. */
+  /** Loads another branch, and returns the last position that it shares with the current one. */
   beside(id: number): Promise<{ record: BranchRecord; fork: number } | null>;
-  /** The known bugs that the servers of this run have. */
-  readonly bugs: readonly string[];
-  /** All branches, in the order of their beginnings. */
+  /** The branches, in order of creation. */
   readonly lanes: Lane[];
-  /** Marks and folds of what the reader has seen of this branch. */
+  /** These five cover the current branch as far as the user has seen it, in order. */
   readonly marks: MarkAt[];
   readonly folds: Fold[];
-  /** The phases and outages of this branch, in order, as far as the user has seen it. */
   readonly phases: readonly PhaseSpan[];
   readonly outages: readonly Outage[];
-  /** Story time at the cursor, and the end of what the reader has seen, in milliseconds. */
+  readonly actions: readonly ActionAt[];
+  /** The story time of the cursor, and of the end of what the user has seen. */
   readonly storyNow: number;
   readonly duration: number;
-  readonly playing: boolean;
-  /** True if it stopped playing by itself: nothing more happens until something is done. */
-  readonly resting: boolean;
-  /** True if something was just done at the cursor, and nothing plays to show what follows. */
-  readonly acted: boolean;
-  /** True while time stands still for something, and goes on afterwards. */
-  readonly waiting: boolean;
-  waitsFor(why: Wait): boolean;
-  /** Stops what plays; with `false` it goes on if nothing else is waited for, unless the reader has moved time himself. */
-  wait(why: Wait, on: boolean): void;
-  /** Who says whether time stands still for a question before the next moment, which has this position. */
-  setQuestion(holds: (next: number) => boolean): void;
-  /** How long one reads what is told of a moment, in milliseconds at speed 1; the picture waits for it. */
-  setReading(reading: (picture: Picture) => number): void;
-  /** 0.25 to 4. */
-  readonly speed: number;
-  /** True if nothing lies after the cursor and the core has nothing more to do. */
-  readonly atEnd: boolean;
+}
 
-  readonly selection: Selection;
-  select(selection: Selection): void;
-  /** The znode whose value the cards show: the selected one, else the scenario's. */
-  readonly shownPath: string | null;
-  /** Names the scenario's znode. With null, it is the one that a client last read or wrote. */
-  setScenarioPath(path: string | null): void;
+/** Moving the cursor. */
+export interface PlaybackApi {
+  readonly playing: boolean;
+  /** True if playback stopped because nothing more happens. */
+  readonly resting: boolean;
+  /** True while playback is suspended by `wait`. */
+  readonly waiting: boolean;
+  waitsFor(reason: Wait): boolean;
+  /** Suspends playback. It resumes when no reason remains, unless the user has paused since. */
+  wait(reason: Wait, on: boolean): void;
+  /** Sets the test for whether a question suspends playback before the step at `next`. */
+  setQuestion(blocks: (next: number) => boolean): void;
+  /** Sets the time for which playback lingers on a caption, in ms at speed 1. */
+  setReading(readingTime: (picture: Picture) => number): void;
+  /** From 0.25 to 4. */
+  readonly speed: number;
+  setSpeed(speed: number): void;
+  /** True if the cursor is at the last step and the simulator has nothing scheduled. */
+  readonly atEnd: boolean;
   showHeartbeats: boolean;
-  /** True: no cosmetic motion; messages are drawn at three places. */
+  /** If true, nothing is animated, and messages are drawn at three fixed points. */
   readonly reducedMotion: boolean;
   setReducedMotion(on: boolean): void;
-
-  /** Begins a run from a script's text, with lines that are done at once and cannot be undone. */
-  open(script: string, acts?: readonly string[]): Promise<boolean>;
-  /** Begins a run from a link (`#/lab/z1.…`). */
-  openLink(link: string): Promise<boolean>;
-  /** Begins with what a script does, at its start or a later position. What lies ahead is as for `openWay`. */
-  openPlayed(script: string, from?: number): Promise<boolean>;
-  /** Begins a run whose way is known, at a position of it. What lies ahead is not shown until one is there, and stays whatever one does. */
-  openWay(link: string, from: number): Promise<boolean>;
-  /** Goes on from here on a branch of its own, without what was prepared. */
-  leaveWay(): Promise<boolean>;
-  /** How many steps were prepared. */
-  readonly way: number;
-  /** Grows with every run that is opened. */
-  readonly runs: number;
-  /** What a `predict` line of a script comes to from a moment on; null if it cannot be said. The run does not change. */
-  predict(line: string, place: Position): Promise<string | null>;
-  /** Whether a predicate of a script is true at a moment. */
-  check(predicate: string, place: Position): Promise<boolean>;
-  /** The link of the run that was left for the present one, with all its branches; null if there was none. */
-  readonly left: string | null;
-  /** For a run that an earlier visit left. */
-  setLeft(link: string): void;
-  /** Goes back to it; the present one is then the one that was left. */
-  openLeft(): Promise<boolean>;
 
   play(): void;
   pause(): void;
   toggle(): void;
-  setSpeed(speed: number): void;
-  /** Goes to the next shown moment; takes steps if there is none yet. True if it went. */
+  /** Moves to the next shown step, simulating ahead if necessary. True if the cursor moved. */
   stepForward(by?: StepBy): Promise<boolean>;
   stepBack(by?: StepBy): boolean;
   seekStory(ms: number): void;
-  /** To this position of the present branch. */
   seekPosition(position: number): void;
-  /** Has the present branch go on to a position; the cursor stays. False if it ends before, or that is too far. */
+  /** Simulates up to a position without moving the cursor. False if it is out of reach. */
   reach(position: number): Promise<boolean>;
-  /** Jumps to the point after which only heartbeats follow. False if the run does not settle. */
+  /**
+   * Jumps to the point after which only heartbeats follow, or at most two minutes ahead. It stops
+   * at an invariant violation. True if the cursor moved.
+   */
   runUntilQuiet(): Promise<boolean>;
-  /** Jumps ahead by exactly this much simulated time, and pauses there. */
+  /** Jumps ahead by exactly this much simulated time, or to an earlier invariant violation. */
   advanceBy(ms: number): Promise<boolean>;
   toStart(): void;
-  /** To the end of what the reader has seen. */
+  /** Moves to the end of what the user has seen. */
   toEnd(): void;
-  /** To the same moment, if the branches share it; else to where it was left, or to the fork. */
-  switchBranch(id: number): Promise<boolean>;
-  nameBranch(id: number, name: string): void;
+}
 
-  /** A line of a script ("crash 3", "c1: create /a \"x\""), done at the cursor. False: see `problem`. */
+/** Changing the run. */
+export interface EditApi {
+  /** Performs a script action such as `crash 3` at the cursor. On failure, see `problem`. */
   act(line: string): Promise<boolean>;
-  /** Exactly this step ("hold 12a.7", "lose 12a.7", "deliver 12a.7", "release 12a"). */
+  /** Takes an exact step such as `hold 12a.7`, `deliver 12a.7` or `release 12a`. */
   step(text: string): Promise<boolean>;
-  /** Grows with every run that is opened, and every act, undo and redo. */
+  /** True if the cursor is just after an action, and playback is paused. */
+  readonly acted: boolean;
+  /** Increases with every opened run, action, undo and redo. */
   readonly deeds: number;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
-
-  exportAs(form: "zlab" | "script" | "jsonl" | "schedule"): Promise<Export | null>;
-  dispose(): void;
+  /** Keeps the position if both branches share it. Otherwise returns to the last one visited. */
+  switchBranch(id: number): Promise<boolean>;
+  nameBranch(id: number, name: string): void;
 }
+
+export interface SelectionApi {
+  readonly selection: Selection;
+  select(selection: Selection): void;
+  /** The znode whose value the cards show: the selected one, else the scenario's. */
+  readonly shownPath: string | null;
+  /** Names the open scenario's znode. With null, it is the one that a client last read or wrote. */
+  setScenarioPath(path: string | null): void;
+}
+
+export type LabApi = SessionApi & OpenApi & RecordApi & PlaybackApi & EditApi & SelectionApi;

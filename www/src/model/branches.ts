@@ -1,184 +1,190 @@
-// The branches of a run as the page knows them: which there are, the record of each that was
-// looked at, and how far the reader has seen it. Not here: asking the core (run.ts).
-import type { BranchView, MessageFrame, Frame } from "../core/types";
-import type { Lane } from "./api";
+// The branches of a run: their records, their labels, and how far the user has seen each.
+import type { BranchView, Frame, MessageFrame, Parent } from "../core/types";
 import { BranchRecord } from "./record";
 import type { Place } from "./story";
 
-/** So many branches have a lane; beyond that the oldest ones lose theirs. */
+/** The number of branches that are listed. Older ones are omitted. */
 export const BRANCHES_MAX = 32;
 
-type Known = { record: BranchRecord; seen: Place };
+/** What identifies a branch to the user. */
+export type BranchLabel = {
+  id: number;
+  /** The name that the user gave it. */
+  name: string | null;
+  /** The step that began it, such as `crash 3`. Empty if none did, and null for the first branch. */
+  step: string | null;
+  /** The message that this step applies to, if known. */
+  message: MessageFrame | null;
+  /** The action that was undone, in script syntax, if Undo created the branch. */
+  undone: string | null;
+};
+
+export type Lane = BranchLabel & {
+  /** The fork point, or null for the first branch. */
+  parent: { branch: number; position: number; story: number } | null;
+  /** The number of steps from the start of the run, and how many of them the user has seen. */
+  length: number;
+  seen: number;
+  current: boolean;
+};
 
 export class Branches {
   #views: BranchView[] = [];
-  #known = new Map<number, Known>();
-  #names = new Map<number, string>();
-  /** The messages that branches began with, by what is asked for. */
-  #begunBy = new Map<string, MessageFrame>();
-  /** What began a branch whose first step does not say it. */
-  #reasons = new Map<number, string>();
-  /** Branches that came with a link: whoever made it had seen them. */
-  #given = 0;
+  readonly #loaded = new Map<number, { record: BranchRecord; seen: Place }>();
+  /** The parts of the labels that the simulator does not report. */
+  readonly #labels = new Map<number, Partial<BranchLabel>>();
+  /** The number of branches that came with a link. They count as seen to their ends. */
+  #linked = 0;
 
-  /** What the core says of its branches. */
+  /** The ids of the branches that have a record. */
+  get loaded(): number[] {
+    return [...this.#loaded.keys()];
+  }
+
+  /** Takes the simulator's current list of branches. */
   update(views: BranchView[]): void {
     this.#views = views;
-  }
-
-  /** The record of a branch; undefined as long as nobody looked at it. */
-  record(branch: number): BranchRecord | undefined {
-    return this.#known.get(branch)?.record;
-  }
-
-  /** The branches that somebody looked at. */
-  get known(): number[] {
-    return [...this.#known.keys()];
-  }
-
-  /** How many steps the core has of a branch. */
-  length(branch: number): number {
-    return this.#views[branch]?.length ?? 0;
-  }
-
-  parent(branch: number): { branch: number; at: number } | null {
-    return this.#views[branch]?.parent ?? null;
   }
 
   has(branch: number): boolean {
     return branch in this.#views;
   }
 
-  /** Begins with the first frames of a run; `given` if its branches are somebody's work. */
-  begin(branch: number, frames: readonly Frame[], given: boolean): BranchRecord {
+  record(branch: number): BranchRecord | undefined {
+    return this.#loaded.get(branch)?.record;
+  }
+
+  /** The number of steps that the simulator has of a branch. */
+  length(branch: number): number {
+    return this.#views[branch]?.length ?? 0;
+  }
+
+  parent(branch: number): Parent | null {
+    return this.#views[branch]?.parent ?? null;
+  }
+
+  /** Creates the first record of a run. */
+  begin(branch: number, frames: readonly Frame[], isLink: boolean): BranchRecord {
     const record = new BranchRecord();
     record.append(frames);
-    this.#begunBy.clear();
-    this.#given = given ? this.#views.length : 0;
-    this.#known.set(branch, { record, seen: this.#firstSeen(branch) });
+    this.#linked = isLink ? this.#views.length : 0;
+    this.#loaded.set(branch, { record, seen: this.#initiallySeen(branch) });
     return record;
   }
 
-  /**
-   * The record of a branch, begun with what it shares with one that is known. It may lack steps at
-   * its end.
-   */
-  begun(branch: number): BranchRecord | null {
-    const known = this.record(branch);
-    if (known) return known;
+  /** Returns a branch's record. A new one has only the steps that it shares with a loaded branch. */
+  recordOrFork(branch: number): BranchRecord | null {
+    const existing = this.record(branch);
+    if (existing) return existing;
     let best: { from: BranchRecord; shared: number } | null = null;
-    for (const [other, { record }] of this.#known) {
+    for (const [other, { record }] of this.#loaded) {
       const shared = Math.min(this.shared(branch, other), record.length - 1);
-      if (shared >= 0 && (best === null || shared > best.shared)) best = { from: record, shared };
+      if (shared > (best?.shared ?? -1)) best = { from: record, shared };
     }
     if (best === null) return null;
     const record = best.from.fork(best.shared);
-    this.#known.set(branch, { record, seen: this.#firstSeen(branch) });
+    this.#loaded.set(branch, { record, seen: this.#initiallySeen(branch) });
     return record;
   }
 
-  /** How far the reader has seen a branch. */
+  /** The furthest place that the user has seen on a branch. */
   seen(branch: number): Place {
-    return this.#known.get(branch)?.seen ?? this.#firstSeen(branch);
+    return this.#loaded.get(branch)?.seen ?? this.#initiallySeen(branch);
   }
 
-  /** The reader was here. */
   see(branch: number, { position, fraction }: Place): void {
-    const known = this.#known.get(branch);
-    if (!known) return;
-    const { seen } = known;
-    const further = position > seen.position
-      || (position === seen.position && fraction > seen.fraction);
-    if (further) known.seen = { position, fraction };
+    const loaded = this.#loaded.get(branch);
+    if (loaded && (position - loaded.seen.position || fraction - loaded.seen.fraction) > 0) {
+      loaded.seen = { position, fraction };
+    }
   }
 
-  /** Forgets the steps of a branch after a position. */
-  cut(branch: number, position: number): void {
-    const known = this.#known.get(branch);
-    if (!known) return;
-    known.record.cut(position);
-    const fraction = known.seen.position < position ? known.seen.fraction : 0;
-    known.seen = { position: Math.min(known.seen.position, position), fraction };
+  /** Discards the recorded steps of a branch after a position. */
+  truncate(branch: number, position: number): void {
+    const loaded = this.#loaded.get(branch);
+    if (!loaded) return;
+    loaded.record.truncate(position);
+    if (loaded.seen.position >= position) loaded.seen = { position, fraction: 0 };
   }
 
-  /** This branch was begun by that, and not by its first step; by nothing, if an act was undone. */
-  begunFor(branch: number, what: string): void {
-    this.#reasons.set(branch, what);
+  /** Overrides parts of a branch's label. */
+  relabel(branch: number, label: Partial<BranchLabel>): void {
+    this.#labels.set(branch, { ...this.#labels.get(branch), ...label });
   }
 
   rename(branch: number, name: string): void {
-    if (name === "") this.#names.delete(branch);
-    else this.#names.set(branch, name);
+    this.relabel(branch, { name: name === "" ? null : name });
   }
 
-  /** The lanes under the scrubber: the newest branches, and those that the present one came from. */
+  labels(): BranchLabel[] {
+    return this.#views.map((_, id) => this.#label(id));
+  }
+
+  restoreLabels(labels: readonly BranchLabel[]): void {
+    for (const label of labels) this.relabel(label.id, label);
+  }
+
+  /** Lists the current branch, its ancestors, and the newest other branches. */
   lanes(current: number, heartbeats: boolean): Lane[] {
-    const keep = new Set<number>();
-    for (let at: number | null = current; at !== null; at = this.parent(at)?.branch ?? null) {
-      keep.add(at);
+    const listed = new Set([...this.#ancestry(current)].map(([branch]) => branch));
+    for (let id = this.#views.length - 1; id >= 0 && listed.size < BRANCHES_MAX; id -= 1) {
+      listed.add(id);
     }
-    for (let id = this.#views.length - 1; id >= 0 && keep.size < BRANCHES_MAX; id -= 1) {
-      keep.add(id);
+    return [...listed].sort((a, b) => a - b).map((id) => this.#lane(id, current, heartbeats));
+  }
+
+  /** The last position that two branches have in common, or -1. */
+  shared(one: number, other: number): number {
+    const path = new Map(this.#ancestry(one));
+    let shared = -1;
+    for (const [branch, until] of this.#ancestry(other)) {
+      shared = Math.max(shared, Math.min(path.get(branch) ?? -1, until));
     }
-    return [...keep].sort((a, b) => a - b).map((id) => this.#lane(id, current, heartbeats));
+    return shared;
   }
 
   #lane(id: number, current: number, heartbeats: boolean): Lane {
-    const view = this.#views[id];
-    const parent = view?.parent ?? null;
-    const story = this.record(id)?.story(heartbeats);
-    const fork = parent && (story ?? this.record(parent.branch)?.story(heartbeats))?.at(parent.at);
+    const parent = this.parent(id);
+    const fork = parent && this.#recordAtFork(id, parent)?.story(heartbeats).at(parent.at);
     return {
-      id,
+      ...this.#label(id),
       parent: parent && { branch: parent.branch, position: parent.at, story: fork ?? 0 },
-      step: this.#reasons.get(id) ?? view?.step ?? null,
-      message: view?.step && parent ? this.#message(view.step, parent) : null,
-      name: this.#names.get(id) ?? null,
-      length: view?.length ?? 0,
+      length: this.length(id),
       seen: this.seen(id).position,
       current: id === current,
     };
   }
 
-  /** The message, or one of the lane, that a step names: it was under way where the branch began. */
-  #message(step: string, { branch, at }: { branch: number; at: number }): MessageFrame | null {
-    const name = /^(?:hold|lose|deliver|release) (\S+)$/.exec(step)?.[1];
-    if (name === undefined) return null;
-    const asked = `${branch} ${at} ${name}`;
-    const known = this.#begunBy.get(asked);
-    if (known) return known;
-    const lives = this.record(branch)?.around(at) ?? [];
-    const found = lives.find(({ flight }) => flight.id === name) ?? lives.find(({ flight }) => flight.lane === name);
-    if (found) this.#begunBy.set(asked, found.flight);
-    return found?.flight ?? null;
+  #label(id: number): BranchLabel {
+    const { step = null, parent = null } = this.#views[id] ?? {};
+    const stored = this.#labels.get(id);
+    const record = parent && this.#recordAtFork(id, parent);
+    const named = stored?.step ?? step;
+    const message =
+      stored?.message ?? (named && parent ? record?.messageNamedBy(named, parent.at) : null);
+    return { id, name: null, undone: null, ...stored, step: named, message: message ?? null };
   }
 
-  #firstSeen(branch: number): Place {
-    const position = branch < this.#given ? this.length(branch) : this.parent(branch)?.at ?? 0;
+  /** Any record that reaches a branch's fork point. */
+  #recordAtFork(id: number, { at }: Parent): BranchRecord | undefined {
+    const sharing = this.record(id)
+      ? id
+      : this.loaded.find((other) => this.shared(id, other) >= at);
+    return sharing === undefined ? undefined : this.record(sharing);
+  }
+
+  #initiallySeen(branch: number): Place {
+    const position = branch < this.#linked ? this.length(branch) : (this.parent(branch)?.at ?? 0);
     return { position, fraction: 0 };
   }
 
-  /** Up to which position two branches are the same. */
-  shared(one: number, other: number): number {
-    const path = new Map<number, number>();
-    for (const [branch, until] of this.#path(one)) path.set(branch, until);
-    let shared = -1;
-    for (const [branch, until] of this.#path(other)) {
-      const mine = path.get(branch);
-      if (mine !== undefined) shared = Math.max(shared, Math.min(mine, until));
-    }
-    return shared;
-  }
-
-  /** A branch and those that it came from, each with how much of it belongs to the path. */
-  *#path(branch: number): Iterable<[number, number]> {
+  /** Yields a branch and its ancestors, each with the last position that the branch inherits. */
+  *#ancestry(branch: number): Iterable<[number, number]> {
     let until = this.length(branch);
-    let at: number | null = branch;
-    while (at !== null) {
-      yield [at, until];
-      const parent: { branch: number; at: number } | null = this.parent(at);
-      if (parent) until = Math.min(until, parent.at);
-      at = parent?.branch ?? null;
+    yield [branch, until];
+    for (let parent = this.parent(branch); parent; parent = this.parent(parent.branch)) {
+      until = Math.min(until, parent.at);
+      yield [parent.branch, until];
     }
   }
 }

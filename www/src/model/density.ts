@@ -1,36 +1,51 @@
-// The space-time diagram from far away: how much each host sends in each stretch of time, and what stands out.
+// The zoomed-out space-time diagram: message counts per host and interval, and the main markers.
 import type { MessageFrame, Host, TimelineMark } from "../core/types";
 import type { Times } from "./compare";
 import type { BranchRecord } from "./record";
 import { sentBetween } from "./span";
 
-/** How many messages each host sent in each of the stretches of `step` story milliseconds from `from` on. */
+/** Counts the messages that each host sent in `count` intervals of `step` story ms from `from`. */
 export function densityOf(
-  record: BranchRecord, times: Times, { from, step, count }: { from: number; step: number; count: number }, shows: (flight: MessageFrame) => boolean,
+  record: BranchRecord,
+  times: Times,
+  { from, step, count }: { from: number; step: number; count: number },
+  shows: (flight: MessageFrame) => boolean,
 ): Map<Host, number[]> {
-  const ends = Array.from({ length: count }, (_, index) => times.place(Math.max(0, from + (index + 1) * step)).position);
+  const ends = Array.from(
+    { length: count },
+    (_, index) => times.place(Math.max(0, from + (index + 1) * step)).position,
+  );
   const begin = times.place(Math.max(0, from)).position;
   const sent = new Map<Host, number[]>();
-  let stretch = 0;
+  let interval = 0;
   for (const life of sentBetween(record, begin, ends.at(-1) ?? begin)) {
-    while (stretch < count && life.sent >= (ends[stretch] ?? Infinity)) stretch += 1;
-    if (stretch === count) break;
+    while (interval < count && life.sent >= (ends[interval] ?? Infinity)) interval += 1;
+    if (interval === count) break;
     if (!shows(life.flight)) continue;
     let counts = sent.get(life.flight.from);
-    if (!counts) sent.set(life.flight.from, counts = new Array<number>(count).fill(0));
-    counts[stretch] = (counts[stretch] ?? 0) + 1;
+    if (!counts) sent.set(life.flight.from, (counts = new Array<number>(count).fill(0)));
+    counts[interval] = (counts[interval] ?? 0) + 1;
   }
   return sent;
 }
 
-/** What is looked for from afar, the gravest first. */
+/** The markers that remain visible when zoomed out, most important first. */
 const SIGNS: readonly TimelineMark[] = ["broken", "halted", "elected", "crashed", "committed"];
 export type Sign = { mark: TimelineMark; host: Host; story: number };
 
-/** The marks between two story times; of those of a host that lie within `apart` of each other only the gravest. */
-export function signsOf(record: BranchRecord, times: Times, from: number, to: number, apart: number): Sign[] {
+/** The markers in a range of story time. Each host keeps the most important one per `apart` ms. */
+export function signsOf(
+  record: BranchRecord,
+  times: Times,
+  from: number,
+  to: number,
+  apart: number,
+): Sign[] {
   const kept = new Map<string, Sign>();
-  for (const { position, mark } of record.marksBetween(times.place(Math.max(0, from)).position, times.place(to).position)) {
+  for (const { position, mark } of record.marksBetween(
+    times.place(Math.max(0, from)).position,
+    times.place(to).position,
+  )) {
     const rank = SIGNS.indexOf(mark);
     const host = record.frame(position)?.told.findLast((one) => one.host !== undefined)?.host;
     if (rank < 0 || host === undefined) continue;

@@ -1,6 +1,6 @@
-// The only place that asks the browser for animation frames, and only while somebody wants them.
+// The page's only animation loop. It requests frames only while they are needed.
 
-/** Calls `draw` with the milliseconds since the last call, as long as it says that it goes on. */
+/** Calls `draw` with the milliseconds since its last call, until it returns false. */
 export class Frames {
   readonly #draw: (dt_ms: number) => boolean;
   #handle: number | null = null;
@@ -10,7 +10,7 @@ export class Frames {
     this.#draw = draw;
   }
 
-  /** Frames are wanted; nothing happens if they come already. */
+  /** Starts the loop, unless it is running. */
   run(): void {
     if (this.#handle !== null || typeof requestAnimationFrame === "undefined") return;
     this.#handle = requestAnimationFrame((now) => this.#tick(now));

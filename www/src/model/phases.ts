@@ -23,7 +23,10 @@ export type PhaseState = Pick<EnsembleFrame, "phase" | "leader" | "epoch" | "ava
 export type PhaseChange = { at: Point; state: PhaseState };
 
 export const isSamePhase = (a: PhaseState, b: PhaseState): boolean =>
-  a.phase === b.phase && a.leader === b.leader && a.epoch === b.epoch && a.available === b.available;
+  a.phase === b.phase &&
+  a.leader === b.leader &&
+  a.epoch === b.epoch &&
+  a.available === b.available;
 
 export function phaseSpans(changes: readonly PhaseChange[], end: Point): PhaseSpan[] {
   const spans: PhaseSpan[] = [];
@@ -31,8 +34,9 @@ export function phaseSpans(changes: readonly PhaseChange[], end: Point): PhaseSp
     const { phase, leader, epoch } = state;
     const last = spans.at(-1);
     // A leader chooses its epoch during synchronization.
-    if (last?.phase === phase && last.leader === leader && (last.epoch ?? epoch) === epoch) {
-      last.epoch = epoch;
+    const isSameEpoch = epoch === null || (last?.epoch ?? epoch) === epoch;
+    if (last?.phase === phase && last.leader === leader && isSameEpoch) {
+      last.epoch ??= epoch;
       continue;
     }
     if (last) Object.assign(last, { to: at, open: false });

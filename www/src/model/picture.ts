@@ -1,25 +1,33 @@
-// Everything that is drawn at one cursor: a function of branch and cursor, nothing else.
-//
-// Not here: where things stand on the stage, what they look like, and how the cursor moves.
+// The picture: everything that is drawn at one cursor. It depends only on the branch and the
+// cursor.
 import type {
-  ClientFrame, MessageFrame, Frame, ServerFrame, FaultsFrame, ViolationFrame, LinkDirection, EnsembleFrame, Host, VoteDecision,
+  ClientFrame,
+  MessageFrame,
+  Frame,
+  ServerFrame,
+  FaultsFrame,
+  ViolationFrame,
+  LinkDirection,
+  EnsembleFrame,
+  Host,
+  VoteDecision,
 } from "../core/types";
+import type { Cursor } from "./cursor";
 import type { DataSnapshot } from "./data";
 import { FRESH_CUTS, freshLog, freshRole } from "./fresh";
 import type { BranchRecord, Hold, Life, Moment } from "./record";
 import { gapMs, type Story } from "./story";
 
-/** A place on a branch: after `position` steps, and `fraction` (0 to below 1) of the way to the next shown moment. */
-export type Cursor = { branch: number; position: number; fraction: number };
+export type { Cursor };
 
 export type FlightNow = {
   flight: MessageFrame;
-  /** 0 at the sender, 1 at the receiver, mapped to story time. */
+  /** From 0 at the sender to 1 at the receiver. */
   progress: number;
   held: boolean;
-  /** Its way is cut: it goes no further than the wall. */
+  /** True if its link is blocked, so that it stops at the partition. */
   cut: boolean;
-  /** It is lost, and drawn a moment longer where that happened. */
+  /** True if it was just lost. It remains visible briefly. */
   lost: boolean;
 };
 
@@ -29,7 +37,7 @@ export type Picture = {
   servers: ServerFrame[];
   clients: ClientFrame[];
   cuts: LinkDirection[];
-  /** Who is away, and how many the ensemble can do without. */
+  /** The active faults and the fault tolerance. */
   faults: FaultsFrame | null;
   /** The phase, the leader, the last commit, "n of m up, quorum q", and the working Paxos links. */
   ensemble: EnsembleFrame | null;
@@ -39,26 +47,26 @@ export type Picture = {
   voteSwitches: ReadonlyMap<number, VoteDecision>;
   /** For each client with `expired_unaware`, the time at which its session expired, in µs. */
   expiredAt: ReadonlyMap<Host, number>;
-  /** In the order in which they were sent; quiet ones only if they are shown. */
+  /** The messages in flight, in the order sent. Heartbeats are included only if they are shown. */
   flights: FlightNow[];
-  /** What was told last, and when. */
+  /** The last narrated step. */
   moment: Moment | null;
   /** The frame at the cursor. */
   frame: Frame;
-  /** Every invariant that broke up to here. */
+  /** All invariant violations so far. */
   broken: ViolationFrame[];
   /**
-   * What changed lately, by `freshRole`, `freshLog` and `FRESH_CUTS`: 0 just now, 1 done. Empty if
-   * motion is reduced.
+   * The progress of running transitions from 0 to 1, keyed as in fresh.ts. Empty with reduced
+   * motion.
    */
   fresh: Map<string, number>;
-  /** What those servers were whose role is fresh, by their hosts. */
+  /** The previous state of the servers whose role is in transition, by host. */
   before: Map<string, ServerFrame>;
-  /** The cuts as they were, as long as the present ones are fresh. */
+  /** The previously blocked links, while they are in transition. */
   cutsBefore: LinkDirection[] | null;
 };
 
-/** What is selected. */
+/** The selected object. `flight` is a message, and `way` the link between two hosts. */
 export type Selection =
   | { kind: "server"; sid: number }
   | { kind: "client"; host: string }
@@ -68,35 +76,35 @@ export type Selection =
   | { kind: "partition" }
   | null;
 
-/** How long the accents last, and a lost message is still drawn, in story milliseconds. */
+/** The durations of transitions and of a lost message's display, in story ms. */
 export const ROLE_FRESH_MS = 240;
 export const LOG_FRESH_MS = 160;
 export const CUTS_FRESH_MS = 180;
 export const LOST_MS = 400;
-/** How long a message is thought to travel as long as nothing else is known. */
+/** The travel time assumed for a message whose end is not recorded. */
 const EXPECTED_MS = gapMs(10_000);
-/** Up to here such a message moves evenly; from here on it only comes nearer to the other bound. */
+/** Such a message moves evenly up to `EVEN`, and then only approaches `NEAREST`. */
 const EVEN = 0.8;
 const NEAREST = 0.95;
-/** A message that is held from the beginning stands here, so that it can be seen beside its sender. */
-const HELD_LEAST = 0.12;
-/** From here it goes on when the wall is gone. */
-const AT_WALL = 0.5;
+/** The minimum progress of a held message, so that it is visible beside its sender. */
+const HELD_MIN = 0.12;
+/** The progress from which a blocked message continues when the partition heals. */
+const AT_PARTITION = 0.5;
 
-/** How a picture is drawn. */
+/** The options for drawing a picture. */
 export type Drawn = {
   heartbeats: boolean;
   reducedMotion: boolean;
   /**
-   * The story time since which it plays. What changed after that is on its way to its new look; who
-   * steps, scrubs or has paused sees each moment as it is.
+   * The story time after which changes are animated. Null while paused, so that stepping and
+   * scrubbing show final states.
    */
   movesSince: number | null;
-  /** For how long it stands here, while what has changed gets its new look. */
+  /** How long playback has lingered on this step, which also advances transitions. */
   stood: number;
 };
 
-/** The picture at a cursor; null as long as nothing is recorded. */
+/** Returns the picture at a cursor, or null if that position is not recorded. */
 export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): Picture | null {
   const { position } = cursor;
   const frame = record.frame(position);
@@ -107,7 +115,9 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
   const before = new Map<string, ServerFrame>();
   const { movesSince } = drawn;
   const moved = (changed: number, length: number): number =>
-    movesSince === null || drawn.reducedMotion || story.at(changed) <= movesSince ? 1 : freshness(story, now + drawn.stood, changed, length);
+    movesSince === null || drawn.reducedMotion || story.at(changed) <= movesSince
+      ? 1
+      : freshness(story, now + drawn.stood, changed, length);
   const cut = record.cutsChanged(position);
   const cuts = moved(cut, CUTS_FRESH_MS);
   if (cuts < 1) fresh.set(FRESH_CUTS, cuts);
@@ -136,8 +146,11 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
   };
 }
 
-type State = Pick<Picture, "servers" | "clients" | "cuts" | "faults" | "ensemble" | "data" | "voteSwitches" | "expiredAt">;
-/** Between two steps it is the same object: what depends only on it is not worked out again for each frame. */
+type State = Pick<
+  Picture,
+  "servers" | "clients" | "cuts" | "faults" | "ensemble" | "data" | "voteSwitches" | "expiredAt"
+>;
+/** Caches the last state, so that its objects keep their identity between two steps. */
 const states = new WeakMap<BranchRecord, { frame: Frame; state: State }>();
 
 function stateAt(record: BranchRecord, frame: Frame): State {
@@ -145,24 +158,33 @@ function stateAt(record: BranchRecord, frame: Frame): State {
   if (last?.frame === frame) return last.state;
   const { position } = frame;
   const state = {
-    servers: record.sids.flatMap((sid) => record.server(sid, position) ?? []).map((server) => complete(server, frame)),
+    servers: record.sids
+      .flatMap((sid) => record.server(sid, position) ?? [])
+      .map((server) => withReachedQuorum(server, frame)),
     clients: record.clientHosts.flatMap((host) => record.client(host, position) ?? []),
     cuts: record.cuts(position),
     faults: record.faults(position),
-    ...record.facts(position),
+    ensemble: record.ensemble(position),
+    data: record.data(position),
+    voteSwitches: record.voteSwitches(position),
+    expiredAt: record.expiries(position),
   };
   states.set(record, { frame, state });
   return state;
 }
 
-/** With the quorum that this very step completed, if it did: the server waits for it no more. */
-function complete(server: ServerFrame, frame: Frame): ServerFrame {
+/** Shows the quorum that this step completed, although the server no longer waits for it. */
+function withReachedQuorum(server: ServerFrame, frame: Frame): ServerFrame {
   const filled = frame.filled.find(({ sid }) => sid === server.sid);
   return filled && server.up ? { ...server, up: { ...server.up, tray: filled.tray } } : server;
 }
 
 function flightsAt(
-  record: BranchRecord, story: Story, position: number, now: number, drawn: Drawn,
+  record: BranchRecord,
+  story: Story,
+  position: number,
+  now: number,
+  drawn: Drawn,
 ): FlightNow[] {
   const flights: FlightNow[] = [];
   for (const life of record.around(position)) {
@@ -170,54 +192,72 @@ function flightsAt(
     if (life.end === null || life.end > position) {
       flights.push({
         flight: life.flight,
-        progress: settle(progressOf(life, story, position, now), drawn),
+        progress: snap(progressOf(life, story, position, now), drawn),
         held: isIn(life.holds, position),
         cut: isIn(life.cuts, position),
         lost: false,
       });
     } else if (life.lost && now - story.at(life.end) < LOST_MS) {
-      // What is lost as soon as it is sent (a datagram on a cut way) breaks at the wall too, not inside its sender.
+      // A datagram that is dropped when sent on a blocked link is shown at the partition.
       const cut = isIn(life.cuts, life.end);
-      const progress = cut ? NEAREST : Math.max(HELD_LEAST, progressOf(life, story, life.end, story.at(life.end)));
-      flights.push({ flight: life.flight, progress: settle(progress, drawn), held: false, cut, lost: true });
+      const progress = cut
+        ? NEAREST
+        : Math.max(HELD_MIN, progressOf(life, story, life.end, story.at(life.end)));
+      flights.push({
+        flight: life.flight,
+        progress: snap(progress, drawn),
+        held: false,
+        cut,
+        lost: true,
+      });
     }
   }
   return flights;
 }
 
 /**
- * Where a message is: linear between its sending and its end, and still while it is held. On a way that is cut it goes
- * on, too: where the wall stands is the stage's affair.
+ * A message's progress: linear from sending to arrival, and constant while it is held. A blocked
+ * message keeps moving, because only the stage knows where the partition is drawn.
  */
 export function progressOf(life: Life, story: Story, position: number, now: number): number {
   let start = 0;
   let since = story.at(life.sent);
-  const after = (story: number): number => start + (1 - start) * open(story - since, life.expected);
-  // What comes after something that stops it must not move it before, so these parts know of no end.
-  for (const { from, to, wall } of stopsOf(life)) {
+  const after = (story: number): number =>
+    start + (1 - start) * estimate(story - since, life.expected);
+  // These segments ignore the arrival time, which must not affect the message before it is stopped.
+  for (const { from, to, blocked } of stopsOf(life)) {
     if (from > position) return after(now);
     const inside = to === null || to > position;
-    if (wall && inside) return after(now);
-    start = wall && to !== null ? Math.min(AT_WALL, after(story.at(to))) : Math.max(HELD_LEAST, after(story.at(from)));
+    if (blocked && inside) return after(now);
+    start =
+      blocked && to !== null
+        ? Math.min(AT_PARTITION, after(story.at(to)))
+        : Math.max(HELD_MIN, after(story.at(from)));
     if (inside) return start;
     since = story.at(to);
   }
-  // A message that gets lost is not to be seen arriving. An end after the last stop has no time yet.
-  const end = life.end !== null && life.end <= story.end.position && !life.lost ? story.at(life.end) : since;
-  return end <= since ? after(now) : start + (1 - start) * Math.min(1, (now - since) / (end - since));
+  // A lost message must not be seen to arrive, and an end after the last stop has no story time.
+  const end =
+    life.end !== null && life.end <= story.end.position && !life.lost ? story.at(life.end) : since;
+  return end <= since
+    ? after(now)
+    : start + (1 - start) * Math.min(1, (now - since) / (end - since));
 }
 
-const NO_STOPS: readonly (Hold & { wall: boolean })[] = [];
+const NO_STOPS: readonly (Hold & { blocked: boolean })[] = [];
 
-/** What keeps it from arriving, in order. */
-function stopsOf({ holds, cuts }: Life): readonly (Hold & { wall: boolean })[] {
+/** The ranges in which a message is held or blocked, in order. */
+function stopsOf({ holds, cuts }: Life): readonly (Hold & { blocked: boolean })[] {
   if (holds.length + cuts.length === 0) return NO_STOPS;
-  const all = [...holds.map((one) => ({ ...one, wall: false })), ...cuts.map((one) => ({ ...one, wall: true }))];
+  const all = [
+    ...holds.map((one) => ({ ...one, blocked: false })),
+    ...cuts.map((one) => ({ ...one, blocked: true })),
+  ];
   return all.sort((a, b) => a.from - b.from);
 }
 
-/** The share of its way after so long, if the end is not known. */
-function open(elapsed: number, expected: number | null): number {
+/** The progress of a message whose end is not recorded. */
+function estimate(elapsed: number, expected: number | null): number {
   const share = elapsed / (expected ?? EXPECTED_MS);
   if (share <= EVEN) return Math.max(0, share);
   const rest = NEAREST - EVEN;
@@ -227,14 +267,14 @@ function open(elapsed: number, expected: number | null): number {
 const isIn = (all: readonly Hold[], position: number): boolean =>
   all.some(({ from, to }) => from <= position && (to === null || to > position));
 
-/** Where a message stands without motion: clear of the pieces at both ends. */
-const CALM = { start: HELD_LEAST, middle: 0.5, end: 1 - HELD_LEAST } as const;
+/** The positions of a message with reduced motion, clear of the hosts at both ends. */
+const FIXED = { start: HELD_MIN, middle: 0.5, end: 1 - HELD_MIN } as const;
 
-/** Without motion a message is at its beginning, half-way or at its end. */
-function settle(progress: number, drawn: Drawn): number {
+/** With reduced motion, snaps progress to the start, middle or end. */
+function snap(progress: number, drawn: Drawn): number {
   if (!drawn.reducedMotion) return progress;
-  if (progress < 0.25) return CALM.start;
-  return progress < 0.75 ? CALM.middle : CALM.end;
+  if (progress < 0.25) return FIXED.start;
+  return progress < 0.75 ? FIXED.middle : FIXED.end;
 }
 
 function freshness(story: Story, now: number, changed: number, length: number): number {

@@ -1,24 +1,23 @@
-// How the cursor moves while it plays, as functions of time. Not here: the clock (frames.ts) and
-// the core, which is asked for more by lab.svelte.ts.
+// The arithmetic and limits of playback.
 import type { Story } from "./story";
 
 export const SPEED_MIN = 0.25;
 export const SPEED_MAX = 4;
-/** More is asked for when less than so much story is left, at speed 1. */
+/** More steps are requested when less story time than this remains, at speed 1. */
 export const AHEAD_MS = 3_000;
-/** The core does not run further ahead of the cursor than this. */
+/** How far the simulator may run ahead of the cursor. */
 export const AHEAD_STEPS = 2_000;
 export const AHEAD_US = 10_000_000;
-/** Steps that are asked for at once. */
+/** The number of steps per request. */
 export const CHUNK_STEPS = 500;
-/** Playing stops by itself after so many silences, one after the other. */
+/** Playback stops after this many consecutive silences. */
 export const SILENCES_MAX = 6;
-/** The most that one frame of the screen moves the cursor: a page that was hidden does not leap. */
+/** The most time that one animation frame covers, so that a hidden page does not jump ahead. */
 export const LEAP_MS = 100;
 
 export type Play = { playing: boolean; speed: number; story: number };
 
-/** The player after so much time of the wall. At the end it waits, and stops if nothing will come. */
+/** Advances playback by wall-clock time. At `end` it waits for more steps, or stops if `done`. */
 export function advance(play: Play, dt_ms: number, end: number, done: boolean): Play {
   if (!play.playing) return play;
   const moved = play.story + Math.min(Math.max(0, dt_ms), LEAP_MS) * play.speed;
@@ -26,12 +25,11 @@ export function advance(play: Play, dt_ms: number, end: number, done: boolean): 
   return { ...play, story, playing: story < end || !done };
 }
 
-/** The nearest speed that there is. */
 export function clampSpeed(speed: number): number {
   return Number.isFinite(speed) ? Math.min(SPEED_MAX, Math.max(SPEED_MIN, speed)) : 1;
 }
 
-/** Whether the core is to run further ahead. */
+/** Whether the simulator should run further ahead. */
 export function wantsMore(story: Story, position: number, now: number, speed: number): boolean {
   const { story: end } = story.end;
   if (end - now >= AHEAD_MS * Math.max(1, speed)) return false;
@@ -40,7 +38,7 @@ export function wantsMore(story: Story, position: number, now: number, speed: nu
   return ahead < AHEAD_US;
 }
 
-/** Whether it has been silent for so long that playing stops. `since` is the stop where it began. */
+/** Whether playback has passed enough silences to stop. `since` is the stop count at its start. */
 export function allSilent(story: Story, since: number): boolean {
   return Math.min(story.silentTail, story.stopCount - since) >= SILENCES_MAX;
 }

@@ -1,217 +1,251 @@
-// What happened on one branch, so that the state at any position is a look-up and not a replay.
+// The recorded steps of one branch, indexed so that the state at any position is a lookup.
 //
-// A record is the fold of a branch's frames: for every server and client the positions at which it
-// changed and what it became, and for every message when it set out and ended. It only grows at its
-// end or is cut back there. Not here: what is drawn between two positions (picture.ts), and how
-// long that takes (story.ts).
+// A record only grows at its end, or is truncated there.
 import type {
-  ClientFrame, MessageFrame, MessageId, Frame, TimelineMark, ServerFrame, FaultsFrame, Narration, ViolationFrame, LinkDirection,
-  EnsembleFrame, VoteDecision,
+  ClientFrame,
+  EnsembleFrame,
+  FaultsFrame,
+  Frame,
+  Host,
+  LinkDirection,
+  MessageFrame,
+  MessageId,
+  Narration,
+  ServerFrame,
+  Sid,
+  TimelineMark,
+  ViolationFrame,
+  VoteDecision,
 } from "../core/types";
 import { DataHistory, type DataSnapshot } from "./data";
+import { type Hold, type Life, MessageIndex } from "./messages";
 import { isSamePhase, type PhaseState } from "./phases";
 import { shareParts } from "./shared";
 import { Story } from "./story";
-import { Track } from "./track";
+import { Track, TrackMap } from "./track";
 
-/** A frame that does not follow the last one. */
+export type { Hold, Life };
+
+/** Thrown for a frame that does not directly follow the last one. */
 export class GapError extends Error {}
 
-/** One message from its sending to its end. */
-export type Life = {
-  readonly flight: MessageFrame;
-  readonly sent: number;
-  /** null while it is not known. */
-  readonly end: number | null;
-  readonly lost: boolean;
-  /** When it was held, and when its way was cut. */
-  readonly holds: readonly Hold[];
-  readonly cuts: readonly Hold[];
-  /** How long it would have travelled, in story time, when its end was taken from it by an act. */
-  readonly expected: number | null;
-};
-export type Hold = { readonly from: number; readonly to: number | null };
-
-/** A notification of the election that arrived, and what is told of that step. */
-export type Arrival = { position: number; at_us: number; flight: MessageFrame; told: readonly Narration[] };
-/** What is told of a step, and which one it is. */
+/** A step and its narration. */
 export type Moment = { position: number; at_us: number; told: readonly Narration[] };
 
-type OpenLife = { -readonly [Key in keyof Life]: Life[Key] };
+/** A step that delivered an election notification. */
+export type Arrival = Moment & { flight: MessageFrame };
 
-/** The messages that a step concerns which is told of: they are gone when it is read later. */
-const concerned = new WeakMap<readonly Narration[], readonly MessageFrame[]>();
+/** An action of the user or of a script, and the message that it applies to, if any. */
+export type ActionAt = { position: number; line: string; message: MessageFrame | null };
 
-/** The messages that were lost, or held, in the step of which this is told. */
-export const messagesOf = (told: readonly Narration[]): readonly MessageFrame[] => concerned.get(told) ?? NOTHING;
+/** The story time from the previous stop to an action, without and with heartbeats. */
+export type Lead = { plain: number; beating: number };
 
-/** Positions in one block of the index of messages. */
-const BLOCK = 64;
+type Marker = { position: number; mark: TimelineMark };
 
-/** All that is known of one branch. */
+const NONE: never[] = [];
+
+/** Keyed by narration, so that a sentence can name a message that is no longer in flight. */
+const disturbedMessages = new WeakMap<readonly Narration[], readonly MessageFrame[]>();
+
+/** Returns the messages that were lost or held in the step with this narration. */
+export const messagesOf = (told: readonly Narration[]): readonly MessageFrame[] =>
+  disturbedMessages.get(told) ?? NONE;
+
+const createTracks = () => ({
+  servers: new TrackMap<Sid, ServerFrame>(),
+  roles: new TrackMap<Sid, string>(),
+  logChanges: new TrackMap<Sid, true>(),
+  voteSwitches: new TrackMap<Sid, VoteDecision | null>(),
+  clients: new TrackMap<Host, ClientFrame>(),
+  expiries: new TrackMap<Host, number | null>(),
+  notifications: new TrackMap<Host, Arrival>(),
+  cuts: new Track<LinkDirection[]>(),
+  held: new Track<readonly MessageId[]>(),
+  faults: new Track<FaultsFrame>(),
+  ensemble: new Track<EnsembleFrame>(),
+  phases: new Track<PhaseState>(),
+  subjects: new Track<string>(),
+  /** The narrated steps, without and with routine events. */
+  moments: new Track<Moment>(),
+  allMoments: new Track<Moment>(),
+  violations: new Track<ViolationFrame[]>(),
+  marks: new Track<Marker>(),
+  actions: new Track<ActionAt>(),
+});
+
+type Tracks = ReturnType<typeof createTracks>;
+
 export class BranchRecord {
   #frames: Frame[] = [];
-  #servers = new Map<number, Track<ServerFrame>>();
-  #roles = new Map<number, Track<string>>();
-  #logs = new Map<number, Track<unknown>>();
-  #clients = new Map<string, Track<ClientFrame>>();
-  #cuts = new Track<LinkDirection[]>();
-  #faults = new Track<FaultsFrame>();
-  /** Moments of the story, and those with the noise between them. */
-  #told = new Track<Moment>();
-  #heard = new Track<Moment>();
-  #notifications = new Map<string, Track<Arrival>>();
-  #broken = new Track<ViolationFrame[]>();
-  #lives: OpenLife[] = [];
-  #open = new Map<MessageId, OpenLife>();
-  /** For every block of positions the messages that are under way, or are lost, somewhere in it. */
-  #blocks: OpenLife[][] = [];
-  #held = new Track<readonly MessageId[]>();
-  #marks = new Track<{ position: number; mark: TimelineMark }>();
-  #ensemble = new Track<EnsembleFrame>();
-  #phases = new Track<PhaseState>();
-  #switches = new Map<number, Track<VoteDecision | null>>();
-  #expiries = new Map<string, Track<number | null>>();
-  #subjects = new Track<string>();
+  #tracks = createTracks();
+  #messages = new MessageIndex();
   readonly #data = new DataHistory();
+  #story = new Story();
+  #storyWithHeartbeats = new Story();
   #closed = false;
-  #plain = new Story();
-  #beating = new Story();
 
-  /** How many frames it has; their positions are 0 to `length - 1`. */
+  /** The number of frames. Their positions are 0 to `length - 1`. */
   get length(): number {
     return this.#frames.length;
+  }
+
+  /** True if the simulator has nothing scheduled after the last step. */
+  get closed(): boolean {
+    return this.#closed;
+  }
+
+  /** The server ids, ascending. */
+  get sids(): Sid[] {
+    return this.#tracks.servers.keys().sort((a, b) => a - b);
+  }
+
+  get clientHosts(): Host[] {
+    return this.#tracks.clients.keys();
+  }
+
+  /** All messages, in the order sent. */
+  get lives(): readonly Life[] {
+    return this.#messages.all;
   }
 
   frame(position: number): Frame | undefined {
     return this.#frames[position];
   }
 
-  /** Server numbers in order. */
-  get sids(): number[] {
-    return [...this.#servers.keys()].sort((a, b) => a - b);
+  server(sid: Sid, position: number): ServerFrame | undefined {
+    return this.#tracks.servers.get(sid)?.at(position);
   }
 
-  get clientHosts(): string[] {
-    return [...this.#clients.keys()];
+  client(host: Host, position: number): ClientFrame | undefined {
+    return this.#tracks.clients.get(host)?.at(position);
   }
 
-  server(sid: number, position: number): ServerFrame | undefined {
-    return this.#servers.get(sid)?.at(position);
+  /** The position of the server's last role change, or -1. */
+  roleChanged(sid: Sid, position: number): number {
+    return this.#tracks.roles.get(sid)?.changed(position) ?? -1;
   }
 
-  client(host: string, position: number): ClientFrame | undefined {
-    return this.#clients.get(host)?.at(position);
+  /** The position of the last change to the end of the server's log, or -1. */
+  logChanged(sid: Sid, position: number): number {
+    return this.#tracks.logChanges.get(sid)?.changed(position) ?? -1;
   }
 
-  /** When the role, or the newest of the log, of a server last became another one; -1 for never. */
-  roleChanged(sid: number, position: number): number {
-    return this.#roles.get(sid)?.changed(position) ?? -1;
-  }
-
-  logChanged(sid: number, position: number): number {
-    return this.#logs.get(sid)?.changed(position) ?? -1;
-  }
-
+  /** The blocked link directions. */
   cuts(position: number): LinkDirection[] {
-    return this.#cuts.at(position) ?? NOTHING;
+    return this.#tracks.cuts.at(position) ?? NONE;
   }
 
-  /** Who is away, and how many the ensemble can do without; null until it is known. */
+  /** The position of the last change to the blocked links, or -1. */
+  cutsChanged(position: number): number {
+    return this.#tracks.cuts.changed(position);
+  }
+
   faults(position: number): FaultsFrame | null {
-    return this.#faults.at(position) ?? null;
+    return this.#tracks.faults.at(position) ?? null;
   }
 
-  /** The facts about the whole ensemble at a position, for a picture. */
-  facts(position: number): {
-    ensemble: EnsembleFrame | null;
-    data: DataSnapshot;
-    voteSwitches: Map<number, VoteDecision>;
-    expiredAt: Map<string, number>;
-  } {
-    return {
-      ensemble: this.#ensemble.at(position) ?? null,
-      data: this.#data.at(this.#frames, position),
-      voteSwitches: valuesAt(this.#switches, position),
-      expiredAt: valuesAt(this.#expiries, position),
-    };
+  ensemble(position: number): EnsembleFrame | null {
+    return this.#tracks.ensemble.at(position) ?? null;
+  }
+
+  data(position: number): DataSnapshot {
+    return this.#data.at(this.#frames, position);
+  }
+
+  /** For each LOOKING server, the switch that produced its current vote. */
+  voteSwitches(position: number): Map<Sid, VoteDecision> {
+    return this.#tracks.voteSwitches.valuesAt(position);
+  }
+
+  /** For each client that does not know that its session has expired, the time of the expiry. */
+  expiries(position: number): Map<Host, number> {
+    return this.#tracks.expiries.valuesAt(position);
   }
 
   /** The phase changes up to a position. */
   phases(until: number): { position: number; state: PhaseState }[] {
-    return this.#phases.between(0, until);
+    return this.#tracks.phases.between(0, until);
   }
 
-  /** The znode that a client last read or wrote up to a position. */
+  /** The znode that a client last read or wrote. */
   subject(position: number): string | null {
-    return this.#subjects.at(position) ?? null;
+    return this.#tracks.subjects.at(position) ?? null;
   }
 
-  /** When the cuts last became others; -1 for never. */
-  cutsChanged(position: number): number {
-    return this.#cuts.changed(position);
+  actions(until: number): ActionAt[] {
+    return this.#tracks.actions.newest(until, Infinity);
   }
 
-  /** What was told last up to a position, with or without the noise. */
-  told(position: number, noise: boolean): Moment | null {
-    return (noise ? this.#heard : this.#told).at(position) ?? null;
+  /** The last narrated step up to a position. `routine` includes heartbeats and the like. */
+  told(position: number, routine: boolean): Moment | null {
+    return this.#moments(routine).at(position) ?? null;
   }
 
-  /** The newest moments that were told up to a position, oldest first. */
-  moments(position: number, limit: number, noise: boolean): Moment[] {
-    return (noise ? this.#heard : this.#told).newest(position, limit);
+  /** The last `limit` narrated steps up to a position, oldest first. */
+  moments(position: number, limit: number, routine: boolean): Moment[] {
+    return this.#moments(routine).newest(position, limit);
   }
 
-  /** The newest notifications that arrived at a host up to a position, oldest first. */
-  notifications(host: string, position: number, limit: number): Arrival[] {
-    return this.#notifications.get(host)?.newest(position, limit) ?? [];
+  /** The narrated steps in a range, beginning with the last one up to `from`. */
+  momentsBetween(from: number, to: number, routine: boolean): Moment[] {
+    return this.#moments(routine)
+      .between(from, to)
+      .map(({ state }) => state);
   }
 
-  /** Every invariant that broke up to here. */
+  /** The last `limit` notifications that a host received up to a position, oldest first. */
+  notifications(host: Host, position: number, limit: number): Arrival[] {
+    return this.#tracks.notifications.get(host)?.newest(position, limit) ?? [];
+  }
+
+  /** All invariant violations up to a position. */
   broken(position: number): ViolationFrame[] {
-    return this.#broken.at(position) ?? NOTHING;
+    return this.#tracks.violations.at(position) ?? NONE;
   }
 
-  /** The marks up to a position, in order. */
-  marks(until = Infinity): readonly { position: number; mark: TimelineMark }[] {
-    return this.#marks.newest(until, Infinity);
+  /** The position of the first violation after `after` and up to `until`. */
+  firstViolation(after: number, until: number): number | null {
+    const changes = this.#tracks.violations.between(after, until);
+    return changes.find(({ position }) => position > after)?.position ?? null;
   }
 
-  /** The marks between two positions, beginning with the last one up to the first of them. */
-  marksBetween(from: number, to: number): { position: number; mark: TimelineMark }[] {
-    return this.#marks.between(from, to).map(({ state }) => state);
+  marks(until = Infinity): readonly Marker[] {
+    return this.#tracks.marks.newest(until, Infinity);
   }
 
-  /** All messages, in the order of sending. */
-  get lives(): readonly Life[] {
-    return this.#lives;
+  /** The markers in a range, beginning with the last one up to `from`. */
+  marksBetween(from: number, to: number): Marker[] {
+    return this.#tracks.marks.between(from, to).map(({ state }) => state);
   }
 
-  /** The messages that may be under way or just lost around a position, in the order of sending. */
+  /** A server's roles in a range, beginning with the one at `from`. */
+  rolesBetween(sid: Sid, from: number, to: number): { position: number; state: string }[] {
+    return this.#tracks.roles.get(sid)?.between(from, to) ?? [];
+  }
+
+  /** A superset of the messages in flight or recently lost at a position, in the order sent. */
   around(position: number): readonly Life[] {
-    return this.#blocks[Math.floor(position / BLOCK)] ?? [];
+    return this.#messages.around(position);
   }
 
-  /** What the role of a server was between two positions. */
-  rolesBetween(sid: number, from: number, to: number): { position: number; state: string }[] {
-    return this.#roles.get(sid)?.between(from, to) ?? [];
+  /** The message, or a message on the half-connection, that an exact step names. */
+  messageNamedBy(step: string, position: number): MessageFrame | null {
+    const name = /^(?:hold|lose|deliver|release|duplicate|retime) (\S+)/.exec(step)?.[1];
+    if (name === undefined) return null;
+    const lives = this.around(position).filter(({ sent }) => sent <= position);
+    const isOnLane = ({ flight, end }: Life): boolean =>
+      flight.lane === name && (end ?? Infinity) > position;
+    return (lives.find(({ flight }) => flight.id === name) ?? lives.find(isOnLane))?.flight ?? null;
   }
 
-  /** The moments that were told between two positions. */
-  momentsBetween(from: number, to: number, noise: boolean): Moment[] {
-    return (noise ? this.#heard : this.#told).between(from, to).map(({ state }) => state);
-  }
-
-  /** The map to story time, with or without heartbeats as moments of their own. */
+  /** The mapping to story time. With `heartbeats`, routine steps are stops too. */
   story(heartbeats: boolean): Story {
-    return heartbeats ? this.#beating : this.#plain;
+    return heartbeats ? this.#storyWithHeartbeats : this.#story;
   }
 
-  /**
-   * Adds the frames that follow; those that it has already are skipped. `lead` is for the first
-   * one: see [`Story.append`].
-   */
-  append(frames: readonly Frame[], lead: { plain: number; beating: number } | null = null): void {
+  /** Adds frames, skipping those that are already recorded. `lead` applies to the first new one. */
+  append(frames: readonly Frame[], lead: Lead | null = null): void {
     let first = lead;
     for (const frame of frames) {
       if (frame.position < this.#frames.length) continue;
@@ -223,272 +257,125 @@ export class BranchRecord {
     }
   }
 
-  /** Nothing follows the last step. True if there is a moment more because of it. */
+  /** Marks the last step as the end of the branch. Returns true if that adds a stop. */
   close(): boolean {
-    const before = this.#plain.stopCount;
+    const before = this.#story.stopCount;
     this.#closed = true;
-    this.#plain.close();
-    this.#beating.close();
-    return this.#plain.stopCount > before;
+    this.#story.close();
+    this.#storyWithHeartbeats.close();
+    return this.#story.stopCount > before;
   }
 
-  /** True if it is known that nothing follows its last step. */
-  get closed(): boolean {
-    return this.#closed;
-  }
-
-  /** Forgets every step after a position. Messages that end later are under way again. */
-  cut(position: number): void {
+  /** Discards the steps after a position. */
+  truncate(position: number): void {
     if (position >= this.#frames.length - 1) return;
     this.#closed = false;
-    const story = this.#plain;
-    for (let index = this.#lives.length - 1; index >= 0; index -= 1) {
-      const life = this.#lives[index];
-      if (life === undefined || life.sent <= position) break;
-      this.#lives.pop();
-      this.#open.delete(life.flight.id);
-    }
-    const block = Math.floor(position / BLOCK);
-    for (const life of this.#blocks[block] ?? []) reopen(life, position, story, this.#open);
-    this.#blocks.length = block + 1;
-    this.#blocks[block] = (this.#blocks[block] ?? []).filter((life) => life.sent <= position);
     this.#frames.length = position + 1;
-    for (const track of this.#tracks()) track.truncate(position);
-    this.#data.truncate(position);
-    this.#plain.cut(position);
-    this.#beating.cut(position);
+    this.#messages.truncate(position, this.#story);
+    const stories = [this.#story, this.#storyWithHeartbeats];
+    for (const part of [...Object.values(this.#tracks), ...stories, this.#data]) {
+      part.truncate(position);
+    }
   }
 
-  /** A record of its own that shares everything up to a position. */
+  /** Returns an independent record of the steps up to a position. */
   fork(position: number): BranchRecord {
     const child = new BranchRecord();
+    const tracks = Object.entries(this.#tracks).map(([name, track]) => [
+      name,
+      track.fork(position),
+    ]);
     child.#frames = this.#frames.slice(0, position + 1);
-    child.#servers = forkAll(this.#servers, position);
-    child.#roles = forkAll(this.#roles, position);
-    child.#logs = forkAll(this.#logs, position);
-    child.#clients = forkAll(this.#clients, position);
-    child.#cuts = this.#cuts.fork(position);
-    child.#faults = this.#faults.fork(position);
-    child.#told = this.#told.fork(position);
-    child.#heard = this.#heard.fork(position);
-    child.#notifications = forkAll(this.#notifications, position);
-    child.#broken = this.#broken.fork(position);
-    child.#marks = this.#marks.fork(position);
-    child.#plain = this.#plain.fork(position);
-    child.#beating = this.#beating.fork(position);
-    child.#ensemble = this.#ensemble.fork(position);
-    child.#phases = this.#phases.fork(position);
-    child.#switches = forkAll(this.#switches, position);
-    child.#expiries = forkAll(this.#expiries, position);
-    child.#subjects = this.#subjects.fork(position);
-    child.#held = this.#held.fork(position);
-    // Messages under way at the fork may end otherwise over there.
-    const own = new Map<OpenLife, OpenLife>();
-    for (const life of this.#blocks[Math.floor(position / BLOCK)] ?? []) {
-      if (life.sent > position || (life.end !== null && life.end <= position)) continue;
-      const copy = { ...life };
-      reopen(copy, position, this.#plain, child.#open);
-      own.set(life, copy);
-    }
-    const mine = (lives: OpenLife[]) => {
-      return lives.filter((life) => life.sent <= position).map((life) => own.get(life) ?? life);
-    };
-    child.#lives = mine(this.#lives);
-    child.#blocks = this.#blocks.slice(0, Math.floor(position / BLOCK) + 1).map(mine);
+    child.#tracks = Object.fromEntries(tracks) as Tracks;
+    child.#messages = this.#messages.fork(position, this.#story);
+    child.#story = this.#story.fork(position);
+    child.#storyWithHeartbeats = this.#storyWithHeartbeats.fork(position);
     return child;
   }
 
-  #add(frame: Frame, lead: { plain: number; beating: number } | null): void {
-    this.#closed = false;
-    const position = frame.position;
-    shareParts(frame);
-    this.#frames.push(frame);
-    if (position % BLOCK === 0) this.#blocks.push(this.#carried(position));
-    for (const server of frame.servers) this.#addServer(server, position);
-    for (const client of frame.clients) {
-      trackOf(this.#clients, client.host).push(position, client);
-    }
-    this.#addFacts(frame);
-    const held = (this.#held.at(position) ?? NOTHING).length > 0;
-    if (frame.cuts) this.#cut(frame.cuts, position);
-    if (frame.faults) this.#faults.push(position, frame.faults);
-    const beats = this.#addFlights(frame);
-    const { at_us, told, noise } = frame;
-    if (told.length > 0) {
-      this.#heard.push(position, frame);
-      if (!noise) this.#told.push(position, frame);
-    }
-    if (frame.mark) this.#marks.push(position, { position, mark: frame.mark });
-    if (frame.broken.length > 0) {
-      this.#broken.push(position, [...this.broken(position), ...frame.broken]);
-    }
-    const shown = (told.length > 0 && !noise) || frame.mark !== null || frame.broken.length > 0;
-    this.#plain.append(at_us, shown, lead?.plain ?? null, held);
-    this.#beating.append(at_us, shown || noise || beats, lead?.beating ?? null, held);
+  #moments(routine: boolean): Track<Moment> {
+    return routine ? this.#tracks.allMoments : this.#tracks.moments;
   }
 
-  #addFacts({ position, at_us, ensemble, servers, clients, compared, subject }: Frame): void {
+  #add(frame: Frame, lead: Lead | null): void {
+    shareParts(frame);
+    const { position, at_us, noise, action } = frame;
+    const tracks = this.#tracks;
+    const held = tracks.held.at(position) ?? NONE;
+    this.#closed = false;
+    this.#frames.push(frame);
+    this.#addState(frame);
+    const messages = this.#messages.add(frame, this.cuts(position), held);
+    if (frame.told.length > 0 && messages.disturbed.length > 0) {
+      // Equal narration is shared between steps, so the key must be a copy.
+      frame.told = [...frame.told];
+      disturbedMessages.set(frame.told, messages.disturbed);
+    }
+    const { told } = frame;
+    for (const flight of messages.delivered) {
+      if (flight.kind !== "NOTIFICATION") continue;
+      tracks.notifications.of(flight.to).push(position, { position, at_us, flight, told });
+    }
+    if (told.length > 0) tracks.allMoments.push(position, frame);
+    if (told.length > 0 && !noise) tracks.moments.push(position, frame);
+    if (frame.mark) tracks.marks.push(position, { position, mark: frame.mark });
+    if (frame.broken.length > 0) {
+      tracks.violations.push(position, [...this.broken(position), ...frame.broken]);
+    }
+    if (action !== undefined) {
+      const message = this.messageNamedBy(action, position - 1);
+      tracks.actions.push(position, { position, line: action, message });
+    }
+    const isStop = (told.length > 0 && !noise) || frame.mark !== null || frame.broken.length > 0;
+    const isRoutineStop = isStop || noise || messages.hasQuiet;
+    this.#story.append(at_us, isStop, lead?.plain ?? null, held.length > 0);
+    this.#storyWithHeartbeats.append(at_us, isRoutineStop, lead?.beating ?? null, held.length > 0);
+  }
+
+  #addState(frame: Frame): void {
+    const { position, at_us, ensemble } = frame;
+    const tracks = this.#tracks;
+    for (const server of frame.servers) this.#addServer(server, position);
+    for (const decision of frame.compared ?? NONE) {
+      if (decision.switched) tracks.voteSwitches.of(decision.sid).push(position, decision);
+    }
+    for (const client of frame.clients) {
+      if (this.client(client.host, position)?.expired_unaware !== client.expired_unaware) {
+        tracks.expiries.of(client.host).push(position, client.expired_unaware ? at_us : null);
+      }
+      tracks.clients.of(client.host).push(position, client);
+    }
+    if (frame.cuts) tracks.cuts.push(position, frame.cuts);
+    if (frame.held) tracks.held.push(position, frame.held);
+    if (frame.faults) tracks.faults.push(position, frame.faults);
+    if (frame.subject !== undefined) tracks.subjects.push(position, frame.subject);
     if (ensemble) {
-      this.#ensemble.push(position, ensemble);
-      const phase = this.#phases.at(position);
-      if (!phase || !isSamePhase(phase, ensemble)) this.#phases.push(position, ensemble);
-    }
-    if (subject !== undefined) this.#subjects.push(position, subject);
-    for (const { sid, up } of servers) {
-      const track = trackOf(this.#switches, sid);
-      const last = track.at(position);
-      const applies = up?.role === "Looking" && JSON.stringify(up.vote) === JSON.stringify(last?.winner);
-      if (last && !applies) track.push(position, null);
-    }
-    for (const decision of compared ?? []) {
-      if (decision.switched) trackOf(this.#switches, decision.sid).push(position, decision);
-    }
-    for (const { host, expired_unaware = false } of clients) {
-      const track = trackOf(this.#expiries, host);
-      const known = typeof track.at(position) === "number";
-      if (known !== expired_unaware) track.push(position, expired_unaware ? at_us : null);
+      tracks.ensemble.push(position, ensemble);
+      const phase = tracks.phases.at(position);
+      if (!phase || !isSamePhase(phase, ensemble)) tracks.phases.push(position, ensemble);
     }
   }
 
   #addServer(server: ServerFrame, position: number): void {
-    const before = this.server(server.sid, position);
-    trackOf(this.#servers, server.sid).push(position, server);
-    const role = roleOf(server);
-    if (before === undefined || roleOf(before) !== role) {
-      trackOf(this.#roles, server.sid).push(position, role);
+    const { sid, up, log } = server;
+    const tracks = this.#tracks;
+    const before = this.server(sid, position);
+    tracks.servers.of(sid).push(position, server);
+    if (!before || roleOf(before) !== roleOf(server)) {
+      tracks.roles.of(sid).push(position, roleOf(server));
     }
-    const newest = server.log[server.log.length - 1];
-    const last = before?.log[before.log.length - 1];
-    const same = newest?.state === last?.state && server.log.length === before?.log.length
-      && server.earlier === before.earlier;
-    if (!same) trackOf(this.#logs, server.sid).push(position, newest);
-  }
-
-  /** True if a message that is not shown by default set out or ended. */
-  #addFlights(frame: Frame): boolean {
-    const { position } = frame;
-    let beats = false;
-    const about: MessageFrame[] = [];
-    for (const flight of frame.sent) {
-      const life: OpenLife = {
-        flight, sent: position, end: null, lost: false, holds: NOTHING, cuts: NOTHING, expected: null,
-      };
-      if (isCut(flight, this.cuts(position))) life.cuts = begun(life.cuts, position);
-      beats ||= flight.quiet;
-      this.#lives.push(life);
-      this.#open.set(flight.id, life);
-      this.#blocks[this.#blocks.length - 1]?.push(life);
+    const isSameLog =
+      log.length === before?.log.length &&
+      log.at(-1)?.state === before.log.at(-1)?.state &&
+      server.earlier === before.earlier;
+    if (!isSameLog) tracks.logChanges.of(sid).push(position, true);
+    const lastSwitch = tracks.voteSwitches.get(sid)?.at(position);
+    const vote = up?.role === "Looking" ? up.vote : null;
+    if (lastSwitch && JSON.stringify(vote) !== JSON.stringify(lastSwitch.winner)) {
+      tracks.voteSwitches.of(sid).push(position, null);
     }
-    for (const { id, how } of frame.ended) {
-      const life = this.#open.get(id);
-      if (!life) continue;
-      beats ||= life.flight.quiet;
-      life.end = position;
-      life.lost = how === "lost";
-      if (life.lost) about.push(life.flight);
-      this.#open.delete(id);
-      if (how === "delivered" && life.flight.kind === "NOTIFICATION") {
-        const { at_us, told } = frame;
-        trackOf(this.#notifications, life.flight.to).push(position, { position, at_us, flight: life.flight, told });
-      }
-    }
-    if (frame.held) about.push(...this.#hold(frame.held, position));
-    if (frame.told.length > 0 && about.length > 0) {
-      // The same may be told of another step, and of other messages.
-      frame.told = [...frame.told];
-      concerned.set(frame.told, about);
-    }
-    return beats;
-  }
-
-  #cut(cuts: LinkDirection[], position: number): void {
-    this.#cuts.push(position, cuts);
-    for (const life of this.#open.values()) {
-      const open = life.cuts.at(-1)?.to === null;
-      if (isCut(life.flight, cuts) !== open) life.cuts = (open ? ended : begun)(life.cuts, position);
-    }
-  }
-
-  /** The messages that are held from now on. */
-  #hold(held: readonly MessageId[], position: number): MessageFrame[] {
-    const now = new Set(held);
-    const before = new Set(this.#held.at(position));
-    const fresh = held.flatMap((id) => (before.has(id) ? [] : this.#open.get(id) ?? []));
-    for (const life of fresh) life.holds = begun(life.holds, position);
-    for (const id of before) {
-      const life = this.#open.get(id);
-      if (life && !now.has(id)) life.holds = ended(life.holds, position);
-    }
-    this.#held.push(position, held);
-    return fresh.map(({ flight }) => flight);
-  }
-
-  /** What a new block begins with: the messages under way, and those that were lost just before. */
-  #carried(position: number): OpenLife[] {
-    const before = this.#blocks[this.#blocks.length - 1] ?? [];
-    return before.filter(({ end, lost }) => end === null || (lost && end >= position - BLOCK));
-  }
-
-  #tracks(): Track<unknown>[] {
-    return [
-      ...this.#servers.values(), ...this.#roles.values(), ...this.#logs.values(),
-      ...this.#clients.values(), ...this.#notifications.values(), this.#cuts, this.#faults, this.#told, this.#heard, this.#broken,
-      this.#held, this.#marks, this.#ensemble, this.#phases, this.#subjects, ...this.#switches.values(), ...this.#expiries.values(),
-    ];
   }
 }
 
-const NOTHING: never[] = [];
-
-/** Its role as far as its piece looks different; a Paxos process is up or down. */
+/** A server's role, `down`, or `up` for a running Paxos process. */
 const roleOf = ({ up, paxos }: ServerFrame): string => up?.role ?? (paxos?.up ? "up" : "down");
-
-function trackOf<K, T>(tracks: Map<K, Track<T>>, key: K): Track<T> {
-  let track = tracks.get(key);
-  if (!track) {
-    track = new Track<T>();
-    tracks.set(key, track);
-  }
-  return track;
-}
-
-function valuesAt<K, T>(tracks: Map<K, Track<T | null>>, position: number): Map<K, T> {
-  const values = new Map<K, T>();
-  for (const [key, track] of tracks) {
-    const value = track.at(position);
-    if (value !== undefined && value !== null) values.set(key, value);
-  }
-  return values;
-}
-
-function forkAll<K, T>(tracks: Map<K, Track<T>>, position: number): Map<K, Track<T>> {
-  return new Map([...tracks].map(([key, track]) => [key, track.fork(position)]));
-}
-
-/** Takes from a message what happened to it after a position. */
-function reopen(
-  life: OpenLife, position: number, story: Story, open: Map<MessageId, OpenLife>,
-): void {
-  if (life.sent > position || (life.end !== null && life.end <= position)) return;
-  // How long it was held says nothing about its way.
-  if (life.end !== null && life.end <= story.end.position && life.holds.length === 0) {
-    const length = story.at(life.end) - story.at(life.sent);
-    life.expected = length > 0 ? length : null;
-  }
-  life.end = null;
-  life.lost = false;
-  life.holds = upTo(life.holds, position);
-  life.cuts = upTo(life.cuts, position);
-  open.set(life.flight.id, life);
-}
-
-const begun = (all: readonly Hold[], from: number): Hold[] => [...all, { from, to: null }];
-const ended = (all: readonly Hold[], position: number): Hold[] => all.map(({ from, to }) => ({ from, to: to ?? position }));
-
-/** What had begun by then; what ended later has not ended. */
-function upTo(all: readonly Hold[], position: number): Hold[] {
-  return all.filter(({ from }) => from <= position).map(({ from, to }) => ({ from, to: to !== null && to > position ? null : to }));
-}
-
-const isCut = ({ from, to }: MessageFrame, cuts: readonly LinkDirection[]): boolean =>
-  cuts.some((way) => way.from === from && way.to === to);

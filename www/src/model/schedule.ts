@@ -18,6 +18,7 @@ export type Variant = `election-alg ${number}` | `bug ${string}` | "correct";
 
 export function varied(given: readonly string[], variant: Variant): string[] {
   if (variant === "correct") return given.filter((line) => !line.startsWith("bug "));
-  const isReplaced = (line: string): boolean => line.startsWith("election-alg ") && variant.startsWith("election-alg ");
+  const isReplaced = (line: string): boolean =>
+    line.startsWith("election-alg ") && variant.startsWith("election-alg ");
   return [...given.filter((line) => !isReplaced(line)), variant];
 }

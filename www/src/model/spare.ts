@@ -1,18 +1,26 @@
-// A core beside that of the lab.
+// A second simulator, separate from the lab's.
 import { Client, type Port, startWorker } from "../core/client";
 import type { Request } from "../core/types";
-import type { Position } from "./run";
+import type { Position } from "./cursor";
 
 const ignore = (): void => undefined;
 
-/** Nobody watches it load: if it fails, its requests do. To be closed by who asks for it. */
-export const spareCore = (port: Port = startWorker()): Client => new Client(port, { loading: ignore, ready: ignore, failed: ignore });
+/**
+ * Starts a simulator without status callbacks: if it fails, its requests do. The caller closes it.
+ */
+export const spareCore = (port: Port = startWorker()): Client =>
+  new Client(port, { loading: ignore, ready: ignore, failed: ignore });
 
-/** The link of a run whose core has failed: a new one is asked for all that the old one had still done. */
-export async function rescue(journal: readonly Request[], { branch, position }: Position, core = spareCore()): Promise<string> {
+/** Returns the link of a run whose simulator has failed, by repeating its requests on a new one. */
+export async function rescue(
+  journal: readonly Request[],
+  { branch, position }: Position,
+  core = spareCore(),
+): Promise<string> {
   try {
     let length = 0;
-    for (const request of journal) length = (await core.ask(request)).view.branches[branch]?.length ?? 0;
+    for (const request of journal)
+      length = (await core.ask(request)).view.branches[branch]?.length ?? 0;
     await core.ask({ do: "seek", branch, position: Math.min(position, length) });
     return (await core.ask({ do: "export", as: "zlab" })).data ?? "";
   } finally {

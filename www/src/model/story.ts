@@ -1,48 +1,48 @@
-// Story time: how long the page draws what the core did in simulated time.
-//
-// A stop is a moment that is worth showing. Between two stops the map is linear in simulated time;
-// how long it takes grows with the logarithm of the gap, so that a millisecond can be seen and a
-// silence of seconds does not bore. Only while a message is held time passes as on the reader's own
-// clock: the silence is what the reader made, and there is to be time to end it. At a stop the picture also stands still while one reads what is
-// told there, which takes no story time. Not here: that, speed, and whether anything moves
-// (player.ts).
+// Story time: the mapping from simulated time to playback time, in ms at speed 1. A stop is a step
+// that is worth showing. Between two stops the mapping is linear, and the length of a gap grows
+// with its logarithm, so that both a millisecond and a long silence can be followed. While a
+// message is held, time passes in real time, so that the user can release it.
+import { lastNotAfter } from "./track";
 
-/** The shortest and the longest that a gap is drawn, in story milliseconds. */
+/** The bounds of a gap between two stops, in story ms. */
 export const GAP_MIN_MS = 240;
 export const GAP_MAX_MS = 900;
-/** The least after which an act is drawn: it is done where the reader is, wherever that is in a gap. */
+/** The minimum gap before an action, which can happen anywhere within a gap. */
 export const LEAD_MIN_MS = 60;
 const GAP_SCALE_MS = 120;
 const GAP_UNIT_MS = 2;
-/** After so long without anything to show, the next step is shown, so that time is seen to pass. */
+/** After this long without a stop, the next step becomes one, so that the clock keeps moving. */
 export const SILENCE_US = 10_000_000;
 
-/** How long a gap of simulated time is drawn, in story milliseconds. */
+/** The story time that a gap of simulated time takes. */
 export function gapMs(gap_us: number): number {
   const ms = GAP_SCALE_MS * Math.log2(1 + gap_us / 1000 / GAP_UNIT_MS);
   return Math.min(GAP_MAX_MS, Math.max(GAP_MIN_MS, ms));
 }
 
-/** How long it is drawn while a message is held. */
+/** The same while a message is held. */
 const heldMs = (gap_us: number): number => Math.max(gapMs(gap_us), gap_us / 1000);
 
-/** Gaps longer than this are drawn as long as this one, and marked as folds, unless a message is held. */
+/** Longer gaps are shortened to this length and marked as folds, unless a message is held. */
 export const FOLD_US = Math.round(GAP_UNIT_MS * 1000 * (2 ** (GAP_MAX_MS / GAP_SCALE_MS) - 1));
 
-/** A place between steps: after `position` of them, and so far on the way to the next stop. */
+/** A position, and the fraction of the time from it to the next stop. */
 export type Place = { position: number; fraction: number };
 
 /**
- * A silence that is drawn shorter than it was: the middle of where it is drawn, when it began, its length, and the step that
- * ends it.
+ * A shortened silence: the story time of its middle, its simulated start and length, and the
+ * position that ends it.
  */
 export type Fold = { story: number; from_us: number; length_us: number; until: number };
 
-/** The index of the last element that is not greater; -1 if all are. */
-export const lastNotAfter = (sorted: readonly number[], value: number): number => lastNotAfterBy(sorted, value, Number);
+export { lastNotAfter };
 
-/** The same among things that are sorted by a key. */
-export function lastNotAfterBy<T>(sorted: readonly T[], value: number, key: (one: T) => number): number {
+/** Like `lastNotAfter`, for elements that are sorted by a key. */
+export function lastNotAfterBy<T>(
+  sorted: readonly T[],
+  value: number,
+  key: (one: T) => number,
+): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {
@@ -53,14 +53,14 @@ export function lastNotAfterBy<T>(sorted: readonly T[], value: number, key: (one
   return low - 1;
 }
 
-/** The map between the steps of one branch and story time. It only grows, or is cut back. */
+/** The mapping between the steps of one branch and story time. */
 export class Story {
-  /** Simulated time of every step, by position. */
+  /** The simulated time of every step, by position. */
   #times: number[];
-  /** Positions of the stops, and the story times at which they are. */
+  /** The positions of the stops, and their story times. */
   #stops: number[];
   #story: number[];
-  /** Whether a stop is one only because nothing happened for so long. */
+  /** Whether each stop exists only because of a long silence. */
   #silent: boolean[];
   #folds: Fold[] = [];
 
@@ -71,15 +71,14 @@ export class Story {
     this.#silent = [];
   }
 
-  /** How many steps it knows, the start included. */
+  /** The number of positions, including the start. */
   get length(): number {
     return this.#times.length;
   }
 
   /**
-   * The next step. `lead` says how long after the last stop it shall be drawn, if not by the gap:
-   * an act is drawn at the moment at which the reader did it. `held` says that messages were held
-   * until then.
+   * Adds the next step. `lead` overrides its distance from the last stop, so that an action appears
+   * where the user performed it. `held` is true if a message was held until this step.
    */
   append(time_us: number, shown: boolean, lead: number | null = null, held = false): void {
     const position = this.#times.length;
@@ -93,23 +92,31 @@ export class Story {
     const gap = time_us - this.#time(stop);
     const silent = !shown && gap >= SILENCE_US;
     if (!shown && !silent) return;
-    // A silence that goes on is one silence, but none in which something held may still be lost.
-    const known = held ? heldMs(gap) : silent && this.#silent[last] === true ? GAP_MIN_MS : gapMs(gap);
+    // A continued silence is short, unless a held message may still time out.
+    const known = held
+      ? heldMs(gap)
+      : silent && this.#silent[last] === true
+        ? GAP_MIN_MS
+        : gapMs(gap);
     const width = lead === null ? known : Math.max(LEAD_MIN_MS, lead);
     this.#push(position, (this.#story[last] ?? 0) + width, silent);
   }
 
-  /** Nothing follows the last step: it is a stop, so that what is under way is seen to arrive. */
+  /** Makes the last step a stop, so that the messages in flight are seen to arrive. */
   close(): void {
     const last = this.#stops.length - 1;
     const position = this.#times.length - 1;
     const stop = this.#stops[last];
     if (stop === undefined || stop === position) return;
-    this.#push(position, (this.#story[last] ?? 0) + gapMs(this.#time(position) - this.#time(stop)), false);
+    this.#push(
+      position,
+      (this.#story[last] ?? 0) + gapMs(this.#time(position) - this.#time(stop)),
+      false,
+    );
   }
 
-  /** Forgets every step after a position. */
-  cut(position: number): void {
+  /** Discards the steps after a position. */
+  truncate(position: number): void {
     if (position >= this.#times.length - 1) return;
     this.#times.length = position + 1;
     const keep = lastNotAfter(this.#stops, position) + 1;
@@ -119,7 +126,7 @@ export class Story {
     this.#foldAll();
   }
 
-  /** A copy of it up to a position. */
+  /** Returns a copy up to a position. */
   fork(position: number): Story {
     const story = new Story();
     const keep = lastNotAfter(this.#stops, position) + 1;
@@ -131,7 +138,7 @@ export class Story {
     return story;
   }
 
-  /** The story time of a step. Steps after the last stop are at it, until there is another one. */
+  /** The story time of a step. Steps after the last stop have that stop's time. */
   at(position: number): number {
     const index = lastNotAfter(this.#stops, position);
     const stop = this.#stops[index];
@@ -152,7 +159,7 @@ export class Story {
     return next === undefined ? from : from + place.fraction * (this.at(next) - from);
   }
 
-  /** The place at a story time: the other way round. */
+  /** The place at a story time: the inverse of `of`. */
   place(story: number): Place {
     const index = Math.max(0, lastNotAfter(this.#story, story));
     const stop = this.#stops[index];
@@ -169,12 +176,12 @@ export class Story {
       else high = middle - 1;
     }
     const start = this.at(low);
-    // Rounding must not reach the next stop before its time.
+    // Rounding must not reach the next stop early.
     const fraction = Math.min(Math.max(0, (story - start) / (to - start)), 1 - Number.EPSILON);
     return { position: low, fraction };
   }
 
-  /** Simulated time at a place, in whole microseconds. */
+  /** The simulated time of a place, in whole microseconds. */
   time(place: Place): number {
     const from = this.#time(place.position);
     const next = this.#stops[lastNotAfter(this.#stops, place.position) + 1];
@@ -182,22 +189,35 @@ export class Story {
     return Math.round(from + place.fraction * (this.#time(next) - from));
   }
 
-  /** The last stop: up to here it can be played. */
+  /** The position of the last step at or before a simulated time. */
+  positionAt(time_us: number): number {
+    return lastNotAfter(this.#times, time_us);
+  }
+
+  /** The fraction of the place at a simulated time, limited to the time before the next step. */
+  fractionAt(position: number, time_us: number): number {
+    const from = this.#time(position);
+    const span = this.#time(this.stopAfter(position) ?? position) - from;
+    const elapsed = Math.min(time_us, this.#time(position + 1)) - from;
+    return span === 0 ? 0 : Math.min(Math.max(0, elapsed / span), 1 - Number.EPSILON);
+  }
+
+  /** The last stop, which is as far as playback can go. */
   get end(): { position: number; story: number } {
     const last = this.#stops.length - 1;
     return { position: this.#stops[last] ?? 0, story: this.#story[last] ?? 0 };
   }
 
-  /** Simulated time of the last known step. */
+  /** The simulated time of the last step. */
   get lastTime(): number {
     return this.#times[this.#times.length - 1] ?? 0;
   }
 
-  /** How many stops there are, and how many of the last ones are there only for the silence. */
   get stopCount(): number {
     return this.#stops.length;
   }
 
+  /** The number of consecutive silent stops at the end. */
   get silentTail(): number {
     let count = 0;
     while (this.#silent[this.#silent.length - 1 - count] === true) count += 1;
@@ -214,7 +234,7 @@ export class Story {
     return this.#stops[lastNotAfter(this.#stops, position)] ?? 0;
   }
 
-  /** The silences that are drawn shorter, up to a story time; of the last one only what is before it. */
+  /** The folds up to a story time. The last one is clipped to that time. */
   folds(until: number): Fold[] {
     let count = this.#folds.length;
     while (count > 0 && (this.#folds[count - 1]?.story ?? 0) > until) count -= 1;
@@ -231,18 +251,33 @@ export class Story {
     this.#fold(this.#stops.length - 1);
   }
 
-  /** Marks the gap before a stop if it is drawn shorter; after a silent stop it is the same silence. */
+  /**
+   * Records the gap before a stop as a fold if it is shortened. Consecutive silences form one fold.
+   */
   #fold(index: number): void {
     const from = this.#stops[index - 1];
     const to = this.#stops[index];
     if (from === undefined || to === undefined) return;
     const length_us = this.#time(to) - this.#time(from);
     const width = (this.#story[index] ?? 0) - (this.#story[index - 1] ?? 0);
-    const before = this.#silent[index - 1] === true && this.#folds.at(-1)?.until === from ? this.#folds.pop() : undefined;
+    const before =
+      this.#silent[index - 1] === true && this.#folds.at(-1)?.until === from
+        ? this.#folds.pop()
+        : undefined;
     if (before) {
-      this.#folds.push({ ...before, story: before.story + width / 2, length_us: before.length_us + length_us, until: to });
+      this.#folds.push({
+        ...before,
+        story: before.story + width / 2,
+        length_us: before.length_us + length_us,
+        until: to,
+      });
     } else if (length_us > FOLD_US && width < GAP_MAX_MS + 1) {
-      this.#folds.push({ story: (this.#story[index] ?? 0) - width / 2, from_us: this.#time(from), length_us, until: to });
+      this.#folds.push({
+        story: (this.#story[index] ?? 0) - width / 2,
+        from_us: this.#time(from),
+        length_us,
+        until: to,
+      });
     }
   }
 

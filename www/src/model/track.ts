@@ -65,3 +65,43 @@ export class Track<T> {
     return track;
   }
 }
+
+/** One track per key, such as a server id. */
+export class TrackMap<K, T> {
+  readonly #tracks = new Map<K, Track<T>>();
+
+  keys(): K[] {
+    return [...this.#tracks.keys()];
+  }
+
+  get(key: K): Track<T> | undefined {
+    return this.#tracks.get(key);
+  }
+
+  /** Returns a key's track, and creates it if necessary. */
+  of(key: K): Track<T> {
+    const track = this.#tracks.get(key) ?? new Track<T>();
+    this.#tracks.set(key, track);
+    return track;
+  }
+
+  /** The state of every key that has a non-null one at a position. */
+  valuesAt(position: number): Map<K, NonNullable<T>> {
+    const values = new Map<K, NonNullable<T>>();
+    for (const [key, track] of this.#tracks) {
+      const value = track.at(position);
+      if (value !== undefined && value !== null) values.set(key, value);
+    }
+    return values;
+  }
+
+  truncate(position: number): void {
+    for (const track of this.#tracks.values()) track.truncate(position);
+  }
+
+  fork(position: number): TrackMap<K, T> {
+    const copy = new TrackMap<K, T>();
+    for (const [key, track] of this.#tracks) copy.#tracks.set(key, track.fork(position));
+    return copy;
+  }
+}

@@ -16,7 +16,7 @@ export function line(event: string, more: Partial<TraceLine> = {}): TraceLine {
 }
 
 export function server(sid: number, log: ServerFrame["log"] = []): ServerFrame {
-  return { sid, observer: false, up: null, disk: "idle", log, earlier: 0 };
+  return { sid, observer: false, up: null, disk: "idle", log, earlier: 0, paused: false, log_index: 0 };
 }
 
 export function flight(id: string, more: Partial<MessageFrame> = {}): MessageFrame {

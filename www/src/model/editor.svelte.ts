@@ -1,0 +1,214 @@
+// The commands that change the run: opening, actions, undo, redo and switching branches.
+//
+// They run one at a time, and each starts at the cursor that the previous one left.
+import type { Refusal, ViewState } from "./api";
+import type { Cursor } from "./cursor";
+import { EMPTY_HISTORY, History } from "./history.svelte";
+import { reach } from "./navigation";
+import type { Playback } from "./playback.svelte";
+import { AHEAD_US, CHUNK_STEPS } from "./player";
+import type { Action, Run, RunSource } from "./run";
+import type { SelectionState } from "./selection.svelte";
+import type { Session } from "./session.svelte";
+
+export class Editor {
+  readonly history = new History();
+  /** The number of opened runs, actions, undos and redos. */
+  editCount = $state(0);
+  runCount = $state(0);
+  /** The link of the previous run. */
+  previousRun = $state.raw<string | null>(null);
+  /** The cursor just after the last action. */
+  afterAction = $state.raw<Cursor | null>(null);
+
+  readonly #session: Session;
+  readonly #playback: Playback;
+  readonly #selection: SelectionState;
+  /** The last cursor on each branch that the user has switched away from. */
+  #lastCursors: Record<number, Cursor> = {};
+  /** Whether the run contains work that opening another run should preserve. */
+  #isModified = false;
+  /** The last queued command, until it has finished. */
+  #queue: Promise<boolean> | null = null;
+
+  constructor(session: Session, playback: Playback, selection: SelectionState) {
+    this.#session = session;
+    this.#playback = playback;
+    this.#selection = selection;
+  }
+
+  open(source: RunSource, actions: readonly string[] = []): Promise<boolean> {
+    const [session, playback] = [this.#session, this.#playback];
+    playback.pause();
+    // If the first link of a visit is invalid, its error stays visible over the fallback run.
+    let notice = session.isOpen ? null : session.problem;
+    const command = async (run: Run): Promise<void> => {
+      try {
+        const previous = await this.#linkToKeep(run);
+        const opened = await run.open(source, (preview) => {
+          playback.placeholder = { preview, previous: playback.picture };
+        });
+        this.previousRun = previous ?? this.previousRun;
+        if (!opened.sameTrace) notice = { kind: "trace", message: "" };
+        await this.#begin(run, source, opened.cursor, actions);
+      } finally {
+        playback.placeholder = null;
+      }
+    };
+    return this.#enqueue(command, () => notice);
+  }
+
+  openPrevious(): Promise<boolean> {
+    if (this.previousRun === null) return Promise.resolve(false);
+    this.#isModified = true;
+    return this.open({ zlab: this.previousRun });
+  }
+
+  /** Restores the state that the open link does not contain. */
+  restore({ cursor, labels, history }: ViewState): Promise<boolean> {
+    const playback = this.#playback;
+    return this.#enqueue(async (run) => {
+      if (!run.branches.has(cursor.branch) || !(await run.load(cursor.branch))) return;
+      run.branches.restoreLabels(labels);
+      this.history.state = history;
+      const linked = Math.min(cursor.position, run.branches.length(cursor.branch));
+      playback.move({ branch: cursor.branch, position: linked, fraction: 0 });
+      // The user may have played beyond the end of the link, which the scheduler repeats.
+      await reach(playback, cursor.position);
+      const position = Math.min(cursor.position, (playback.record?.length ?? 1) - 1);
+      await simulateAhead(run, { ...cursor, position });
+      playback.move({ ...cursor, position });
+    });
+  }
+
+  /** Continues on a new branch, without the prepared steps. */
+  leavePrepared(): Promise<boolean> {
+    return this.#enqueue(async (run) => {
+      const { branch } = await run.forkUnchanged(this.#playback.cursor, null);
+      this.#playback.move({ ...this.#playback.cursor, branch });
+    });
+  }
+
+  act(action: Action): Promise<boolean> {
+    const playback = this.#playback;
+    return this.#enqueue(async (run) => {
+      const before = playback.cursor;
+      const at_us = playback.story?.time(before);
+      run.branches.see(before.branch, before);
+      const after = await run.act(before, action, at_us);
+      const line = "line" in action ? action.line : action.step;
+      this.#isModified = true;
+      this.history.push({ line, at_us: at_us ?? 0, before, after });
+      this.editCount += 1;
+      await simulateAhead(run, after);
+      playback.move(after);
+      this.afterAction = after;
+      playback.linger();
+      if (playback.pauseOnViolation(before.position)) return;
+      // Show the action's effect, unless the user has paused.
+      if (playback.resting || playback.waits.length > 0) playback.play();
+    });
+  }
+
+  undo(): Promise<boolean> {
+    return this.#enqueue(async (run) => {
+      const entry = this.history.nextUndo;
+      if (!entry) return;
+      let { before } = entry;
+      await run.load(before.branch);
+      // An action at the end of a branch did not fork it, so the branch without it is new.
+      if (before.branch === entry.after.branch)
+        before = await run.forkUnchanged(before, entry.line);
+      this.history.undo({ ...entry, before });
+      this.editCount += 1;
+      this.#playback.moveWithin(before, entry.at_us);
+    });
+  }
+
+  redo(): Promise<boolean> {
+    return this.#enqueue(async (run) => {
+      const entry = this.history.nextRedo;
+      if (!entry) return;
+      await run.load(entry.after.branch);
+      this.history.redo(entry);
+      this.editCount += 1;
+      this.#playback.move(entry.after);
+    });
+  }
+
+  switchBranch(id: number): Promise<boolean> {
+    const playback = this.#playback;
+    return this.#enqueue(async (run) => {
+      if (id === playback.branch || !run.branches.has(id) || !(await run.load(id))) return;
+      const from = playback.cursor;
+      this.#lastCursors[from.branch] = from;
+      const fork = run.branches.shared(from.branch, id);
+      const remembered = this.#lastCursors[id] ?? { position: fork, fraction: 0 };
+      playback.move({ ...(from.position < fork ? from : remembered), branch: id });
+    });
+  }
+
+  /** Resolves when the commands queued so far have finished. */
+  async idle(): Promise<void> {
+    await this.#queue;
+  }
+
+  async #begin(
+    run: Run,
+    source: RunSource,
+    start: Cursor,
+    actions: readonly string[],
+  ): Promise<void> {
+    const playback = this.#playback;
+    this.#isModified = "zlab" in source;
+    playback.isLesson = "way" in source || ("played" in source && source.from > 0);
+    this.#session.isOpen = true;
+    this.history.state = EMPTY_HISTORY;
+    this.#lastCursors = {};
+    this.#selection.reset();
+    let cursor = start;
+    try {
+      for (const line of actions) cursor = await run.act(cursor, { line });
+      await simulateAhead(run, cursor);
+    } finally {
+      this.#session.invalidate();
+      playback.placeholder = null;
+      playback.move(cursor);
+      this.editCount += 1;
+      this.runCount += 1;
+      playback.linger(true);
+    }
+  }
+
+  /** Returns the link of the open run, unless it is unmodified and would displace an earlier one. */
+  async #linkToKeep(run: Run): Promise<string | null> {
+    if (!this.#session.isOpen || (this.previousRun !== null && !this.#isModified)) return null;
+    // The run may be too long for a link.
+    return run.exportAs(this.#playback.cursor, "zlab").catch(() => null);
+  }
+
+  /** Queues a command. On success, `problem` becomes the result of `notice`. */
+  #enqueue(
+    command: (run: Run) => Promise<void>,
+    notice: () => Refusal | null = () => null,
+  ): Promise<boolean> {
+    const previous = this.#queue;
+    const result = this.#playback.during(async () => {
+      if (previous) await previous;
+      const succeeded = await this.#session.request(command);
+      if (succeeded) this.#session.problem = notice();
+      return succeeded;
+    });
+    const queued = result.finally(() => {
+      if (this.#queue === queued) this.#queue = null;
+    });
+    this.#queue = queued;
+    return queued;
+  }
+}
+
+/** Simulates beyond a cursor before it is shown, so that its messages have arrival times. */
+async function simulateAhead(run: Run, { branch, position }: Cursor): Promise<void> {
+  const at_us = run.branches.record(branch)?.frame(position)?.at_us ?? 0;
+  await run.extend(branch, at_us + 2 * AHEAD_US, CHUNK_STEPS);
+}

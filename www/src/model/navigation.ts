@@ -1,0 +1,127 @@
+// Moves the cursor by steps or by time, and simulates ahead as far as necessary.
+import { SILENCES_MAX } from "./player";
+import type { Playback } from "./playback.svelte";
+import type { BranchRecord } from "./record";
+import { stepAfter, stepBefore, type StepBy } from "./steps";
+import { SILENCE_US } from "./story";
+
+/** The most requests that a step and a jump may make, which bounds their duration. */
+const STEP_REQUESTS_MAX = 40;
+const JUMP_REQUESTS_MAX = 400;
+/** A run is quiet after this long without narration, which exceeds the default session timeouts. */
+const QUIET_US = SILENCES_MAX * SILENCE_US;
+/** How far "run until quiet" goes if the run never settles. */
+const UNSETTLED_US = 120_000_000;
+/** How long it waits for the messages that are in flight at the last narrated step. */
+const SETTLE_US = 1_000_000;
+
+/**
+ * Extends the current branch until `find` returns a result. Returns null if the branch ends, the
+ * request limit is reached, or the user switches to another branch or run.
+ */
+async function search<T>(
+  playback: Playback,
+  limit: number,
+  find: (record: BranchRecord) => T | null,
+): Promise<T | null> {
+  const { record } = playback;
+  let hasEnded = false;
+  for (let requests = 0; record && playback.record === record; requests += 1) {
+    // A concurrent request may have added the last steps, so search once more after the end.
+    const found = find(record);
+    if (found !== null || hasEnded || requests === limit) return found;
+    hasEnded = !(await playback.extend());
+  }
+  return null;
+}
+
+export function seekPosition(playback: Playback, position: number): void {
+  const last = (playback.record?.length ?? 1) - 1;
+  const clamped = Math.min(Math.max(0, Math.trunc(position)), last);
+  playback.move({ branch: playback.branch, position: clamped, fraction: 0 });
+}
+
+export async function stepForward(playback: Playback, by: StepBy): Promise<boolean> {
+  playback.pause();
+  const moved = await search(playback, STEP_REQUESTS_MAX, (record) => {
+    const next = stepAfter(record, playback.heartbeats, playback.cursor.position, by);
+    if (next !== null) seekPosition(playback, next);
+    return next;
+  });
+  return moved !== null;
+}
+
+export function stepBack(playback: Playback, by: StepBy): boolean {
+  playback.pause();
+  const { record, heartbeats, cursor } = playback;
+  const previous = record && stepBefore(record, heartbeats, cursor, by);
+  if (previous !== null) seekPosition(playback, previous);
+  return previous !== null;
+}
+
+export async function reach(playback: Playback, position: number): Promise<boolean> {
+  const frame = await search(
+    playback,
+    STEP_REQUESTS_MAX,
+    (record) => record.frame(position) ?? null,
+  );
+  return frame !== null;
+}
+
+/**
+ * Moves to a simulated time, or to an earlier violation. Returns the microseconds that remain
+ * because the branch ends before that time, or null if the cursor did not move.
+ */
+export async function advanceTo(playback: Playback, at_us: number): Promise<number | null> {
+  playback.pause();
+  const { record, story, cursor } = playback;
+  if (!record || !story) return null;
+  // A cursor between two steps is placed relative to the next stop, so that stop must be known.
+  await search(playback, JUMP_REQUESTS_MAX, () =>
+    story.time({ position: story.end.position, fraction: 0 }) > at_us ? true : null,
+  );
+  if (playback.record !== record || playback.cursor !== cursor) return null;
+  const position = Math.max(cursor.position, story.positionAt(at_us));
+  const violation = playback.violationBetween(cursor.position, position);
+  if (violation !== null) seekPosition(playback, violation);
+  else playback.moveWithin({ ...cursor, position }, at_us);
+  return violation === null && record.closed ? Math.max(0, at_us - story.lastTime) : 0;
+}
+
+export async function runUntilQuiet(playback: Playback): Promise<boolean> {
+  playback.pause();
+  const { cursor } = playback;
+  const end = await search(playback, JUMP_REQUESTS_MAX, (record) =>
+    quietPosition(record, cursor.position),
+  );
+  if (end === null || end <= cursor.position || playback.cursor !== cursor) return false;
+  seekPosition(playback, playback.violationBetween(cursor.position, end) ?? end);
+  return true;
+}
+
+/** Returns the position at which a branch becomes quiet, or null if more steps are needed. */
+function quietPosition(record: BranchRecord, from: number): number | null {
+  const timeOf = (position: number): number => record.frame(position)?.at_us ?? 0;
+  const deadline = timeOf(from) + UNSETTLED_US;
+  const isQuietUntil = (last: number, at_us: number): boolean =>
+    at_us - timeOf(last) > QUIET_US && record.faults(last)?.trouble !== true;
+  let last = from;
+  for (const { position, at_us } of record.momentsBetween(from, Infinity, false)) {
+    if (at_us > deadline || isQuietUntil(last, at_us)) return afterDeliveries(record, last);
+    last = Math.max(last, position);
+  }
+  const known = timeOf(record.length - 1);
+  const isDecided = record.closed || known > deadline || isQuietUntil(last, known);
+  return isDecided ? afterDeliveries(record, last) : null;
+}
+
+/** Returns the position at which the visible messages that are about to arrive have arrived. */
+function afterDeliveries(record: BranchRecord, position: number): number {
+  const limit = (record.frame(position)?.at_us ?? 0) + SETTLE_US;
+  let last = position;
+  for (const { flight, sent, end } of record.around(position)) {
+    if (flight.quiet || sent > position || end === null) continue;
+    if ((record.frame(end)?.at_us ?? Infinity) <= limit) last = Math.max(last, end);
+  }
+  return last;
+}

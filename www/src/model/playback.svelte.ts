@@ -1,0 +1,258 @@
+// The cursor and its picture. Plays the run, and keeps the simulator ahead of the cursor.
+import type { Wait } from "./api";
+import { type Cursor, START } from "./cursor";
+import { Frames } from "./frames";
+import { type Picture, pictureAt, ROLE_FRESH_MS } from "./picture";
+import { advance, AHEAD_US, allSilent, CHUNK_STEPS, LEAP_MS, wantsMore } from "./player";
+import type { BranchRecord } from "./record";
+import type { Session } from "./session.svelte";
+import type { Story } from "./story";
+
+export class Playback {
+  speed = $state(1);
+  reducedMotion = $state(false);
+  /** Replaces the picture while another run is loading: one frame of that run, or the old picture. */
+  placeholder = $state.raw<{ preview: BranchRecord | null; previous: Picture | null } | null>(null);
+  /** A lesson decides itself where playback stops on its prepared branch. */
+  isLesson = false;
+  /** Returns true if a question suspends playback before the step at `next`. */
+  question: (next: number) => boolean = () => false;
+
+  readonly #session: Session;
+  readonly #frames = new Frames((dt) => this.#tick(dt));
+  #cursor = $state.raw(START);
+  #playing = $state(false);
+  #resting = $state(false);
+  #waits = $state.raw<readonly Wait[]>([]);
+  #heartbeats = $state(false);
+  /** How long playback has lingered on the current step. It stops counting once transitions end. */
+  #lingered = $state(0);
+  /** The remaining reading time of the current caption, in ms at speed 1. */
+  #reading = 0;
+  #readingTime: (picture: Picture) => number = () => 0;
+  #fetching = false;
+  /** The number of pending commands. The cursor does not advance while there is one. */
+  #commands = 0;
+  /** The number of stops when playback began. Only later silence ends it. */
+  #stopsAtStart = 0;
+  /** The story time after which changes are animated. */
+  #animatesSince = 0;
+
+  readonly #branch = $derived(this.#cursor.branch);
+  readonly #picture = $derived.by(() => this.#draw());
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  get cursor(): Cursor {
+    return this.#cursor;
+  }
+
+  /** The cursor's branch. Its readers are not notified of moves within the branch. */
+  get branch(): number {
+    return this.#branch;
+  }
+
+  get picture(): Picture | null {
+    return this.#picture;
+  }
+
+  get record(): BranchRecord | null {
+    return this.#session.run.branches.record(this.#branch) ?? null;
+  }
+
+  get story(): Story | null {
+    return this.record?.story(this.#heartbeats) ?? null;
+  }
+
+  /** The story time of the cursor. */
+  get now(): number {
+    return this.story?.of(this.#cursor) ?? 0;
+  }
+
+  get playing(): boolean {
+    return this.#playing;
+  }
+
+  get resting(): boolean {
+    return this.#resting;
+  }
+
+  get waits(): readonly Wait[] {
+    return this.#waits;
+  }
+
+  get atEnd(): boolean {
+    const { branch, position } = this.#cursor;
+    return this.story?.stopAfter(position) === null && this.#session.run.finished(branch);
+  }
+
+  get heartbeats(): boolean {
+    return this.#heartbeats;
+  }
+
+  /** Heartbeats add stops, so the cursor's fraction changes to keep its simulated time. */
+  set heartbeats(on: boolean) {
+    const at_us = this.story?.time(this.#cursor);
+    this.#heartbeats = on;
+    if (at_us !== undefined) this.moveWithin(this.#cursor, at_us);
+  }
+
+  setReadingTime(readingTime: (picture: Picture) => number): void {
+    this.#readingTime = readingTime;
+    // The translations may load after the first picture.
+    this.linger(true);
+  }
+
+  play(): void {
+    if (this.#playing || !this.#session.isOpen) return;
+    this.#stopsAtStart = this.story?.stopCount ?? 0;
+    this.#animatesSince = this.now;
+    this.#playing = true;
+    this.#resting = false;
+    this.#waits = [];
+    this.#frames.run();
+    this.#prefetch();
+  }
+
+  pause(): void {
+    this.#playing = false;
+    this.#resting = false;
+    this.#waits = [];
+    this.#reading = 0;
+    this.#frames.stop();
+  }
+
+  wait(reason: Wait, on: boolean): void {
+    const before = this.#waits;
+    if (on === before.includes(reason) || !(this.#playing || before.length > 0)) return;
+    this.pause();
+    this.#waits = on ? [...before, reason] : before.filter((other) => other !== reason);
+    if (this.#waits.length === 0) this.play();
+  }
+
+  move(cursor: Cursor): void {
+    this.#session.run.branches.see(cursor.branch, cursor);
+    this.#cursor = cursor;
+    this.#prefetch();
+  }
+
+  /** Moves to a position, and from there towards a simulated time without taking another step. */
+  moveWithin({ branch, position }: Cursor, at_us: number): void {
+    const story = this.#session.run.branches.record(branch)?.story(this.#heartbeats);
+    this.move({ branch, position, fraction: story?.fractionAt(position, at_us) ?? 0 });
+  }
+
+  /** Holds the cursor while a command runs. */
+  async during<T>(command: () => Promise<T>): Promise<T> {
+    this.#commands += 1;
+    try {
+      return await command();
+    } finally {
+      this.#commands -= 1;
+      this.#stopsAtStart = this.story?.stopCount ?? 0;
+      if (this.#playing) this.#frames.run();
+      this.#prefetch();
+    }
+  }
+
+  /** Returns the first step in a range that violates an invariant and should stop the cursor. */
+  violationBetween(after: number, until: number): number | null {
+    if (this.isLesson && this.#branch === 0) return null;
+    return this.record?.firstViolation(after, until) ?? null;
+  }
+
+  /** Pauses if an invariant was violated between a position and the cursor. */
+  pauseOnViolation(after: number): boolean {
+    const isViolated = this.violationBetween(after, this.#cursor.position) !== null;
+    if (isViolated) this.pause();
+    return isViolated;
+  }
+
+  /** Holds the picture for the reading time of its caption, if the caption is new. */
+  linger(isNew = this.#picture?.moment?.position === this.#cursor.position): void {
+    this.#lingered = 0;
+    const picture = this.#picture;
+    this.#reading = picture && isNew ? this.#readingTime(picture) : 0;
+  }
+
+  /** Requests the next steps of the current branch. Returns false if there are none. */
+  async extend(): Promise<boolean> {
+    const { story, cursor } = this;
+    if (!story) return false;
+    const until = Math.max(story.time(cursor) + 2 * AHEAD_US, story.lastTime + AHEAD_US);
+    this.#fetching = true;
+    const grew = await this.#session.query<boolean | null>(
+      (run) => run.extend(cursor.branch, until, CHUNK_STEPS),
+      null,
+    );
+    this.#fetching = false;
+    if (grew !== null) this.#prefetch();
+    return grew === true;
+  }
+
+  #draw(): Picture | null {
+    const options = {
+      heartbeats: this.#heartbeats,
+      reducedMotion: this.reducedMotion,
+      movesSince: this.#playing ? this.#animatesSince : null,
+      stood: this.#lingered,
+    };
+    const { placeholder, record } = this;
+    if (placeholder?.preview) return pictureAt(placeholder.preview, START, options);
+    if (placeholder?.previous) return placeholder.previous;
+    return record && this.#session.isOpen ? pictureAt(record, this.#cursor, options) : null;
+  }
+
+  /** Advances by one animation frame. Returns true if another frame is needed. */
+  #tick(dt_ms: number): boolean {
+    const { story } = this;
+    if (!story || !this.#playing || this.#commands > 0) return false;
+    if (this.#reading > 0) {
+      const spent = Math.min(dt_ms, LEAP_MS) * this.speed;
+      this.#reading -= spent;
+      if (this.#lingered < ROLE_FRESH_MS) this.#lingered += spent;
+      // This step's transitions have ended, and must not restart when the cursor moves on.
+      if (this.#reading <= 0) this.#animatesSince = this.now;
+      this.#prefetch();
+      return true;
+    }
+    const { branch, position } = this.#cursor;
+    // One frame never passes a stop, because its caption must be shown.
+    const next = story.stopAfter(position);
+    if (next !== null && this.question(next)) {
+      this.wait("question", true);
+      return false;
+    }
+    const done = next === null && (this.#session.run.finished(branch) || this.#isSilent(story));
+    const before = { playing: true, speed: this.speed, story: story.of(this.#cursor) };
+    const after = advance(before, dt_ms, next === null ? story.end.story : story.at(next), done);
+    const hasArrived = next !== null && after.story >= story.at(next);
+    if (hasArrived || after.story !== before.story) {
+      this.move({ branch, ...story.place(after.story) });
+    }
+    if (this.pauseOnViolation(position)) return false;
+    if (this.#cursor.position === next) this.linger();
+    this.#playing = after.playing;
+    this.#resting = !after.playing;
+    this.#prefetch();
+    return after.playing;
+  }
+
+  /** Whether nothing has been narrated for a long time, and no random fault is scheduled. */
+  #isSilent(story: Story): boolean {
+    const hasFaults = this.record?.faults(story.end.position)?.trouble === true;
+    return allSilent(story, this.#stopsAtStart) && !hasFaults;
+  }
+
+  /** Simulates ahead if the cursor is near the end of the record. */
+  #prefetch(): void {
+    const { story, cursor } = this;
+    if (this.#fetching || this.#commands > 0 || !story || this.#session.status === "failed") return;
+    // Without the silence check, the record would keep growing and playback would never rest.
+    if (this.#session.run.finished(cursor.branch)) return;
+    if (this.#playing && this.#isSilent(story)) return;
+    if (wantsMore(story, cursor.position, this.now, this.speed)) void this.extend();
+  }
+}

@@ -1,0 +1,44 @@
+// The selected object, and the znode that the server cards show.
+import type { Selection } from "./picture";
+import type { Playback } from "./playback.svelte";
+
+export class SelectionState {
+  scenarioPath = $state<string | null>(null);
+
+  readonly #playback: Playback;
+  #current = $state.raw<Selection>(null);
+  readonly #shownPath = $derived.by(() => {
+    if (this.#current?.kind === "znode") return this.#current.path;
+    const { record, cursor } = this.#playback;
+    return this.scenarioPath ?? record?.subject(cursor.position) ?? null;
+  });
+
+  constructor(playback: Playback) {
+    this.#playback = playback;
+  }
+
+  get current(): Selection {
+    return this.#current;
+  }
+
+  get shownPath(): string | null {
+    return this.#shownPath;
+  }
+
+  /** Selecting a moving message suspends playback, so that it does not arrive in the meantime. */
+  select(selection: Selection): void {
+    this.#current = selection;
+    const isMoving =
+      selection?.kind === "flight" &&
+      this.#playback.picture?.flights.some(
+        ({ flight, held, lost }) => flight.id === selection.id && !held && !lost,
+      );
+    this.#playback.wait("message", isMoving === true);
+  }
+
+  /** Forgets the state of the previous run. */
+  reset(): void {
+    this.#current = null;
+    this.scenarioPath = null;
+  }
+}
