@@ -11,6 +11,7 @@ import { layoutAt, parseLesson } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
 import { checkLesson, SEEDS } from "../tools/check-lesson";
 import { loadCore, realPort } from "./support/real";
+import { solutionOf, solve } from "./support/tasks";
 
 beforeAll(loadCore);
 
@@ -104,6 +105,26 @@ describe("the player", () => {
       lab.play();
       if (lab.atEnd) lesson.next();
     }
+  });
+
+  test.each(LESSONS)("lets the user solve the task of %s by acting only at visible steps", async (id) => {
+    const { lab, lesson } = await openAt(`${id}/g1`);
+    await solve(lab, solutionOf(id, "g1"), async () => {
+      lesson.sync();
+      await new Promise(setImmediate);
+      return lesson.solved;
+    });
+    expect(lesson.solved).toBe(true);
+  });
+
+  test("returns to the same question after the user has experimented", async () => {
+    const { lab, lesson, stop } = await openAt("el-1/q2");
+    const { cursor } = lab;
+    await lab.act("crash 1");
+    expect(lesson.diverged).toBe(true);
+    lesson.next();
+    expect([await stop(), lesson.diverged]).toEqual(["q2 reading", false]);
+    expect([lab.cursor.branch, lab.cursor.position]).toEqual([cursor.branch, cursor.position]);
   });
 
   test("moves back and forward at once, and records only the first answer", async () => {

@@ -1,13 +1,57 @@
-// Every script of lessons/ in the page's module. Natively they are played by tests/tests/lessons.rs.
+// Plays every script of lessons/ in the WebAssembly module, and checks its result and its captions.
+// tests/tests/lessons.rs plays the same scripts natively.
 import { beforeAll, expect, test } from "vitest";
 
 import { Client } from "../src/core/client";
+import type { ClientFrame, Frame, MessageFrame, ServerFrame } from "../src/core/types";
+import { type Scene, sentencesFor } from "../src/i18n/caption";
+import { LANGUAGES } from "../src/i18n/language";
+import { setLanguage } from "../src/i18n/t.svelte";
+import { called, serverHost } from "../src/model/hosts";
+import { styleDefects } from "./support/captions";
 import { loadCore, realPort } from "./support/real";
 
 const scripts = import.meta.glob<string>("./*/script*.txt", { base: "../../lessons", query: "?raw", import: "default", eager: true });
-/** To hand a lock through a herd of fifty takes the module a minute: rc-6 ends here after the second holder. */
-const shortened = (name: string, script: string): string =>
-  (name === "./rc-6/script.txt" ? script.replace(/== 50 within 60s\n[^]*/, "== 2 within 60s\n") : script);
+/** The page does not open these scenarios, which have fifty clients. */
+const NOT_SHOWN = ["./rc-6/script.txt", "./rc-7/script.txt"];
+/** Longer scenarios only repeat one request. */
+const NARRATED_STEPS_MAX = 3000;
+
+/** Passing a lock through fifty clients takes a minute, so rc-6 ends after the second holder. */
+function shortened(name: string, script: string): string {
+  return name === "./rc-6/script.txt" ? script.replace(/== 50 within 60s\n[^]*/, "== 2 within 60s\n") : script;
+}
+
+/** Yields each narrated step with its scene. Frames contain only what has changed. */
+function* narratedSteps(frames: readonly Frame[]): Generator<[Scene, Frame]> {
+  const servers = new Map<number, ServerFrame>();
+  const clients = new Map<string, ClientFrame>();
+  const messages = new Map<string, { flight: MessageFrame }>();
+  for (const frame of frames) {
+    for (const server of frame.servers) servers.set(server.sid, server);
+    for (const client of frame.clients) clients.set(client.host, client);
+    for (const flight of frame.sent) messages.set(flight.id, { flight });
+    if (frame.told.length > 0) {
+      const flights = [...messages.values()] as Scene["flights"];
+      yield [{ servers: [...servers.values()], clients: [...clients.values()], flights }, frame];
+    }
+    for (const { id } of frame.ended) messages.delete(id);
+  }
+}
+
+/** Checks every sentence, because each can be a caption or an entry of the Events tab. */
+async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
+  const steps = [...narratedSteps(frames)];
+  const { servers = [], clients = [] } = steps.at(-1)?.[0] ?? {};
+  const hosts = [...servers.map(({ sid }) => called(serverHost(sid), servers)), ...clients.map(({ name }) => name.toUpperCase())];
+  const defects: string[] = [];
+  for (const language of LANGUAGES) {
+    await setLanguage(language);
+    const texts = new Set(steps.flatMap(([scene, frame]) => sentencesFor(scene, frame.told).map(({ text }) => text)));
+    defects.push(...[...texts].flatMap((text) => styleDefects(text, language, hosts)));
+  }
+  return defects;
+}
 
 let client: Client;
 beforeAll(async () => {
@@ -15,15 +59,18 @@ beforeAll(async () => {
   client = new Client(realPort(), { loading: () => undefined, ready: () => undefined, failed: expect.fail });
 });
 
-test.each(Object.entries(scripts))("%s is played, and ends as it expects", async (name, whole) => {
+test.each(Object.entries(scripts))("%s ends as it expects, with well-formed captions", async (name, whole) => {
   const script = shortened(name, whole);
   const { view } = await client.ask({ do: "open", played: script });
   expect(view.length).toBeGreaterThan(0);
   await client.ask({ do: "seek", branch: 0, position: view.length });
   const lines = script.split("\n");
-  for (const line of lines.slice(lines.findLastIndex((one) => !/^(expect|#|$)/.test(one)) + 1)) {
-    // The page knows no marks, and to count events it would play the run again.
+  for (const line of lines.slice(lines.findLastIndex((other) => !/^(expect|#|$)/.test(other)) + 1)) {
+    // Counting events would replay the run, so those predicates are checked only natively.
     const predicate = /^expect (?!.*count\()(.+)/.exec(line)?.[1];
     if (predicate) expect((await client.ask({ do: "check", predicate })).value, line).toBe(true);
   }
+  if (NOT_SHOWN.includes(name)) return;
+  const { frames } = await client.ask({ do: "frames", branch: 0, from: 0, to: Math.min(view.length, NARRATED_STEPS_MAX) });
+  expect(await captionDefects(frames)).toEqual([]);
 });

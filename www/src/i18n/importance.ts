@@ -24,7 +24,7 @@ const RULES: readonly (readonly [RegExp, Importance])[] = [
   [/^vote\.(kept|same|news|answered)|^history\.(?!new)|^(report|synced|count)\b/, Importance.Minor],
   [/^epoch\.(accepted|acked|current)|^(elected\.other|uptodate|votes\.quorum)$/, Importance.Minor],
   [/^(logged|acked\.late|learned\.only|client\.connected|PacketReceived)$/, Importance.Minor],
-  [/^(vote\.(adopted|joined)|elected|established|committed|snap|cut)\b/, Importance.Major],
+  [/^(vote\.(adopted|joined)|elected|established|committed|snap|cut|session)\b/, Importance.Major],
   [/^client\.(value|holds|multi)\b|^started\.(harmed|torn|digest)$/, Importance.Major],
   [/^(FaultInjected|Crashed|RoleLeft|Elected|Established|Committed|SyncChosen)$/, Importance.Major],
   [/^(SessionExpired|RecipeTold|ClientNotified|ValueLearned|ValueProposed)$/, Importance.Major],

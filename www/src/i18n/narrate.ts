@@ -46,7 +46,10 @@ function eventTemplate(line: TraceLine, builder: SentenceBuilder): Template | un
 
 function itemTemplate(item: NarrationItem, builder: SentenceBuilder): Template {
   const args = Object.entries(item.args).map(([name, arg]) => [name, formatArg(arg, builder)]);
-  return { key: `step.${item.tells}`, args: Object.fromEntries(args) as Args };
+  const values = Object.fromEntries(args) as Args;
+  // The reply to `reconfig` carries data, but its request has no path.
+  const variant = values["path"] === "" ? ".noPath" : "";
+  return { key: `step.${item.tells}${variant}`, args: values };
 }
 
 function formatArg(arg: NarrationArg, builder: SentenceBuilder): Args[string] {

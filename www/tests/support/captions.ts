@@ -18,8 +18,8 @@ const KEPT = /\b(zxid|epoch|myid|watch|fsync|digest|sync|multi|create|delete|exi
 /** Returns the rules that a sentence violates. `hosts` are the names that may begin it. */
 export function styleDefects(text: string, language: Language, hosts: readonly string[]): string[] {
   // A quoted value or a path counts as one word, and may contain anything.
-  const own = text.replace(/“[^”]*”|\/[\w./-]*\w/g, "X");
   const isEnglish = language === "en";
+  const own = text.replace(/“[^”]*”/g, "X").replace(isEnglish ? /\/\S*[^\s.:]/g : /\/[\w./-]*/g, "X");
   const length = own.match(isEnglish ? /\S*\w\S*/g : /\p{sc=Han}|\w[\w:.·]*/gu)?.length ?? 0;
   const rules: [boolean, string][] = [
     [length <= (isEnglish ? WORDS_MAX : CHINESE_MAX), "too long"],
