@@ -18,15 +18,21 @@ const EMPTY: Scene = { servers: [], clients: [], flights: [] };
 const HOSTS = ["S", "C"];
 
 test("every trace event has an example", () => {
-  expect([...new Set(EVENTS.map(({ event }) => event))].sort()).toEqual([...NARRATED_EVENTS].sort());
+  expect([...new Set(EVENTS.map(({ event }) => event))].sort()).toEqual(
+    [...NARRATED_EVENTS].sort(),
+  );
 });
 
 test("every narration key in the simulator's sources has a message", async () => {
   await setLanguage("en");
   const directory = new URL("../../sim/src/lab/frames/narration/", import.meta.url);
   const files = await readdir(directory);
-  const sources = await Promise.all(files.map((file) => readFile(new URL(file, directory), "utf8")));
-  const literals = sources.join().matchAll(/(?:new|item|about)\("([a-z.]+)"|"([a-z]+(?:\.[a-z]+)+)"/g);
+  const sources = await Promise.all(
+    files.map((file) => readFile(new URL(file, directory), "utf8")),
+  );
+  const literals = sources
+    .join()
+    .matchAll(/(?:new|item|about)\("([a-z.]+)"|"([a-z]+(?:\.[a-z]+)+)"/g);
   const keys = [...literals].map(([, argument, dotted]) => `step.${argument ?? dotted}`);
   expect(keys.length).toBeGreaterThan(60);
   expect(keys.filter((key) => !isKey(key))).toEqual([]);
@@ -42,15 +48,23 @@ describe.each(LANGUAGES)("in %s", (language) => {
 
   test.each(Object.entries(lessons))("the captions of %s are as recorded", async (id, steps) => {
     await setLanguage(language);
-    const captions = (steps as unknown as Narration[][]).map((items) => captionFor(EMPTY, items).text);
-    await expect(`${captions.join("\n")}\n`).toMatchFileSnapshot(`fixtures/captions/${id}.${language}.txt`);
+    const captions = (steps as unknown as Narration[][]).map(
+      (items) => captionFor(EMPTY, items).text,
+    );
+    await expect(`${captions.join("\n")}\n`).toMatchFileSnapshot(
+      `fixtures/captions/${id}.${language}.txt`,
+    );
   });
 });
 
 describe("a step", () => {
   const leader = { hosts: ["s2"] };
   const switched = { tells: "vote.adopted.Sid", host: "s1", args: { leader } };
-  const quorum = { tells: "votes.quorum", host: "s1", args: { leader, have: { number: 2 }, all: { number: 3 } } };
+  const quorum = {
+    tells: "votes.quorum",
+    host: "s1",
+    args: { leader, have: { number: 2 }, all: { number: 3 } },
+  };
 
   test("has its most important item as the caption, and lists each sentence once", async () => {
     await setLanguage("en");
@@ -68,7 +82,13 @@ describe("a step", () => {
 
   test("names a message by its kind, zxid and direction", async () => {
     await setLanguage("en");
-    const flight = { id: "12a.7", kind: "PROPOSAL", zxid: { epoch: 1, counter: 2 }, from: "s3", to: "s1" } as MessageFrame;
+    const flight = {
+      id: "12a.7",
+      kind: "PROPOSAL",
+      zxid: { epoch: 1, counter: 2 },
+      from: "s3",
+      to: "s1",
+    } as MessageFrame;
     const scene = { ...EMPTY, flights: [{ flight }] as Scene["flights"] };
     expect(captionFor(scene, [line("FaultInjected", { Hold: { lane: "12a", seq: 7 } })])).toEqual({
       text: "The network holds PROPOSAL 1:2 S3→S1 until it is released.",
@@ -80,13 +100,19 @@ describe("a step", () => {
   test("names a session by its client", async () => {
     await setLanguage("en");
     const expired = [at("SessionExpired", { session: "0x1f" })];
-    expect(captionFor({ ...EMPTY, clients: [client] }, expired).text).toMatch(/^S4 expires ALICE's session/);
+    expect(captionFor({ ...EMPTY, clients: [client] }, expired).text).toMatch(
+      /^S4 expires ALICE's session/,
+    );
     expect(captionFor(EMPTY, expired).text).toMatch(/^S4 expires a client's session/);
   });
 
   test("gets a generic sentence, not a key, for an unknown event or item", async () => {
     await setLanguage("en");
-    const unknown = [at("Teleported"), at("constructor"), { tells: "new.item", host: "s4", args: {} }];
+    const unknown = [
+      at("Teleported"),
+      at("constructor"),
+      { tells: "new.item", host: "s4", args: {} },
+    ];
     expect(sentencesFor(EMPTY, unknown).map(({ text }) => text)).toEqual(["S4 records an event."]);
   });
 });

@@ -2,20 +2,38 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
 
-import { format, formatSeconds, formatZxid, formatZxidHex, isolate, type Message, placeholders } from "../src/i18n/format";
+import {
+  format,
+  formatSeconds,
+  formatZxid,
+  formatZxidHex,
+  isolate,
+  type Message,
+  placeholders,
+} from "../src/i18n/format";
 import { chooseLanguage, languageOf } from "../src/i18n/language";
 
 type Catalogue = { readonly [key: string]: Message };
-const files = import.meta.glob<{ default: Catalogue }>("../src/i18n/messages/*/*.json", { eager: true });
-const catalogues = new Map(Object.entries(files).map(([path, file]) => {
-  return [path.replace("../src/i18n/messages/", "").replace(".json", ""), file.default];
-}));
+const files = import.meta.glob<{ default: Catalogue }>("../src/i18n/messages/*/*.json", {
+  eager: true,
+});
+const catalogues = new Map(
+  Object.entries(files).map(([path, file]) => {
+    return [path.replace("../src/i18n/messages/", "").replace(".json", ""), file.default];
+  }),
+);
 const catalogue = (name: string): Catalogue => catalogues.get(name) ?? {};
 const bundles = [...new Set([...catalogues.keys()].map((name) => name.split("/")[1] ?? ""))];
 
 test("each invariant has a text in every language, and the English one is the simulator's", async () => {
-  const source = await readFile(new URL("../../sim/src/invariants/mod.rs", import.meta.url), "utf8");
-  const rules = [...source.matchAll(/^ {4}([A-Z]\d+) "(.*)",$/gm)].map(([, id, text]) => [`broken.${id}`, text]);
+  const source = await readFile(
+    new URL("../../sim/src/invariants/mod.rs", import.meta.url),
+    "utf8",
+  );
+  const rules = [...source.matchAll(/^ {4}([A-Z]\d+) "(.*)",$/gm)].map(([, id, text]) => [
+    `broken.${id}`,
+    text,
+  ]);
   expect(rules.length).toBeGreaterThan(40);
   expect(catalogue("en/broken")).toMatchObject(Object.fromEntries(rules));
   for (const [key] of rules) expect(catalogue("zh-CN/broken")).toHaveProperty([key ?? ""]);
@@ -27,7 +45,9 @@ describe("the catalogues", () => {
     const zh = catalogue(`zh-CN/${bundle}`);
     expect(Object.keys(zh).sort()).toEqual(Object.keys(en).sort());
     for (const [key, message] of Object.entries(en)) {
-      expect([...placeholders(zh[key] ?? "")].sort(), key).toEqual([...placeholders(message)].sort());
+      expect([...placeholders(zh[key] ?? "")].sort(), key).toEqual(
+        [...placeholders(message)].sort(),
+      );
     }
   });
 
@@ -39,7 +59,8 @@ describe("the catalogues", () => {
         for (const text of texts) {
           expect(text.trim(), `${name} ${key}`).toBe(text);
           expect(text, `${name} ${key}`).not.toBe("");
-          if (name.startsWith("zh")) expect(text, `${name} ${key}`).not.toMatch(/\p{sc=Han}\s*[,;!?]|\p{sc=Han}[.:]/u);
+          if (name.startsWith("zh"))
+            expect(text, `${name} ${key}`).not.toMatch(/\p{sc=Han}\s*[,;!?]|\p{sc=Han}[.:]/u);
         }
       }
     }
@@ -50,7 +71,9 @@ describe("the catalogues", () => {
       // SVG text has no `text-autospace`.
       if (!name.startsWith("zh") || /\/(stage|diagram|data)$/.test(name)) continue;
       for (const [key, message] of Object.entries(messages)) {
-        expect(JSON.stringify(message), `${name} ${key}`).not.toMatch(/\p{sc=Han} [\w{]|[\w}] \p{sc=Han}/u);
+        expect(JSON.stringify(message), `${name} ${key}`).not.toMatch(
+          /\p{sc=Han} [\w{]|[\w}] \p{sc=Han}/u,
+        );
       }
     }
   });
@@ -76,15 +99,21 @@ describe("a message", () => {
   test("takes its arguments, and its form from the count", () => {
     expect(format("{a} and {b}", { a: "x", b: 1234 }, "en")).toBe("x and 1,234");
     expect(format("{list}", { list: ["S1", "S2", "S3"] }, "zh-CN")).toBe("S1、S2和S3");
-    const plural = { "=0": "none", "one": "{count} step", "other": "{count} steps" };
-    expect([0, 1, 2].map((count) => format(plural, { count }, "en"))).toEqual(["none", "1 step", "2 steps"]);
+    const plural = { "=0": "none", one: "{count} step", other: "{count} steps" };
+    expect([0, 1, 2].map((count) => format(plural, { count }, "en"))).toEqual([
+      "none",
+      "1 step",
+      "2 steps",
+    ]);
     expect(format("{missing}", {}, "en")).toBe("{missing}");
   });
 });
 
 describe("user text", () => {
   test("is isolated if it could reorder the sentence", () => {
-    expect(format("{path} exists", { path: "/a\u202eb" }, "en")).toBe("\u2066/a\u202eb\u2069 exists");
+    expect(format("{path} exists", { path: "/a\u202eb" }, "en")).toBe(
+      "\u2066/a\u202eb\u2069 exists",
+    );
     expect(format("{paths}", { paths: ["/א", "/b"] }, "en")).toBe("\u2066/א\u2069 and /b");
     expect(isolate("/plain/节点")).toBe("/plain/节点");
   });
@@ -119,7 +148,13 @@ describe("the language", () => {
   });
 
   test("is recognized by any of its tags", () => {
-    expect(["EN", "en-US", "zh_Hans", "zh-cn", "de", ""].map(languageOf))
-      .toEqual(["en", "en", "zh-CN", "zh-CN", null, null]);
+    expect(["EN", "en-US", "zh_Hans", "zh-cn", "de", ""].map(languageOf)).toEqual([
+      "en",
+      "en",
+      "zh-CN",
+      "zh-CN",
+      null,
+      null,
+    ]);
   });
 });

@@ -6,7 +6,13 @@ import { setLanguage } from "../src/i18n/t.svelte";
 import { openLesson } from "../src/lesson";
 import { cardOf, LESSONS } from "../src/lesson/catalogue";
 import { fill, generatePractice } from "../src/lesson/practice";
-import { clearProgress, resumePoint, results, serializeResult, recordVisit } from "../src/lesson/progress";
+import {
+  clearProgress,
+  resumePoint,
+  results,
+  serializeResult,
+  recordVisit,
+} from "../src/lesson/progress";
 import { layoutAt, parseLesson } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
 import { checkLesson, SEEDS } from "../tools/check-lesson";
@@ -16,18 +22,24 @@ import { solutionOf, solve } from "./support/tasks";
 beforeAll(loadCore);
 
 test("every directory with a lesson text is in the course", () => {
-  const folders = Object.keys(import.meta.glob("../../lessons/*/en.md")).map((path) => path.split("/").at(-2));
+  const folders = Object.keys(import.meta.glob("../../lessons/*/en.md")).map((path) =>
+    path.split("/").at(-2),
+  );
   expect(folders.sort()).toEqual([...LESSONS].sort());
 });
 
-test.each(LESSONS)("%s has a prediction, a goal and practice in both languages, within 8 minutes", async (id) => {
-  const { defects, card } = await checkLesson(id, SEEDS);
-  expect(defects).toEqual([]);
-  const { minutes, ...summary } = cardOf(id);
-  expect(card, `npm run lesson -- ${id}`).toMatchObject(summary);
-  // A reworded caption may change the rounding.
-  expect(Math.abs(card.minutes - minutes), `npm run lesson -- ${id}`).toBeLessThanOrEqual(1);
-}, 120_000);
+test.each(LESSONS)(
+  "%s has a prediction, a goal and practice in both languages, within 8 minutes",
+  async (id) => {
+    const { defects, card } = await checkLesson(id, SEEDS);
+    expect(defects).toEqual([]);
+    const { minutes, ...summary } = cardOf(id);
+    expect(card, `npm run lesson -- ${id}`).toMatchObject(summary);
+    // A reworded caption may change the rounding.
+    expect(Math.abs(card.minutes - minutes), `npm run lesson -- ${id}`).toBeLessThanOrEqual(1);
+  },
+  120_000,
+);
 
 describe("the files of a lesson", () => {
   const ASKS = "predict practice up({a}) after up({b}) within 1s as true=yes false=no";
@@ -35,13 +47,28 @@ describe("the files of a lesson", () => {
   test("generate the same practice for a seed, and every allowed combination", () => {
     const file = `# draw n: 2 3\n# draw a b: 1..{n}\n${ASKS}\n`;
     expect(generatePractice(file, 7)).toEqual(generatePractice(file, 7));
-    const draws = new Set(Array.from({ length: 99 }, (_, seed) => [...generatePractice(file, seed).draw.values()].join("")));
+    const draws = new Set(
+      Array.from({ length: 99 }, (_, seed) =>
+        [...generatePractice(file, seed).draw.values()].join(""),
+      ),
+    );
     expect([...draws].sort()).toEqual(["212", "221", "312", "313", "321", "323", "331", "332"]);
-    expect(fill("{a+1} {a-b} {c} multi { x }", new Map([["a", "5"], ["b", "2"], ["c", "set"]]))).toBe("6 3 set multi { x }");
+    expect(
+      fill(
+        "{a+1} {a-b} {c} multi { x }",
+        new Map([
+          ["a", "5"],
+          ["b", "2"],
+          ["c", "set"],
+        ]),
+      ),
+    ).toBe("6 3 set multi { x }");
   });
 
   test("keep a layout until a later section changes it, except for the practice", () => {
-    const text = parseLesson("## a\n@view data\n@tab server 2\n## b\n@path /x\n## c\n@tab none\n## practice");
+    const text = parseLesson(
+      "## a\n@view data\n@tab server 2\n## b\n@path /x\n## c\n@tab none\n## practice",
+    );
     expect(["b", "c", "practice"].map((name) => layoutAt(text, name))).toEqual([
       { view: "data", panel: { target: "server", sid: 2 }, path: "/x" },
       { view: "data", panel: null, path: "/x" },
@@ -51,8 +78,12 @@ describe("the files of a lesson", () => {
 
   test("are rejected with the location of the error", () => {
     expect(() => generatePractice(`# draw a b: 1\n${ASKS}`, 1)).toThrow("no value is left for b");
-    expect(() => generatePractice(`# draw a: 1\n${ASKS}`, 1)).toThrow("{b}: expected a known variable");
-    expect(() => generatePractice("start all", 1)).toThrow('"start all": expected "predict practice');
+    expect(() => generatePractice(`# draw a: 1\n${ASKS}`, 1)).toThrow(
+      "{b}: expected a known variable",
+    );
+    expect(() => generatePractice("start all", 1)).toThrow(
+      '"start all": expected "predict practice',
+    );
     expect(() => parseLesson("## q1\n@tab logs")).toThrow('"@tab logs" under "## q1"');
   });
 });
@@ -64,7 +95,9 @@ describe("the player", () => {
   beforeEach(async () => {
     frames = [];
     vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-    vi.stubGlobal("cancelAnimationFrame", () => { frames = []; });
+    vi.stubGlobal("cancelAnimationFrame", () => {
+      frames = [];
+    });
     clearProgress();
     await setLanguage("en");
   });
@@ -97,7 +130,9 @@ describe("the player", () => {
       expect([await stop(), lesson.diverged]).toEqual([`${part.name} reading`, false]);
       if (part.name === "end") break;
       // In an idle run, a task's branch begins with a no-op.
-      expect(lab.cursor.position - (lab.picture?.frame.step === "wait 1us" ? 1 : 0)).toBe(part.position);
+      expect(lab.cursor.position - (lab.picture?.frame.step === "wait 1us" ? 1 : 0)).toBe(
+        part.position,
+      );
       if (part.is === "question") lesson.choose("anything");
       if (part.is === "task") lesson.showSolution();
       if (part.is !== "mark") expect(await stop()).toBe(`${part.name} explaining`);
@@ -107,15 +142,18 @@ describe("the player", () => {
     }
   });
 
-  test.each(LESSONS)("lets the user solve the task of %s by acting only at visible steps", async (id) => {
-    const { lab, lesson } = await openAt(`${id}/g1`);
-    await solve(lab, solutionOf(id, "g1"), async () => {
-      lesson.sync();
-      await new Promise(setImmediate);
-      return lesson.solved;
-    });
-    expect(lesson.solved).toBe(true);
-  });
+  test.each(LESSONS)(
+    "lets the user solve the task of %s by acting only at visible steps",
+    async (id) => {
+      const { lab, lesson } = await openAt(`${id}/g1`);
+      await solve(lab, solutionOf(id, "g1"), async () => {
+        lesson.sync();
+        await new Promise(setImmediate);
+        return lesson.solved;
+      });
+      expect(lesson.solved).toBe(true);
+    },
+  );
 
   test("returns to the same question after the user has experimented", async () => {
     const { lab, lesson, stop } = await openAt("el-1/q2");
@@ -150,7 +188,11 @@ describe("the player", () => {
     await lab.act("crash 3");
     await lesson.resume();
     await lab.act("crash 2");
-    expect([await stop(), lesson.solved, lab.picture?.servers[2]?.up?.role]).toEqual(["g1 explaining", true, "Leading"]);
+    expect([await stop(), lesson.solved, lab.picture?.servers[2]?.up?.role]).toEqual([
+      "g1 explaining",
+      true,
+      "Leading",
+    ]);
     expect(results().map(serializeResult)).toEqual(["el-1:t:g1:1:1:"]);
   });
 
@@ -160,7 +202,11 @@ describe("the player", () => {
     expect([lesson.part?.name, lesson.solved]).toEqual(["g1", false]);
     await lab.act("crash 2");
     await lesson.fastForward();
-    expect([lesson.solved, lab.playing, lab.picture?.frame.mark]).toEqual([true, false, "established"]);
+    expect([lesson.solved, lab.playing, lab.picture?.frame.mark]).toEqual([
+      true,
+      false,
+      "established",
+    ]);
   });
 
   test("counts each practice question, and returns to the lesson's run", async () => {
@@ -172,7 +218,11 @@ describe("the player", () => {
     await stop();
     expect(results().map(serializeResult)).toEqual(["el-1:p:practice:1:2:"]);
     await lesson.back();
-    expect([lesson.part?.name, lab.way, lesson.run]).toEqual(["end", lesson.part?.position, lab.runs]);
+    expect([lesson.part?.name, lab.way, lesson.run]).toEqual([
+      "end",
+      lesson.part?.position,
+      lab.runs,
+    ]);
   });
 
   test("lists the parts for an unknown one, and remembers where to resume", async () => {
@@ -185,10 +235,17 @@ describe("the player", () => {
 });
 
 test("answer codes are found in a mail, and a damaged one is reported with its line", () => {
-  const sheet = (name: string, choice: string): Sheet =>
-    ({ name, finished: ["el-1"], results: [{ lesson: "el-1", kind: "question", part: "q2", correct: choice ? 0 : 1, tries: 1, choice }] });
+  const sheet = (name: string, choice: string): Sheet => ({
+    name,
+    finished: ["el-1"],
+    results: [
+      { lesson: "el-1", kind: "question", part: "q2", correct: choice ? 0 : 1, tries: 1, choice },
+    ],
+  });
   const [li, ada] = [sheet("李明", "takes-over"), sheet("Ada L.", "")];
   const mail = `Mine: ${encodeSheet(li).replace(/.{30}/, "$&\n")} Thanks.\n${encodeSheet(ada).slice(0, -9)}\n${encodeSheet(ada)}, ${encodeSheet(ada)}`;
   expect(findSheets(mail)).toEqual({ sheets: [li, ada], damaged: [3] });
-  expect(commonMistakes([li, ada])).toEqual([{ lesson: "el-1", part: "q2", choice: "takes-over", count: 1, of: 2 }]);
+  expect(commonMistakes([li, ada])).toEqual([
+    { lesson: "el-1", part: "q2", choice: "takes-over", count: 1, of: 2 },
+  ]);
 });

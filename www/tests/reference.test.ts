@@ -24,41 +24,58 @@ beforeAll(async () => {
 const ROOT = new URL("../../", import.meta.url);
 const IDS = SCENARIOS.map(({ id }) => id);
 const open = (address: string) => openScenario(lab, address, () => spareCore(realPort()));
-const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> => (await loadArticles(name)).map(({ key }) => key);
+const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> =>
+  (await loadArticles(name)).map(({ key }) => key);
 
 test("each script of lessons/ is a lesson, or a scenario with a description", async () => {
-  const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) => /script.*\.txt$/.test(file));
+  const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) =>
+    /script.*\.txt$/.test(file),
+  );
   const placed = [...LESSONS.map((id) => `lessons/${id}/script.txt`), ...IDS.map(fileOf)];
   expect(placed.sort()).toEqual(files.map((file) => `lessons/${file}`).sort());
   expect(await keysOf("scenarios")).toEqual(IDS);
 });
 
-test.each(SCENARIOS)("scenario $id of lesson $lesson has a question, its mark, and a warning if it has a bug", async ({ id, mark }) => {
-  const script = await scriptOf(id);
-  const text = (await loadArticles("scenarios")).find(({ key }) => key === id);
-  expect([text?.en.title.at(-1), text?.["zh-CN"].title.at(-1)]).toEqual(["?", "？"]);
-  expect(marksOf(script)).toContain(mark ?? "start");
-  expect(hasBug(id)).toBe(/^given bug/m.test(script));
-});
+test.each(SCENARIOS)(
+  "scenario $id of lesson $lesson has a question, its mark, and a warning if it has a bug",
+  async ({ id, mark }) => {
+    const script = await scriptOf(id);
+    const text = (await loadArticles("scenarios")).find(({ key }) => key === id);
+    expect([text?.en.title.at(-1), text?.["zh-CN"].title.at(-1)]).toEqual(["?", "？"]);
+    expect(marksOf(script)).toContain(mark ?? "start");
+    expect(hasBug(id)).toBe(/^given bug/m.test(script));
+  },
+);
 
 // Slow, so it runs only with `WHOLE=1`. scenarios.test.ts always plays the scripts.
-test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !hasTooManyClients(id)))("scenario %s opens before its end", async (id) => {
-  expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
-  expect(lab.cursor.position).toBeLessThan(lab.way);
-});
+test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !hasTooManyClients(id)))(
+  "scenario %s opens before its end",
+  async (id) => {
+    expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
+    expect(lab.cursor.position).toBeLessThan(lab.way);
+  },
+);
 
-test.each(TEXTS)("the texts of %s are complete, and name the same zxids in both languages", async (name) => {
-  for (const { key, en, "zh-CN": zh } of await loadArticles(name)) {
-    for (const words of [en, zh]) expect(words.paragraphs, key).toHaveLength(name === "recipes" ? 4 : 1);
-    const [english = "", chinese = ""] = [en, zh].map(({ title, paragraphs }) => title + paragraphs.join(""));
-    expect(new Set(chinese.match(/\d+:\d+/g)), key).toEqual(new Set(english.match(/\d+:\d+/g)));
-    expect(chinese, key).not.toMatch(/\p{sc=Han}[,;:!?.]|\p{sc=Han} \w|\w \p{sc=Han}/u);
-  }
-});
+test.each(TEXTS)(
+  "the texts of %s are complete, and name the same zxids in both languages",
+  async (name) => {
+    for (const { key, en, "zh-CN": zh } of await loadArticles(name)) {
+      for (const words of [en, zh])
+        expect(words.paragraphs, key).toHaveLength(name === "recipes" ? 4 : 1);
+      const [english = "", chinese = ""] = [en, zh].map(
+        ({ title, paragraphs }) => title + paragraphs.join(""),
+      );
+      expect(new Set(chinese.match(/\d+:\d+/g)), key).toEqual(new Set(english.match(/\d+:\d+/g)));
+      expect(chinese, key).not.toMatch(/\p{sc=Han}[,;:!?.]|\p{sc=Han} \w|\w \p{sc=Han}/u);
+    }
+  },
+);
 
 test("a scenario opens after its start-up, or at a mark", async () => {
   await open("#/scenario/dm-4");
-  expect(await lab.check("state(c2) == CONNECTED and pending(c1) == 0 and oks(c1) == 0", lab.cursor)).toBe(true);
+  expect(
+    await lab.check("state(c2) == CONNECTED and pending(c1) == 0 and oks(c1) == 0", lab.cursor),
+  ).toBe(true);
   await open("#/scenario/dm-4/second");
   expect(await lab.check('data(2, /a) == "one" and pending(c2) == 0', lab.cursor)).toBe(true);
   await open("#/scenario/dm-4/start");
@@ -84,16 +101,23 @@ test.each(ENTRIES)("the index finds $key in $scenario", async (entry) => {
   const { picture, selection } = lab;
   expect([picture?.broken, lab.bugs]).toEqual([[], []]);
   expect(picture && entry.find(picture.frame)).toEqual(selection);
-  if (selection?.kind === "flight") expect(picture?.flights.map(({ flight }) => flight.id)).toContain(selection.id);
+  if (selection?.kind === "flight")
+    expect(picture?.flights.map(({ flight }) => flight.id)).toContain(selection.id);
 });
 
 test("the index has each packet that the lab describes, and each field of a Stat", async () => {
-  const packets = Object.keys(protocol).filter((key) => /^packet\.(?!UNKNOWN|other|session)/.test(key));
-  const stat = /pub struct Stat \{[^}]*/.exec(await readFile(new URL("core/src/wire/records.rs", ROOT), "utf8"))?.[0] ?? "";
+  const packets = Object.keys(protocol).filter((key) =>
+    /^packet\.(?!UNKNOWN|other|session)/.test(key),
+  );
+  const stat =
+    /pub struct Stat \{[^}]*/.exec(
+      await readFile(new URL("core/src/wire/records.rs", ROOT), "utf8"),
+    )?.[0] ?? "";
   const fields = [...stat.matchAll(/pub (\w+):/g)].map(([, name]) => `field.${name}`);
   expect(fields).toHaveLength(11);
   const known = ENTRIES.map(({ key }) => key);
-  const keyOf = (name: string): string => name.replace(" ", "-").replace(/_(.)/, (_, letter: string) => letter.toUpperCase());
+  const keyOf = (name: string): string =>
+    name.replace(" ", "-").replace(/_(.)/, (_, letter: string) => letter.toUpperCase());
   expect([...packets, ...fields].map(keyOf).filter((key) => !known.includes(key))).toEqual([]);
 });
 
@@ -102,22 +126,33 @@ test("each recipe has an excerpt in both programs", async () => {
   expect(Object.keys(EXAMPLES)).toEqual(recipes);
   for (const { program } of LIBRARIES) {
     expect([...program.matchAll(/shown: ([a-z]+)$/gm)].map(([, name]) => name)).toEqual(recipes);
-    for (const recipe of recipes) expect(excerptOf(program, recipe)).not.toMatch(/shown:|assert |must\(/);
+    for (const recipe of recipes)
+      expect(excerptOf(program, recipe)).not.toMatch(/shown:|assert |must\(/);
   }
   expect(excerptOf("x\n  // shown: a\n  if\n    then\n  // end\ny", "a")).toBe("if\n  then");
 });
 
 test("terms, questions, exercises and recipes link to lessons and scenarios that exist", async () => {
-  expect((await keysOf("glossary")).filter((key) => !isLesson(key.split("/")[0] ?? ""))).toEqual([]);
+  expect((await keysOf("glossary")).filter((key) => !isLesson(key.split("/")[0] ?? ""))).toEqual(
+    [],
+  );
   expect(await keysOf("discussion")).toEqual(LESSONS);
-  expect(IDS).toEqual(expect.arrayContaining([...await keysOf("exercises"), ...Object.values(EXAMPLES).map(({ scenario }) => scenario)]));
+  expect(IDS).toEqual(
+    expect.arrayContaining([
+      ...(await keysOf("exercises")),
+      ...Object.values(EXAMPLES).map(({ scenario }) => scenario),
+    ]),
+  );
 });
 
 const MISCONCEPTIONS = await loadArticles("misconceptions");
 
-test.each(MISCONCEPTIONS.map(({ key, en }) => [key, en.title]))("a lesson corrects misconception %s: %s", async (key) => {
-  expect(correctionsOf(await loadAllLessons(), Number(key))).not.toEqual([]);
-});
+test.each(MISCONCEPTIONS.map(({ key, en }) => [key, en.title]))(
+  "a lesson corrects misconception %s: %s",
+  async (key) => {
+    expect(correctionsOf(await loadAllLessons(), Number(key))).not.toEqual([]);
+  },
+);
 
 test("the class plans take 45 and 90 minutes, and allow enough time for each lesson", () => {
   expect(CLASS_PLANS.map(({ minutes }) => minutes)).toEqual([45, 90]);

@@ -11,7 +11,12 @@ import { called, serverHost } from "../src/model/hosts";
 import { styleDefects } from "./support/captions";
 import { loadCore, realPort } from "./support/real";
 
-const scripts = import.meta.glob<string>("./*/script*.txt", { base: "../../lessons", query: "?raw", import: "default", eager: true });
+const scripts = import.meta.glob<string>("./*/script*.txt", {
+  base: "../../lessons",
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
 /** The page does not open these scenarios, which have fifty clients. */
 const NOT_SHOWN = ["./rc-6/script.txt", "./rc-7/script.txt"];
 /** Longer scenarios only repeat one request. */
@@ -19,7 +24,9 @@ const NARRATED_STEPS_MAX = 3000;
 
 /** Passing a lock through fifty clients takes a minute, so rc-6 ends after the second holder. */
 function shortened(name: string, script: string): string {
-  return name === "./rc-6/script.txt" ? script.replace(/== 50 within 60s\n[^]*/, "== 2 within 60s\n") : script;
+  return name === "./rc-6/script.txt"
+    ? script.replace(/== 50 within 60s\n[^]*/, "== 2 within 60s\n")
+    : script;
 }
 
 /** Yields each narrated step with its scene. Frames contain only what has changed. */
@@ -43,11 +50,16 @@ function* narratedSteps(frames: readonly Frame[]): Generator<[Scene, Frame]> {
 async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
   const steps = [...narratedSteps(frames)];
   const { servers = [], clients = [] } = steps.at(-1)?.[0] ?? {};
-  const hosts = [...servers.map(({ sid }) => called(serverHost(sid), servers)), ...clients.map(({ name }) => name.toUpperCase())];
+  const hosts = [
+    ...servers.map(({ sid }) => called(serverHost(sid), servers)),
+    ...clients.map(({ name }) => name.toUpperCase()),
+  ];
   const defects: string[] = [];
   for (const language of LANGUAGES) {
     await setLanguage(language);
-    const texts = new Set(steps.flatMap(([scene, frame]) => sentencesFor(scene, frame.told).map(({ text }) => text)));
+    const texts = new Set(
+      steps.flatMap(([scene, frame]) => sentencesFor(scene, frame.told).map(({ text }) => text)),
+    );
     defects.push(...[...texts].flatMap((text) => styleDefects(text, language, hosts)));
   }
   return defects;
@@ -56,21 +68,35 @@ async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
 let client: Client;
 beforeAll(async () => {
   await loadCore();
-  client = new Client(realPort(), { loading: () => undefined, ready: () => undefined, failed: expect.fail });
+  client = new Client(realPort(), {
+    loading: () => undefined,
+    ready: () => undefined,
+    failed: expect.fail,
+  });
 });
 
-test.each(Object.entries(scripts))("%s ends as it expects, with well-formed captions", async (name, whole) => {
-  const script = shortened(name, whole);
-  const { view } = await client.ask({ do: "open", played: script });
-  expect(view.length).toBeGreaterThan(0);
-  await client.ask({ do: "seek", branch: 0, position: view.length });
-  const lines = script.split("\n");
-  for (const line of lines.slice(lines.findLastIndex((other) => !/^(expect|#|$)/.test(other)) + 1)) {
-    // Counting events would replay the run, so those predicates are checked only natively.
-    const predicate = /^expect (?!.*count\()(.+)/.exec(line)?.[1];
-    if (predicate) expect((await client.ask({ do: "check", predicate })).value, line).toBe(true);
-  }
-  if (NOT_SHOWN.includes(name)) return;
-  const { frames } = await client.ask({ do: "frames", branch: 0, from: 0, to: Math.min(view.length, NARRATED_STEPS_MAX) });
-  expect(await captionDefects(frames)).toEqual([]);
-});
+test.each(Object.entries(scripts))(
+  "%s ends as it expects, with well-formed captions",
+  async (name, whole) => {
+    const script = shortened(name, whole);
+    const { view } = await client.ask({ do: "open", played: script });
+    expect(view.length).toBeGreaterThan(0);
+    await client.ask({ do: "seek", branch: 0, position: view.length });
+    const lines = script.split("\n");
+    for (const line of lines.slice(
+      lines.findLastIndex((other) => !/^(expect|#|$)/.test(other)) + 1,
+    )) {
+      // Counting events would replay the run, so those predicates are checked only natively.
+      const predicate = /^expect (?!.*count\()(.+)/.exec(line)?.[1];
+      if (predicate) expect((await client.ask({ do: "check", predicate })).value, line).toBe(true);
+    }
+    if (NOT_SHOWN.includes(name)) return;
+    const { frames } = await client.ask({
+      do: "frames",
+      branch: 0,
+      from: 0,
+      to: Math.min(view.length, NARRATED_STEPS_MAX),
+    });
+    expect(await captionDefects(frames)).toEqual([]);
+  },
+);

@@ -21,22 +21,35 @@ const { values, positionals: ids } = (() => {
 })();
 if (ids.length === 0) refuse("no lesson given");
 if (!/^\d+$/.test(values.seeds ?? "0")) refuse(`--seeds ${values.seeds}: expected a number`);
-for (const id of ids) if (!existsSync(here(`../../lessons/${id}/run.json`))) refuse(`lessons/${id}/run.json does not exist`);
+for (const id of ids)
+  if (!existsSync(here(`../../lessons/${id}/run.json`)))
+    refuse(`lessons/${id}/run.json does not exist`);
 
 const vite = await createServer({
-  configFile: false, root: here(".."), plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false })], logLevel: "error",
-  server: { middlewareMode: true, ws: false, watch: null }, ssr: { external: ["svelte"] }, optimizeDeps: { noDiscovery: true },
+  configFile: false,
+  root: here(".."),
+  plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false })],
+  logLevel: "error",
+  server: { middlewareMode: true, ws: false, watch: null },
+  ssr: { external: ["svelte"] },
+  optimizeDeps: { noDiscovery: true },
 });
 const { loadCore, checkLesson, SEEDS } = await vite.ssrLoadModule(here("check-lesson.ts"));
 await loadCore();
 for (const id of ids) {
-  const { readings, answerSpread, card, defects } = await checkLesson(id, Number(values.seeds ?? SEEDS));
+  const { readings, answerSpread, card, defects } = await checkLesson(
+    id,
+    Number(values.seeds ?? SEEDS),
+  );
   if (!values.quiet) {
     console.log(readings.get(values.zh ? "zh-CN" : "en").join("\n"));
-    for (const [correct, draws] of answerSpread) console.log(`${correct} is correct for: ${[...new Set(draws)].join(" | ")}`);
+    for (const [correct, draws] of answerSpread)
+      console.log(`${correct} is correct for: ${[...new Set(draws)].join(" | ")}`);
   }
   const times = [...readings].map(([language, lines]) => `${language} ${lines.at(-1)}`);
-  console.log(`${id}: ${times.join(", ")}; practice: ${[...answerSpread].map(([correct, { length }]) => `${length} ${correct}`).join(", ")}`);
+  console.log(
+    `${id}: ${times.join(", ")}; practice: ${[...answerSpread].map(([correct, { length }]) => `${length} ${correct}`).join(", ")}`,
+  );
   for (const defect of defects) console.log(`${id}: DEFECT ${defect}`);
   if (defects.length > 0) process.exitCode = 1;
   writeFileSync(here(`../../lessons/${id}/card.json`), `${JSON.stringify(card, null, 2)}\n`);

@@ -38,13 +38,21 @@
 {#snippet table(rows: readonly Sheet[])}
   <table>
     <thead>
-      <tr><th>{t("answers.name")}</th><th>{t("answers.lessons")}</th>{#each KINDS as kind (kind)}<th>{t(`answers.${kind}`)}</th>{/each}</tr>
+      <tr>
+        <th>{t("answers.name")}</th><th>{t("answers.lessons")}</th>{#each KINDS as kind (kind)}<th>
+            {t(`answers.${kind}`)}
+          </th>{/each}
+      </tr>
     </thead>
     <tbody>
       {#each rows as row (row)}
         <tr>
           <th scope="row">{row.name || t("answers.nameless")}</th>
-          <td>{LESSONS.filter((id) => row.finished.includes(id)).map(numberOf).join(", ") || "–"}</td>
+          <td>
+            {LESSONS.filter((id) => row.finished.includes(id))
+              .map(numberOf)
+              .join(", ") || "–"}
+          </td>
           {#each KINDS as kind (kind)}
             {@const { correct, tries } = scoreOf(row.results, kind)}
             <td>{tries > 0 ? `${correct}/${tries}` : "–"}</td>
@@ -60,20 +68,34 @@
   <section class="own">
     <h2>{t("answers.own")}</h2>
     <p class="muted">{t("answers.own.about")}</p>
-    <label class="field">{t("answers.name")}<input name="name" autocomplete="name" maxlength="60" bind:value={name} /></label>
+    <label class="field">
+      {t("answers.name")}<input name="name" autocomplete="name" maxlength="60" bind:value={name} />
+    </label>
     {@render table([{ name: name.trim(), ...progress }])}
-    <label class="field">{t("answers.code")}<input name="code" class="mono" readonly value={code} bind:this={field} /></label>
+    <label class="field">
+      {t("answers.code")}<input name="code" class="mono" readonly value={code} bind:this={field} />
+    </label>
     <div class="actions">
-      <button class="button primary" aria-live="polite" onclick={copy}>{t(copied === code ? "answers.copied" : "answers.copy")}</button>
+      <button class="button primary" aria-live="polite" onclick={copy}>
+        {t(copied === code ? "answers.copied" : "answers.copy")}
+      </button>
       <button class="button quiet" onclick={clear}>{t("answers.clear")}</button>
     </div>
   </section>
   <section class="class">
     <h2>{t("answers.class")}</h2>
     <p class="muted">{t("answers.class.about")}</p>
-    <label class="field">{t("answers.paste")}<textarea class="input mono" rows="5" spellcheck="false" bind:value={pasted}></textarea></label>
+    <label class="field">
+      {t("answers.paste")}<textarea
+        class="input mono"
+        rows="5"
+        spellcheck="false"
+        bind:value={pasted}></textarea>
+    </label>
     {#if damaged.length > 0}
-      <p role="alert">{t("answers.damaged", { count: damaged.length, lines: damaged.map(String) })}</p>
+      <p role="alert">
+        {t("answers.damaged", { count: damaged.length, lines: damaged.map(String) })}
+      </p>
     {:else if sheets.length === 0 && pasted.trim() !== ""}
       <p role="alert">{t("answers.none")}</p>
     {/if}
@@ -84,9 +106,21 @@
         {#await loadTexts(lesson) then texts}
           {@const section = sectionOf(texts[currentLanguage()], part)}
           <div class="mistake">
-            <a href="#/lesson/{lesson}/{part}">{t("lesson.number", { number: numberOf(lesson) })}</a>
+            <a href="#/lesson/{lesson}/{part}">
+              {t("lesson.number", { number: numberOf(lesson) })}
+            </a>
             <p><RichText text={section?.body ?? part} /></p>
-            <b><RichText text={t("answers.mistake", { count, of, choice: section?.items.map(parseAnswer).find(({ key }) => key === choice)?.label ?? choice })} /></b>
+            <b>
+              <RichText
+                text={t("answers.mistake", {
+                  count,
+                  of,
+                  choice:
+                    section?.items.map(parseAnswer).find(({ key }) => key === choice)?.label ??
+                    choice,
+                })}
+              />
+            </b>
           </div>
         {:catch}
           <p role="alert">{t("answers.loadFailed")}</p>
@@ -97,15 +131,60 @@
 </div>
 
 <style>
-  .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr)); align-items: start; gap: 1.5rem; margin-top: 1rem; }
-  section { display: grid; gap: 0.875rem; padding: clamp(0.75rem, 2vw, 1.5rem); border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--surface); }
-  h2 { font-size: var(--t-20); }
-  textarea { padding: 0.5rem 0.625rem; color: inherit; resize: vertical; }
-  table { width: 100%; border-collapse: collapse; font-size: var(--t-14); }
-  th, td { padding: 0.375rem 0.375rem 0.375rem 0; border-bottom: 1px solid var(--hair); text-align: start; }
-  thead th { color: var(--muted); font-weight: 400; font-size: var(--t-12); }
-  tbody th { overflow-wrap: anywhere; }
-  [role="alert"] { color: var(--danger); }
-  .actions { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0.625rem; }
-  .mistake { padding-inline-start: 0.625rem; border-inline-start: 3px solid var(--line); font-size: var(--t-14); }
+  .columns {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(26rem, 100%), 1fr));
+    align-items: start;
+    gap: 1.5rem;
+    margin-top: 1rem;
+  }
+  section {
+    display: grid;
+    gap: 0.875rem;
+    padding: clamp(0.75rem, 2vw, 1.5rem);
+    border: 1.5px solid var(--hair);
+    border-radius: var(--r-l);
+    background: var(--surface);
+  }
+  h2 {
+    font-size: var(--t-20);
+  }
+  textarea {
+    padding: 0.5rem 0.625rem;
+    color: inherit;
+    resize: vertical;
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--t-14);
+  }
+  th,
+  td {
+    padding: 0.375rem 0.375rem 0.375rem 0;
+    border-bottom: 1px solid var(--hair);
+    text-align: start;
+  }
+  thead th {
+    color: var(--muted);
+    font-weight: 400;
+    font-size: var(--t-12);
+  }
+  tbody th {
+    overflow-wrap: anywhere;
+  }
+  [role="alert"] {
+    color: var(--danger);
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0.625rem;
+  }
+  .mistake {
+    padding-inline-start: 0.625rem;
+    border-inline-start: 3px solid var(--line);
+    font-size: var(--t-14);
+  }
 </style>

@@ -16,7 +16,16 @@
   /** `path` is the part of the route after `#/learn/`. */
   let { settings, path }: { settings: Settings; path: string } = $props();
 
-  const PAGES = ["home", "scenarios", "glossary", "index", "recipes", "teach", "handout", "answers"] as const;
+  const PAGES = [
+    "home",
+    "scenarios",
+    "glossary",
+    "index",
+    "recipes",
+    "teach",
+    "handout",
+    "answers",
+  ] as const;
   const page = $derived(PAGES.find((item) => item === (path.split("/")[0] || "home")));
 
   let main: HTMLElement;
@@ -27,7 +36,9 @@
   });
   $effect(() => {
     document.title = `${t(`course.page.${page ?? "home"}`)} · Zablab`;
-    return () => { document.title = t("page.title"); };
+    return () => {
+      document.title = t("page.title");
+    };
   });
 </script>
 
@@ -40,7 +51,12 @@
   </div>
   <nav aria-label={t("course.pages")}>
     {#each PAGES as name (name)}
-      <a href="#/learn{name === 'home' ? '' : `/${name}`}" aria-current={name === page ? "page" : undefined}>{t(`course.page.${name}`)}</a>
+      <a
+        href="#/learn{name === 'home' ? '' : `/${name}`}"
+        aria-current={name === page ? "page" : undefined}
+      >
+        {t(`course.page.${name}`)}
+      </a>
     {/each}
   </nav>
   <main tabindex="-1" bind:this={main}>
@@ -58,17 +74,53 @@
 </div>
 
 <style>
-  a { color: inherit; text-decoration: none; }
-  nav, main { max-width: 84rem; margin-inline: auto; padding-inline: clamp(0.875rem, 3vw, 2rem); }
-  nav { display: flex; flex-wrap: wrap; gap: 0 1.25rem; padding-top: 0.25rem; }
-  nav a { padding-block: 0.5rem 0.3125rem; border-bottom: 3px solid transparent; color: var(--muted); font-size: var(--t-14); font-weight: 650; }
-  nav a:hover, nav [aria-current] { color: var(--text); }
-  nav [aria-current] { border-color: currentcolor; }
-  main { padding-block: 1rem 3rem; outline: none; }
-  [role="alert"] { color: var(--danger); font-weight: 650; overflow-wrap: anywhere; }
+  a {
+    color: inherit;
+    text-decoration: none;
+  }
+  nav,
+  main {
+    max-width: 84rem;
+    margin-inline: auto;
+    padding-inline: clamp(0.875rem, 3vw, 2rem);
+  }
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1.25rem;
+    padding-top: 0.25rem;
+  }
+  nav a {
+    padding-block: 0.5rem 0.3125rem;
+    border-bottom: 3px solid transparent;
+    color: var(--muted);
+    font-size: var(--t-14);
+    font-weight: 650;
+  }
+  nav a:hover,
+  nav [aria-current] {
+    color: var(--text);
+  }
+  nav [aria-current] {
+    border-color: currentcolor;
+  }
+  main {
+    padding-block: 1rem 3rem;
+    outline: none;
+  }
+  [role="alert"] {
+    color: var(--danger);
+    font-weight: 650;
+    overflow-wrap: anywhere;
+  }
 
   @media print {
-    .bar, nav { display: none; }
-    main { padding: 0; }
+    .bar,
+    nav {
+      display: none;
+    }
+    main {
+      padding: 0;
+    }
   }
 </style>

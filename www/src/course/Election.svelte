@@ -10,11 +10,14 @@
 
   let { reduced }: { reduced: boolean } = $props();
 
-  const SCRIPT = "zablab script 1\ngiven servers 3\nstart all\nrun until all(s in all: serving(s)) within 5s\n";
+  const SCRIPT =
+    "zablab script 1\ngiven servers 3\nstart all\nrun until all(s in all: serving(s)) within 5s\n";
   const lab = new Lab();
   lab.setReading(readingTime);
   lab.setQuestion((next) => next > lab.way);
-  void lab.openPlayed(SCRIPT, untrack(() => reduced) ? Infinity : 3).then(() => { if (!reduced) lab.play(); });
+  void lab.openPlayed(SCRIPT, untrack(() => reduced) ? Infinity : 3).then(() => {
+    if (!reduced) lab.play();
+  });
   $effect(() => lab.setReducedMotion(reduced));
   $effect(() => () => lab.dispose());
 
@@ -26,15 +29,45 @@
 
 <figure>
   <div class="scene" inert>
-    {#if lab.picture}<Stage picture={lab.picture} selection={null} onselect={() => false} {reduced} path={null} reserve={0} />{/if}
+    {#if lab.picture}<Stage
+        picture={lab.picture}
+        selection={null}
+        onselect={() => false}
+        {reduced}
+        path={null}
+        reserve={0}
+      />{/if}
   </div>
   <figcaption>
     <p>{lab.failure ?? (lab.picture ? captionOf(lab.picture).text : "")}</p>
-    <button class="button icon" aria-label={t(lab.playing ? "course.demo.pause" : "course.demo.play")} onclick={toggle}><Icon name={lab.playing ? "pause" : "play"} size={16} /></button>
+    <button
+      class="button icon"
+      aria-label={t(lab.playing ? "course.demo.pause" : "course.demo.play")}
+      onclick={toggle}
+    >
+      <Icon name={lab.playing ? "pause" : "play"} size={16} />
+    </button>
   </figcaption>
 </figure>
 
 <style>
-  .scene { position: relative; height: 20rem; border: 1px solid var(--hair); border-radius: var(--r-xl); background: var(--board); overflow: hidden; }
-  figcaption { display: flex; align-items: center; justify-content: space-between; gap: 0.75rem; height: 3.25rem; padding: 0.5rem 0.25rem 0; font-size: var(--t-14); font-weight: 600; line-height: 1.4; }
+  .scene {
+    position: relative;
+    height: 20rem;
+    border: 1px solid var(--hair);
+    border-radius: var(--r-xl);
+    background: var(--board);
+    overflow: hidden;
+  }
+  figcaption {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0.75rem;
+    height: 3.25rem;
+    padding: 0.5rem 0.25rem 0;
+    font-size: var(--t-14);
+    font-weight: 600;
+    line-height: 1.4;
+  }
 </style>

@@ -36,7 +36,9 @@
       <guide.Card {lab} open={guide} {onclose} {onshow} {onarrange} {onhighlight}>
         {#snippet related()}
           <Lazy load={() => import("../reference/RelatedScenarios.svelte")}>
-            {#snippet children({ default: RelatedScenarios })}<RelatedScenarios lesson={id} />{/snippet}
+            {#snippet children({ default: RelatedScenarios })}<RelatedScenarios
+                lesson={id}
+              />{/snippet}
           </Lazy>
         {/snippet}
       </guide.Card>
@@ -47,9 +49,21 @@
 </div>
 
 <style>
-  .guide { display: flex; flex: 1 1 auto; flex-direction: column; height: 100%; min-height: 0; padding: 1.125rem 1.25rem; background: var(--surface); overflow-y: auto; }
+  .guide {
+    display: flex;
+    flex: 1 1 auto;
+    flex-direction: column;
+    height: 100%;
+    min-height: 0;
+    padding: 1.125rem 1.25rem;
+    background: var(--surface);
+    overflow-y: auto;
+  }
 
   @media (width < 45em) {
-    .guide { height: auto; padding: 0.5rem 0.875rem 0.625rem; }
+    .guide {
+      height: auto;
+      padding: 0.5rem 0.875rem 0.625rem;
+    }
   }
 </style>

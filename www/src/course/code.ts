@@ -8,20 +8,31 @@ const PREFIX = "zablab1";
 
 /** FNV-1a. */
 const checksum = (text: string): string =>
-  ([...text].reduce((sum, char) => Math.imul(sum ^ char.charCodeAt(0), 0x01000193), 0x811c9dc5) >>> 0).toString(36);
+  (
+    [...text].reduce((sum, char) => Math.imul(sum ^ char.charCodeAt(0), 0x01000193), 0x811c9dc5) >>>
+    0
+  ).toString(36);
 
 export const encodeSheet = ({ name, finished, results }: Sheet): string => {
-  const text = [name.replace(/\s+/g, " ").trim(), finished.join(" "), ...results.map(serializeResult)].join("\n");
+  const text = [
+    name.replace(/\s+/g, " ").trim(),
+    finished.join(" "),
+    ...results.map(serializeResult),
+  ].join("\n");
   const body = btoa(String.fromCharCode(...new TextEncoder().encode(text)));
   return `${PREFIX}.${body}.${checksum(body)}`;
 };
 
 const decodeSheet = (body: string): Sheet | null => {
   try {
-    const text = new TextDecoder().decode(Uint8Array.from(atob(body), (char) => char.charCodeAt(0)));
+    const text = new TextDecoder().decode(
+      Uint8Array.from(atob(body), (char) => char.charCodeAt(0)),
+    );
     const [name = "", finished = "", ...lines] = text.split("\n");
     const results = lines.map(parseResult);
-    return results.every((item) => item !== null) ? { name, finished: finished.match(/\S+/g) ?? [], results } : null;
+    return results.every((item) => item !== null)
+      ? { name, finished: finished.match(/\S+/g) ?? [], results }
+      : null;
   } catch {
     return null;
   }
@@ -47,11 +58,19 @@ export type Mistake = { lesson: string; part: string; choice: string; count: num
 
 /** Returns the wrong answers, most common first. `of` is the number of answers to the question. */
 export const commonMistakes = (sheets: readonly Sheet[]): Mistake[] => {
-  const answers = sheets.flatMap(({ results }) => results).filter(({ kind }) => kind === "question");
+  const answers = sheets
+    .flatMap(({ results }) => results)
+    .filter(({ kind }) => kind === "question");
   const mistakes = new Map<string, Mistake>();
   for (const { lesson, part, choice } of answers.filter(({ correct }) => correct === 0)) {
     const key = `${lesson} ${part} ${choice}`;
-    const mistake = mistakes.get(key) ?? { lesson, part, choice, count: 0, of: answers.filter((item) => item.lesson === lesson && item.part === part).length };
+    const mistake = mistakes.get(key) ?? {
+      lesson,
+      part,
+      choice,
+      count: 0,
+      of: answers.filter((item) => item.lesson === lesson && item.part === part).length,
+    };
     mistakes.set(key, { ...mistake, count: mistake.count + 1 });
   }
   return [...mistakes.values()].sort((a, b) => b.count - a.count);

@@ -19,7 +19,9 @@ export function textOf(value: unknown): string {
 
 /** Converts a 64-bit hex string, such as an election round, to decimal. */
 export function decimalOf(value: unknown): string {
-  return typeof value === "string" && /^0x[0-9a-f]+$/i.test(value) ? BigInt(value).toString() : textOf(value);
+  return typeof value === "string" && /^0x[0-9a-f]+$/i.test(value)
+    ? BigInt(value).toString()
+    : textOf(value);
 }
 
 /** The epoch of zxid -1, which packets without a zxid carry. */
@@ -64,13 +66,29 @@ export function faultOf(line: TraceLine): { fault: string; fields: Fields } {
 
 /** ZooKeeper's error names, by code. */
 const ERRORS = new Map([
-  [-1, "SYSTEMERROR"], [-2, "RUNTIMEINCONSISTENCY"], [-3, "DATAINCONSISTENCY"],
-  [-4, "CONNECTIONLOSS"], [-5, "MARSHALLINGERROR"], [-6, "UNIMPLEMENTED"],
-  [-7, "OPERATIONTIMEOUT"], [-8, "BADARGUMENTS"], [-12, "UNKNOWNSESSION"], [-101, "NONODE"],
-  [-102, "NOAUTH"], [-103, "BADVERSION"], [-108, "NOCHILDRENFOREPHEMERALS"],
-  [-110, "NODEEXISTS"], [-111, "NOTEMPTY"], [-112, "SESSIONEXPIRED"], [-114, "INVALIDACL"],
-  [-115, "AUTHFAILED"], [-118, "SESSIONMOVED"], [-119, "NOTREADONLY"], [-121, "NOWATCHER"],
-  [-125, "QUOTAEXCEEDED"], [-127, "THROTTLEDOP"],
+  [-1, "SYSTEMERROR"],
+  [-2, "RUNTIMEINCONSISTENCY"],
+  [-3, "DATAINCONSISTENCY"],
+  [-4, "CONNECTIONLOSS"],
+  [-5, "MARSHALLINGERROR"],
+  [-6, "UNIMPLEMENTED"],
+  [-7, "OPERATIONTIMEOUT"],
+  [-8, "BADARGUMENTS"],
+  [-12, "UNKNOWNSESSION"],
+  [-101, "NONODE"],
+  [-102, "NOAUTH"],
+  [-103, "BADVERSION"],
+  [-108, "NOCHILDRENFOREPHEMERALS"],
+  [-110, "NODEEXISTS"],
+  [-111, "NOTEMPTY"],
+  [-112, "SESSIONEXPIRED"],
+  [-114, "INVALIDACL"],
+  [-115, "AUTHFAILED"],
+  [-118, "SESSIONMOVED"],
+  [-119, "NOTREADONLY"],
+  [-121, "NOWATCHER"],
+  [-125, "QUOTAEXCEEDED"],
+  [-127, "THROTTLEDOP"],
 ]);
 
 export function errorName(code: number): string {
@@ -79,13 +97,29 @@ export function errorName(code: number): string {
 
 /** Operation codes, by the name of the `OpCode` variant. */
 const OPS = new Map([
-  ["Error", -1], ["CreateSession", -10], ["CloseSession", -11], ["Create", 1], ["Delete", 2],
-  ["Exists", 3], ["GetData", 4], ["SetData", 5], ["GetAcl", 6], ["SetAcl", 7],
-  ["GetChildren", 8], ["Sync", 9], ["Ping", 11], ["GetChildren2", 12], ["Check", 13], ["Multi", 14],
-  ["Create2", 15], ["SetWatches", 101],
+  ["Error", -1],
+  ["CreateSession", -10],
+  ["CloseSession", -11],
+  ["Create", 1],
+  ["Delete", 2],
+  ["Exists", 3],
+  ["GetData", 4],
+  ["SetData", 5],
+  ["GetAcl", 6],
+  ["SetAcl", 7],
+  ["GetChildren", 8],
+  ["Sync", 9],
+  ["Ping", 11],
+  ["GetChildren2", 12],
+  ["Check", 13],
+  ["Multi", 14],
+  ["Create2", 15],
+  ["SetWatches", 101],
 ]);
 
 /** Returns the code of an operation that is given by code or by name. */
 export function opOf(value: unknown): string {
-  return typeof value === "number" ? String(value) : String(OPS.get(textOf(value)) ?? textOf(value));
+  return typeof value === "number"
+    ? String(value)
+    : String(OPS.get(textOf(value)) ?? textOf(value));
 }

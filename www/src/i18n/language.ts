@@ -5,7 +5,7 @@ export type Language = (typeof LANGUAGES)[number];
 
 /** Each language's own name. */
 export const LANGUAGE_NAMES: { readonly [L in Language]: string } = {
-  "en": "English",
+  en: "English",
   "zh-CN": "简体中文",
 };
 
@@ -39,7 +39,8 @@ export function chooseLanguage(sources: Preferences): Language {
 export function languageOf(tag: string): Language | null {
   const lower = tag.toLowerCase();
   const main = lower.split(/[-_]/, 1)[0];
-  const found = LANGUAGES.find((language) => language.toLowerCase() === lower)
-    ?? LANGUAGES.find((language) => language.split("-", 1)[0] === main);
+  const found =
+    LANGUAGES.find((language) => language.toLowerCase() === lower) ??
+    LANGUAGES.find((language) => language.split("-", 1)[0] === main);
   return found ?? null;
 }

@@ -27,21 +27,26 @@ export const NARRATED_EVENTS: readonly string[] = Object.keys(DESCRIBERS);
 
 /** Returns true for a narration item, and false for a raw trace event. */
 export const isNarrationItem = (item: Narration): item is NarrationItem => !("event" in item);
-export const isBeat = isNarrationItem;
 
 /** Returns the sentence of an item. An item without a message gets a generic sentence. */
 export function narrate(item: Narration, translator: Translator, context: Context = {}): Sentence {
   const builder = new SentenceBuilder(translator, context);
   const host = item.host === undefined ? null : builder.host(item.host);
-  const template = isNarrationItem(item) ? itemTemplate(item, builder) : eventTemplate(item, builder);
+  const template = isNarrationItem(item)
+    ? itemTemplate(item, builder)
+    : eventTemplate(item, builder);
   if (template && translator.has(template.key)) {
     return builder.finish(template.key, { host: host ?? "", ...template.args });
   }
-  return host === null ? builder.finish("event.other.global", {}) : builder.finish("event.other", { host });
+  return host === null
+    ? builder.finish("event.other.global", {})
+    : builder.finish("event.other", { host });
 }
 
 function eventTemplate(line: TraceLine, builder: SentenceBuilder): Template | undefined {
-  return Object.hasOwn(DESCRIBERS, line.event) ? DESCRIBERS[line.event]?.(line, builder) : undefined;
+  return Object.hasOwn(DESCRIBERS, line.event)
+    ? DESCRIBERS[line.event]?.(line, builder)
+    : undefined;
 }
 
 function itemTemplate(item: NarrationItem, builder: SentenceBuilder): Template {

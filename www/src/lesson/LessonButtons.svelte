@@ -47,32 +47,75 @@
 <div class="buttons">
   {#if step === "task" && !lesson.diverged}
     <div class="row">
-      <button class="button" data-hint={hasHint || undefined} data-solution={!hasHint || undefined} onclick={() => (hasHint ? lesson.showHint() : lesson.showSolution())}>
+      <button
+        class="button"
+        data-hint={hasHint || undefined}
+        data-solution={!hasHint || undefined}
+        onclick={() => (hasHint ? lesson.showHint() : lesson.showSolution())}
+      >
         {t(hasHint ? "lesson.hint" : "lesson.solution")}
       </button>
-      <button class="button" data-restart onclick={() => void lesson.resume()}>{t("lesson.restart")}</button>
+      <button class="button" data-restart onclick={() => void lesson.resume()}>
+        {t("lesson.restart")}
+      </button>
     </div>
   {:else if step === "finished"}
     <div class="row">
-      <button class="button" class:primary={!lesson.practice} data-practice onclick={() => void lesson.startPractice(newSeed())}>
-        <Icon name="dice" size={16} />{t(lesson.practice ? "lesson.practiceAgain" : "lesson.startPractice")}
+      <button
+        class="button"
+        class:primary={!lesson.practice}
+        data-practice
+        onclick={() => void lesson.startPractice(newSeed())}
+      >
+        <Icon name="dice" size={16} />{t(
+          lesson.practice ? "lesson.practiceAgain" : "lesson.startPractice",
+        )}
       </button>
     </div>
   {/if}
-  <button class="button back" data-back aria-label={t("lesson.back")} title={t("lesson.back")} aria-disabled={lesson.at === 0 && lesson.phase === "reading"} onclick={() => void lesson.back()}>
+  <button
+    class="button back"
+    data-back
+    aria-label={t("lesson.back")}
+    title={t("lesson.back")}
+    aria-disabled={lesson.at === 0 && lesson.phase === "reading"}
+    onclick={() => void lesson.back()}
+  >
     <Icon name="back" size={16} />
   </button>
   {#if onshow && tab && !viewport.wide && step !== "task" && step !== "finished"}
-    <button class="button" data-tab onclick={() => onshow(tab)}><Icon name="list" size={16} />{t("lesson.details")}</button>
+    <button class="button" data-tab onclick={() => onshow(tab)}>
+      <Icon name="list" size={16} />{t("lesson.details")}
+    </button>
   {/if}
   {#if lesson.diverged}
-    <button class="button primary main" data-resume bind:this={main} onclick={() => void lesson.resume()}>{t("lesson.resume")}</button>
+    <button
+      class="button primary main"
+      data-resume
+      bind:this={main}
+      onclick={() => void lesson.resume()}
+    >
+      {t("lesson.resume")}
+    </button>
   {:else if step === "finished"}
-    <a class="button main" class:primary={lesson.practice} data-next-lesson bind:this={main} href={nextLesson ? `#/lesson/${nextLesson}` : "#/learn"}>
+    <a
+      class="button main"
+      class:primary={lesson.practice}
+      data-next-lesson
+      bind:this={main}
+      href={nextLesson ? `#/lesson/${nextLesson}` : "#/learn"}
+    >
       {t(nextLesson ? "lesson.next" : "lesson.all")}<Icon name="forward" size={16} />
     </a>
   {:else}
-    <button class="button main" class:primary={step === "text"} data-continue={step === "text" || undefined} data-skip={step !== "text" || undefined} bind:this={main} onclick={advance}>
+    <button
+      class="button main"
+      class:primary={step === "text"}
+      data-continue={step === "text" || undefined}
+      data-skip={step !== "text" || undefined}
+      bind:this={main}
+      onclick={advance}
+    >
       {t(step === "text" ? "lesson.continue" : fastForwards ? "lesson.fastForward" : "lesson.skip")}
       <Icon name={fastForwards ? "end" : "forward"} size={16} />
     </button>
@@ -80,16 +123,39 @@
 </div>
 
 <style>
-  .buttons, .row { display: flex; flex-wrap: wrap; gap: 0.625rem 0.5rem; }
-  .button { min-height: 2.75rem; text-decoration: none; }
-  a:not(.primary) { color: inherit; }
-  .row { width: 100%; }
-  .row > *, .main { flex: 1; }
-  .back { min-width: 2.75rem; }
+  .buttons,
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.625rem 0.5rem;
+  }
+  .button {
+    min-height: 2.75rem;
+    text-decoration: none;
+  }
+  a:not(.primary) {
+    color: inherit;
+  }
+  .row {
+    width: 100%;
+  }
+  .row > *,
+  .main {
+    flex: 1;
+  }
+  .back {
+    min-width: 2.75rem;
+  }
 
   @media (width < 45em), (height < 32.5em) {
-    .row { display: contents; }
-    .back { order: -1; }
-    .button { padding-inline: 0.5rem; }
+    .row {
+      display: contents;
+    }
+    .back {
+      order: -1;
+    }
+    .button {
+      padding-inline: 0.5rem;
+    }
   }
 </style>

@@ -46,7 +46,9 @@
   const isTask = $derived(part?.is === "task" && phase === "reading");
   const mode = $derived(isTask ? "task" : isPlaying || diverged ? "watching" : "reading");
 
-  const isCorrect = $derived(lesson.solved || (lesson.choice !== null && lesson.choice === lesson.answer));
+  const isCorrect = $derived(
+    lesson.solved || (lesson.choice !== null && lesson.choice === lesson.answer),
+  );
   const verdict = $derived(
     part?.is === "task"
       ? t(isCorrect ? "lesson.taskDone" : "lesson.taskShown")
@@ -66,7 +68,9 @@
     const words = new Set(prose.match(/\w+/g));
     const { servers = [], clients = [] } = untrack(() => lab.picture) ?? {};
     return new Set([
-      ...servers.map(({ sid }) => serverHost(sid)).filter((host) => words.has(called(host, servers))),
+      ...servers
+        .map(({ sid }) => serverHost(sid))
+        .filter((host) => words.has(called(host, servers))),
       ...clients.filter(({ name }) => words.has(name.toUpperCase())).map(({ host }) => host),
     ]);
   }
@@ -135,14 +139,20 @@
       {:else if explained}
         <div class="box" class:correct={isCorrect}>
           {#if lesson.choice !== null && !isCorrect}
-            <p class="muted"><RichText text={t("lesson.choice", { choice: labelOf(lesson.choice) })} /></p>
+            <p class="muted">
+              <RichText text={t("lesson.choice", { choice: labelOf(lesson.choice) })} />
+            </p>
           {/if}
-          <h2>{#if isCorrect}<Icon name="check" />{/if}<span><RichText text={verdict} /></span></h2>
+          <h2>
+            {#if isCorrect}<Icon name="check" />{/if}<span><RichText text={verdict} /></span>
+          </h2>
         </div>
         <p><RichText text={filled(section?.explanation)} /></p>
       {:else}
         {#if lesson.at === 0}<p class="about muted"><RichText text={text.about} /></p>{/if}
-        <p class:answered={isQuestion && lesson.choice !== null}><RichText text={filled(section?.body)} /></p>
+        <p class:answered={isQuestion && lesson.choice !== null}>
+          <RichText text={filled(section?.body)} />
+        </p>
         {#if isTask}
           {#each items.slice(0, lesson.hints) as hint (hint)}
             <p class="hint"><RichText text={hint} /></p>
@@ -171,7 +181,15 @@
     bind:this={buttons}
     {id}
     {lesson}
-    step={isFinished ? "finished" : isTask ? "task" : isPlaying ? "playing" : isQuestion ? "question" : "text"}
+    step={isFinished
+      ? "finished"
+      : isTask
+        ? "task"
+        : isPlaying
+          ? "playing"
+          : isQuestion
+            ? "question"
+            : "text"}
     isLabPlaying={lab.playing}
     hasHint={lesson.hints < items.length}
     tab={arrangement?.tab ?? null}
@@ -181,9 +199,20 @@
 
 <style>
   /* Hides counts and flags that would give the answer away. */
-  :global(body:has(.lesson [data-answer]:enabled) [data-spoiler]) { visibility: hidden; }
+  :global(body:has(.lesson [data-answer]:enabled) [data-spoiler]) {
+    visibility: hidden;
+  }
 
-  .lesson { display: flex; flex: 1 1 auto; flex-direction: column; gap: 0.875rem; height: 100%; min-height: 0; font-size: 1rem; line-height: 1.5; }
+  .lesson {
+    display: flex;
+    flex: 1 1 auto;
+    flex-direction: column;
+    gap: 0.875rem;
+    height: 100%;
+    min-height: 0;
+    font-size: 1rem;
+    line-height: 1.5;
+  }
 
   /* The shadow at the bottom edge appears only while there is more to scroll to. */
   .body {
@@ -200,28 +229,95 @@
     overflow-y: auto;
   }
 
-  .prose { display: grid; gap: inherit; }
-  .box { padding: 0.75rem; border: 1.5px solid var(--hair); border-radius: var(--r-l); background: var(--raised); }
-  .correct { border-color: var(--ok); }
-  h2 { display: flex; gap: 0.375rem; font-size: inherit; font-weight: 700; text-wrap: pretty; }
-  h2 :global(svg) { margin-top: 0.1875rem; color: var(--ok); }
-  .hint { padding-inline-start: 0.625rem; border-inline-start: 3px solid var(--line); }
-  .recap { font-size: var(--t-14); }
-  .answers { display: grid; gap: 0.5625rem; }
-  .answers .button { justify-content: start; gap: 0.625rem; height: auto; min-height: 2.75rem; padding-block: 0.375rem; font-size: 0.9375rem; font-weight: 500; line-height: 1.35; text-align: start; white-space: normal; }
-  .answers .button::before { flex: none; box-sizing: border-box; width: 1rem; height: 1rem; border: 1.5px solid var(--line); border-radius: 50%; content: ""; }
-  .answers .button[aria-pressed="true"]::before { border: 0.3125rem solid var(--text); }
+  .prose {
+    display: grid;
+    gap: inherit;
+  }
+  .box {
+    padding: 0.75rem;
+    border: 1.5px solid var(--hair);
+    border-radius: var(--r-l);
+    background: var(--raised);
+  }
+  .correct {
+    border-color: var(--ok);
+  }
+  h2 {
+    display: flex;
+    gap: 0.375rem;
+    font-size: inherit;
+    font-weight: 700;
+    text-wrap: pretty;
+  }
+  h2 :global(svg) {
+    margin-top: 0.1875rem;
+    color: var(--ok);
+  }
+  .hint {
+    padding-inline-start: 0.625rem;
+    border-inline-start: 3px solid var(--line);
+  }
+  .recap {
+    font-size: var(--t-14);
+  }
+  .answers {
+    display: grid;
+    gap: 0.5625rem;
+  }
+  .answers .button {
+    justify-content: start;
+    gap: 0.625rem;
+    height: auto;
+    min-height: 2.75rem;
+    padding-block: 0.375rem;
+    font-size: 0.9375rem;
+    font-weight: 500;
+    line-height: 1.35;
+    text-align: start;
+    white-space: normal;
+  }
+  .answers .button::before {
+    flex: none;
+    box-sizing: border-box;
+    width: 1rem;
+    height: 1rem;
+    border: 1.5px solid var(--line);
+    border-radius: 50%;
+    content: "";
+  }
+  .answers .button[aria-pressed="true"]::before {
+    border: 0.3125rem solid var(--text);
+  }
 
   @media (width < 45em), (height < 54em) {
-    .recap { display: none; }
+    .recap {
+      display: none;
+    }
   }
 
   @media (width < 45em), (height < 32.5em) {
-    .lesson { gap: 0.5rem; font-size: 0.9375rem; line-height: 1.4; }
-    .lesson:lang(zh) { line-height: 1.55; }
-    .box { padding: 0.375rem 0.625rem; border-radius: var(--r-m); }
-    .answers { gap: 0.4375rem; }
-    .answers .button { padding-block: 0.125rem; }
-    .about, .answered, .answers :disabled[aria-pressed="false"] { display: none; }
+    .lesson {
+      gap: 0.5rem;
+      font-size: 0.9375rem;
+      line-height: 1.4;
+    }
+    .lesson:lang(zh) {
+      line-height: 1.55;
+    }
+    .box {
+      padding: 0.375rem 0.625rem;
+      border-radius: var(--r-m);
+    }
+    .answers {
+      gap: 0.4375rem;
+    }
+    .answers .button {
+      padding-block: 0.125rem;
+    }
+    .about,
+    .answered,
+    .answers :disabled[aria-pressed="false"] {
+      display: none;
+    }
   }
 </style>

@@ -19,11 +19,26 @@ export const LESSONS: readonly LessonId[] = CHAPTERS.flatMap(({ lessons }) => le
 export type PreparedRun = { link: string; steps: number; milestones: Milestone[] };
 export type LessonTexts = { readonly [L in Language]: LessonText };
 /** The summary of a lesson that lists show. */
-export type Card = { minutes: number; title: Record<Language, string>; about: Record<Language, string> };
+export type Card = {
+  minutes: number;
+  title: Record<Language, string>;
+  about: Record<Language, string>;
+};
 
-const cards = import.meta.glob<Card>("./*/card.json", { base: "../../../lessons", import: "default", eager: true });
-const runs = import.meta.glob<PreparedRun>("./*/run.json", { base: "../../../lessons", import: "default" });
-const texts = import.meta.glob<string>("./*/{en.md,zh-CN.md,practice.txt}", { base: "../../../lessons", query: "?raw", import: "default" });
+const cards = import.meta.glob<Card>("./*/card.json", {
+  base: "../../../lessons",
+  import: "default",
+  eager: true,
+});
+const runs = import.meta.glob<PreparedRun>("./*/run.json", {
+  base: "../../../lessons",
+  import: "default",
+});
+const texts = import.meta.glob<string>("./*/{en.md,zh-CN.md,practice.txt}", {
+  base: "../../../lessons",
+  query: "?raw",
+  import: "default",
+});
 
 const fileOf = <T>(files: Record<string, T>, id: LessonId, name: string): T => {
   const file = files[`./${id}/${name}`];
@@ -33,12 +48,16 @@ const fileOf = <T>(files: Record<string, T>, id: LessonId, name: string): T => {
 
 export const isLesson = (id: string): id is LessonId => (LESSONS as readonly string[]).includes(id);
 export const numberOf = (id: LessonId): number => LESSONS.indexOf(id) + 1;
-export const chapterOf = (id: LessonId): Chapter => CHAPTERS.find(({ lessons }) => lessons.some((item) => item === id)) ?? CHAPTERS[0];
+export const chapterOf = (id: LessonId): Chapter =>
+  CHAPTERS.find(({ lessons }) => lessons.some((item) => item === id)) ?? CHAPTERS[0];
 export const cardOf = (id: LessonId): Card => fileOf(cards, id, "card.json");
 export const loadRun = (id: LessonId): Promise<PreparedRun> => fileOf(runs, id, "run.json")();
 export const loadPractice = (id: LessonId): Promise<string> => fileOf(texts, id, "practice.txt")();
 
 export const loadTexts = async (id: LessonId): Promise<LessonTexts> => {
-  const [english, chinese] = await Promise.all([fileOf(texts, id, "en.md")(), fileOf(texts, id, "zh-CN.md")()]);
-  return { "en": parseLesson(english), "zh-CN": parseLesson(chinese) };
+  const [english, chinese] = await Promise.all([
+    fileOf(texts, id, "en.md")(),
+    fileOf(texts, id, "zh-CN.md")(),
+  ]);
+  return { en: parseLesson(english), "zh-CN": parseLesson(chinese) };
 };

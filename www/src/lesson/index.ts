@@ -1,7 +1,14 @@
 // Opens a lesson in a lab.
 import { currentLanguage, loadBundles, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
-import { isLesson, type LessonId, type LessonTexts, loadPractice, loadRun, loadTexts } from "./catalogue";
+import {
+  isLesson,
+  type LessonId,
+  type LessonTexts,
+  loadPractice,
+  loadRun,
+  loadTexts,
+} from "./catalogue";
 import { Lesson } from "./lesson.svelte";
 import LessonCard from "./LessonCard.svelte";
 import { partsOf, PRACTICE } from "./parts";
@@ -31,7 +38,12 @@ export async function openLesson(lab: LabApi, address: string): Promise<OpenLess
     lab.refuse(t("lesson.unknown", { id }));
     return null;
   }
-  const [run, texts, practice] = await Promise.all([loadRun(id), loadTexts(id), loadPractice(id), bundle]);
+  const [run, texts, practice] = await Promise.all([
+    loadRun(id),
+    loadTexts(id),
+    loadPractice(id),
+    bundle,
+  ]);
   const parts = partsOf(run.milestones, run.steps, texts.en);
   const lesson = new Lesson(lab, {
     link: run.link,
@@ -44,7 +56,8 @@ export async function openLesson(lab: LabApi, address: string): Promise<OpenLess
   const name = rest.join("/");
   const names = parts.map((part) => part.name);
   const practiceRoute = /^practice(?:\/(\d{1,9}))?$/.exec(name);
-  if (practiceRoute) await lesson.startPractice(practiceRoute[1] ? Number(practiceRoute[1]) : newSeed());
+  if (practiceRoute)
+    await lesson.startPractice(practiceRoute[1] ? Number(practiceRoute[1]) : newSeed());
   else await lesson.goTo(Math.max(0, names.indexOf(name)));
   if (lesson.run !== lab.runs) return null;
   lab.pause();
@@ -52,5 +65,14 @@ export async function openLesson(lab: LabApi, address: string): Promise<OpenLess
     lab.refuse(t("lesson.unknownPart", { name, all: [...names, PRACTICE] }));
   }
   lab.setQuestion((next) => lab.runs === lesson.run && lesson.shouldWait(next));
-  return { Card: LessonCard, id, lesson, texts, title: () => texts[currentLanguage()].title, get run() { return lesson.run; } };
+  return {
+    Card: LessonCard,
+    id,
+    lesson,
+    texts,
+    title: () => texts[currentLanguage()].title,
+    get run() {
+      return lesson.run;
+    },
+  };
 }

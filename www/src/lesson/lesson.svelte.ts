@@ -57,24 +57,46 @@ export class Lesson {
   }
 
   /** The index of the current part. During practice it is the last one. */
-  get at(): number { return this.#at; }
-  get part(): Part | undefined { return this.#practice?.question ?? this.parts[this.#at]; }
-  get phase(): Phase { return this.#phase; }
-  get practice(): { seed: number; draw: Draw } | null { return this.#practice; }
+  get at(): number {
+    return this.#at;
+  }
+  get part(): Part | undefined {
+    return this.#practice?.question ?? this.parts[this.#at];
+  }
+  get phase(): Phase {
+    return this.#phase;
+  }
+  get practice(): { seed: number; draw: Draw } | null {
+    return this.#practice;
+  }
   /** The number of hints shown. */
-  get hints(): number { return this.#hints; }
+  get hints(): number {
+    return this.#hints;
+  }
   /** The user's answer to the current question. */
-  get choice(): string | null { return this.#choice; }
+  get choice(): string | null {
+    return this.#choice;
+  }
   /** The correct answer to the current question. */
-  get answer(): string | null { return this.#answer; }
+  get answer(): string | null {
+    return this.#answer;
+  }
   /** True if the user has completed the current task without the demonstration. */
-  get solved(): boolean { return this.#solved; }
+  get solved(): boolean {
+    return this.#solved;
+  }
   /** True until the lab shows the position that the text describes. */
-  get seeking(): boolean { return this.#pendingSeeks > 0; }
+  get seeking(): boolean {
+    return this.#pendingSeeks > 0;
+  }
   /** The value of `lab.runs` while the lab shows this lesson. */
-  get run(): number { return this.seeking ? this.#lab.runs : this.#run; }
+  get run(): number {
+    return this.seeking ? this.#lab.runs : this.#run;
+  }
   /** True once the current question or task is resolved. */
-  get explained(): boolean { return this.#phase === "explaining" || this.#phase === "continuing"; }
+  get explained(): boolean {
+    return this.#phase === "explaining" || this.#phase === "continuing";
+  }
 
   /** The result of the current question, in the form that embeds report. */
   get answered(): { question: string; said: string; answer: string } | null {
@@ -94,7 +116,9 @@ export class Lesson {
     return this.part?.is === "task" && this.#phase === "reading" ? this.part : null;
   }
 
-  get #isWaiting(): boolean { return this.#phase === "reading" || this.#phase === "explaining"; }
+  get #isWaiting(): boolean {
+    return this.#phase === "reading" || this.#phase === "explaining";
+  }
 
   /** The position that the current text describes. */
   get #position(): number {
@@ -167,8 +191,13 @@ export class Lesson {
     if (!task) return;
     const actions = lab.deeds;
     const end = (lab.picture?.at_us ?? 0) + FAST_FORWARD_US;
-    const isCurrent = (): boolean => this.#openTask === task && lab.deeds === actions && !this.seeking;
-    for (let steps = 0; steps < FAST_FORWARD_STEPS && (lab.picture?.at_us ?? end) < end; steps += 1) {
+    const isCurrent = (): boolean =>
+      this.#openTask === task && lab.deeds === actions && !this.seeking;
+    for (
+      let steps = 0;
+      steps < FAST_FORWARD_STEPS && (lab.picture?.at_us ?? end) < end;
+      steps += 1
+    ) {
       if (await lab.check(task.predicate, lab.cursor)) break;
       if (!isCurrent() || !(await lab.stepForward())) break;
     }
@@ -187,7 +216,9 @@ export class Lesson {
     void this.#seek();
   }
 
-  showHint(): void { this.#hints += 1; }
+  showHint(): void {
+    this.#hints += 1;
+  }
 
   /** Plays the script's solution of the open task. */
   showSolution(): void {
@@ -199,7 +230,9 @@ export class Lesson {
   /** Returns to the lesson's branch. An open task starts over. */
   resume(): Promise<void> {
     if (this.#isWaiting) return this.#seek();
-    return this.#enqueue(async () => { await this.#lab.switchBranch(LESSON_BRANCH); });
+    return this.#enqueue(async () => {
+      await this.#lab.switchBranch(LESSON_BRANCH);
+    });
   }
 
   /** Opens the practice question for a seed. */
@@ -286,7 +319,10 @@ export class Lesson {
   async #computeAnswer(): Promise<void> {
     const { part } = this;
     if (part?.is !== "question" || this.#answer !== null) return;
-    const answer = await this.#lab.predict(part.line, { branch: LESSON_BRANCH, position: part.position });
+    const answer = await this.#lab.predict(part.line, {
+      branch: LESSON_BRANCH,
+      position: part.position,
+    });
     if (this.part === part) this.#answer = answer;
   }
 

@@ -15,13 +15,24 @@ export type Task = Located & { is: "task"; predicate: string };
 export type Part = (Located & { is: "mark" }) | Question | Task;
 
 /** Returns the parts in order. `length` is the number of steps in the run. */
-export const partsOf = (milestones: readonly Milestone[], length: number, text: LessonText): Part[] => {
-  const all: Part[] = [{ name: "start", position: 0, is: "mark" }, ...milestones, { name: "end", position: length, is: "mark" }];
+export const partsOf = (
+  milestones: readonly Milestone[],
+  length: number,
+  text: LessonText,
+): Part[] => {
+  const all: Part[] = [
+    { name: "start", position: 0, is: "mark" },
+    ...milestones,
+    { name: "end", position: length, is: "mark" },
+  ];
   return all.filter(({ name }) => sectionOf(text, name));
 };
 
 /** Opens a practice run at its question. Returns null if the simulator rejects the script. */
-export const openPractice = async (lab: LabApi, { setup, script, line }: Practice): Promise<Question | null> => {
+export const openPractice = async (
+  lab: LabApi,
+  { setup, script, line }: Practice,
+): Promise<Question | null> => {
   // The length of the set-up alone is the position of the question.
   if (!(await lab.openPlayed(setup, Infinity))) return null;
   const position = lab.way;

@@ -14,12 +14,16 @@ export type Practice = {
 };
 
 /** Fills `{a}`, `{a+1}` and `{a-b}`. */
-export const fill = (text: string, draw: Draw): string => text.replace(/\{(\w+(?:[+-]\w+)*)\}/g, (placeholder, sum: string) => {
-  const numbers = [...sum.matchAll(/(-?)(\w+)/g)].map(([, minus, name = ""]) => (minus ? -1 : 1) * Number(draw.get(name) ?? name));
-  const value = draw.get(sum) ?? numbers.reduce((a, b) => a + b);
-  if (Number.isNaN(value)) throw new Error(`${placeholder}: expected a known variable, or a sum of numeric variables`);
-  return String(value);
-});
+export const fill = (text: string, draw: Draw): string =>
+  text.replace(/\{(\w+(?:[+-]\w+)*)\}/g, (placeholder, sum: string) => {
+    const numbers = [...sum.matchAll(/(-?)(\w+)/g)].map(
+      ([, minus, name = ""]) => (minus ? -1 : 1) * Number(draw.get(name) ?? name),
+    );
+    const value = draw.get(sum) ?? numbers.reduce((a, b) => a + b);
+    if (Number.isNaN(value))
+      throw new Error(`${placeholder}: expected a known variable, or a sum of numeric variables`);
+    return String(value);
+  });
 
 /** Returns a seeded generator of integers below a limit (SplitMix32). */
 const createRandom = (seed: number): ((limit: number) => number) => {
@@ -34,7 +38,9 @@ const createRandom = (seed: number): ((limit: number) => number) => {
 
 const expandRange = (word: string): string[] => {
   const [, from, to] = /^(\d+)\.\.(\d+)$/.exec(word) ?? [];
-  return from === undefined ? [word] : Array.from({ length: Number(to) - Number(from) + 1 }, (_, n) => String(Number(from) + n));
+  return from === undefined
+    ? [word]
+    : Array.from({ length: Number(to) - Number(from) + 1 }, (_, n) => String(Number(from) + n));
 };
 
 /** Instantiates a `practice.txt` for a seed. */
@@ -55,7 +61,10 @@ export const generatePractice = (file: string, seed: number): Practice => {
   const lines = fill(file, draw).trimEnd().split(/\r?\n/);
   const line = lines.pop() ?? "";
   const until = /^predict practice .+? after (.+ within \S+)/.exec(line)?.[1];
-  if (!until) throw new Error(`"${line}": expected "predict practice TERM after PREDICATE within DURATION" as the last line`);
+  if (!until)
+    throw new Error(
+      `"${line}": expected "predict practice TERM after PREDICATE within DURATION" as the last line`,
+    );
   const setup = `${lines.join("\n")}\n`;
   return { draw, setup, script: `${setup}run until ${until}\n`, line };
 };

@@ -21,16 +21,46 @@
 <figure>
   <figcaption>
     <span class="muted">{name}</span>
-    <button class="button" aria-live="polite" onclick={copy}>{t(`ref.${last?.code === code ? last.outcome : "copy"}`)}</button>
+    <button class="button" aria-live="polite" onclick={copy}>
+      {t(`ref.${last?.code === code ? last.outcome : "copy"}`)}
+    </button>
   </figcaption>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
-  <pre class="mono" class:wraps lang="en" tabindex="0" bind:this={lines}>{#each code.split(/((?:#|\/\/) .*)/) as piece, n (n)}<span class:comment={n % 2 === 1}>{piece}</span>{/each}</pre>
+  <pre
+    class="mono"
+    class:wraps
+    lang="en"
+    tabindex="0"
+    bind:this={lines}>{#each code.split(/((?:#|\/\/) .*)/) as piece, n (n)}<span
+        class:comment={n % 2 === 1}>{piece}</span
+      >{/each}</pre>
 </figure>
 
 <style>
-  figure { min-width: 0; border: 1px solid var(--hair); border-radius: var(--r-m); background: var(--raised); }
-  figcaption { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; padding: 0.5rem 0.5rem 0 0.875rem; font-size: var(--t-14); }
-  pre { padding: 0.5rem 0.875rem 0.875rem; line-height: 1.55; overflow-x: auto; }
-  .wraps { white-space: pre-wrap; word-break: break-all; }
-  .comment { color: var(--ok); }
+  figure {
+    min-width: 0;
+    border: 1px solid var(--hair);
+    border-radius: var(--r-m);
+    background: var(--raised);
+  }
+  figcaption {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    padding: 0.5rem 0.5rem 0 0.875rem;
+    font-size: var(--t-14);
+  }
+  pre {
+    padding: 0.5rem 0.875rem 0.875rem;
+    line-height: 1.55;
+    overflow-x: auto;
+  }
+  .wraps {
+    white-space: pre-wrap;
+    word-break: break-all;
+  }
+  .comment {
+    color: var(--ok);
+  }
 </style>

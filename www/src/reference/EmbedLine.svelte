@@ -14,27 +14,47 @@
   let id = $state<LessonId>("ensemble");
   let at = $state(0);
   const language = $derived(currentLanguage());
-  const parts = $derived(lessons.find((item) => item.id === id)?.texts[language].sections.filter(({ name }) => name !== "practice") ?? []);
+  const parts = $derived(
+    lessons
+      .find((item) => item.id === id)
+      ?.texts[language].sections.filter(({ name }) => name !== "practice") ?? [],
+  );
   const link = $derived(linkTo(`#/lesson/${id}${at > 0 ? `/${parts[at]?.name}` : ""}`));
 </script>
 
 <section class="ref-card" data-part="embed">
   <h2>{t("teach.embed")}</h2>
-  <p class="muted">{t("teach.embed.about")} {isLoopback(window.location.hostname) ? t("teach.embed.local") : ""}</p>
+  <p class="muted">
+    {t("teach.embed.about")}
+    {isLoopback(window.location.hostname) ? t("teach.embed.local") : ""}
+  </p>
   <div class="ref-two">
     <label class="field">
       {t("teach.embed.lesson")}
-      <select bind:value={id} onchange={() => { at = 0; }}>
-        {#each lessons as item (item.id)}<option value={item.id}>{numberOf(item.id)}. {item.texts[language].title}</option>{/each}
+      <select
+        bind:value={id}
+        onchange={() => {
+          at = 0;
+        }}
+      >
+        {#each lessons as item (item.id)}<option value={item.id}>
+            {numberOf(item.id)}. {item.texts[language].title}
+          </option>{/each}
       </select>
     </label>
     <label class="field">
       {t("teach.embed.part")}
       <select bind:value={at}>
-        {#each parts as { body }, n (n)}<option value={n}>{n + 1}. {body.replaceAll("`", "").slice(0, LABEL_LENGTH)}…</option>{/each}
+        {#each parts as { body }, n (n)}<option value={n}>
+            {n + 1}. {body.replaceAll("`", "").slice(0, LABEL_LENGTH)}…
+          </option>{/each}
       </select>
     </label>
-    <Code name="HTML" code={embedCode(link, cardOf(id).title[language], language, "servers")} wraps />
+    <Code
+      name="HTML"
+      code={embedCode(link, cardOf(id).title[language], language, "servers")}
+      wraps
+    />
     <Code name={t("teach.embed.link")} code={link.replace("#", `?lang=${language}#`)} wraps />
   </div>
 </section>

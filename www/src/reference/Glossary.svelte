@@ -18,8 +18,15 @@
     {#each found as text (text.key)}
       {@const [id = ""] = text.key.split("/")}
       <div class="ref-row">
-        <dt><span lang="en">{text.en.title}</span>&ensp;<span class="muted" lang="zh-CN">{text["zh-CN"].title}</span></dt>
-        <dd>{text[currentLanguage()].paragraphs[0]} {#if isLesson(id)}<small><LessonLink {id} /></small>{/if}</dd>
+        <dt>
+          <span lang="en">{text.en.title}</span>&ensp;<span class="muted" lang="zh-CN">
+            {text["zh-CN"].title}
+          </span>
+        </dt>
+        <dd>
+          {text[currentLanguage()].paragraphs[0]}
+          {#if isLesson(id)}<small><LessonLink {id} /></small>{/if}
+        </dd>
       </div>
     {/each}
   </dl>

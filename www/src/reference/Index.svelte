@@ -6,7 +6,9 @@
   import { matches } from "./texts";
 
   let query = $state("");
-  const found = $derived(ENTRIES.filter((entry) => matches(query, entry.key, ...Object.values(describeEntry(entry)))));
+  const found = $derived(
+    ENTRIES.filter((entry) => matches(query, entry.key, ...Object.values(describeEntry(entry)))),
+  );
 </script>
 
 <Search bind:query found={found.length} all={ENTRIES.length} />
@@ -18,7 +20,10 @@
       <dl>
         {#each entries as entry (entry.key)}
           {@const { name, definition } = describeEntry(entry)}
-          <div class="ref-row"><dt><a href={addressOf(entry)}>{name}</a></dt><dd>{definition}</dd></div>
+          <div class="ref-row">
+            <dt><a href={addressOf(entry)}>{name}</a></dt>
+            <dd>{definition}</dd>
+          </div>
         {/each}
       </dl>
     </section>

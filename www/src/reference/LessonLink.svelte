@@ -8,6 +8,10 @@
   const title = $derived(cardOf(id).title[currentLanguage()]);
 </script>
 
-<a href="#/lesson/{id}{part ? `/${part}` : ''}" title={titled ? undefined : title} style:white-space={titled ? undefined : "nowrap"}>
+<a
+  href="#/lesson/{id}{part ? `/${part}` : ''}"
+  title={titled ? undefined : title}
+  style:white-space={titled ? undefined : "nowrap"}
+>
   {t("ref.lesson", { number: numberOf(id) })}{titled ? ` · ${title}` : ""}
 </a>

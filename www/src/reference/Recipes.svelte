@@ -16,7 +16,14 @@
 <div class="choice">
   <div class="segment" role="group" aria-label={t("recipe.library")}>
     {#each LIBRARIES as item (item.name)}
-      <button aria-pressed={item === library} onclick={() => { library = item; }}>{item.name}</button>
+      <button
+        aria-pressed={item === library}
+        onclick={() => {
+          library = item;
+        }}
+      >
+        {item.name}
+      </button>
     {/each}
   </div>
 </div>
@@ -34,7 +41,9 @@
         {#if example}
           <div class="ref-links">
             <LessonLink id={example.lesson} titled />
-            <a href="#/scenario/{example.scenario}">{t("scenario.name", { id: example.scenario })}</a>
+            <a href="#/scenario/{example.scenario}">
+              {t("scenario.name", { id: example.scenario })}
+            </a>
           </div>
         {/if}
       </div>
@@ -44,11 +53,22 @@
 {/each}
 
 <style>
-  .choice { position: sticky; z-index: 1; top: 0; margin-block: -0.5rem; padding-block: 0.5rem; background: var(--bg); }
-  p { margin-bottom: 0.75rem; }
+  .choice {
+    position: sticky;
+    z-index: 1;
+    top: 0;
+    margin-block: -0.5rem;
+    padding-block: 0.5rem;
+    background: var(--bg);
+  }
+  p {
+    margin-bottom: 0.75rem;
+  }
 
   /* Wide enough for the longest line of code. */
   @media (width >= 60em) {
-    section .ref-two { grid-template-columns: 1fr minmax(35rem, 1fr); }
+    section .ref-two {
+      grid-template-columns: 1fr minmax(35rem, 1fr);
+    }
   }
 </style>

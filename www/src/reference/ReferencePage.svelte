@@ -22,7 +22,12 @@
   const loadRecipes = () => Promise.all([import("./Recipes.svelte"), loadArticles("recipes")]);
   const loadHandout = () => Promise.all([loadArticles("summary"), loadArticles("exercises")]);
   const loadTeaching = () =>
-    Promise.all([loadAllLessons(), loadArticles("misconceptions"), loadArticles("discussion"), loadArticles("exercises")]);
+    Promise.all([
+      loadAllLessons(),
+      loadArticles("misconceptions"),
+      loadArticles("discussion"),
+      loadArticles("exercises"),
+    ]);
 </script>
 
 <div class="ref" data-page={page}>

@@ -26,7 +26,16 @@
 {/if}
 
 <style>
-  summary, a { padding-block: 0.3125rem; font-size: var(--t-14); }
-  summary { font-weight: 650; cursor: pointer; }
-  a { display: block; }
+  summary,
+  a {
+    padding-block: 0.3125rem;
+    font-size: var(--t-14);
+  }
+  summary {
+    font-weight: 650;
+    cursor: pointer;
+  }
+  a {
+    display: block;
+  }
 </style>

@@ -44,13 +44,20 @@
     return untrack(() => {
       const previous = lab.showHeartbeats;
       lab.showHeartbeats = true;
-      return () => { lab.showHeartbeats = previous; };
+      return () => {
+        lab.showHeartbeats = previous;
+      };
     });
   });
 </script>
 
 <section class="scenario" aria-label={title}>
-  <button class="button quiet icon close" aria-label={t("scenario.close")} title={t("scenario.close")} onclick={onclose}>
+  <button
+    class="button quiet icon close"
+    aria-label={t("scenario.close")}
+    title={t("scenario.close")}
+    onclick={onclose}
+  >
     <Icon name="close" size={16} />
   </button>
   {#if entry}
@@ -65,21 +72,48 @@
   <p class="ref-links">
     <span class="muted">{scenario.id}</span>
     <LessonLink id={scenario.lesson} />
-    {#if entry}<a href="#/learn/index">{t("ref.index")}</a>{:else}<a href="#/learn/scenarios">{t("scenario.all")}</a>{/if}
+    {#if entry}<a href="#/learn/index">{t("ref.index")}</a>{:else}<a href="#/learn/scenarios">
+        {t("scenario.all")}
+      </a>{/if}
   </p>
   <Lazy load={() => import("./RelatedScenarios.svelte")}>
-    {#snippet children({ default: RelatedScenarios })}<RelatedScenarios lesson={scenario.lesson} except={scenario.id} />{/snippet}
+    {#snippet children({ default: RelatedScenarios })}<RelatedScenarios
+        lesson={scenario.lesson}
+        except={scenario.id}
+      />{/snippet}
   </Lazy>
 </section>
 
 <style>
-  section { position: relative; display: grid; gap: 0.75rem; }
-  h2 { padding-inline-end: 1.75rem; font-size: var(--t-20); font-weight: 750; line-height: 1.3; overflow-wrap: anywhere; }
-  .close { position: absolute; inset: -0.4375rem -0.625rem auto auto; padding: 0; }
-  .entry { padding-bottom: 0.75rem; border-bottom: 1px solid var(--hair); }
+  section {
+    position: relative;
+    display: grid;
+    gap: 0.75rem;
+  }
+  h2 {
+    padding-inline-end: 1.75rem;
+    font-size: var(--t-20);
+    font-weight: 750;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  .close {
+    position: absolute;
+    inset: -0.4375rem -0.625rem auto auto;
+    padding: 0;
+  }
+  .entry {
+    padding-bottom: 0.75rem;
+    border-bottom: 1px solid var(--hair);
+  }
 
   @media (width < 45em) {
-    section { gap: 0.375rem; font-size: var(--t-14); }
-    h2 { font-size: var(--t-16); }
+    section {
+      gap: 0.375rem;
+      font-size: var(--t-14);
+    }
+    h2 {
+      font-size: var(--t-16);
+    }
   }
 </style>

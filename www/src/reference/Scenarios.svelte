@@ -24,11 +24,17 @@
           {@const { title, paragraphs } = text[currentLanguage()]}
           <div class="ref-row">
             <dt>
-              {#if hasTooManyClients(key)}{title}{:else}<a href="#/scenario/{key}">{title}</a>{/if}<br />
+              {#if hasTooManyClients(key)}{title}{:else}<a href="#/scenario/{key}">
+                  {title}
+                </a>{/if}<br />
               <small>{key}</small>
               {#if hasBug(key)}<span class="chip">{t("scenario.bug")}</span>{/if}
             </dt>
-            <dd>{paragraphs[0]}{#if hasTooManyClients(key)}<br /><small>{t("scenario.tooManyClients", { command: commandOf(key) })}</small>{/if}</dd>
+            <dd>
+              {paragraphs[0]}{#if hasTooManyClients(key)}<br /><small>
+                  {t("scenario.tooManyClients", { command: commandOf(key) })}
+                </small>{/if}
+            </dd>
           </div>
         {/each}
       </dl>

@@ -23,7 +23,11 @@ export type OpenScenario = {
 };
 
 /** On failure it returns null, and `lab.problem` has the reason. */
-export async function openScenario(lab: LabApi, address: string, spare: () => Client = spareCore): Promise<OpenScenario | null> {
+export async function openScenario(
+  lab: LabApi,
+  address: string,
+  spare: () => Client = spareCore,
+): Promise<OpenScenario | null> {
   const [id = "", ...rest] = address.replace(/^#\/scenario\//, "").split("/");
   const name = rest.join("/");
   const [texts] = await Promise.all([loadArticles("scenarios"), loadBundles("reference")]);
@@ -34,11 +38,13 @@ export async function openScenario(lab: LabApi, address: string, spare: () => Cl
   const scenario = SCENARIOS.find((item) => item.id === id);
   const text = texts.find(({ key }) => key === id);
   if (!scenario || !text) return refuse(t("scenario.unknown", { id }));
-  if (hasTooManyClients(id)) return refuse(t("scenario.tooManyClients", { command: commandOf(id) }));
+  if (hasTooManyClients(id))
+    return refuse(t("scenario.tooManyClients", { command: commandOf(id) }));
 
   const script = await scriptOf(id);
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
-  const unknownMark = (): null => refuse(t("scenario.unknownMark", { id, name, all: marksOf(script) }));
+  const unknownMark = (): null =>
+    refuse(t("scenario.unknownMark", { id, name, all: marksOf(script) }));
   const mark = (entry ? entry.mark : name) || scenario.mark;
   if (mark && !marksOf(script).includes(mark)) return unknownMark();
 
@@ -52,17 +58,37 @@ export async function openScenario(lab: LabApi, address: string, spare: () => Cl
   const { at, selection } = start;
   lab.seekPosition(at);
   lab.select(selection);
-  const quiet = selection?.kind === "flight" && lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
-  return { Card: ScenarioCard, scenario, text, title: () => text[currentLanguage()].title, entry, quiet, run };
+  const quiet =
+    selection?.kind === "flight" &&
+    lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
+  return {
+    Card: ScenarioCard,
+    scenario,
+    text,
+    title: () => text[currentLanguage()].title,
+    entry,
+    quiet,
+    run,
+  };
 }
 
 /** Counts a script's steps in a second simulator, so that the lab's history is unaffected. Returns 0 on failure. */
 const countSteps = (played: string, core: Client): Promise<number> =>
-  core.ask({ do: "open", played }).then(({ view }) => view.length, () => 0).finally(() => core.close());
+  core
+    .ask({ do: "open", played })
+    .then(
+      ({ view }) => view.length,
+      () => 0,
+    )
+    .finally(() => core.close());
 
-async function findStart(lab: LabApi, from: number, entry: Entry | undefined): Promise<{ at: number; selection: Selection } | null> {
-  if (!entry) return await lab.reach(from) ? { at: from, selection: null } : null;
-  for (let at = from + 1; at <= lab.way && await lab.reach(at); at += 1) {
+async function findStart(
+  lab: LabApi,
+  from: number,
+  entry: Entry | undefined,
+): Promise<{ at: number; selection: Selection } | null> {
+  if (!entry) return (await lab.reach(from)) ? { at: from, selection: null } : null;
+  for (let at = from + 1; at <= lab.way && (await lab.reach(at)); at += 1) {
     const frame = lab.frameAt(at);
     const selection = frame && entry.find(frame);
     if (selection !== undefined) return { at, selection };

@@ -21,7 +21,8 @@ export const EXAMPLES: { readonly [recipe: string]: { lesson: LessonId; scenario
 
 /** Returns the lines between the comments `shown: NAME` and `end`, dedented. */
 export function excerptOf(program: string, recipe: string): string {
-  const [, indent = "", lines] = new RegExp(`^( *)(?:#|//) shown: ${recipe}$([^]*?)^ *(?:#|//) end$`, "m").exec(program) ?? [];
+  const [, indent = "", lines] =
+    new RegExp(`^( *)(?:#|//) shown: ${recipe}$([^]*?)^ *(?:#|//) end$`, "m").exec(program) ?? [];
   if (!lines) throw new Error(`the program has no excerpt marked "shown: ${recipe}"`);
   return lines.replaceAll(`\n${indent}`, "\n").trim();
 }

@@ -1,7 +1,15 @@
 // Loads the reference pages' prose. A file in `texts/` is a list of articles, each headed `## key: title`.
 import type { Language } from "../i18n/language";
 
-export const TEXTS = ["scenarios", "glossary", "recipes", "misconceptions", "discussion", "exercises", "summary"] as const;
+export const TEXTS = [
+  "scenarios",
+  "glossary",
+  "recipes",
+  "misconceptions",
+  "discussion",
+  "exercises",
+  "summary",
+] as const;
 
 export type Content = { title: string; paragraphs: string[] };
 export type Article = { key: string } & Record<Language, Content>;
@@ -9,13 +17,19 @@ export type Article = { key: string } & Record<Language, Content>;
 const files = import.meta.glob<string>("./texts/*/*.md", { query: "?raw", import: "default" });
 
 async function read(name: string, language: Language): Promise<Map<string, Content>> {
-  const file = await files[`./texts/${language}/${name}.md`]?.() ?? "";
-  return new Map(file.split(/^## /m).slice(1).map((part) => {
-    const [head = "", ...paragraphs] = part.trim().split(/[\r\n]+/);
-    const [, key, title] = /^(\S+): (.+)$/.exec(head) ?? [];
-    if (!key || !title) throw new Error(`${language}/${name}.md: expected "## key: title", found "## ${head}"`);
-    return [key, { title, paragraphs }];
-  }));
+  const file = (await files[`./texts/${language}/${name}.md`]?.()) ?? "";
+  return new Map(
+    file
+      .split(/^## /m)
+      .slice(1)
+      .map((part) => {
+        const [head = "", ...paragraphs] = part.trim().split(/[\r\n]+/);
+        const [, key, title] = /^(\S+): (.+)$/.exec(head) ?? [];
+        if (!key || !title)
+          throw new Error(`${language}/${name}.md: expected "## key: title", found "## ${head}"`);
+        return [key, { title, paragraphs }];
+      }),
+  );
 }
 
 /** Loads both languages, so that a search matches either and a language change is instant. */
@@ -24,12 +38,16 @@ export async function loadArticles(name: (typeof TEXTS)[number]): Promise<Articl
   return [...new Set([...english.keys(), ...chinese.keys()])].map((key) => {
     const [en, zh] = [english.get(key), chinese.get(key)];
     if (!en || !zh) throw new Error(`${en ? "zh-CN" : "en"}/${name}.md has no "## ${key}"`);
-    return { key, "en": en, "zh-CN": zh };
+    return { key, en: en, "zh-CN": zh };
   });
 }
 
 /** Returns true if every word of the query occurs in one of the texts. */
 export const matches = (query: string, ...texts: string[]): boolean =>
-  query.toLowerCase().split(/\s+/).every((word) => texts.some((text) => text.toLowerCase().includes(word)));
+  query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => texts.some((text) => text.toLowerCase().includes(word)));
 
-export const searchableText = (text: Article): string[] => [text.en, text["zh-CN"]].flatMap(({ title, paragraphs }) => [title, ...paragraphs]);
+export const searchableText = (text: Article): string[] =>
+  [text.en, text["zh-CN"]].flatMap(({ title, paragraphs }) => [title, ...paragraphs]);

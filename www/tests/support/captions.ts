@@ -13,13 +13,16 @@ const OTHER_ACTORS = {
 const UNFINISHED = /[{}]|undefined|null|NaN|\[object| {2}|\b(step|event|why|op|error|word)\.\w/;
 const FALLBACK = /records an event|记录了一个事件/;
 /** The English words that Chinese captions keep, in addition to capitalized names. */
-const KEPT = /\b(zxid|epoch|myid|watch|fsync|digest|sync|multi|create|delete|exists|check|ping|reconfig|reply|jute\.maxbuffer|zoo\.cfg|[a-z]*[A-Z]\w*)\b/g;
+const KEPT =
+  /\b(zxid|epoch|myid|watch|fsync|digest|sync|multi|create|delete|exists|check|ping|reconfig|reply|jute\.maxbuffer|zoo\.cfg|[a-z]*[A-Z]\w*)\b/g;
 
 /** Returns the rules that a sentence violates. `hosts` are the names that may begin it. */
 export function styleDefects(text: string, language: Language, hosts: readonly string[]): string[] {
   // A quoted value or a path counts as one word, and may contain anything.
   const isEnglish = language === "en";
-  const own = text.replace(/“[^”]*”/g, "X").replace(isEnglish ? /\/\S*[^\s.:]/g : /\/[\w./-]*/g, "X");
+  const own = text
+    .replace(/“[^”]*”/g, "X")
+    .replace(isEnglish ? /\/\S*[^\s.:]/g : /\/[\w./-]*/g, "X");
   const length = own.match(isEnglish ? /\S*\w\S*/g : /\p{sc=Han}|\w[\w:.·]*/gu)?.length ?? 0;
   const rules: [boolean, string][] = [
     [length <= (isEnglish ? WORDS_MAX : CHINESE_MAX), "too long"],
@@ -27,7 +30,10 @@ export function styleDefects(text: string, language: Language, hosts: readonly s
     [own.endsWith(isEnglish ? "." : "。"), "no full stop"],
     [!UNFINISHED.test(own), "unfinished"],
     [!FALLBACK.test(own), "no message"],
-    [isEnglish ? !/\p{sc=Han}/u.test(own) : !/[a-z]{3,} [a-z]{3,}/.test(own.replace(KEPT, "")), "untranslated"],
+    [
+      isEnglish ? !/\p{sc=Han}/u.test(own) : !/[a-z]{3,} [a-z]{3,}/.test(own.replace(KEPT, "")),
+      "untranslated",
+    ],
     [!/0x[\da-f]{6}/.test(own), "raw session id"],
   ];
   return rules.filter(([holds]) => !holds).map(([, defect]) => `${defect}: ${text}`);

@@ -7,14 +7,24 @@ const STEPS_MAX = 300;
 
 /** Returns the script lines that reach a goal. */
 export function solutionOf(lesson: string, goal: string): string[] {
-  const script = readFileSync(new URL(`../../../lessons/${lesson}/script.txt`, import.meta.url), "utf8");
+  const script = readFileSync(
+    new URL(`../../../lessons/${lesson}/script.txt`, import.meta.url),
+    "utf8",
+  );
   const rest = script.split(new RegExp(`^goal ${goal} .*`, "m"))[1] ?? "";
   const block = rest.split(/^(?:mark|predict|goal) /m)[0] ?? "";
-  return block.replace(/^----\n(.+\n)*/gm, "").split("\n").filter((line) => !/^(#|expect|$)/.test(line));
+  return block
+    .replace(/^----\n(.+\n)*/gm, "")
+    .split("\n")
+    .filter((line) => !/^(#|expect|$)/.test(line));
 }
 
 /** Runs script lines as a user would: time advances only by the Step button. */
-export async function solve(lab: LabApi, lines: readonly string[], isSolved: () => Promise<boolean>): Promise<void> {
+export async function solve(
+  lab: LabApi,
+  lines: readonly string[],
+  isSolved: () => Promise<boolean>,
+): Promise<void> {
   lab.pause();
   for (const line of lines) {
     if (await isSolved()) return;

@@ -1,7 +1,14 @@
 // Describes Paxos events (core/src/paxos).
 import type { TraceLine } from "../../core/types";
 import { isFields, textOf } from "../fields";
-import { type EventDescribers, keyByField, type SentenceBuilder, simple, type Template, type TemplateArgs } from "./builder";
+import {
+  type EventDescribers,
+  keyByField,
+  type SentenceBuilder,
+  simple,
+  type Template,
+  type TemplateArgs,
+} from "./builder";
 
 /** Formats a proposal number as its round and its proposer. */
 function ballotText(value: unknown, builder: SentenceBuilder): string {
@@ -9,7 +16,11 @@ function ballotText(value: unknown, builder: SentenceBuilder): string {
 }
 
 function paxosArgs(line: TraceLine, builder: SentenceBuilder): TemplateArgs {
-  return { to: builder.host(line["to"]), ballot: ballotText(line["ballot"], builder), value: textOf(line["value"]) };
+  return {
+    to: builder.host(line["to"]),
+    ballot: ballotText(line["ballot"], builder),
+    value: textOf(line["value"]),
+  };
 }
 
 const ballot = simple(paxosArgs);
@@ -19,20 +30,27 @@ function withProposal(line: TraceLine, builder: SentenceBuilder, proposal: unkno
   const args = paxosArgs(line, builder);
   if (!isFields(proposal)) return { key: `event.${line.event}.none`, args };
   const { ballot: number, value } = proposal;
-  return { key: `event.${line.event}.some`, args: { ...args, accepted: ballotText(number, builder), value: textOf(value) } };
+  return {
+    key: `event.${line.event}.some`,
+    args: { ...args, accepted: ballotText(number, builder), value: textOf(value) },
+  };
 }
 
 export const PAXOS_EVENTS: EventDescribers = {
   PaxosAsked: (line, builder) => ({
-    key: keyByField(line, "ask"), args: { value: textOf(line["value"]), round: textOf(line["asked_round"]) },
+    key: keyByField(line, "ask"),
+    args: { value: textOf(line["value"]), round: textOf(line["asked_round"]) },
   }),
   BallotBegun: ballot,
   PromiseGiven: (line, builder) => withProposal(line, builder, line["accepted"]),
   BallotRefused: simple((line, builder) => ({
-    to: builder.host(line["to"]), ballot: ballotText(line["ballot"], builder), promised: ballotText(line["promised"], builder),
+    to: builder.host(line["to"]),
+    ballot: ballotText(line["ballot"], builder),
+    promised: ballotText(line["promised"], builder),
   })),
   ValueProposed: (line, builder) => ({
-    key: `event.ValueProposed.${line["adopted"] === true ? "adopted" : "own"}`, args: paxosArgs(line, builder),
+    key: `event.ValueProposed.${line["adopted"] === true ? "adopted" : "own"}`,
+    args: paxosArgs(line, builder),
   }),
   ValueAccepted: ballot,
   ValueLearned: ballot,

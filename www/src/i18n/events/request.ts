@@ -1,7 +1,15 @@
 // Describes a server's request, transaction and session events (core/src/trace.rs).
 import type { TraceLine } from "../../core/types";
 import { numberOf, textOf, zxidText } from "../fields";
-import { type EventDescribers, isOwnHost, type SentenceBuilder, simple, type Template, watchKey, withReason } from "./builder";
+import {
+  type EventDescribers,
+  isOwnHost,
+  type SentenceBuilder,
+  simple,
+  type Template,
+  watchKey,
+  withReason,
+} from "./builder";
 
 function applied(line: TraceLine, builder: SentenceBuilder): Template {
   const error = numberOf(line["error"]) ?? 0;
@@ -23,16 +31,22 @@ export const REQUEST_EVENTS: EventDescribers = {
   QuotaExceeded: (line) => ({
     key: `event.QuotaExceeded.${textOf(line["of"])}.${line["hard"] === true ? "hard" : "soft"}`,
     args: {
-      path: textOf(line["path"]), used: numberOf(line["used"]) ?? 0, limit: numberOf(line["limit"]) ?? 0,
+      path: textOf(line["path"]),
+      used: numberOf(line["used"]) ?? 0,
+      limit: numberOf(line["limit"]) ?? 0,
     },
   }),
-  Proposed: simple((line, builder) => ({ op: builder.operation(line["op"]), zxid: zxidText(line["zxid"]) })),
+  Proposed: simple((line, builder) => ({
+    op: builder.operation(line["op"]),
+    zxid: zxidText(line["zxid"]),
+  })),
   Appended: simple((line) => ({ zxid: zxidText(line["zxid"]) })),
   Synced: simple((line) => ({ last: zxidText(line["last_logged"]) })),
   Acked: (line, builder) => {
     const self = isOwnHost(line, line["by"]) ? "self" : "other";
     return {
-      key: `event.Acked.${self}`, args: { zxid: zxidText(line["zxid"]), by: builder.host(line["by"]) },
+      key: `event.Acked.${self}`,
+      args: { zxid: zxidText(line["zxid"]), by: builder.host(line["by"]) },
     };
   },
   Committed: simple((line) => ({ zxid: zxidText(line["zxid"]) })),
@@ -54,7 +68,11 @@ export const REQUEST_EVENTS: EventDescribers = {
   SessionExpired: simple((line, builder) => ({ client: builder.client(line["session"]) })),
   Requested: (line, builder) => ({
     key: typeof line["path"] === "string" ? "event.Requested.path" : "event.Requested",
-    args: { op: builder.operation(line["op"]), path: textOf(line["path"]), client: builder.client(line["session"]) },
+    args: {
+      op: builder.operation(line["op"]),
+      path: textOf(line["path"]),
+      client: builder.client(line["session"]),
+    },
   }),
   Replied: replied,
   WatchFired: (line, builder) => ({

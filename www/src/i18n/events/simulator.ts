@@ -1,30 +1,45 @@
 // Describes the simulator's events: faults, disks, messages and clients (sim/src/trace.rs).
 import type { TraceLine } from "../../core/types";
 import { faultOf, type Fields, isFields, numberOf, textOf, variantOf, zxidText } from "../fields";
-import { type EventDescribers, type SentenceBuilder, simple, type Template, type TemplateArgs, watchKey, withReason } from "./builder";
+import {
+  type EventDescribers,
+  type SentenceBuilder,
+  simple,
+  type Template,
+  type TemplateArgs,
+  watchKey,
+  withReason,
+} from "./builder";
 
 function returned(line: TraceLine, builder: SentenceBuilder): Template {
   const outcome = isFields(line["outcome"]) ? line["outcome"] : {};
   const zxid = zxidText(outcome["zxid"]);
   const { name: variant, payload } = variantOf(outcome["result"]);
   const prefix = "event.ClientReturned";
-  if (variant === "Ok") return zxid === null ? { key: `${prefix}.ok` } : { key: `${prefix}.zxid`, args: { zxid } };
+  if (variant === "Ok")
+    return zxid === null ? { key: `${prefix}.ok` } : { key: `${prefix}.zxid`, args: { zxid } };
   const why = variantOf(payload);
   const code = isFields(why.payload) ? numberOf(why.payload["code"]) : null;
-  return { key: `${prefix}.${why.name}`, args: { error: code === null ? "" : builder.error(code) } };
+  return {
+    key: `${prefix}.${why.name}`,
+    args: { error: code === null ? "" : builder.error(code) },
+  };
 }
 
 function fault(line: TraceLine, builder: SentenceBuilder): Template {
   const { fault: name, fields } = faultOf(line);
-  if (name === "Trouble" && fields["times"] === 0) return { key: "event.FaultInjected.Trouble.ends" };
+  if (name === "Trouble" && fields["times"] === 0)
+    return { key: "event.FaultInjected.Trouble.ends" };
   return { key: `event.FaultInjected.${name}`, args: faultArgs(fields, builder) };
 }
 
 function faultArgs(fields: Fields, builder: SentenceBuilder): TemplateArgs {
   const args: { [name: string]: string } = {};
   for (const [name, value] of Object.entries(fields)) {
-    if (["server", "says", "a", "b", "from", "to", "host"].includes(name)) args[name] = builder.host(value);
-    else if (name === "client") args[name] = builder.host(typeof value === "number" ? `c${value}` : value);
+    if (["server", "says", "a", "b", "from", "to", "host"].includes(name))
+      args[name] = builder.host(value);
+    else if (name === "client")
+      args[name] = builder.host(typeof value === "number" ? `c${value}` : value);
     else if (name.endsWith("_us")) args["ms"] = String((numberOf(value) ?? 0) / 1000);
     else if (name === "by_ms") args["ms"] = textOf(value);
     else if (name === "lane") args["lane"] = textOf(value);
@@ -62,7 +77,8 @@ export const SIMULATOR_EVENTS: EventDescribers = {
   Started: (line, builder) => {
     const notes = Array.isArray(line["notes"]) ? line["notes"] : [];
     const words = notes.map((note: unknown) => builder.reason(note));
-    return words.length === 0 ? { key: "event.Started" }
+    return words.length === 0
+      ? { key: "event.Started" }
       : { key: "event.Started.notes", args: { notes: words.join("; ") } };
   },
   StartRefused: withReason,
@@ -73,10 +89,12 @@ export const SIMULATOR_EVENTS: EventDescribers = {
   DiskRefused: withReason,
   SnapshotWritten: simple((line) => ({ zxid: zxidText(line["zxid"]) })),
   MessageSent: simple((line, builder) => ({
-    to: builder.host(line["to"]), message: messageName(line, "number", builder),
+    to: builder.host(line["to"]),
+    message: messageName(line, "number", builder),
   })),
   MessageDelivered: simple((line, builder) => ({
-    from: builder.host(line["from"]), message: messageName(line, "number", builder),
+    from: builder.host(line["from"]),
+    message: messageName(line, "number", builder),
   })),
   MessageLost: simple((line, builder) => ({ message: messageName(line, "number", builder) })),
   ConnectionOpened: simple((line, builder) => ({ peer: builder.host(line["peer"]) })),
@@ -89,7 +107,8 @@ export const SIMULATOR_EVENTS: EventDescribers = {
     args: { path: textOf(line["path"]) },
   }),
   RecipeTold: (line) => ({
-    key: `event.RecipeTold.${variantOf(line["notice"]).name}`, args: { path: textOf(line["path"]) },
+    key: `event.RecipeTold.${variantOf(line["notice"]).name}`,
+    args: { path: textOf(line["path"]) },
   }),
   ClientConnected: simple((line, builder) => ({
     server: builder.host(line["server"]),

@@ -2,7 +2,11 @@
 import { fileOf } from "../scenarios";
 
 export async function scriptOf(id: string): Promise<string> {
-  const group = /^(av|bg|fa)/.test(id) ? import("./faults") : /^(dm|rc|se|wa)/.test(id) ? import("./clients") : import("./protocol");
+  const group = /^(av|bg|fa)/.test(id)
+    ? import("./faults")
+    : /^(dm|rc|se|wa)/.test(id)
+      ? import("./clients")
+      : import("./protocol");
   const script = (await group).default[`./${fileOf(id)}`];
   if (script === undefined) throw new Error(`${fileOf(id)} does not exist`);
   return script;
@@ -10,15 +14,20 @@ export async function scriptOf(id: string): Promise<string> {
 
 const markOf = (line: string): string | undefined => /^mark (\S+)/.exec(line)?.[1];
 
-export const marksOf = (script: string): string[] => ["start", ...script.split("\n").flatMap((line) => markOf(line) ?? [])];
+export const marksOf = (script: string): string[] => [
+  "start",
+  ...script.split("\n").flatMap((line) => markOf(line) ?? []),
+];
 
 const SETUP_LINE = /^(\s*$|#|zablab |given |start |expect |\w+: connect )/;
-const READY_LINE = /^run until (leads\(\d\) and all\(|state\(\w+\) == CONNECTED |count\(ClientConnected\))/;
+const READY_LINE =
+  /^run until (leads\(\d\) and all\(|state\(\w+\) == CONNECTED |count\(ClientConnected\))/;
 
 /** Returns the lines up to a mark, or without one the lines that start servers and connect clients. */
 export function scriptPrefix(script: string, mark: string | undefined): string {
   const lines = script.split("\n");
-  if (mark !== undefined) return lines.slice(0, lines.findIndex((line) => markOf(line) === mark) + 1).join("\n");
+  if (mark !== undefined)
+    return lines.slice(0, lines.findIndex((line) => markOf(line) === mark) + 1).join("\n");
   let end = 0;
   for (const [at, line] of lines.entries()) {
     if (READY_LINE.test(line)) end = at + 1;
