@@ -1,26 +1,48 @@
-<!-- Marks as SVG. No state: the same marks give the same elements. -->
+<!-- Renders marks as SVG elements. -->
 <script lang="ts">
-  import { cssInk, fix, isGroup, isText, pathAttributes, transformOf, type Mark } from "./marks";
-  import Marks from "./Marks.svelte";
+  import { cssInk, fix, isGroup, isText, transformOf, type Mark } from "./marks";
 
   let { marks }: { marks: Mark[] } = $props();
 </script>
 
-{#each marks as mark}
-  {#if isText(mark)}
-    <text
-      x={fix(mark.x)} y={fix(mark.y)} font-size={fix(mark.size)} font-weight={mark.weight} lang={mark.lang}
-      text-anchor={mark.anchor} fill={cssInk(mark.fill)} letter-spacing={mark.spacing ? `${mark.spacing}em` : undefined}
-    >{mark.text}</text>
-  {:else if isGroup(mark)}
-    <g transform={transformOf(mark)} opacity={mark.alpha} data-about={mark.about}><Marks marks={mark.marks} /></g>
-  {:else}
-    {@const path = pathAttributes(mark)}
-    <path
-      d={path.d} transform={path.transform} fill={path.fill} fill-opacity={path["fill-opacity"]}
-      stroke={path.stroke} stroke-opacity={path["stroke-opacity"]} stroke-width={path["stroke-width"]}
-      stroke-dasharray={path["stroke-dasharray"]} stroke-linecap={path["stroke-linecap"]}
-      stroke-linejoin={path["stroke-linejoin"]}
-    />
-  {/if}
-{/each}
+{#snippet list(marks: Mark[])}
+  {#each marks as mark, index (index)}
+    {#if isText(mark)}
+      <text
+        class={mark.mono ? "mono" : undefined}
+        x={fix(mark.x)}
+        y={fix(mark.y)}
+        font-size={fix(mark.size)}
+        font-weight={mark.weight}
+        text-anchor={mark.anchor}
+        fill={cssInk(mark.fill)}>{mark.text}</text
+      >
+    {:else if isGroup(mark)}
+      <g transform={transformOf(mark)} opacity={mark.alpha} data-topic={mark.topic?.name} data-spoiler={mark.spoiler ? "" : undefined}>
+        {@render list(mark.marks)}
+      </g>
+    {:else}
+      <path
+        d={mark.d}
+        transform={transformOf(mark)}
+        fill={cssInk(mark.fill)}
+        fill-opacity={mark.fillAlpha}
+        stroke={mark.stroke && cssInk(mark.stroke)}
+        stroke-opacity={mark.strokeAlpha}
+        stroke-width={mark.width}
+        stroke-dasharray={mark.dash}
+        stroke-linecap={mark.cap}
+        stroke-linejoin={mark.join}
+      />
+    {/if}
+  {/each}
+{/snippet}
+
+{@render list(marks)}
+
+<style>
+  .mono {
+    font-family: var(--mono);
+    font-variant-ligatures: none;
+  }
+</style>

@@ -1,23 +1,33 @@
-<!-- A piece that stands alone, in a pane or in a sentence: an SVG as large as the piece times `scale`. With a label it is
-     a picture of that name, without one it is decoration. -->
+<!-- Renders a piece as an inline image. Without a label it is hidden from assistive technology. -->
 <script lang="ts">
   import Marks from "./Marks.svelte";
-  import type { Box, Mark } from "./marks";
+  import type { Box, Piece } from "./marks";
 
-  let { piece, scale = 1, label, box }: {
-    piece: { marks: Mark[]; box: Box }; scale?: number; label?: string; box?: Box;
-  } = $props();
-  const seen = $derived(box ?? piece.box);
+  type Props = { piece: Piece; scale?: number; label?: string | undefined; box?: Box };
+  let { piece, scale = 1, label, box }: Props = $props();
+
+  const view = $derived(box ?? piece.box);
 </script>
 
 <svg
-  class="piece" width="{(seen.width * scale) / 16}rem" height="{(seen.height * scale) / 16}rem"
-  viewBox="{seen.x} {seen.y} {seen.width} {seen.height}"
-  role={label ? "img" : undefined} aria-label={label} aria-hidden={label ? undefined : "true"} focusable="false"
+  class="piece"
+  style:width="{(view.width * scale) / 16}rem"
+  style:height="{(view.height * scale) / 16}rem"
+  viewBox="{view.x} {view.y} {view.width} {view.height}"
+  role={label ? "img" : undefined}
+  aria-label={label}
+  aria-hidden={label ? undefined : "true"}
 >
   <Marks marks={piece.marks} />
 </svg>
 
 <style>
-  .piece { display: inline-block; vertical-align: middle; overflow: visible; font-family: var(--font); font-variant-numeric: tabular-nums; }
+  .piece {
+    display: inline-block;
+    flex: none;
+    overflow: visible;
+    font-family: var(--font);
+    font-variant-numeric: normal;
+    vertical-align: middle;
+  }
 </style>

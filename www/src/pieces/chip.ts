@@ -1,73 +1,60 @@
-// Small labels that lie on the board: phase chips, zxid tags, notes, watch chips. Their upper left corner is the origin.
+// Small labels: epochs, zxids and flags. The origin is the top left corner.
 import type { Zxid } from "../core/types";
-import { epochLook, zxidWords } from "./epoch";
-import { BELL, box, disc, hatchBox, torn } from "./outlines";
-import { at, type Mark, type Piece } from "./marks";
-import type { Measure } from "./text";
+import { formatZxid } from "../i18n/format";
+import { epochLook } from "./epoch";
+import { icon, type IconName } from "./icons";
+import { sized, type Ink, type Piece } from "./marks";
+import { box } from "./outlines";
+import { label, textWidth } from "./text";
 
-export const CHIP_HEIGHT = 22;
-const PAD = 8;
-
-const piece = (marks: Mark[], width: number, height = CHIP_HEIGHT): Piece => ({ marks, box: { x: 0, y: 0, width, height } });
-
-/** A quiet chip: the phase, a reply's result. */
-export function chip(text: string, measure: Measure, edge = "line"): Piece {
-  const width = Math.round(measure(text, 12, 600) + 2 * PAD);
-  return piece([
-    { d: box(0, 0, width, CHIP_HEIGHT, 7), fill: "surface", stroke: edge, width: 1.25 },
-    { text, x: width / 2, y: 15.4, size: 12, weight: 600, anchor: "middle", fill: "text" },
-  ], width);
+/** "epoch 2". The term is the same in all languages. */
+export function epochChip(epoch: number, size = 14): Piece {
+  const text = `epoch ${epoch}`;
+  const style = { size, weight: 700, fill: "cell-ink" };
+  const height = Math.round(size * 1.55);
+  const width = Math.ceil(textWidth(text, style) + (size > 12 ? 1.25 * size : 10));
+  return sized(width, height, [
+    { d: box(0, 0, width, height, height), fill: epochLook(epoch).fill, stroke: "edge" },
+    label(text, width / 2, height / 2 - 0.5, style, "middle"),
+  ]);
 }
 
-/** A zxid on the fill of its epoch; torn for the last record of a disk that did not take all of it. */
-export const zxidTag = (zxid: Zxid, measure: Measure, isTorn = false): Piece =>
-  numberTag(zxidWords(zxid), zxid.epoch, measure, isTorn);
-
-/** Words on the fill of the number that they are about: an epoch, or the round of a proposal. */
-export function numberTag(words: string, number: number, measure: Measure, isTorn = false): Piece {
-  const inner = Math.round(measure(words, 12, 700) + 2 * 7.5);
-  const width = inner + (isTorn ? 8 : 0);
-  const look = epochLook(number);
-  const outline = isTorn ? torn(width, CHIP_HEIGHT, 7) : box(0, 0, width, CHIP_HEIGHT, 7);
-  return piece([
-    { d: outline, fill: look.fill, stroke: "cell-ink", strokeAlpha: isTorn ? 1 : 0.35, width: isTorn ? 1.2 : 1 },
-    ...epochPattern(look.pattern, inner, CHIP_HEIGHT, 7),
-    { text: words, x: inner / 2, y: 15.4, size: 12, weight: 700, anchor: "middle", fill: "cell-ink" },
-  ], width);
+/** A text on the colour of an epoch or a Paxos round. */
+export function numberChip(text: string, epoch: number, size = 13): Piece {
+  const style = { size, weight: 700, fill: "cell-ink" };
+  const height = Math.round(size * 1.54);
+  const width = Math.ceil(textWidth(text, style) + 12);
+  return sized(width, height, [
+    { d: box(0, 0, width, height, 6), fill: epochLook(epoch).fill, stroke: "edge" },
+    label(text, width / 2, height / 2, style, "middle"),
+  ]);
 }
 
-/** The hatch of the epochs from 7 on. */
-export function epochPattern(pattern: "plain" | "hatch" | "cross", width: number, height: number, corner: number): Mark[] {
-  if (pattern === "plain") return [];
-  const lines = (falling: boolean): Mark =>
-    ({ d: hatchBox(width, height, corner, 5, falling), stroke: "cell-ink", strokeAlpha: 0.3, width: 1.1 });
-  return pattern === "hatch" ? [lines(false)] : [lines(false), lines(true)];
-}
+export const zxidChip = (zxid: Zxid, size = 13): Piece =>
+  numberChip(formatZxid(zxid), zxid.epoch, size);
 
-/** A dark note that names what is selected or held. */
-export function note(text: string, measure: Measure): Piece {
-  const width = Math.round(measure(text, 12, 700) + 2 * 9);
-  return piece([
-    { d: box(0, 0, width, 24, 7), fill: "text" },
-    { text, x: width / 2, y: 16.3, size: 12, weight: 700, anchor: "middle", fill: "board" },
-  ], width, 24);
-}
+/** Red for a stale belief, black for a fault, grey for waiting, green for a lock. */
+export type FlagTone = "stale" | "fault" | "neutral" | "ok";
 
-/** A bell and the path that is watched. */
-export function watchChip(path: string, measure: Measure): Piece {
-  const width = Math.round(measure(path, 12, 650) + 33);
-  return piece([
-    { d: box(0, 0, width, 24, 7), fill: "surface", stroke: "line", width: 1.25 },
-    at(14, 12, [{ d: BELL, fill: "m-client" }, { d: disc(1.7), fill: "m-client", dy: 5 }]),
-    { text: path, x: 25, y: 16.3, size: 12, weight: 650, fill: "text" },
-  ], width, 24);
-}
+const TONES: Record<FlagTone, [fill: Ink, text: Ink]> = {
+  stale: ["danger", "surface"],
+  fault: ["ink-btn", "ink-btn-text"],
+  neutral: ["groove", "text"],
+  ok: ["ok", "surface"],
+};
 
-/** The count on a pile. */
-export function countChip(count: number, measure: Measure): Piece {
-  const width = Math.round(Math.max(23, measure(String(count), 12, 650) + 14));
-  return piece([
-    { d: box(0, 0, width, 20, 7), fill: "surface", stroke: "line", width: 1.25 },
-    { text: String(count), x: width / 2, y: 14.3, size: 12, weight: 650, anchor: "middle", fill: "text" },
-  ], width, 20);
+export const FLAG_HEIGHT = 20;
+
+/** A status label. With an empty text, only the icon is drawn. */
+export function flag(text: string, tone: FlagTone, iconName?: IconName): Piece {
+  const [fill, ink] = TONES[tone];
+  const style = { size: 12, weight: 700, fill: ink };
+  const start = iconName ? 21 : 8;
+  const width = text ? Math.ceil(start + textWidth(text, style) + 8) : FLAG_HEIGHT;
+  const middle = FLAG_HEIGHT / 2;
+  return sized(width, FLAG_HEIGHT, [
+    { d: box(0, 0, width, FLAG_HEIGHT, middle), fill },
+    ...(iconName ? [icon(iconName, text ? 12 : middle, middle, ink)] : []),
+    ...(text ? [label(text, start, middle - 0.3, style)] : []),
+  ]);
 }

@@ -1,24 +1,42 @@
-// A client as a pawn, its feet 25 below the origin and its head 30 above.
+// A client as a pawn, centred on the origin.
+import { at, type Mark, type Piece } from "./marks";
 import { disc, ellipse, PAWN_BODY } from "./outlines";
-import { type Mark, type Piece } from "./marks";
+import { ellipsize, label } from "./text";
 
-export type ClientOptions = { name: string; selected?: boolean; hover?: boolean };
+export type ClientOptions = {
+  name: string;
+  /** The session has expired, but the client does not know. Drawn hollow with a red outline. */
+  expired?: boolean | undefined;
+  /** The client is not connected. Drawn hollow with a grey outline. */
+  offline?: boolean | undefined;
+  /** Scales the pawn, but not its name. */
+  scale?: number;
+};
 
-export function client({ name, selected = false, hover = false }: ClientOptions): Piece {
-  const dy = hover ? -3 : 0;
-  const marks: Mark[] = [];
-  if (selected) marks.push({ d: disc(40), stroke: "ring", width: 3, dy: -1 });
-  const size = [...name].length <= 2 ? 13 : [...name].length === 3 ? 11.5 : 9.5;
-  marks.push(
-    { d: ellipse(24, 7), fill: "shadow", dy: 27 },
-    { d: PAWN_BODY, fill: "lip-m-client", dy: 4 },
-    { d: PAWN_BODY, fill: "m-client", dy },
-    { d: disc(13), fill: "lip-m-client", dy: -15 + dy },
-    { d: disc(13), fill: "m-client", dy: -17 + dy },
-    { text: shown(name), x: 0, y: 19 + dy, size, weight: 800, anchor: "middle", fill: "i-client" },
-  );
-  return { marks, box: { x: -24, y: -32, width: 48, height: 68 } };
+export function client({ name, expired, offline, scale = 1 }: ClientOptions): Piece {
+  const hollow = expired || offline;
+  const outline = {
+    fill: "surface",
+    stroke: expired ? "danger" : "line",
+    width: 2,
+    ...(expired ? { dash: "5 3" } : {}),
+  };
+  const body: Mark[] = hollow
+    ? [
+        { d: PAWN_BODY, ...outline },
+        { d: disc(12), ...outline, dy: -17 },
+      ]
+    : [
+        { d: ellipse(24, 6), fill: "shadow", dy: 27 },
+        { d: PAWN_BODY, fill: "lip-m-client", dy: 4 },
+        { d: PAWN_BODY, fill: "m-client" },
+        { d: disc(13), fill: "lip-m-client", dy: -15 },
+        { d: disc(13), fill: "m-client", dy: -17 },
+      ];
+  const style = { size: Math.max(12, 14 * scale), weight: 800, fill: hollow ? "text" : "i-client" };
+  const text = ellipsize(name, Math.max(28, 36 * scale), style);
+  return {
+    marks: [at(0, 0, body, { scale }), label(text, 0, 15.5 * scale, style, "middle")],
+    box: { x: -24 * scale, y: -31 * scale, width: 48 * scale, height: 64 * scale },
+  };
 }
-
-/** A long name is cut: all of it stands in the accessible name and in the panes. */
-const shown = (name: string): string => ([...name].length > 4 ? `${[...name].slice(0, 3).join("")}…` : name);

@@ -1,18 +1,29 @@
-// What of a datagram of Paxos is seen from outside: its shape, and the proposal that it tells of. As the core wrote both.
+// The displayed parts of Paxos messages.
 import type { MessageFrame } from "../core/types";
 import type { Family } from "./token";
 
-/** The datagrams of Paxos have a notch: those of phase 1 and those of phase 2. */
-const NOTCHED: { readonly [kind: string]: Family } = {
-  PREPARE: "paxos1", PROMISE: "paxos1", NACK: "paxos1", ACCEPT: "paxos2", ACCEPTED: "paxos2",
+const PAXOS_PHASES: { readonly [kind: string]: Family } = {
+  PREPARE: "paxos1",
+  PROMISE: "paxos1",
+  NACK: "paxos1",
+  ACCEPT: "paxos2",
+  ACCEPTED: "paxos2",
 };
-export const familyOf = ({ kind, family }: MessageFrame): Family => NOTCHED[kind] ?? family;
 
-/** The proposal that a datagram of Paxos tells of: what was accepted, else what it asks for or answers. */
-export function proposalOf({ fields }: MessageFrame): { number: string; round: number; value: string } | null {
-  const field = (name: string): string => fields.find((one) => one.name === name)?.value ?? "";
-  const number = [field("accepted"), field("promised"), field("ballot")].find((text) => /^\(\d+,/.test(text));
-  if (!number) return null;
-  const [round = "", proposer = ""] = number.slice(1, -1).split(",");
-  return { number: `${round}·${proposer}`, round: Number(round), value: field("value") };
+export const familyOf = ({ kind, family }: Pick<MessageFrame, "kind" | "family">): Family =>
+  PAXOS_PHASES[kind] ?? family;
+
+export const fieldOf = ({ fields }: Pick<MessageFrame, "fields">, name: string): string =>
+  fields.find((field) => field.name === name)?.value ?? "";
+
+export type ShownProposal = { number: string; round: number; value: string };
+
+/** The accepted proposal that a Paxos message reports, or else the ballot that it refers to. */
+export function proposalOf(message: Pick<MessageFrame, "fields">): ShownProposal | null {
+  const ballot = ["accepted", "promised", "ballot"]
+    .map((name) => fieldOf(message, name))
+    .find((text) => /^\(\d+,/.test(text));
+  if (!ballot) return null;
+  const [round = "", proposer = ""] = ballot.slice(1, -1).split(",");
+  return { number: `${round}·${proposer}`, round: Number(round), value: fieldOf(message, "value") };
 }

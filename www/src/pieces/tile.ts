@@ -1,150 +1,80 @@
-// An entry of a log as a tile; its upper left corner is the origin. The border tells how far the entry is, the bar that
-// it is in the tree, the fill its epoch. Which of these it is says the core.
-import type { LogEntry } from "../core/types";
-import { epochPattern } from "./chip";
-import { epochLook, tileWords } from "./epoch";
-import { box, HOURGLASS, slotEdge, TICK, TICK_LONG, TICK_SHORT, torn } from "./outlines";
-import { at, type Mark, type Piece } from "./marks";
-import { estimate } from "./text";
+// A log entry as a tile. The fill shows the epoch, the border shows how durable the entry is, and
+// a check mark shows that it is committed. The origin is the top left corner.
+import type { LogEntryState, Zxid } from "../core/types";
+import { formatZxid } from "../i18n/format";
+import { epochLook } from "./epoch";
+import { icon } from "./icons";
+import { at, sized, type Mark, type Piece } from "./marks";
+import { box } from "./outlines";
+import { label, textWidth } from "./text";
 
-export type TileSize = "standard" | "wide" | "small";
-const SIZES: Record<TileSize, { width: number; height: number; corner: number; number: number; op: number }> = {
-  standard: { width: 44, height: 38, corner: 7, number: 13, op: 12 },
-  wide: { width: 77, height: 62, corner: 7, number: 17, op: 12 },
-  small: { width: 50, height: 27, corner: 7, number: 13, op: 0 },
-};
-const LIP = 3.5;
+/** `damaged`: the record can no longer be read from the disk. */
+export type TileState = LogEntryState | "damaged";
+export type TileOptions = { width?: number | undefined; height?: number; size?: number };
 
-const SHORT: Record<string, string> = {
-  create: "cr", delete: "del", set: "set", session: "ses", close: "cl", multi: "mul", error: "err", reconfig: "rec",
-};
-/** The operation as it fits on a small tile. */
-const shortOp = (op: string): string => SHORT[op] ?? op.slice(0, 3);
+const CHECK_WIDTH = 11;
+const PADDING = 6;
 
-export const tileSize = (size: TileSize): { width: number; height: number } => SIZES[size];
+/** The smallest tile width that fits a zxid and its check mark. */
+export const tileWidth = (zxid: Zxid, size = 14): number =>
+  Math.ceil(textWidth(formatZxid(zxid), { size, weight: 700 }) + CHECK_WIDTH + PADDING);
 
-export function tile(entry: Pick<LogEntry, "zxid" | "op" | "state">, size: TileSize = "standard"): Piece {
-  const { width, height } = SIZES[size];
-  return { marks: marksOf(entry, size), box: { x: -1, y: -1, width: width + 10, height: height + 14 } };
-}
-
-/** A record that cannot be read from the disk any more: a crack goes through it. */
-export function damagedTile(entry: Pick<LogEntry, "zxid" | "op" | "state">, size: TileSize): Piece {
-  const { width, height, corner } = SIZES[size];
-  const crack = `M${width - 5} 1 l-5 ${height * 0.3} l5 ${height * 0.2} l-8 ${height * 0.2} L${width - 10} ${height}`;
-  const marks: Mark[] = [
-    { d: box(0, 0, width, height, corner), fill: "surface", stroke: "danger", width: 2.2 },
-    { d: crack, stroke: "danger", width: 2.2, join: "round" },
-    ...words(entry, size, "danger", 8),
-  ];
-  return { ...tile(entry, size), marks };
-}
-
-function marksOf(entry: Pick<LogEntry, "zxid" | "op" | "state">, size: TileSize): Mark[] {
-  const { width, height, corner } = SIZES[size];
-  const look = epochLook(entry.zxid.epoch);
-  const pattern = epochPattern(look.pattern, width, height, corner);
+export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {}): Piece {
+  const { height = 28, size = 14, width = Math.max(50, tileWidth(zxid, size)) } = options;
+  const { fill, lip } = epochLook(zxid.epoch);
+  const corner = height / 4;
   const face = box(0, 0, width, height, corner);
-  switch (entry.state) {
-    case "memory":
-      return [
-        { d: face, fill: look.fill, fillAlpha: 0.22 },
-        edge(width, height, corner, "text", "1.5 3.5", "round"),
-        ...words(entry, size, "text"),
-        ...(size === "small" ? [] : [at(width - 10, height - 10, [{ d: HOURGLASS, fill: "text" }])]),
-      ];
-    case "truncated":
-      return [at(4, 7, [
-        { d: face, fill: look.fill, stroke: "cell-ink", width: 1.5, dash: "2 3" },
-        ...pattern, ...words(entry, size, "cell-ink"),
-        { d: `M4 ${height - 5} L${width - 4} 5`, stroke: "cell-ink", width: size === "wide" ? 3 : 2.4 },
-      ], { turn: 7, alpha: 0.75 })];
-    case "torn": {
-      const d = torn(width, height, corner);
-      return [
-        { d, fill: look.lip, dy: LIP },
-        { d, fill: look.fill, stroke: "cell-ink", width: 1.5 },
-        ...words(entry, size, "cell-ink", 4),
-      ];
-    }
-    case "snapshot":
-      return [
-        { d: box(3, -3, width - 6, height, corner), fill: look.lip },
-        { d: face, fill: look.lip, dy: LIP },
-        { d: face, fill: look.fill },
-        ...pattern, edge(width, height, corner, "cell-ink", undefined, "butt", 0.8),
-        { d: `M${width - 12} 0 V${height}`, stroke: "cell-ink", width: 1.4 },
-        ...words(entry, size, "cell-ink", 6),
-      ];
-    default:
-      return [
-        { d: face, fill: look.lip, dy: LIP },
-        { d: face, fill: look.fill },
-        ...pattern,
-        entry.state === "disk" || entry.state === "acked"
-          ? edge(width, height, corner, "cell-ink", "5 3.5", "butt")
-          : edge(width, height, corner, "cell-ink", undefined, "butt", 0.8),
-        ...words(entry, size, "cell-ink"),
-        ...mark(entry.state, size),
-      ];
-  }
-}
+  const border = { d: box(0.9, 0.9, width - 1.8, height - 1.8, corner - 0.9), width: 1.8 };
+  const blank: Mark = { d: face, fill: "surface" };
+  const tinted: Mark[] = [blank, { d: face, fill, fillAlpha: 0.36 }];
+  const dotted = { ...border, dash: "0.1 3.6", cap: "round" as const };
 
-const edge = (
-  width: number, height: number, corner: number, stroke: string, dash: string | undefined, cap: "butt" | "round", strokeAlpha = 1,
-): Mark => ({
-  d: box(0.9, 0.9, width - 1.8, height - 1.8, corner - 0.7), stroke, strokeAlpha, width: 1.8, cap, ...(dash ? { dash } : {}),
-});
-
-function words(entry: Pick<LogEntry, "zxid" | "op">, size: TileSize, fill: string, left = 0): Mark[] {
-  const { width, height, number, op } = SIZES[size];
-  const text = tileWords(entry.zxid);
-  const room = width - 8 - left;
-  const fits = Math.min(number, (number * room) / estimate(text, number, 750));
-  const x = size === "wide" ? width * 0.4 : (width - left) / 2;
-  const y = size === "wide" ? 28 : size === "standard" ? 17 : 18;
-  const marks: Mark[] = [{ text, x, y, size: fits, weight: 750, anchor: "middle", fill }];
-  if (op) {
-    const name = size === "wide" ? entry.op : shortOp(entry.op);
-    marks.push({ text: name, x: size === "wide" ? 6 : 5, y: height - (size === "wide" ? 8 : 6), size: op, weight: 600, fill });
-  }
-  return marks;
-}
-
-/** How far the entry is, down right; on a small tile a bar along the bottom. */
-function mark(state: LogEntry["state"], size: TileSize): Mark[] {
-  const { width, height } = SIZES[size];
-  const bar = (share: number, thick: number): Mark =>
-    ({ d: box(5, height - thick, (width - 10) * share, thick, thick / 2), fill: "cell-ink" });
-  if (size === "small") {
-    if (state === "acked") return [bar(0.5, 3.2)];
-    if (state === "committed") return [bar(1, 3.2)];
-    if (state === "applied") return [bar(1, 5)];
-    return [];
-  }
-  const scale = size === "wide" ? 1 : 0.9;
-  const tick = (marks: Mark[]): Mark => at(width - 10, height - (size === "wide" ? 10 : 11), marks, { scale });
-  const whole = tick([{ d: TICK, stroke: "cell-ink", width: 2.4, cap: "round", join: "round" }]);
-  switch (state) {
-    case "acked":
-      return [tick([
-        { d: TICK_SHORT, stroke: "cell-ink", width: 2.6, cap: "round" },
-        { d: TICK_LONG, stroke: "cell-ink", width: 1.6, dash: "1.5 2.5", cap: "round" },
-      ])];
-    case "committed": return [whole];
-    case "applied": return [whole, bar(1, 3.2)];
-    default: return [];
-  }
-}
-
-/** A hollow place for one tile. */
-export function tileSlot(size: TileSize = "standard"): Piece {
-  const { width, height, corner } = SIZES[size];
-  return {
-    marks: [
-      { d: box(0, 0, width, height, corner), fill: "holec", stroke: "edge", width: 1.25 },
-      { d: slotEdge(width, corner), stroke: "shadow2", width: 2 },
-    ],
-    box: { x: 0, y: 0, width, height },
+  const content = (ink: string, checked = false): Mark[] => {
+    const text = formatZxid(zxid);
+    const extra = checked ? CHECK_WIDTH : 0;
+    const natural = textWidth(text, { size, weight: 700 });
+    const fitted = Math.min(natural, width - extra - 3);
+    const style = { size: (size * fitted) / natural, weight: 700, fill: ink };
+    const left = (width - fitted - extra) / 2;
+    return [
+      label(text, left + fitted / 2, height / 2, style, "middle"),
+      ...(checked ? [icon("check", left + fitted + 6.5, height / 2, ink)] : []),
+    ];
   };
+
+  const marks = (): Mark[] => {
+    switch (state) {
+      case "memory":
+        return [blank, { ...dotted, stroke: "line" }, ...content("text")];
+      case "disk":
+        return [...tinted, { ...border, stroke: "text", dash: "5 3" }, ...content("text")];
+      case "acked":
+      case "committed":
+        return [...tinted, { ...border, stroke: "text" }, ...content("text", state !== "acked")];
+      case "applied":
+      case "snapshot":
+        return [
+          ...(state === "snapshot" ? [{ d: box(4, -2.5, width - 8, 8, 3), fill: lip }] : []),
+          { d: face, fill: lip, dy: 2 },
+          { d: face, fill, stroke: "cell-ink", width: 1 },
+          ...content("cell-ink", true),
+        ];
+      case "damaged":
+      case "torn": {
+        const crack = `M${width - 5} 1l-4 ${height * 0.3}l4 ${height * 0.25}l-5 ${height * 0.38}`;
+        return [
+          blank,
+          { ...border, stroke: "danger" },
+          { d: crack, stroke: "danger", width: 1.6, join: "round" },
+          at(-3, 0, content("danger")),
+        ];
+      }
+      case "truncated": {
+        const strike: Mark = { d: `M7 ${height / 2}H${width - 7}`, stroke: "danger", width: 1.2 };
+        const tile = [blank, { ...dotted, stroke: "danger" }, ...content("danger"), strike];
+        return [at(width / 2, height / 2, [at(-width / 2, -height / 2, tile)], { turn: 5 })];
+      }
+    }
+  };
+  return sized(width, height, marks());
 }

@@ -1,0 +1,29 @@
+// Icons for flags and tiles: stroked paths, about 10 units wide, centred on the origin.
+import type { Ink, Mark } from "./marks";
+
+const ICONS = {
+  check: "M-3.6 .3L-1.1 2.8L3.7 -2.9",
+  cross: "M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5",
+  pause: "M-2.3 -4V4M2.3 -4V4",
+  wait: "M-3.4 -4.5H3.4L-3.4 4.5H3.4Z",
+  lock: "M-4 -1H4V4.6H-4ZM-2.4 -1V-2.8A2.4 2.4 0 0 1 2.4 -2.8V-1",
+  clock: "M-4.8 0A4.8 4.8 0 1 1 4.8 0A4.8 4.8 0 1 1 -4.8 0M0 -2.4V0L1.8 1.2",
+  disk: "M-4.4 -3C-4.4 -5.4 4.4 -5.4 4.4 -3V3C4.4 5.4 -4.4 5.4 -4.4 3ZM-4.4 -2.6C-4.4 -.2 4.4 -.2 4.4 -2.6",
+  alert: "M0 -4.2V1M0 4V4.1",
+  eye: "M-5.4 0C-3 -4.6 3 -4.6 5.4 0C3 4.6 -3 4.6 -5.4 0ZM-.6 0H.6",
+  sync: "M-4.5 -2H4L1.8 -4.2M4.5 2H-4L-1.8 4.2",
+  arrow: "M-4.6 0H4.6M1 -3.6L4.6 0L1 3.6",
+};
+
+export type IconName = keyof typeof ICONS;
+
+export const icon = (name: IconName, x: number, y: number, ink: Ink, turn = 0): Mark => ({
+  d: ICONS[name],
+  dx: x,
+  dy: y,
+  turn,
+  stroke: ink,
+  width: name === "check" || name === "alert" ? 2 : 1.6,
+  cap: "round",
+  join: "round",
+});

@@ -1,0 +1,94 @@
+// A message as a pill with its name and payload, centred on the origin.
+import type { MessageFrame } from "../core/types";
+import { flag, numberChip, zxidChip } from "./chip";
+import { familyOf, fieldOf, proposalOf } from "./datagrams";
+import { icon } from "./icons";
+import { at, sized, type Ink, type Mark, type Piece } from "./marks";
+import { box } from "./outlines";
+import { ellipsize, label, textWidth, type TextStyle } from "./text";
+import { familyInk, token, type TokenState } from "./token";
+import { voteText } from "./vote";
+
+/** From largest to smallest. `brief` has the initials and the payload. */
+export const MESSAGE_FORMS = ["full", "name", "brief", "token"] as const;
+export type MessageForm = (typeof MESSAGE_FORMS)[number];
+
+export type MessageOptions = {
+  form?: MessageForm;
+  /** The direction of travel in degrees. Without it, no arrow is drawn. */
+  angle?: number;
+  state?: TokenState;
+  /** The word for a held or lost message, shown in the full form. */
+  stateText?: string;
+  small?: boolean;
+};
+
+/** The names of client requests in the ZooKeeper API. */
+const API_NAMES: { readonly [kind: string]: string } = {
+  get: "getData",
+  set: "setData",
+  children: "getChildren",
+  close: "closeSession",
+  reply: "Reply",
+  "watch event": "WatchedEvent",
+};
+
+export const messageName = ({ kind }: Pick<MessageFrame, "kind">): string =>
+  API_NAMES[kind] ?? kind;
+
+const PAYLOAD_WIDTH = 116;
+
+function textPiece(text: string, style: TextStyle): Piece {
+  return sized(textWidth(text, style), 0, [label(text, 0, 0, style)]);
+}
+
+function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
+  const style = { size, weight: 700, fill, mono: true };
+  const code = (text: string, keepEnd = false): Piece[] =>
+    text ? [textPiece(ellipsize(text, PAYLOAD_WIDTH, style, keepEnd), style)] : [];
+  if (message.vote) return [textPiece(voteText(message.vote), { size, weight: 600, fill })];
+  const proposal = proposalOf(message);
+  if (proposal) return [numberChip(proposal.number, proposal.round, size), ...code(proposal.value)];
+  if (message.family !== "client") return message.zxid ? [zxidChip(message.zxid, size)] : [];
+  if (message.kind !== "reply") return code(message.path ?? "", true);
+  if (message.letters === "ERR") return code(fieldOf(message, "err"));
+  return code(message.value === undefined ? "OK" : `"${message.value}"`);
+}
+
+export function messagePill(message: MessageFrame, options: MessageOptions = {}): Piece {
+  const { form = "full", angle, state = "flight", stateText = "", small = false } = options;
+  const family = familyOf(message);
+  const { letters, reply } = message;
+  if (form === "token") return token({ family, letters, reply, state });
+
+  const ink = state === "dropped" ? "lost" : familyInk(family);
+  const hollow = reply && family === "client" && state !== "dropped";
+  const fill = hollow ? "text" : `i-${ink}`;
+  const [height, size, gap] = small ? [26, 12, 5] : [31, 13, 6];
+  const name = (form === "brief" && letters) || messageName(message);
+  const parts = [textPiece(name, { size, weight: 800, fill })];
+  if (form !== "name") parts.push(...payloadOf(message, fill, size));
+  if (state !== "flight") {
+    const text = form === "full" ? stateText : "";
+    parts.push(flag(text, "fault", state === "held" ? "pause" : "cross"));
+  }
+  if (angle !== undefined) {
+    const arrow = sized(11, 0, [icon("arrow", 5.5, 0, fill, angle)]);
+    if (Math.abs(angle) > 90) parts.unshift(arrow);
+    else parts.push(arrow);
+  }
+
+  const padding = gap + 3;
+  const width = Math.ceil(parts.reduce((sum, part) => sum + part.box.width + gap, 2 * padding - gap));
+  const d = box(-width / 2, -height / 2, width, height, height);
+  const marks: Mark[] = [
+    { d, fill: `lip-m-${ink}`, dy: 3 },
+    hollow ? { d, fill: "surface", stroke: `m-${ink}`, width: 2 } : { d, fill: `m-${ink}` },
+  ];
+  let x = padding - width / 2;
+  for (const part of parts) {
+    marks.push(at(x, -part.box.height / 2, part.marks));
+    x += part.box.width + gap;
+  }
+  return { marks, box: { x: -width / 2, y: -height / 2, width, height: height + 3 } };
+}
