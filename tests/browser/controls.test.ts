@@ -26,13 +26,20 @@ async function visit(reader: Reader, ...script: string[]): Promise<Visit> {
   return result;
 }
 
-const button = (page: Page, name: string | RegExp): Locator => page.getByRole("button", { name, exact: true });
-const menuItem = (page: Page, name: string | RegExp): Locator => page.getByRole("menu").locator("button", { hasText: name });
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole("button", { name, exact: true });
+const menuItem = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole("menu").locator("button", { hasText: name });
 const action = (page: Page, id: string): Locator => page.locator(`[data-action=${id}]`);
 const card = (page: Page, sid: number): Locator => page.locator(`[data-host=s${sid}]`);
 
 const blockedLinks = (page: Page): Promise<string | undefined> =>
-  page.evaluate(() => window.zablab.lab.picture?.cuts.filter(({ from, to }) => from < to).map(({ from, to }) => from + to).join(" "));
+  page.evaluate(() =>
+    window.zablab.lab.picture?.cuts
+      .filter(({ from, to }) => from < to)
+      .map(({ from, to }) => from + to)
+      .join(" "),
+  );
 
 async function boxOf(locator: Locator): Promise<Point & { width: number; height: number }> {
   const box = await locator.boundingBox();
@@ -45,7 +52,10 @@ async function centerOf(locator: Locator): Promise<Point> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-const between = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
+const between = (a: Point, b: Point, share: number): Point => ({
+  x: a.x + (b.x - a.x) * share,
+  y: a.y + (b.y - a.y) * share,
+});
 
 async function drag(page: Page, from: Point, to: Point): Promise<void> {
   await page.mouse.move(from.x, from.y);
@@ -58,14 +68,24 @@ async function drag(page: Page, from: Point, to: Point): Promise<void> {
 const labelDefects = (page: Page): Promise<string[]> =>
   page.getByRole("slider").evaluate((track) => {
     const bounds = track.getBoundingClientRect();
-    const labels = [...track.querySelectorAll("span")].map((span) => ({ span, box: span.getBoundingClientRect() }));
+    const labels = [...track.querySelectorAll("span")].map((span) => ({
+      span,
+      box: span.getBoundingClientRect(),
+    }));
     return labels
       .filter(
         ({ span, box }) =>
           span.scrollWidth > span.clientWidth + 1 ||
           box.left < bounds.left - 1 ||
           box.right > bounds.right + 1 ||
-          labels.some(({ box: other }) => other !== box && other.left < box.right - 1 && box.left < other.right - 1 && other.top < box.bottom && box.top < other.bottom),
+          labels.some(
+            ({ box: other }) =>
+              other !== box &&
+              other.left < box.right - 1 &&
+              box.left < other.right - 1 &&
+              other.top < box.bottom &&
+              box.top < other.bottom,
+          ),
       )
       .map(({ span }) => span.textContent);
   });
@@ -85,8 +105,10 @@ test("the keyboard moves through time, injects faults and sends requests", async
   };
 
   await press("2");
-  for (const key of [",", "ArrowLeft", "<", "PageDown", "Shift+ArrowLeft", "Home"]) expect(await direction(key), key).toBe(-1);
-  for (const key of [".", "ArrowRight", ">", "PageUp", "Shift+ArrowRight", "End", "End"]) expect(await direction(key), key).toBe(1);
+  for (const key of [",", "ArrowLeft", "<", "PageDown", "Shift+ArrowLeft", "Home"])
+    expect(await direction(key), key).toBe(-1);
+  for (const key of [".", "ArrowRight", ">", "PageUp", "Shift+ArrowRight", "End", "End"])
+    expect(await direction(key), key).toBe(1);
   await press("End");
   await page.getByText("The run is idle").waitFor();
   await press("=", "-", "-");
@@ -95,7 +117,12 @@ test("the keyboard moves through time, injects faults and sends requests", async
   await prepare(page, ...ACKING);
   await press("1", "ArrowDown", "u");
   await page.getByText("TCP delivers each message only once").waitFor();
-  for (const [key, step] of [["}", /^retime/], ["h", /^hold/], ["h", /^release/], ["d", /^lose/]] as const) {
+  for (const [key, step] of [
+    ["}", /^retime/],
+    ["h", /^hold/],
+    ["h", /^release/],
+    ["d", /^lose/],
+  ] as const) {
     await act(key);
     expect(await lastStep(page), key).toMatch(step);
   }
@@ -129,7 +156,15 @@ test("the keyboard moves through time, injects faults and sends requests", async
   await reach(page, "exists(1,/typed)");
 
   // The page's commands.
-  for (const [key, tab] of Object.entries({ t: "Znodes", i: "Details", k: "Checks", e: "Events", D: "Data", s: "Space-time", g: "Servers" })) {
+  for (const [key, tab] of Object.entries({
+    t: "Znodes",
+    i: "Details",
+    k: "Checks",
+    e: "Events",
+    D: "Data",
+    s: "Space-time",
+    g: "Servers",
+  })) {
     await press(key);
     await page.getByRole("tab", { name: tab, selected: true }).waitFor();
   }
@@ -160,13 +195,21 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
   await form.getByLabel("Operation").selectOption("command");
   await form.getByLabel("Command").fill("get -w /a");
   await page.keyboard.press("Enter");
-  await form.getByRole("alert").filter({ hasText: /^Column 5: / }).waitFor();
+  await form
+    .getByRole("alert")
+    .filter({ hasText: /^Column 5: / })
+    .waitFor();
   expect(await axeFindings(page, { within: ".floating" })).toEqual([]);
   await form.getByRole("button", { name: "Close" }).click();
 
   await card(page, 3).click({ position: { x: 30, y: 30 } });
   await acting(page, () => action(page, "pause").click());
-  expect(await page.getByRole("toolbar").getByRole("button").allInnerTexts()).toEqual(["Resume", "Crash", "Partition", ""]);
+  expect(await page.getByRole("toolbar").getByRole("button").allInnerTexts()).toEqual([
+    "Resume",
+    "Crash",
+    "Partition",
+    "",
+  ]);
   const pausedAt = (await state(page)).at_us;
   await button(page, /^Speed/).click();
   await button(page, "3 s").click();
@@ -178,9 +221,15 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
   const track = page.getByRole("slider");
   await track.getByText("Pause S3").waitFor();
   const outage = await boxOf(track.locator("[data-outage]").first());
-  await drag(page, { x: outage.x + 2, y: outage.y + 30 }, { x: outage.x + outage.width - 1, y: outage.y + 30 });
+  await drag(
+    page,
+    { x: outage.x + 2, y: outage.y + 30 },
+    { x: outage.x + outage.width - 1, y: outage.y + 30 },
+  );
   await picture(page, "controls-outage");
-  expect(await track.locator("[data-outage]").last().innerText()).toContain(await track.locator("output").innerText());
+  expect(await track.locator("[data-outage]").last().innerText()).toContain(
+    await track.locator("output").innerText(),
+  );
   await button(page, "Step forward").click();
   expect(await labelDefects(page)).toEqual([]);
   expect(await axeFindings(page, { within: "footer" })).toEqual([]);
@@ -188,7 +237,9 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
   // Drags on the stage.
   await prepare(page, ...ACKING);
   const ack = (await state(page)).flights.find(({ kind }) => kind === "ACK")?.id;
-  await acting(page, async () => drag(page, await centerOf(page.locator(`[data-message="${ack}"]`)), { x: 400, y: 5 }));
+  await acting(page, async () =>
+    drag(page, await centerOf(page.locator(`[data-message="${ack}"]`)), { x: 400, y: 5 }),
+  );
   expect(await lastStep(page)).toMatch(/^lose/);
   await button(page, "Undo").click();
   await holds(page, "count(MessageLost) == 0");
@@ -196,7 +247,11 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
   await expect.poll(() => lastStep(page)).toMatch(/^lose/);
 
   await prepare(page, ...SERVING);
-  const [s1, s2, s3] = [await centerOf(card(page, 1)), await centerOf(card(page, 2)), await centerOf(card(page, 3))];
+  const [s1, s2, s3] = [
+    await centerOf(card(page, 1)),
+    await centerOf(card(page, 2)),
+    await centerOf(card(page, 3)),
+  ];
   const [link12, link13] = [between(s1, s2, 0.5), between(s1, s3, 0.5)];
   await acting(page, () => drag(page, between(link12, link13, -0.2), between(link12, link13, 1.2)));
   expect(await blockedLinks(page)).toBe("s1s2 s1s3");
@@ -207,7 +262,10 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
 });
 
 test("a phone offers the same actions in Chinese, beside the selection and on screen", async () => {
-  const { page, close } = await visit({ size: SIZES.phone, language: "zh-CN", theme: "dark" }, ...PROPOSING);
+  const { page, close } = await visit(
+    { size: SIZES.phone, language: "zh-CN", theme: "dark" },
+    ...PROPOSING,
+  );
   const devtools = await page.context().newCDPSession(page);
   const touch = (type: "touchStart" | "touchMove" | "touchEnd", ...touchPoints: Point[]) =>
     devtools.send("Input.dispatchTouchEvent", { type, touchPoints });
@@ -223,7 +281,10 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
 
   for (const sid of [3, 2, 1]) {
     await page.evaluate((sid) => window.zablab.lab.select({ kind: "server", sid }), sid);
-    const [bar, selected] = [await boxOf(page.getByRole("toolbar", { name: `对S${sid}的操作` })), await boxOf(card(page, sid))];
+    const [bar, selected] = [
+      await boxOf(page.getByRole("toolbar", { name: `对S${sid}的操作` })),
+      await boxOf(card(page, sid)),
+    ];
     expect(bar.x >= 0 && bar.x + bar.width <= SIZES.phone.width).toBe(true);
     expect(bar.y >= selected.y + selected.height || bar.y + bar.height <= selected.y).toBe(true);
     expect((await boxOf(action(page, "crash"))).height).toBeGreaterThanOrEqual(44);

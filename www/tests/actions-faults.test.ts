@@ -2,73 +2,111 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { FAULT_NAMES, type FaultName, FAULTS } from "../src/actions/faults/catalog";
-import { faultLine, type Field, fieldsOf, missingFor, validate } from "../src/actions/faults/fields";
+import {
+  faultLine,
+  type Field,
+  fieldsOf,
+  missingFor,
+  validate,
+} from "../src/actions/faults/fields";
 import { loadCore } from "./support/real";
 import { labAfter, pictureOf, PROPOSING, stepUntil } from "./support/scripted";
 
 beforeAll(loadCore);
 
 /** A fault, the fields to change, the last step that it takes, and a predicate that follows. */
-type Case = [fault: FaultName, input: Record<string, string>, step: RegExp | string, outcome?: string];
+type Case = [
+  fault: FaultName,
+  input: Record<string, string>,
+  step: RegExp | string,
+  outcome?: string,
+];
 
 const SEQUENCES: Record<string, { start: string[]; cases: Case[] }> = {
-  "processes": { start: PROPOSING, cases: [
-    ["Tear", {}, /^crash 3 keep \d+,\d+,[1-9]/, "leads(2)"],
-    ["Start", {}, "start 3", "epoch(3) == 2 and state(c1) == CONNECTED"],
-    ["Oversleep", {}, "oversleep c1", "state(c1) == EXPIRED"],
-    ["Elect", {}, /^reset/, "epoch(1) == 3"],
-    ["Pause", {}, "pause 1"],
-    ["Resume", {}, "resume 1"],
-    ["Crash", { keep: "all" }, "crash 1 keep all", "role(1) == DOWN"],
-    ["Myid", { says: "3" }, "myid 1 is 3"],
-    ["ZooCfg", {}, "zoo-cfg 1 names 1,2,3"],
-    ["Trouble", { seed: "7", every: "2000" }, "trouble seed 7 every 2s times 5"],
-    ["Calm", {}, "calm"],
-  ] },
-  "power failures": { start: PROPOSING, cases: [
-    ["LoseSectors", {}, "lose-sectors 3 1", "role(3) == DOWN"],
-    ["HoldReads", {}, "hold-reads 1"],
-    ["PowerOff", {}, "power-off 1", "role(1) == DOWN"],
-  ] },
-  "links and messages": { start: PROPOSING, cases: [
-    ["Hold", { from: "3", to: "1", kind: "PROPOSAL" }, /^hold/],
-    ["Hold", { from: "3", to: "2" }, /^hold/],
-    ["Release", { from: "3", to: "2" }, /^release/, "exists(3,/a) and last_logged(1) == (1,1)"],
-    ["ReleaseAll", {}, /^release/],
-    ["Lose", { from: "3", to: "1", kind: "PROPOSAL" }, /^release/, "role(1) == LOOKING and last_logged(1) == (1,1)"],
-    ["Reset", { one: "3", other: "2" }, /^reset/, "role(2) == LOOKING"],
-    ["Cut", {}, "cut 1 from 3"],
-    ["Heal", {}, "heal 1 from 3"],
-    ["CutOneWay", { from: "c1", to: "1" }, "cut c1->1"],
-    ["Delay", { by: "250" }, "delay 1->2 250ms"],
-    ["Jitter", {}, "jitter 1->2 100ms"],
-    ["Lossy", { lost: "5" }, "lossy 1->2 5"],
-    ["HealAll", {}, "heal"],
-  ] },
-  "disks and clocks": { start: PROPOSING, cases: [
-    ["JumpClock", { by: "-90" }, "jump-clock 1 back 90s"],
-    ["DriftClock", { fast: "-3" }, "drift-clock 1 -30000"],
-    ["CopyDisk", {}, "copy-disk 1"],
-    ["SlowDisk", {}, "slow-disk 1 500ms"],
-    ["FillDisk", { left: "9" }, "fill-disk 1 9"],
-    ["FreeDisk", {}, "free-disk 1"],
-    ["FailDisk", {}, "fail-disk 1", "role(1) == DOWN"],
-    ["FlipByte", { of: "record (1,1)" }, "flip-byte 1 record (1,1)"],
-    ["Wipe", {}, "wipe 1"],
-    ["RestoreDisk", {}, "restore-disk 1"],
-    ["Start", {}, "start 1", "last_logged(1) == (1,1)"],
-  ] },
-  "a forged vote": { start: ["given election-alg 1", "start 1,2"], cases: [
-    ["Forge", { leader: "1" }, /^forge 1->2 vote 1 \(9,9\)/, "count(NotificationReceived vote=(1,(9,9))) >= 1"],
-  ] },
-  "datagrams": { start: ["given election-alg 1", "start all"], cases: [
-    ["Double", {}, "double 1->2"],
-  ] },
+  processes: {
+    start: PROPOSING,
+    cases: [
+      ["Tear", {}, /^crash 3 keep \d+,\d+,[1-9]/, "leads(2)"],
+      ["Start", {}, "start 3", "epoch(3) == 2 and state(c1) == CONNECTED"],
+      ["Oversleep", {}, "oversleep c1", "state(c1) == EXPIRED"],
+      ["Elect", {}, /^reset/, "epoch(1) == 3"],
+      ["Pause", {}, "pause 1"],
+      ["Resume", {}, "resume 1"],
+      ["Crash", { keep: "all" }, "crash 1 keep all", "role(1) == DOWN"],
+      ["Myid", { says: "3" }, "myid 1 is 3"],
+      ["ZooCfg", {}, "zoo-cfg 1 names 1,2,3"],
+      ["Trouble", { seed: "7", every: "2000" }, "trouble seed 7 every 2s times 5"],
+      ["Calm", {}, "calm"],
+    ],
+  },
+  "power failures": {
+    start: PROPOSING,
+    cases: [
+      ["LoseSectors", {}, "lose-sectors 3 1", "role(3) == DOWN"],
+      ["HoldReads", {}, "hold-reads 1"],
+      ["PowerOff", {}, "power-off 1", "role(1) == DOWN"],
+    ],
+  },
+  "links and messages": {
+    start: PROPOSING,
+    cases: [
+      ["Hold", { from: "3", to: "1", kind: "PROPOSAL" }, /^hold/],
+      ["Hold", { from: "3", to: "2" }, /^hold/],
+      ["Release", { from: "3", to: "2" }, /^release/, "exists(3,/a) and last_logged(1) == (1,1)"],
+      ["ReleaseAll", {}, /^release/],
+      [
+        "Lose",
+        { from: "3", to: "1", kind: "PROPOSAL" },
+        /^release/,
+        "role(1) == LOOKING and last_logged(1) == (1,1)",
+      ],
+      ["Reset", { one: "3", other: "2" }, /^reset/, "role(2) == LOOKING"],
+      ["Cut", {}, "cut 1 from 3"],
+      ["Heal", {}, "heal 1 from 3"],
+      ["CutOneWay", { from: "c1", to: "1" }, "cut c1->1"],
+      ["Delay", { by: "250" }, "delay 1->2 250ms"],
+      ["Jitter", {}, "jitter 1->2 100ms"],
+      ["Lossy", { lost: "5" }, "lossy 1->2 5"],
+      ["HealAll", {}, "heal"],
+    ],
+  },
+  "disks and clocks": {
+    start: PROPOSING,
+    cases: [
+      ["JumpClock", { by: "-90" }, "jump-clock 1 back 90s"],
+      ["DriftClock", { fast: "-3" }, "drift-clock 1 -30000"],
+      ["CopyDisk", {}, "copy-disk 1"],
+      ["SlowDisk", {}, "slow-disk 1 500ms"],
+      ["FillDisk", { left: "9" }, "fill-disk 1 9"],
+      ["FreeDisk", {}, "free-disk 1"],
+      ["FailDisk", {}, "fail-disk 1", "role(1) == DOWN"],
+      ["FlipByte", { of: "record (1,1)" }, "flip-byte 1 record (1,1)"],
+      ["Wipe", {}, "wipe 1"],
+      ["RestoreDisk", {}, "restore-disk 1"],
+      ["Start", {}, "start 1", "last_logged(1) == (1,1)"],
+    ],
+  },
+  "a forged vote": {
+    start: ["given election-alg 1", "start 1,2"],
+    cases: [
+      [
+        "Forge",
+        { leader: "1" },
+        /^forge 1->2 vote 1 \(9,9\)/,
+        "count(NotificationReceived vote=(1,(9,9))) >= 1",
+      ],
+    ],
+  },
+  datagrams: {
+    start: ["given election-alg 1", "start all"],
+    cases: [["Double", {}, "double 1->2"]],
+  },
 };
 
 function fill(fields: Field[], input: Record<string, string>): Field[] {
   return fields.map((field) => {
-    if (field.type === "link") return { ...field, from: input["from"] ?? field.from, to: input["to"] ?? field.to };
+    if (field.type === "link")
+      return { ...field, from: input["from"] ?? field.from, to: input["to"] ?? field.to };
     const value = input[field.name];
     if (value === undefined) return field;
     if (field.type === "servers") return { ...field, value: value.split(",").filter(Boolean) };
@@ -81,21 +119,25 @@ test("the cases cover every fault that has a form", () => {
   expect(new Set(covered)).toEqual(new Set(FAULT_NAMES.filter((fault) => !FAULTS[fault].action)));
 });
 
-test.each(Object.entries(SEQUENCES))("faults of %s take the intended steps", async (_, { start, cases }) => {
-  const lab = await labAfter(...start);
-  for (const [fault, input, step, outcome] of cases) {
-    expect(missingFor(fault, pictureOf(lab)), fault).toBeNull();
-    const fields = fill(fieldsOf(fault, pictureOf(lab), null), input);
-    expect(validate(fields), fault).toBeNull();
-    expect(await lab.act(faultLine(fault, fields)), fault).toBe(true);
-    expect(pictureOf(lab).frame.step, fault).toMatch(step);
-    if (outcome) await stepUntil(lab, outcome);
-  }
-});
+test.each(Object.entries(SEQUENCES))(
+  "faults of %s take the intended steps",
+  async (_, { start, cases }) => {
+    const lab = await labAfter(...start);
+    for (const [fault, input, step, outcome] of cases) {
+      expect(missingFor(fault, pictureOf(lab)), fault).toBeNull();
+      const fields = fill(fieldsOf(fault, pictureOf(lab), null), input);
+      expect(validate(fields), fault).toBeNull();
+      expect(await lab.act(faultLine(fault, fields)), fault).toBe(true);
+      expect(pictureOf(lab).frame.step, fault).toMatch(step);
+      if (outcome) await stepUntil(lab, outcome);
+    }
+  },
+);
 
 test("a form targets the selection and rejects invalid input", async () => {
   const picture = pictureOf(await labAfter(...PROPOSING));
-  const form = (fault: FaultName, input = {}) => fill(fieldsOf(fault, picture, { kind: "server", sid: 2 }), input);
+  const form = (fault: FaultName, input = {}) =>
+    fill(fieldsOf(fault, picture, { kind: "server", sid: 2 }), input);
   expect(faultLine("Cut", form("Cut"))).toBe("partition 2 from 1,3");
   expect(validate(form("Cut", { these: "" }))).toBe("noServer");
   expect(validate(form("Delay", { to: "2" }))).toBe("sameHost");

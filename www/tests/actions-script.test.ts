@@ -3,13 +3,27 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import {
-  commandLine, isTooLong, type Link, linkLines, locateError, newClientName, type Operation, OPERATIONS, pathError, quote, requestLine, startingAt,
+  commandLine,
+  isTooLong,
+  type Link,
+  linkLines,
+  locateError,
+  newClientName,
+  type Operation,
+  OPERATIONS,
+  pathError,
+  quote,
+  requestLine,
+  startingAt,
 } from "../src/actions/script";
 
 /** Parses a string literal (docs/develop/formats.md, 1.1). Null if the text is not exactly one. */
 function unquote(text: string): string | null {
   const content = /^"((?:[^"\\]|\\["\\nt])*)"$/u.exec(text)?.[1];
-  return content?.replace(/\\(["\\nt])/gu, (_, char: string) => ({ n: "\n", t: "\t" })[char] ?? char) ?? null;
+  return (
+    content?.replace(/\\(["\\nt])/gu, (_, char: string) => ({ n: "\n", t: "\t" })[char] ?? char) ??
+    null
+  );
 }
 
 const CONTROL = /[\p{Cc}\u2028\u2029]/u;
@@ -17,7 +31,9 @@ const anyText = fc.string({ unit: "binary" });
 
 describe("quote", () => {
   test("turns any text into one literal on one line", () => {
-    fc.assert(fc.property(anyText, (text) => !CONTROL.test(quote(text)) && unquote(quote(text)) !== null));
+    fc.assert(
+      fc.property(anyText, (text) => !CONTROL.test(quote(text)) && unquote(quote(text)) !== null),
+    );
   });
 
   test("preserves printable text", () => {
@@ -32,20 +48,36 @@ describe("a request", () => {
 
   test("is one well-formed line for any input", () => {
     const operation = fc.constantFrom(...(Object.keys(OPERATIONS) as Operation[]));
-    const fields = fc.record({ operation, path: anyText, value: anyText, ephemeral: fc.boolean(), sequential: fc.boolean(), watch: fc.boolean() });
-    const shape = /^c1: (create S( S)?( ephemeral)?( sequential)?|set S S|delete S|(get|exists|children) S( watch)?)$/u;
-    fc.assert(fc.property(fields, (typed) => shape.test(requestLine("c1", typed).replace(/"(?:[^"\\]|\\["\\nt])*"/gu, "S"))));
+    const fields = fc.record({
+      operation,
+      path: anyText,
+      value: anyText,
+      ephemeral: fc.boolean(),
+      sequential: fc.boolean(),
+      watch: fc.boolean(),
+    });
+    const shape =
+      /^c1: (create S( S)?( ephemeral)?( sequential)?|set S S|delete S|(get|exists|children) S( watch)?)$/u;
+    fc.assert(
+      fc.property(fields, (typed) =>
+        shape.test(requestLine("c1", typed).replace(/"(?:[^"\\]|\\["\\nt])*"/gu, "S")),
+      ),
+    );
   });
 
   test("uses only the fields that its operation takes", () => {
-    expect(requestLine("c1", { ...all, operation: "create" })).toBe('c1: create "/a" "x" ephemeral sequential');
+    expect(requestLine("c1", { ...all, operation: "create" })).toBe(
+      'c1: create "/a" "x" ephemeral sequential',
+    );
     expect(requestLine("c1", { ...all, operation: "set", value: "" })).toBe('c1: set "/a" ""');
     expect(requestLine("bob", { ...all, operation: "get" })).toBe('bob: get "/a" watch');
     expect(requestLine("c1", { ...all, operation: "delete" })).toBe('c1: delete "/a"');
   });
 
   test("needs a valid path and a line within the limit", () => {
-    const errors = ["", "a", "/a/", "/"].map((path) => pathError({ ...all, operation: "get", path }));
+    const errors = ["", "a", "/a/", "/"].map((path) =>
+      pathError({ ...all, operation: "get", path }),
+    );
     expect(errors).toEqual(["empty", "relative", "trailingSlash", null]);
     expect(pathError({ ...all, operation: "create", path: "/a/" })).toBeNull();
     expect([998, 999].map((length) => isTooLong(quote("x".repeat(length))))).toEqual([false, true]);
@@ -56,8 +88,14 @@ test("a syntax error's column refers to the typed text", () => {
   expect(commandLine("c1", "get -w /a ")).toEqual({ line: "c1: get -w /a", offset: 4 });
   expect(commandLine("c1", "c2: get /a")).toEqual({ line: "c2: get /a", offset: 0 });
   expect(commandLine(null, "crash 1")).toEqual({ line: "crash 1", offset: 0 });
-  expect(locateError("line 1, column 9: expected a path", 4)).toEqual({ message: "expected a path", column: 5 });
-  expect(locateError("server 9 does not exist", 4)).toEqual({ message: "server 9 does not exist", column: null });
+  expect(locateError("line 1, column 9: expected a path", 4)).toEqual({
+    message: "expected a path",
+    column: 5,
+  });
+  expect(locateError("server 9 does not exist", 4)).toEqual({
+    message: "server 9 does not exist",
+    column: null,
+  });
 });
 
 test("a new client gets an unused name and starts at the chosen server", () => {
@@ -67,7 +105,15 @@ test("a new client gets an unused name and starts at the chosen server", () => {
 });
 
 test("partition lines cover exactly the given links, and a two-sided partition is one line", () => {
-  expect(linkLines("heal", [["1", "3"], ["3", "1"], ["1", "4"], ["2", "3"], ["4", "2"]])).toEqual(["heal 1,2 from 3,4"]);
+  expect(
+    linkLines("heal", [
+      ["1", "3"],
+      ["3", "1"],
+      ["1", "4"],
+      ["2", "3"],
+      ["4", "2"],
+    ]),
+  ).toEqual(["heal 1,2 from 3,4"]);
   const host = fc.constantFrom("1", "2", "3", "4", "5");
   const keys = (links: readonly Link[]) => new Set(links.map((link) => link.toSorted().join()));
   fc.assert(

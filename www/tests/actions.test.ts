@@ -21,13 +21,24 @@ import { ACKING, labAfter, pictureOf, PROPOSING, SERVING, stepUntil } from "./su
 beforeAll(() => Promise.all([loadCore(), loadBundles("actions")]));
 
 const server = (sid: number) => ({ kind: "server", sid }) as const;
-const controllerOf = (lab: Lab) => new ActionController(lab, { select: (selection) => lab.select(selection) });
-const clientOf = (lab: Lab): Selection => ({ kind: "client", host: pictureOf(lab).clients[0]?.host ?? "" });
-const primary = (lab: Lab, selection: Selection) => actionsFor(selection, pictureOf(lab)).primary.map(({ id }) => id);
-const blocked = (lab: Lab) => pictureOf(lab).cuts.map(({ from, to }) => from + to).sort().join(" ");
+const controllerOf = (lab: Lab) =>
+  new ActionController(lab, { select: (selection) => lab.select(selection) });
+const clientOf = (lab: Lab): Selection => ({
+  kind: "client",
+  host: pictureOf(lab).clients[0]?.host ?? "",
+});
+const primary = (lab: Lab, selection: Selection) =>
+  actionsFor(selection, pictureOf(lab)).primary.map(({ id }) => id);
+const blocked = (lab: Lab) =>
+  pictureOf(lab)
+    .cuts.map(({ from, to }) => from + to)
+    .sort()
+    .join(" ");
 
 function message(lab: Lab, kind: string, host: string): Selection & { kind: "flight" } {
-  const found = pictureOf(lab).flights.find(({ flight }) => flight.kind === kind && [flight.from, flight.to].includes(host));
+  const found = pictureOf(lab).flights.find(
+    ({ flight }) => flight.kind === kind && [flight.from, flight.to].includes(host),
+  );
   return { kind: "flight", id: found?.flight.id ?? "" };
 }
 
@@ -80,7 +91,10 @@ describe("the primary actions", () => {
     const lab = await labAfter(...SERVING);
     const link = { kind: "way", a: "s1", b: "s2" } as const;
     expect(primary(lab, link)).toEqual(["block", "blockForward", "blockBackward"]);
-    expect(primary(lab, { ...link, b: pictureOf(lab).clients[0]?.host ?? "" })).toEqual(["blockForward", "blockBackward"]);
+    expect(primary(lab, { ...link, b: pictureOf(lab).clients[0]?.host ?? "" })).toEqual([
+      "blockForward",
+      "blockBackward",
+    ]);
     await run(lab, "blockBackward", link);
     expect(blocked(lab)).toBe("s2s1");
     expect(primary(lab, link)).toEqual(["heal", "blockForward"]);
@@ -108,8 +122,13 @@ test.each([
   const picture = pictureOf(lab);
   const selections: Selection[] = [
     ...picture.servers.map(({ sid }) => server(sid)),
-    ...picture.clients.flatMap(({ host }) => [{ kind: "client", host } as const, { kind: "way", a: host, b: "s2" } as const]),
-    ...picture.flights.slice(0, 2).map(({ flight }) => ({ kind: "flight", id: flight.id }) as const),
+    ...picture.clients.flatMap(({ host }) => [
+      { kind: "client", host } as const,
+      { kind: "way", a: host, b: "s2" } as const,
+    ]),
+    ...picture.flights
+      .slice(0, 2)
+      .map(({ flight }) => ({ kind: "flight", id: flight.id }) as const),
     { kind: "way", a: "s2", b: "s3" },
     { kind: "partition" },
   ];
@@ -173,22 +192,42 @@ test.each([
   const lab = await labAfter(...ACKING);
   await run(lab, id, message(lab, "ACK", host));
   await stepUntil(lab, "exists(3,/a)");
-  expect(pictureOf(lab).flights.find(({ flight }) => flight.kind === "ACK")?.flight.from).toBe("s1");
+  expect(pictureOf(lab).flights.find(({ flight }) => flight.kind === "ACK")?.flight.from).toBe(
+    "s1",
+  );
 });
 
 test("every active fault is listed and can be cleared", async () => {
   const faults = [
-    "pause 1", "slow-disk 2 1s", "fill-disk 2", "jump-clock 3 5s", "drift-clock 3 100", "delay 3->1 1s", "jitter 3->1 1s",
-    "packet-loss c1->1 9", "partition 2->3", "crash 4", "chaos seed 1 every 9s times 2",
+    "pause 1",
+    "slow-disk 2 1s",
+    "fill-disk 2",
+    "jump-clock 3 5s",
+    "drift-clock 3 100",
+    "delay 3->1 1s",
+    "jitter 3->1 1s",
+    "packet-loss c1->1 9",
+    "partition 2->3",
+    "crash 4",
+    "chaos seed 1 every 9s times 2",
   ];
   const lab = await labAfter("given servers 4", ...SERVING, ...faults);
-  expect(faultsOfSelection(server(2), pictureOf(lab)).map(({ kind }) => kind).sort()).toEqual(["FillDisk", "SlowDisk"]);
+  expect(
+    faultsOfSelection(server(2), pictureOf(lab))
+      .map(({ kind }) => kind)
+      .sort(),
+  ).toEqual(["FillDisk", "SlowDisk"]);
   for (let left = faults.length; left > 0; left -= 1) {
     const active = activeFaults(pictureOf(lab));
     expect(active).toHaveLength(left);
     await controllerOf(lab).run({ lines: active[0]?.lines ?? [] });
   }
-  expect(pictureOf(lab).faults).toMatchObject({ lasting: [], away: [], quorum: true, trouble: false });
+  expect(pictureOf(lab).faults).toMatchObject({
+    lasting: [],
+    away: [],
+    quorum: true,
+    trouble: false,
+  });
 });
 
 test("End and the step commands either move or say why not", async () => {
@@ -207,24 +246,45 @@ test("End and the step commands either move or say why not", async () => {
 
 test("the idle time after a held message ignores heartbeats", () => {
   const told = [beat("replied")];
-  const frames = [frame(0, 0), frame(1, 4_000_000, { told, noise: true }), frame(2, 9_900_000, { told }), frame(3, 9_910_000, { told })];
+  const frames = [
+    frame(0, 0),
+    frame(1, 4_000_000, { told, noise: true }),
+    frame(2, 9_900_000, { told }),
+    frame(3, 9_910_000, { told }),
+  ];
   const ahead = (position: number) => idleSecondsAhead(position, (at) => frames[at]);
   expect([0, 1, 2, 3, 9].map(ahead)).toEqual([9, 5, null, null, null]);
 });
 
 describe("keys", () => {
   const press = (key: string, letters: boolean, modifiers = {}) =>
-    commandFor({ key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...modifiers }, letters);
+    commandFor(
+      { key, shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...modifiers },
+      letters,
+    );
 
   test("single-key shortcuts can be turned off, except for the transport", () => {
-    expect([press("x", true), press("x", false), press("3", false)]).toEqual(["crashOrStart", undefined, undefined]);
-    expect([press(" ", false), press("ArrowRight", false, { shiftKey: true })]).toEqual(["togglePlay", "nextMilestone"]);
+    expect([press("x", true), press("x", false), press("3", false)]).toEqual([
+      "crashOrStart",
+      undefined,
+      undefined,
+    ]);
+    expect([press(" ", false), press("ArrowRight", false, { shiftKey: true })]).toEqual([
+      "togglePlay",
+      "nextMilestone",
+    ]);
     expect(press("F", true, { shiftKey: true })).toBe("allFaults");
   });
 
   test("the browser's shortcuts are left alone", () => {
-    expect([press("r", true, { ctrlKey: true }), press("ArrowLeft", true, { altKey: true })]).toEqual([undefined, undefined]);
-    expect([press("z", true, { metaKey: true }), press("Z", true, { ctrlKey: true, shiftKey: true })]).toEqual(["undo", "redo"]);
+    expect([
+      press("r", true, { ctrlKey: true }),
+      press("ArrowLeft", true, { altKey: true }),
+    ]).toEqual([undefined, undefined]);
+    expect([
+      press("z", true, { metaKey: true }),
+      press("Z", true, { ctrlKey: true, shiftKey: true }),
+    ]).toEqual(["undo", "redo"]);
   });
 
   test("the help describes every command, and no key has two", () => {
@@ -238,16 +298,24 @@ describe("keys", () => {
 describe("the action bar", () => {
   const size = { width: 330, height: 52 };
 
-  test.each([[390, 844], [1280, 720]])("stays on a %i × %i screen and off the selection", (width, height) => {
+  test.each([
+    [390, 844],
+    [1280, 720],
+  ])("stays on a %i × %i screen and off the selection", (width, height) => {
     const viewport = { x: 0, y: 0, width, height };
     const stage = { x: 8, y: 100, width: width - 16, height: height - 300 };
     const anchors = fc.record({
-      x: fc.integer({ min: 8, max: width - 252 }), y: fc.integer({ min: 100, max: height - 370 }),
-      width: fc.integer({ min: 20, max: 244 }), height: fc.integer({ min: 20, max: 170 }),
+      x: fc.integer({ min: 8, max: width - 252 }),
+      y: fc.integer({ min: 100, max: height - 370 }),
+      width: fc.integer({ min: 20, max: 244 }),
+      height: fc.integer({ min: 20, max: 170 }),
     });
     fc.assert(
       fc.property(anchors, (anchor) => {
-        const box = { ...size, ...place(size, anchor, { viewport, stage, obstacles: [], gap: 18 }) };
+        const box = {
+          ...size,
+          ...place(size, anchor, { viewport, stage, obstacles: [], gap: 18 }),
+        };
         return overlap(box, anchor) === 0 && overlap(box, viewport) === size.width * size.height;
       }),
     );
@@ -256,7 +324,8 @@ describe("the action bar", () => {
   test("avoids other cards", () => {
     const viewport = { x: 0, y: 0, width: 1440, height: 900 };
     const anchor = { x: 500, y: 300, width: 244, height: 160 };
-    const sideWith = (...obstacles: (typeof anchor)[]) => place(size, anchor, { viewport, stage: viewport, obstacles, gap: 18 }).side;
+    const sideWith = (...obstacles: (typeof anchor)[]) =>
+      place(size, anchor, { viewport, stage: viewport, obstacles, gap: 18 }).side;
     expect([sideWith(), sideWith({ ...anchor, x: 800 })]).toEqual(["right", "left"]);
   });
 });

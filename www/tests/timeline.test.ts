@@ -4,7 +4,12 @@ import { beforeAll, describe, expect, test } from "vitest";
 
 import { loadBundles } from "../src/i18n/t.svelte";
 import { actionLabel } from "../src/timeline/action-label";
-import { annotationsOf, formatDuration, outageLabels, phaseLabels } from "../src/timeline/annotations";
+import {
+  annotationsOf,
+  formatDuration,
+  outageLabels,
+  phaseLabels,
+} from "../src/timeline/annotations";
 import { branchName } from "../src/timeline/branch-name";
 import { placeBands, placeBeside, placeTicks, trackLength } from "../src/timeline/layout";
 import { flight } from "./support/frames";
@@ -44,11 +49,20 @@ test("a failover shows its phases, outage and cause, but only once they have bee
   const labels = () => annotationsOf(lab, pictureOf(lab)).flatMap(({ label }) => label || []);
   await lab.act("pause 3");
   expect(labels().at(-1)).toBe("Pause S3");
-  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-2)).toEqual(["Broadcast · epoch 1", "Leader silent"]);
+  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-2)).toEqual([
+    "Broadcast · epoch 1",
+    "Leader silent",
+  ]);
   expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual(["Outage"]);
   await lab.runUntilQuiet();
-  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-3)).toEqual(["Election", "Sync", "Broadcast · epoch 2"]);
-  expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual([expect.stringMatching(/^Outage \d+\.\d s$/)]);
+  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-3)).toEqual([
+    "Election",
+    "Sync",
+    "Broadcast · epoch 2",
+  ]);
+  expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual([
+    expect.stringMatching(/^Outage \d+\.\d s$/),
+  ]);
 });
 
 test("a branch is named after the action that created it, and keeps that name", async () => {
@@ -82,33 +96,75 @@ describe("the layout", () => {
   }
 
   test("never overlaps the labels of ticks", () => {
-    const ticks = fc.array(fc.record({ x: fraction, label, priority: fc.nat(4) }), { maxLength: 80, size: "max" });
+    const ticks = fc.array(fc.record({ x: fraction, label, priority: fc.nat(4) }), {
+      maxLength: 80,
+      size: "max",
+    });
     fc.assert(
       fc.property(widths, ticks, (width, all) => {
-        const placed = placeTicks(all.map((tick) => ({ ...tick, x: tick.x * width, time: "10.0 s" })), width, measure, 12);
-        expectDisjoint(placed.map(({ x, room, flipped }) => (flipped ? [x - room, x] : [x, x + room])), width);
+        const placed = placeTicks(
+          all.map((tick) => ({ ...tick, x: tick.x * width, time: "10.0 s" })),
+          width,
+          measure,
+          12,
+        );
+        expectDisjoint(
+          placed.map(({ x, room, flipped }) => (flipped ? [x - room, x] : [x, x + room])),
+          width,
+        );
       }),
     );
   });
 
   test("never overlaps bands or their labels", () => {
     fc.assert(
-      fc.property(widths, fc.array(fraction, { maxLength: 60, size: "max" }), label, (width, points, text) => {
-        const edges = points.map((point) => point * width).sort((a, b) => a - b);
-        const bands = edges.flatMap((left, index) => (index % 2 ? [] : [{ left, right: edges[index + 1] ?? width, labels: [text], data: null }]));
-        const placed = placeBands(bands, measure, 8);
-        const beside = placeBeside(placed, placed.map(() => 60), width).flatMap((x) => (x === null ? [] : [[x, x + 60] as const]));
-        // The last band may be widened past the end in order to be visible.
-        expectDisjoint([...placed.map(({ left, right }) => [left, right] as const), ...beside], width + 3);
-        for (const band of placed) expect(measure(band.label)).toBeLessThanOrEqual(band.right - band.left);
-      }),
+      fc.property(
+        widths,
+        fc.array(fraction, { maxLength: 60, size: "max" }),
+        label,
+        (width, points, text) => {
+          const edges = points.map((point) => point * width).sort((a, b) => a - b);
+          const bands = edges.flatMap((left, index) =>
+            index % 2
+              ? []
+              : [{ left, right: edges[index + 1] ?? width, labels: [text], data: null }],
+          );
+          const placed = placeBands(bands, measure, 8);
+          const beside = placeBeside(
+            placed,
+            placed.map(() => 60),
+            width,
+          ).flatMap((x) => (x === null ? [] : [[x, x + 60] as const]));
+          // The last band may be widened past the end in order to be visible.
+          expectDisjoint(
+            [...placed.map(({ left, right }) => [left, right] as const), ...beside],
+            width + 3,
+          );
+          for (const band of placed)
+            expect(measure(band.label)).toBeLessThanOrEqual(band.right - band.left);
+        },
+      ),
     );
   });
 
   test("prefers an action's label to a time, and flips it at the end of the track", () => {
-    const tick = (x: number, text: string, priority: number) => ({ x, time: "5.0 s", label: text, priority });
-    const placed = placeTicks([tick(0, "", 0), tick(100, "", 1), tick(110, "Pause S3", 3), tick(395, "Crash S1", 3)], 400, measure, 12);
-    expect(placed.map(({ x, shows, flipped }) => [x, shows, flipped])).toEqual([[0, "time", false], [110, "both", false], [395, "both", true]]);
+    const tick = (x: number, text: string, priority: number) => ({
+      x,
+      time: "5.0 s",
+      label: text,
+      priority,
+    });
+    const placed = placeTicks(
+      [tick(0, "", 0), tick(100, "", 1), tick(110, "Pause S3", 3), tick(395, "Crash S1", 3)],
+      400,
+      measure,
+      12,
+    );
+    expect(placed.map(({ x, shows, flipped }) => [x, shows, flipped])).toEqual([
+      [0, "time", false],
+      [110, "both", false],
+      [395, "both", true],
+    ]);
   });
 
   test("has room for what has been played", () => {

@@ -29,7 +29,9 @@
 
   const name = $derived(selectionName(selection, picture) ?? t("actions.partition"));
   const ends = $derived(
-    selection.kind === "way" ? { a: hostName(selection.a, picture), b: hostName(selection.b, picture) } : {},
+    selection.kind === "way"
+      ? { a: hostName(selection.a, picture), b: hostName(selection.b, picture) }
+      : {},
   );
   const label = ({ id }: Action): string => t(`action.${id}`, ends);
 
@@ -70,7 +72,14 @@
   }
 </script>
 
-<div bind:this={bar} class="bar" role="toolbar" tabindex="-1" aria-label={t("actions.for", { name })} {onkeydown}>
+<div
+  bind:this={bar}
+  class="bar"
+  role="toolbar"
+  tabindex="-1"
+  aria-label={t("actions.for", { name })}
+  {onkeydown}
+>
   {#if named}<b class="name"><bdi>{name}</bdi></b>{/if}
   <!-- Keyed by index, so that the focus stays on the button when Crash turns into Start. -->
   {#each available.primary as action, index (index)}

@@ -25,21 +25,50 @@
       icon: "heal",
       onselect: () => void actions.run({ lines }),
     }));
-    if (canHeal(picture)) items.push({ label: t("action.healAll"), icon: "heal", key: "f", onselect: () => actions.healAll() });
+    if (canHeal(picture))
+      items.push({
+        label: t("action.healAll"),
+        icon: "heal",
+        key: "f",
+        onselect: () => actions.healAll(),
+      });
     if (items.length > 0) {
       items.unshift({ heading: t("actions.active") });
       items.push("separator");
     }
     if (picture.servers.length > 1) {
       items.push(
-        { label: t("actions.partition.start"), icon: "partition", key: "p", onselect: () => actions.choosePartition(null) },
-        { label: t("action.blockLink"), icon: "cut", key: "c", onselect: () => actions.chooseLink(null) },
+        {
+          label: t("actions.partition.start"),
+          icon: "partition",
+          key: "p",
+          onselect: () => actions.choosePartition(null),
+        },
+        {
+          label: t("action.blockLink"),
+          icon: "cut",
+          key: "c",
+          onselect: () => actions.chooseLink(null),
+        },
       );
     }
     items.push(
-      { label: t("actions.randomFaults"), icon: "dice", onselect: () => actions.openFaults("Trouble") },
-      { label: t("actions.script"), icon: "list", onselect: () => void actions.run({ form: { kind: "script" } }) },
-      { label: t("action.allFaults"), icon: "more", key: "Shift+F", onselect: () => actions.openFaults() },
+      {
+        label: t("actions.randomFaults"),
+        icon: "dice",
+        onselect: () => actions.openFaults("Trouble"),
+      },
+      {
+        label: t("actions.script"),
+        icon: "list",
+        onselect: () => void actions.run({ form: { kind: "script" } }),
+      },
+      {
+        label: t("action.allFaults"),
+        icon: "more",
+        key: "Shift+F",
+        onselect: () => actions.openFaults(),
+      },
     );
     return items;
   }

@@ -10,7 +10,9 @@
 
   let { lab, actions }: { lab: LabApi; actions: ActionController } = $props();
 
-  const request = $derived(t(lab.picture && isPaxos(lab.picture) ? "action.propose" : "action.request"));
+  const request = $derived(
+    t(lab.picture && isPaxos(lab.picture) ? "action.propose" : "action.request"),
+  );
 </script>
 
 <div class="controls">

@@ -21,7 +21,10 @@
       case "partition": {
         if (pending.side.length === 0) return t("actions.prompt.side");
         const rest = sids.filter((sid) => !pending.side.includes(sid));
-        return t("actions.prompt.sides", { side: pending.side.map(nameOf), rest: rest.map(nameOf) });
+        return t("actions.prompt.sides", {
+          side: pending.side.map(nameOf),
+          rest: rest.map(nameOf),
+        });
       }
       case "link":
         if (pending.from === null) return t("actions.prompt.link");
@@ -37,19 +40,31 @@
 <div class="prompt" role="group" aria-label={question} data-pending={pending.kind}>
   <div class="row">
     <p role="status">{question}</p>
-    <button class="button quiet icon" aria-label={t("actions.cancel")} onclick={() => actions.cancel()}>
+    <button
+      class="button quiet icon"
+      aria-label={t("actions.cancel")}
+      onclick={() => actions.cancel()}
+    >
       <Icon name="close" size={16} />
     </button>
   </div>
   {#if pending.kind === "partition"}
     <div class="row choices">
       {#each sids as sid (sid)}
-        <button class="button" aria-pressed={pending.side.includes(sid)} onclick={() => actions.toggleServer(sid)}>
+        <button
+          class="button"
+          aria-pressed={pending.side.includes(sid)}
+          onclick={() => actions.toggleServer(sid)}
+        >
           {nameOf(sid)}
         </button>
       {/each}
       {#if pending.side.length > 0}
-        <button class="button apply" data-action="applyPartition" onclick={() => actions.applyPartition()}>
+        <button
+          class="button apply"
+          data-action="applyPartition"
+          onclick={() => actions.applyPartition()}
+        >
           <Icon name="partition" size={16} />{t("actions.prompt.apply")}
         </button>
       {/if}
@@ -61,7 +76,11 @@
       {/each}
       {#if pending.from !== null}
         <label class="checkbox">
-          <input type="checkbox" checked={pending.oneWay} onchange={(event) => actions.setOneWay(event.currentTarget.checked)} />
+          <input
+            type="checkbox"
+            checked={pending.oneWay}
+            onchange={(event) => actions.setOneWay(event.currentTarget.checked)}
+          />
           {t("actions.prompt.oneWay", { from: nameOf(pending.from) })}
         </label>
       {/if}

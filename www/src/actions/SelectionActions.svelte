@@ -38,7 +38,9 @@
   }
 
   // Playback pauses while the user chooses a message.
-  const choosingMessage = $derived(pending?.kind === "message" && picture?.flights.some(({ lost }) => !lost) === true);
+  const choosingMessage = $derived(
+    pending?.kind === "message" && picture?.flights.some(({ lost }) => !lost) === true,
+  );
   $effect(() => {
     const choosing = choosingMessage;
     untrack(() => lab.wait("message", choosing));
@@ -64,7 +66,10 @@
         </Lazy>
       </Floating>
     {:else if pending}
-      <Floating anchor={actions.highlighted && selection?.kind === "server" ? anchor : null} {stage}>
+      <Floating
+        anchor={actions.highlighted && selection?.kind === "server" ? anchor : null}
+        {stage}
+      >
         <PendingPrompt {actions} {pending} {picture} />
       </Floating>
     {:else if selection && available && available.primary.length > 0}

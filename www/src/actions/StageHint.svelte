@@ -13,9 +13,17 @@
   const position = $derived(lab.cursor.position);
   /** Identifies the connections on which messages are held. */
   const held = $derived(
-    [...new Set(lab.picture?.flights.flatMap((message) => (message.held ? [message.flight.lane] : [])))].sort().join(" "),
+    [
+      ...new Set(
+        lab.picture?.flights.flatMap((message) => (message.held ? [message.flight.lane] : [])),
+      ),
+    ]
+      .sort()
+      .join(" "),
   );
-  const idleSeconds = $derived(held !== "" && lab.playing ? idleSecondsAhead(position, (at) => lab.frameAt(at)) : null);
+  const idleSeconds = $derived(
+    held !== "" && lab.playing ? idleSecondsAhead(position, (at) => lab.frameAt(at)) : null,
+  );
 
   // Playback pauses once per hold, before the connection times out, and resumes on release.
   let warning = $state.raw<{ held: string; seconds: number } | null>(null);
@@ -34,7 +42,9 @@
     const notice = currentNotice();
     if (notice) return t(notice);
     if (lab.waitsFor("held")) return t("actions.paused.held", { count: warning?.seconds ?? 0 });
-    return lab.waitsFor("message") && lab.selection?.kind === "flight" ? t("actions.paused.message") : "";
+    return lab.waitsFor("message") && lab.selection?.kind === "flight"
+      ? t("actions.paused.message")
+      : "";
   });
 </script>
 

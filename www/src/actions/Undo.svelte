@@ -6,12 +6,19 @@
 
   let { lab }: { lab: LabApi } = $props();
 
-  const commands = $derived([...(lab.canUndo ? ["undo" as const] : []), ...(lab.canRedo ? ["redo" as const] : [])]);
+  const commands = $derived([
+    ...(lab.canUndo ? ["undo" as const] : []),
+    ...(lab.canRedo ? ["redo" as const] : []),
+  ]);
 </script>
 
 <!-- Keyed by index, so that the focus stays on the button when the last Undo turns into Redo. -->
 {#each commands as command, index (index)}
-  <button class="button quiet" aria-label={t(`actions.${command}`)} onclick={() => void lab[command]()}>
+  <button
+    class="button quiet"
+    aria-label={t(`actions.${command}`)}
+    onclick={() => void lab[command]()}
+  >
     <Icon name={command} size={16} /><span>{t(`actions.${command}`)}</span>
   </button>
 {/each}

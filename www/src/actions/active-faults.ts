@@ -19,8 +19,16 @@ export type ActiveFault = {
 
 /** The divisor that converts each fault's value to the unit in its description. */
 const UNITS = {
-  Pause: 1, SlowDisk: 1e3, HoldReads: 1, FillDisk: 1, JumpClock: 1e6, DriftClock: 1e4,
-  Delay: 1e3, Jitter: 1e3, Lossy: 1, Double: 1,
+  Pause: 1,
+  SlowDisk: 1e3,
+  HoldReads: 1,
+  FillDisk: 1,
+  JumpClock: 1e6,
+  DriftClock: 1e4,
+  Delay: 1e3,
+  Jitter: 1e3,
+  Lossy: 1,
+  Double: 1,
 };
 /** The longest duration that a script accepts. */
 const HOUR_US = 3_600_000_000;
@@ -28,10 +36,13 @@ const HOUR_US = 3_600_000_000;
 type Fault = FaultsFrame["lasting"][number] & { act: keyof typeof UNITS };
 
 /** Backups are listed with the faults but are not one. */
-const isFault = (fault: FaultsFrame["lasting"][number]): fault is Fault => Object.hasOwn(UNITS, fault.act);
+const isFault = (fault: FaultsFrame["lasting"][number]): fault is Fault =>
+  Object.hasOwn(UNITS, fault.act);
 
 function clearingLine({ act, host, to, value, usual }: Fault, picture: Picture): string {
-  const target = (to === null ? [host] : [host, to]).map((end) => scriptHost(end, picture)).join("->");
+  const target = (to === null ? [host] : [host, to])
+    .map((end) => scriptHost(end, picture))
+    .join("->");
   switch (act) {
     case "Pause":
       return sidOf(host) === null ? `${target}: resume` : `resume ${target}`;
@@ -56,8 +67,18 @@ function describe(fault: Fault, picture: Picture): ActiveFault {
   return {
     kind: act,
     hosts: to === null ? [host] : [host, to],
-    description: t(`actions.active.${act}`, { host: hostName(host, picture), to: hostName(to ?? "", picture), value: value / UNITS[act] }),
-    remedy: t(act === "Pause" ? "action.resume" : line === "heal" ? "action.healAll" : "actions.active.clear"),
+    description: t(`actions.active.${act}`, {
+      host: hostName(host, picture),
+      to: hostName(to ?? "", picture),
+      value: value / UNITS[act],
+    }),
+    remedy: t(
+      act === "Pause"
+        ? "action.resume"
+        : line === "heal"
+          ? "action.healAll"
+          : "actions.active.clear",
+    ),
     lines: [line],
   };
 }
@@ -77,18 +98,29 @@ export function activeFaults(picture: Picture): ActiveFault[] {
   };
 
   const links = new Set(picture.cuts.map(({ from, to }) => [from, to].sort().join())).size;
-  if (links > 0) add("Blocked", t("actions.active.Blocked", { count: links }), t("action.heal"), healLines(picture.cuts, picture));
+  if (links > 0)
+    add(
+      "Blocked",
+      t("actions.active.Blocked", { count: links }),
+      t("action.heal"),
+      healLines(picture.cuts, picture),
+    );
   const held = picture.flights.filter((message) => message.held).length;
-  if (held > 0) add("Held", t("actions.active.Held", { count: held }), t("action.release"), ["release"]);
-  faults.push(...(picture.faults?.lasting ?? []).filter(isFault).map((fault) => describe(fault, picture)));
-  if (picture.faults?.trouble) add("Random", t("actions.active.Random"), t("actions.active.stop"), ["stop-chaos"]);
+  if (held > 0)
+    add("Held", t("actions.active.Held", { count: held }), t("action.release"), ["release"]);
+  faults.push(
+    ...(picture.faults?.lasting ?? []).filter(isFault).map((fault) => describe(fault, picture)),
+  );
+  if (picture.faults?.trouble)
+    add("Random", t("actions.active.Random"), t("actions.active.stop"), ["stop-chaos"]);
   return faults;
 }
 
 /** Returns the faults of a server or link that the selection's own actions do not clear. */
 export function faultsOfSelection(selection: Selection, picture: Picture): ActiveFault[] {
   if (selection?.kind !== "server" && selection?.kind !== "way") return [];
-  const hosts = selection.kind === "server" ? [serverHost(selection.sid)] : [selection.a, selection.b];
+  const hosts =
+    selection.kind === "server" ? [serverHost(selection.sid)] : [selection.a, selection.b];
   return activeFaults(picture).filter(
     (fault) =>
       !["Down", "Pause", "Double"].includes(fault.kind) &&

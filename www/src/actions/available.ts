@@ -4,28 +4,78 @@ import { isUp, scriptHost, scriptName, serverHost, sidOf } from "../model/hosts"
 import type { FlightNow, Picture, Selection } from "../model/picture";
 import type { IconName } from "../ui/icons";
 import type { FaultName } from "./faults/catalog";
-import { canHeal, canReorder, hasFault, hasSession, isBlocked, isDatagram, isPaused, isPaxos, needsConnect } from "./queries";
+import {
+  canHeal,
+  canReorder,
+  hasFault,
+  hasSession,
+  isBlocked,
+  isDatagram,
+  isPaused,
+  isPaxos,
+  needsConnect,
+} from "./queries";
 import type { Retiming } from "./retime";
 import { connectLine, linkLines, type Operation } from "./script";
 
 export const ACTION_ICONS = {
-  crash: "crash", crashKeep: "crash", powerOff: "crash", start: "restart", wipe: "wipe",
-  pause: "hold", resume: "release", slowDisk: "slow",
-  partition: "partition", isolate: "partition", blockLink: "cut", block: "cut", blockForward: "cut", blockBackward: "cut",
-  heal: "heal", healAll: "heal", slowLink: "slow", duplicateAll: "copy",
-  hold: "hold", release: "release", deliver: "deliver", drop: "crash", duplicate: "copy",
-  delay: "slow", earlier: "undo", later: "redo",
-  request: "write", command: "list", connect: "heal", addClient: "plus", switchServer: "restart", disconnect: "cut",
-  close: "crash", expire: "clock",
-  setData: "write", createChild: "plus", delete: "wipe", getData: "search", watch: "bell",
-  propose: "write", prepare: "flag", accept: "check", read: "search",
+  crash: "crash",
+  crashKeep: "crash",
+  powerOff: "crash",
+  start: "restart",
+  wipe: "wipe",
+  pause: "hold",
+  resume: "release",
+  slowDisk: "slow",
+  partition: "partition",
+  isolate: "partition",
+  blockLink: "cut",
+  block: "cut",
+  blockForward: "cut",
+  blockBackward: "cut",
+  heal: "heal",
+  healAll: "heal",
+  slowLink: "slow",
+  duplicateAll: "copy",
+  hold: "hold",
+  release: "release",
+  deliver: "deliver",
+  drop: "crash",
+  duplicate: "copy",
+  delay: "slow",
+  earlier: "undo",
+  later: "redo",
+  request: "write",
+  command: "list",
+  connect: "heal",
+  addClient: "plus",
+  switchServer: "restart",
+  disconnect: "cut",
+  close: "crash",
+  expire: "clock",
+  setData: "write",
+  createChild: "plus",
+  delete: "wipe",
+  getData: "search",
+  watch: "bell",
+  propose: "write",
+  prepare: "flag",
+  accept: "check",
+  read: "search",
   allFaults: "more",
 } as const satisfies Record<string, IconName>;
 export type ActionId = keyof typeof ACTION_ICONS;
 
 /** A form that opens beside the selection, with its initial values. */
 export type Form =
-  | { kind: "request"; client?: Host; server?: Sid; operation?: Operation | "command"; path?: string; watch?: boolean }
+  | {
+      kind: "request";
+      client?: Host;
+      server?: Sid;
+      operation?: Operation | "command";
+      path?: string;
+      watch?: boolean;
+    }
   | { kind: "connect"; client?: Host; server?: Sid }
   | { kind: "proposal"; server: Sid; operation: "propose" | "prepare" }
   | { kind: "script" };
@@ -54,12 +104,18 @@ type Candidate = Action | false | undefined;
 
 const run = (id: ActionId, ...lines: string[]): Action => ({ id, effect: { lines } });
 const open = (id: ActionId, form: Form): Action => ({ id, effect: { form } });
-const dialog = (id: ActionId, fault: FaultName | null): Action => ({ id, effect: { dialog: fault } });
+const dialog = (id: ActionId, fault: FaultName | null): Action => ({
+  id,
+  effect: { dialog: fault },
+});
 
 function arrange(primary: Candidate[], more: Candidate[]): Actions {
   const present = (list: Candidate[]): Action[] => list.flatMap((action) => action || []);
   const first = present(primary);
-  return { primary: first.slice(0, PRIMARY_MAX), more: [...first.slice(PRIMARY_MAX), ...present(more)] };
+  return {
+    primary: first.slice(0, PRIMARY_MAX),
+    more: [...first.slice(PRIMARY_MAX), ...present(more)],
+  };
 }
 
 export function actionsFor(selection: Selection, picture: Picture): Actions {
@@ -88,7 +144,11 @@ export function actionsFor(selection: Selection, picture: Picture): Actions {
 }
 
 /** Returns one action of a selection, if it applies. */
-export function findAction(id: ActionId, selection: Selection, picture: Picture): Action | undefined {
+export function findAction(
+  id: ActionId,
+  selection: Selection,
+  picture: Picture,
+): Action | undefined {
   const { primary, more } = actionsFor(selection, picture);
   return [...primary, ...more].find((action) => action.id === id);
 }
@@ -97,7 +157,10 @@ export function findAction(id: ActionId, selection: Selection, picture: Picture)
 export function healLines(links: readonly LinkDirection[], picture: Picture): string[] {
   // Only a plain `heal` can unblock a client's link.
   if (links.some(({ from, to }) => sidOf(from) === null || sidOf(to) === null)) return ["heal"];
-  return linkLines("heal", links.map(({ from, to }) => [scriptHost(from, picture), scriptHost(to, picture)]));
+  return linkLines(
+    "heal",
+    links.map(({ from, to }) => [scriptHost(from, picture), scriptHost(to, picture)]),
+  );
 }
 
 function serverActions(server: ServerFrame, picture: Picture): Actions {
@@ -105,10 +168,20 @@ function serverActions(server: ServerFrame, picture: Picture): Actions {
   const name = scriptName(server);
   const host = serverHost(sid);
   const others = picture.servers.filter((other) => other.sid !== sid);
-  const reachesOthers = others.some((other) => !isBlocked(host, serverHost(other.sid), picture) || !isBlocked(serverHost(other.sid), host, picture));
-  const blocked = picture.cuts.filter(({ from, to }) => (from === host && sidOf(to) !== null) || (to === host && sidOf(from) !== null));
+  const reachesOthers = others.some(
+    (other) =>
+      !isBlocked(host, serverHost(other.sid), picture) ||
+      !isBlocked(serverHost(other.sid), host, picture),
+  );
+  const blocked = picture.cuts.filter(
+    ({ from, to }) =>
+      (from === host && sidOf(to) !== null) || (to === host && sidOf(from) !== null),
+  );
 
-  const partition: Candidate = others.length > 0 && { id: "partition", effect: { choose: "partition" } };
+  const partition: Candidate = others.length > 0 && {
+    id: "partition",
+    effect: { choose: "partition" },
+  };
   const heal = blocked.length > 0 && run("heal", ...healLines(blocked, picture));
   const network: Candidate[] = [
     reachesOthers && run("isolate", `partition ${name} from ${others.map(scriptName).join(",")}`),
@@ -116,7 +189,10 @@ function serverActions(server: ServerFrame, picture: Picture): Actions {
   ];
   const allFaults = dialog("allFaults", null);
   if (!isUp(server)) {
-    return arrange([run("start", `start ${name}`), run("wipe", `wipe ${name}`)], [heal, partition, ...network, allFaults]);
+    return arrange(
+      [run("start", `start ${name}`), run("wipe", `wipe ${name}`)],
+      [heal, partition, ...network, allFaults],
+    );
   }
 
   const paused = hasFault("Pause", host, picture);
@@ -161,7 +237,10 @@ function clientActions(client: ClientFrame, picture: Picture): Actions {
   if (paused) return arrange([run("resume", `${name}: resume`), crash], [allFaults]);
 
   // A session keeps its original server list, and continues with the next server in it.
-  const reconnect = connectLine(name, picture.servers.map(({ sid }) => sid));
+  const reconnect = connectLine(
+    name,
+    picture.servers.map(({ sid }) => sid),
+  );
   return arrange(
     [
       open("request", { kind: "request", client: host }),
@@ -184,7 +263,10 @@ function clientActions(client: ClientFrame, picture: Picture): Actions {
 function messageActions({ flight, held, cut }: FlightNow, picture: Picture): Actions {
   const { id, lane } = flight;
   const step = (action: ActionId, text: string): Action => ({ id: action, effect: { step: text } });
-  const retime = (action: "delay" | "earlier" | "later"): Action => ({ id: action, effect: { retime: action, message: id } });
+  const retime = (action: "delay" | "earlier" | "later"): Action => ({
+    id: action,
+    effect: { retime: action, message: id },
+  });
   const inFlight = picture.flights.filter(({ lost }) => !lost).map((message) => message.flight);
   const datagram = isDatagram(flight, picture);
   const moving = !held && !cut && !isPaused(flight.to, picture);
@@ -221,7 +303,8 @@ function linkActions(a: Host, b: Host, picture: Picture): Actions {
     ],
     [
       dialog("slowLink", "Delay"),
-      picture.faults?.datagrams && run("duplicateAll", `duplicate-all ${from}->${to}`, `duplicate-all ${to}->${from}`),
+      picture.faults?.datagrams &&
+        run("duplicateAll", `duplicate-all ${from}->${to}`, `duplicate-all ${to}->${from}`),
       betweenServers && canHeal(picture) && run("healAll", "heal"),
       dialog("allFaults", null),
     ],
@@ -230,12 +313,16 @@ function linkActions(a: Host, b: Host, picture: Picture): Actions {
 
 function partitionActions(picture: Picture): Actions {
   if (picture.cuts.length === 0) return NONE;
-  return arrange([run("heal", ...healLines(picture.cuts, picture))], [run("healAll", "heal"), dialog("allFaults", null)]);
+  return arrange(
+    [run("heal", ...healLines(picture.cuts, picture))],
+    [run("healAll", "heal"), dialog("allFaults", null)],
+  );
 }
 
 function znodeActions(path: string): Actions {
   const isRoot = path === "/";
-  const request = (id: ActionId, operation: Operation, rest = {}): Action => open(id, { kind: "request", operation, path, ...rest });
+  const request = (id: ActionId, operation: Operation, rest = {}): Action =>
+    open(id, { kind: "request", operation, path, ...rest });
   return arrange(
     [
       request("setData", "set"),
@@ -255,6 +342,7 @@ export function defaultForm(selection: Selection, picture: Picture): Form | null
     return proposer ? { kind: "proposal", server: proposer.sid, operation: "propose" } : null;
   }
   if (selection?.kind === "client") return { kind: "request", client: selection.host };
-  if (selection?.kind === "znode") return { kind: "request", operation: "set", path: selection.path };
+  if (selection?.kind === "znode")
+    return { kind: "request", operation: "set", path: selection.path };
   return server === undefined ? { kind: "request" } : { kind: "request", server };
 }

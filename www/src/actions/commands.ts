@@ -34,7 +34,13 @@ export interface CommandTarget {
 const PAGE_FRACTION = 0.01;
 const TEXT_FIELD = "input:not([type=range], [type=checkbox], [type=radio]), textarea";
 
-export function handleKey(event: KeyboardEvent, letters: boolean, lab: LabApi, actions: CommandTarget, page: Page): void {
+export function handleKey(
+  event: KeyboardEvent,
+  letters: boolean,
+  lab: LabApi,
+  actions: CommandTarget,
+  page: Page,
+): void {
   if (event.defaultPrevented || event.isComposing) return;
   const target = event.target instanceof HTMLElement ? event.target : null;
   // A modal dialog gets all keys, even if its focused element has been removed.
@@ -66,14 +72,27 @@ function belongsToElement(key: string, target: HTMLElement): boolean {
   // These keys scroll a side panel.
   if (/^(Home|End|Page)/.test(key)) return target.closest("aside") !== null;
   // Space activates a control, but on the stage it plays and pauses.
-  return key === " " && target.closest("button, a, label, summary") !== null && !target.closest("[data-host]");
+  return (
+    key === " " &&
+    target.closest("button, a, label, summary") !== null &&
+    !target.closest("[data-host]")
+  );
 }
 
-function execute(command: Command, event: KeyboardEvent, lab: LabApi, actions: CommandTarget, page: Page): void {
+function execute(
+  command: Command,
+  event: KeyboardEvent,
+  lab: LabApi,
+  actions: CommandTarget,
+  page: Page,
+): void {
   // With the focus on another piece, a shortcut must not hit the piece selected earlier.
-  const focusIsElsewhere = event.target instanceof Element && event.target.matches('[data-host][aria-pressed="false"]:focus-visible');
+  const focusIsElsewhere =
+    event.target instanceof Element &&
+    event.target.matches('[data-host][aria-pressed="false"]:focus-visible');
   const selection = focusIsElsewhere ? null : lab.selection;
-  const applies = (id: ActionId): boolean => lab.picture !== null && findAction(id, selection, lab.picture) !== undefined;
+  const applies = (id: ActionId): boolean =>
+    lab.picture !== null && findAction(id, selection, lab.picture) !== undefined;
   const ownSteps: StepBy = lab.selection?.kind === "server" ? { server: lab.selection.sid } : {};
 
   switch (command) {
@@ -118,7 +137,8 @@ function execute(command: Command, event: KeyboardEvent, lab: LabApi, actions: C
     case "crashOrStart":
       return actions.trigger(applies("start") ? "start" : "crash", selection);
     case "blockLink":
-      if (selection?.kind !== "server" && applies("heal")) return actions.trigger("heal", selection);
+      if (selection?.kind !== "server" && applies("heal"))
+        return actions.trigger("heal", selection);
       return actions.chooseLink(selection);
     case "partition":
       return actions.choosePartition(null);

@@ -122,7 +122,10 @@ export class ActionController implements CommandTarget {
 
   /** Starts choosing one side of a partition, beginning with the selected server. */
   choosePartition(selection: Selection): void {
-    this.#chooseServers({ kind: "partition", side: selection?.kind === "server" ? [selection.sid] : [] });
+    this.#chooseServers({
+      kind: "partition",
+      side: selection?.kind === "server" ? [selection.sid] : [],
+    });
   }
 
   /** Blocks the selected link, or starts choosing its ends. */
@@ -130,7 +133,12 @@ export class ActionController implements CommandTarget {
     const { picture } = this.#lab;
     const action = picture && findAction("block", selection, picture);
     if (action) void this.run(action.effect);
-    else this.#chooseServers({ kind: "link", from: selection?.kind === "server" ? selection.sid : null, oneWay: false });
+    else
+      this.#chooseServers({
+        kind: "link",
+        from: selection?.kind === "server" ? selection.sid : null,
+        oneWay: false,
+      });
   }
 
   setOneWay(oneWay: boolean): void {
@@ -154,7 +162,11 @@ export class ActionController implements CommandTarget {
         return;
       }
       const separator = pending.oneWay ? "->" : " from ";
-      void this.run({ lines: [`partition ${scriptNames([pending.from], picture)}${separator}${scriptNames([sid], picture)}`] });
+      void this.run({
+        lines: [
+          `partition ${scriptNames([pending.from], picture)}${separator}${scriptNames([sid], picture)}`,
+        ],
+      });
     }
   }
 
@@ -163,7 +175,9 @@ export class ActionController implements CommandTarget {
     const { picture } = this.#lab;
     if (pending?.kind !== "partition" || pending.side.length === 0 || !picture) return;
     const rest = picture.servers.map(({ sid }) => sid).filter((sid) => !pending.side.includes(sid));
-    void this.run({ lines: [`partition ${scriptNames(pending.side, picture)} from ${scriptNames(rest, picture)}`] });
+    void this.run({
+      lines: [`partition ${scriptNames(pending.side, picture)} from ${scriptNames(rest, picture)}`],
+    });
   }
 
   healAll(): void {
@@ -210,7 +224,9 @@ export class ActionController implements CommandTarget {
     if (!picture) return;
     if (dragged.is === "off") return this.trigger("drop", { kind: "flight", id: dragged.id });
     if (dragged.is === "along") return this.run({ retime: dragged.share, message: dragged.id });
-    const links = dragged.links.map(([a, b]) => [scriptNames([a], picture), scriptNames([b], picture)] as const);
+    const links = dragged.links.map(
+      ([a, b]) => [scriptNames([a], picture), scriptNames([b], picture)] as const,
+    );
     return this.run({ lines: linkLines("partition", links) });
   }
 

@@ -2,8 +2,28 @@
 
 /** The commands that the page executes, because they concern its layout or dialogs. */
 export const PAGE_COMMANDS = [
-  "events", "server", "message", "votes", "log", "znodes", "clients", "sessions", "checks", "diagram", "find",
-  "repeatCaption", "readState", "share", "help", "renameBranch", "lessonNext", "lessonBack", "escape", "present", "inspector", "data",
+  "events",
+  "server",
+  "message",
+  "votes",
+  "log",
+  "znodes",
+  "clients",
+  "sessions",
+  "checks",
+  "diagram",
+  "find",
+  "repeatCaption",
+  "readState",
+  "share",
+  "help",
+  "renameBranch",
+  "lessonNext",
+  "lessonBack",
+  "escape",
+  "present",
+  "inspector",
+  "data",
 ] as const;
 export type PageCommand = (typeof PAGE_COMMANDS)[number];
 
@@ -73,12 +93,15 @@ const BINDINGS = {
 export type KeyGroup = keyof typeof BINDINGS;
 export type Command = { [G in KeyGroup]: keyof (typeof BINDINGS)[G] }[KeyGroup];
 
-const bindingsOf = (group: KeyGroup) => Object.entries(BINDINGS[group]) as [Command, readonly string[]][];
+const bindingsOf = (group: KeyGroup) =>
+  Object.entries(BINDINGS[group]) as [Command, readonly string[]][];
 
 export const KEY_GROUPS = Object.keys(BINDINGS) as KeyGroup[];
 
 const COMMAND_BY_KEY = new Map(
-  KEY_GROUPS.flatMap(bindingsOf).flatMap(([command, keys]) => keys.map((key) => [key, command] as const)),
+  KEY_GROUPS.flatMap(bindingsOf).flatMap(([command, keys]) =>
+    keys.map((key) => [key, command] as const),
+  ),
 );
 
 /** The character keys that stay active when single-key shortcuts are off (WCAG 2.1.4). */
@@ -87,7 +110,10 @@ const TRANSPORT_KEYS = [" ", ".", ",", "-", "="];
 export type KeyPress = Pick<KeyboardEvent, "key" | "shiftKey" | "ctrlKey" | "metaKey" | "altKey">;
 
 /** Returns the command for a key press. `letters` enables the single-key shortcuts. */
-export function commandFor({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress, letters: boolean): Command | undefined {
+export function commandFor(
+  { key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress,
+  letters: boolean,
+): Command | undefined {
   if (altKey) return undefined;
   const shift = shiftKey ? "Shift+" : "";
   if (ctrlKey || metaKey) return COMMAND_BY_KEY.get(`${shift}Ctrl+${key.toLowerCase()}`);
@@ -112,7 +138,8 @@ function keyLabels(command: Command, keys: readonly string[]): string[] {
 
 export type KeyHelp = { readonly keys: readonly string[]; readonly command: Command };
 
-const helpOf = (group: KeyGroup): KeyHelp[] => bindingsOf(group).map(([command, keys]) => ({ command, keys: keyLabels(command, keys) }));
+const helpOf = (group: KeyGroup): KeyHelp[] =>
+  bindingsOf(group).map(([command, keys]) => ({ command, keys: keyLabels(command, keys) }));
 
 /** The key table for Help. The texts are `keys.group.<group>` and `keys.<command>`. */
 export const KEY_HELP: Readonly<Record<KeyGroup, readonly KeyHelp[]>> = {

@@ -2,7 +2,8 @@
 import type { Sid } from "../core/types";
 
 /** The actions that a key can start before their target is selected. */
-export type TargetedAction = "crash" | "start" | "hold" | "release" | "drop" | "deliver" | "duplicate" | "earlier" | "later";
+export type TargetedAction =
+  "crash" | "start" | "hold" | "release" | "drop" | "deliver" | "duplicate" | "earlier" | "later";
 
 export type PendingAction =
   | { kind: "server" | "message"; action: TargetedAction }

@@ -22,7 +22,8 @@ export type Surroundings = {
 const SELECTION_COST = 1000;
 const OFF_STAGE_COST = 2;
 
-const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
+const clamp = (value: number, min: number, max: number): number =>
+  Math.max(min, Math.min(max, value));
 
 export function overlap(a: Rect, b: Rect): number {
   const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
@@ -40,7 +41,9 @@ function moveInside(box: Rect, bounds: Rect, margin: number): Rect {
 
 /** Returns the positions to try, best first. */
 function candidates({ width, height }: Size, anchor: Rect, gap: number): (Rect & { side: Side })[] {
-  const alongY = [(anchor.height - height) / 2, 0, anchor.height - height].map((dy) => anchor.y + dy);
+  const alongY = [(anchor.height - height) / 2, 0, anchor.height - height].map(
+    (dy) => anchor.y + dy,
+  );
   const alongX = [(anchor.width - width) / 2, 0, anchor.width - width].map((dx) => anchor.x + dx);
   const at = (side: Side, x: number, y: number) => ({ side, x, y, width, height });
   return [
@@ -52,11 +55,19 @@ function candidates({ width, height }: Size, anchor: Rect, gap: number): (Rect &
 }
 
 /** Without an anchor, the box goes to the bottom center of the stage. */
-export function place(size: Size, anchor: Rect | null, { viewport, stage, obstacles, gap }: Surroundings): Placement {
+export function place(
+  size: Size,
+  anchor: Rect | null,
+  { viewport, stage, obstacles, gap }: Surroundings,
+): Placement {
   const margin = gap / 2;
   if (!anchor) {
     const x = stage.x + (stage.width - size.width) / 2;
-    const box = moveInside({ ...size, x, y: stage.y + stage.height - size.height - gap }, viewport, margin);
+    const box = moveInside(
+      { ...size, x, y: stage.y + stage.height - size.height - gap },
+      viewport,
+      margin,
+    );
     return { x: box.x, y: box.y, side: null, arrow: 0 };
   }
 
@@ -65,7 +76,11 @@ export function place(size: Size, anchor: Rect | null, { viewport, stage, obstac
     const isBeside = candidate.side === "right" || candidate.side === "left";
     // Sliding along the selection keeps the box adjacent to it.
     const slid = moveInside(candidate, stage, margin);
-    const box = moveInside({ ...candidate, ...(isBeside ? { y: slid.y } : { x: slid.x }) }, viewport, margin);
+    const box = moveInside(
+      { ...candidate, ...(isBeside ? { y: slid.y } : { x: slid.x }) },
+      viewport,
+      margin,
+    );
     const covered = overlap(box, anchor);
     const cost =
       covered * SELECTION_COST +
@@ -76,7 +91,10 @@ export function place(size: Size, anchor: Rect | null, { viewport, stage, obstac
     const arrow = isBeside
       ? clamp(anchor.y + anchor.height / 2 - box.y, gap, size.height - gap)
       : clamp(anchor.x + anchor.width / 2 - box.x, gap, size.width - gap);
-    best = { cost, placement: { x: box.x, y: box.y, side: covered > 0 ? null : candidate.side, arrow } };
+    best = {
+      cost,
+      placement: { x: box.x, y: box.y, side: covered > 0 ? null : candidate.side, arrow },
+    };
   }
   return best.placement;
 }

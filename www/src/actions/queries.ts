@@ -11,13 +11,19 @@ export const hasSession = ({ state, session }: ClientFrame): boolean =>
 
 /** True if the client has no session and is not trying to get one. */
 export const needsConnect = (client: ClientFrame): boolean =>
-  client.state === "Closed" || client.state === "Expired" || (client.session === null && client.server === null);
+  client.state === "Closed" ||
+  client.state === "Expired" ||
+  (client.session === null && client.server === null);
 
-export const hasFault = (name: "Pause" | "FillDisk" | "CopyDisk", host: Host, { faults }: Picture): boolean =>
-  faults?.lasting.some((fault) => fault.act === name && fault.host === host) === true;
+export const hasFault = (
+  name: "Pause" | "FillDisk" | "CopyDisk",
+  host: Host,
+  { faults }: Picture,
+): boolean => faults?.lasting.some((fault) => fault.act === name && fault.host === host) === true;
 
 export const isPaused = (host: Host, picture: Picture): boolean =>
-  hasFault("Pause", host, picture) || picture.clients.some((client) => client.paused && client.host === host);
+  hasFault("Pause", host, picture) ||
+  picture.clients.some((client) => client.paused && client.host === host);
 
 export const isBlocked = (from: Host, to: Host, { cuts }: Picture): boolean =>
   cuts.some((link) => link.from === from && link.to === to);
@@ -36,7 +42,10 @@ export const canReorder = (a: MessageFrame, b: MessageFrame, picture: Picture): 
   a.id !== b.id && a.to === b.to && (a.lane !== b.lane || isDatagram(a, picture));
 
 /** Returns the display name of a server, a Paxos process or a client. */
-export const hostName = (host: Host, { servers, clients }: Pick<Picture, "servers" | "clients">): string =>
+export const hostName = (
+  host: Host,
+  { servers, clients }: Pick<Picture, "servers" | "clients">,
+): string =>
   clients.find((client) => client.host === host)?.name.toUpperCase() ?? called(host, servers);
 
 /** Returns a short name for the selection, or null for a partition, which has none. */

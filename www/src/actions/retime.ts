@@ -22,23 +22,39 @@ function arrivals({ flights, cursor }: Picture, record: BranchRecord): Arrival[]
   const timeOf = (position: number): number => record.frame(position)?.at_us ?? 0;
   return record
     .around(cursor.position)
-    .flatMap(({ flight, sent, end, lost }) => (visible.has(flight.id) && end !== null && !lost ? [{ flight, sent, end }] : []))
+    .flatMap(({ flight, sent, end, lost }) =>
+      visible.has(flight.id) && end !== null && !lost ? [{ flight, sent, end }] : [],
+    )
     .sort((a, b) => a.end - b.end)
-    .map(({ flight, sent, end }) => ({ message: flight, sent_us: timeOf(sent), at_us: timeOf(end) }));
+    .map(({ flight, sent, end }) => ({
+      message: flight,
+      sent_us: timeOf(sent),
+      at_us: timeOf(end),
+    }));
 }
 
 /** Returns the `retime` step, or null if the arrival time is unknown or there is no neighbor. */
-export function retimeStep(id: string, retiming: Retiming, picture: Picture, record: BranchRecord): string | null {
-  const step = (message: string, in_us: number): string => `retime ${message} ${Math.max(0, Math.round(in_us))}`;
+export function retimeStep(
+  id: string,
+  retiming: Retiming,
+  picture: Picture,
+  record: BranchRecord,
+): string | null {
+  const step = (message: string, in_us: number): string =>
+    `retime ${message} ${Math.max(0, Math.round(in_us))}`;
   const all = arrivals(picture, record);
   const own = all.find(({ message }) => message.id === id);
   if (!own) return null;
   if (retiming === "delay") return step(id, own.at_us - picture.at_us + DELAY_US);
   if (typeof retiming === "number") return step(id, (1 - retiming) * (own.at_us - own.sent_us));
 
-  const queue = all.filter((other) => other === own || canReorder(own.message, other.message, picture));
+  const queue = all.filter(
+    (other) => other === own || canReorder(own.message, other.message, picture),
+  );
   const index = queue.indexOf(own) - (retiming === "earlier" ? 1 : 0);
   const [first, second] = [queue[index], queue[index + 1]];
   // The second message may already be due, so the first one is delayed.
-  return first && second ? step(first.message.id, second.at_us - picture.at_us + SWAP_GAP_US) : null;
+  return first && second
+    ? step(first.message.id, second.at_us - picture.at_us + SWAP_GAP_US)
+    : null;
 }

@@ -7,14 +7,27 @@ const LINE_MAX = 1000;
 export const isTooLong = (line: string): boolean => [...line].length > LINE_MAX;
 
 const CURRENT_KEYWORDS: Readonly<Record<string, string>> = {
-  cut: "partition", lose: "drop", tear: "torn-write", double: "duplicate-all", lossy: "packet-loss", "copy-disk": "backup-disk",
-  oversleep: "pause-until-expired", elect: "force-election", trouble: "chaos", calm: "stop-chaos",
+  cut: "partition",
+  lose: "drop",
+  tear: "torn-write",
+  double: "duplicate-all",
+  lossy: "packet-loss",
+  "copy-disk": "backup-disk",
+  oversleep: "pause-until-expired",
+  elect: "force-election",
+  trouble: "chaos",
+  calm: "stop-chaos",
 };
 
 /** Replaces a legacy keyword, as used in steps and `FORMS`, with its current spelling. */
 export const currentKeyword = (keyword: string): string => CURRENT_KEYWORDS[keyword] ?? keyword;
 
-const ESCAPES: Readonly<Record<string, string>> = { '"': '\\"', "\\": "\\\\", "\n": "\\n", "\t": "\\t" };
+const ESCAPES: Readonly<Record<string, string>> = {
+  '"': '\\"',
+  "\\": "\\\\",
+  "\n": "\\n",
+  "\t": "\\t",
+};
 
 /** Returns a string literal. Characters that a line cannot contain become spaces. */
 export function quote(text: string): string {
@@ -43,7 +56,8 @@ export type RequestFields = {
   watch: boolean;
 };
 
-export const takesValue = (operation: Operation): boolean => operation === "create" || operation === "set";
+export const takesValue = (operation: Operation): boolean =>
+  operation === "create" || operation === "set";
 
 export function flagsOf(operation: Operation): ("ephemeral" | "sequential" | "watch")[] {
   if (operation === "create") return ["ephemeral", "sequential"];
@@ -55,11 +69,17 @@ export function requestLine(client: string, fields: RequestFields): string {
   const { operation, path, value } = fields;
   const hasValue = operation === "set" || (operation === "create" && value !== "");
   const flags = flagsOf(operation).filter((flag) => fields[flag]);
-  return [`${client}:`, operation, quote(path), ...(hasValue ? [quote(value)] : []), ...flags].join(" ");
+  return [`${client}:`, operation, quote(path), ...(hasValue ? [quote(value)] : []), ...flags].join(
+    " ",
+  );
 }
 
 /** Checks the form of a path. The simulator does the full validation. */
-export function pathError({ operation, path, sequential }: RequestFields): "empty" | "relative" | "trailingSlash" | null {
+export function pathError({
+  operation,
+  path,
+  sequential,
+}: RequestFields): "empty" | "relative" | "trailingSlash" | null {
   if (path === "") return "empty";
   if (!path.startsWith("/")) return "relative";
   // A sequential znode's name may consist of the sequence number alone.
@@ -67,7 +87,8 @@ export function pathError({ operation, path, sequential }: RequestFields): "empt
   return path.endsWith("/") && !mayEndInSlash ? "trailingSlash" : null;
 }
 
-export const connectLine = (client: string, servers: readonly Sid[]): string => `${client}: connect ${servers.join(",")}`;
+export const connectLine = (client: string, servers: readonly Sid[]): string =>
+  `${client}: connect ${servers.join(",")}`;
 
 /** Rotates the list of servers so that a client tries `first` before the others. */
 export function startingAt(first: Sid | undefined, servers: readonly Sid[]): Sid[] {
@@ -83,13 +104,19 @@ export function newClientName(clients: readonly Pick<ClientFrame, "name">[]): st
 }
 
 /** Returns the line for a typed command, and the length of the prefix that was added to it. */
-export function commandLine(client: string | null, typed: string): { line: string; offset: number } {
+export function commandLine(
+  client: string | null,
+  typed: string,
+): { line: string; offset: number } {
   const prefix = client === null || /^\s*[\w-]+:/.test(typed) ? "" : `${client}: `;
   return { line: prefix + typed.trimEnd(), offset: prefix.length };
 }
 
 /** Splits the position off a syntax error, and makes its column relative to the typed text. */
-export function locateError(message: string, offset: number): { message: string; column: number | null } {
+export function locateError(
+  message: string,
+  offset: number,
+): { message: string; column: number | null } {
   const match = /^line \d+, column (\d+): (.*)$/s.exec(message);
   if (!match) return { message, column: null };
   return { message: match[2] ?? "", column: Math.max(1, Number(match[1]) - offset) };
@@ -107,7 +134,9 @@ export function linkLines(keyword: "partition" | "heal", links: readonly Link[])
       ...new Set(rest.flatMap(([a, b]) => (a === host ? [b] : b === host ? [a] : []))),
     ];
     const right = peersOf(first[0]);
-    const left = [...new Set(rest.flat())].filter((host) => right.every((peer) => peersOf(host).includes(peer)));
+    const left = [...new Set(rest.flat())].filter((host) =>
+      right.every((peer) => peersOf(host).includes(peer)),
+    );
     lines.push(`${keyword} ${left.join(",")} from ${right.join(",")}`);
     const covers = (a: string, b: string): boolean => left.includes(a) && right.includes(b);
     rest = rest.filter(([a, b]) => !covers(a, b) && !covers(b, a));
@@ -128,6 +157,19 @@ export const EXAMPLES = {
     "get-acl /a",
     "reconfig leaving 3",
   ],
-  recipes: ["lock /lock", "unlock /lock", "run-for-master /election", 'put /queue "item"', "take /queue"],
-  script: ["crash 1", "partition 1 from 2,3", "delay 1->2 500ms", "hold 1->2 *", "slow-disk 1 200ms", "heal"],
+  recipes: [
+    "lock /lock",
+    "unlock /lock",
+    "run-for-master /election",
+    'put /queue "item"',
+    "take /queue",
+  ],
+  script: [
+    "crash 1",
+    "partition 1 from 2,3",
+    "delay 1->2 500ms",
+    "hold 1->2 *",
+    "slow-disk 1 200ms",
+    "heal",
+  ],
 } as const;

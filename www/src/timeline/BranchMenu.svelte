@@ -8,13 +8,19 @@
   import Menu from "../ui/Menu.svelte";
   import { branchName } from "./branch-name";
 
-  type Props = { lab: LabApi; comparing: boolean; oncompare: (() => void) | undefined; onrename: () => void };
+  type Props = {
+    lab: LabApi;
+    comparing: boolean;
+    oncompare: (() => void) | undefined;
+    onrename: () => void;
+  };
   let { lab, comparing, oncompare, onrename }: Props = $props();
 
   let open = $state(false);
 
   const servers = $derived(lab.picture?.servers ?? []);
-  const nameOf = (branch: Lane | undefined): string => (branch ? branchName(branch, { servers }) : "");
+  const nameOf = (branch: Lane | undefined): string =>
+    branch ? branchName(branch, { servers }) : "";
   const name = $derived(nameOf(lab.lanes.find(({ current }) => current)));
 
   function origin({ parent }: Lane): { hint?: string } {
@@ -23,7 +29,9 @@
     // The fork's time is known only if the current branch passes through it.
     const time = passesThrough(parent) ? lab.frameAt(parent.position)?.at_us : undefined;
     if (time === undefined) return { hint: t("timeline.branch.from", { parent: nameOf(from) }) };
-    return { hint: t("timeline.branch.fromAt", { parent: nameOf(from), time: formatSeconds(time) }) };
+    return {
+      hint: t("timeline.branch.fromAt", { parent: nameOf(from), time: formatSeconds(time) }),
+    };
   }
 
   function passesThrough(fork: { branch: number; position: number }): boolean {
@@ -44,7 +52,12 @@
       checked: branch.current,
       onselect: () => void lab.switchBranch(branch.id),
     }));
-    items.push("separator", { label: t("timeline.branch.rename"), icon: "write", key: "b", onselect: onrename });
+    items.push("separator", {
+      label: t("timeline.branch.rename"),
+      icon: "write",
+      key: "b",
+      onselect: onrename,
+    });
     if (oncompare) {
       const label = t(comparing ? "timeline.branch.stopComparing" : "timeline.branch.compare");
       items.push({ label, icon: "compare", onselect: oncompare });
@@ -53,7 +66,12 @@
   }
 </script>
 
-<Menu label={t("timeline.branch.menu", { name })} align="end" items={open ? entries() : []} bind:open>
+<Menu
+  label={t("timeline.branch.menu", { name })}
+  align="end"
+  items={open ? entries() : []}
+  bind:open
+>
   {#snippet trigger()}
     <Icon name="branch" size={16} /><bdi>{name}</bdi>
   {/snippet}

@@ -17,7 +17,9 @@
       {t("timeline.rename.name")}
       <!-- svelte-ignore a11y_autofocus (this is the dialog's only field) -->
       <input
-        autofocus maxlength="40" autocomplete="off"
+        autofocus
+        maxlength="40"
+        autocomplete="off"
         placeholder={branchName({ ...branch, name: null }, lab.picture)}
         bind:value={name}
         onfocus={(event) => event.currentTarget.select()}

@@ -28,13 +28,20 @@
       <h2 id="{id}-speed">{t("timeline.speed")}</h2>
       <div class="segment" role="group" aria-labelledby="{id}-speed">
         {#each SPEEDS as speed (speed)}
-          <button aria-pressed={speed === lab.speed} onclick={() => closeAnd(() => lab.setSpeed(speed))}>{speedText(speed)}</button>
+          <button
+            aria-pressed={speed === lab.speed}
+            onclick={() => closeAnd(() => lab.setSpeed(speed))}
+          >
+            {speedText(speed)}
+          </button>
         {/each}
       </div>
       <h2 id="{id}-advance">{t("timeline.advance")}</h2>
       <div class="row" role="group" aria-labelledby="{id}-advance">
         {#each PRESET_SECONDS as preset (preset)}
-          <button class="button" onclick={() => closeAnd(() => advanceBy(lab, preset * 1000))}>{preset} s</button>
+          <button class="button" onclick={() => closeAnd(() => advanceBy(lab, preset * 1000))}>
+            {preset} s
+          </button>
         {/each}
       </div>
       <form
@@ -44,12 +51,24 @@
           closeAnd(() => advanceBy(lab, seconds * 1000));
         }}
       >
-        <input class="input" type="number" required min="0.001" max={SECONDS_MAX} step="any" aria-label={t("timeline.advance.seconds")} bind:value={seconds} />
+        <input
+          class="input"
+          type="number"
+          required
+          min="0.001"
+          max={SECONDS_MAX}
+          step="any"
+          aria-label={t("timeline.advance.seconds")}
+          bind:value={seconds}
+        />
         <span>s</span>
         <button class="button">{t("timeline.advance.apply")}</button>
       </form>
       <hr />
-      <button class="button quiet strong command" onclick={() => closeAnd(() => runUntilQuiet(lab))}>
+      <button
+        class="button quiet strong command"
+        onclick={() => closeAnd(() => runUntilQuiet(lab))}
+      >
         <Icon name="end" size={16} />{t("timeline.runUntilQuiet")}
       </button>
       <button class="button quiet strong command" onclick={() => closeAnd(() => lab.toStart())}>

@@ -65,7 +65,12 @@
         <b data-at-us={at_us}>{formatSeconds(at_us)}</b>
         <small role="status">{lab.working ? t("timeline.working") : ""}</small>
       </p>
-      {#if lab.lanes.length > 1}<BranchMenu {lab} {comparing} {oncompare} onrename={renameBranch} />{/if}
+      {#if lab.lanes.length > 1}<BranchMenu
+          {lab}
+          {comparing}
+          {oncompare}
+          onrename={renameBranch}
+        />{/if}
       <SpeedMenu {lab} />
     </div>
   {/if}

@@ -33,7 +33,7 @@
   const servers = $derived(lab.picture?.servers ?? []);
   const position = $derived(lab.cursor.position);
 
-  const annotations = $derived(annotationsOf(lab, { servers }, seen));
+  const annotations = $derived(annotationsOf(lab, { servers }));
   const cursorX = $derived(Math.round(lab.storyNow * scale));
   const playedX = $derived(Math.round(lab.duration * scale));
   const valueText = $derived.by(() => {
@@ -44,10 +44,16 @@
 
   /** The measurement lasts until the cursor moves on. */
   const measured = $derived.by(() => {
-    if (range?.branch !== lab.cursor.branch || Math.abs(range.to.story - lab.storyNow) * scale > 1) return null;
+    if (range?.branch !== lab.cursor.branch || Math.abs(range.to.story - lab.storyNow) * scale > 1)
+      return null;
     const { from, to } = range;
-    const [left, span] = [Math.min(from.story, to.story) * scale, Math.abs(to.story - from.story) * scale];
-    return span < RANGE_MIN_PX ? null : { left, span, text: formatDuration(Math.abs(to.at_us - from.at_us)) };
+    const [left, span] = [
+      Math.min(from.story, to.story) * scale,
+      Math.abs(to.story - from.story) * scale,
+    ];
+    return span < RANGE_MIN_PX
+      ? null
+      : { left, span, text: formatDuration(Math.abs(to.at_us - from.at_us)) };
   });
 
   const cursorPoint = (): Point => ({ story: lab.storyNow, at_us: lab.picture?.at_us ?? 0 });
@@ -160,7 +166,8 @@
     width: 0.875rem;
     height: 2rem;
     border-radius: 0.375rem;
-    background: linear-gradient(var(--ink-btn-text) 0 0) center / 0.125rem 0.875rem no-repeat var(--ink-btn);
+    background: linear-gradient(var(--ink-btn-text) 0 0) center / 0.125rem 0.875rem no-repeat
+      var(--ink-btn);
     box-shadow: 0 0 0 0.125rem var(--surface);
     cursor: ew-resize;
     forced-color-adjust: none;

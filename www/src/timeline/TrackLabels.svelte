@@ -1,9 +1,15 @@
-<!-- The track's phases, with outages above them and actions below. Redrawn per step, not per frame. -->
+<!-- The track's phases, with outages above them and actions below. -->
 <script lang="ts">
   import type { LabApi } from "../model/api";
   import type { Span } from "../model/phases";
-  import { estimate } from "../pieces/text";
-  import { type Annotation, formatDuration, outageLabels, phaseColor, phaseLabels } from "./annotations";
+  import { textWidth } from "../pieces/text";
+  import {
+    type Annotation,
+    formatDuration,
+    outageLabels,
+    phaseColor,
+    phaseLabels,
+  } from "./annotations";
   import { type Band, placeBands, placeBeside, placeTicks } from "./layout";
 
   type Props = {
@@ -19,26 +25,54 @@
   };
   let { lab, annotations, scale, width, rem, slim, measuring }: Props = $props();
 
-  /** `estimate` assumes a wide fallback font, and the bundled font is narrower. */
-  const LABEL_REM = 0.68;
-
-  const measure = (text: string): number => estimate(text, LABEL_REM * rem, 600);
+  const measure = (text: string): number => textWidth(text, { size: 0.75 * rem, weight: 700 });
 
   function bandOf<T extends Span>(span: T, labels: string[]): Band<T> {
-    return { left: span.from.story * scale, right: span.to.story * scale, labels: slim ? [] : labels, data: span };
+    return {
+      left: span.from.story * scale,
+      right: span.to.story * scale,
+      labels: slim ? [] : labels,
+      data: span,
+    };
   }
 
-  const phases = $derived(placeBands(lab.phases.map((span) => bandOf(span, phaseLabels(span))), measure, 0.5 * rem));
-  const outages = $derived(placeBands(lab.outages.map((span) => bandOf(span, outageLabels(span))), measure, 0.5 * rem));
+  /** An ongoing outage extends past its last step, to the end of what has been played. */
+  function outageBand(outage: Span): Band<Span> {
+    const story = lab.course?.story;
+    if (!outage.open || !story) return bandOf(outage, outageLabels(outage));
+    const to = { ...outage.to, story: lab.duration, at_us: story.time(story.place(lab.duration)) };
+    return bandOf({ ...outage, to }, outageLabels({ ...outage, to }));
+  }
+
+  const phases = $derived(
+    placeBands(
+      lab.phases.map((span) => bandOf(span, phaseLabels(span))),
+      measure,
+      0.5 * rem,
+    ),
+  );
+  const outages = $derived(placeBands(lab.outages.map(outageBand), measure, 0.5 * rem));
   const outsideLabels = $derived(
-    placeBeside(outages, outages.map(({ labels }) => measure(labels[0] ?? "") + 0.5 * rem), width),
+    placeBeside(
+      outages,
+      outages.map(({ labels }) => measure(labels[0] ?? "") + 0.5 * rem),
+      width,
+    ),
   );
   const ticks = $derived(
-    slim || measuring ? [] : placeTicks(annotations.map((tick) => ({ ...tick, x: tick.story * scale })), width, measure, 0.75 * rem),
+    slim || measuring
+      ? []
+      : placeTicks(
+          annotations.map((tick) => ({ ...tick, x: tick.story * scale })),
+          width,
+          measure,
+          0.75 * rem,
+        ),
   );
 
   /** An open span is drawn up to the end of the track, where the unplayed part covers it. */
-  const phaseWidth = ({ left, right, data }: Band<Span>): number => (data.open ? width : right) - left;
+  const phaseWidth = ({ left, right, data }: Band<Span>): number =>
+    (data.open ? width : right) - left;
 </script>
 
 <div class="labels" class:slim aria-hidden="true">
@@ -48,7 +82,9 @@
       class="phase"
       class:stalled={color === null}
       data-phase={band.data.phase}
-      title="{phaseLabels(band.data)[0]}, {formatDuration(band.data.to.at_us - band.data.from.at_us)}"
+      title="{phaseLabels(band.data)[0]}, {formatDuration(
+        band.data.to.at_us - band.data.from.at_us,
+      )}"
       style:left="{band.left}px"
       style:width="{phaseWidth(band)}px"
       style:background-color={color}
@@ -60,7 +96,13 @@
   {/each}
   {#each outages as band, index (index)}
     {@const x = outsideLabels[index] ?? null}
-    <div class="outage" data-outage title={outageLabels(band.data)[0]} style:left="{band.left}px" style:width="{band.right - band.left}px">
+    <div
+      class="outage"
+      data-outage
+      title={outageLabels(band.data)[0]}
+      style:left="{band.left}px"
+      style:width="{band.right - band.left}px"
+    >
       {#if band.label}<span>{band.label}</span>{/if}
     </div>
     {#if x !== null && !slim}
@@ -77,7 +119,11 @@
       style:width="{tick.room}px"
     >
       {#if tick.shows !== "none"}
-        <span>{#if tick.shows !== "label"}{tick.time}{/if}{#if tick.shows !== "time"}<b>{tick.label}</b>{/if}</span>
+        <span>
+          {#if tick.shows !== "label"}{tick.time}{/if}{#if tick.shows !== "time"}<b>
+              {tick.label}
+            </b>{/if}
+        </span>
       {/if}
     </div>
   {/each}
@@ -122,7 +168,11 @@
   }
 
   .stalled {
-    background: repeating-linear-gradient(135deg, var(--peg) 0 0.125rem, var(--raised) 0.125rem 0.4375rem);
+    background: repeating-linear-gradient(
+      135deg,
+      var(--peg) 0 0.125rem,
+      var(--raised) 0.125rem 0.4375rem
+    );
     color: var(--text);
   }
 

@@ -9,15 +9,13 @@ import type { Picture } from "../model/picture";
 type Names = Pick<Picture, "servers">;
 
 /** The steps that the scheduler takes on its own. */
-const AUTOMATIC = /^$|^(deliver|give-up|tcp-timeout|tick|complete-io|complete-snapshot|planned|wait) /;
+const AUTOMATIC =
+  /^$|^(deliver|give-up|tcp-timeout|tick|complete-io|complete-snapshot|planned|wait) /;
 
 /** The epoch in packets that do not refer to a transaction. */
 const NO_EPOCH = 0xffff_ffff;
 
 export const isAutomatic = (step: string): boolean => AUTOMATIC.test(step);
-
-/** Returns the message or half-connection that a step refers to, such as `12a.7` or `12a`. */
-export const messageIdOf = (step: string): string | undefined => /^\S+ (\d+[ao](\.\d+)?)( |$)/.exec(step)?.[1];
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -25,15 +23,23 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 function hostList(list: string, { servers }: Names): string {
   if (list === "all") return t("timeline.allServers");
   return list
-    .replace(/[^,.]+/g, (name) => (/^\d+$/.test(name) ? called(`s${name}`, servers) : name.toUpperCase()))
+    .replace(/[^,.]+/g, (name) =>
+      /^\d+$/.test(name) ? called(`s${name}`, servers) : name.toUpperCase(),
+    )
     .replaceAll(",", ", ")
     .replaceAll("..", "–");
 }
 
-function messageText({ kind, zxid, from, to }: MessageFrame, linkOnly: boolean, { servers }: Names): string {
+function messageText(
+  { kind, zxid, from, to }: MessageFrame,
+  linkOnly: boolean,
+  { servers }: Names,
+): string {
   const link = `${called(from, servers)}→${called(to, servers)}`;
   if (linkOnly) return link;
-  return zxid && zxid.epoch !== NO_EPOCH ? `${kind} ${formatZxid(zxid)} ${link}` : `${kind} ${link}`;
+  return zxid && zxid.epoch !== NO_EPOCH
+    ? `${kind} ${formatZxid(zxid)} ${link}`
+    : `${kind} ${link}`;
 }
 
 function labelFor(keyword: string, target: string): string | null {
@@ -43,32 +49,44 @@ function labelFor(keyword: string, target: string): string | null {
 
 /** Returns a label that starts in lower case. `message` is the message that a step refers to. */
 export function actionLabel(line: string, message: MessageFrame | null, names: Names): string {
-  const [first = "", ...args] = line.replace(/^step (?=\D)/, "").trim().split(/\s+/);
+  const [first = "", ...args] = line
+    .replace(/^step (?=\D)/, "")
+    .trim()
+    .split(/\s+/);
   if (first.endsWith(":")) {
     const client = first.slice(0, -1).toUpperCase();
     const [operation = "", operand = ""] = args;
     const own = args.length === 1 || operation === "connect" ? labelFor(operation, client) : null;
     const shown = /^["/]/.test(operand) ? operand.replaceAll('"', "") : "";
-    return own ?? t("timeline.action.request", { target: client, request: `${operation} ${shown}`.trim() });
+    return (
+      own ??
+      t("timeline.action.request", { target: client, request: `${operation} ${shown}`.trim() })
+    );
   }
 
   const keyword = currentKeyword(first);
   const [subject = "", preposition, object = ""] = args;
   if (/^\d+[ao]\b/.test(subject)) {
-    const target = message ? messageText(message, keyword === "release", names) : t("timeline.message");
+    const target = message
+      ? messageText(message, keyword === "release", names)
+      : t("timeline.message");
     return labelFor(keyword, target) ?? keyword;
   }
   // The step `reset 7` names a connection, not a server.
   if (keyword === "reset" || keyword === "chaos") return labelFor(keyword, "") ?? keyword;
   if (args.length === 0) return labelFor(`${keyword}.all`, "") ?? labelFor(keyword, "") ?? keyword;
   if (subject.includes("->")) {
-    const link = subject.split("->").map((end) => hostList(end, names)).join("→");
+    const link = subject
+      .split("->")
+      .map((end) => hostList(end, names))
+      .join("→");
     return labelFor(keyword === "partition" ? "block" : keyword, link) ?? line;
   }
   const hosts = hostList(subject, names);
   if (preposition !== "from") return labelFor(keyword, hosts) ?? line;
   const others = hostList(object, names);
   const isLink = !/[,.]/.test(subject + object);
-  if (isLink) return labelFor(keyword === "partition" ? "block" : keyword, `${hosts}–${others}`) ?? line;
+  if (isLink)
+    return labelFor(keyword === "partition" ? "block" : keyword, `${hosts}–${others}`) ?? line;
   return labelFor(keyword, `${hosts} | ${others}`) ?? line;
 }

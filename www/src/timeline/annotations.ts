@@ -6,7 +6,6 @@ import type { Picture } from "../model/picture";
 import { epochLook } from "../pieces/epoch";
 import { actionLabel, capitalize } from "./action-label";
 import type { Tick } from "./layout";
-import { recordedActions } from "./recorded-actions";
 
 /** A tick whose position is still in playback time. */
 export type Annotation = Omit<Tick, "x"> & { story: number; position: number; violation: boolean };
@@ -19,7 +18,8 @@ export function formatDuration(micros: number): string {
   return formatSeconds(micros, micros < 1_000_000 ? 2 : 1);
 }
 
-const formatTime = (micros: number): string => formatSeconds(micros, micros === 0 ? 0 : micros < 2_000_000 ? 2 : 1);
+const formatTime = (micros: number): string =>
+  formatSeconds(micros, micros === 0 ? 0 : micros < 2_000_000 ? 2 : 1);
 
 /** Returns a phase's labels, from the longest to the shortest. */
 export function phaseLabels({ phase, epoch }: PhaseSpan): string[] {
@@ -53,8 +53,11 @@ export function outageLabels({ from, to, open }: Outage): string[] {
   return [t("timeline.outage", { duration: length }), length];
 }
 
-/** Returns the ticks for the steps up to `seen`. */
-export function annotationsOf(lab: Pick<LabApi, "course" | "marks" | "outages">, names: Pick<Picture, "servers">, seen: number): Annotation[] {
+/** Returns the ticks of the part of the branch that has been played. */
+export function annotationsOf(
+  lab: Pick<LabApi, "course" | "actions" | "marks" | "outages">,
+  names: Pick<Picture, "servers">,
+): Annotation[] {
   if (!lab.course) return [];
   const { record, story } = lab.course;
   const at = (position: number, kind: keyof typeof PRIORITY, label = ""): Annotation => ({
@@ -65,13 +68,27 @@ export function annotationsOf(lab: Pick<LabApi, "course" | "marks" | "outages">,
     priority: PRIORITY[kind],
     violation: kind === "violation",
   });
-  const isRequest = (line: string): boolean => /^\S+: (?!pause|resume|crash|close|disconnect)/.test(line);
+  const isRequest = (line: string): boolean =>
+    /^\S+: (?!pause|resume|crash|close|disconnect)/.test(line);
   return [
     at(0, "start"),
-    ...lab.outages.flatMap(({ from, to, open }) => (open ? [from] : [from, to])).map(({ position }) => at(position, "outage")),
-    ...recordedActions(record, seen).map(({ position, line, message }) =>
-      at(position, isRequest(line) ? "request" : "fault", capitalize(actionLabel(line, message, names))),
-    ),
-    ...lab.marks.filter(({ mark }) => mark === "broken").map(({ position }) => at(position, "violation", t("timeline.violation"))),
+    ...lab.outages
+      .flatMap(({ from, to, open }) => (open ? [from] : [from, to]))
+      .map(({ position }) => at(position, "outage")),
+    // The actions at time 0 only set the run up.
+    ...lab.actions
+      .filter(
+        ({ position, line }) => record.frame(position)?.at_us !== 0 && !line.startsWith("wait "),
+      )
+      .map(({ position, line, message }) =>
+        at(
+          position,
+          isRequest(line) ? "request" : "fault",
+          capitalize(actionLabel(line, message, names)),
+        ),
+      ),
+    ...lab.marks
+      .filter(({ mark }) => mark === "broken")
+      .map(({ position }) => at(position, "violation", t("timeline.violation"))),
   ];
 }

@@ -11,6 +11,7 @@ export function branchName(branch: Lane, picture: Pick<Picture, "servers"> | nul
   const names = picture ?? { servers: [] };
   if (undone) return t("timeline.branch.undo", { action: actionLabel(undone, message, names) });
   // A branch that starts with a delivery was created by delivering that message early.
-  if (step && (!isAutomatic(step) || step.startsWith("deliver "))) return capitalize(actionLabel(step, message, names));
+  if (step && (!isAutomatic(step) || step.startsWith("deliver ")))
+    return capitalize(actionLabel(step, message, names));
   return t("timeline.branch.numbered", { number: id + 1 });
 }

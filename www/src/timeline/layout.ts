@@ -33,7 +33,11 @@ export function trackLength(played: number): number {
 }
 
 /** Gives each band its longest label that fits. Bands that are too narrow to see are skipped. */
-export function placeBands<T>(bands: readonly Band<T>[], measure: Measure, padding: number): PlacedBand<T>[] {
+export function placeBands<T>(
+  bands: readonly Band<T>[],
+  measure: Measure,
+  padding: number,
+): PlacedBand<T>[] {
   const placed: PlacedBand<T>[] = [];
   for (const band of bands) {
     const left = Math.max(band.left, placed.at(-1)?.right ?? 0);
@@ -46,23 +50,42 @@ export function placeBands<T>(bands: readonly Band<T>[], measure: Measure, paddi
 }
 
 /** Returns where to put a label beside a band that is too narrow for it, or null if nowhere. */
-export function placeBeside(bands: readonly PlacedBand<unknown>[], widths: readonly number[], width: number): (number | null)[] {
+export function placeBeside(
+  bands: readonly PlacedBand<unknown>[],
+  widths: readonly number[],
+  width: number,
+): (number | null)[] {
   let occupied = 0;
   return bands.map(({ left, right, label }, index) => {
     const needed = widths[index] ?? 0;
     const roomAfter = (bands[index + 1]?.left ?? width) - right;
-    const x = label !== "" ? null : needed <= roomAfter ? right : needed <= left - occupied ? left - needed : null;
+    const x =
+      label !== ""
+        ? null
+        : needed <= roomAfter
+          ? right
+          : needed <= left - occupied
+            ? left - needed
+            : null;
     occupied = x === right ? right + needed : right;
     return x;
   });
 }
 
 /** Labels as many ticks as fit, by priority and then newest first. `padding` is per label. */
-export function placeTicks<T extends Tick>(ticks: readonly T[], width: number, measure: Measure, padding: number): PlacedTick<T>[] {
+export function placeTicks<T extends Tick>(
+  ticks: readonly T[],
+  width: number,
+  measure: Measure,
+  padding: number,
+): PlacedTick<T>[] {
   const placed: PlacedTick<T>[] = [];
-  const extent = ({ x, room, flipped }: PlacedTick<T>): [number, number] => (flipped ? [x - room, x] : [x, x + room]);
+  const extent = ({ x, room, flipped }: PlacedTick<T>): [number, number] =>
+    flipped ? [x - room, x] : [x, x + room];
   const isFree = (from: number, to: number): boolean =>
-    from >= 0 && to <= width && placed.every((other) => extent(other)[1] < from || extent(other)[0] > to);
+    from >= 0 &&
+    to <= width &&
+    placed.every((other) => extent(other)[1] < from || extent(other)[0] > to);
   const textWidth = ({ time, label }: T, shows: string): number =>
     measure(shows === "both" ? `${time}  ${label}` : shows === "label" ? label : time) + padding;
 
@@ -72,7 +95,8 @@ export function placeTicks<T extends Tick>(ticks: readonly T[], width: number, m
     const shows = tick.label === "" ? "time" : "label";
     const room = textWidth(tick, shows);
     if (isFree(x, x + room)) placed.push({ ...tick, shows, room, flipped: false });
-    else if (shows === "label" && isFree(x - room, x)) placed.push({ ...tick, shows, room, flipped: true });
+    else if (shows === "label" && isFree(x - room, x))
+      placed.push({ ...tick, shows, room, flipped: true });
     else if (shows === "label") placed.push({ ...tick, shows: "none", room: 0, flipped: false });
   }
 
@@ -81,7 +105,9 @@ export function placeTicks<T extends Tick>(ticks: readonly T[], width: number, m
   placed.forEach((tick, index) => {
     if (tick.shows !== "label") return;
     const [previous, next] = [placed[index - 1], placed[index + 1]];
-    const available = tick.flipped ? tick.x - (previous ? extent(previous)[1] : 0) : (next ? extent(next)[0] : width) - tick.x;
+    const available = tick.flipped
+      ? tick.x - (previous ? extent(previous)[1] : 0)
+      : (next ? extent(next)[0] : width) - tick.x;
     const room = textWidth(tick, "both");
     if (room < available) Object.assign(tick, { shows: "both", room });
   });

@@ -4,9 +4,18 @@ import type { Picture } from "../../src/model/picture";
 import { realPort } from "./real";
 
 /** S3 leads, and C1 has a session on S1. */
-export const SERVING = ["start all", "run until epoch(1) == 1 and epoch(2) == 1 within 5s", "c1: connect 1,2,3", "run for 100ms"];
+export const SERVING = [
+  "start all",
+  "run until epoch(1) == 1 and epoch(2) == 1 within 5s",
+  "c1: connect 1,2,3",
+  "run for 100ms",
+];
 /** The same, with C1's write proposed to both followers. */
-export const PROPOSING = [...SERVING, "c1: create /a", "run until last_logged(3) == (1,2) within 1s"];
+export const PROPOSING = [
+  ...SERVING,
+  "c1: create /a",
+  "run until last_logged(3) == (1,2) within 1s",
+];
 /** Both followers have logged the write, and S1's ACK is ahead of S2's. */
 export const ACKING = [...PROPOSING, "run until last_durable(2) == (1,2) within 1s"];
 

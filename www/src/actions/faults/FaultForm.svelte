@@ -50,7 +50,9 @@
 </script>
 
 {#snippet options(choices: Choice[])}
-  {#each choices as choice (choice.value)}<option value={choice.value}>{labelOf(choice)}</option>{/each}
+  {#each choices as choice (choice.value)}<option value={choice.value}>
+      {labelOf(choice)}
+    </option>{/each}
 {/snippet}
 
 <form {onsubmit} oninput={() => (refusal = null)} aria-describedby={id} {@attach focusFirstControl}>
@@ -62,21 +64,45 @@
         {#each field.choices as choice (choice.value)}
           {@const { value } = choice}
           <label class="checkbox">
-            <input type="checkbox" {value} checked={field.value.includes(value)} onchange={({ currentTarget }) => setChecked(field, value, currentTarget.checked)} />
+            <input
+              type="checkbox"
+              {value}
+              checked={field.value.includes(value)}
+              onchange={({ currentTarget }) => setChecked(field, value, currentTarget.checked)}
+            />
             {labelOf(choice)}
           </label>
         {/each}
       </fieldset>
     {:else if field.type === "link"}
-      <label class="field">{t("arg.from")}<select name="from" bind:value={field.from}>{@render options(field.choices)}</select></label>
-      <label class="field">{t("arg.to")}<select name="to" bind:value={field.to}>{@render options(field.choices)}</select></label>
+      <label class="field">
+        {t("arg.from")}<select name="from" bind:value={field.from}>
+          {@render options(field.choices)}
+        </select>
+      </label>
+      <label class="field">
+        {t("arg.to")}<select name="to" bind:value={field.to}>
+          {@render options(field.choices)}
+        </select>
+      </label>
     {:else if field.type === "choice"}
-      <label class="field">{t(`arg.${field.name}`)}<select name={field.name} bind:value={field.value}>{@render options(field.choices)}</select></label>
+      <label class="field">
+        {t(`arg.${field.name}`)}<select name={field.name} bind:value={field.value}>
+          {@render options(field.choices)}
+        </select>
+      </label>
     {:else}
       {@const name = t(`arg.${field.name}`)}
       <label class="field">
         {field.unit ? t(`unit.${field.unit}`, { name }) : name}
-        <input name={field.name} type="number" required min={field.min} max={field.max} bind:value={field.value} />
+        <input
+          name={field.name}
+          type="number"
+          required
+          min={field.min}
+          max={field.max}
+          bind:value={field.value}
+        />
       </label>
     {/if}
   {/each}
@@ -90,7 +116,9 @@
     {/if}
   </p>
   <div class="buttons">
-    <button class="button primary" type="submit" aria-disabled={invalid !== null}>{t("faults.apply")}</button>
+    <button class="button primary" type="submit" aria-disabled={invalid !== null}>
+      {t("faults.apply")}
+    </button>
     <button class="button" type="button" onclick={onback}>{t("faults.all")}</button>
   </div>
 </form>

@@ -20,7 +20,12 @@
   import FaultForm from "./FaultForm.svelte";
   import { missingFor } from "./fields";
 
-  type Props = { lab: LabApi; actions: ActionController; picture: Picture; initial: FaultName | null };
+  type Props = {
+    lab: LabApi;
+    actions: ActionController;
+    picture: Picture;
+    initial: FaultName | null;
+  };
   let { lab, actions, picture, initial }: Props = $props();
 
   /** These faults depend on a state that is easy to miss, so the list says how to reach it. */
@@ -55,7 +60,11 @@
   }
 </script>
 
-<Dialog title={t(chosen ? `fault.${chosen}` : "faults.all")} wide={!chosen} onclose={() => actions.closeDialog()}>
+<Dialog
+  title={t(chosen ? `fault.${chosen}` : "faults.all")}
+  wide={!chosen}
+  onclose={() => actions.closeDialog()}
+>
   {#if chosen}
     <FaultForm fault={chosen} {picture} selection={lab.selection} {onapply} {onback} />
   {:else}
@@ -64,7 +73,11 @@
       <p class="tolerance">
         {t("faults.tolerance", { voters: voters.length, count: tolerated })}
         {#if away.length > 0}
-          <b>{t(quorum ? "faults.unavailable" : "faults.noQuorum", { servers: away.map((sid) => hostName(serverHost(sid), picture)) })}</b>
+          <b>
+            {t(quorum ? "faults.unavailable" : "faults.noQuorum", {
+              servers: away.map((sid) => hostName(serverHost(sid), picture)),
+            })}
+          </b>
         {/if}
       </p>
     {/if}
@@ -76,7 +89,12 @@
             {@const missing = missingFor(fault, picture)}
             {@const reason = EXPLAINED.find((condition) => condition === missing)}
             {#if missing === null}
-              <button class="entry" data-fault={fault} title={t(`fault.${fault}.help`)} onclick={() => choose(fault)}>
+              <button
+                class="entry"
+                data-fault={fault}
+                title={t(`fault.${fault}.help`)}
+                onclick={() => choose(fault)}
+              >
                 <Icon name={FAULTS[fault].icon} size={16} />{t(`fault.${fault}`)}
               </button>
             {:else if reason}

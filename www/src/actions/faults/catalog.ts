@@ -9,10 +9,20 @@ export type FaultName = Exclude<keyof typeof FORMS, "Wait">;
 export const GROUPS = ["processes", "links", "messages", "ensemble", "disks", "clocks"] as const;
 
 /** The state that a server must be in to be the fault's target. */
-export type ServerCondition = "up" | "down" | "running" | "paused" | "writing" | "full" | "backedUp";
+export type ServerCondition =
+  "up" | "down" | "running" | "paused" | "writing" | "full" | "backedUp";
 
 /** Something that the run must currently have. */
-export type Requirement = "zookeeper" | "peers" | "datagrams" | "blockedLink" | "networkFault" | "message" | "session" | "followers" | "randomFaults";
+export type Requirement =
+  | "zookeeper"
+  | "peers"
+  | "datagrams"
+  | "blockedLink"
+  | "networkFault"
+  | "message"
+  | "session"
+  | "followers"
+  | "randomFaults";
 
 export type Fault = {
   group: (typeof GROUPS)[number];
@@ -46,12 +56,22 @@ export const FAULTS: Readonly<Record<FaultName, Fault>> = {
   ReleaseAll: { group: "messages", icon: "release" },
   Lose: { group: "messages", icon: "drop" },
   Deliver: { group: "messages", icon: "deliver", needs: ["message"], action: "deliver" },
-  Duplicate: { group: "messages", icon: "copy", needs: ["datagrams", "message"], action: "duplicate" },
+  Duplicate: {
+    group: "messages",
+    icon: "copy",
+    needs: ["datagrams", "message"],
+    action: "duplicate",
+  },
   Double: { group: "messages", icon: "copy", needs: ["datagrams"] },
   Forge: { group: "messages", icon: "write", needs: ["zookeeper", "datagrams"] },
   SlowDisk: { group: "disks", icon: "slow", defaults: { sync: 500 } },
   HoldReads: { group: "disks", icon: "hold", needs: ["zookeeper", "peers"] },
-  LoseSectors: { group: "disks", icon: "crash", server: "writing", defaults: { mask: 1, syncs: 0 } },
+  LoseSectors: {
+    group: "disks",
+    icon: "crash",
+    server: "writing",
+    defaults: { mask: 1, syncs: 0 },
+  },
   FailDisk: { group: "disks", icon: "crash" },
   FillDisk: { group: "disks", icon: "disk", defaults: { left: 0 } },
   FreeDisk: { group: "disks", icon: "disk", server: "full" },

@@ -19,14 +19,35 @@ export type Field = { prefix: string; name: Argument[1] } & (
   | { type: "servers"; choices: Choice[]; value: string[] }
   | { type: "link"; choices: Choice[]; from: string; to: string }
   | { type: "choice"; choices: Choice[]; value: string }
-  | { type: "number"; min: number; max: number; unit: Unit | null; value: number; format: (value: number) => string }
+  | {
+      type: "number";
+      min: number;
+      max: number;
+      unit: Unit | null;
+      value: number;
+      format: (value: number) => string;
+    }
 );
 
 /** The longest duration that a script accepts. */
 const HOUR_S = 3600;
 const ZAB_PACKETS = [
-  "NOTIFICATION", "FOLLOWERINFO", "LEADERINFO", "ACKEPOCH", "DIFF", "TRUNC", "SNAP", "NEWLEADER", "UPTODATE",
-  "REQUEST", "PROPOSAL", "ACK", "COMMIT", "INFORM", "SYNC", "PING",
+  "NOTIFICATION",
+  "FOLLOWERINFO",
+  "LEADERINFO",
+  "ACKEPOCH",
+  "DIFF",
+  "TRUNC",
+  "SNAP",
+  "NEWLEADER",
+  "UPTODATE",
+  "REQUEST",
+  "PROPOSAL",
+  "ACK",
+  "COMMIT",
+  "INFORM",
+  "SYNC",
+  "PING",
 ];
 const PAXOS_PACKETS = ["PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "NACK"];
 
@@ -42,14 +63,17 @@ const REQUIREMENTS: Readonly<Record<Requirement, (picture: Picture) => boolean>>
   randomFaults: ({ faults }) => faults?.trouble === true,
 };
 
-const CONDITIONS: Readonly<Record<ServerCondition, (server: ServerFrame, picture: Picture) => boolean>> = {
+const CONDITIONS: Readonly<
+  Record<ServerCondition, (server: ServerFrame, picture: Picture) => boolean>
+> = {
   up: isUp,
   down: (server) => !isUp(server),
   running: (server, picture) => isUp(server) && !hasFault("Pause", serverHost(server.sid), picture),
   paused: ({ sid }, picture) => hasFault("Pause", serverHost(sid), picture),
   writing: ({ disk }) => disk === "writing",
   full: ({ sid }, picture) => hasFault("FillDisk", serverHost(sid), picture),
-  backedUp: (server, picture) => !isUp(server) && hasFault("CopyDisk", serverHost(server.sid), picture),
+  backedUp: (server, picture) =>
+    !isUp(server) && hasFault("CopyDisk", serverHost(server.sid), picture),
 };
 
 function eligibleServers(fault: FaultName, picture: Picture): ServerFrame[] {
@@ -58,7 +82,10 @@ function eligibleServers(fault: FaultName, picture: Picture): ServerFrame[] {
 }
 
 /** Returns what is missing for a fault to be injected now, or null if nothing is. */
-export function missingFor(fault: FaultName, picture: Picture): Requirement | ServerCondition | null {
+export function missingFor(
+  fault: FaultName,
+  picture: Picture,
+): Requirement | ServerCondition | null {
   const { needs = [], server = null } = FAULTS[fault];
   const unmet = needs.find((requirement) => !REQUIREMENTS[requirement](picture));
   return unmet ?? (eligibleServers(fault, picture).length > 0 ? null : server);
@@ -78,7 +105,9 @@ function selectedHosts(selection: Selection, picture: Picture): string[] {
 /** Returns the zxids in the servers' logs, newest first. */
 function loggedZxids({ servers }: Picture): Choice[] {
   const entries = servers.flatMap(({ log }) => log);
-  const labels = new Map(entries.map(({ zxid }) => [`(${zxid.epoch},${zxid.counter})`, formatZxid(zxid)]));
+  const labels = new Map(
+    entries.map(({ zxid }) => [`(${zxid.epoch},${zxid.counter})`, formatZxid(zxid)]),
+  );
   return [...labels].map(([value, label]) => ({ value, label })).reverse();
 }
 
@@ -90,48 +119,112 @@ export function fieldsOf(fault: FaultName, picture: Picture, selection: Selectio
     label: hostName(serverHost(server.sid), picture),
     isLeader: server.up?.role === "Leading",
   });
-  const clientChoice = ({ name }: ClientFrame): Choice => ({ value: name, label: name.toUpperCase() });
+  const clientChoice = ({ name }: ClientFrame): Choice => ({
+    value: name,
+    label: name.toUpperCase(),
+  });
   const servers = picture.servers.map(serverChoice);
   const hosts = [...servers, ...picture.clients.map(clientChoice)];
 
   const used: string[] = [];
   const pickUnused = (choices: Choice[]): string => {
     const unused = choices.map(({ value }) => value).filter((value) => !used.includes(value));
-    const value = selected.find((host) => unused.includes(host)) ?? unused[0] ?? choices[0]?.value ?? "";
+    const value =
+      selected.find((host) => unused.includes(host)) ?? unused[0] ?? choices[0]?.value ?? "";
     used.push(value);
     return value;
   };
 
   return FORMS[fault].args.map(([prefix, name, type]): Field => {
-    const choice = (choices: Choice[]): Field => ({ prefix, name, type: "choice", choices, value: pickUnused(choices) });
-    const link = (choices: Choice[]): Field => ({ prefix, name, type: "link", choices, from: pickUnused(choices), to: pickUnused(choices) });
-    const number = (min: number, max: number, unit: Unit | null = null, format: (value: number) => string = String): Field =>
-      ({ prefix, name, type: "number", min, max, unit, format, value: FAULTS[fault].defaults?.[name] ?? 1 });
+    const choice = (choices: Choice[]): Field => ({
+      prefix,
+      name,
+      type: "choice",
+      choices,
+      value: pickUnused(choices),
+    });
+    const link = (choices: Choice[]): Field => ({
+      prefix,
+      name,
+      type: "link",
+      choices,
+      from: pickUnused(choices),
+      to: pickUnused(choices),
+    });
+    const number = (
+      min: number,
+      max: number,
+      unit: Unit | null = null,
+      format: (value: number) => string = String,
+    ): Field => ({
+      prefix,
+      name,
+      type: "number",
+      min,
+      max,
+      unit,
+      format,
+      value: FAULTS[fault].defaults?.[name] ?? 1,
+    });
     switch (type) {
       case "ServerSelector": {
         const choices = eligibleServers(fault, picture).map(serverChoice);
-        const rest = choices.map(({ value }) => value).filter((value) => name === "named" || !used.includes(value));
-        return { prefix, name, type: "servers", choices, value: used.length > 0 ? rest : [pickUnused(choices)] };
+        const rest = choices
+          .map(({ value }) => value)
+          .filter((value) => name === "named" || !used.includes(value));
+        return {
+          prefix,
+          name,
+          type: "servers",
+          choices,
+          value: used.length > 0 ? rest : [pickUnused(choices)],
+        };
       }
-      case "Direction": return link(hosts);
-      case "ServerDirection": return link(servers);
-      case "HostName": return choice(hosts);
-      case "ServerId": return choice(servers);
-      case "ClientName": return choice(picture.clients.filter(hasSession).map(clientChoice));
-      case "CrashOutcome": return choice([{ value: "nothing" }, { value: "all" }]);
-      case "MessageKind": return choice([{ value: "*" }, ...(isPaxos(picture) ? PAXOS_PACKETS : ZAB_PACKETS).map((value) => ({ value, label: value }))]);
-      case "CorruptionTarget": return choice([
-        ...loggedZxids(picture).map((zxid) => ({ ...zxid, value: `record ${zxid.value}` })),
-        { value: "current-epoch", label: "currentEpoch" }, { value: "accepted-epoch", label: "acceptedEpoch" },
-      ]);
-      case "Pair": return choice([{ value: "(9,9)", label: "9:9" }, ...loggedZxids(picture), { value: "(0,0)", label: "0:0" }]);
-      case "Duration": return number(1, HOUR_S * 1000, "ms", (ms) => `${ms}ms`);
-      case "ClockJump": return number(-HOUR_S, HOUR_S, "s", (s) => (s < 0 ? `back ${-s}s` : `${s}s`));
-      case "Ppm": return number(-10, 10, "percent", (percent) => String(percent * 10_000));
-      case "Percent": return number(0, 99, "percent");
-      case "FaultCount": return number(1, 100);
+      case "Direction":
+        return link(hosts);
+      case "ServerDirection":
+        return link(servers);
+      case "HostName":
+        return choice(hosts);
+      case "ServerId":
+        return choice(servers);
+      case "ClientName":
+        return choice(picture.clients.filter(hasSession).map(clientChoice));
+      case "CrashOutcome":
+        return choice([{ value: "nothing" }, { value: "all" }]);
+      case "MessageKind":
+        return choice([
+          { value: "*" },
+          ...(isPaxos(picture) ? PAXOS_PACKETS : ZAB_PACKETS).map((value) => ({
+            value,
+            label: value,
+          })),
+        ]);
+      case "CorruptionTarget":
+        return choice([
+          ...loggedZxids(picture).map((zxid) => ({ ...zxid, value: `record ${zxid.value}` })),
+          { value: "current-epoch", label: "currentEpoch" },
+          { value: "accepted-epoch", label: "acceptedEpoch" },
+        ]);
+      case "Pair":
+        return choice([
+          { value: "(9,9)", label: "9:9" },
+          ...loggedZxids(picture),
+          { value: "(0,0)", label: "0:0" },
+        ]);
+      case "Duration":
+        return number(1, HOUR_S * 1000, "ms", (ms) => `${ms}ms`);
+      case "ClockJump":
+        return number(-HOUR_S, HOUR_S, "s", (s) => (s < 0 ? `back ${-s}s` : `${s}s`));
+      case "Ppm":
+        return number(-10, 10, "percent", (percent) => String(percent * 10_000));
+      case "Percent":
+        return number(0, 99, "percent");
+      case "FaultCount":
+        return number(1, 100);
       case "u32":
-      case "u64": return number(0, 2 ** 32 - 1);
+      case "u64":
+        return number(0, 2 ** 32 - 1);
     }
   });
 }
@@ -141,18 +234,27 @@ export function validate(fields: readonly Field[]): "noServer" | "sameHost" | "n
   for (const field of fields) {
     if (field.type === "servers" && field.value.length === 0) return "noServer";
     if (field.type === "link") ends.push(field.from, field.to);
-    if (field.type === "choice" && (field.name === "one" || field.name === "other")) ends.push(field.value);
-    if (field.type === "number" && !(Number.isInteger(field.value) && field.value >= field.min && field.value <= field.max)) return "number";
+    if (field.type === "choice" && (field.name === "one" || field.name === "other"))
+      ends.push(field.value);
+    if (
+      field.type === "number" &&
+      !(Number.isInteger(field.value) && field.value >= field.min && field.value <= field.max)
+    )
+      return "number";
   }
   return new Set(ends).size < ends.length ? "sameHost" : null;
 }
 
 function argumentText(field: Field): string {
   switch (field.type) {
-    case "servers": return field.value.join(",");
-    case "link": return `${field.from}->${field.to}`;
-    case "choice": return field.value;
-    case "number": return field.format(field.value);
+    case "servers":
+      return field.value.join(",");
+    case "link":
+      return `${field.from}->${field.to}`;
+    case "choice":
+      return field.value;
+    case "number":
+      return field.format(field.value);
   }
 }
 

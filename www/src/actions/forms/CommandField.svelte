@@ -19,7 +19,9 @@
   const history: string[] = [];
   let historyIndex = 0;
 
-  const groups = $derived(client === null ? (["script"] as const) : (["requests", "recipes"] as const));
+  const groups = $derived(
+    client === null ? (["script"] as const) : (["requests", "recipes"] as const),
+  );
 
   function fill(command: string): void {
     text = command;
@@ -50,7 +52,8 @@
 
   function browseHistory(event: KeyboardEvent): void {
     const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-    if (!by || event.isComposing || historyIndex + by < 0 || historyIndex + by > history.length) return;
+    if (!by || event.isComposing || historyIndex + by < 0 || historyIndex + by > history.length)
+      return;
     event.preventDefault();
     historyIndex += by;
     fill(history[historyIndex] ?? "");
@@ -62,11 +65,19 @@
     <label class="field">
       {t("actions.form.command")}
       <input
-        bind:this={input} bind:value={text}
-        name="command" autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" data-autofocus
+        bind:this={input}
+        bind:value={text}
+        name="command"
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+        enterkeyhint="send"
+        data-autofocus
         placeholder={EXAMPLES[groups[0]][0]}
-        aria-invalid={error !== null} aria-describedby={error === null ? undefined : id}
-        oninput={() => (error = null)} onkeydown={browseHistory}
+        aria-invalid={error !== null}
+        aria-describedby={error === null ? undefined : id}
+        oninput={() => (error = null)}
+        onkeydown={browseHistory}
       />
     </label>
     <button type="submit" class="button">{t("actions.form.send")}</button>
@@ -83,7 +94,9 @@
     <option value="">{t("actions.form.examples")}</option>
     {#each groups as group (group)}
       <optgroup label={t(`actions.form.examples.${group}`)}>
-        {#each EXAMPLES[group] as example (example)}<option value={example}>{example}</option>{/each}
+        {#each EXAMPLES[group] as example (example)}<option value={example}>
+            {example}
+          </option>{/each}
       </optgroup>
     {/each}
   </select>

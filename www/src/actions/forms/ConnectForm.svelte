@@ -11,7 +11,12 @@
   import { connectLine, newClientName, startingAt } from "../script";
   import { submitLines } from "./submit";
 
-  type Props = { lab: LabApi; picture: Picture; initial: Form & { kind: "connect" }; ondone: () => void };
+  type Props = {
+    lab: LabApi;
+    picture: Picture;
+    initial: Form & { kind: "connect" };
+    ondone: () => void;
+  };
   let { lab, picture, initial, ondone }: Props = $props();
 
   const servers = untrack(() => picture.servers.map(({ sid }) => sid));
@@ -21,8 +26,13 @@
 
   async function onsubmit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const name = picture.clients.find(({ host }) => host === initial.client)?.name ?? newClientName(picture.clients);
-    const list = startingAt(first, servers.filter((sid) => sid === first || chosen.includes(sid)));
+    const name =
+      picture.clients.find(({ host }) => host === initial.client)?.name ??
+      newClientName(picture.clients);
+    const list = startingAt(
+      first,
+      servers.filter((sid) => sid === first || chosen.includes(sid)),
+    );
     error = await submitLines(lab, [connectLine(name, list)]);
     if (error === null) ondone();
   }
@@ -32,7 +42,9 @@
   <label class="field">
     {t("actions.form.firstServer")}
     <select name="first" bind:value={first}>
-      {#each servers as sid (sid)}<option value={sid}>{hostName(serverHost(sid), picture)}</option>{/each}
+      {#each servers as sid (sid)}<option value={sid}>
+          {hostName(serverHost(sid), picture)}
+        </option>{/each}
     </select>
   </label>
   {#if servers.length > 1}
@@ -40,7 +52,10 @@
       <legend>{t("actions.form.fallbackServers")}</legend>
       {#each servers as sid (sid)}
         <label class="checkbox" hidden={sid === first}>
-          <input type="checkbox" value={sid} bind:group={chosen} />{hostName(serverHost(sid), picture)}
+          <input type="checkbox" value={sid} bind:group={chosen} />{hostName(
+            serverHost(sid),
+            picture,
+          )}
         </label>
       {/each}
     </fieldset>

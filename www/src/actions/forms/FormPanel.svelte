@@ -22,10 +22,14 @@
 
   const title = $derived.by(() => {
     if (form.kind === "proposal") {
-      return t(`actions.form.${form.operation}`, { name: hostName(serverHost(form.server), picture) });
+      return t(`actions.form.${form.operation}`, {
+        name: hostName(serverHost(form.server), picture),
+      });
     }
     if (form.kind !== "connect") return t(`actions.form.${form.kind}`);
-    return form.client ? t("actions.form.connect", { name: hostName(form.client, picture) }) : t("actions.form.addClient");
+    return form.client
+      ? t("actions.form.connect", { name: hostName(form.client, picture) })
+      : t("actions.form.addClient");
   });
 
   onMount(() => {

@@ -10,7 +10,12 @@
   import { quote } from "../script";
   import { submitLines } from "./submit";
 
-  type Props = { lab: LabApi; picture: Picture; initial: Form & { kind: "proposal" }; ondone: () => void };
+  type Props = {
+    lab: LabApi;
+    picture: Picture;
+    initial: Form & { kind: "proposal" };
+    ondone: () => void;
+  };
   let { lab, picture, initial, ondone }: Props = $props();
 
   const id = $props.id();
@@ -20,7 +25,10 @@
 
   async function onsubmit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    error = value === "" ? t("actions.form.error.noValue") : await submitLines(lab, [`${name}: ${initial.operation} ${quote(value)}`]);
+    error =
+      value === ""
+        ? t("actions.form.error.noValue")
+        : await submitLines(lab, [`${name}: ${initial.operation} ${quote(value)}`]);
     if (error === null) ondone();
   }
 </script>
@@ -30,8 +38,13 @@
   <label class="field">
     {t("actions.form.value")}
     <input
-      name="proposal" autocomplete="off" autocapitalize="off" spellcheck="false" data-autofocus
-      aria-invalid={error !== null} aria-describedby={error === null ? undefined : id}
+      name="proposal"
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+      data-autofocus
+      aria-invalid={error !== null}
+      aria-describedby={error === null ? undefined : id}
       bind:value
     />
   </label>

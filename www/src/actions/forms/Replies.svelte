@@ -13,7 +13,9 @@
   /** Limits the search for a reply that may never come. */
   const STEPS_MAX = 200;
 
-  const calls = $derived([...(client?.done ?? []), ...(client?.pending ?? [])].slice(-SHOWN).reverse());
+  const calls = $derived(
+    [...(client?.done ?? []), ...(client?.pending ?? [])].slice(-SHOWN).reverse(),
+  );
 
   function resultText({ result, found }: CallFrame): string {
     if (result === null) return t("actions.form.waiting");
@@ -39,10 +41,17 @@
           {t("actions.form.skip")}<Icon name="end" size={14} />
         </button>
       {:else}
-        <bdi class="result" class:mono={call.found !== null} class:ok={call.result === "OK"} class:failed={call.result !== null && call.result !== "OK"}>
+        <bdi
+          class="result"
+          class:mono={call.found !== null}
+          class:ok={call.result === "OK"}
+          class:failed={call.result !== null && call.result !== "OK"}
+        >
           {resultText(call)}
         </bdi>
-        {#if call.zxid && call.result === "OK"}<span class="muted">zxid {formatZxid(call.zxid)}</span>{/if}
+        {#if call.zxid && call.result === "OK"}<span class="muted">
+            zxid {formatZxid(call.zxid)}
+          </span>{/if}
       {/if}
     </div>
   {:else}

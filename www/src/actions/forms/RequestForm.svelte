@@ -9,7 +9,16 @@
   import type { Form } from "../available";
   import { hostName, needsConnect } from "../queries";
   import {
-    connectLine, flagsOf, newClientName, type Operation, OPERATIONS, pathError, type RequestFields, requestLine, startingAt, takesValue,
+    connectLine,
+    flagsOf,
+    newClientName,
+    type Operation,
+    OPERATIONS,
+    pathError,
+    type RequestFields,
+    requestLine,
+    startingAt,
+    takesValue,
   } from "../script";
   import CommandField from "./CommandField.svelte";
   import Replies from "./Replies.svelte";
@@ -46,18 +55,27 @@
 
   const client = $derived(picture.clients.find((other) => other.name === name));
   const newName = $derived(client ? newClientName(picture.clients) : name);
-  const servers = $derived(startingAt(start.server, picture.servers.map(({ sid }) => sid)));
+  const servers = $derived(
+    startingAt(
+      start.server,
+      picture.servers.map(({ sid }) => sid),
+    ),
+  );
 
   function describe(clientName: string, server: number | null | undefined): string {
     const upper = clientName.toUpperCase();
     if (server === null || server === undefined) return upper;
-    return t("actions.form.clientAt", { client: upper, server: hostName(serverHost(server), picture) });
+    return t("actions.form.clientAt", {
+      client: upper,
+      server: hostName(serverHost(server), picture),
+    });
   }
 
   async function send(line: string): Promise<string | null> {
     if (!line.startsWith(`${name}:`)) return submitLines(lab, [line]);
     const managesSession = /^\S+:\s*(connect|disconnect|close|crash|pause|resume)\b/.test(line);
-    if (client?.paused && !managesSession) return t("actions.form.error.paused", { name: name.toUpperCase() });
+    if (client?.paused && !managesSession)
+      return t("actions.form.error.paused", { name: name.toUpperCase() });
     const connects = !managesSession && (!client || needsConnect(client));
     return submitLines(lab, connects ? [connectLine(name, servers), line] : [line]);
   }
@@ -76,9 +94,13 @@
     {t("actions.form.client")}
     <select name="client" bind:value={name}>
       {#each picture.clients as option (option.name)}
-        <option value={option.name}>{describe(option.name, option.state === "Connected" ? option.server : null)}</option>
+        <option value={option.name}>
+          {describe(option.name, option.state === "Connected" ? option.server : null)}
+        </option>
       {/each}
-      <option value={newName}>{t("actions.form.newClient", { client: describe(newName, servers[0]) })}</option>
+      <option value={newName}>
+        {t("actions.form.newClient", { client: describe(newName, servers[0]) })}
+      </option>
     </select>
   </label>
   <label class="field">
@@ -100,23 +122,38 @@
       <label class="field">
         {t("actions.form.path")}
         <input
-          class="mono" name="path" autocomplete="off" autocapitalize="off" spellcheck="false"
+          class="mono"
+          name="path"
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck="false"
           data-autofocus={start.operation === "set" ? undefined : ""}
-          aria-invalid={error !== null} aria-describedby={error === null ? undefined : id}
+          aria-invalid={error !== null}
+          aria-describedby={error === null ? undefined : id}
           bind:value={fields.path}
         />
       </label>
       {#if takesValue(operation)}
         <label class="field">
           {t("actions.form.data")}
-          <input class="mono" name="value" autocomplete="off" autocapitalize="off" spellcheck="false" data-autofocus bind:value={fields.value} />
+          <input
+            class="mono"
+            name="value"
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck="false"
+            data-autofocus
+            bind:value={fields.value}
+          />
         </label>
       {/if}
     </div>
     {#if error !== null}<p {id} role="alert">{error}</p>{/if}
     <div class="row">
       {#each flagsOf(operation) as flag (flag)}
-        <label class="checkbox"><input type="checkbox" bind:checked={fields[flag]} />{t(`actions.form.${flag}`)}</label>
+        <label class="checkbox">
+          <input type="checkbox" bind:checked={fields[flag]} />{t(`actions.form.${flag}`)}
+        </label>
       {/each}
       <button type="submit" class="button">{t("actions.form.send")}</button>
     </div>
