@@ -22,7 +22,6 @@ test.each(LANGUAGES)(
       if (picture?.moment?.position === lab.cursor.position) pausesMs += readingTime(picture);
     }
     const seconds = (lab.storyNow + pausesMs) / 1000;
-    console.log(seconds, lab.storyNow, lab.moments(100).length);
     expect(seconds).toBeGreaterThan(16);
     expect(seconds).toBeLessThan(24);
     lab.dispose();
