@@ -109,7 +109,7 @@ describe("the player", () => {
     if (!open) throw new Error(lab.problem?.message);
     const { lesson } = open;
     lab.setSpeed(4);
-    lab.play();
+    lesson.play();
     /** Plays until the lesson waits, and returns its part and phase. */
     const stop = async (): Promise<string> => {
       do {

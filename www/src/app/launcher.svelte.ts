@@ -65,7 +65,7 @@ export class Launcher {
     window.history.replaceState(OPENED, "");
     this.#failedAddress = null;
     if (typeof opened === "object") this.#guide = opened;
-    if (opened && address.startsWith("#/lesson/")) this.#lab.play();
+    if (typeof opened === "object" && "lesson" in opened) opened.lesson.play();
     else if (opened && address.startsWith("#/bug/")) this.#autoplay();
   }
 

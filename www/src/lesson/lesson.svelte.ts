@@ -162,6 +162,12 @@ export class Lesson {
     if (cursor.position > target || hasArrived) this.#showNextText();
   }
 
+  /** Plays as far as `shouldWait` allows. An open task waits for the user's next action. */
+  play(): void {
+    this.#lab.play();
+    if (this.#openTask) this.#lab.wait("question", true);
+  }
+
   /** Continues playback, or jumps to the next text if it is playing. An open task is skipped. */
   next(): void {
     if (this.diverged) return void this.resume();
@@ -202,9 +208,7 @@ export class Lesson {
       if (!isCurrent() || !(await lab.stepForward())) break;
     }
     if (!isCurrent()) return;
-    // The user's next action resumes playback.
-    lab.play();
-    lab.wait("question", true);
+    this.play();
     await this.#checkTask(task);
   }
 
@@ -298,7 +302,7 @@ export class Lesson {
     });
   }
 
-  /** Runs seeks in order. Playback then resumes as far as `shouldWait` allows. */
+  /** Runs seeks in order, and resumes playback after the last. */
   #enqueue(seek: () => Promise<void>): Promise<void> {
     const lab = this.#lab;
     this.#pendingSeeks += 1;
@@ -309,9 +313,7 @@ export class Lesson {
       this.#hasStopped = false;
       // Pausing discards the reading time that remains for the current caption.
       lab.pause();
-      lab.play();
-      // A task waits for the user's first action.
-      if (this.#openTask) lab.wait("question", true);
+      this.play();
     });
     return this.#seekQueue;
   }
