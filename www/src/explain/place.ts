@@ -1,47 +1,32 @@
-// Where a card goes that explains something: beside it, never over it, clear of the pieces and walls of which it speaks
-// if it can, and inside the window. Pure.
-import type { Box } from "../pieces/marks";
+// Positions a tooltip next to its target, inside the window and clear of other elements.
+import type { Box, Point, Size } from "../pieces/marks";
 
-const GAP = 10;
-const EDGE = 8;
-/** How much further away it goes to cover nothing. */
-const FURTHER = [0, 40, 80, 120, 180, 240];
+const MARGIN = 8;
+/** The extra distances to try when the nearest position covers something. */
+const DISTANCES = [0, 40, 80, 120, 180, 240];
 
-type Size = { width: number; height: number };
-type Point = { x: number; y: number };
+const overlapArea = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-/**
- * The upper left corner of a card of this size: above what it explains, else below it, else beside it, where it covers the
- * least of the `others`.
- */
-export function placeCard(sign: Box, card: Size, view: Size, others: readonly Box[] = [], gap = GAP): Point {
-  const within = (at: number, length: number, most: number): number => Math.max(EDGE, Math.min(most - length - EDGE, at));
-  // In the middle of the side first, then with the one or the other end at the sign.
-  const xs = [sign.x + (sign.width - card.width) / 2, sign.x, sign.x + sign.width - card.width].map((x) => within(x, card.width, view.width));
-  const ys = [sign.y + (sign.height - card.height) / 2, sign.y, sign.y + sign.height - card.height].map((y) => within(y, card.height, view.height));
-  const places = FURTHER.flatMap((more) => [
-    ...xs.map((x) => ({ x, y: sign.y - gap - more - card.height })),
-    ...xs.map((x) => ({ x, y: sign.y + sign.height + gap + more })),
-    ...ys.map((y) => ({ x: sign.x + sign.width + gap + more, y })),
-    ...ys.map((y) => ({ x: sign.x - gap - more - card.width, y })),
-  ]);
-  const fits = (at: Point): boolean => at.x >= EDGE && at.y >= EDGE
-    && at.x + card.width <= view.width - EDGE && at.y + card.height <= view.height - EDGE;
-  let best: Point | null = null;
-  let least = Infinity;
-  for (const place of places.filter(fits)) {
-    const covered = others.reduce((sum, other) => sum + shared({ ...place, ...card }, other), 0);
-    if (covered >= least) continue;
-    least = covered;
-    best = place;
-  }
-  // Where there is no room on any side it goes to the edge that is further away.
-  return best ?? { x: xs[0] ?? EDGE, y: sign.y + sign.height / 2 > view.height / 2 ? EDGE : view.height - card.height - EDGE };
+/** Returns the top left corner. Above the target is preferred, then below, then beside it. */
+export function placeTooltip(target: Box, size: Size, view: Size, others: readonly Box[] = [], gap = 10): Point {
+  const aligned = (axis: "x" | "y", length: "width" | "height"): number[] =>
+    [0.5, 0, 1]
+      .map((share) => target[axis] + (target[length] - size[length]) * share)
+      .map((at) => Math.max(MARGIN, Math.min(view[length] - size[length] - MARGIN, at)));
+  const [xs, ys] = [aligned("x", "width"), aligned("y", "height")];
+  const candidates = DISTANCES.flatMap((extra) => [
+    ...xs.map((x) => ({ x, y: target.y - gap - extra - size.height })),
+    ...xs.map((x) => ({ x, y: target.y + target.height + gap + extra })),
+    ...ys.map((y) => ({ x: target.x + target.width + gap + extra, y })),
+    ...ys.map((y) => ({ x: target.x - gap - extra - size.width, y })),
+  ]).filter(
+    ({ x, y }) =>
+      x >= MARGIN && y >= MARGIN && x + size.width <= view.width - MARGIN && y + size.height <= view.height - MARGIN,
+  );
+  const covered = candidates.map((at) => others.reduce((sum, other) => sum + overlapArea({ ...at, ...size }, other), 0));
+  const inLowerHalf = target.y + target.height / 2 > view.height / 2;
+  const atFarEdge = { x: xs[0] ?? MARGIN, y: inLowerHalf ? MARGIN : view.height - size.height - MARGIN };
+  return candidates[covered.indexOf(Math.min(...covered))] ?? atFarEdge;
 }
-
-/** The area that two boxes have in common. */
-const shared = (a: Box, b: Box): number =>
-  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x))
-  * Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
-
-export const covers = (card: Box, sign: Box): boolean => shared(card, sign) > 0;

@@ -1,34 +1,44 @@
-// What a drag over the board means: a line cuts the links that it crosses, and a message is moved along its way, or off the
-// board. Pure.
+// Interprets a drag over the stage. A line blocks the links that it crosses, and a message moves
+// along its link or off the stage.
 import type { MessageFrame } from "../core/types";
-import { along, type Point } from "../pieces/board";
-import { crosses, distance, inBox } from "./geometry";
-import { trackBetween } from "./links";
-import type { Layout } from "./placed";
+import { sidOf } from "../model/hosts";
+import type { Point } from "../pieces/marks";
+import { crosses, distance, distanceToBox, fitsIn } from "./geometry";
+import { slotOf, type Layout } from "./layout";
+import { pointAt, trackBetween } from "./tracks";
 
 export type Dragged =
-  /** The first of each pair of servers is on the same side of the line. */
+  /** The first server of each pair is on the same side of the line. */
   | { is: "line"; links: [number, number][] }
-  /** `share` is how much of its way it has behind it, at the place `at`. */
+  /** `share` is the part of the link that the message has travelled when it is at `at`. */
   | { is: "along"; id: string; share: number; at: Point }
   | { is: "off"; id: string };
 
-/** Into how many places a way is divided, and how far from it a message is put back. */
-const PLACES = 20;
-const ASTRAY = 60;
+const POSITIONS = 60;
+/** A message that is released further from its link than this returns to where it was. */
+const REACH = 60;
 
-export function lineOver({ servers }: Layout, from: Point, to: Point): Dragged | null {
+export function dragLine(layout: Layout, from: Point, to: Point): Dragged | null {
+  const servers = [...layout.servers].map(([host, { anchor }]) => ({ sid: sidOf(host) ?? 0, ...anchor }));
   const isLeft = ({ x, y }: Point): boolean => (to.x - from.x) * (y - from.y) < (to.y - from.y) * (x - from.x);
-  const links = servers.filter(isLeft).flatMap((a) =>
-    servers.filter((b) => crosses(from, to, a, b)).map((b): [number, number] => [a.sid, b.sid]));
+  const links = servers
+    .filter(isLeft)
+    .flatMap((a) => servers.filter((b) => crosses(from, to, a, b)).map((b): [number, number] => [a.sid, b.sid]));
   return links.length > 0 ? { is: "line", links } : null;
 }
 
-export function messageTo(board: Layout, { id, from, to }: MessageFrame, point: Point): Dragged | null {
-  if (!inBox(point, { x: 0, y: 0, width: board.width, height: board.height })) return { is: "off", id };
-  const track = trackBetween(board, from, to);
-  if (!track) return null;
-  const nearest = Array.from({ length: PLACES + 1 }, (_, place) => ({ share: place / PLACES, at: along(track, place / PLACES) }))
-    .reduce((best, one) => (distance(one.at, point) < distance(best.at, point) ? one : best));
-  return distance(nearest.at, point) < ASTRAY ? { is: "along", id, ...nearest } : null;
+export function dragMessage(layout: Layout, { id, from, to }: MessageFrame, point: Point): Dragged | null {
+  if (!fitsIn({ ...point, width: 0, height: 0 }, layout)) return { is: "off", id };
+  const track = trackBetween(layout, from, to);
+  const [sender, receiver] = [slotOf(layout, from), slotOf(layout, to)];
+  if (!track || !sender || !receiver) return null;
+  if (distanceToBox(point, receiver.box) === 0) return { is: "along", id, share: 1, at: point };
+  const visible = Array.from({ length: POSITIONS }, (_, index) => pointAt(track, index / POSITIONS)).filter(
+    (at) => distanceToBox(at, sender.box) > 0 && distanceToBox(at, receiver.box) > 0,
+  );
+  const distances = visible.map((at) => distance(at, point));
+  const index = distances.indexOf(Math.min(...distances));
+  const at = visible[index];
+  if (!at || distance(at, point) > REACH) return null;
+  return { is: "along", id, share: index / Math.max(1, visible.length - 1), at };
 }

@@ -1,70 +1,128 @@
-// Boxes, segments and distances on the board. Pure; knows no pieces.
-import type { Box } from "../pieces/marks";
-import type { Point } from "../pieces/board";
+// Points, boxes and polylines.
+import { fix, type Box, type Point, type Size } from "../pieces/marks";
 
-export const overlap = (a: Box, b: Box, gap = 0): boolean =>
-  a.x < b.x + b.width + gap && b.x < a.x + a.width + gap && a.y < b.y + b.height + gap && b.y < a.y + a.height + gap;
+export const distance = (a: Point, b: Point): number =>
+  Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 
-export const inside = (a: Box, width: number, height: number, margin: number): boolean =>
-  a.x >= margin && a.y >= margin && a.x + a.width <= width - margin && a.y + a.height <= height - margin;
+export const between = (a: Point, b: Point, share: number): Point => ({
+  x: a.x + (b.x - a.x) * share,
+  y: a.y + (b.y - a.y) * share,
+});
 
-export const around = (c: Point, half: number): Box => ({ x: c.x - half, y: c.y - half, width: 2 * half, height: 2 * half });
+export const centerOf = (box: Box): Point => ({
+  x: box.x + box.width / 2,
+  y: box.y + box.height / 2,
+});
 
-export const grown = (b: Box, by: number): Box => ({ x: b.x - by, y: b.y - by, width: b.width + 2 * by, height: b.height + 2 * by });
+export const centered = ({ x, y }: Point, { width, height }: Size): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+});
 
-export const moved = (b: Box, by: Point): Box => ({ ...b, x: b.x + by.x, y: b.y + by.y });
+export const moved = ({ x, y, width, height }: Box, by: Point): Box => ({
+  x: x + by.x,
+  y: y + by.y,
+  width,
+  height,
+});
 
-export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+export const grown = (box: Box, by: number): Box => ({
+  x: box.x - by,
+  y: box.y - by,
+  width: box.width + 2 * by,
+  height: box.height + 2 * by,
+});
 
-/** From a point to the nearest one of a segment. */
-export function toSegment(p: Point, a: Point, b: Point): { distance: number; share: number } {
-  const dx = b.x - a.x;
-  const dy = b.y - a.y;
-  const length2 = dx * dx + dy * dy;
-  const share = length2 === 0 ? 0 : Math.max(0, Math.min(1, ((p.x - a.x) * dx + (p.y - a.y) * dy) / length2));
-  return { distance: Math.hypot(p.x - a.x - share * dx, p.y - a.y - share * dy), share };
+export function union(boxes: readonly Box[]): Box {
+  const x = Math.min(...boxes.map((box) => box.x));
+  const y = Math.min(...boxes.map((box) => box.y));
+  const right = Math.max(...boxes.map((box) => box.x + box.width));
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height));
+  return { x, y, width: right - x, height: bottom - y };
 }
 
-/** How far a box is from a point. */
-export function toBox(p: Point, b: Box): number {
-  const dx = Math.max(b.x - p.x, 0, p.x - b.x - b.width);
-  const dy = Math.max(b.y - p.y, 0, p.y - b.y - b.height);
-  return Math.hypot(dx, dy);
+/** Whether two boxes are less than `gap` apart. */
+export const overlaps = (a: Box, b: Box, gap = 0): boolean =>
+  a.x < b.x + b.width + gap &&
+  b.x < a.x + a.width + gap &&
+  a.y < b.y + b.height + gap &&
+  b.y < a.y + a.height + gap;
+
+export const fitsIn = (box: Box, { width, height }: Size, margin = 0): boolean =>
+  box.x >= margin &&
+  box.y >= margin &&
+  box.x + box.width <= width - margin &&
+  box.y + box.height <= height - margin;
+
+export function isClear(box: Box, obstacles: readonly Box[], gap: number): boolean {
+  for (const obstacle of obstacles) if (overlaps(box, obstacle, gap)) return false;
+  return true;
 }
 
-export const inBox = (p: Point, b: Box): boolean => toBox(p, b) === 0;
+/** Zero inside the box. */
+export function distanceToBox({ x, y }: Point, box: Box): number {
+  const dx = Math.max(box.x - x, 0, x - box.x - box.width);
+  const dy = Math.max(box.y - y, 0, y - box.y - box.height);
+  return Math.sqrt(dx * dx + dy * dy);
+}
 
-/** The length of the part of a segment that lies inside a box. */
+export function distanceToSegment(point: Point, a: Point, b: Point): number {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const projected = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
+  return distance(point, between(a, b, Math.max(0, Math.min(1, projected))));
+}
+
+/** The length of the part of a segment that is inside a box. */
 export function lengthInside(a: Point, b: Point, box: Box): number {
-  let from = 0;
-  let to = 1;
-  const clip = (start: number, delta: number, low: number, high: number): boolean => {
-    if (delta === 0) return start >= low && start <= high;
-    const s = (low - start) / delta;
-    const e = (high - start) / delta;
-    from = Math.max(from, Math.min(s, e));
-    to = Math.min(to, Math.max(s, e));
-    return from < to;
-  };
-  const hit = clip(a.x, b.x - a.x, box.x, box.x + box.width) && clip(a.y, b.y - a.y, box.y, box.y + box.height);
-  return hit ? (to - from) * distance(a, b) : 0;
+  const dx = b.x - a.x || 1e-9;
+  const dy = b.y - a.y || 1e-9;
+  const x0 = (box.x - a.x) / dx;
+  const x1 = (box.x + box.width - a.x) / dx;
+  const y0 = (box.y - a.y) / dy;
+  const y1 = (box.y + box.height - a.y) / dy;
+  const from = Math.max(0, Math.min(x0, x1), Math.min(y0, y1));
+  const to = Math.min(1, Math.max(x0, x1), Math.max(y0, y1));
+  return to > from ? (to - from) * Math.sqrt(dx * dx + dy * dy) : 0;
 }
 
-/** Whether two segments cross between their ends. */
 export function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
-  const side = (p: Point, q: Point, r: Point): number => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
+  const side = (p: Point, q: Point, r: Point): number =>
+    (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
   return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
 }
 
-/** Where the line from a to b meets that from c to d, as a share of a to b; null if it does not between the ends. */
-export function meeting(a: Point, b: Point, c: Point, d: Point): number | null {
-  const rx = b.x - a.x;
-  const ry = b.y - a.y;
-  const sx = d.x - c.x;
-  const sy = d.y - c.y;
-  const cross = rx * sy - ry * sx;
-  if (cross === 0) return null;
-  const t = ((c.x - a.x) * sy - (c.y - a.y) * sx) / cross;
-  const u = ((c.x - a.x) * ry - (c.y - a.y) * rx) / cross;
-  return t >= 0 && t <= 1 && u >= 0 && u <= 1 ? t : null;
+export type Segment = readonly [Point, Point];
+
+export const segmentsOf = (points: readonly Point[]): Segment[] =>
+  points.slice(1).map((point, index) => [points[index] ?? point, point]);
+
+export const distanceToLine = (point: Point, points: readonly Point[]): number =>
+  Math.min(...segmentsOf(points).map(([a, b]) => distanceToSegment(point, a, b)));
+
+export const linePath = (points: readonly Point[]): string =>
+  `M${points.map(({ x, y }) => `${fix(x)} ${fix(y)}`).join("L")}`;
+
+/** Every position of a box of this size on a grid that covers the area, except blocked ones. */
+export function freeSpots(size: Size, area: Size, obstacles: readonly Box[], gap: number): Box[] {
+  const STEP = 14;
+  const MARGIN = 6;
+  const offsets = (room: number): number[] => {
+    // An even number of steps puts one position in the middle.
+    const steps = 2 * Math.max(1, Math.round(room / STEP / 2));
+    if (room < 0) return [];
+    return Array.from({ length: steps + 1 }, (_, step) => MARGIN + (room * step) / steps);
+  };
+  const columns = offsets(area.width - size.width - 2 * MARGIN);
+  const spots: Box[] = [];
+  for (const y of offsets(area.height - size.height - 2 * MARGIN)) {
+    const row = { x: 0, y, width: area.width, height: size.height };
+    const inRow = obstacles.filter((obstacle) => overlaps(row, obstacle, gap));
+    for (const x of columns) {
+      const spot = { x, y, width: size.width, height: size.height };
+      if (isClear(spot, inRow, gap)) spots.push(spot);
+    }
+  }
+  return spots;
 }

@@ -1,141 +1,162 @@
-// The ways between the things on the board: tracks between two hosts, lanes, and where a wall stops them. Pure.
-import type { Host, LinkDirection } from "../core/types";
-import { sidOf } from "../model/hosts";
-import type { Point, Track } from "../pieces/board";
-import { distance, lengthInside, meeting, toSegment } from "./geometry";
-import { pieceBox } from "./layout";
-import type { Layout } from "./placed";
+// The links that are drawn: connections, links that carry messages, and links with a fault.
+import type { Host } from "../core/types";
+import { t } from "../i18n/t.svelte";
+import { called, serverHost } from "../model/hosts";
+import type { Picture } from "../model/picture";
+import { flag } from "../pieces/chip";
+import { icon } from "../pieces/icons";
+import { fix, sized, type Mark, type Piece } from "../pieces/marks";
+import { box, disc } from "../pieces/outlines";
+import { label, textWidth } from "../pieces/text";
+import { formatDuration } from "./flags";
+import type { Layout } from "./layout";
+import type { Partition } from "./partition";
+import { angleAt, linkName, pointAt, trackBetween, trackPath, type Track } from "./tracks";
 
-/** The name of a link, the same for both directions. */
-export const linkName = (a: Host, b: Host): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
+export type Link = {
+  name: string;
+  a: Host;
+  b: Host;
+  /** From `a` to `b`. */
+  track: Track;
+  /** Each pair holds the directions from `a` to `b` and from `b` to `a`. */
+  busy: [boolean, boolean];
+  blocked: [boolean, boolean];
+  /** The descriptions of the delays and other faults. */
+  faults: [string[], string[]];
+  /** Whether a partition wall crosses the link. */
+  walled: boolean;
+};
 
-/** Where a host stands, and how far out its edge is. */
-export function standing(layout: Layout, host: Host): (Point & { reach: number; half?: Point }) | null {
-  const sid = sidOf(host);
-  const server = sid === null ? undefined : layout.servers.find((one) => one.sid === sid);
-  if (server) return { x: server.x, y: server.y, reach: layout.r, ...(server.half ? { half: server.half } : {}) };
-  const client = layout.clients.find((one) => one.host === host);
-  return client ? { x: client.x, y: client.y - 2 * client.scale, reach: 24 * client.scale } : null;
+function faultText(act: string, value: number): string | null {
+  if (act === "Delay") return formatDuration(value);
+  if (act === "Jitter") return t("stage.link.jitter", { time: formatDuration(value) });
+  if (act === "Lossy") return t("stage.link.lossy", { percent: value });
+  return act === "Double" ? t("stage.link.duplicates") : null;
 }
 
-/** Tracks are asked for many times a frame and change only with the layout. */
-const known = new WeakMap<Layout, Map<string, Track | null>>();
-
-/** The track from one host to another, from edge to edge; bowed towards the middle if it would run over a third server. */
-export function trackBetween(layout: Layout, from: Host, to: Host): Track | null {
-  let tracks = known.get(layout);
-  if (!tracks) {
-    tracks = new Map();
-    known.set(layout, tracks);
-  }
-  const key = `${from} ${to}`;
-  let track = tracks.get(key);
-  if (track === undefined) {
-    track = findTrack(layout, from, to);
-    tracks.set(key, track);
-  }
-  return track;
-}
-
-function findTrack(layout: Layout, from: Host, to: Host): Track | null {
-  const a = standing(layout, from);
-  const b = standing(layout, to);
-  if (!a || !b) return null;
-  const long = distance(a, b);
-  if (long < 1) return null;
-  if (a.half && b.half) return betweenBoxes(layout, { ...a, half: a.half }, { ...b, half: b.half });
-  const unit = { x: (b.x - a.x) / long, y: (b.y - a.y) / long };
-  const ends: Track = {
-    from: { x: a.x + unit.x * a.reach, y: a.y + unit.y * a.reach },
-    to: { x: b.x - unit.x * b.reach, y: b.y - unit.y * b.reach },
+export function linksOf(layout: Layout, picture: Picture, partition: Partition | null): Link[] {
+  const links = new Map<string, Link>();
+  const sideOf = (host: Host): number => partition?.sides.findIndex((side) => side.includes(host)) ?? -1;
+  const isWalled = (a: Host, b: Host): boolean => sideOf(a) >= 0 && sideOf(b) >= 0 && sideOf(a) !== sideOf(b);
+  const add = (from: Host, to: Host, update?: (link: Link, direction: 0 | 1) => void): void => {
+    const name = linkName(from, to);
+    const [a, b] = from < to ? [from, to] : [to, from];
+    const track = trackBetween(layout, a, b);
+    if (!track) return;
+    const walled = isWalled(a, b);
+    const link: Link = links.get(name) ?? {
+      name,
+      a,
+      b,
+      track,
+      busy: [false, false],
+      blocked: [walled, walled],
+      faults: [[], []],
+      walled,
+    };
+    links.set(name, link);
+    update?.(link, from === a ? 0 : 1);
   };
-  const bow = bowOf(layout, a, b, [from, to]);
-  if (!bow) return ends;
-  const via = { x: (ends.from.x + ends.to.x) / 2 + bow.x * 2, y: (ends.from.y + ends.to.y) / 2 + bow.y * 2 };
-  // The ends leave the pieces in the direction of the curve.
-  const edge = (p: Point & { reach: number }): Point => {
-    const d = Math.max(1, distance(p, via));
-    return { x: p.x + ((via.x - p.x) / d) * p.reach, y: p.y + ((via.y - p.y) / d) * p.reach };
-  };
-  return { from: edge(a), to: edge(b), via };
+
+  const running = new Set(picture.servers.flatMap(({ sid, up }) => (up ? [sid] : [])));
+  for (const { sid, up } of picture.servers) {
+    const leader = up?.leader ?? null;
+    if (leader !== null && running.has(leader)) add(serverHost(sid), serverHost(leader));
+  }
+  for (const { host, state, server } of picture.clients) {
+    if (state === "Connected" && server !== null) add(host, serverHost(server));
+  }
+  for (const { from, to } of picture.ensemble?.links ?? []) add(from, to);
+  for (const { flight } of picture.flights) {
+    add(flight.from, flight.to, (link, direction) => (link.busy[direction] = true));
+  }
+  for (const { from, to } of picture.cuts) {
+    if (!isWalled(from, to)) add(from, to, (link, direction) => (link.blocked[direction] = true));
+  }
+  for (const { act, host, to, value } of picture.faults?.lasting ?? []) {
+    const text = faultText(act, value);
+    if (to && text) add(host, to, (link, direction) => link.faults[direction].push(text));
+  }
+  return [...links.values()];
 }
 
-type Boxed = Point & { half: Point };
-/** How far out the control point of a bow lies. */
-const BOW = 90;
-/** Between two that stand closer than this nobody would see a message go. */
-const CLOSE = 40;
+const CHEVRON_SPACING = 36;
 
-/** From the middle of a side to the middle of a side; those that stand above or beside each other, with others or hardly
-    anything between them, are joined by a bow. */
-function betweenBoxes(layout: Layout, a: Boxed, b: Boxed): Track {
-  const gap = { x: Math.abs(b.x - a.x) - a.half.x - b.half.x, y: Math.abs(b.y - a.y) - a.half.y - b.half.y };
-  // On a ring, those that nearly touch are joined past their other sides.
-  const isClose = !layout.axis && Math.min(gap.x, gap.y) < 0 && Math.max(gap.x, gap.y) < CLOSE;
-  const along = layout.axis ?? ((gap.x >= gap.y) !== isClose ? "x" : "y");
-  const side = (p: Boxed, axis: "x" | "y", sign: number): Point =>
-    axis === "x" ? { x: p.x + sign * p.half.x, y: p.y } : { x: p.x, y: p.y + sign * p.half.y };
-  if (gap[along] > 0) {
-    const sign = b[along] > a[along] ? 1 : -1;
-    return { from: side(a, along, sign), to: side(b, along, -sign) };
+function chevrons(track: Track, backward: boolean): string {
+  const count = Math.round(track.length / CHEVRON_SPACING);
+  let path = "";
+  for (let index = 1; index < count; index += 1) {
+    const { x, y } = pointAt(track, index / count);
+    const angle = (angleAt(track, index / count) * Math.PI) / 180 + (backward ? Math.PI : 0);
+    const wing = (turn: number): string =>
+      `${fix(x + 5 * Math.cos(angle + turn))} ${fix(y + 5 * Math.sin(angle + turn))}`;
+    path += `M${wing(2.45)}L${fix(x)} ${fix(y)}L${wing(-2.45)}`;
   }
-  const across = along === "x" ? "y" : "x";
-  const sign = b[across] > a[across] ? 1 : -1;
-  const straight: Track = { from: side(a, across, sign), to: side(b, across, -sign) };
-  const between = layout.servers.some((one) => one.half && lengthInside(straight.from, straight.to, pieceBox(one, 0)) > 12);
-  if (!between && !isClose) return straight;
-  const from = side(a, along, 1);
-  const to = side(b, along, 1);
-  const via = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-  const far = along === "x" ? layout.width : layout.height;
-  if (via[along] + BOW / 2 > far - 20) {
-    const back = { from: side(a, along, -1), to: side(b, along, -1) };
-    return { ...back, via: { ...via, [along]: back.from[along] - BOW } };
-  }
-  via[along] += BOW;
-  return { from, to, via };
+  return path;
 }
 
-/** How far the middle of a track moves so that it clears the others: twice the overlap, towards the middle of the board. */
-function bowOf(layout: Layout, a: Point, b: Point, ends: Host[]): Point | null {
-  let most = 0;
-  let push: Point | null = null;
-  for (const server of layout.servers) {
-    if (ends.includes(`s${server.sid}`)) continue;
-    const near = toSegment(server, a, b);
-    const overlapping = layout.r + 12 - near.distance;
-    if (near.share <= 0.05 || near.share >= 0.95 || overlapping <= most) continue;
-    most = overlapping;
-    const on = { x: a.x + (b.x - a.x) * near.share, y: a.y + (b.y - a.y) * near.share };
-    let away = { x: on.x - server.x, y: on.y - server.y };
-    let d = Math.hypot(away.x, away.y);
-    if (d < 1) {
-      away = { x: layout.middle.x - server.x, y: layout.middle.y - server.y };
-      d = Math.max(1, Math.hypot(away.x, away.y));
-    }
-    push = { x: (away.x / d) * 2 * overlapping, y: (away.y / d) * 2 * overlapping };
+export function linkMarks({ track, busy, blocked }: Link, width: number): Mark[] {
+  const d = trackPath(track);
+  if (blocked[0] && blocked[1]) {
+    return [{ d, stroke: "peg", width: Math.min(7, width), dash: "2 13", cap: "round" }];
   }
-  return push;
+  const marks: Mark[] = [{ d, stroke: "peg", width }];
+  if (busy[0] !== busy[1] && width >= 8) {
+    marks.push({ d: chevrons(track, busy[1]), stroke: "muted", width: 1.5, cap: "round", join: "round" });
+  }
+  return marks;
 }
 
-/** The same track, moved to the right of its own direction. */
-export function lane(track: Track, by: number): Track {
-  if (by === 0) return track;
-  const long = Math.max(1, distance(track.from, track.to));
-  const off = { x: (-(track.to.y - track.from.y) / long) * by, y: ((track.to.x - track.from.x) / long) * by };
-  const move = (p: Point): Point => ({ x: p.x + off.x, y: p.y + off.y });
-  return { from: move(track.from), to: move(track.to), ...(track.via ? { via: move(track.via) } : {}) };
+/** The labels of a link. Each comes in several forms, largest first. */
+export function linkLabels(link: Link, picture: Pick<Picture, "servers">): { topic: string; forms: Piece[] }[] {
+  const { a, b, track, blocked, faults } = link;
+  const [first, second] = [called(a, picture.servers), called(b, picture.servers)];
+  const directions = [`${first} → ${second}`, `${second} → ${first}`];
+  const angles = [angleAt(track, 0.5), angleAt(track, 0.5) + 180];
+  const labels = [];
+  if (!link.walled && (blocked[0] || blocked[1])) {
+    const direction = blocked[0] ? 0 : 1;
+    const both = blocked[0] && blocked[1];
+    const text = both ? `${first} ↔ ${second}` : (directions[direction] ?? "");
+    labels.push({
+      topic: `blocked ${link.name}`,
+      forms: [
+        flag(t("stage.link.blocked", { link: text }), "fault", "cross"),
+        flag(text, "fault", "cross"),
+        both ? flag("", "fault", "cross") : blockedArrow(angles[direction] ?? 0),
+      ],
+    });
+  }
+  const [forward, backward] = faults.map((texts) => texts.join(", "));
+  const topic = `slow ${link.name}`;
+  if (forward && forward === backward) labels.push({ topic, forms: [faultChip(forward, null)] });
+  else {
+    [forward, backward].forEach((text, direction) => {
+      if (!text) return;
+      const forms = [faultChip(`${directions[direction]} ${text}`, null), faultChip(text, angles[direction] ?? 0)];
+      labels.push({ topic, forms });
+    });
+  }
+  return labels;
 }
 
-/** A wall, whom it separates, and whether it stops only one direction (then it is a stub on that lane). */
-export type Wall = { from: Point; to: Point; oneWay: LinkDirection | null; sides: readonly [readonly Host[], readonly Host[]] };
+/** An arrow that ends at a bar. */
+function blockedArrow(angle: number): Piece {
+  const line = { stroke: "ink-btn-text", width: 1.8, cap: "round", join: "round" } as const;
+  return sized(24, 24, [
+    { d: disc(12), dx: 12, dy: 12, fill: "ink-btn" },
+    { d: "M-7 0H2M-1.5 -3.5L2 0L-1.5 3.5M5.5 -5V5", dx: 12, dy: 12, turn: angle, ...line },
+  ]);
+}
 
-/** Where on a track the first wall stands in the way, as a share; null if none does. */
-export function wallOn(track: Track, all: Wall[]): number | null {
-  let first: number | null = null;
-  for (const one of all) {
-    const share = meeting(track.from, track.to, one.from, one.to);
-    if (share !== null && (first === null || share < first)) first = share;
-  }
-  return first;
+function faultChip(text: string, angle: number | null): Piece {
+  const style = { size: 12.5, weight: 700, fill: "text" };
+  const left = angle === null ? 7 : 21;
+  const width = Math.ceil(left + textWidth(text, style) + 7);
+  return sized(width, 22, [
+    { d: box(0, 0, width, 22, 7), fill: "surface", stroke: "line", width: 1.2 },
+    ...(angle === null ? [] : [icon("arrow", 11, 11, "text", angle)]),
+    label(text, left, 11, style),
+  ]);
 }

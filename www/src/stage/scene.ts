@@ -1,135 +1,211 @@
-// What the picture says in the terms of the stage: the look and the words of each server, the tray that lies in the
-// middle, the names for assistive technology. Chooses and words; decides nothing about the protocol.
-import type { ClientFrame, Host, Phase, Role, ServerFrame, QuorumProgress, WatchType, LinkDirection, Zxid } from "../core/types";
+// Builds everything on the stage that stays in place during a step: cards, clients, links, walls,
+// labels and panels. A pure function of the picture and the options.
+import type { Host, ServerFrame } from "../core/types";
 import { t } from "../i18n/t.svelte";
-import { serverHost } from "../model/hosts";
+import { called, serverHost } from "../model/hosts";
+import { alignedLogs } from "../model/logs";
 import type { Picture, Selection } from "../model/picture";
-import { zxidTag } from "../pieces/chip";
-import { zxidWords } from "../pieces/epoch";
-import type { ServerLook } from "../pieces/server";
-import type { Measure } from "../pieces/text";
-import type { ServerWords } from "./label-marks";
-import type { LabelWidths } from "./labels";
+import { flag } from "../pieces/chip";
+import { explained, sized, type Box, type Mark, type Piece, type Point, type Size } from "../pieces/marks";
+import { label, textWidth } from "../pieces/text";
+import { logColumns, serverCard } from "./card";
+import { clientFigure } from "./client-figure";
+import { faultFlags, serverFlags } from "./flags";
+import { centerOf, moved, segmentsOf, union, type Segment } from "./geometry";
+import { layOut, withOverhang, type Layout, type LayoutInput } from "./layout";
+import { linkLabels, linksOf, type Link } from "./links";
+import { comparisonForms, comparisonOf, isVoteField, tallyForms, tallyOf, type Comparison, type Tally } from "./panels";
+import { partitionOf, type Partition } from "./partition";
+import { paxosCard, paxosRole } from "./paxos-card";
+import { placeLabel, placePanel, type Placed } from "./placement";
+import { pointBeside, trackBetween } from "./tracks";
 
-export const lookOf = (server: ServerFrame): ServerLook => server.up?.role ?? "Down";
+/** The size is in sixteenths of a rem. */
+export type SceneOptions = Size & {
+  reserve: number;
+  present: boolean;
+  selection: Selection;
+  /** The znode whose value the cards show. */
+  path: string | null;
+};
 
-const local = (look: ServerLook): string => t(`stage.local.${look}`);
-/** In one word that the reader knows. */
-const brief = (look: ServerLook): string => t(`stage.brief.${look}`);
-const protocolWord = (look: ServerLook): string => look.toUpperCase();
-const phaseWord = (phase: Phase): string => t(`stage.phase.${phase}`);
+/** A drawing at `origin`. Its `boxes` are in stage coordinates and overlap no other item. */
+export type Item = {
+  key: string;
+  origin: Point;
+  marks: Mark[];
+  boxes: Box[];
+  /** The outline for pointers and the selection ring. */
+  box: Box;
+  host?: Host;
+  selects?: NonNullable<Selection>;
+};
 
-/** No transaction yet. */
-const isNothing = (zxid: Zxid): boolean => zxid.epoch === 0 && zxid.counter === 0;
+export type Scene = {
+  layout: Layout;
+  hosts: Item[];
+  /** The status line, the labels of links and walls, and the panels. */
+  notes: Item[];
+  links: Link[];
+  partition: Partition | null;
+  tally: Tally | null;
+  comparison: Comparison | null;
+};
 
-/** The last zxid of a server: of its log while it is up, of its disk while it is down. */
-function lastZxid(server: ServerFrame): { zxid: Zxid | null; torn: boolean } {
-  const last = server.log.at(-1);
-  if (server.up) return { zxid: isNothing(server.up.last_logged) ? null : server.up.last_logged, torn: false };
-  return { zxid: last?.zxid ?? null, torn: last?.state === "torn" };
-}
+const PAXOS_BANDS = [["proposer"], ["acceptor", "peer"], ["learner"]];
 
-const ELECTING: readonly Role[] = ["Looking"];
-
-export function wordsOf(server: ServerFrame): ServerWords {
-  const look = lookOf(server);
-  const word = protocolWord(look);
-  const role = local(look);
-  const { zxid, torn } = lastZxid(server);
-  const electing = server.up !== null && ELECTING.includes(server.up.role);
-  const phase = server.up && !electing && (look === "Following" || look === "Leading" || look === "Observing")
-    ? phaseWord(server.up.phase) : null;
-  return {
-    word, above: t("stage.word.above", { word, role }), brief: brief(look),
-    chip: phase === null ? null
-      : { beside: t("stage.chip.beside", { role, phase }), above: t("stage.chip.above", { role, phase }) },
-    zxid, torn: { is: torn, word: t("stage.torn") },
-    vote: electing && server.up?.vote ? { candidate: server.up.vote.leader, word: t("stage.votes") } : null,
-    quiet: server.up === null, leads: look === "Leading",
-  };
-}
-
-const ROLES: readonly ServerLook[] = ["Looking", "Following", "Leading"];
-const PHASES: readonly Phase[] = ["Discovery", "Synchronization", "Broadcast"];
-const STEP = 8;
-
-/** The room that words can need, whatever happens: in steps, so that a longer zxid seldom moves anything. */
-export function widthsOf(servers: ServerFrame[], measure: Measure, small: boolean): LabelWidths {
-  const size = small ? 12 : 13;
-  const looks: ServerLook[] = [...ROLES];
-  if (servers.some((server) => server.observer)) looks.push("Observing");
-  if (servers.length === 1) looks.push("Standalone");
-  const spaced = (text: string): number => measure(text, size, 800) + 0.03 * size * text.length;
-  const widest = (texts: string[], of: (text: string) => number): number => Math.ceil(Math.max(...texts.map(of)));
-  const tag = Math.max(56, ...servers.map((server) => {
-    const { zxid, torn } = lastZxid(server);
-    return zxid ? zxidTag(zxid, measure, torn).box.width : 0;
-  }));
-  const chipWidth = (text: string): number => measure(text, 12, 600) + 16;
-  const vote = measure(t("stage.votes"), 12, 600) + 5 + 29;
-  const both = (look: ServerLook): string => t("stage.word.above", { word: protocolWord(look), role: local(look) });
-  return {
-    word: widest(looks.map(small ? brief : protocolWord), spaced),
-    above: widest(looks.map(small ? brief : both), spaced),
-    chip: Math.max(vote, widest(looks.flatMap((look) => PHASES.map((phase) =>
-      t("stage.chip.beside", { role: local(look), phase: phaseWord(phase) }))), chipWidth)),
-    tag: Math.ceil(tag / STEP) * STEP,
-  };
-}
-
-/** The full name of a server for those who do not see it. */
-export function serverName(server: ServerFrame, cuts: LinkDirection[]): string {
-  const sid = String(server.sid);
-  const { zxid } = lastZxid(server);
-  const look = lookOf(server);
-  let name: string;
-  if (!server.up) name = zxid ? t("stage.down", { sid, zxid: zxidWords(zxid) }) : t("stage.downBare", { sid });
-  else {
-    const role = t("stage.word.above", { word: protocolWord(look), role: local(look) });
-    const plain = look === "Settling" || look === "Halted" || look === "Standalone";
-    const phase = phaseWord(server.up.phase);
-    name = plain ? t("stage.plain", { sid, role })
-      : zxid ? t("stage.up", { sid, role, phase, zxid: zxidWords(zxid) }) : t("stage.upBare", { sid, role, phase });
-    if (server.up.role === "Looking" && server.up.vote) {
-      name = t("stage.with", { name, more: t("stage.votesFor", { sid: String(server.up.vote.leader) }) });
-    }
-  }
-  const host = serverHost(server.sid);
-  const others = [...new Set(cuts.flatMap((way) => (way.from === host ? [way.to] : way.to === host ? [way.from] : [])))].sort();
-  if (!others.length) return name;
-  return t("stage.with", { name, more: t("stage.cut", { others: others.map((other) => other.replace(/^s/, "")) }) });
-}
-
-export function clientName(client: ClientFrame): string {
-  return client.claims.reduce(
-    (name, { path, held }) => t("stage.with", { name, more: t(held ? "stage.holds" : "stage.waitsFor", { path }) }),
-    placeOf(client),
+function layoutInput({ servers, clients, firstServers }: Picture, options: SceneOptions): LayoutInput {
+  const { width, height, reserve, present } = options;
+  const roles = servers.map(({ paxos }) => paxos && paxosRole(paxos));
+  const bands = PAXOS_BANDS.map((band) => servers.filter((_, index) => band.includes(roles[index] ?? ""))).filter(
+    (band) => band.length > 0,
   );
+  const isPaxos = bands.length > 0;
+  return {
+    width,
+    height,
+    reserve,
+    present,
+    servers: (isPaxos ? bands.flat() : servers).map(({ sid }) => serverHost(sid)),
+    clients: clients.map(({ host }) => {
+      const first = firstServers.get(host);
+      return { host, home: first === undefined ? null : serverHost(first) };
+    }),
+    paxos: isPaxos ? { groups: bands.map((band) => band.length), peers: roles.includes("peer") } : null,
+  };
 }
 
-function placeOf(client: ClientFrame): string {
-  const args = { name: client.name, sid: String(client.server ?? "") };
-  return client.state === "Connected" && client.server !== null
-    ? t("stage.clientAt", args)
-    : t("stage.client", { name: client.name, state: t(`stage.client.${client.state}`) });
+export function buildScene(picture: Picture, options: SceneOptions): Scene | null {
+  const layout = picture.servers.length > 0 ? layOut(layoutInput(picture, options)) : null;
+  if (!layout) return null;
+  const partition = partitionOf(layout, picture.cuts);
+  const tally = tallyOf(picture, options.selection);
+  const scene: Scene = {
+    layout,
+    hosts: [...cardItems(layout, picture, options.path), ...clientItems(layout, picture)],
+    notes: statusItems(layout, picture),
+    links: linksOf(layout, picture, partition),
+    partition,
+    tally,
+    comparison: comparisonOf(picture, tally),
+  };
+  addNotes(scene, picture);
+  return scene;
 }
 
-export const watchWord = (kind: WatchType): string => t(`stage.watch.${kind}`);
+function cardItems(layout: Layout, picture: Picture, path: string | null): Item[] {
+  const { servers } = picture;
+  const style = { size: layout.cardSize, present: layout.present };
+  const tails = alignedLogs(servers, logColumns(servers, style));
+  const cardOf = (server: ServerFrame, slot: Box): Piece => {
+    const flags = serverFlags(server, picture);
+    const { sid, paxos } = server;
+    if (paxos) return paxosCard({ ...server, paxos }, servers, flags, style.size, slot.height);
+    const field = picture.voteSwitches.get(sid)?.field;
+    const content = {
+      server,
+      flags,
+      tail: tails.get(sid) ?? { slots: [], lagging: false },
+      decisive: isVoteField(field) ? field : null,
+      read: path === null ? null : { ...picture.data.read(server, path), path },
+    };
+    return serverCard(content, style);
+  };
+  return servers.flatMap((server): Item[] => {
+    const host = serverHost(server.sid);
+    const slot = layout.servers.get(host)?.box;
+    if (!slot) return [];
+    const card = cardOf(server, slot);
+    const box = moved(card.box, slot);
+    const selects = { kind: "server", sid: server.sid } as const;
+    return [{ key: host, host, selects, origin: slot, marks: card.marks, box, boxes: [withOverhang(box)] }];
+  });
+}
 
-/** The tray that is shown: of the selected server, else of a leader, first of the one that the sentence is about; else of
-    the server that it speaks of. */
-export function trayOf(
-  { servers, moment }: Pick<Picture, "servers" | "moment">, selection: Selection,
-): { sid: number; tray: QuorumProgress } | null {
-  const of = (server: ServerFrame | undefined): { sid: number; tray: QuorumProgress } | null =>
-    server?.up?.tray ? { sid: server.sid, tray: server.up.tray } : null;
-  const selected = selection?.kind === "server" ? of(servers.find((one) => one.sid === selection.sid)) : null;
-  const host = moment?.told[0]?.host;
-  const spoken = servers.find((one) => serverHost(one.sid) === host);
-  const leaders = servers.filter((one) => one.up?.role === "Leading");
-  return selected
-    ?? of(leaders.find((one) => one === spoken || one.sid === spoken?.up?.leader))
-    ?? of(leaders.find((one) => one.up?.tray))
-    ?? of(spoken)
-    ?? of(servers.find((one) => one.up?.tray));
+function clientItems(layout: Layout, { clients, faults }: Picture): Item[] {
+  return clients.flatMap((client): Item[] => {
+    const { host } = client;
+    const origin = layout.clients.get(host)?.anchor;
+    if (!origin) return [];
+    const figure = clientFigure(client, clients, faultFlags(host, faults), layout.clientSize);
+    const boxes = figure.boxes.map((box) => moved(box, origin));
+    const selects = { kind: "client", host } as const;
+    return [{ key: host, host, selects, origin, marks: figure.marks, boxes, box: union(boxes) }];
+  });
+}
+
+export function statusText({ ensemble }: Picture, short = false): string {
+  if (!ensemble) return "";
+  const { up, voters, quorum } = ensemble;
+  return t(short ? "stage.status.short" : "stage.status", { up, voters, quorum });
+}
+
+function statusItems({ status }: Layout, picture: Picture): Item[] {
+  const fill = picture.faults?.quorum === false ? "danger" : "muted";
+  const short = textWidth(statusText(picture), { size: 13, weight: 600 }) > status.width;
+  const style = { size: short ? 12 : 13, weight: 600, fill };
+  const text = label(statusText(picture, short), status.width, status.height / 2, style, "end");
+  const marks = [{ ...explained("status", 0, 0, sized(status.width, status.height, [text])), spoiler: true }];
+  return [{ key: "status", origin: status, marks, box: status, boxes: [status] }];
+}
+
+/** Positions along a link, from the middle outwards, and then beside it. */
+const LABEL_SHARES = [0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8];
+const LABEL_OFFSETS = [0, 18, -18];
+
+function addNotes(scene: Scene, picture: Picture): void {
+  const { layout, partition, tally, comparison } = scene;
+  // Notes avoid whole slots, so that they stay in place when a card grows.
+  const taken = [
+    ...layout.reserved,
+    ...[...layout.servers.values()].map(({ box }) => withOverhang(box)),
+    ...[...layout.clients.values()].map(({ box }) => box),
+  ];
+  const add = (key: string, placed: Placed | null, topic?: string, selects?: Item["selects"]): void => {
+    if (!placed) return;
+    const { piece, box } = placed;
+    const marks = topic ? [explained(topic, 0, 0, piece)] : piece.marks;
+    scene.notes.push({ key, origin: box, marks, box, boxes: [box], ...(selects && { selects }) });
+    taken.push(box);
+  };
+
+  if (partition) {
+    const names = partition.sides.map((side) => side.map((host) => called(host, picture.servers)).join(" "));
+    const word = t("stage.partition");
+    const forms = [flag(`${word} ${names.join(" | ")}`, "fault"), flag(word, "fault")];
+    const points = partition.boxes.map(centerOf).sort((a, b) => a.y - b.y);
+    // The sides need naming only if the wall does not make them obvious.
+    const placed = placeLabel(layout, forms.slice(partition.walls.length > 1 ? 0 : 1), points, taken);
+    add("partition", placed, "partition", { kind: "partition" });
+  }
+  for (const link of scene.links) {
+    linkLabels(link, picture).forEach(({ topic, forms }, index) => {
+      const points = LABEL_OFFSETS.flatMap((offset) =>
+        LABEL_SHARES.map((share) => pointBeside(link.track, share, offset)),
+      );
+      const selects = { kind: "way", a: link.a, b: link.b } as const;
+      add(`${link.name} ${index}`, placeLabel(layout, forms, points, taken), topic, selects);
+    });
+  }
+
+  const segments = tally || comparison ? expectedLinks(layout, picture, tally) : [];
+  const place = (forms: Piece[]): Placed | null =>
+    (partition && placePanel(layout, forms, [...taken, ...partition.boxes], segments)) ??
+    placePanel(layout, forms, taken, segments);
+  if (tally) add("tally", place(tallyForms(tally, picture.servers)));
+  if (comparison) add("comparison", place(comparisonForms(comparison)));
+}
+
+/** The links that will carry messages while a quorum is counted. Panels avoid them. */
+function expectedLinks(layout: Layout, picture: Picture, tally: Tally | null): Segment[] {
+  const running = picture.servers.filter(({ up }) => up).map(({ sid }) => serverHost(sid));
+  const senders = tally && tally.progress.of !== "votes" ? [serverHost(tally.sid)] : running;
+  const pairs = [
+    ...senders.flatMap((from) =>
+      running.filter((to) => senders.length === 1 || from < to).map((to) => ({ from, to })),
+    ),
+    ...(picture.ensemble?.links ?? []),
+    ...picture.clients.map(({ host, server }) => ({ from: host, to: serverHost(server ?? 0) })),
+  ];
+  return pairs.flatMap(({ from, to }) => segmentsOf(trackBetween(layout, from, to)?.points ?? []));
 }

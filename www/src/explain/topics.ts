@@ -1,0 +1,123 @@
+// The tooltip texts of the stage. A topic is a name with arguments, such as `tile 2:3`. Topics
+// without a text of their own use their entry in the legend.
+import type { ClientFrame, Host, QuorumProgress, ServerFrame } from "../core/types";
+import { formatZxid, formatZxidHex } from "../i18n/format";
+import { isKey, t } from "../i18n/t.svelte";
+import { called, serverHost } from "../model/hosts";
+import type { Picture } from "../model/picture";
+import { messageName } from "../pieces/message";
+import { roleOf } from "../pieces/server";
+import { explainMessage } from "./packets";
+
+export type Explanation = { name: string; text: string };
+export type Context = {
+  picture: Picture;
+  /** The tally that the stage shows. */
+  tally: QuorumProgress | null;
+  /** The znode whose value the cards show. */
+  path: string | null;
+};
+
+function legendEntry(topic: string): Explanation | null {
+  const [name, text] = [`pieces.${topic}`, `pieces.${topic}.is`];
+  return isKey(name) && isKey(text) ? { name: t(name), text: t(text) } : null;
+}
+
+/** Returns null if the topic has no explanation, or no longer exists. */
+export function explain(topic: string, host: Host | null, context: Context): Explanation | null {
+  const { picture, tally } = context;
+  const [kind = "", ...args] = topic.split(" ");
+  const nameOf = (one: Host): string =>
+    picture.clients.find((client) => client.host === one)?.name.toUpperCase() ?? called(one, picture.servers);
+  const server = picture.servers.find(({ sid }) => serverHost(sid) === host);
+  if (server) return explainServer(kind, args[0], server, context) ?? legendEntry(kind);
+  const client = picture.clients.find((one) => one.host === host);
+  if (client) return explainClient(kind, client) ?? legendEntry(kind);
+  switch (kind) {
+    case "message": {
+      const now = picture.flights.find(({ flight }) => flight.id === args[0]);
+      return now ? { name: messageName(now.flight), text: explainMessage(now, nameOf) } : null;
+    }
+    case "link":
+    case "blocked":
+    case "slow": {
+      const entry = legendEntry(kind);
+      return entry && { name: args.map(nameOf).join(" – "), text: entry.text };
+    }
+    case "slot": {
+      const slot = tally?.slots.find(({ sid }) => String(sid) === args[0]);
+      return slot ? { name: nameOf(serverHost(slot.sid)), text: t(`pieces.slot.${slot.state}.is`) } : null;
+    }
+    default:
+      return legendEntry(kind);
+  }
+}
+
+/** The main facts about a host, for keyboard and screen reader users. */
+export function explainHost(host: Host, context: Context): Explanation[] {
+  const topics = ["host", "vote", "value", "claim", "watch"];
+  const server = context.picture.servers.find(({ sid }) => serverHost(sid) === host);
+  const client = context.picture.clients.find((one) => one.host === host);
+  return topics.flatMap(
+    (topic) => (server ? explainServer(topic, undefined, server, context) : client && explainClient(topic, client)) ?? [],
+  );
+}
+
+function explainServer(kind: string, arg: string | undefined, frame: ServerFrame, { picture, path }: Context): Explanation | null {
+  const { sid, up, paxos, log, deposed } = frame;
+  const server = called(serverHost(sid), picture.servers);
+  if (paxos) {
+    if (kind !== "host") return null;
+    const roles = (["proposer", "acceptor", "learner"] as const).filter((role) => paxos[role]);
+    const texts = roles.map((role) => t(`pieces.${role}.is`));
+    return { name: server, text: texts.reduce((first, then) => t("explain.then", { first, then })) };
+  }
+  switch (kind) {
+    case "host":
+    case "deposed": {
+      const role = roleOf(frame);
+      const name = role.toUpperCase();
+      if (deposed && kind === "deposed") {
+        const args = { server, leader: `S${deposed.by}`, epoch: String(deposed.epoch) };
+        return { name, text: t("explain.deposed", args) };
+      }
+      const key = role === "Leading" && !up?.serving ? "explain.role.Leading.early" : (`explain.role.${role}` as const);
+      return { name, text: t(key, { server, leader: `S${up?.leader}` }) };
+    }
+    case "tile": {
+      const entry = log.findLast(({ zxid }) => formatZxid(zxid) === arg);
+      if (!entry) return null;
+      const name = [`${arg} = ${formatZxidHex(entry.zxid)}`, entry.op, entry.path].filter(Boolean).join(" ");
+      const damaged = frame.damaged && formatZxid(frame.damaged) === arg;
+      return { name, text: t(damaged ? "pieces.damaged.is" : `pieces.tile.${entry.state}.is`) };
+    }
+    case "vote": {
+      if (up?.role !== "Looking" || !up.vote) return null;
+      return { name: t("pieces.vote"), text: t("explain.vote", { server, leader: `S${up.vote.leader}` }) };
+    }
+    case "value": {
+      if (path === null || !up) return null;
+      const { refused, znode } = picture.data.read(frame, path);
+      const key = refused ? "explain.read.refused" : znode ? "explain.read.value" : "explain.read.absent";
+      return { name: path, text: t(key, { server, value: znode?.data ?? "" }) };
+    }
+    default:
+      return null;
+  }
+}
+
+function explainClient(kind: string, frame: ClientFrame): Explanation | null {
+  const { state, server, watches, claims } = frame;
+  const client = frame.name.toUpperCase();
+  if (kind === "host") {
+    return { name: client, text: t(`explain.client.${state}`, { client, server: `S${server}` }) };
+  }
+  if (kind === "watch" && watches.length > 0) {
+    const paths = [...new Set(watches.map(({ path }) => path))].slice(0, 5);
+    return { name: t("pieces.watch"), text: t("explain.watch", { client, paths }) };
+  }
+  const claim = claims.find(({ lost }) => lost) ?? claims.find(({ held }) => held) ?? claims[0];
+  if (kind !== "claim" || !claim) return null;
+  const status = claim.lost ? "lost" : claim.held ? "held" : "waiting";
+  return { name: `${claim.verb} ${claim.path}`, text: t(`explain.claim.${status}`, { client }) };
+}

@@ -1,0 +1,81 @@
+// The entries of the legend. Each id names the texts `pieces.<id>` and `pieces.<id>.is`.
+import type { MessageFrame } from "../core/types";
+import { t } from "../i18n/t.svelte";
+import { epochChip, flag, numberChip, zxidChip } from "../pieces/chip";
+import { client } from "../pieces/client";
+import { sized, type Piece } from "../pieces/marks";
+import { messagePill, type MessageOptions } from "../pieces/message";
+import { serverPiece, type ServerLook } from "../pieces/server";
+import { quorumSlot } from "../pieces/slot";
+import { logTile } from "../pieces/tile";
+import { voteBox } from "../pieces/vote";
+import { wallMarks } from "../stage/partition";
+
+export const LEGEND_GROUPS = ["servers", "log", "votes", "messages", "clients", "faults", "paxos"] as const;
+export type LegendGroup = (typeof LEGEND_GROUPS)[number];
+export type LegendEntry = [id: string, piece: Piece];
+
+const ZXID = { epoch: 2, counter: 3 };
+const ROLES: ServerLook[] = ["Looking", "Following", "Leading", "Observing", "Down", "Halted", "Settling", "Standalone"];
+const TILES = ["memory", "disk", "acked", "committed", "applied", "snapshot", "truncated", "torn"] as const;
+const SLOTS = ["in", "expected", "open", "down", "cut"] as const;
+
+function pill(kind: string, family: MessageFrame["family"], more: Partial<MessageFrame> = {}, options: MessageOptions = {}): Piece {
+  const blank = { id: "", lane: "", from: "", to: "", zxid: null, ballot: null, fields: [], bytes: 0 };
+  return messagePill({ ...blank, kind, family, letters: kind.charAt(0), reply: false, quiet: false, ...more }, options);
+}
+
+export function legendEntries(): Record<LegendGroup, LegendEntry[]> {
+  const vote = { peer_epoch: 2, zxid: ZXID, leader: 3 };
+  const wall = [{ x: 8, y: 10 }, { x: 96, y: 10 }];
+  return {
+    servers: [
+      ...ROLES.map((look): LegendEntry => [`role.${look}`, serverPiece({ id: 1, look })]),
+      ["observer", serverPiece({ id: 4, look: "Looking", observer: true })],
+      ["deposed", serverPiece({ id: 3, look: "Leading", deposed: true })],
+      ["epoch", epochChip(2)],
+      ["stale", flag(t("stage.flag.stale"), "stale")],
+      ["Discovery", flag(t("stage.flag.Discovery"), "neutral", "sync")],
+      ["Synchronization", flag(t("stage.flag.Synchronization"), "neutral", "sync")],
+    ],
+    log: [["zxid", zxidChip(ZXID, 16)], ...TILES.map((state): LegendEntry => [`tile.${state}`, logTile(ZXID, state)])],
+    votes: [
+      ["vote", voteBox(vote, { decisive: "zxid", size: 15, width: 120 })],
+      ...SLOTS.map((state): LegendEntry => [`slot.${state}`, quorumSlot("acks", state, "S1")]),
+    ],
+    messages: [
+      ["message.election", pill("NOTIFICATION", "election")],
+      ["message.sync", pill("DIFF", "sync", { zxid: ZXID })],
+      ["message.broadcast", pill("ACK", "broadcast", { zxid: ZXID })],
+      ["message.request", pill("get", "client", { path: "/a" })],
+      ["message.reply", pill("reply", "client", { reply: true })],
+      ["message.heartbeat", pill("PING", "heartbeat")],
+      ["message.short", pill("PROPOSAL", "broadcast", {}, { form: "token" })],
+      ["message.held", pill("COMMIT", "broadcast", {}, { state: "held" })],
+      ["message.lost", pill("COMMIT", "broadcast", {}, { state: "dropped" })],
+    ],
+    clients: [
+      ["client", client({ name: "C1" })],
+      ["offline", client({ name: "C1", offline: true })],
+      ["expired", client({ name: "C1", expired: true })],
+      ["holds", flag(t("stage.claim.held.lock"), "ok", "lock")],
+      ["waits", flag(t("stage.claim.waitsFor", { client: "C2" }), "neutral", "wait")],
+      ["watch", flag("/config", "neutral", "eye")],
+    ],
+    faults: [
+      ["partition", sized(104, 24, wallMarks(wall, 18))],
+      ["blocked", flag("S1 → S2", "fault", "cross")],
+      ["fault.Pause", flag(t("stage.flag.paused"), "fault", "pause")],
+      ["fault.FillDisk", flag(t("stage.flag.diskFull"), "fault", "disk")],
+      ["fault.JumpClock", flag(t("stage.flag.clock", { offset: "+5 s" }), "fault", "clock")],
+    ],
+    paxos: [
+      ["proposer", serverPiece({ id: "P1", look: "Standalone" })],
+      ["acceptor", serverPiece({ id: "A1", look: "Following" })],
+      ["learner", serverPiece({ id: "L1", look: "Observing" })],
+      ["ballot", numberChip("1·P2", 1, 16)],
+      ["message.paxos1", pill("PREPARE", "election")],
+      ["message.paxos2", pill("ACCEPT", "broadcast")],
+    ],
+  };
+}

@@ -1,0 +1,47 @@
+// The layer under the cards: highlights, links and partition walls.
+import type { Host } from "../core/types";
+import type { Selection } from "../model/picture";
+import type { Box, Mark } from "../pieces/marks";
+import { box } from "../pieces/outlines";
+import { grown, linePath } from "./geometry";
+import { linkMarks } from "./links";
+import { wallMarks } from "./partition";
+import type { Scene } from "./scene";
+import { linkName, trackBetween, trackPath } from "./tracks";
+
+export const outline = ({ x, y, width, height }: Box, corner: number): string =>
+  box(x, y, width, height, corner);
+
+export function backdrop(scene: Scene, selection: Selection, focus: ReadonlySet<Host> | undefined): Mark[] {
+  const { layout, links, partition } = scene;
+  const mini = layout.cardSize === "mini";
+  const width = links.length > 12 ? 5 : mini ? 8 : 11;
+  const wallWidth = mini ? 12 : 18;
+  const marks: Mark[] = [];
+
+  for (const item of scene.hosts) {
+    if (!focus?.has(item.key)) continue;
+    marks.push({ d: outline(grown(item.box, mini ? 6 : 10), mini ? 17 : 24), fill: "spot" });
+  }
+  const [a = "", b = ""] = focus?.size === 2 ? focus : [];
+  const lit = links.find(({ name, busy }) => name === linkName(a, b) && busy.includes(true));
+  if (lit) marks.push({ d: trackPath(lit.track), stroke: "spot", width: mini ? 28 : 42 });
+
+  const isOpen = (link: (typeof links)[number]): boolean => !link.walled;
+  marks.push(...links.filter((link) => !isOpen(link)).flatMap((link) => linkMarks(link, width)));
+  for (const wall of partition?.walls ?? []) {
+    if (selection?.kind === "partition") {
+      marks.push({ d: linePath(wall), stroke: "ring", width: wallWidth + 8, cap: "round", join: "round" });
+    }
+    marks.push(...wallMarks(wall, wallWidth));
+  }
+  const selected = selection?.kind === "way" ? trackBetween(layout, selection.a, selection.b) : null;
+  if (selected) {
+    const d = trackPath(selected);
+    marks.push({ d, stroke: "ring", width: width + 12 }, { d, stroke: "board", width: width + 6 });
+  }
+  // Open links pass over walls. Idle ones come first, so that they hide no chevrons.
+  const open = links.filter(isOpen);
+  open.sort((first, second) => Number(first.busy.includes(true)) - Number(second.busy.includes(true)));
+  return [...marks, ...open.flatMap((link) => linkMarks(link, width))];
+}

@@ -1,0 +1,132 @@
+// A client on the stage: its pawn, its lock, its last call and its watches. The origin is the
+// centre of the pawn.
+import type { CallFrame, ClaimFrame, ClientFrame } from "../core/types";
+import { t } from "../i18n/t.svelte";
+import { flag } from "../pieces/chip";
+import { client as pawn } from "../pieces/client";
+import { icon } from "../pieces/icons";
+import { at, explained, sized, type Box, type Mark, type Piece } from "../pieces/marks";
+import { box } from "../pieces/outlines";
+import { ellipsize, label, textWidth, type TextStyle } from "../pieces/text";
+import type { Flag } from "./flags";
+import { CLIENT_SLOTS, type ClientSize } from "./sizes";
+
+const CODE: TextStyle = { size: 12.5, weight: 700, fill: "text", mono: true };
+const PLAIN: TextStyle = { size: 12.5, weight: 500, fill: "muted" };
+const FLAG_TEXT: TextStyle = { size: 12, weight: 700, fill: "text" };
+
+/** The claim to show: a lost one, else a held one, else the first. */
+export const mainClaim = ({ claims }: ClientFrame): ClaimFrame | undefined =>
+  claims.find(({ lost }) => lost) ?? claims.find(({ held }) => held) ?? claims[0];
+
+/** The client's most important state as a flag, with a shorter text for small clients. */
+function stateFlag(client: ClientFrame, clients: readonly ClientFrame[]): (Flag & { short: string }) | null {
+  const claim = mainClaim(client);
+  const kind = claim?.verb.includes("master") ? "master" : claim?.verb.includes("lock") ? "lock" : "other";
+  if (claim?.lost) {
+    const [text, short] = [t(`stage.claim.lost.${kind}`), t("stage.claim.lost.short")];
+    return { topic: "claim", text, short, tone: "stale", icon: "lock" };
+  }
+  if (client.expired_unaware) {
+    const [text, short] = [t("stage.client.Expired"), t("stage.client.expiredShort")];
+    return { topic: "expired", text, short, tone: "stale", icon: "alert" };
+  }
+  if (!claim) return null;
+  if (claim.held) {
+    const [text, short] = [t(`stage.claim.held.${kind}`), t("stage.claim.held.short")];
+    return { topic: "claim", text, short, tone: "ok", icon: "lock" };
+  }
+  const ahead = clients.find(({ host }) => host === claim.waits_for)?.name.toUpperCase();
+  const short = t("stage.claim.waiting");
+  const text = ahead ? t("stage.claim.waitsFor", { client: ahead }) : short;
+  return { topic: "claim", text, short, tone: "neutral", icon: "wait" };
+}
+
+/** The result of a call, or the state of a client that is not connected. */
+function outcome(client: ClientFrame, call: CallFrame | undefined): [string, TextStyle] | null {
+  if (client.state !== "Connected") return [t(`stage.client.${client.state}`), PLAIN];
+  if (!call) return null;
+  if (call.result === null) return [t("stage.call.pending"), PLAIN];
+  if (call.result !== "OK") return [call.result, { ...FLAG_TEXT, fill: "danger" }];
+  if (call.found === null) return ["OK", { ...PLAIN, weight: 700, fill: "ok" }];
+  return [call.op === "get" ? `"${call.found}"` : call.found || "[]", { ...CODE, fill: "ok" }];
+}
+
+/** A line of text on the colour of the stage, which hides the link behind it. */
+function textLine(text: string, style: TextStyle, room: number, watch = false): Piece {
+  const indent = watch ? 17 : 0;
+  const shown = ellipsize(text, room - indent - 4, style, watch);
+  const width = textWidth(shown, style) + indent + 4;
+  return sized(width, 17, [
+    { d: box(0, 0, width, 17, 5), fill: "board" },
+    ...(watch ? [icon("eye", 8, 8.5, style.fill)] : []),
+    label(shown, indent + 2, 8.5, style),
+  ]);
+}
+
+function callText({ op, path, value }: CallFrame, room: number): string {
+  const rest = value ? ` ${ellipsize(value, room / 3, CODE)}` : "";
+  const pathRoom = Math.max(30, room - 4 - textWidth(`${op} ${rest}`, CODE));
+  return path ? `${op} ${ellipsize(path, pathRoom, CODE, true)}${rest}` : op;
+}
+
+export function clientFigure(
+  client: ClientFrame,
+  clients: readonly ClientFrame[],
+  faults: readonly Flag[],
+  size: ClientSize,
+): { marks: Mark[]; boxes: Box[] } {
+  const { width: room, height, scale } = CLIENT_SLOTS[size];
+  const body = pawn({
+    name: client.name.toUpperCase(),
+    expired: client.expired_unaware,
+    offline: client.state !== "Connected",
+    scale,
+  });
+  const marks = [...body.marks];
+  const boxes = [body.box];
+  const state = stateFlag(client, clients);
+  const place = (topic: string, piece: Piece, x: number, y: number, spoiler = false): void => {
+    marks.push({ ...explained(topic, x, y, piece), spoiler });
+    boxes.push({ ...piece.box, x, y });
+  };
+
+  const [fault] = faults;
+  if (fault) {
+    const labelled = flag(fault.text, "fault");
+    const fits = labelled.box.width + 14 <= room / 2;
+    const piece = fits ? labelled : flag("", "fault", fault.icon);
+    place(fault.topic, piece, size === "tiny" ? -26 : -14 - piece.box.width, body.box.y + 2);
+  }
+  if (size === "tiny") {
+    if (state) place(state.topic, flag("", state.tone, state.icon), 6, body.box.y + 2);
+    return { marks, boxes };
+  }
+
+  let y = body.box.y + body.box.height + 2;
+  const addLine = (topic: string, piece: Piece, spoiler = false): void => {
+    if (y + piece.box.height > body.box.y + height) return;
+    place(topic, piece, -piece.box.width / 2, y, spoiler);
+    y += piece.box.height + 1;
+  };
+  const call = client.pending[0] ?? client.done.at(-1);
+  const claim = mainClaim(client);
+  if (state) {
+    const forms = [flag(state.text, state.tone, state.icon), flag(state.text, state.tone)];
+    const piece = forms.find(({ box }) => box.width <= room) ?? flag(state.short, state.tone, state.icon);
+    addLine(state.topic, piece, state.tone === "stale");
+  }
+  if (claim && client.state === "Connected" && !client.pending[0]) {
+    addLine("claim", textLine(claim.path, { ...CODE, weight: 500, fill: "muted" }, room));
+  } else {
+    if (call && size === "full") addLine("call", textLine(callText(call, room), CODE, room));
+    const result = outcome(client, call);
+    if (result) addLine("call", textLine(...result, room));
+  }
+  const [watch, ...more] = client.watches;
+  if (watch) {
+    const text = more.length > 0 ? `${watch.path} +${more.length}` : watch.path;
+    addLine("watch", textLine(text, { ...CODE, size: 12, fill: "m-client" }, room, true));
+  }
+  return { marks: [at(0, 0, marks)], boxes };
+}

@@ -1,0 +1,92 @@
+// The flags of a host: stale beliefs, injected faults and transient states.
+import type { FaultsFrame, Host, ServerFrame } from "../core/types";
+import { t } from "../i18n/t.svelte";
+import { serverHost } from "../model/hosts";
+import type { Picture } from "../model/picture";
+import { flag, type FlagTone } from "../pieces/chip";
+import type { IconName } from "../pieces/icons";
+import { at, type Mark } from "../pieces/marks";
+
+/** `topic` names the flag's tooltip. */
+export type Flag = { topic: string; text: string; tone: FlagTone; icon: IconName };
+
+type Fault = FaultsFrame["lasting"][number];
+
+const signed = (value: number): string => `${value > 0 ? "+" : "−"}${Math.abs(value)}`;
+const rounded = (value: number): number => Math.round(value * 10) / 10;
+
+export const formatDuration = (micros: number): string =>
+  micros < 1e6 ? `${rounded(micros / 1e3)} ms` : `${rounded(micros / 1e6)} s`;
+
+function faultFlag({ act, value }: Fault): Flag[] {
+  const of = (text: string, icon: IconName): Flag[] => [
+    { topic: `fault.${act}`, text, tone: "fault", icon },
+  ];
+  switch (act) {
+    case "Pause":
+      return of(t("stage.flag.paused"), "pause");
+    case "SlowDisk":
+      return of(t("stage.flag.slowDisk", { time: formatDuration(value) }), "disk");
+    case "HoldReads":
+      return of(t("stage.flag.readsStalled"), "disk");
+    case "FillDisk":
+      return of(t("stage.flag.diskFull"), "disk");
+    case "JumpClock":
+      return of(t("stage.flag.clock", { offset: `${signed(rounded(value / 1e6))} s` }), "clock");
+    case "DriftClock":
+      return of(t("stage.flag.clock", { offset: `${signed(rounded(value / 1e4))}%` }), "clock");
+    default:
+      return [];
+  }
+}
+
+export const faultFlags = (host: Host, faults: FaultsFrame | null): Flag[] =>
+  (faults?.lasting ?? []).filter((one) => one.host === host && !one.to).flatMap(faultFlag);
+
+/** A server's flags, most important first. */
+export function serverFlags(server: ServerFrame, picture: Pick<Picture, "faults" | "broken">): Flag[] {
+  const { sid, up } = server;
+  const flags: Flag[] = [];
+  const add = (
+    topic: "deposed" | "followsDeposed" | "diskFailing" | "damaged" | "readOnly" | "observer" | "Discovery" | "Synchronization",
+    tone: FlagTone,
+    icon: IconName,
+  ): void => void flags.push({ topic, text: t(`stage.flag.${topic}`), tone, icon });
+
+  if (server.deposed) add("deposed", "stale", "alert");
+  const violation = picture.broken.find(({ servers }) => servers[0] === sid);
+  if (violation) {
+    const text = t("stage.flag.violation", { invariant: violation.invariant });
+    flags.push({ topic: "violation", text, tone: "stale", icon: "cross" });
+  }
+  flags.push(...faultFlags(serverHost(sid), picture.faults));
+  if (server.disk === "failed") add("diskFailing", "fault", "disk");
+  if (server.damaged) add("damaged", "fault", "disk");
+  if (server.follows_deposed) add("followsDeposed", "stale", "alert");
+  if (up?.read_only) add("readOnly", "neutral", "eye");
+  if (server.observer && up?.role !== "Observing") add("observer", "neutral", "eye");
+  const joining = up?.phase === "Discovery" || up?.phase === "Synchronization" ? up.phase : null;
+  if (joining) add(joining, "neutral", "sync");
+  return flags;
+}
+
+/** Draws flags right-aligned in a row. The least important ones lose their text first. */
+export function flagRow(flags: readonly Flag[], right: number, top: number, room: number): Mark[] {
+  const GAP = 3;
+  const draw = (labelled: number, icons: boolean) =>
+    flags.map(({ text, tone, icon }, index) =>
+      index < labelled ? flag(text, tone, icons ? icon : undefined) : flag("", tone, icon),
+    );
+  const candidates = flags.flatMap((_, index) =>
+    [true, false].map((icons) => draw(flags.length - index, icons)),
+  );
+  const pieces =
+    candidates.find((row) => row.reduce((sum, { box }) => sum + box.width + GAP, -GAP) <= room) ??
+    draw(0, true).slice(0, Math.floor((room + GAP) / (20 + GAP)));
+  let x = right + GAP;
+  return pieces.map(({ marks, box }, index) => {
+    const { topic, tone } = flags[index] as Flag;
+    x -= box.width + GAP;
+    return at(x, top, marks, { topic: { name: topic, box }, spoiler: tone === "stale" });
+  });
+}

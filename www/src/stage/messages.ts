@@ -1,0 +1,228 @@
+// Places the messages in flight. Each gets the largest form that fits near its true position, and
+// none overlaps another message or any item of the scene.
+import type { Host, MessageFrame } from "../core/types";
+import { t } from "../i18n/t.svelte";
+import type { FlightNow } from "../model/picture";
+import { flag } from "../pieces/chip";
+import { at, type Box, type Piece, type Point } from "../pieces/marks";
+import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
+import { distance, distanceToBox, fitsIn, freeSpots, centerOf, isClear, moved, union } from "./geometry";
+import type { Scene } from "./scene";
+import { angleAt, pointAt, pointBeside, trackBetween, type Track } from "./tracks";
+
+export type PlacedMessage = {
+  message: MessageFrame;
+  form: MessageForm;
+  piece: Piece;
+  /** The centre and the bounding box when the message was placed. */
+  point: Point;
+  box: Box;
+  /** The ids of the messages that found no room and are shown as a count on this one. */
+  stacked: string[];
+  track: Track;
+  /** The message's progress when it was placed, and its position on the track. */
+  progress: number;
+  share: number;
+  /** The position at which the message reaches its receiver, or is blocked. */
+  lastShare: number;
+};
+
+export type MessageOptions = {
+  /** The id of the selected message. */
+  selected: string | null;
+  /** The hosts that the caption is about. */
+  focus?: ReadonlySet<Host> | undefined;
+};
+
+const SAMPLES = 40;
+/** Sideways offsets from the link, in order of preference. */
+const OFFSETS = [0, 18, -18, 34, -34];
+/** With more messages than this, only the important ones get the form. */
+const FORM_LIMITS: Record<MessageForm, number> = { full: 10, name: 14, brief: 20, token: Infinity };
+const COUNT_WIDTH = 34;
+
+type Lane = { track: Track; flights: FlightNow[]; first: number; last: number; blockedAt: number };
+
+/** Groups messages by link direction, and finds the part of each track that cards do not cover. */
+function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
+  const lanes = new Map<string, Lane>();
+  for (const now of flights) {
+    const { from, to } = now.flight;
+    const key = `${from} ${to}`;
+    const track = trackBetween(scene.layout, from, to);
+    if (!track) continue;
+    let lane = lanes.get(key);
+    if (!lane) {
+      const points = Array.from({ length: SAMPLES + 1 }, (_, i) => pointAt(track, i / SAMPLES));
+      const near = (boxes: readonly Box[], reach: number) => (point: Point) =>
+        boxes.some((box) => distanceToBox(point, box) < reach);
+      const boxesOf = (host: Host): Box[] => scene.hosts.find((item) => item.host === host)?.boxes ?? [];
+      const first = (points.findLastIndex(near(boxesOf(from), 16)) + 1) / SAMPLES;
+      const last = (points.findIndex(near(boxesOf(to), 16)) - 1) / SAMPLES;
+      const wall = points.findIndex(near(scene.partition?.boxes ?? [], 22));
+      const middle = (first + last) / 2;
+      lane = {
+        track,
+        flights: [],
+        first: Math.min(first, middle),
+        last: Math.max(last, middle),
+        blockedAt: wall > 0 ? (wall - 1) / SAMPLES : middle - 30 / track.length,
+      };
+      lanes.set(key, lane);
+    }
+    lane.flights.push(now);
+  }
+  return [...lanes.values()];
+}
+
+type Request = { now: FlightNow; lane: Lane; share: number; last: number; priority: number };
+
+function requestsOf(lanes: Lane[], { selected, focus }: MessageOptions): Request[] {
+  const requests = lanes.flatMap((lane) =>
+    lane.flights.map((now, index): Request => {
+      const { id, from, to } = now.flight;
+      // Spreads the messages of a burst along the link, the oldest in front.
+      const behind = lane.flights.length - 1 - index;
+      const spacing = Math.min(0.5, 1 / Math.max(1, lane.flights.length - 1));
+      const progress = Math.max(behind * spacing, Math.min(1 - index * spacing, now.progress));
+      const last = now.cut ? Math.max(lane.first, Math.min(lane.last, lane.blockedAt)) : lane.last;
+      const inFocus = focus?.has(from) && focus.has(to);
+      const priority = id === selected ? 3 : now.held && index === 0 ? 2 : inFocus ? 1 : 0;
+      return { now, lane, last, priority, share: lane.first + (last - lane.first) * progress };
+    }),
+  );
+  return requests.sort((a, b) => b.priority - a.priority);
+}
+
+export function placeMessages(
+  scene: Scene,
+  flights: readonly FlightNow[],
+  options: MessageOptions,
+): PlacedMessage[] {
+  const { layout } = scene;
+  const taken = [...layout.reserved, ...[...scene.hosts, ...scene.notes].flatMap(({ boxes }) => boxes)];
+  const isFree = (box: Box): boolean => fitsIn(box, layout, 2) && isClear(box, taken, 2);
+  const placed: PlacedMessage[] = [];
+  const unplaced: Request[] = [];
+  const order = new Map(flights.map(({ flight }, index) => [flight.id, index]));
+
+  for (const request of requestsOf(lanesOf(scene, flights), options)) {
+    const { now, lane, priority } = request;
+    const { track } = lane;
+    // Links are FIFO, so a message must not be drawn ahead of an older one.
+    let [low, high] = [Math.max(0, lane.first - 0.1), request.last + (now.cut ? 0 : 0.1)];
+    for (const other of placed) {
+      if (other.track !== track) continue;
+      const isOlder = (order.get(other.message.id) ?? 0) < (order.get(now.flight.id) ?? 0);
+      if (isOlder) high = Math.min(high, other.share);
+      else low = Math.max(low, other.share);
+    }
+    const candidates = candidatesFor(request, low, high);
+    let found: Pick<PlacedMessage, "form" | "piece" | "point" | "share"> | undefined;
+    for (const form of MESSAGE_FORMS) {
+      if (priority < 2 && flights.length > FORM_LIMITS[form] * (1 + priority)) continue;
+      const piece = pillOf(now, form, angleAt(track, request.share), layout.cardSize === "mini");
+      // A form that is too long would leave no room for the rest of the burst.
+      const room = (lane.last - lane.first) * track.length + 60;
+      const extent = extentAlong(piece.box, track);
+      if (priority < 2 && form !== "token" && lane.flights.length > 1 && extent * lane.flights.length > room) continue;
+      const spot = candidates.find(({ point }) => isFree(moved(piece.box, point)));
+      if (spot) found = { form, piece, ...spot };
+      else if (priority >= 2 || (form === "token" && lane.flights[0] === now)) {
+        const target = pointAt(track, request.share);
+        const point = nearestFree(piece.box, target, priority === 3 ? 220 : 90, scene, taken);
+        if (point) found = { form, piece, point, share: request.share };
+      }
+      if (found) break;
+    }
+    if (!found) {
+      unplaced.push(request);
+      continue;
+    }
+    const box = moved(found.piece.box, found.point);
+    taken.push(box);
+    const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
+    const lastShare = Math.max(found.share, request.last - overhang);
+    placed.push({ ...found, message: now.flight, box, stacked: [], track, progress: now.progress, lastShare });
+  }
+
+  stack(placed, unplaced, scene, taken);
+  // Important messages are drawn last, on top of any that pass them.
+  return placed.reverse();
+}
+
+/** Adds each message without room to the count of a message on its link, or of the nearest one. */
+function stack(placed: PlacedMessage[], unplaced: Request[], scene: Scene, taken: Box[]): void {
+  for (const { now, lane, share } of unplaced) {
+    const point = pointAt(lane.track, share);
+    const cost = (one: PlacedMessage): number => distance(one.point, point) + (one.track === lane.track ? 0 : 1e4);
+    placed.reduce<PlacedMessage | null>((best, one) => (best && cost(best) <= cost(one) ? best : one), null)?.stacked.push(now.flight.id);
+  }
+  for (const one of placed) {
+    if (one.stacked.length === 0) continue;
+    const count = flag(`+${one.stacked.length}`, "neutral");
+    const { x, y, width, height } = one.piece.box;
+    const others = taken.filter((box) => box !== one.box);
+    const spot = [
+      { x: x + width - 4, y: -10 },
+      { x: x + 4 - count.box.width, y: -10 },
+      { x: -COUNT_WIDTH / 2, y: y - 17 },
+      { x: -COUNT_WIDTH / 2, y: y + height - 3 },
+    ].find((corner) => {
+      const box = moved(union([one.piece.box, moved(count.box, corner)]), one.point);
+      return fitsIn(box, scene.layout) && isClear(box, others, 0);
+    });
+    if (!spot) continue;
+    const box = union([one.piece.box, moved(count.box, spot)]);
+    one.piece = { box, marks: [at(spot.x, spot.y, count.marks), ...one.piece.marks] };
+    one.box = moved(box, one.point);
+    taken.push(one.box);
+  }
+}
+
+/** The positions on and beside the track between two shares, nearest to the true one first. */
+function candidatesFor({ lane: { track }, share }: Request, low: number, high: number): { point: Point; share: number }[] {
+  const step = 12 / track.length;
+  const candidates = [];
+  for (let index = Math.ceil((low - share) / step); share + index * step <= high + 1e-9; index += 1) {
+    for (const offset of OFFSETS) {
+      const at = share + index * step;
+      const cost = Math.abs(index) * 12 + Math.abs(offset) * 5;
+      candidates.push({ point: pointBeside(track, at, offset), share: at, cost });
+    }
+  }
+  return candidates.sort((a, b) => a.cost - b.cost);
+}
+
+function nearestFree(box: Box, target: Point, reach: number, { layout }: Scene, taken: Box[]): Point | null {
+  let best: Point | null = null;
+  let least = reach;
+  const offset = centerOf(box);
+  for (const spot of freeSpots(box, layout, taken, 2)) {
+    const { x, y } = centerOf(spot);
+    const away = distance({ x, y }, target);
+    if (away < least) [best, least] = [{ x: x - offset.x, y: y - offset.y }, away];
+  }
+  return best;
+}
+
+/** The length of track that a box occupies. */
+function extentAlong({ width, height }: Box, { from, to }: Track): number {
+  const length = distance(from, to);
+  return Math.min((width * length) / Math.abs(to.x - from.x), (height * length) / Math.abs(to.y - from.y));
+}
+
+function pillOf({ flight, held, lost }: FlightNow, form: MessageForm, angle: number, small: boolean): Piece {
+  const state = lost ? "dropped" : held ? "held" : "flight";
+  const stateText = lost ? t("stage.message.lost") : held ? t("stage.message.held") : "";
+  return messagePill(flight, { form, angle, state, stateText, small });
+}
+
+/** The centre of a placed message after it has travelled on to `progress`. */
+export function positionAt(placed: PlacedMessage, progress: number): Point {
+  const { track, share, point } = placed;
+  const travelled = (progress - placed.progress) / (1 - placed.progress);
+  if (!(travelled > 0)) return point;
+  const [from, to] = [pointAt(track, share), pointAt(track, share + (placed.lastShare - share) * travelled)];
+  return { x: point.x + to.x - from.x, y: point.y + to.y - from.y };
+}

@@ -1,0 +1,55 @@
+// The accessible names of the hosts. They carry the same facts as the cards.
+import type { ClientFrame, Host, ServerFrame } from "../core/types";
+import { formatZxid } from "../i18n/format";
+import { t } from "../i18n/t.svelte";
+import { called, serverHost } from "../model/hosts";
+import type { Picture } from "../model/picture";
+import { roleOf } from "../pieces/server";
+import { faultFlags, serverFlags } from "./flags";
+import { formatBallot, paxosActivity, paxosRole, paxosRows } from "./paxos-card";
+
+export function hostName(host: Host, picture: Picture, path: string | null): string {
+  const server = picture.servers.find(({ sid }) => serverHost(sid) === host);
+  const client = picture.clients.find((one) => one.host === host);
+  const parts = server ? serverParts(server, picture, path) : client ? clientParts(client, picture) : [];
+  const peers = picture.cuts.flatMap(({ from, to }) => (from === host ? [to] : to === host ? [from] : []));
+  const others = [...new Set(peers)].sort().map((peer) => called(peer, picture.servers));
+  if (others.length > 0) parts.push(t("stage.name.blocked", { others }));
+  return parts.filter(Boolean).join(t("stage.name.separator"));
+}
+
+function serverParts(server: ServerFrame, picture: Picture, path: string | null): string[] {
+  const { sid, up, paxos, log } = server;
+  const flags = serverFlags(server, picture).map(({ text }) => text);
+  if (paxos) {
+    const rows = paxosRows(paxos).map(({ name, ballot, value }) => {
+      const content = [ballot && formatBallot(ballot, picture.servers), value].filter(Boolean).join(" ");
+      return `${name} ${content || t("stage.paxos.none")}`;
+    });
+    return [`${t(`stage.paxos.role.${paxosRole(paxos)}`)} ${paxos.name}`, paxosActivity(paxos), ...rows, ...flags];
+  }
+  const last = log.findLast(({ state }) => state !== "truncated");
+  const parts = [
+    t("stage.name.server", { sid: String(sid) }),
+    roleOf(server).toUpperCase(),
+    `epoch ${up?.epochs.current ?? server.current_epoch ?? 0}`,
+    last ? t("stage.name.last", { zxid: formatZxid(last.zxid) }) : "",
+    up?.role === "Looking" && up.vote ? t("stage.name.vote", { sid: String(up.vote.leader) }) : "",
+  ];
+  const read = path === null ? null : picture.data.read(server, path);
+  if (path !== null && read?.znode && !read.refused) {
+    parts.push(t("stage.name.value", { path, value: read.znode.data ?? "" }));
+  }
+  return [...parts, read?.stale ? t("stage.flag.stale") : "", ...flags];
+}
+
+function clientParts(client: ClientFrame, { faults }: Picture): string[] {
+  const { name, state, server, claims } = client;
+  return [
+    t("stage.name.client", { name }),
+    state === "Connected" ? t("stage.name.connected", { sid: String(server) }) : t(`stage.client.${state}`),
+    client.expired_unaware ? t("stage.name.expired") : "",
+    ...claims.map(({ path, held, lost }) => t(`stage.name.${lost ? "lost" : held ? "holds" : "waits"}`, { path })),
+    ...faultFlags(client.host, faults).map(({ text }) => text),
+  ];
+}

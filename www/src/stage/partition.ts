@@ -1,0 +1,149 @@
+// Finds network partitions, and traces the walls between their sides.
+import type { Host, LinkDirection } from "../core/types";
+import type { Box, Mark, Point } from "../pieces/marks";
+import { cachePer } from "./cache";
+import {
+  between,
+  centered,
+  distance,
+  distanceToBox,
+  distanceToSegment,
+  grown,
+  linePath,
+  segmentsOf,
+  union,
+} from "./geometry";
+import { withOverhang, type Layout } from "./layout";
+
+export type Partition = {
+  /** Groups of servers between which every link is blocked in both directions. */
+  sides: Host[][];
+  walls: Point[][];
+  /** Boxes that cover the walls. */
+  boxes: Box[];
+};
+
+const CELL = 6;
+/** How far a wall extends beyond the cards. */
+const REACH = 26;
+
+/** Returns the connected components of the servers. A one-way link still connects. */
+export function sidesOf(servers: readonly Host[], cuts: readonly LinkDirection[]): Host[][] {
+  const blocked = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+  const remaining = new Set(servers);
+  const sides: Host[][] = [];
+  for (const first of servers) {
+    if (!remaining.delete(first)) continue;
+    const side = [first];
+    for (const host of side) {
+      for (const other of remaining) {
+        if (blocked.has(`${host} ${other}`) && blocked.has(`${other} ${host}`)) continue;
+        remaining.delete(other);
+        side.push(other);
+      }
+    }
+    sides.push(side.sort());
+  }
+  return sides;
+}
+
+const partitions = cachePer<Partition>(16);
+
+export function partitionOf(layout: Layout, cuts: readonly LinkDirection[]): Partition | null {
+  const sides = cuts.length > 0 ? sidesOf([...layout.servers.keys()], cuts) : [];
+  if (sides.length < 2) return null;
+  return partitions(layout).get(sides.join("|"), () => {
+    const walls = chain(borderEdges(layout, sides))
+      .filter((points) => points.length > 4)
+      .map(simplify);
+    const boxes = walls.flatMap(segmentsOf).flatMap(([a, b]) => {
+      const steps = Math.ceil(distance(a, b) / 16);
+      return Array.from({ length: steps + 1 }, (_, step) =>
+        centered(between(a, b, step / steps), { width: 16, height: 16 }),
+      );
+    });
+    return { sides, walls, boxes };
+  });
+}
+
+/** Assigns each grid cell to the side of the nearest card, and returns the edges between sides. */
+function borderEdges(layout: Layout, sides: Host[][]): [Point, Point][] {
+  const cards = [...layout.servers].map(([host, { box }]) => ({
+    box: withOverhang(box),
+    side: sides.findIndex((side) => side.includes(host)),
+  }));
+  const sideAt = (point: Point): number => {
+    let [nearest, least] = [0, Infinity];
+    for (const { box, side } of cards) {
+      const away = distanceToBox(point, box);
+      if (away < least) [nearest, least] = [side, away];
+    }
+    return nearest;
+  };
+  // Walls do not block clients, so they leave a gap where one stands.
+  const openings = [...layout.reserved, ...[...layout.clients.values()].map(({ box }) => box)];
+  const bounds = grown(union(cards.map(({ box }) => box)), REACH);
+  const right = Math.min(layout.width - 14, bounds.x + bounds.width);
+  const bottom = Math.min(layout.height - 14, bounds.y + bounds.height);
+  const edges: [Point, Point][] = [];
+  const add = (from: Point, to: Point): void => {
+    if (openings.every((box) => distanceToBox(from, box) > 14)) edges.push([from, to]);
+  };
+  let above: number[] = [];
+  for (let y = Math.max(12, Math.round(bounds.y)); y < bottom; y += CELL) {
+    const row: number[] = [];
+    for (let x = Math.max(12, Math.round(bounds.x)); x < right; x += CELL) {
+      const side = sideAt({ x: x + CELL / 2, y: y + CELL / 2 });
+      if (side !== (row.at(-1) ?? side)) add({ x, y }, { x, y: y + CELL });
+      if (side !== (above[row.length] ?? side)) add({ x, y }, { x: x + CELL, y });
+      row.push(side);
+    }
+    above = row;
+  }
+  return edges;
+}
+
+/** Joins edges that share an end into polylines. */
+function chain(edges: [Point, Point][]): Point[][] {
+  const keyOf = ({ x, y }: Point): string => `${x} ${y}`;
+  const unused = new Set(edges);
+  const touching = new Map<string, [Point, Point][]>();
+  for (const edge of edges) {
+    for (const key of edge.map(keyOf)) touching.set(key, [...(touching.get(key) ?? []), edge]);
+  }
+  const extend = (line: Point[]): Point[] => {
+    for (;;) {
+      const key = keyOf(line.at(-1) as Point);
+      const edge = touching.get(key)?.find((candidate) => unused.has(candidate));
+      if (!edge) return line;
+      unused.delete(edge);
+      line.push(keyOf(edge[0]) === key ? edge[1] : edge[0]);
+    }
+  };
+  const lines: Point[][] = [];
+  for (const edge of unused) {
+    unused.delete(edge);
+    lines.push(extend(extend([...edge]).reverse()));
+  }
+  return lines;
+}
+
+/** Removes the steps of the grid (Douglas-Peucker). */
+function simplify(points: Point[]): Point[] {
+  const [first, last] = [points[0] as Point, points.at(-1) as Point];
+  const errors = points.map((point) => distanceToSegment(point, first, last));
+  const worst = Math.max(...errors);
+  if (worst <= CELL * 1.3) return [first, last];
+  const split = errors.indexOf(worst);
+  return [...simplify(points.slice(0, split + 1)), ...simplify(points.slice(split)).slice(1)];
+}
+
+export function wallMarks(points: readonly Point[], width: number): Mark[] {
+  const line = { d: linePath(points), join: "round" as const };
+  return [
+    { ...line, stroke: "shadow", width, dx: 3, dy: 4, cap: "round" },
+    { ...line, stroke: "stone-lo", width, cap: "round" },
+    { ...line, stroke: "stone-hi", width: width - 4, dash: "20 2.5" },
+    { ...line, stroke: "stone-lo", width: 1.5 },
+  ];
+}

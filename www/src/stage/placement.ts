@@ -1,0 +1,73 @@
+// Finds free places for panels and labels.
+import type { Box, Piece, Point, Size } from "../pieces/marks";
+import { cachePer } from "./cache";
+import { centered, distance, centerOf, fitsIn, freeSpots, grown, isClear, lengthInside, type Segment } from "./geometry";
+import type { Layout } from "./layout";
+
+export type Placed = { piece: Piece; box: Box };
+
+/** How much hidden link length a larger form of a panel is worth. */
+const FORM_PENALTY = 110;
+
+const spots = cachePer<{ box: Box; covered: number } | null>(200);
+
+/** Places the form of a panel that best balances its size against the links that it hides. */
+export function placePanel(
+  layout: Layout,
+  forms: readonly Piece[],
+  obstacles: readonly Box[],
+  links: readonly Segment[],
+): Placed | null {
+  const context = JSON.stringify([obstacles, links]);
+  let best: Placed | null = null;
+  let lowest = Infinity;
+  for (const [index, piece] of forms.entries()) {
+    if (index * FORM_PENALTY >= lowest) break;
+    const { width, height } = piece.box;
+    const spot = spots(layout).get(`${width} ${height} ${context}`, () =>
+      leastCovering(layout, piece.box, obstacles, links),
+    );
+    const cost = spot ? spot.covered + index * FORM_PENALTY : Infinity;
+    if (spot && cost < lowest) [best, lowest] = [{ piece, box: spot.box }, cost];
+  }
+  return best;
+}
+
+function leastCovering(
+  layout: Layout,
+  size: Size,
+  obstacles: readonly Box[],
+  links: readonly Segment[],
+): { box: Box; covered: number } | null {
+  const middle = { x: layout.width / 2, y: layout.height / 2 };
+  let best = null;
+  let lowest = Infinity;
+  for (const box of freeSpots(size, layout, obstacles, 4)) {
+    const base = 0.12 * distance(centerOf(box), middle) + (isClear(box, obstacles, 14) ? 0 : 20);
+    // The margin leaves room for the messages on a link that passes by.
+    const padded = grown(box, 20);
+    let covered = 0;
+    for (const [a, b] of links) {
+      if (base + covered >= lowest) break;
+      covered += 0.5 * lengthInside(a, b, padded);
+    }
+    if (base + covered < lowest) [best, lowest] = [{ box, covered }, base + covered];
+  }
+  return best;
+}
+
+/** Places the largest form of a label that fits at one of the points, tried in order. */
+export function placeLabel(
+  layout: Layout,
+  forms: readonly Piece[],
+  points: readonly Point[],
+  obstacles: readonly Box[],
+): Placed | null {
+  for (const piece of forms) {
+    for (const point of points) {
+      const box = centered(point, piece.box);
+      if (fitsIn(box, layout, 2) && isClear(box, obstacles, 2)) return { piece, box };
+    }
+  }
+  return null;
+}
