@@ -12,7 +12,6 @@ import type faults from "./messages/en/faults.json";
 import type inspector from "./messages/en/inspector.json";
 import type lesson from "./messages/en/lesson.json";
 import type narration from "./messages/en/narration.json";
-import type paxos from "./messages/en/paxos.json";
 import type pieces from "./messages/en/pieces.json";
 import type protocol from "./messages/en/protocol.json";
 import type reference from "./messages/en/reference.json";
@@ -34,7 +33,6 @@ type Bundles = {
   inspector: typeof inspector;
   lesson: typeof lesson;
   narration: typeof narration;
-  paxos: typeof paxos;
   pieces: typeof pieces;
   protocol: typeof protocol;
   reference: typeof reference;

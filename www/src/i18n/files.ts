@@ -13,7 +13,7 @@ const firstViews = import.meta.glob<Record<string, Catalogue>>("./messages/*/fir
 const lazyBundles = import.meta.glob<Catalogue>(
   [
     "./messages/*/*.json",
-    "!./messages/*/{actions,narration,pieces,protocol,stage,timeline,ui}.json",
+    "!./messages/*/{actions,narration,protocol,stage,timeline,ui}.json",
   ],
   { import: "default" },
 );

@@ -1,17 +1,22 @@
 <!-- The legend: every symbol of the stage with its name and meaning. -->
+<script lang="ts" module>
+  import { loadBundles } from "../i18n/t.svelte";
+
+  await loadBundles("pieces");
+</script>
+
 <script lang="ts">
-  import { isKey, loadBundles, t } from "../i18n/t.svelte";
+  import { isKey, t } from "../i18n/t.svelte";
   import Piece from "../pieces/Piece.svelte";
   import { LEGEND_GROUPS, legendEntries } from "./legend";
 
   /** The width of the picture column, in sixteenths of a rem. */
   const PICTURE_WIDTH = 120;
 
+  const entries = $derived(legendEntries());
   const textOf = (key: string): string => (isKey(key) ? t(key) : "");
 </script>
 
-{#await loadBundles("pieces") then}
-  {@const entries = legendEntries()}
   <main>
     <a href="#/lab">{t("pieces.back")}</a>
     <h1>{t("pieces.title")}</h1>
@@ -33,7 +38,6 @@
       </section>
     {/each}
   </main>
-{/await}
 
 <style>
   main {

@@ -2,6 +2,6 @@
 import type { Catalogue } from "../../files";
 
 export default import.meta.glob<Catalogue>(
-  "./{actions,narration,pieces,protocol,stage,timeline,ui}.json",
+  "./{actions,narration,protocol,stage,timeline,ui}.json",
   { eager: true, import: "default" },
 );
