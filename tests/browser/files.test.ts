@@ -36,7 +36,7 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await chooseScenario(page, "Known bugs");
   await page.getByRole("searchbox").fill("3911");
   await page.getByRole("link", { name: "Watch" }).click();
-  const warning = page.getByRole("note", { name: "Injected bug" });
+  const warning = page.getByRole("note", { name: "Broken protocol" });
   await warning.getByText("acknowledges NEWLEADER before").waitFor();
   await opened(page);
   await page.evaluate(async () => {
@@ -49,9 +49,9 @@ test("a known bug is marked on every export, and its run comes back from a link 
   const run = await download(page, "Run (.zlab)");
   expect(run.toString("latin1", 0, 4)).toBe("ZLAB");
   const svg = (await download(page, "SVG image")).toString();
-  expect(svg).toContain("INJECTED BUG (M02)");
+  expect(svg).toContain("BROKEN PROTOCOL (M02)");
   expect(svg).not.toMatch(/var\(|color-mix|class=|data-|<foreignObject/);
-  expect((await download(page, "Transcript")).toString()).toContain("INJECTED BUG (M02)");
+  expect((await download(page, "Transcript")).toString()).toContain("BROKEN PROTOCOL (M02)");
   expect((await download(page, "Script")).toString()).toContain("given bug M02");
   await page.getByRole("dialog").getByRole("button", { name: "Space-time" }).click();
   expect(await page.getByLabel("Embed code").inputValue()).toContain("view=diagram");
