@@ -97,6 +97,14 @@ describe("a step", () => {
     });
   });
 
+  test("abbreviates the prefix of a recipe's znode", async () => {
+    await setLanguage("en");
+    const op = { op: { code: 2, path: "/line/_c_0000000100000001-lock-0000000000" } };
+    expect(captionFor(EMPTY, [{ tells: "client.asks", host: "c1", args: { op } }]).text).toBe(
+      "C1 calls delete /line/…lock-0000000000.",
+    );
+  });
+
   test("names a session by its client", async () => {
     await setLanguage("en");
     const expired = [at("SessionExpired", { session: "0x1f" })];

@@ -55,7 +55,7 @@
     flex-direction: column;
     height: 100%;
     min-height: 0;
-    padding: 1.125rem 1.25rem;
+    padding: 1.125rem 1rem;
     background: var(--surface);
     overflow-y: auto;
   }

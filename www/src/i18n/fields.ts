@@ -123,3 +123,8 @@ export function opOf(value: unknown): string {
     ? String(value)
     : String(OPS.get(textOf(value)) ?? textOf(value));
 }
+
+/** Reads a path, and abbreviates the unique prefix that recipes give their znodes. */
+export function shortPath(value: unknown): string {
+  return textOf(value).replace(/\/_c_[0-9a-f]{16}-/, "/…");
+}

@@ -13,6 +13,7 @@ import { PAXOS_EVENTS } from "./events/paxos";
 import { REQUEST_EVENTS } from "./events/request";
 import { SIMULATOR_EVENTS } from "./events/simulator";
 import { ZAB_EVENTS } from "./events/zab";
+import { shortPath } from "./fields";
 import { type Args, formatZxid } from "./format";
 
 const DESCRIBERS: EventDescribers = {
@@ -61,6 +62,7 @@ function formatArg(arg: NarrationArg, builder: SentenceBuilder): Args[string] {
   if ("hosts" in arg) return builder.hostList(arg.hosts);
   if ("itself" in arg) return builder.host(arg.itself);
   if ("zxid" in arg) return formatZxid(arg.zxid);
-  if ("op" in arg) return [builder.operation(arg.op.code), arg.op.path].filter(Boolean).join(" ");
+  if ("op" in arg)
+    return [builder.operation(arg.op.code), shortPath(arg.op.path)].filter(Boolean).join(" ");
   return "number" in arg ? arg.number : arg.text;
 }

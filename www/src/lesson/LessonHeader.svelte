@@ -95,7 +95,7 @@
   .parts {
     display: flex;
     flex-wrap: wrap;
-    margin-inline: -3px;
+    margin-inline: -0.375rem;
     padding: 0;
     list-style: none;
   }

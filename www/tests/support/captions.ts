@@ -22,7 +22,7 @@ export function styleDefects(text: string, language: Language, hosts: readonly s
   const isEnglish = language === "en";
   const own = text
     .replace(/“[^”]*”/g, "X")
-    .replace(isEnglish ? /\/\S*[^\s.:]/g : /\/[\w./-]*/g, "X");
+    .replace(isEnglish ? /\/\S*[^\s.:]/g : /\/[\w./…-]*/g, "X");
   const length = own.match(isEnglish ? /\S*\w\S*/g : /\p{sc=Han}|\w[\w:.·]*/gu)?.length ?? 0;
   const rules: [boolean, string][] = [
     [length <= (isEnglish ? WORDS_MAX : CHINESE_MAX), "too long"],

@@ -1,6 +1,6 @@
 // Describes a server's request, transaction and session events (core/src/trace.rs).
 import type { TraceLine } from "../../core/types";
-import { numberOf, textOf, zxidText } from "../fields";
+import { numberOf, shortPath, textOf, zxidText } from "../fields";
 import {
   type EventDescribers,
   isOwnHost,
@@ -31,7 +31,7 @@ export const REQUEST_EVENTS: EventDescribers = {
   QuotaExceeded: (line) => ({
     key: `event.QuotaExceeded.${textOf(line["of"])}.${line["hard"] === true ? "hard" : "soft"}`,
     args: {
-      path: textOf(line["path"]),
+      path: shortPath(line["path"]),
       used: numberOf(line["used"]) ?? 0,
       limit: numberOf(line["limit"]) ?? 0,
     },
@@ -70,14 +70,14 @@ export const REQUEST_EVENTS: EventDescribers = {
     key: typeof line["path"] === "string" ? "event.Requested.path" : "event.Requested",
     args: {
       op: builder.operation(line["op"]),
-      path: textOf(line["path"]),
+      path: shortPath(line["path"]),
       client: builder.client(line["session"]),
     },
   }),
   Replied: replied,
   WatchFired: (line, builder) => ({
     key: watchKey(line, builder),
-    args: { path: textOf(line["path"]), client: builder.client(line["session"]) },
+    args: { path: shortPath(line["path"]), client: builder.client(line["session"]) },
   }),
   Halted: withReason,
 };

@@ -1,6 +1,15 @@
 // Describes the simulator's events: faults, disks, messages and clients (sim/src/trace.rs).
 import type { TraceLine } from "../../core/types";
-import { faultOf, type Fields, isFields, numberOf, textOf, variantOf, zxidText } from "../fields";
+import {
+  faultOf,
+  type Fields,
+  isFields,
+  numberOf,
+  shortPath,
+  textOf,
+  variantOf,
+  zxidText,
+} from "../fields";
 import {
   type EventDescribers,
   type SentenceBuilder,
@@ -104,11 +113,11 @@ export const SIMULATOR_EVENTS: EventDescribers = {
   ClientReturned: returned,
   ClientNotified: (line, builder) => ({
     key: watchKey(line, builder),
-    args: { path: textOf(line["path"]) },
+    args: { path: shortPath(line["path"]) },
   }),
   RecipeTold: (line) => ({
     key: `event.RecipeTold.${variantOf(line["notice"]).name}`,
-    args: { path: textOf(line["path"]) },
+    args: { path: shortPath(line["path"]) },
   }),
   ClientConnected: simple((line, builder) => ({
     server: builder.host(line["server"]),
