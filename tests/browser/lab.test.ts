@@ -77,15 +77,16 @@ test("the frame has at most 20 controls, and its panels resize, fold and present
 
   const panel = page.getByRole("complementary");
   const width = async (): Promise<number | undefined> => (await panel.boundingBox())?.width;
-  await page.mouse.move(1114, 400);
+  await page.mouse.move(1120, 400);
   await page.mouse.down();
-  await page.mouse.move(1014, 400);
+  await page.mouse.move(1020, 400);
   await page.mouse.up();
   expect(await width()).toBe(420);
   await page.getByRole("separator", { name: "Panel width" }).press("ArrowRight");
   expect(await width()).toBe(388);
-  await button(page, "Side panel").click();
+  await page.getByRole("separator", { name: "Panel width" }).click();
   await panel.waitFor({ state: "detached" });
+  await button(page, "Side panel").and(page.locator(":focus")).waitFor();
   await page.keyboard.press("k");
   await page.getByRole("tabpanel", { name: "Checks" }).waitFor();
   expect(await width()).toBe(388);

@@ -23,13 +23,14 @@
     actions: ActionController | null;
     /** True while a lesson or scenario is open. */
     guided: boolean;
+    captioned: boolean;
     /** Replaces the view switch in presentation mode. */
     title: string;
     /** The hosts that a lesson points at. */
     highlighted: ReadonlySet<Host> | null;
     onlogs: () => void;
   };
-  let { lab, workspace, actions, guided, title, highlighted, onlogs }: Props = $props();
+  let { lab, workspace, actions, guided, captioned, title, highlighted, onlogs }: Props = $props();
 
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
@@ -39,6 +40,7 @@
   let cornerWidth = $state(0);
 
   const violated = $derived((lab.picture?.broken.length ?? 0) > 0);
+  const hints = $derived(!guided && !workspace.presenting);
   const views = $derived(STAGE_VIEWS.map((id) => ({ id, label: t(`view.${id}`) })));
   /** The width in rem that the views leave free at the top left. */
   const reserve = $derived(viewport.phone || cornerWidth === 0 ? 0 : cornerWidth / remInPixels() + 1.5);
@@ -154,7 +156,7 @@
       {/if}
       {#if actions}
         <Lazy load={() => import("../actions")}>
-          {#snippet children({ SelectionActions })}<SelectionActions {lab} {actions} {anchor} />{/snippet}
+          {#snippet children({ SelectionActions })}<SelectionActions {lab} {actions} {anchor} hint={hints && workspace.view !== "diagram"} />{/snippet}
         </Lazy>
       {/if}
     </div>
@@ -163,8 +165,8 @@
         {#snippet children({ default: ViolationBar })}<ViolationBar {lab} onshow={workspace.show} />{/snippet}
       </Lazy>
     {/if}
-    <div class="caption-bar">
-      <div class="text"><Caption bind:this={caption} {lab} hints={!guided && !workspace.presenting} /></div>
+    <div class="caption-bar" class:hidden={!captioned}>
+      <div class="text"><Caption bind:this={caption} {lab} {hints} /></div>
       {#if actions && !workspace.presenting}
         <Lazy load={() => import("../actions")}>
           {#snippet children({ CaptionActions })}<CaptionActions {lab} {actions} />{/snippet}
@@ -239,6 +241,10 @@
     border-top: 1px solid var(--hair);
     background: var(--surface);
     container-type: inline-size;
+  }
+
+  .hidden {
+    display: none;
   }
 
   .text {

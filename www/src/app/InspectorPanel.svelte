@@ -1,5 +1,6 @@
 <!-- Holds the inspector: a column in a wide window, an overlay in a narrower one, and a bottom sheet on a phone. -->
 <script lang="ts">
+  import { tick, untrack } from "svelte";
   import { innerHeight, innerWidth } from "svelte/reactivity/window";
 
   import { t } from "../i18n/t.svelte";
@@ -11,7 +12,16 @@
   import type { Tab } from "../ui/views";
   import type { Workspace } from "./workspace.svelte";
 
-  let { lab, settings, workspace }: { lab: LabApi; settings: Settings; workspace: Workspace } = $props();
+  type Props = {
+    lab: LabApi;
+    settings: Settings;
+    workspace: Workspace;
+    /** Called after the panel has closed while it contained the focus. */
+    onfocuslost: () => void;
+  };
+  let { lab, settings, workspace, onfocuslost }: Props = $props();
+
+  let panel = $state<HTMLElement>();
 
   // In rem.
   const MIN_WIDTH = 20;
@@ -42,10 +52,15 @@
   function ontab(tab: Tab): void {
     workspace.inspectorOpen = !(sheet && open && tab === workspace.tab);
   }
+
+  $effect.pre(() => {
+    if (!open && untrack(() => panel)?.contains(document.activeElement)) void tick().then(onfocuslost);
+  });
 </script>
 
 {#if open || sheet}
   <aside
+    bind:this={panel}
     class:sheet
     class:overlay={!sheet && !workspace.inspectorDocked}
     aria-label={t("header.inspector")}

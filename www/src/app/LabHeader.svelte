@@ -18,10 +18,19 @@
     settings: Settings;
     workspace: Workspace;
     title: string;
+    /** Says what the page is, if there is room. */
+    tagline: boolean;
     onexample: (name: ExampleName) => Promise<void>;
     onrandomfaults: () => void;
   };
-  let { lab, settings, workspace, title, onexample, onrandomfaults }: Props = $props();
+  let { lab, settings, workspace, title, tagline, onexample, onrandomfaults }: Props = $props();
+
+  let inspectorButton = $state<HTMLButtonElement>();
+
+  /** Takes the focus when the inspector that had it is closed. */
+  export function focusInspectorButton(): void {
+    inspectorButton?.focus();
+  }
 
   const openDialog = (name: DialogName) => () => (workspace.dialog = name);
 
@@ -56,7 +65,7 @@
       {#snippet trigger()}<span class="title">{title}</span><Icon name="down" size={14} />{/snippet}
     </Menu>
   </span>
-  <span class="tagline"><span>{t("page.tagline")}</span></span>
+  {#if tagline}<span class="tagline"><span>{t("page.tagline")}</span></span>{/if}
   {#snippet tools()}
     {#if !viewport.phone}
       <button class="button quiet" onclick={() => workspace.togglePresentation()}>
@@ -79,8 +88,9 @@
         </button>
       {/snippet}
     </SettingsMenu>
-    {#if !viewport.phone}
+    {#if !viewport.phone && !(workspace.inspectorDocked && workspace.inspectorOpen)}
       <button
+        bind:this={inspectorButton}
         class="button quiet icon"
         aria-label={t("header.inspector")}
         title={t("header.inspector")}
@@ -94,6 +104,10 @@
 </Header>
 
 <style>
+  a {
+    flex: none;
+  }
+
   .divider {
     flex: none;
     width: 1px;

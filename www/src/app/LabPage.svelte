@@ -51,6 +51,7 @@
   if (!isNewVisit) workspace.restore();
   const launcher = new Launcher(lab, !isNewVisit);
 
+  let header = $state<LabHeader>();
   let board = $state<Board>();
   let timeline = $state<TimelineComponent>();
   let actions = $state.raw<ActionController | null>(null);
@@ -58,6 +59,11 @@
   /** The welcome panel belongs to the default run of a first visit. */
   let welcome = $state(firstRun !== null && !isWelcomeDismissed());
 
+  /** True while a lesson shows text and nothing plays. */
+  let reading = $state(false);
+
+  // On a phone, the text of a lesson takes the place of the caption and the timeline.
+  const textOnly = $derived(viewport.phone && reading && launcher.guide !== null && !workspace.inspectorOpen);
   const comparing = $derived(workspace.view === "diagram" && workspace.diagramMode === "compare");
 
   async function loadControls(): Promise<typeof import("../timeline")> {
@@ -98,7 +104,8 @@
   }
 
   $effect(() => {
-    if (!launcher.guide) untrack(() => workspace.endGuide());
+    const { guided } = launcher;
+    untrack(() => workspace.setGuided(guided));
   });
 
   $effect(() => {
@@ -156,6 +163,8 @@
   {#if !workspace.presenting}
     <div class="header">
       <LabHeader
+        bind:this={header}
+        tagline={!welcome && !launcher.guided}
         {lab}
         {settings}
         {workspace}
@@ -168,19 +177,20 @@
 
   <main>
     <h1 class="visually-hidden">{t("page.heading")}</h1>
-    {#if launcher.guide}
-      {@const { guide } = launcher}
+    {#if launcher.guided}
       <div class="guide" class:covered={viewport.phone && workspace.inspectorOpen}>
         <Lazy load={() => import("../course/GuidePanel.svelte")}>
           {#snippet children({ default: GuidePanel })}
-            <GuidePanel
-              {lab}
-              {guide}
-              onclose={() => launcher.closeGuide()}
-              onshow={workspace.show}
-              onarrange={(arrangement) => workspace.arrange(arrangement)}
-              onhighlight={(hosts) => (highlighted = hosts)}
-            />
+            {#if launcher.guide}
+              <GuidePanel
+                {lab}
+                guide={launcher.guide}
+                onclose={() => launcher.closeGuide()}
+                onshow={workspace.show}
+                onarrange={(arrangement) => workspace.arrange(arrangement)}
+                onhighlight={(hosts) => (highlighted = hosts)}
+              />
+            {/if}
           {/snippet}
         </Lazy>
       </div>
@@ -203,7 +213,8 @@
         {lab}
         {workspace}
         {actions}
-        guided={launcher.guide !== null}
+        guided={launcher.guided}
+        captioned={!textOnly}
         title={launcher.title}
         highlighted={launcher.guide && highlighted}
         onlogs={() => workspace.show(openTarget(lab, "log"))}
@@ -214,9 +225,9 @@
     </div>
   </main>
 
-  <InspectorPanel {lab} {settings} {workspace} />
+  <InspectorPanel {lab} {settings} {workspace} onfocuslost={() => header?.focusInspectorButton()} />
 
-  <footer>
+  <footer class:covered={textOnly}>
     <div class="timeline">
       <Lazy load={loadControls}>
         {#snippet children({ Timeline })}
@@ -324,6 +335,10 @@
   }
 
   @media (width < 45em) {
+    .lab {
+      height: max(100dvh, 38rem);
+    }
+
     main {
       flex-direction: column-reverse;
     }

@@ -13,6 +13,7 @@ export class Launcher {
   #guide = $state.raw<Guide | null>(null);
   #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
   #failedAddress = $state<string | null>(null);
+  #loadingGuide = $state(false);
   #restore: boolean;
 
   /** With `restore`, the first visit reopens the run that this tab had before a reload. */
@@ -24,6 +25,11 @@ export class Launcher {
   /** The lesson or scenario of the current run. */
   get guide(): Guide | null {
     return this.#guide?.run === this.#lab.runs ? this.#guide : null;
+  }
+
+  /** True while a lesson or scenario is open or loading. */
+  get guided(): boolean {
+    return this.#loadingGuide || this.guide !== null;
   }
 
   /** An address whose lesson, scenario or script could not be downloaded. */
@@ -49,6 +55,7 @@ export class Launcher {
     const restore = this.#restore && wasOpen && !isGuided;
     this.#restore = false;
     this.#failedAddress = null;
+    this.#loadingGuide = isGuided;
     if (restore && (await restoreRun(this.#lab))) return;
     if (address !== null) {
       await this.open(address).catch((error: unknown) => {
@@ -56,6 +63,7 @@ export class Launcher {
         this.#failedAddress = address;
       });
     }
+    this.#loadingGuide = false;
     if (!this.#lab.picture) await this.startExample("election");
   }
 

@@ -78,8 +78,9 @@ export class Workspace {
     this.#guidedOpen = tab !== null;
   }
 
-  endGuide(): void {
-    this.#guidedOpen = null;
+  /** A lesson or scenario starts with the inspector folded. Afterwards, the saved state applies again. */
+  setGuided(guided: boolean): void {
+    this.#guidedOpen = guided ? (this.#guidedOpen ?? false) : null;
   }
 
   showDiagram(mode: DiagramMode): void {

@@ -1,5 +1,7 @@
 <!-- A draggable edge of a panel. Place it inside the panel, which must be positioned. Sizes are in rem. -->
 <script lang="ts">
+  import { t } from "../i18n/t.svelte";
+  import Icon from "./Icon.svelte";
   import { remInPixels } from "./viewport.svelte";
 
   type Props = {
@@ -9,29 +11,37 @@
     min: number;
     max: number;
     onresize: (size: number) => void;
-    /** Called on Enter, on a double click, and when the panel is dragged well below its minimum. */
+    /** Called on Enter, on a click, and when the panel is dragged well below its minimum. */
     onfold?: () => void;
   };
   let { label, edge, size, min, max, onresize, onfold }: Props = $props();
 
   const KEY_STEP = 2;
-  let drag: { position: number; size: number } | null = null;
+  const DRAG_THRESHOLD = 0.25;
+  let drag: { position: number; size: number; moved: boolean } | null = null;
 
   const positionOf = (event: PointerEvent): number => (edge === "left" ? event.clientX : event.clientY) / remInPixels();
   const resize = (to: number): void => onresize(Math.max(min, Math.min(max, to)));
 
   function onpointerdown(event: PointerEvent & { currentTarget: HTMLElement }): void {
+    if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    drag = { position: positionOf(event), size };
+    drag = { position: positionOf(event), size, moved: false };
   }
 
   function onpointermove(event: PointerEvent): void {
-    if (!drag) return;
+    if (!drag || event.buttons === 0) return;
     const wanted = drag.size + drag.position - positionOf(event);
+    drag.moved ||= Math.abs(wanted - drag.size) > DRAG_THRESHOLD;
+    if (!drag.moved) return;
     if (!onfold || wanted > min / 2) return resize(wanted);
     resize(drag.size);
     drag = null;
     onfold();
+  }
+
+  function onclick(): void {
+    if (drag?.moved === false) onfold?.();
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -54,16 +64,18 @@
   role="separator"
   tabindex="0"
   aria-label={label}
+  title={onfold && t("layout.splitterHint")}
   aria-orientation={edge === "left" ? "vertical" : "horizontal"}
   aria-valuenow={Math.round(size)}
   aria-valuemin={Math.round(min)}
   aria-valuemax={Math.round(max)}
   {onpointerdown}
   {onpointermove}
-  onlostpointercapture={() => (drag = null)}
-  ondblclick={onfold}
+  {onclick}
   {onkeydown}
-></div>
+>
+  <span>{#if onfold}<Icon name={edge === "left" ? "forward" : "down"} size={12} />{/if}</span>
+</div>
 
 <style>
   div {
@@ -76,35 +88,40 @@
     user-select: none;
   }
 
-  div::after {
-    content: "";
-    border-radius: 0.125rem;
-    background: var(--peg);
+  span {
+    display: grid;
+    place-content: center;
+    border: 1px solid var(--peg);
+    border-radius: 0.4375rem;
+    background: var(--surface);
+    color: var(--muted);
+    cursor: pointer;
   }
 
-  div:hover::after {
-    background: var(--ring);
+  div:hover span {
+    border-color: var(--ring);
+    color: var(--ring);
   }
 
   .left {
-    inset: 0 100% 0 auto;
-    width: 0.75rem;
+    inset: 0 auto 0 -0.5rem;
+    width: 1rem;
     cursor: col-resize;
   }
 
-  .left::after {
-    width: 0.25rem;
+  .left span {
+    width: 0.875rem;
     height: 2.5rem;
   }
 
   .top {
-    inset: auto 0 100%;
-    height: 0.75rem;
+    inset: -0.625rem 0 auto;
+    height: 1.25rem;
     cursor: row-resize;
   }
 
-  .top::after {
+  .top span {
     width: 2.5rem;
-    height: 0.25rem;
+    height: 0.875rem;
   }
 </style>

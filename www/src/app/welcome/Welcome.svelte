@@ -117,7 +117,7 @@
   section {
     display: grid;
     flex: none;
-    grid-template: "intro question close" 4.75rem / minmax(13.5rem, 26%) minmax(0, 1fr) auto;
+    grid-template: "intro question close" 4.75rem / 16rem minmax(0, 1fr) auto;
     border: 1px solid var(--hair);
     border-radius: var(--r-l);
     background: var(--surface);
