@@ -3,17 +3,33 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 
 import { offline } from "./tools/offline.ts";
-import { asyncEarlyScript, compressed, firstRun, noHydration, plainImports, policy } from "./tools/plugins.ts";
+import {
+  asyncEarlyScript,
+  compressed,
+  firstRun,
+  noHydration,
+  plainImports,
+  policy,
+} from "./tools/plugins.ts";
 
 /**
  * The first view is two files: the early script, which runs while the other is loading, and
  * everything else, which compresses better as one file.
  */
 const CHUNKS = [
-  { name: "early", test: /[\\/]src[\\/](app[\\/]early|ui[\\/]route|i18n[\\/](files|language))\.ts$/, priority: 1 },
+  {
+    name: "early",
+    test: /[\\/]src[\\/](app[\\/]early|ui[\\/]route|i18n[\\/](files|language))\.ts$/,
+    priority: 1,
+  },
   { name: "lab", tags: ["$initial" as const] },
   // One file per lesson.
-  { name: (id: string) => /[\\/]lessons[\\/]([\w-]+)[\\/](run\.json|practice\.txt|en\.md|zh-CN\.md)/.exec(id)?.[1]?.concat("-lesson") ?? null },
+  {
+    name: (id: string) =>
+      /[\\/]lessons[\\/]([\w-]+)[\\/](run\.json|practice\.txt|en\.md|zh-CN\.md)/
+        .exec(id)?.[1]
+        ?.concat("-lesson") ?? null,
+  },
 ];
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
@@ -22,7 +38,16 @@ const CHECKS = { bundlerTimings: false, pluginTimings: false };
 // All URLs are relative, so that the output works under any path.
 export default defineConfig({
   base: "./",
-  plugins: [svelte(), policy, firstRun, asyncEarlyScript, plainImports, noHydration, offline, compressed],
+  plugins: [
+    svelte(),
+    policy,
+    firstRun,
+    asyncEarlyScript,
+    plainImports,
+    noHydration,
+    offline,
+    compressed,
+  ],
   worker: { format: "es", rolldownOptions: { checks: CHECKS } },
   build: {
     // For these browsers, the build also rewrites range media queries.
@@ -34,7 +59,11 @@ export default defineConfig({
     rolldownOptions: {
       output: { codeSplitting: { groups: CHUNKS } },
       // Otherwise Svelte's index pulls everything that any chunk uses into the first script.
-      treeshake: { moduleSideEffects: [{ test: /svelte[\\/]src[\\/]internal[\\/]client[\\/]/, sideEffects: false }] },
+      treeshake: {
+        moduleSideEffects: [
+          { test: /svelte[\\/]src[\\/]internal[\\/]client[\\/]/, sideEffects: false },
+        ],
+      },
       checks: CHECKS,
     },
   },

@@ -14,7 +14,10 @@ beforeAll(async () => {
 afterAll(() => lab.close());
 
 async function download(page: Page, name: string): Promise<Buffer> {
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name }).click(),
+  ]);
   return readFile(await file.path());
 }
 
@@ -24,7 +27,9 @@ async function drop(page: Page, name: string, content: Buffer | string): Promise
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
       for (const type of ["dragover", "drop"]) {
-        document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+        document.body.dispatchEvent(
+          new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }),
+        );
       }
     },
     { name, bytes: [...Buffer.from(content)] },
@@ -91,10 +96,15 @@ test("after the simulator crashes, the run can be saved and continued", async ()
   });
   const before = await state(page);
   // The worker sends this message after a panic.
-  await page.workers()[0]?.evaluate(() => self.postMessage({ is: "failed", message: "index out of bounds" }));
+  await page
+    .workers()[0]
+    ?.evaluate(() => self.postMessage({ is: "failed", message: "index out of bounds" }));
   await page.getByRole("alert").getByText("index out of bounds").waitFor();
   expect((await download(page, "Save the run")).toString("latin1", 0, 4)).toBe("ZLAB");
-  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Restart from here" }).click()]);
+  await Promise.all([
+    page.waitForEvent("load"),
+    page.getByRole("button", { name: "Restart from here" }).click(),
+  ]);
   await opened(page);
   expect(await state(page)).toEqual(before);
   await close();

@@ -80,7 +80,8 @@ export type Lab = {
   close: () => Promise<void>;
 };
 
-export const startBrowser = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+export const startBrowser = (): Promise<Browser> =>
+  chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
 
 /** Starts a browser, and a server that serves `folder` under `path`. */
 export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
@@ -89,7 +90,8 @@ export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
   const idle: IdlePages = new Map();
   return {
     url: server.url,
-    open: (reader = {}, test = { onTestFailed, onTestFinished }) => visit(browser, idle, server.url, reader, test),
+    open: (reader = {}, test = { onTestFailed, onTestFinished }) =>
+      visit(browser, idle, server.url, reader, test),
     stop: () => server.close(),
     close: async () => {
       await browser.close();
@@ -101,13 +103,21 @@ export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
 /** Pages that a test has closed cleanly, by the options that cannot be changed later. */
 type IdlePages = Map<string, Page>;
 
-const newPage = async (browser: Browser, locale: Language, hasTouch: boolean, keeps: boolean): Promise<Page> => {
+const newPage = async (
+  browser: Browser,
+  locale: Language,
+  hasTouch: boolean,
+  keeps: boolean,
+): Promise<Page> => {
   const context = await browser.newContext({ locale, hasTouch });
   context.setDefaultTimeout(PATIENCE_MS);
   await context.addInitScript(installClock);
   await context.addInitScript(countFrames);
   // The service worker would download all files in the background.
-  if (!keeps) await context.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, "serviceWorker"); });
+  if (!keeps)
+    await context.addInitScript(() => {
+      Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
+    });
   return context.newPage();
 };
 
@@ -115,17 +125,34 @@ const newPage = async (browser: Browser, locale: Language, hasTouch: boolean, ke
 const reset = async (page: Page, url: string): Promise<void> => {
   await page.mouse.move(0, 0);
   await page.goto(new URL(BLANK, url).href);
-  await page.evaluate(() => { window.localStorage.clear(); window.sessionStorage.clear(); });
+  await page.evaluate(() => {
+    window.localStorage.clear();
+    window.sessionStorage.clear();
+  });
 };
 
-const visit = async (browser: Browser, idle: IdlePages, url: string, reader: Reader, test: Test): Promise<Visit> => {
-  const { language = "en", theme = "light", size = SIZES.desktop, calm = false, greeted = false, keeps = false, route = "" } = reader;
+const visit = async (
+  browser: Browser,
+  idle: IdlePages,
+  url: string,
+  reader: Reader,
+  test: Test,
+): Promise<Visit> => {
+  const {
+    language = "en",
+    theme = "light",
+    size = SIZES.desktop,
+    calm = false,
+    greeted = false,
+    keeps = false,
+    route = "",
+  } = reader;
   const hasTouch = size.width < 720;
   const key = `${language} ${hasTouch}`;
   const isReusable = !keeps && !reader.prepare;
   const reused = isReusable ? idle.get(key) : undefined;
   if (reused) idle.delete(key);
-  const page = reused ?? await newPage(browser, language, hasTouch, keeps);
+  const page = reused ?? (await newPage(browser, language, hasTouch, keeps));
   const context = page.context();
   await page.setViewportSize(size);
   await page.emulateMedia({ colorScheme: theme, reducedMotion: calm ? "reduce" : "no-preference" });
@@ -136,8 +163,12 @@ const visit = async (browser: Browser, idle: IdlePages, url: string, reader: Rea
   const { requests, faults } = watch(context, page);
   let isClosed = false;
   // An error in the page often explains a failed test.
-  test.onTestFailed(() => { for (const fault of faults) console.error(fault); });
-  test.onTestFinished(async () => { if (!isClosed) await context.close(); });
+  test.onTestFailed(() => {
+    for (const fault of faults) console.error(fault);
+  });
+  test.onTestFinished(async () => {
+    if (!isClosed) await context.close();
+  });
   await reader.prepare?.(page);
   await page.goto(url + route);
   await page.locator("#app > *").first().waitFor();
@@ -213,26 +244,39 @@ export const framesAskedIn = (page: Page, ms: number): Promise<number> =>
     return window.framesAsked - before;
   }, ms);
 
-const AXE = createRequire(new URL("../../www/package.json", import.meta.url)).resolve("axe-core/axe.min.js");
+const AXE = createRequire(new URL("../../www/package.json", import.meta.url)).resolve(
+  "axe-core/axe.min.js",
+);
 
 type Finding = { id: string; help: string; nodes: { target: string[]; failureSummary: string }[] };
 declare const axe: { run: (what: unknown, how: unknown) => Promise<{ violations: Finding[] }> };
 
 /** Returns one line for each axe violation, including target size and best practices. */
-export const axeFindings = async (page: Page, { within, only }: { within?: string; only?: string[] } = {}): Promise<string[]> => {
+export const axeFindings = async (
+  page: Page,
+  { within, only }: { within?: string; only?: string[] } = {},
+): Promise<string[]> => {
   // Evaluated through the debugger, because the content security policy forbids injected scripts.
-  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(await readFile(AXE, "utf8"));
-  const violations = await page.evaluate(async ({ within, only }) => {
-    const run = await axe.run(within === undefined ? document : { include: [[within]] }, {
-      resultTypes: ["violations"],
-      ...(only ? { runOnly: only } : { rules: { "target-size": { enabled: true } } }),
-    });
-    return run.violations.map(({ id, help, nodes }) => ({
-      id, help, nodes: nodes.map(({ target, failureSummary }) => ({ target, failureSummary })),
-    }));
-  }, { within, only });
+  if (!(await page.evaluate(() => "axe" in window)))
+    await page.evaluate(await readFile(AXE, "utf8"));
+  const violations = await page.evaluate(
+    async ({ within, only }) => {
+      const run = await axe.run(within === undefined ? document : { include: [[within]] }, {
+        resultTypes: ["violations"],
+        ...(only ? { runOnly: only } : { rules: { "target-size": { enabled: true } } }),
+      });
+      return run.violations.map(({ id, help, nodes }) => ({
+        id,
+        help,
+        nodes: nodes.map(({ target, failureSummary }) => ({ target, failureSummary })),
+      }));
+    },
+    { within, only },
+  );
   return violations.flatMap(({ id, help, nodes }) =>
-    nodes.map(({ target, failureSummary }) => `${id}: ${help}: ${target.join(" ")}\n${failureSummary}`),
+    nodes.map(
+      ({ target, failureSummary }) => `${id}: ${help}: ${target.join(" ")}\n${failureSummary}`,
+    ),
   );
 };
 
@@ -240,24 +284,31 @@ export const axeFindings = async (page: Page, { within, only }: { within?: strin
  * Returns horizontal overflow: of the page, of elements that do not match `may`, and controls
  * outside the window.
  */
-export const sideways = (page: Page, may: string): Promise<string[]> => page.evaluate((may) => {
-  const found: string[] = [];
-  const say = (what: string, element: Element): void => {
-    found.push(`${what}: ${element.tagName.toLowerCase()}.${[...element.classList].join(".")} "${(element.textContent ?? "").trim().slice(0, 40)}"`);
-  };
-  const root = document.documentElement;
-  if (root.scrollWidth > root.clientWidth) say(`${root.scrollWidth - root.clientWidth} px too wide`, root);
-  for (const element of document.querySelectorAll<HTMLElement>("body, body *:not(svg, svg *)")) {
-    // Visually hidden text and form fields overflow by design.
-    if (element.clientWidth <= 1 || element.matches("input, select") || element.closest(may)) continue;
-    const over = element.scrollWidth - element.clientWidth;
-    if (over > 1 && getComputedStyle(element).overflowX !== "visible") say(`${over} px hidden`, element);
-    if (!element.matches("button, input, select, a")) continue;
-    const box = element.getBoundingClientRect();
-    if (box.width > 0 && (box.left < -1 || box.right > root.clientWidth + 1)) say("beyond the edge", element);
-  }
-  return found;
-}, may);
+export const sideways = (page: Page, may: string): Promise<string[]> =>
+  page.evaluate((may) => {
+    const found: string[] = [];
+    const say = (what: string, element: Element): void => {
+      found.push(
+        `${what}: ${element.tagName.toLowerCase()}.${[...element.classList].join(".")} "${(element.textContent ?? "").trim().slice(0, 40)}"`,
+      );
+    };
+    const root = document.documentElement;
+    if (root.scrollWidth > root.clientWidth)
+      say(`${root.scrollWidth - root.clientWidth} px too wide`, root);
+    for (const element of document.querySelectorAll<HTMLElement>("body, body *:not(svg, svg *)")) {
+      // Visually hidden text and form fields overflow by design.
+      if (element.clientWidth <= 1 || element.matches("input, select") || element.closest(may))
+        continue;
+      const over = element.scrollWidth - element.clientWidth;
+      if (over > 1 && getComputedStyle(element).overflowX !== "visible")
+        say(`${over} px hidden`, element);
+      if (!element.matches("button, input, select, a")) continue;
+      const box = element.getBoundingClientRect();
+      if (box.width > 0 && (box.left < -1 || box.right > root.clientWidth + 1))
+        say("beyond the edge", element);
+    }
+    return found;
+  }, may);
 
 /** With `PICTURES=1`, saves a screenshot as `target/pictures/NAME.png`. */
 export const picture = async (page: Page, name: string): Promise<void> => {

@@ -13,7 +13,8 @@ beforeAll(async () => {
 });
 afterAll(() => lab.close());
 
-const button = (page: Page, name: string): Locator => page.getByRole("button", { name, exact: true });
+const button = (page: Page, name: string): Locator =>
+  page.getByRole("button", { name, exact: true });
 const tab = (page: Page, name: string): Locator => page.getByRole("tab", { name });
 
 /** The names of the visible controls, without the stage's pieces and the inspector's rows. */
@@ -22,7 +23,9 @@ function controls(page: Page): Promise<string[]> {
     .locator("button, a[href], input, select, [role=slider], [role=separator][tabindex]")
     .filter({ visible: true })
     .evaluateAll((all) =>
-      all.filter((element) => !element.closest("[role=tabpanel]")).map((element) => element.ariaLabel ?? element.textContent),
+      all
+        .filter((element) => !element.closest("[role=tabpanel]"))
+        .map((element) => element.ariaLabel ?? element.textContent),
     );
 }
 
@@ -30,7 +33,9 @@ test("a first visit explains the page, asks who will lead, and is idle when paus
   const { page, requests, close } = await lab.open();
   const welcome = page.getByRole("region", { name: "Welcome" });
   await welcome.getByText("compatible Rust implementation").waitFor();
-  expect(await welcome.getByRole("link", { name: "Take the course" }).getAttribute("href")).toBe("#/learn");
+  expect(await welcome.getByRole("link", { name: "Take the course" }).getAttribute("href")).toBe(
+    "#/learn",
+  );
   await waitFor(page, () => window.zablab.lab.playing);
 
   await button(page, "Share").click();
@@ -54,7 +59,9 @@ test("a first visit explains the page, asks who will lead, and is idle when paus
   await welcome.getByRole("button", { name: /^Close/ }).click();
   await opened(page);
   await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
-  expect(requests.filter((url) => !url.startsWith(lab.url) && !/^(data|blob):/.test(url))).toEqual([]);
+  expect(requests.filter((url) => !url.startsWith(lab.url) && !/^(data|blob):/.test(url))).toEqual(
+    [],
+  );
 
   await page.goto(`${lab.url}?lang=en`);
   await page.locator("[data-host=s1]").waitFor();
@@ -91,14 +98,22 @@ test("the frame has at most 20 controls, and its panels resize, fold and present
   await page.getByRole("tabpanel", { name: "Checks" }).waitFor();
   expect(await width()).toBe(388);
 
-  for (const [key, view] of [["s", "Space-time"], ["D", "Data"], ["D", "Servers"]] as const) {
+  for (const [key, view] of [
+    ["s", "Space-time"],
+    ["D", "Data"],
+    ["D", "Servers"],
+  ] as const) {
     await page.keyboard.press(key);
     await page.getByRole("tabpanel", { name: view }).waitFor();
   }
   await page.keyboard.press("R");
-  await page.getByRole("status").filter({ hasText: /LEADING/i }).waitFor({ state: "attached" });
+  await page
+    .getByRole("status")
+    .filter({ hasText: /LEADING/i })
+    .waitFor({ state: "attached" });
 
-  const rem = (): Promise<string> => page.evaluate(() => getComputedStyle(document.documentElement).fontSize);
+  const rem = (): Promise<string> =>
+    page.evaluate(() => getComputedStyle(document.documentElement).fontSize);
   await page.setViewportSize({ width: 1920, height: 1080 });
   expect(await rem()).toBe("19.2px");
   await button(page, "Present").click();
@@ -122,7 +137,11 @@ test("a new run starts running, branches, and survives another run and a reload"
   await page.getByRole("combobox", { name: "Servers" }).selectOption("5");
   await page.getByLabel("already running").check();
   await button(page, "Start").click();
-  await until(page, "C1 is connected", ({ servers, clients }) => servers.length === 5 && clients[0] === 1);
+  await until(
+    page,
+    "C1 is connected",
+    ({ servers, clients }) => servers.length === 5 && clients[0] === 1,
+  );
   await opened(page);
 
   await page.locator("[data-host=s5]").click();

@@ -22,7 +22,10 @@ const change = async (folder: string): Promise<void> => {
   await writeFile(join(assets, "style-new.css"), "body { --version: new; }", { flag: "a" });
   for (const name of ["index.html", "sw.js"]) {
     const text = await readFile(join(folder, name), "utf8");
-    await writeFile(join(folder, name), text.replaceAll(old, "style-new.css").replace(/VERSION = "/, 'VERSION = "new-'));
+    await writeFile(
+      join(folder, name),
+      text.replaceAll(old, "style-new.css").replace(/VERSION = "/, 'VERSION = "new-'),
+    );
   }
 };
 
@@ -30,7 +33,8 @@ const versionOf = (page: Page): Promise<string> =>
   page.evaluate(() => getComputedStyle(document.body).getPropertyValue("--version").trim());
 
 /** The number of cached versions. */
-const cachedVersions = (page: Page): Promise<number> => page.evaluate(async () => (await caches.keys()).length);
+const cachedVersions = (page: Page): Promise<number> =>
+  page.evaluate(async () => (await caches.keys()).length);
 
 const visit = async (context: BrowserContext, url: string): Promise<Page> => {
   const page = await context.newPage();
@@ -58,13 +62,17 @@ test("the page works offline after one visit, and updates atomically", async () 
     await page.close();
     const offline = await visit(context, `${lab.url}?lang=zh-CN`);
     await offline.getByRole("button", { name: "分享" }).click();
-    const [picture] = await Promise.all([offline.waitForEvent("download"), offline.getByRole("button", { name: "PNG" }).click()]);
+    const [picture] = await Promise.all([
+      offline.waitForEvent("download"),
+      offline.getByRole("button", { name: "PNG" }).click(),
+    ]);
     expect(picture.suggestedFilename()).toBe("servers.png");
 
     // Under file://, the page explains what to do in both languages.
     const file = await context.newPage();
     await file.goto(pathToFileURL(join(folder, "index.html")).href);
-    for (const part of ["font > pre", "[lang=zh-CN] > pre"]) expect(await file.locator(part).isVisible()).toBe(true);
+    for (const part of ["font > pre", "[lang=zh-CN] > pre"])
+      expect(await file.locator(part).isVisible()).toBe(true);
     await file.close();
 
     await change(folder);
@@ -72,19 +80,25 @@ test("the page works offline after one visit, and updates atomically", async () 
     const fresh = await visit(context, lab.url);
     expect([await versionOf(offline), await versionOf(fresh)]).toEqual(["", "new"]);
     // The old version stays cached while a window uses it.
-    const waits = () => fresh.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state);
+    const waits = () =>
+      fresh.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state);
     await expect.poll(waits).toBe("installed");
     expect(await cachedVersions(fresh)).toBe(2);
     await offline.close();
     await fresh.close();
     await again.close();
     // A window that opens before the browser notices the closed ones keeps the old version in use.
-    await expect.poll(async () => {
-      const later = await visit(context, lab.url);
-      const found = [await cachedVersions(later), await versionOf(later)];
-      await later.close();
-      return found;
-    }, { interval: 500, timeout: 90_000 }).toEqual([1, "new"]);
+    await expect
+      .poll(
+        async () => {
+          const later = await visit(context, lab.url);
+          const found = [await cachedVersions(later), await versionOf(later)];
+          await later.close();
+          return found;
+        },
+        { interval: 500, timeout: 90_000 },
+      )
+      .toEqual([1, "new"]);
     await context.close();
   } finally {
     await lab.close();

@@ -17,7 +17,8 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
     route: "#/scenario/nothing-9",
     prepare: async (page) => {
       await page.addInitScript(() => {
-        for (const name of ["showPopover", "hidePopover", "popover"]) Reflect.deleteProperty(HTMLElement.prototype, name);
+        for (const name of ["showPopover", "hidePopover", "popover"])
+          Reflect.deleteProperty(HTMLElement.prototype, name);
         Reflect.deleteProperty(URL, "canParse");
         Reflect.deleteProperty(window, "DecompressionStream");
       });

@@ -20,7 +20,13 @@ export type State = {
   branches: number;
   playing: boolean;
   /** Null for a server that is down. */
-  servers: ({ role: string; phase: string; leader: number | null; last: string; votes: number | null } | null)[];
+  servers: ({
+    role: string;
+    phase: string;
+    leader: number | null;
+    last: string;
+    votes: number | null;
+  } | null)[];
   flights: { id: string; kind: string; from: string; to: string }[];
   /** The server that each client is connected to. */
   clients: (number | null)[];
@@ -38,13 +44,18 @@ const look = (): State => {
     at_us: picture.at_us,
     branches: lab.lanes.length,
     playing: lab.playing,
-    servers: picture.servers.map(({ up }) => up && {
-      role: up.role, phase: up.phase, leader: up.leader,
-      last: `${up.last_processed.epoch}.${up.last_processed.counter}`,
-      votes: up.vote?.leader ?? null,
-    }),
+    servers: picture.servers.map(
+      ({ up }) =>
+        up && {
+          role: up.role,
+          phase: up.phase,
+          leader: up.leader,
+          last: `${up.last_processed.epoch}.${up.last_processed.counter}`,
+          votes: up.vote?.leader ?? null,
+        },
+    ),
     flights: picture.flights.map(({ flight: { id, kind, from, to } }) => ({ id, kind, from, to })),
-    clients: picture.clients.map((client) => client.state === "Connected" ? client.server : null),
+    clients: picture.clients.map((client) => (client.state === "Connected" ? client.server : null)),
     results: picture.clients.flatMap(({ done }) => done.map(({ op, result }) => `${op} ${result}`)),
   };
 };
@@ -59,11 +70,12 @@ export const opened = (page: Page): Promise<void> =>
   });
 
 /** The data of the current picture, as JSON. */
-export const pictureText = (page: Page): Promise<string> => page.evaluate(() =>
-  JSON.stringify({ ...window.zablab.lab.picture, fresh: [] }));
+export const pictureText = (page: Page): Promise<string> =>
+  page.evaluate(() => JSON.stringify({ ...window.zablab.lab.picture, fresh: [] }));
 
 /** Removes the pauses for reading captions. */
-export const skim = (page: Page): Promise<void> => page.evaluate(() => window.zablab.lab.setReading(() => 0));
+export const skim = (page: Page): Promise<void> =>
+  page.evaluate(() => window.zablab.lab.setReading(() => 0));
 
 /** Chooses an item of the scenario menu. */
 export async function chooseScenario(page: Page, name: string | RegExp): Promise<void> {
@@ -72,9 +84,13 @@ export async function chooseScenario(page: Page, name: string | RegExp): Promise
 }
 
 /** Advances the clock until the core's state satisfies `holds`, and returns that state. */
-export const until = async (page: Page, what: string, holds: (state: State) => boolean): Promise<State> => {
+export const until = async (
+  page: Page,
+  what: string,
+  holds: (state: State) => boolean,
+): Promise<State> => {
   let now = await state(page);
-  const isReached = await runUntil(page, async () => holds(now = await state(page)));
+  const isReached = await runUntil(page, async () => holds((now = await state(page))));
   expect(isReached, `${what}: ${JSON.stringify(now)}`).toBe(true);
   return now;
 };

@@ -3,7 +3,16 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { axeFindings, type Lab, LANGUAGES, launch, picture, sideways, SIZES, THEMES } from "./harness";
+import {
+  axeFindings,
+  type Lab,
+  LANGUAGES,
+  launch,
+  picture,
+  sideways,
+  SIZES,
+  THEMES,
+} from "./harness";
 import { clipped, speakLonger } from "./longer";
 import { chooseScenario, opened } from "./reader";
 
@@ -37,7 +46,10 @@ async function openViolation(page: Page): Promise<void> {
 
 const SCREENS: Record<string, Screen> = {
   scenarios: dialog((page) => page.locator("header [aria-haspopup=menu]").click(), "[role=menu]"),
-  settings: dialog((page) => page.locator("header [aria-haspopup=dialog]").click(), "[role=dialog]"),
+  settings: dialog(
+    (page) => page.locator("header [aria-haspopup=dialog]").click(),
+    "[role=dialog]",
+  ),
   new: dialog((page) => chooseScenario(page, /^(New|新建)/)),
   open: dialog((page) => chooseScenario(page, /^(Open|打开)/)),
   bugs: dialog((page) => chooseScenario(page, /^(Known|已知)/)),
@@ -45,7 +57,8 @@ const SCREENS: Record<string, Screen> = {
   help: dialog((page) => page.keyboard.press("?")),
   violation: { open: openViolation, ready: "main [role=alert]" },
   comparison: {
-    open: (page) => openViolation(page).then(() => page.getByRole("note").getByRole("button").click()),
+    open: (page) =>
+      openViolation(page).then(() => page.getByRole("note").getByRole("button").click()),
     ready: "[data-scroller] [data-message]",
   },
   presentation: { open: (page) => page.keyboard.press("P"), ready: "html[data-present]" },
@@ -58,7 +71,9 @@ const SCREENS: Record<string, Screen> = {
 
 const VARIANTS = WHOLE
   ? Object.keys(WINDOWS).flatMap((size) =>
-      [...LANGUAGES, "longer"].flatMap((language) => THEMES.map((theme) => ({ size, language, theme }))),
+      [...LANGUAGES, "longer"].flatMap((language) =>
+        THEMES.map((theme) => ({ size, language, theme })),
+      ),
     )
   : ([
       { size: "desktop", language: "en", theme: "dark" },
@@ -80,7 +95,9 @@ test.each(VARIANTS.map((variant, index) => ({ ...variant, index })))(
       size: WINDOWS[size as keyof typeof WINDOWS],
       theme,
       calm: true,
-      ...(language === "longer" ? { prepare: speakLonger } : { language: language === "en" ? "en" : "zh-CN" }),
+      ...(language === "longer"
+        ? { prepare: speakLonger }
+        : { language: language === "en" ? "en" : "zh-CN" }),
     });
     await opened(page);
     await page.getByRole("slider").waitFor();
@@ -88,11 +105,15 @@ test.each(VARIANTS.map((variant, index) => ({ ...variant, index })))(
     const found = await defects(page);
     await picture(page, `welcome-${size}-${language}-${theme}`);
 
-    const screens = Object.entries(SCREENS).filter((_, at) => WHOLE || at % VARIANTS.length === index);
+    const screens = Object.entries(SCREENS).filter(
+      (_, at) => WHOLE || at % VARIANTS.length === index,
+    );
     for (const [name, { open, ready, only }] of screens) {
       await open(page);
       await page.locator(ready).first().waitFor();
-      found.push(...(await defects(page, only ? ready : undefined)).map((defect) => `${name}: ${defect}`));
+      found.push(
+        ...(await defects(page, only ? ready : undefined)).map((defect) => `${name}: ${defect}`),
+      );
       await picture(page, `${name}-${size}-${language}-${theme}`);
       await page.keyboard.press("Escape");
       if (only) await page.locator(ready).waitFor({ state: "detached" });

@@ -31,8 +31,11 @@ export const serve = async (folder: string, path: string, listenPort = 0): Promi
       response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html>");
       return;
     }
-    const name = pathname.startsWith(path) ? pathname.slice(path.length) || "index.html" : undefined;
-    const file = name === undefined ? undefined : join(folder, normalize(`/${decodeURIComponent(name)}`));
+    const name = pathname.startsWith(path)
+      ? pathname.slice(path.length) || "index.html"
+      : undefined;
+    const file =
+      name === undefined ? undefined : join(folder, normalize(`/${decodeURIComponent(name)}`));
     if (file === undefined) {
       response.writeHead(404).end();
       return;

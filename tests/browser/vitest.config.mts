@@ -4,13 +4,17 @@ import { createRequire } from "node:module";
 import type { ViteUserConfig } from "vitest/config";
 
 const page = createRequire(new URL("../../www/package.json", import.meta.url));
-const folder = (name: string): string => page.resolve(`${name}/package.json`).replace(/\/package\.json$/, "");
+const folder = (name: string): string =>
+  page.resolve(`${name}/package.json`).replace(/\/package\.json$/, "");
 
 const config: ViteUserConfig = {
   root: new URL(".", import.meta.url).pathname,
   cacheDir: new URL("../../www/node_modules/.vite/browser", import.meta.url).pathname,
   resolve: {
-    alias: { "playwright-core": `${folder("playwright-core")}/index.mjs`, vitest: `${folder("vitest")}/dist/index.js` },
+    alias: {
+      "playwright-core": `${folder("playwright-core")}/index.mjs`,
+      vitest: `${folder("vitest")}/dist/index.js`,
+    },
   },
   test: {
     include: ["*.test.ts"],

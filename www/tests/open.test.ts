@@ -15,7 +15,8 @@ beforeEach(() => {
   lab.setReducedMotion(true);
 });
 
-const open = (source: string | File): Promise<boolean> => openRun(lab, source, new AbortController().signal);
+const open = (source: string | File): Promise<boolean> =>
+  openRun(lab, source, new AbortController().signal);
 const file = (content: BlobPart): File => new File([content], "run");
 
 async function exampleLink(): Promise<string> {
@@ -25,13 +26,16 @@ async function exampleLink(): Promise<string> {
 }
 
 test("a script opens at its start, and its steps remain after an action", async () => {
-  expect(await open(await readFile(new URL("../../lessons/bg-1/script.txt", import.meta.url), "utf8"))).toBe(true);
+  expect(
+    await open(await readFile(new URL("../../lessons/bg-1/script.txt", import.meta.url), "utf8")),
+  ).toBe(true);
   expect([lab.cursor.position, lab.duration, lab.marks]).toEqual([0, 0, []]);
   for (let count = 0; count < 5; count += 1) await lab.stepForward();
   expect(await lab.act("crash 3")).toBe(true);
   expect(lab.cursor.branch).toBe(1);
   await lab.switchBranch(0);
-  for (let count = 0; count < 400 && !lab.picture?.broken.length; count += 1) await lab.stepForward();
+  for (let count = 0; count < 400 && !lab.picture?.broken.length; count += 1)
+    await lab.stepForward();
   expect(lab.picture?.broken.map(({ invariant }) => invariant)).toEqual(["L3"]);
 });
 
@@ -42,7 +46,9 @@ test.each([
 ])("an error in a script names its line and keeps the current run: %s", async (line, message) => {
   await exampleLink();
   const before = lab.cursor;
-  expect(await open(`zablab script 1\ngiven servers 3\n\nstart all # "all"\n${line}\n`)).toBe(false);
+  expect(await open(`zablab script 1\ngiven servers 3\n\nstart all # "all"\n${line}\n`)).toBe(
+    false,
+  );
   expect(lab.problem?.message).toContain(message);
   expect(lab.cursor).toEqual(before);
 });

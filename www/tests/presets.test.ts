@@ -3,7 +3,14 @@ import { beforeAll, expect, test } from "vitest";
 import { EXAMPLE_NAMES } from "../src/app/examples";
 import { Launcher } from "../src/app/launcher.svelte";
 import { Lab } from "../src/model/lab.svelte";
-import { actionsOf, DEFAULT, ELECTIONS, ensembleSetup, scriptOf, SERVERS_MAX } from "../src/model/presets";
+import {
+  actionsOf,
+  DEFAULT,
+  ELECTIONS,
+  ensembleSetup,
+  scriptOf,
+  SERVERS_MAX,
+} from "../src/model/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);

@@ -7,8 +7,28 @@ import { expect, test } from "vitest";
 
 /** A directory imports only from itself and from directories that come earlier. */
 const ORDER = [
-  "styles", "core", "i18n", "model", "ui", "pieces", "stage", "explain", "data", "diagram", "actions", "timeline",
-  "inspector", "export", "bugs", "lesson", "reference", "routing", "course", "embed", "app", "main.ts",
+  "styles",
+  "core",
+  "i18n",
+  "model",
+  "ui",
+  "pieces",
+  "stage",
+  "explain",
+  "data",
+  "diagram",
+  "actions",
+  "timeline",
+  "inspector",
+  "export",
+  "bugs",
+  "lesson",
+  "reference",
+  "routing",
+  "course",
+  "embed",
+  "app",
+  "main.ts",
 ];
 
 const SRC = fileURLToPath(new URL("../src/", import.meta.url));
@@ -27,7 +47,10 @@ function importsOf(path: string): string[] {
   const specifiers = sources.get(path)?.matchAll(/(?:from|import)\s*\(?\s*"(\.[^"]*)"/g) ?? [];
   return [...specifiers].flatMap(([, specifier = ""]) => {
     const target = posix.join(posix.dirname(path), specifier);
-    return [target, `${target}.ts`, `${target}/index.ts`].find((candidate) => sources.has(candidate)) ?? [];
+    return (
+      [target, `${target}.ts`, `${target}/index.ts`].find((candidate) => sources.has(candidate)) ??
+      []
+    );
   });
 }
 
@@ -66,16 +89,20 @@ test("no component searches the whole document for a class, id or data attribute
 });
 
 test("selectors name only classes of their own directory, or shared ones", () => {
-  const selectors = /:global\((.*)\)|(?:querySelector(?:All)?|closest|matches)(?:<\w+>)?\(\s*["`]([^"`]*)/g;
+  const selectors =
+    /:global\((.*)\)|(?:querySelector(?:All)?|closest|matches)(?:<\w+>)?\(\s*["`]([^"`]*)/g;
   const shared = sources.get("styles/base.css") ?? "";
   const isDefined = (name: string, directory: string): boolean =>
     new RegExp(`\\.${name}\\b`).test(shared) ||
     [...sources].some(
-      ([path, text]) => directoryOf(path) === directory && new RegExp(`class(:|="[^"]*\\b)${name}\\b`).test(text),
+      ([path, text]) =>
+        directoryOf(path) === directory && new RegExp(`class(:|="[^"]*\\b)${name}\\b`).test(text),
     );
   const violations = [...sources].flatMap(([path, text]) =>
     [...text.matchAll(selectors)]
-      .flatMap(([, style, script]) => [...(style ?? script ?? "").replace(/\$\{.*?\}/g, "").matchAll(/\.([a-z][\w-]*)/g)])
+      .flatMap(([, style, script]) => [
+        ...(style ?? script ?? "").replace(/\$\{.*?\}/g, "").matchAll(/\.([a-z][\w-]*)/g),
+      ])
       .filter(([, name = ""]) => !isDefined(name, directoryOf(path)))
       .map(([selector]) => `${path}: ${selector}`),
   );

@@ -2,7 +2,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 
-const css = readFileSync(new URL("../src/styles/tokens.css", import.meta.url), "utf8").replace(/\/\*[\s\S]*?\*\//g, "");
+const css = readFileSync(new URL("../src/styles/tokens.css", import.meta.url), "utf8").replace(
+  /\/\*[\s\S]*?\*\//g,
+  "",
+);
 
 type Tokens = Map<string, string>;
 type Rgb = [number, number, number];
@@ -12,16 +15,20 @@ function block(selector: string, from = 0): Tokens {
   const start = css.indexOf(selector, from);
   const open = css.indexOf("{", start);
   const body = css.slice(open + 1, css.indexOf("}", open));
-  return new Map([...body.matchAll(/--([\w-]+):\s*([^;]+);/g)].map((m) => [m[1] ?? "", (m[2] ?? "").trim()]));
+  return new Map(
+    [...body.matchAll(/--([\w-]+):\s*([^;]+);/g)].map((m) => [m[1] ?? "", (m[2] ?? "").trim()]),
+  );
 }
 
 /** The values that one theme gives to the tokens that depend on the theme. */
 function themed(tokens: Tokens, theme: "light" | "dark"): Tokens {
   const pattern = new RegExp(`var\\(--if-${theme}, (#\\w+|rgb\\([^)]+\\))\\)`);
-  return new Map([...tokens].flatMap(([name, value]) => {
-    const color = pattern.exec(value)?.[1];
-    return color ? [[name, color] as const] : [];
-  }));
+  return new Map(
+    [...tokens].flatMap(([name, value]) => {
+      const color = pattern.exec(value)?.[1];
+      return color ? [[name, color] as const] : [];
+    }),
+  );
 }
 
 const shared = block(":root,\n[data-theme] {");
@@ -32,7 +39,10 @@ const moreLight = themed(highContrast, "light");
 const moreDark = themed(highContrast, "dark");
 const forced = block("[data-theme][data-theme] {");
 
-const THEMES: [string, Tokens][] = [["light", light], ["dark", dark]];
+const THEMES: [string, Tokens][] = [
+  ["light", light],
+  ["dark", dark],
+];
 
 function rgb(tokens: Tokens, name: string): Rgb {
   const hex = tokens.get(name) ?? shared.get(name) ?? "";
@@ -44,7 +54,8 @@ function rgb(tokens: Tokens, name: string): Rgb {
 const linear = (c: number): number => (c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4);
 
 function contrast(a: Rgb, b: Rgb): number {
-  const y = (c: Rgb): number => 0.2126 * linear(c[0]) + 0.7152 * linear(c[1]) + 0.0722 * linear(c[2]);
+  const y = (c: Rgb): number =>
+    0.2126 * linear(c[0]) + 0.7152 * linear(c[1]) + 0.0722 * linear(c[2]);
   const [hi, lo] = [Math.max(y(a), y(b)), Math.min(y(a), y(b))];
   return (hi + 0.05) / (lo + 0.05);
 }
@@ -52,23 +63,52 @@ function contrast(a: Rgb, b: Rgb): number {
 type Matrix = [Rgb, Rgb, Rgb];
 /** Machado, Oliveira and Fernandes 2009, severity 1. */
 const VISION_TYPES: Record<string, Matrix> = {
-  normal: [[1, 0, 0], [0, 1, 0], [0, 0, 1]],
-  protan: [[0.152286, 1.052583, -0.204868], [0.114503, 0.786281, 0.099216], [-0.003882, -0.048116, 1.051998]],
-  deutan: [[0.367322, 0.860646, -0.227968], [0.280085, 0.672501, 0.047413], [-0.01182, 0.04294, 0.968881]],
-  tritan: [[1.255528, -0.076749, -0.178779], [-0.078411, 0.930809, 0.147602], [0.004733, 0.691367, 0.3039]],
+  normal: [
+    [1, 0, 0],
+    [0, 1, 0],
+    [0, 0, 1],
+  ],
+  protan: [
+    [0.152286, 1.052583, -0.204868],
+    [0.114503, 0.786281, 0.099216],
+    [-0.003882, -0.048116, 1.051998],
+  ],
+  deutan: [
+    [0.367322, 0.860646, -0.227968],
+    [0.280085, 0.672501, 0.047413],
+    [-0.01182, 0.04294, 0.968881],
+  ],
+  tritan: [
+    [1.255528, -0.076749, -0.178779],
+    [-0.078411, 0.930809, 0.147602],
+    [0.004733, 0.691367, 0.3039],
+  ],
 };
 
-const times = (m: Matrix, v: Rgb): Rgb => m.map((row) => row[0] * v[0] + row[1] * v[1] + row[2] * v[2]) as Rgb;
+const times = (m: Matrix, v: Rgb): Rgb =>
+  m.map((row) => row[0] * v[0] + row[1] * v[1] + row[2] * v[2]) as Rgb;
 
 /** OKLab of a colour under a type of color vision. */
 function oklab(color: Rgb, vision: Matrix): Rgb {
-  const seen = times(vision, color.map(linear) as Rgb).map((c) => Math.max(0, Math.min(1, c))) as Rgb;
-  const lms = times([
-    [0.4122214708, 0.5363325363, 0.0514459929], [0.2119034982, 0.6806995451, 0.1073969566], [0.0883024619, 0.2817188376, 0.6299787005],
-  ], seen).map(Math.cbrt) as Rgb;
-  return times([
-    [0.2104542553, 0.793617785, -0.0040720468], [1.9779984951, -2.428592205, 0.4505937099], [0.0259040371, 0.7827717662, -0.808675766],
-  ], lms);
+  const seen = times(vision, color.map(linear) as Rgb).map((c) =>
+    Math.max(0, Math.min(1, c)),
+  ) as Rgb;
+  const lms = times(
+    [
+      [0.4122214708, 0.5363325363, 0.0514459929],
+      [0.2119034982, 0.6806995451, 0.1073969566],
+      [0.0883024619, 0.2817188376, 0.6299787005],
+    ],
+    seen,
+  ).map(Math.cbrt) as Rgb;
+  return times(
+    [
+      [0.2104542553, 0.793617785, -0.0040720468],
+      [1.9779984951, -2.428592205, 0.4505937099],
+      [0.0259040371, 0.7827717662, -0.808675766],
+    ],
+    lms,
+  );
 }
 
 /** The closest pair of colors in a group under any type of color vision. */
@@ -98,7 +138,10 @@ describe("tokens", () => {
   });
 
   it("give every colour a system colour where colours are forced", () => {
-    const colours = [...light.keys(), ...[...shared.keys()].filter((name) => /^(e\d|cell-ink|edge|chevron|lip-)/.test(name))].filter((name) => !/^lip-[sml]$/.test(name));
+    const colours = [
+      ...light.keys(),
+      ...[...shared.keys()].filter((name) => /^(e\d|cell-ink|edge|chevron|lip-)/.test(name)),
+    ].filter((name) => !/^lip-[sml]$/.test(name));
     expect(colours.filter((name) => !forced.has(name))).toEqual([]);
     expect([...forced.values()].filter((value) => value.startsWith("#"))).toEqual([]);
   });
@@ -121,14 +164,18 @@ describe("tokens", () => {
     });
 
     it(`have legible labels on every fill in the ${name} theme`, () => {
-      for (const family of FAMILIES) expect(against(`i-${family}`, `m-${family}`), family).toBeGreaterThanOrEqual(4.5);
-      for (const role of ["following", "leading", "observing"]) expect(against(`face-${role}`, role), role).toBeGreaterThanOrEqual(4.5);
-      for (const epoch of EPOCHS) expect(against("cell-ink", epoch), epoch).toBeGreaterThanOrEqual(6);
+      for (const family of FAMILIES)
+        expect(against(`i-${family}`, `m-${family}`), family).toBeGreaterThanOrEqual(4.5);
+      for (const role of ["following", "leading", "observing"])
+        expect(against(`face-${role}`, role), role).toBeGreaterThanOrEqual(4.5);
+      for (const epoch of EPOCHS)
+        expect(against("cell-ink", epoch), epoch).toBeGreaterThanOrEqual(6);
     });
 
     it(`contrast meaningful shapes with their background in the ${name} theme`, () => {
       for (const role of ROLES) expect(against(role, "board"), role).toBeGreaterThanOrEqual(3);
-      for (const family of FAMILIES) expect(against(`m-${family}`, "board"), family).toBeGreaterThanOrEqual(3);
+      for (const family of FAMILIES)
+        expect(against(`m-${family}`, "board"), family).toBeGreaterThanOrEqual(3);
       for (const ground of ["board", "surface", "bg"]) {
         expect(against("ring", ground), `ring on ${ground}`).toBeGreaterThanOrEqual(3);
         expect(against("line", ground), `line on ${ground}`).toBeGreaterThanOrEqual(3);
@@ -141,15 +188,21 @@ describe("tokens", () => {
     });
 
     it(`distinguish packets and epochs under color blindness in the ${name} theme`, () => {
-      const families = nearest(theme, FAMILIES.map((family) => `m-${family}`));
-      expect(families.distance, families.pair).toBeGreaterThanOrEqual(name === "light" ? 0.118 : 0.147);
+      const families = nearest(
+        theme,
+        FAMILIES.map((family) => `m-${family}`),
+      );
+      expect(families.distance, families.pair).toBeGreaterThanOrEqual(
+        name === "light" ? 0.118 : 0.147,
+      );
       const epochs = nearest(theme, EPOCHS);
       expect(epochs.distance, epochs.pair).toBeGreaterThanOrEqual(0.119);
     });
   }
 
   it("keep their documented contrast ratios", () => {
-    const near = (tokens: Tokens, a: string, b: string): number => contrast(rgb(tokens, a), rgb(tokens, b));
+    const near = (tokens: Tokens, a: string, b: string): number =>
+      contrast(rgb(tokens, a), rgb(tokens, b));
     expect(near(light, "text", "board")).toBeCloseTo(16.2, 0);
     expect(near(dark, "text", "board")).toBeCloseTo(15.2, 0);
     expect(near(light, "muted", "board")).toBeCloseTo(6.7, 1);
@@ -163,9 +216,14 @@ describe("tokens", () => {
   });
 
   it("strengthen lines and muted text in high-contrast mode", () => {
-    for (const [more, theme] of [[moreLight, light], [moreDark, dark]] as const) {
+    for (const [more, theme] of [
+      [moreLight, light],
+      [moreDark, dark],
+    ] as const) {
       const board = rgb(theme, "board");
-      expect(contrast(rgb(more, "muted"), board)).toBeGreaterThan(contrast(rgb(theme, "muted"), board));
+      expect(contrast(rgb(more, "muted"), board)).toBeGreaterThan(
+        contrast(rgb(theme, "muted"), board),
+      );
       expect(contrast(rgb(more, "line"), board)).toBeGreaterThanOrEqual(4.5);
       expect(contrast(rgb(more, "hair"), board)).toBeGreaterThanOrEqual(3);
     }

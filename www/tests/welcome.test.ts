@@ -13,7 +13,9 @@ let now = 0;
 
 beforeAll(loadCore);
 beforeEach(async () => {
-  vi.stubGlobal("requestAnimationFrame", (callback: (now: number) => void) => animationFrames.push(callback));
+  vi.stubGlobal("requestAnimationFrame", (callback: (now: number) => void) =>
+    animationFrames.push(callback),
+  );
   vi.stubGlobal("cancelAnimationFrame", () => (animationFrames = []));
   lab = new Lab(realPort());
   question = new ElectionQuestion();
@@ -24,7 +26,8 @@ beforeEach(async () => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-const votes = (): (number | undefined)[] => lab.picture?.servers.map(({ up }) => up?.vote?.leader) ?? [];
+const votes = (): (number | undefined)[] =>
+  lab.picture?.servers.map(({ up }) => up?.vote?.leader) ?? [];
 
 /** Plays until playback pauses for a guess, or the election ends. */
 async function play(): Promise<void> {
@@ -76,7 +79,9 @@ test("playback pauses for a guess just before the votes reveal the leader", asyn
 
 test("the answer gives the deciding vote, and lasts until the next action", async () => {
   await untilAnswered();
-  expect(question.reason).toMatchObject([{ tells: "vote.adopted.Sid", args: { leader: { hosts: ["s3"] } } }]);
+  expect(question.reason).toMatchObject([
+    { tells: "vote.adopted.Sid", args: { leader: { hosts: ["s3"] } } },
+  ]);
   expect(question.isAnswerCurrent(lab)).toBe(true);
   await act("c1: create /a");
   expect(question.isAnswerCurrent(lab)).toBe(false);

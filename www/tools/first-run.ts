@@ -15,11 +15,14 @@ function recordingPort(core: Core, known: Known[]): Port {
   return {
     send({ id, v, ...request }) {
       const answer = core.handle({ id, v, ...request }) as Answer;
-      if (!answer.ok) throw new Error(`the simulator rejected the default run: ${answer.error.message}`);
+      if (!answer.ok)
+        throw new Error(`the simulator rejected the default run: ${answer.error.message}`);
       known.push({ request, answer });
       queueMicrotask(() => receive({ is: "answer", answer }));
     },
-    listen(received) { receive = received; },
+    listen(received) {
+      receive = received;
+    },
     close: () => undefined,
   };
 }

@@ -12,14 +12,22 @@ const here = (path: string): string => fileURLToPath(new URL(`../${path}`, impor
 const MANIFEST = "manifest.json";
 
 /** Returns a token's value in the light theme. */
-const colorOf = (tokens: string, name: string): string | undefined => new RegExp(`--${name}: var\\(--if-light, (#\\w+)`).exec(tokens)?.[1];
+const colorOf = (tokens: string, name: string): string | undefined =>
+  new RegExp(`--${name}: var\\(--if-light, (#\\w+)`).exec(tokens)?.[1];
 
-const icon = (src: string, sizes: string, purpose = "any") => ({ src, sizes, type: "image/png", purpose });
+const icon = (src: string, sizes: string, purpose = "any") => ({
+  src,
+  sizes,
+  type: "image/png",
+  purpose,
+});
 
 export const offline: Plugin = {
   name: "offline",
   apply: "build",
-  transformIndexHtml: () => [{ tag: "link", attrs: { rel: "manifest", href: `./${MANIFEST}` }, injectTo: "head" }],
+  transformIndexHtml: () => [
+    { tag: "link", attrs: { rel: "manifest", href: `./${MANIFEST}` }, injectTo: "head" },
+  ],
   writeBundle: {
     // Runs before the files are compressed.
     order: "pre",
@@ -27,27 +35,40 @@ export const offline: Plugin = {
     async handler({ dir = "dist" }) {
       const write = (name: string, text: string): Promise<void> => writeFile(join(dir, name), text);
       const color = colorOf(await readFile(here("src/styles/tokens.css"), "utf8"), "bg");
-      await write(MANIFEST, JSON.stringify({
-        name: "Zablab",
-        description: "A ZooKeeper ensemble, one message at a time",
-        start_url: "./",
-        scope: "./",
-        display: "standalone",
-        background_color: color,
-        theme_color: color,
-        icons: [icon("icon-192.png", "192x192"), icon("icon-512.png", "512x512"), icon("icon-maskable.png", "512x512", "maskable")],
-      }));
+      await write(
+        MANIFEST,
+        JSON.stringify({
+          name: "Zablab",
+          description: "A ZooKeeper ensemble, one message at a time",
+          start_url: "./",
+          scope: "./",
+          display: "standalone",
+          background_color: color,
+          theme_color: color,
+          icons: [
+            icon("icon-192.png", "192x192"),
+            icon("icon-512.png", "512x512"),
+            icon("icon-maskable.png", "512x512", "maskable"),
+          ],
+        }),
+      );
 
       const page = await readFile(join(dir, "index.html"), "utf8");
       const entryFiles = [...page.matchAll(/"\.\/(assets\/[^"]+)"/g)].map(([, name]) => name);
       const assets = (await readdir(join(dir, "assets"))).map((name) => `assets/${name}`);
-      const files = [...assets, ...await readdir(here("public")), MANIFEST].sort();
+      const files = [...assets, ...(await readdir(here("public"))), MANIFEST].sort();
       const worker = await readFile(here("tools/service-worker.js"), "utf8");
-      const version = createHash("sha256").update([worker, page, ...files].join("\n")).digest("hex").slice(0, 12);
-      await write("sw.js", worker
-        .replace('"%VERSION%"', JSON.stringify(version))
-        .replace('["%ENTRY_FILES%"]', JSON.stringify(entryFiles))
-        .replace('["%FILES%"]', JSON.stringify(files)));
+      const version = createHash("sha256")
+        .update([worker, page, ...files].join("\n"))
+        .digest("hex")
+        .slice(0, 12);
+      await write(
+        "sw.js",
+        worker
+          .replace('"%VERSION%"', JSON.stringify(version))
+          .replace('["%ENTRY_FILES%"]', JSON.stringify(entryFiles))
+          .replace('["%FILES%"]', JSON.stringify(files)),
+      );
     },
   },
 };

@@ -38,7 +38,9 @@ export const firstRun: Plugin = {
     if (id !== `\0${FIRST_RUN}`) return undefined;
     type Recorder = typeof import("./first-run");
     const { module, dependencies } = await runnerImport<Recorder>(here("tools/first-run.ts"), {
-      configFile: false, root: here("."), plugins: [svelte()],
+      configFile: false,
+      root: here("."),
+      plugins: [svelte()],
     });
     for (const file of dependencies) this.addWatchFile(file);
     // Browsers parse JSON faster than the equivalent object literal.
@@ -79,14 +81,21 @@ export const noHydration: Plugin = {
   apply: "build",
   transform: {
     filter: { id: /svelte\/src\/internal\/client\/dom\/hydration\.js$/ },
-    handler: (code) => code.replace("export let hydrating = false", "export const hydrating = false").replace("hydrating = value;", ""),
+    handler: (code) =>
+      code
+        .replace("export let hydrating = false", "export const hydrating = false")
+        .replace("hydrating = value;", ""),
   },
 };
 
 const compressors = {
-  br: (bytes: Buffer) => promisify(brotliCompress)(bytes, {
-    params: { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length },
-  }),
+  br: (bytes: Buffer) =>
+    promisify(brotliCompress)(bytes, {
+      params: {
+        [constants.BROTLI_PARAM_QUALITY]: 11,
+        [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
+      },
+    }),
   gz: (bytes: Buffer) => promisify(gzip)(bytes, { level: 9 }),
 };
 
@@ -100,12 +109,23 @@ export const compressed: Plugin = {
   apply: (_, { command, mode }) => command === "build" && mode !== "lab",
   async writeBundle({ dir = "dist" }) {
     const files = await readdir(dir, { recursive: true, withFileTypes: true });
-    await Promise.all(files.filter((file) => file.isFile()).map(async ({ parentPath, name }) => {
-      const file = join(parentPath, name);
-      const bytes = await readFile(file);
-      const copies = await Promise.all(Object.entries(compressors).map(async ([extension, compress]) => ({ extension, data: await compress(bytes) })));
-      if (copies.some(({ data }) => data.length >= bytes.length)) return;
-      await Promise.all(copies.map(({ extension, data }) => writeFile(`${file}.${extension}`, data)));
-    }));
+    await Promise.all(
+      files
+        .filter((file) => file.isFile())
+        .map(async ({ parentPath, name }) => {
+          const file = join(parentPath, name);
+          const bytes = await readFile(file);
+          const copies = await Promise.all(
+            Object.entries(compressors).map(async ([extension, compress]) => ({
+              extension,
+              data: await compress(bytes),
+            })),
+          );
+          if (copies.some(({ data }) => data.length >= bytes.length)) return;
+          await Promise.all(
+            copies.map(({ extension, data }) => writeFile(`${file}.${extension}`, data)),
+          );
+        }),
+    );
   },
 };

@@ -16,7 +16,8 @@ const cacheVersion = async () => {
   // Only index.html must be revalidated: the names of assets contain a content hash.
   const page = await fetch(urlOf("./"), { cache: "no-cache" });
   const text = await page.text();
-  if (!page.ok || !ENTRY_FILES.every((name) => text.includes(name))) throw new Error("the host now serves another version");
+  if (!page.ok || !ENTRY_FILES.every((name) => text.includes(name)))
+    throw new Error("the host now serves another version");
   const cache = await caches.open(CACHE_PREFIX + VERSION);
   await cache.addAll(FILES.map(urlOf));
   await cache.put(urlOf("./"), new Response(text, { headers: page.headers }));
@@ -24,7 +25,11 @@ const cacheVersion = async () => {
 
 const deleteOldVersions = async () => {
   const names = await caches.keys();
-  await Promise.all(names.filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE_PREFIX + VERSION).map((name) => caches.delete(name)));
+  await Promise.all(
+    names
+      .filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE_PREFIX + VERSION)
+      .map((name) => caches.delete(name)),
+  );
   // Lets the first visit continue offline.
   await self.clients.claim();
 };
@@ -32,7 +37,9 @@ const deleteOldVersions = async () => {
 const networkFirst = async (request) => {
   const cached = await (await caches.open(CACHE_PREFIX + VERSION)).match(urlOf("./"));
   if (!cached) return fetch(request);
-  const timeout = new Promise((done) => { setTimeout(() => done(cached), NETWORK_TIMEOUT_MS); });
+  const timeout = new Promise((done) => {
+    setTimeout(() => done(cached), NETWORK_TIMEOUT_MS);
+  });
   return Promise.race([fetch(request).catch(() => cached), timeout]);
 };
 
@@ -45,6 +52,8 @@ self.addEventListener("fetch", (event) => {
   const { origin, pathname } = new URL(request.url);
   const url = origin + pathname;
   // Other URLs on this host do not belong to the page.
-  if (request.mode === "navigate" && (url === scope || url === urlOf("index.html"))) event.respondWith(networkFirst(request));
-  else if (url.startsWith(urlOf("assets/")) || FILES.some((name) => urlOf(name) === url)) event.respondWith(cacheFirst(request));
+  if (request.mode === "navigate" && (url === scope || url === urlOf("index.html")))
+    event.respondWith(networkFirst(request));
+  else if (url.startsWith(urlOf("assets/")) || FILES.some((name) => urlOf(name) === url))
+    event.respondWith(cacheFirst(request));
 });

@@ -11,10 +11,14 @@ import { RUNS } from "./runs";
 import { type Row, table } from "./table";
 
 const rows: Row[] = [];
-afterAll(() => { console.log(`\n${table(rows)}`); });
+afterAll(() => {
+  console.log(`\n${table(rows)}`);
+});
 
 for (const [name, measure] of Object.entries({ size, load, frames, core, input, idle })) {
-  test(name, async () => { rows.push(...await measure()); });
+  test(name, async () => {
+    rows.push(...(await measure()));
+  });
 }
 
 for (const [run, moves] of Object.entries(RUNS)) {
@@ -24,7 +28,12 @@ for (const [run, moves] of Object.entries(RUNS)) {
     for (const [name, measure] of Object.entries({ link, memory, seek, diagram })) {
       test(name, async () => {
         long ??= await openLong(moves);
-        rows.push(...(await measure(long)).map((row) => ({ ...row, measure: `${run} run: ${row.measure}` })));
+        rows.push(
+          ...(await measure(long)).map((row) => ({
+            ...row,
+            measure: `${run} run: ${row.measure}`,
+          })),
+        );
       });
     }
   });

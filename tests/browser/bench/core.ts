@@ -28,9 +28,19 @@ export async function core(): Promise<Row[]> {
   });
   core.free();
   return [
-    { measure: "core: events in a second, checked and hashed", figure: events / played, unit: "", least: 200_000 },
+    {
+      measure: "core: events in a second, checked and hashed",
+      figure: events / played,
+      unit: "",
+      least: 200_000,
+    },
     { measure: "core: steps in a second, checked and hashed", figure: PART / played, unit: "" },
     { measure: "core: steps in a second, with their frames", figure: PART / 4 / framed, unit: "" },
-    { measure: "core: one step with its request and frame, p99", figure: quantile(steps, 0.99), unit: "ms", most: 0.1 },
+    {
+      measure: "core: one step with its request and frame, p99",
+      figure: quantile(steps, 0.99),
+      unit: "ms",
+      most: 0.1,
+    },
   ];
 }

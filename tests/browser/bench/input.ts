@@ -36,7 +36,10 @@ export async function input(): Promise<Row[]> {
   }
   const reported = await longest.evaluate((byInput) => [...byInput.values()]);
   await close();
-  const all = Array.from({ length: ROUNDS * (KEYS.length + 1) }, (_, index) => reported[index] ?? SHORTEST_MS);
+  const all = Array.from(
+    { length: ROUNDS * (KEYS.length + 1) },
+    (_, index) => reported[index] ?? SHORTEST_MS,
+  );
   return [{ measure: "input to paint, p95", figure: quantile(all, 0.95), unit: "ms", most: 100 }];
 }
 
@@ -46,10 +49,15 @@ export async function idle(): Promise<Row[]> {
   await page.waitForTimeout(SETTLE_MS);
   const before = await metric("TaskDuration");
   const asked = await framesAskedIn(page, IDLE_MS);
-  const share = (1000 * (await metric("TaskDuration") - before)) / IDLE_MS;
+  const share = (1000 * ((await metric("TaskDuration")) - before)) / IDLE_MS;
   await close();
   return [
     { measure: "paused: animation frames asked for", figure: asked, unit: "", most: 0 },
-    { measure: "paused: main thread at work, rounded", figure: Math.round(100 * share), unit: "%", most: 0 },
+    {
+      measure: "paused: main thread at work, rounded",
+      figure: Math.round(100 * share),
+      unit: "%",
+      most: 0,
+    },
   ];
 }

@@ -18,8 +18,16 @@ export async function openLong(run: Run): Promise<Long> {
   const tab = await newTab();
   const { page } = tab;
   await tab.go(link);
-  const shown = await page.waitForFunction(() => document.querySelector("[data-host=s1]") && performance.now(), undefined, { polling: 20 });
-  const whole = await page.waitForFunction((steps) => window.zablab.lab.cursor.position === steps && performance.now(), STEPS, { polling: 100 });
+  const shown = await page.waitForFunction(
+    () => document.querySelector("[data-host=s1]") && performance.now(),
+    undefined,
+    { polling: 20 },
+  );
+  const whole = await page.waitForFunction(
+    (steps) => window.zablab.lab.cursor.position === steps && performance.now(),
+    STEPS,
+    { polling: 100 },
+  );
   // Saving the run for a reload also takes time and memory.
   await waitFor(page, () => window.sessionStorage.getItem("zablab.run"));
   return { tab, shown: Number(await shown.jsonValue()), whole: Number(await whole.jsonValue()) };
@@ -32,22 +40,34 @@ export const link = ({ shown, whole }: Long): Row[] => [
 
 export async function memory({ tab }: Long): Promise<Row[]> {
   await tab.devtools.send("HeapProfiler.collectGarbage");
-  const { usedSize, embedderHeapUsedSize, backingStorageSize } = await tab.devtools.send("Runtime.getHeapUsage");
-  const module = await tab.page.workers()[0]?.evaluate(() => (Reflect.get(self, "memory") as WebAssembly.Memory).buffer.byteLength) ?? NaN;
+  const { usedSize, embedderHeapUsedSize, backingStorageSize } =
+    await tab.devtools.send("Runtime.getHeapUsage");
+  const module =
+    (await tab.page
+      .workers()[0]
+      ?.evaluate(() => (Reflect.get(self, "memory") as WebAssembly.Memory).buffer.byteLength)) ??
+    NaN;
   return [
-    { measure: "memory of page and module", figure: (usedSize + embedderHeapUsedSize + backingStorageSize + module) / MB, unit: "MB", most: 150 },
+    {
+      measure: "memory of page and module",
+      figure: (usedSize + embedderHeapUsedSize + backingStorageSize + module) / MB,
+      unit: "MB",
+      most: 150,
+    },
     { measure: "memory of the module alone", figure: module / MB, unit: "MB" },
-    { measure: "memory of the whole process", figure: await tab.resident() / MB, unit: "MB" },
+    { measure: "memory of the whole process", figure: (await tab.resident()) / MB, unit: "MB" },
   ];
 }
 
 /** Positions spread over the run, each far from the previous one. */
 const scattered = (index: number): number => Math.floor((((index + 1) * 0.618034) % 1) * STEPS);
-const goTo = (tab: Tab, position: number): Promise<void> => tab.page.evaluate((to) => window.zablab.lab.seekPosition(to), position);
+const goTo = (tab: Tab, position: number): Promise<void> =>
+  tab.page.evaluate((to) => window.zablab.lab.seekPosition(to), position);
 
 export async function seek({ tab }: Long): Promise<Row[]> {
   const costs = [];
-  for (let index = 0; index < SEEKS; index += 1) costs.push(await tab.cost(() => goTo(tab, scattered(index))));
+  for (let index = 0; index < SEEKS; index += 1)
+    costs.push(await tab.cost(() => goTo(tab, scattered(index))));
   return [
     { measure: "seek, p95", figure: quantile(costs, 0.95), unit: "ms", most: 100 },
     { measure: "seek, worst", figure: quantile(costs, 1), unit: "ms", most: 250 },
@@ -60,7 +80,14 @@ async function draws(tab: Tab): Promise<number[]> {
   await tab.painted();
   const costs = [];
   for (let index = 0; index < DRAWS; index += 1) {
-    costs.push(await tab.cost(() => tab.page.evaluate((ms) => window.zablab.lab.seekStory(window.zablab.lab.storyNow + ms), DRAW_MS)));
+    costs.push(
+      await tab.cost(() =>
+        tab.page.evaluate(
+          (ms) => window.zablab.lab.seekStory(window.zablab.lab.storyNow + ms),
+          DRAW_MS,
+        ),
+      ),
+    );
   }
   return costs;
 }
@@ -75,22 +102,38 @@ export async function diagram({ tab }: Long): Promise<Row[]> {
     await waitFor(page, () => document.querySelector(".strip .tick"));
   });
   /** Returns false at the zoom limit. */
-  const zoom = (end: "first" | "last"): Promise<boolean> => page.evaluate((end) => {
-    const button = document.querySelector<HTMLElement>(`.diagram .zoom button:${end}-child`);
-    if (!button) throw new Error("the diagram has no zoom");
-    const can = button.ariaDisabled !== "true";
-    button.click();
-    return can;
-  }, end);
+  const zoom = (end: "first" | "last"): Promise<boolean> =>
+    page.evaluate((end) => {
+      const button = document.querySelector<HTMLElement>(`.diagram .zoom button:${end}-child`);
+      if (!button) throw new Error("the diagram has no zoom");
+      const can = button.ariaDisabled !== "true";
+      button.click();
+      return can;
+    }, end);
   while (await zoom("last")) await tab.painted();
   const [moving, anew]: [number[], number[]] = [[], []];
   do {
-    moving.push(quantile((await draws(tab)).map((cost, index) => cost - (without[index] ?? NaN)), 0.95));
+    moving.push(
+      quantile(
+        (await draws(tab)).map((cost, index) => cost - (without[index] ?? NaN)),
+        0.95,
+      ),
+    );
     anew.push(await tab.cost(() => goTo(tab, scattered(anew.length))));
   } while (await zoom("first"));
   return [
     { measure: "diagram, first open", figure: open, unit: "ms", most: 200 },
-    { measure: "diagram, a frame, p95 at the worst zoom", figure: Math.max(...moving), unit: "ms", most: 6 },
-    { measure: "diagram, seek at the worst zoom", figure: Math.max(...anew), unit: "ms", most: 250 },
+    {
+      measure: "diagram, a frame, p95 at the worst zoom",
+      figure: Math.max(...moving),
+      unit: "ms",
+      most: 6,
+    },
+    {
+      measure: "diagram, seek at the worst zoom",
+      figure: Math.max(...anew),
+      unit: "ms",
+      most: 250,
+    },
   ];
 }

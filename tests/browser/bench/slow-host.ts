@@ -18,11 +18,19 @@ const PIECE = 4_000;
 export async function slowHost(): Promise<FileServer> {
   let freeAt = 0;
   const server = createServer(async (request, response) => {
-    const file = join(DIST, new URL(request.url ?? "/", "http://host").pathname.slice(1) || "index.html");
-    const [packed, plain] = await Promise.all([`${file}.br`, file].map((name) => readFile(name).catch(() => undefined)));
+    const file = join(
+      DIST,
+      new URL(request.url ?? "/", "http://host").pathname.slice(1) || "index.html",
+    );
+    const [packed, plain] = await Promise.all(
+      [`${file}.br`, file].map((name) => readFile(name).catch(() => undefined)),
+    );
     const bytes = packed ?? plain ?? Buffer.alloc(0);
     await sleep(ROUND_TRIP_MS);
-    response.writeHead(plain ? 200 : 404, { "Content-Type": TYPES[extname(file)] ?? "application/octet-stream", ...(packed && { "Content-Encoding": "br" }) });
+    response.writeHead(plain ? 200 : 404, {
+      "Content-Type": TYPES[extname(file)] ?? "application/octet-stream",
+      ...(packed && { "Content-Encoding": "br" }),
+    });
     for (let at = 0; at < bytes.length; at += PIECE) {
       const piece = bytes.subarray(at, at + PIECE);
       freeAt = Math.max(freeAt, performance.now()) + piece.length / BYTES_PER_MS;
@@ -34,6 +42,9 @@ export async function slowHost(): Promise<FileServer> {
   await new Promise<void>((ready) => server.listen(0, "127.0.0.1", ready));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
-    close: () => new Promise((closed) => { server.close(() => closed()).closeAllConnections(); }),
+    close: () =>
+      new Promise((closed) => {
+        server.close(() => closed()).closeAllConnections();
+      }),
   };
 }

@@ -12,21 +12,32 @@ export type Tab = Awaited<ReturnType<typeof newTab>>;
 
 /** Opens a blank tab. */
 export async function newTab(options: BrowserContextOptions = {}, host?: FileServer) {
-  const server = host ?? await serve(DIST, "/");
+  const server = host ?? (await serve(DIST, "/"));
   const browser = await startBrowser();
   const page = await browser.newPage({ viewport: SIZES.desktop, locale: "en", ...options });
   page.setDefaultTimeout(PATIENCE_MS);
   // The service worker would download all files during a measurement.
-  await page.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, "serviceWorker"); });
+  await page.addInitScript(() => {
+    Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
+  });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
   const metric = async (wanted: string): Promise<number> =>
-    (await devtools.send("Performance.getMetrics")).metrics.find(({ name }) => name === wanted)?.value ?? NaN;
+    (await devtools.send("Performance.getMetrics")).metrics.find(({ name }) => name === wanted)
+      ?.value ?? NaN;
   const painted = (): Promise<void> =>
-    page.evaluate(() => new Promise<void>((done) => { requestAnimationFrame(() => setTimeout(done)); }));
+    page.evaluate(
+      () =>
+        new Promise<void>((done) => {
+          requestAnimationFrame(() => setTimeout(done));
+        }),
+    );
 
   return {
-    page, devtools, metric, painted,
+    page,
+    devtools,
+    metric,
+    painted,
     go: (route = "") => page.goto(server.url + route, { waitUntil: "commit" }),
     slowDown: (rate: number) => devtools.send("Emulation.setCPUThrottlingRate", { rate }),
 
@@ -35,14 +46,22 @@ export async function newTab(options: BrowserContextOptions = {}, host?: FileSer
       const before = await metric("TaskDuration");
       await work();
       await painted();
-      return 1000 * (await metric("TaskDuration") - before);
+      return 1000 * ((await metric("TaskDuration")) - before);
     },
 
     /** The anonymous resident memory of the renderer process in bytes. Linux only. */
     async resident(): Promise<number> {
-      const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
-      const states = await Promise.all(processInfo.filter(({ type }) => type === "renderer").map(({ id }) => readFile(`/proc/${id}/status`, "utf8").catch(() => "")));
-      return 1024 * Math.max(...states.map((state) => Number(/RssAnon:\s*(\d+)/.exec(state)?.[1] ?? 0)));
+      const { processInfo } = await (
+        await browser.newBrowserCDPSession()
+      ).send("SystemInfo.getProcessInfo");
+      const states = await Promise.all(
+        processInfo
+          .filter(({ type }) => type === "renderer")
+          .map(({ id }) => readFile(`/proc/${id}/status`, "utf8").catch(() => "")),
+      );
+      return (
+        1024 * Math.max(...states.map((state) => Number(/RssAnon:\s*(\d+)/.exec(state)?.[1] ?? 0)))
+      );
     },
 
     async close(): Promise<void> {
@@ -58,7 +77,9 @@ export async function pausedTab(options: BrowserContextOptions = {}): Promise<Ta
   await tab.page.addInitScript(() => window.localStorage.setItem("zablab.first", "closed"));
   await tab.go();
   await tab.page.locator("#pane").waitFor();
-  await tab.page.waitForFunction(() => window.zablab.lab.status === "ready" && window.zablab.lab.playing);
+  await tab.page.waitForFunction(
+    () => window.zablab.lab.status === "ready" && window.zablab.lab.playing,
+  );
   await tab.page.evaluate(() => window.zablab.lab.pause());
   return tab;
 }

@@ -43,7 +43,9 @@
   const hints = $derived(!guided && !workspace.presenting);
   const views = $derived(STAGE_VIEWS.map((id) => ({ id, label: t(`view.${id}`) })));
   /** The width in rem that the views leave free at the top left. */
-  const reserve = $derived(viewport.phone || cornerWidth === 0 ? 0 : cornerWidth / remInPixels() + 1.5);
+  const reserve = $derived(
+    viewport.phone || cornerWidth === 0 ? 0 : cornerWidth / remInPixels() + 1.5,
+  );
 
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
@@ -119,7 +121,9 @@
           {#snippet children({ default: SimulatorFailure })}<SimulatorFailure {lab} />{/snippet}
         </Lazy>
       {:else if !lab.picture}
-        <p class="loading" role="status">{t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}</p>
+        <p class="loading" role="status">
+          {t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}
+        </p>
       {:else if workspace.view === "servers"}
         <Stage
           bind:this={stage}
@@ -143,7 +147,9 @@
           {/snippet}
         </Lazy>
       {:else}
-        <Lazy load={() => Promise.all([import("../diagram/SpaceTime.svelte"), import("../timeline")])}>
+        <Lazy
+          load={() => Promise.all([import("../diagram/SpaceTime.svelte"), import("../timeline")])}
+        >
           {#snippet children([{ default: SpaceTime }, { branchName }])}
             <SpaceTime
               {lab}
@@ -156,13 +162,21 @@
       {/if}
       {#if actions}
         <Lazy load={() => import("../actions")}>
-          {#snippet children({ SelectionActions })}<SelectionActions {lab} {actions} {anchor} hint={hints && workspace.view !== "diagram"} />{/snippet}
+          {#snippet children({ SelectionActions })}<SelectionActions
+              {lab}
+              {actions}
+              {anchor}
+              hint={hints && workspace.view !== "diagram"}
+            />{/snippet}
         </Lazy>
       {/if}
     </div>
     {#if violated}
       <Lazy load={() => import("../inspector/ViolationBar.svelte")}>
-        {#snippet children({ default: ViolationBar })}<ViolationBar {lab} onshow={workspace.show} />{/snippet}
+        {#snippet children({ default: ViolationBar })}<ViolationBar
+            {lab}
+            onshow={workspace.show}
+          />{/snippet}
       </Lazy>
     {/if}
     <div class="caption-bar" class:hidden={!captioned}>
@@ -217,7 +231,8 @@
   }
 
   .dotted {
-    background: radial-gradient(circle, var(--hair) 0.0625rem, transparent 0.0875rem) 0 0 / 1.625rem 1.625rem;
+    background: radial-gradient(circle, var(--hair) 0.0625rem, transparent 0.0875rem) 0 0 / 1.625rem
+      1.625rem;
   }
 
   .picking {

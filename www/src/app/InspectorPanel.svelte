@@ -54,7 +54,8 @@
   }
 
   $effect.pre(() => {
-    if (!open && untrack(() => panel)?.contains(document.activeElement)) void tick().then(onfocuslost);
+    if (!open && untrack(() => panel)?.contains(document.activeElement))
+      void tick().then(onfocuslost);
   });
 </script>
 

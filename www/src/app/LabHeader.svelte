@@ -47,11 +47,22 @@
     { label: t("scenario.randomFaults"), icon: "dice", onselect: onrandomfaults },
     ...(lab.left === null
       ? []
-      : [{ label: t("scenario.previous"), icon: "undo", onselect: () => void lab.openLeft() } as const]),
+      : [
+          {
+            label: t("scenario.previous"),
+            icon: "undo",
+            onselect: () => void lab.openLeft(),
+          } as const,
+        ]),
     "separator",
     { heading: t("scenario.examples") },
     ...EXAMPLE_NAMES.map(
-      (name) => ({ label: t(`example.${name}`), icon: "arrow", onselect: () => void onexample(name) }) as const,
+      (name) =>
+        ({
+          label: t(`example.${name}`),
+          icon: "arrow",
+          onselect: () => void onexample(name),
+        }) as const,
     ),
     { label: t("example.compare"), icon: "compare", onselect: () => void compareElections() },
   ]);

@@ -63,11 +63,16 @@
   let reading = $state(false);
 
   // On a phone, the text of a lesson takes the place of the caption and the timeline.
-  const textOnly = $derived(viewport.phone && reading && launcher.guide !== null && !workspace.inspectorOpen);
+  const textOnly = $derived(
+    viewport.phone && reading && launcher.guide !== null && !workspace.inspectorOpen,
+  );
   const comparing = $derived(workspace.view === "diagram" && workspace.diagramMode === "compare");
 
   async function loadControls(): Promise<typeof import("../timeline")> {
-    const [{ ActionController }, module] = await Promise.all([import("../actions"), import("../timeline")]);
+    const [{ ActionController }, module] = await Promise.all([
+      import("../actions"),
+      import("../timeline"),
+    ]);
     actions = new ActionController(lab, {
       select: (selection) => lab.select(selection),
       focusServer: (sid) => board?.focusServer(sid),
@@ -125,7 +130,8 @@
     untrack(() => {
       actions?.cancel();
       // A run that opens at a violation starts with the diagram, which shows the cause.
-      if (lab.picture?.broken.length && !visit.link?.startsWith("#/lesson/")) workspace.showDiagram("arrows");
+      if (lab.picture?.broken.length && !visit.link?.startsWith("#/lesson/"))
+        workspace.showDiagram("arrows");
     });
   });
 
@@ -157,7 +163,10 @@
   });
 </script>
 
-<svelte:window onpagehide={() => workspace.save()} onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)} />
+<svelte:window
+  onpagehide={() => workspace.save()}
+  onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)}
+/>
 
 <div class="lab" class:presenting={workspace.presenting}>
   {#if !workspace.presenting}
@@ -256,7 +265,14 @@
 {#if workspace.dialog}
   <Lazy load={() => import("./dialogs/Dialogs.svelte")} onclose={() => (workspace.dialog = null)}>
     {#snippet children({ default: Dialogs })}
-      <Dialogs {lab} {settings} {workspace} viewElement={board?.viewElement()} onstart={start} onopened={leaveRun} />
+      <Dialogs
+        {lab}
+        {settings}
+        {workspace}
+        viewElement={board?.viewElement()}
+        onstart={start}
+        onopened={leaveRun}
+      />
     {/snippet}
   </Lazy>
 {/if}

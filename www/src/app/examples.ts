@@ -14,7 +14,11 @@ export type Example = RunSetup & {
 export const EXAMPLES = {
   election: ensembleSetup(),
   write: { ...ensembleSetup(), prepare: [], play: ['c1: create /hello "hello"'], path: "/hello" },
-  lock: { ...ensembleSetup({ clients: 2 }), prepare: ["c1: create /lock"], play: ["c1: lock /lock", "c2: lock /lock"] },
+  lock: {
+    ...ensembleSetup({ clients: 2 }),
+    prepare: ["c1: create /lock"],
+    play: ["c1: lock /lock", "c2: lock /lock"],
+  },
   paxos: paxosSetup({ preset: "two" }),
 } satisfies Record<string, Example>;
 

@@ -81,7 +81,10 @@ export class Launcher {
     await this.start(EXAMPLES[name], name);
   }
 
-  async start({ script, actions, prepare, play = [], path }: Example, name?: ExampleName): Promise<void> {
+  async start(
+    { script, actions, prepare, play = [], path }: Example,
+    name?: ExampleName,
+  ): Promise<void> {
     const lab = this.#lab;
     if (!(await lab.open(script, actions))) return;
     const run = lab.runs;

@@ -49,7 +49,11 @@
     flex: none;
     align-self: stretch;
     width: 1.5rem;
-    background: repeating-linear-gradient(-45deg, var(--danger) 0 0.375rem, var(--surface) 0.375rem 0.75rem);
+    background: repeating-linear-gradient(
+      -45deg,
+      var(--danger) 0 0.375rem,
+      var(--surface) 0.375rem 0.75rem
+    );
   }
 
   p {

@@ -20,7 +20,9 @@
   }
 
   const groups = $derived(
-    SUBJECTS.map((subject) => ({ subject, bugs: BUGS[subject].filter(matches) })).filter(({ bugs }) => bugs.length > 0),
+    SUBJECTS.map((subject) => ({ subject, bugs: BUGS[subject].filter(matches) })).filter(
+      ({ bugs }) => bugs.length > 0,
+    ),
   );
 
   /** Makes the link fire `hashchange` even if its bug is already open. */
@@ -33,7 +35,14 @@
   <div class="bugs">
     <p class="muted">{t("bugs.how")}</p>
     <!-- svelte-ignore a11y_autofocus -->
-    <input class="input" type="search" autofocus aria-label={t("bugs.find")} placeholder={t("bugs.find")} bind:value={query} />
+    <input
+      class="input"
+      type="search"
+      autofocus
+      aria-label={t("bugs.find")}
+      placeholder={t("bugs.find")}
+      bind:value={query}
+    />
     <p role="status">{groups.length === 0 ? t("bugs.none") : ""}</p>
     {#each groups as { subject, bugs } (subject)}
       <h3>{t(`bugs.subject.${subject}`)}</h3>
@@ -49,11 +58,20 @@
               </span>
             </p>
             {#if scriptOfBug(bug)}
-              <a class="button" href="#/bug/{bug}" aria-describedby="bug-{bug}" onclick={resetAddress}>
+              <a
+                class="button"
+                href="#/bug/{bug}"
+                aria-describedby="bug-{bug}"
+                onclick={resetAddress}
+              >
                 <Icon name="play" size={14} />{t("bugs.watch")}
               </a>
             {/if}
-            <button class="button quiet" aria-describedby="bug-{bug}" onclick={() => onstart(bugSetup(bug))}>
+            <button
+              class="button quiet"
+              aria-describedby="bug-{bug}"
+              onclick={() => onstart(bugSetup(bug))}
+            >
               {t("bugs.play")}
             </button>
           </li>

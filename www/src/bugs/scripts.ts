@@ -3,14 +3,20 @@ import { loadBundles, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
 import { type Bug, findBug } from "../model/bugs";
 
-const SCRIPTS = Object.values(import.meta.glob<string>([
-  "../../../lessons/bg-*/script*.txt",
-  "../../../lessons/{px-6,px-8}/script.txt",
-  "../../../lessons/{av-4,el-9,fa-10}/script-b.txt",
-  "../../../lessons/fa-1/script-c.txt",
-], { query: "?raw", import: "default", eager: true }));
+const SCRIPTS = Object.values(
+  import.meta.glob<string>(
+    [
+      "../../../lessons/bg-*/script*.txt",
+      "../../../lessons/{px-6,px-8}/script.txt",
+      "../../../lessons/{av-4,el-9,fa-10}/script-b.txt",
+      "../../../lessons/fa-1/script-c.txt",
+    ],
+    { query: "?raw", import: "default", eager: true },
+  ),
+);
 
-export const scriptOfBug = (bug: Bug): string | undefined => SCRIPTS.find((script) => new RegExp(`^given bug ${bug}\\b`, "m").test(script));
+export const scriptOfBug = (bug: Bug): string | undefined =>
+  SCRIPTS.find((script) => new RegExp(`^given bug ${bug}\\b`, "m").test(script));
 
 /** Opens the script of an address such as `#/bug/M02`, at its start. On failure, `lab.problem` has the reason. */
 export async function openBug(lab: LabApi, address: string): Promise<boolean> {

@@ -3,7 +3,23 @@ import { paxosSetup } from "./paxos-presets";
 import { type EnsembleOptions, ensembleSetup, type RunSetup } from "./presets";
 
 export const BUGS = {
-  sync: ["M01", "M02", "M03", "M04", "M07", "M08", "M09", "M11", "M12", "M14", "M16", "M18", "M18c", "M21", "M41"],
+  sync: [
+    "M01",
+    "M02",
+    "M03",
+    "M04",
+    "M07",
+    "M08",
+    "M09",
+    "M11",
+    "M12",
+    "M14",
+    "M16",
+    "M18",
+    "M18c",
+    "M21",
+    "M41",
+  ],
   election: ["M13", "M20", "M22", "M23", "M24", "M24b", "M34", "M43", "M48", "M50"],
   broadcast: ["M19", "M28", "M29", "M30", "M31", "M32", "M33", "M35", "M49"],
   disk: ["M05", "M06", "M10", "M15", "M17", "M25", "M26", "M47"],
@@ -17,15 +33,22 @@ export const SUBJECTS = Object.keys(BUGS) as Subject[];
 export const ALL_BUGS: readonly Bug[] = Object.values(BUGS).flat().sort();
 
 /** Ignores case, as scripts do. */
-export const findBug = (name: string): Bug | undefined => ALL_BUGS.find((bug) => bug.toLowerCase() === name.toLowerCase());
+export const findBug = (name: string): Bug | undefined =>
+  ALL_BUGS.find((bug) => bug.toLowerCase() === name.toLowerCase());
 
 const isPaxosBug = (bug: Bug): boolean => BUGS.paxos.some((one) => one === bug);
 
 /** The bugs that apply to Paxos, or to Zab. M30, a wrong quorum size, applies to both. */
-export const bugsFor = (paxos: boolean): Bug[] => ALL_BUGS.filter((bug) => bug === "M30" || isPaxosBug(bug) === paxos);
+export const bugsFor = (paxos: boolean): Bug[] =>
+  ALL_BUGS.filter((bug) => bug === "M30" || isPaxosBug(bug) === paxos);
 
 /** Bugs whose script violates no invariant, or only one that is checked after a run has ended. */
-export const UNDETECTED: { readonly [B in Bug]?: "never" | "afterwards" } = { M24: "never", M27: "afterwards", M41: "afterwards", M52: "never" };
+export const UNDETECTED: { readonly [B in Bug]?: "never" | "afterwards" } = {
+  M24: "never",
+  M27: "afterwards",
+  M41: "afterwards",
+  M52: "never",
+};
 
 /** Bugs that need more than the default ensemble. */
 const REQUIREMENTS: { readonly [B in Bug]?: Partial<EnsembleOptions> & { given?: string } } = {

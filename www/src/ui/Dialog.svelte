@@ -28,7 +28,11 @@
 <dialog bind:this={dialog} class:wide aria-labelledby={titleId} {onclose}>
   <div class="head">
     <h2 id={titleId}>{title}</h2>
-    <button class="button quiet icon" aria-label={t("dialog.close")} onclick={() => dialog?.close()}>
+    <button
+      class="button quiet icon"
+      aria-label={t("dialog.close")}
+      onclick={() => dialog?.close()}
+    >
       <Icon name="close" />
     </button>
   </div>

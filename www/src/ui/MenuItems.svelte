@@ -20,7 +20,9 @@
   {:else if item.icon}
     <Icon name={item.icon} />
   {/if}
-  <span class="label">{item.label}{#if item.hint}<small>{item.hint}</small>{/if}</span>
+  <span class="label">
+    {item.label}{#if item.hint}<small>{item.hint}</small>{/if}
+  </span>
   {#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}
 {/snippet}
 
@@ -30,7 +32,9 @@
   {:else if "heading" in item}
     <div class="heading" role="presentation">{item.heading}</div>
   {:else if item.href}
-    <a role="menuitem" href={item.href} onclick={() => setTimeout(choose, 0, item)}>{@render content(item)}</a>
+    <a role="menuitem" href={item.href} onclick={() => setTimeout(choose, 0, item)}>
+      {@render content(item)}
+    </a>
   {:else}
     <button
       role={item.checked === undefined ? "menuitem" : "menuitemradio"}

@@ -20,13 +20,22 @@
   let panel: HTMLElement;
 
   function controls(): HTMLElement[] {
-    return [...panel.querySelectorAll<HTMLElement>("button:enabled, a[href], input:enabled, select, textarea")];
+    return [
+      ...panel.querySelectorAll<HTMLElement>(
+        "button:enabled, a[href], input:enabled, select, textarea",
+      ),
+    ];
   }
 
   function place(): void {
     const box = anchor instanceof HTMLElement ? anchor.getBoundingClientRect() : anchor;
     const size = { width: panel.offsetWidth, height: panel.scrollHeight + 2 * panel.clientTop };
-    const { left, top, maxHeight } = placePopover(box, size, { width: innerWidth, height: innerHeight }, align);
+    const { left, top, maxHeight } = placePopover(
+      box,
+      size,
+      { width: innerWidth, height: innerHeight },
+      align,
+    );
     Object.assign(panel.style, { left: `${left}px`, top: `${top}px`, maxHeight: `${maxHeight}px` });
   }
 
@@ -60,10 +69,16 @@
       onclose();
       return;
     }
-    if (!(event.target instanceof HTMLElement) || event.target.matches("input, select, textarea")) return;
+    if (!(event.target instanceof HTMLElement) || event.target.matches("input, select, textarea"))
+      return;
     const all = controls();
     const index = all.indexOf(event.target);
-    const targets: Record<string, number> = { ArrowDown: index + 1, ArrowUp: index - 1, Home: 0, End: -1 };
+    const targets: Record<string, number> = {
+      ArrowDown: index + 1,
+      ArrowUp: index - 1,
+      Home: 0,
+      End: -1,
+    };
     const next = targets[event.key];
     if (next === undefined) return;
     event.preventDefault();

@@ -51,7 +51,10 @@
         <legend>{t("settings.theme")}</legend>
         <div class="segment">
           {#each THEMES as theme (theme)}
-            <button aria-pressed={settings.theme === theme} onclick={() => settings.set("theme", theme)}>
+            <button
+              aria-pressed={settings.theme === theme}
+              onclick={() => settings.set("theme", theme)}
+            >
               {t(`theme.${theme}`)}
             </button>
           {/each}
@@ -61,7 +64,10 @@
         <legend>{t("settings.textSize")}</legend>
         <div class="segment">
           {#each TEXT_SIZES as size (size)}
-            <button aria-pressed={settings.textSize === size} onclick={() => settings.set("textSize", size)}>
+            <button
+              aria-pressed={settings.textSize === size}
+              onclick={() => settings.set("textSize", size)}
+            >
               {t(`textSize.${size}`)}
             </button>
           {/each}

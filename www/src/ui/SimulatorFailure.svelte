@@ -29,15 +29,21 @@
     {:then link}
       <p class="muted">{t("stopped.what")}</p>
       <div>
-        <button class="button" onclick={() => download("run.zlab", linkToFile(link))}>{t("stopped.save")}</button>
+        <button class="button" onclick={() => download("run.zlab", linkToFile(link))}>
+          {t("stopped.save")}
+        </button>
         <button class="button" onclick={() => restart(link)}>{t("stopped.again")}</button>
       </div>
     {:catch error}
-      <p class="muted">{t("stopped.lost", { message: error instanceof Error ? error.message : String(error) })}</p>
+      <p class="muted">
+        {t("stopped.lost", { message: error instanceof Error ? error.message : String(error) })}
+      </p>
     {/await}
   {:else}
     <p class="muted">{t("load.try")}</p>
-    <div><button class="button" onclick={() => window.location.reload()}>{t("lazy.retry")}</button></div>
+    <div>
+      <button class="button" onclick={() => window.location.reload()}>{t("lazy.retry")}</button>
+    </div>
   {/if}
 </div>
 

@@ -20,7 +20,8 @@
   const DRAG_THRESHOLD = 0.25;
   let drag: { position: number; size: number; moved: boolean } | null = null;
 
-  const positionOf = (event: PointerEvent): number => (edge === "left" ? event.clientX : event.clientY) / remInPixels();
+  const positionOf = (event: PointerEvent): number =>
+    (edge === "left" ? event.clientX : event.clientY) / remInPixels();
   const resize = (to: number): void => onresize(Math.max(min, Math.min(max, to)));
 
   function onpointerdown(event: PointerEvent & { currentTarget: HTMLElement }): void {
@@ -74,7 +75,9 @@
   {onclick}
   {onkeydown}
 >
-  <span>{#if onfold}<Icon name={edge === "left" ? "forward" : "down"} size={12} />{/if}</span>
+  <span>
+    {#if onfold}<Icon name={edge === "left" ? "forward" : "down"} size={12} />{/if}
+  </span>
 </div>
 
 <style>

@@ -15,7 +15,12 @@
   const buttons: HTMLButtonElement[] = $state([]);
 
   function onkeydown(event: KeyboardEvent, index: number): void {
-    const targets: Record<string, number> = { ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: -1 };
+    const targets: Record<string, number> = {
+      ArrowRight: index + 1,
+      ArrowLeft: index - 1,
+      Home: 0,
+      End: -1,
+    };
     const target = targets[event.key];
     if (target === undefined) return;
     event.preventDefault();

@@ -19,6 +19,7 @@ export function placePopover(
   const below = anchor.y + anchor.height + GAP;
   const roomBelow = window.height - MARGIN - below;
   const roomAbove = anchor.y - GAP - MARGIN;
-  if (popover.height <= roomBelow || roomBelow >= roomAbove) return { left, top: below, maxHeight: roomBelow };
+  if (popover.height <= roomBelow || roomBelow >= roomAbove)
+    return { left, top: below, maxHeight: roomBelow };
   return { left, top: anchor.y - GAP - Math.min(popover.height, roomAbove), maxHeight: roomAbove };
 }

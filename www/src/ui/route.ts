@@ -1,7 +1,8 @@
 // Hash routes: `#/lab`, `#/lab/z1.…`, `#/lesson/el-1`, `#/bug/M02`, `#/scenario/zb-4`, `#/learn` and `#/pieces`.
 
 /** `link` names the run, lesson, scenario or known bug that the lab opens. */
-export type Route = { name: "lab"; link: string | null } | { name: "learn"; path: string } | { name: "pieces" };
+export type Route =
+  { name: "lab"; link: string | null } | { name: "learn"; path: string } | { name: "pieces" };
 
 /** Parses a URL fragment. Unknown routes lead to the lab. */
 export function routeOf(hash: string): Route {

@@ -113,7 +113,10 @@ export class Settings {
 /** Reads the saved settings. A missing or invalid field gets its default. */
 function load(): Saved {
   try {
-    const stored = JSON.parse(window.localStorage.getItem(STORAGE_KEY) ?? "{}") as Record<string, unknown>;
+    const stored = JSON.parse(window.localStorage.getItem(STORAGE_KEY) ?? "{}") as Record<
+      string,
+      unknown
+    >;
     const valid = Object.entries(DEFAULTS).map(([key, fallback]) => {
       return [key, typeof stored[key] === typeof fallback ? stored[key] : fallback];
     });

@@ -29,7 +29,9 @@
             <h3>{t(`keys.group.${group}`)}</h3>
             <dl>
               {#each KEY_HELP[group] as { keys, command } (command)}
-                <dt>{#each keys as key (key)}<kbd>{key}</kbd>{/each}</dt>
+                <dt>
+                  {#each keys as key (key)}<kbd>{key}</kbd>{/each}
+                </dt>
                 <dd>{t(`keys.${command}`)}</dd>
               {/each}
             </dl>

@@ -26,7 +26,11 @@
   import Dialog from "../../ui/Dialog.svelte";
   import type { Example } from "../examples";
 
-  let { lab, onstart, onclose }: { lab: LabApi; onstart: (setup: Example) => void; onclose: () => void } = $props();
+  let {
+    lab,
+    onstart,
+    onclose,
+  }: { lab: LabApi; onstart: (setup: Example) => void; onclose: () => void } = $props();
 
   const PROTOCOLS = ["zab", "paxos"] as const;
   const OBSERVER_MIN_SERVERS = 3;
@@ -38,12 +42,16 @@
   const paxos = $state<PaxosOptions>({ ...PAXOS_DEFAULT });
   const timing = $derived(protocol === "zab" ? zab : paxos);
 
-  const range = (from: number, to: number): number[] => Array.from({ length: to - from + 1 }, (_, i) => from + i);
+  const range = (from: number, to: number): number[] =>
+    Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
     if (protocol === "paxos") return onstart(paxosSetup(paxos));
-    const setup = ensembleSetup({ ...zab, observer: zab.observer && zab.servers >= OBSERVER_MIN_SERVERS });
+    const setup = ensembleSetup({
+      ...zab,
+      observer: zab.observer && zab.servers >= OBSERVER_MIN_SERVERS,
+    });
     onstart(zab.preset === "running" ? { ...setup, prepare: [] } : setup);
   }
 </script>
@@ -65,25 +73,37 @@
       <div class="fields">
         <label class="field">
           {t("new.servers")}
-          <select name="servers" bind:value={zab.servers}>{@render options(range(1, SERVERS_MAX))}</select>
+          <select name="servers" bind:value={zab.servers}>
+            {@render options(range(1, SERVERS_MAX))}
+          </select>
         </label>
         <label class="field">
           {t("new.clients")}
-          <select name="clients" bind:value={zab.clients}>{@render options(range(0, CLIENTS_MAX))}</select>
+          <select name="clients" bind:value={zab.clients}>
+            {@render options(range(0, CLIENTS_MAX))}
+          </select>
         </label>
         <label class="field election">
           {t("new.election")}
           <select name="election" bind:value={zab.election}>
-            {#each ELECTIONS.toReversed() as value (value)}<option {value}>{t(`new.election.${value}`)}</option>{/each}
+            {#each ELECTIONS.toReversed() as value (value)}<option {value}>
+                {t(`new.election.${value}`)}
+              </option>{/each}
           </select>
         </label>
       </div>
       <div class="choices">
         <label class="checkbox">
-          <input type="checkbox" bind:checked={zab.observer} disabled={zab.servers < OBSERVER_MIN_SERVERS} />
+          <input
+            type="checkbox"
+            bind:checked={zab.observer}
+            disabled={zab.servers < OBSERVER_MIN_SERVERS}
+          />
           {t("new.observer")}
         </label>
-        <label class="checkbox"><input type="checkbox" bind:checked={zab.reconfig} />{t("new.reconfig")}</label>
+        <label class="checkbox">
+          <input type="checkbox" bind:checked={zab.reconfig} />{t("new.reconfig")}
+        </label>
       </div>
     {:else}
       <div class="fields thirds">
@@ -93,27 +113,41 @@
         </label>
         <label class="field">
           {t("new.proposers")}
-          <select bind:value={paxos.proposers} disabled={paxos.peers}>{@render options(range(1, PROPOSERS_MAX))}</select>
+          <select bind:value={paxos.proposers} disabled={paxos.peers}>
+            {@render options(range(1, PROPOSERS_MAX))}
+          </select>
         </label>
         <label class="field">
           {t("new.learners")}
-          <select bind:value={paxos.learners} disabled={paxos.peers}>{@render options(range(0, LEARNERS_MAX))}</select>
+          <select bind:value={paxos.learners} disabled={paxos.peers}>
+            {@render options(range(0, LEARNERS_MAX))}
+          </select>
         </label>
       </div>
-      <label class="checkbox"><input type="checkbox" bind:checked={paxos.peers} />{t("new.peers")}</label>
+      <label class="checkbox">
+        <input type="checkbox" bind:checked={paxos.peers} />{t("new.peers")}
+      </label>
     {/if}
     <fieldset class="choices">
       <legend>{t("new.preset")}</legend>
       {#if protocol === "zab"}
         {#each PRESETS as value (value)}
           <label class="checkbox">
-            <input type="radio" name="preset" {value} bind:group={zab.preset} />{t(`new.preset.${value}`)}
+            <input type="radio" name="preset" {value} bind:group={zab.preset} />{t(
+              `new.preset.${value}`,
+            )}
           </label>
         {/each}
       {:else}
         {#each PAXOS_PRESETS as value (value)}
           <label class="checkbox">
-            <input type="radio" name="preset" {value} bind:group={paxos.preset} disabled={!supportsPreset(value, paxos)} />
+            <input
+              type="radio"
+              name="preset"
+              {value}
+              bind:group={paxos.preset}
+              disabled={!supportsPreset(value, paxos)}
+            />
             {t(`new.preset.${value}`)}
           </label>
         {/each}
@@ -123,7 +157,14 @@
       {#each ["delay", "sync", "seed"] as const as name (name)}
         <label class="field">
           {t(`new.${name}`)}
-          <input type="number" {name} required step="1" {...BOUNDS[name]} bind:value={timing[name]} />
+          <input
+            type="number"
+            {name}
+            required
+            step="1"
+            {...BOUNDS[name]}
+            bind:value={timing[name]}
+          />
         </label>
       {/each}
     </div>

@@ -7,7 +7,8 @@
   import Icon from "../../ui/Icon.svelte";
   import { openRun } from "../open-run";
 
-  let { lab, onopened, onclose }: { lab: LabApi; onopened: () => void; onclose: () => void } = $props();
+  let { lab, onopened, onclose }: { lab: LabApi; onopened: () => void; onclose: () => void } =
+    $props();
 
   let text = $state("");
   let opening = $state(false);
@@ -46,12 +47,21 @@
     <label class="field">
       {t("open.link")}
       <!-- svelte-ignore a11y_autofocus -->
-      <input name="link" required autofocus autocomplete="off" spellcheck="false" bind:value={text} />
+      <input
+        name="link"
+        required
+        autofocus
+        autocomplete="off"
+        spellcheck="false"
+        bind:value={text}
+      />
     </label>
     <button class="button primary">{t("open.submit")}</button>
   </form>
   <div class="file">
-    <button class="button" onclick={() => fileInput?.click()}><Icon name="open" />{t("open.file")}</button>
+    <button class="button" onclick={() => fileInput?.click()}>
+      <Icon name="open" />{t("open.file")}
+    </button>
     <input bind:this={fileInput} type="file" name="file" hidden {onchange} />
     <p class="muted">{t("open.formats")}</p>
   </div>

@@ -13,7 +13,12 @@
   import { STAGE_VIEWS, type StageView } from "../../ui/views";
   import CopyField from "./CopyField.svelte";
 
-  type Props = { lab: LabApi; currentView: StageView; viewElement: HTMLElement | undefined; onclose: () => void };
+  type Props = {
+    lab: LabApi;
+    currentView: StageView;
+    viewElement: HTMLElement | undefined;
+    onclose: () => void;
+  };
   let { lab, currentView, viewElement, onclose }: Props = $props();
 
   /** Some mail and chat programs truncate longer links. */
@@ -42,7 +47,9 @@
     if (file) download(file.name, file.text, file.type);
   }
 
-  async function withExporter(task: (exporter: typeof import("../../export")) => Promise<void> | void): Promise<void> {
+  async function withExporter(
+    task: (exporter: typeof import("../../export")) => Promise<void> | void,
+  ): Promise<void> {
     const attempt = async (): Promise<void> => {
       const exporter = await import("../../export");
       failedExport = null;
@@ -50,7 +57,9 @@
       try {
         await task(exporter);
       } catch (cause) {
-        error = t("problem.refused", { message: cause instanceof Error ? cause.message : String(cause) });
+        error = t("problem.refused", {
+          message: cause instanceof Error ? cause.message : String(cause),
+        });
       }
     };
     await attempt().catch(() => (failedExport = attempt));
@@ -63,11 +72,15 @@
     });
 
   const saveTranscript = (): Promise<void> =>
-    withExporter(({ transcriptText }) => download("transcript.txt", transcriptText(lab), "text/plain"));
+    withExporter(({ transcriptText }) =>
+      download("transcript.txt", transcriptText(lab), "text/plain"),
+    );
 </script>
 
 {#snippet save(label: string, onclick: () => unknown)}
-  <button class="button" disabled={!fragment} {onclick}><Icon name="download" size={16} />{label}</button>
+  <button class="button" disabled={!fragment} {onclick}>
+    <Icon name="download" size={16} />{label}
+  </button>
 {/snippet}
 
 <Dialog title={t("share.title")} {onclose}>
@@ -84,7 +97,9 @@
       <h3>{t("share.slides")}</h3>
       <div class="segment" role="group" aria-label={t("view.label")}>
         {#each STAGE_VIEWS as name (name)}
-          <button aria-pressed={view === name} onclick={() => (view = name)}>{t(`view.${name}`)}</button>
+          <button aria-pressed={view === name} onclick={() => (view = name)}>
+            {t(`view.${name}`)}
+          </button>
         {/each}
       </div>
     </div>

@@ -17,21 +17,30 @@
   const question = new ElectionQuestion();
   let panel: HTMLElement;
 
-  const phase = $derived(question.phase === "answered" && !question.isAnswerCurrent(lab) ? "finished" : question.phase);
-  const candidates = $derived((lab.picture?.servers ?? []).filter(({ sid }) => sid !== question.crashed));
+  const phase = $derived(
+    question.phase === "answered" && !question.isAnswerCurrent(lab) ? "finished" : question.phase,
+  );
+  const candidates = $derived(
+    (lab.picture?.servers ?? []).filter(({ sid }) => sid !== question.crashed),
+  );
 
   const heading = $derived.by(() => {
     const { crashed, guess } = question;
     if (phase === "finished") return t("welcome.finished");
-    if (phase === "asking") return crashed === null ? t("welcome.who") : t("welcome.whoNext", { server: `S${crashed}` });
+    if (phase === "asking")
+      return crashed === null ? t("welcome.who") : t("welcome.whoNext", { server: `S${crashed}` });
     const leader = `S${question.leader}`;
     if (typeof guess !== "number") return t("welcome.elected", { leader });
-    return t(guess === question.leader ? "welcome.right" : "welcome.wrong", { leader, guess: `S${guess}` });
+    return t(guess === question.leader ? "welcome.right" : "welcome.wrong", {
+      leader,
+      guess: `S${guess}`,
+    });
   });
 
   const detail = $derived.by(() => {
     if (phase === "finished") return t("welcome.hint");
-    if (phase === "answered") return lab.picture ? captionFor(lab.picture, question.reason).text : "";
+    if (phase === "answered")
+      return lab.picture ? captionFor(lab.picture, question.reason).text : "";
     if (question.decided) return t("welcome.decided");
     return t(lab.waitsFor("question") ? "welcome.paused" : "welcome.choose");
   });
@@ -45,7 +54,8 @@
   function keepFocus(change: () => void): void {
     const hadFocus = panel.contains(document.activeElement);
     change();
-    if (hadFocus) void tick().then(() => document.activeElement === document.body && panel?.focus());
+    if (hadFocus)
+      void tick().then(() => document.activeElement === document.body && panel?.focus());
   }
 
   function finish(): void {
@@ -88,10 +98,16 @@
             class="button"
             aria-pressed={question.guess === sid}
             aria-disabled={question.decided}
-            onclick={() => choose(sid)}>S{sid}</button
+            onclick={() => choose(sid)}
           >
+            S{sid}
+          </button>
         {/each}
-        <button class="button quiet" aria-disabled={question.decided} onclick={() => choose("skipped")}>
+        <button
+          class="button quiet"
+          aria-disabled={question.decided}
+          onclick={() => choose("skipped")}
+        >
           {t("welcome.skip")}
         </button>
       {:else if phase === "finished"}
@@ -107,7 +123,12 @@
       {/if}
     </div>
   </div>
-  <button class="button quiet icon close" aria-label={t("welcome.close")} title={t("welcome.close")} onclick={close}>
+  <button
+    class="button quiet icon close"
+    aria-label={t("welcome.close")}
+    title={t("welcome.close")}
+    onclick={close}
+  >
     <Icon name="close" size={16} />
   </button>
 </section>

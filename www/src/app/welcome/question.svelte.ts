@@ -17,7 +17,12 @@ export class ElectionQuestion {
   #guess = $state<Guess>(null);
   #decided = $state(false);
   /** `edits` is the value of `lab.deeds` when the election ended. */
-  #answer = $state.raw<{ leader: number; reason: readonly Narration[]; position: number; edits: number } | null>(null);
+  #answer = $state.raw<{
+    leader: number;
+    reason: readonly Narration[];
+    position: number;
+    edits: number;
+  } | null>(null);
   #crash = $state.raw<{ sid: number; position: number } | null>(null);
   /** Where playback last paused for a guess. */
   #paused: { position: number; edits: number } | null = null;
@@ -51,7 +56,11 @@ export class ElectionQuestion {
 
   /** False once the user has moved on to other actions, or the elected server no longer leads. */
   isAnswerCurrent(lab: LabApi): boolean {
-    return lab.picture !== null && leaderOf(lab.picture) === this.leader && lab.deeds === this.#answer?.edits;
+    return (
+      lab.picture !== null &&
+      leaderOf(lab.picture) === this.leader &&
+      lab.deeds === this.#answer?.edits
+    );
   }
 
   choose(guess: Guess): void {
@@ -67,7 +76,8 @@ export class ElectionQuestion {
     const { picture, cursor } = lab;
     if (!picture || this.#phase === "finished") return;
     const leader = leaderOf(picture);
-    const crashUndone = this.#crash && (cursor.position < this.#crash.position || leader === this.#crash.sid);
+    const crashUndone =
+      this.#crash && (cursor.position < this.#crash.position || leader === this.#crash.sid);
     if (crashUndone) this.#ask(null);
     if (this.#answer && cursor.position < this.#answer.position) this.#phase = "asking";
     if (this.#paused && cursor.position < this.#paused.position) this.#paused = null;
@@ -83,7 +93,12 @@ export class ElectionQuestion {
    */
   shouldPause(lab: LabApi, next: number): boolean {
     const isOpen = this.#phase === "asking" && this.#guess === null && !this.#decided;
-    if (!isOpen || lab.storyNow < lab.duration || !revealsLeader(lab.frameAt(next)?.told ?? [], lab)) return false;
+    if (
+      !isOpen ||
+      lab.storyNow < lab.duration ||
+      !revealsLeader(lab.frameAt(next)?.told ?? [], lab)
+    )
+      return false;
     if (this.#paused?.edits === lab.deeds) {
       this.#guess = "skipped";
       return false;
@@ -103,9 +118,14 @@ export class ElectionQuestion {
 
   #detectCrash(lab: LabApi): void {
     const answer = this.#answer;
-    if (!answer || !lab.picture?.servers.some(({ sid, up }) => sid === answer.leader && up === null)) return;
+    if (
+      !answer ||
+      !lab.picture?.servers.some(({ sid, up }) => sid === answer.leader && up === null)
+    )
+      return;
     const crash = lab.marks.find(
-      ({ mark, position }) => mark === "crashed" && position > answer.position && position <= lab.cursor.position,
+      ({ mark, position }) =>
+        mark === "crashed" && position > answer.position && position <= lab.cursor.position,
     );
     if (!crash) return;
     if (this.#crash) this.finish();
@@ -132,7 +152,9 @@ function namesLeader({ args }: NarrationItem, sid: number): boolean {
 }
 
 function narrationSince(lab: LabApi, start: number): Narration[] {
-  return lab.moments(ELECTION_CAPTIONS).flatMap(({ position, told }) => (position > start ? told : []));
+  return lab
+    .moments(ELECTION_CAPTIONS)
+    .flatMap(({ position, told }) => (position > start ? told : []));
 }
 
 /**
