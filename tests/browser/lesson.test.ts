@@ -99,7 +99,7 @@ test("on a phone, a question and a task fit on the screen", async () => {
   });
   const expectUncovered = async (selector: string): Promise<void> => {
     await page.locator(selector).first().waitFor();
-    expect(await sideways(page, "[role=tablist]")).toEqual([]);
+    expect(await sideways(page, "[role=tablist], header")).toEqual([]);
     const covered = await page.locator(".lesson .button").evaluateAll((buttons) =>
       buttons.flatMap((button) => {
         const { left, top, width, height } = button.getBoundingClientRect();

@@ -35,7 +35,7 @@ test("the embed code for teachers shows the chosen step of a lesson", async () =
     /src="([^"]+)"/.exec(await embed.locator("pre").first().innerText()) ?? [];
   expect(address).toContain("?embed&amp;lang=en#/lesson/el-1/");
   await page.goto(address.replace("&amp;", "&"));
-  await page.locator(".lesson", { hasText: excerpt }).waitFor();
+  await page.locator("section.lesson", { hasText: excerpt }).waitFor();
   await close();
 });
 
