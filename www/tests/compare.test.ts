@@ -1,7 +1,7 @@
 // Two branches on one axis of time, and what happened in only one of them.
 import { beforeAll, expect, test } from "vitest";
 
-import { pairOf } from "../src/diagram/places";
+import { choosePair } from "../src/diagram/layout";
 import type { Lane } from "../src/model/api";
 import { alongside, onlyIn, placeOn } from "../src/model/compare";
 import { Lab } from "../src/model/lab.svelte";
@@ -51,8 +51,8 @@ test("what is the same moment on both branches lies at one place, and the first 
 test("the pair that is compared stays as long as the reader is on one of them", () => {
   const lane = (id: number, parent: number | null, current = false) =>
     ({ id, current, parent: parent === null ? null : { branch: parent, position: 1, story: 1 } }) as Lane;
-  expect(pairOf([lane(0, null), lane(1, 0, true)], [0, 1])).toEqual([0, 1]);
-  expect(pairOf([lane(0, null, true), lane(1, 0), lane(2, 0)], [1, 2])).toEqual([0, 2]);
-  expect(pairOf([lane(0, null, true), lane(1, 0), lane(2, 0)], [0, 1])).toEqual([0, 1]);
-  expect(pairOf([lane(0, null), lane(1, 0), lane(2, 1, true)], [0, 1])).toEqual([1, 2]);
+  expect(choosePair([lane(0, null), lane(1, 0, true)], [0, 1])).toEqual([0, 1]);
+  expect(choosePair([lane(0, null, true), lane(1, 0), lane(2, 0)], [1, 2])).toEqual([0, 2]);
+  expect(choosePair([lane(0, null, true), lane(1, 0), lane(2, 0)], [0, 1])).toEqual([0, 1]);
+  expect(choosePair([lane(0, null), lane(1, 0), lane(2, 1, true)], [0, 1])).toEqual([1, 2]);
 });

@@ -1,7 +1,7 @@
 // What the space-time diagram shows, and what led to a message.
 import { beforeAll, expect, test } from "vitest";
 
-import { spread } from "../src/diagram/places";
+import { thinOut } from "../src/diagram/layout";
 import { causesOf, orderOf, type Point, sendingOf } from "../src/model/causality";
 import { Lab } from "../src/model/lab.svelte";
 import type { Life } from "../src/model/record";
@@ -78,10 +78,10 @@ test("two points are ordered by the messages between them, or by nothing", async
 
 test("labels keep their distance, and none depends on what else is there", () => {
   const places = Array.from({ length: 200 }, (_, index) => index * 17);
-  const kept = spread(places, (x) => x, 60);
+  const kept = thinOut(places, (x) => x, 60);
   expect(kept.length).toBeGreaterThan(20);
   kept.slice(1).forEach((x, index) => expect(x - (kept[index] ?? 0)).toBeGreaterThanOrEqual(60));
-  expect(spread(places.slice(0, 100), (x) => x, 60)).toEqual(kept.filter((x) => x < 1700));
+  expect(thinOut(places.slice(0, 100), (x) => x, 60)).toEqual(kept.filter((x) => x < 1700));
 });
 
 test.each([["", false], ["given bug M32\n", true]])("an ACK leaves inside the write to its disk only with a bug: %j", async (bug, isEarly) => {
