@@ -8,7 +8,7 @@ import { ahead } from "../src/core/ahead";
 import type { FromWorker, Port, ToWorker } from "../src/core/client";
 import init, { Core } from "../src/core/wasm/zablab_wasm.js";
 import { Lab } from "../src/model/lab.svelte";
-import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
 
 beforeAll(async () => {
   const module = new URL("../src/core/wasm/zablab_wasm_bg.wasm", import.meta.url);
@@ -43,7 +43,7 @@ const comeCore = (): Port => {
   return port;
 };
 
-const begin = (lab: Lab): Promise<boolean> => lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+const begin = (lab: Lab): Promise<boolean> => lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
 const state = (lab: Lab): string => JSON.stringify([lab.cursor, lab.lanes.map(({ seen }) => seen), lab.picture?.servers, lab.picture?.flights]);
 
 test("what the build has noted is what the core answers", () => {
@@ -88,7 +88,7 @@ test("another run, or a recording that does not come, is the core's affair", asy
     const { port, come, answered } = lateCore();
     come();
     const lab = new Lab(ahead(port, recording));
-    expect(await lab.open(scriptOf({ ...DEFAULT, seed: 2 }), actsOf(DEFAULT))).toBe(true);
+    expect(await lab.open(scriptOf({ ...DEFAULT, seed: 2 }), actionsOf(DEFAULT))).toBe(true);
     expect(await begin(lab)).toBe(true);
     expect(answered.length).toBeGreaterThan(known.length);
   }
@@ -96,7 +96,7 @@ test("another run, or a recording that does not come, is the core's affair", asy
 
 test("a link to a long run shows its moment first, and then the way there", async () => {
   const maker = new Lab(comeCore());
-  await maker.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  await maker.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (maker.cursor.position < 5_000) await maker.stepForward();
   const link = (await maker.exportAs("zlab"))?.text ?? "";
 

@@ -1,11 +1,11 @@
-// Known bugs in the page: the same as the simulator's, each with a run, and time stops where one breaks an invariant.
+// The page's known bugs match the simulator's, and playback stops where one violates an invariant.
 import { readdir, readFile } from "node:fs/promises";
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
-import { ALL_BUGS, freeRun } from "../src/bugs/catalogue";
+import { ALL_BUGS, bugSetup } from "../src/model/bugs";
 import { openBug, scriptOfBug } from "../src/bugs/scripts";
-import en from "../src/i18n/messages/en/runs.json";
-import zh from "../src/i18n/messages/zh-CN/runs.json";
+import en from "../src/i18n/messages/en/bugs.json";
+import zh from "../src/i18n/messages/zh-CN/bugs.json";
 import { Lab } from "../src/model/lab.svelte";
 import { spareCore } from "../src/model/spare";
 import { loadCore, realPort } from "./support/real";
@@ -19,7 +19,7 @@ const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "u
 test("the page has the bugs of the simulator, and a sentence for each in both languages", async () => {
   const known = [...(await read("sim/src/bugs.rs")).matchAll(/^ {4}M\w+ "(\w+)",$/gm)].map(([, name]) => name);
   expect(ALL_BUGS).toEqual(known);
-  for (const words of [en, zh]) expect(Object.keys(words).filter((key) => key.startsWith("bug."))).toEqual(known.map((bug) => `bug.${bug}`));
+  for (const messages of [en, zh]) expect(Object.keys(messages).filter((key) => key.startsWith("bug."))).toEqual(known.map((bug) => `bug.${bug}`));
 });
 
 test("each bug that has a script can be watched", async () => {
@@ -29,21 +29,21 @@ test("each bug that has a script can be watched", async () => {
   expect(ALL_BUGS.filter(scriptOfBug)).toEqual([...shown].sort());
 });
 
-test("each bug can be played freely", async () => {
+test("each bug has a valid ensemble", async () => {
   const core = spareCore(realPort());
   for (const bug of ALL_BUGS) {
-    const { script, acts } = freeRun(bug);
-    expect((await core.ask({ do: "open", played: `${script}${acts.join("\n")}\n` })).view.bugs).toEqual([bug]);
+    const { script, actions } = bugSetup(bug);
+    expect((await core.ask({ do: "open", played: `${script}${actions.join("\n")}\n` })).view.bugs).toEqual([bug]);
   }
 });
 
-test("an address without a script says why", async () => {
+test("an address without a script reports the reason", async () => {
   const lab = new Lab(realPort());
-  expect([await openBug(lab, "#/bug/M99"), lab.problem?.message]).toEqual([false, expect.stringContaining("No known bug is called “M99”")]);
-  expect([await openBug(lab, "#/bug/m42"), lab.problem?.message]).toEqual([false, expect.stringContaining("No script shows M42")]);
+  expect([await openBug(lab, "#/bug/M99"), lab.problem?.message]).toEqual([false, expect.stringContaining("M99")]);
+  expect([await openBug(lab, "#/bug/m42"), lab.problem?.message]).toEqual([false, expect.stringContaining("has no script")]);
 });
 
-test("playing stops at each step that breaks an invariant, and goes on from there", async () => {
+test("playback stops at each violation, and can continue", async () => {
   const frames: ((now: number) => void)[] = [];
   vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
   vi.stubGlobal("cancelAnimationFrame", () => { frames.length = 0; });

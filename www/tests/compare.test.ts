@@ -5,14 +5,14 @@ import { choosePair } from "../src/diagram/layout";
 import type { Lane } from "../src/model/api";
 import { alongside, onlyIn, placeOn } from "../src/model/compare";
 import { Lab } from "../src/model/lab.svelte";
-import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
 test("what is the same moment on both branches lies at one place, and the first difference is known", async () => {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
   const main = lab.course!;
   const proposal = main.record.lives.find(({ flight }) => flight.kind === "PROPOSAL" && flight.to === "s1")!;

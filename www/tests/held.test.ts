@@ -2,14 +2,14 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { Lab } from "../src/model/lab.svelte";
-import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
 test("what is released after a while does not go back to its sender", async () => {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   const proposal = () => lab.picture?.flights.find(({ flight }) => flight.kind === "PROPOSAL");
   for (let n = 0; n < 200 && !proposal(); n += 1) await lab.stepForward();
   const id = proposal()?.flight.id ?? "";
@@ -29,7 +29,7 @@ test("what is released after a while does not go back to its sender", async () =
 
 test("the clock goes on from where something was done", async () => {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   for (let n = 0; n < 12; n += 1) await lab.stepForward();
   const now = (): number => lab.picture?.at_us ?? -1;
   const last = (): number => lab.frameAt(lab.cursor.position)?.at_us ?? -1;

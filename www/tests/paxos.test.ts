@@ -6,7 +6,7 @@ import { distance, inBox, inside, lengthInside, overlap } from "../src/stage/geo
 import { pieceBox } from "../src/stage/layout";
 import { trackBetween } from "../src/stage/links";
 import { layOutPaxos, type Process, processesOf } from "../src/stage/paxos";
-import { ACCEPTORS, fits, LEARNERS_MAX, PAXOS_DEFAULT, paxosActs, paxosScript, PROPOSERS_MAX } from "../src/shell/paxos-presets";
+import { ACCEPTORS, supportsPreset, LEARNERS_MAX, PAXOS_DEFAULT, paxosActions, paxosScript, PROPOSERS_MAX } from "../src/model/paxos-presets";
 
 const of = (acceptors: number, proposers: number, learners: number): Process[] => [
   ...Array.from({ length: acceptors }, (_, i): Process => ({ sid: 1 + i, kind: "acceptor", peer: false })),
@@ -120,8 +120,8 @@ describe("a new run of Paxos", () => {
 
   it("begins only what there are processes for", () => {
     const alone = { ...PAXOS_DEFAULT, proposers: 1, preset: "walls" } as const;
-    expect(fits("walls", alone)).toBe(false);
-    expect(paxosActs(alone)).toEqual(['P1: propose "v1"']);
-    expect(paxosActs({ ...PAXOS_DEFAULT, preset: "walls" })).toEqual(["cut P2 from A3", "cut P1 from A1", 'P1: propose "v1"', 'P2: propose "v2"']);
+    expect(supportsPreset("walls", alone)).toBe(false);
+    expect(paxosActions(alone)).toEqual(['P1: propose "v1"']);
+    expect(paxosActions({ ...PAXOS_DEFAULT, preset: "walls" })).toEqual(["cut P2 from A3", "cut P1 from A1", 'P1: propose "v1"', 'P2: propose "v2"']);
   });
 });

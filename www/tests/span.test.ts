@@ -6,14 +6,14 @@ import { causesOf, orderOf, type Point, sendingOf } from "../src/model/causality
 import { Lab } from "../src/model/lab.svelte";
 import type { Life } from "../src/model/record";
 import { type Span, spanOf } from "../src/model/span";
-import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
 async function elected(): Promise<{ lab: Lab; all: Span }> {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
   if (!lab.course) throw new Error("it is open");
   const { record, story } = lab.course;
@@ -86,7 +86,7 @@ test("labels keep their distance, and none depends on what else is there", () =>
 
 test.each([["", false], ["given bug M32\n", true]])("an ACK leaves inside the write to its disk only with a bug: %j", async (bug, isEarly) => {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT) + bug, actsOf(DEFAULT));
+  await lab.open(scriptOf(DEFAULT) + bug, actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
   const { lines, arrows } = spanOf(lab.course!.record, lab.course!.story, 0, lab.duration, false);
   const ack = arrows.findLast(({ flight }) => flight.kind === "ACK" && flight.from === "s1");

@@ -1,7 +1,7 @@
 // A second core: for a run on the same schedule, and for a run whose own core has failed.
 import { beforeAll, expect, test } from "vitest";
 
-import { ALL_BUGS, type Bug, UNSEEN } from "../src/bugs/catalogue";
+import { ALL_BUGS, type Bug, UNSEEN } from "../src/model/bugs";
 import { scriptOfBug } from "../src/bugs/scripts";
 import { onlyIn } from "../src/model/compare";
 import { Lab } from "../src/model/lab.svelte";
@@ -9,7 +9,7 @@ import type { BranchRecord } from "../src/model/record";
 import { parseSchedule, varied, type Variant } from "../src/model/schedule";
 import { rescue, spareCore } from "../src/model/spare";
 import { Twin } from "../src/model/twin";
-import { actsOf, DEFAULT, scriptOf } from "../src/shell/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
@@ -35,7 +35,7 @@ const watched = async (bug: Bug): Promise<Lab> => {
 /** On a branch: a vote overtakes the others, one is held and let go, and later the leader crashes between two steps. */
 const handled = async (port = realPort()): Promise<Lab> => {
   const lab = new Lab(port);
-  await lab.open(scriptOf(DEFAULT), actsOf(DEFAULT));
+  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   const votes = () => lab.picture!.flights.map(({ flight }) => flight).filter(({ kind }) => kind === "NOTIFICATION");
   while (votes().length < 3) await lab.stepForward();
   await lab.stepForward();
