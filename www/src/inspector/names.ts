@@ -1,9 +1,9 @@
 // Display names of hosts, operations, messages and durations.
-import type { Ballot, Hex, Host, MessageFrame, ServerFrame, Sid } from "../core/types";
+import type { Ballot, Hex, Host, MessageFrame, ServerFrame, Sid, Zxid } from "../core/types";
 import { formatSeconds, formatZxid } from "../i18n/format";
-import { isKey, t } from "../i18n/t.svelte";
 import { called, serverHost } from "../model/hosts";
 import type { Picture } from "../model/picture";
+import { messageName } from "../pieces/message";
 
 export type Hosts = Pick<Picture, "servers" | "clients">;
 
@@ -53,14 +53,20 @@ export function formatOperation({
   return [API_NAMES.get(op) ?? op, path, data].filter(Boolean).join(" ");
 }
 
-/** Returns a title such as "PROPOSAL 5:2" or "NOTIFICATION for S3". */
-export function messageTitle({ kind, ballot, zxid }: MessageFrame): string {
-  const key = `kind.${kind}`;
-  const name = isKey(key) ? t(key) : (API_NAMES.get(kind) ?? kind);
-  if (ballot !== null)
-    return ballot < 0 ? name : t("inspector.message.vote", { name, server: serverName(ballot) });
-  // A packet that refers to no transaction has the zxid -1.
-  return zxid === null || zxid.epoch === 0xffff_ffff ? name : `${name} ${formatZxid(zxid)}`;
+/** False for the zxid -1, which packets carry when they refer to no transaction. */
+export function isZxid(zxid: Zxid | null | undefined): zxid is Zxid {
+  return zxid !== null && zxid !== undefined && zxid.epoch !== 0xffff_ffff;
+}
+
+/** Returns a title such as "PROPOSAL 5:2" or "NOTIFICATION (5, 5:2, 3)". */
+export function messageTitle(message: MessageFrame): string {
+  const { vote, zxid } = message;
+  const name = messageName(message);
+  if (vote)
+    return vote.leader < 0
+      ? name
+      : `${name} (${vote.peer_epoch},\u00a0${formatZxid(vote.zxid)},\u00a0${vote.leader})`;
+  return isZxid(zxid) ? `${name} ${formatZxid(zxid)}` : name;
 }
 
 export function messageRoute(hosts: Hosts, { from, to }: MessageFrame): string {

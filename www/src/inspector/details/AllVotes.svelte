@@ -41,7 +41,7 @@
 
 <style>
   li {
-    gap: 0.25rem;
+    gap: 0.375rem;
     padding-top: 0.375rem;
     border-top: 1px solid var(--hair);
   }

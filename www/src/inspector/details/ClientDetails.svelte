@@ -5,7 +5,7 @@
   import { isKey, t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
   import ZxidChip from "../../pieces/ZxidChip.svelte";
-  import { formatOperation, hostName } from "../names";
+  import { formatOperation, hostName, isZxid } from "../names";
   import Section from "../Section.svelte";
   import { describeBelief } from "./belief";
   import Heading from "./Heading.svelte";
@@ -113,7 +113,7 @@
               </span>
             {/if}
           </div>
-          {#if call.zxid && call.zxid.epoch !== 0xffff_ffff}<ZxidChip zxid={call.zxid} />{/if}
+          {#if isZxid(call.zxid)}<ZxidChip zxid={call.zxid} />{/if}
         </li>
       {/each}
     </ol>

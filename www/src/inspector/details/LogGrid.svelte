@@ -110,10 +110,7 @@
           {/if}
           {#each table.columns as column, index (column)}
             {@const entry = entries[index]}
-            <td
-              class:committed={index === table.committed}
-              data-about={entry && `tile ${sid} ${entry.zxid.epoch} ${entry.zxid.counter}`}
-            >
+            <td class:committed={index === table.committed}>
               {#if entry}
                 <button
                   type="button"
@@ -200,8 +197,8 @@
   }
 
   .server {
-    min-width: 3.25rem;
-    padding: 0.25rem 0.25rem 0.125rem 0;
+    min-width: 3.5rem;
+    padding: 0.4375rem 0.375rem 0.1875rem 0.125rem;
   }
 
   small,

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { isKey, t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
-  import { messageRoute, messageTitle } from "../names";
+  import { isZxid, messageRoute, messageTitle } from "../names";
   import Section from "../Section.svelte";
   import Heading from "./Heading.svelte";
   import { quorumFor, statusOf } from "./messages";
@@ -39,7 +39,7 @@
       <dl class="inspector-pairs">
         {#each message.fields as { name, value }, index (index)}
           <dt class="inspector-code">{name}</dt>
-          {#if name === "zxid" && message.zxid && message.zxid.epoch !== 0xffff_ffff}
+          {#if name === "zxid" && isZxid(message.zxid)}
             <dd><ZxidValue zxid={message.zxid} /></dd>
           {:else}
             <dd class="inspector-code">{value}</dd>

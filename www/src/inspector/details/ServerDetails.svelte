@@ -118,7 +118,7 @@
   <Section
     id="server.learners"
     title={t("inspector.server.learners")}
-    summary={t("inspector.server.lastAck")}
+    summary={t(deposed ? "inspector.server.outdated" : "inspector.server.lastAck")}
   >
     <dl class="inspector-pairs">
       {#each up.learners as { sid, synced, last_acked } (sid)}

@@ -20,7 +20,6 @@
   <dt>{t("inspector.session.actual")}</dt>
   <dd data-state={state}>
     {t(`inspector.session.${state}`)}
-    {#if timedOut !== null}<TimeLink {lab} position={timedOut} />{/if}
   </dd>
   <dt>{t("inspector.session.belief")}</dt>
   <dd class:stale={unaware}>
@@ -32,6 +31,8 @@
       {t(host ? "inspector.session.abandoned" : "inspector.session.unclaimed")}
     {/if}
   </dd>
+  {#if timedOut !== null}<dt>{t("inspector.session.timedOut")}</dt>
+    <dd><TimeLink {lab} position={timedOut} /></dd>{/if}
   <dt>{t("inspector.session.id")}</dt>
   <dd class="inspector-code">{id}</dd>
   {#if timeout_ms !== null}
@@ -52,9 +53,7 @@
   {@const left = due_us - (lab.picture?.at_us ?? 0)}
   <Meter share={left / Math.max(1, due_us - since_us)} />
   <p class="inspector-note">
-    {left < 0
-      ? t("inspector.session.overdue", { server: serverName(sid) })
-      : t("inspector.session.deadline", { server: serverName(sid), time: formatDuration(left) })}
+    {t("inspector.session.deadline", { server: serverName(sid), time: formatDuration(left) })}
   </p>
 {:else}
   {#if state === "active" && timeout_ms !== null}<p class="inspector-note">

@@ -10,7 +10,7 @@
 
 <ul style:--fill="var(--m-{family})" style:--ink="var(--i-{family})">
   {#each slots as { sid, state } (sid)}
-    <li class={state} title={t(`inspector.slot.${state}`)} data-about="slot.{state}">
+    <li class={state} title={t(`inspector.slot.${state}`)}>
       {serverName(sid)}<span class="visually-hidden">: {t(`inspector.slot.${state}`)}</span>
     </li>
   {/each}

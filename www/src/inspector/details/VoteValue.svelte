@@ -14,7 +14,7 @@
 {#if vote.leader < 0}
   {t("inspector.none")}
 {:else}
-  <span class="inspector-code" data-about="vote.parts">
+  <span class="inspector-code">
     ({@render field("epoch", String(vote.peer_epoch))}, {@render field(
       "zxid",
       formatZxid(vote.zxid),

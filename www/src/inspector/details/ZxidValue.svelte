@@ -7,13 +7,13 @@
   let { zxid }: { zxid: Zxid } = $props();
 </script>
 
-<span data-about="zxid {zxid.epoch} {zxid.counter}">
+<span class="zxid">
   <span class="inspector-code">{formatZxidHex(zxid)}</span>
   <ZxidChip {zxid} />
 </span>
 
 <style>
-  [data-about] {
+  .zxid {
     display: inline-flex;
     flex-wrap: wrap;
     align-items: center;

@@ -64,7 +64,7 @@ export type SessionRow = {
   timedOut: number | null;
   /** Null if no running server has the session. */
   timeout_ms: number | null;
-  /** One per server that acts as leader, so there can be none or two. */
+  /** One per server that tracks the timeout. There is none without a leader. */
   deadlines: Deadline[];
   ephemerals: string[];
 };
@@ -79,6 +79,10 @@ export function sessionRows(
   const replicas = servers.flatMap(
     ({ sid, up }) => up?.sessions.map((session) => ({ ...session, sid })) ?? [],
   );
+  // A paused or deposed leader still has deadlines, but cannot enforce them.
+  const unable = new Set(
+    servers.filter(({ paused, deposed }) => paused || deposed).map(({ sid }) => sid),
+  );
   const lastSessions = new Map([...histories].map(([id, { host }]) => [host, id]));
   const ids = new Set([
     ...clients.flatMap(({ session, host }) => session ?? lastSessions.get(host) ?? []),
@@ -88,7 +92,9 @@ export function sessionRows(
     const { host, previousServer = null, timedOut = null, deadlines } = histories.get(id) ?? {};
     const client = clients.find(({ session }) => session === id) ?? null;
     const holders = replicas.filter((replica) => replica.id === id);
-    const trackers = holders.filter(({ expires_us }) => expires_us !== null);
+    const trackers = holders.filter(
+      ({ sid, expires_us }) => expires_us !== null && !unable.has(sid),
+    );
     const source = trackers[0] ?? holders[0];
     const state = stateOf(client, timedOut !== null, holders.length > 0);
     const isOpen = state === "active" || state === "expiring";

@@ -1,6 +1,7 @@
 // The watches that clients have set, and the notifications that they have received.
 import type { ClientFrame, Host, WatchType, Zxid } from "../../core/types";
 import { formatZxid } from "../../i18n/format";
+import { isZxid } from "../names";
 import { foldFrames, traceEvents } from "./fold";
 
 export type WatchRow = { path: string; kind: WatchType; hosts: Host[] };
@@ -39,7 +40,7 @@ export const firedWatchesAt = foldFrames<readonly FiredWatch[]>([], (before, fra
     const path = String(line["path"]);
     // A change that a client missed while disconnected has no zxid, or the zxid -1.
     const reported = line["zxid"] as Zxid | null | undefined;
-    const zxid = reported && reported.epoch !== 0xffff_ffff ? formatZxid(reported) : null;
+    const zxid = isZxid(reported) ? formatZxid(reported) : null;
     const same = fired.find(
       (other) => zxid !== null && other.zxid === zxid && other.path === path && other.type === type,
     );

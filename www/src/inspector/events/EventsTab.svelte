@@ -34,7 +34,7 @@
   const servers = $derived(lab.picture?.servers ?? []);
   const moment = $derived(lab.picture?.moment);
   const current = $derived(moment?.position ?? 0);
-  const details = $derived(record && moment ? eventRow(record, moment).details : []);
+  const rest = $derived(record && moment ? eventRow(record, moment).rest : "");
   const groups = $derived(frame ? groupsAt(lab.phases, frame) : []);
   const shown = $derived(groups.slice(-pages * GROUPS_PER_PAGE));
 
@@ -126,6 +126,7 @@
           title={titleOf(group)}
           summary={summaryOf(group)}
           openByDefault={index >= shown.length - OPEN_GROUPS}
+          ongoing={index === shown.length - 1}
           onseek={seek}
         />
       </section>
@@ -135,7 +136,7 @@
       <button type="button" aria-current="step" bind:this={marker} onclick={() => seek(current)}>
         {t("inspector.events.current")}
       </button>
-      {#if details.length > 0}<p class="inspector-note">{details.join(" ")}</p>{/if}
+      {#if rest}<p class="inspector-note">{rest}</p>{/if}
     </div>
   {:else}
     <p class="muted">{t("inspector.events.none")}</p>

@@ -15,9 +15,12 @@
     title: string;
     summary: string;
     openByDefault: boolean;
+    /** A phase that has ended omits its routine steps, unless the user asks for them. */
+    ongoing: boolean;
     onseek: (position: number) => void;
   };
-  let { record, first, last, heartbeats, title, summary, openByDefault, onseek }: Props = $props();
+  let { record, first, last, heartbeats, title, summary, openByDefault, ongoing, onseek }: Props =
+    $props();
 
   /** Each page adds this many rows, and looks for repeats among this many steps. */
   const ROWS = 40;
@@ -25,6 +28,7 @@
 
   let toggled = $state<boolean | null>(null);
   let pages = $state(1);
+  let detailed = $state(false);
   const open = $derived(toggled ?? openByDefault);
 
   // Props are getters over objects that change with every step. These copies change only by value.
@@ -35,8 +39,19 @@
       ? record.moments(to, pages * STEPS + 1, heartbeats).filter(({ position }) => position >= from)
       : [],
   );
+  const rows = $derived(moments.slice(-pages * STEPS).map((moment) => eventRow(record, moment)));
+  const keyRows = $derived(ongoing ? rows : rows.filter(({ routine }) => !routine));
+  const hasDetails = $derived(
+    keyRows.length < rows.length || rows.some(({ brief, full }) => brief !== full),
+  );
   const repeats = $derived(
-    foldRepeats(moments.slice(-pages * STEPS).map((moment) => eventRow(record, moment))),
+    foldRepeats(
+      (detailed ? rows : keyRows).map(({ position, at_us, brief, full }) => ({
+        position,
+        at_us,
+        text: detailed ? full : brief,
+      })),
+    ),
   );
   const hasEarlier = $derived(moments.length > pages * STEPS || repeats.length > pages * ROWS);
 </script>
@@ -62,7 +77,7 @@
   <ol>
     {#each repeats.slice(-pages * ROWS) as { events, count } (events[0]?.position)}
       <li class:sequence={events.length > 1}>
-        {#each events as { position, at_us, headline, details } (position)}
+        {#each events as { position, at_us, text } (position)}
           <button
             type="button"
             class="event"
@@ -72,9 +87,8 @@
           >
             <time>{formatSeconds(at_us).replace(/\s*s$/, "")}</time>
             <span>
-              {headline}
+              {text}
               {#if count > 1 && events.length === 1}<b class="count">×{count}</b>{/if}
-              {#if details.length > 0}<small>{details.join(" ")}</small>{/if}
             </span>
           </button>
         {/each}
@@ -87,6 +101,16 @@
       </li>
     {/each}
   </ol>
+{/if}
+{#if hasDetails}
+  <button
+    type="button"
+    class="inspector-link more"
+    tabindex="-1"
+    onclick={() => (detailed = !detailed)}
+  >
+    {t(detailed ? "inspector.events.brief" : "inspector.events.detailed")}
+  </button>
 {/if}
 
 <style>
@@ -141,14 +165,19 @@
     gap: 0.375rem;
   }
 
-  time,
-  .event small {
+  time {
     color: var(--muted);
     font-size: var(--t-12);
   }
 
-  .event small {
+  .more {
     display: block;
+    margin-inline-start: 3rem;
+    text-decoration: underline dotted;
+    text-underline-offset: 0.1875rem;
+    color: var(--muted);
+    font-size: var(--t-12);
+    font-weight: 500;
   }
 
   .sequence {

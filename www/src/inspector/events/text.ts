@@ -1,43 +1,48 @@
 // The text of the rows in the Events tab.
 import type { Narration } from "../../core/types";
 import { captionFor, type Scene, sentencesFor } from "../../i18n/caption";
+import { Importance, importanceOf, mostImportant } from "../../i18n/importance";
 import { currentLanguage } from "../../i18n/t.svelte";
 import type { BranchRecord, Moment } from "../../model/record";
 
 export type EventRow = {
   position: number;
   at_us: number;
-  /** The step's caption. */
-  headline: string;
-  /** The step's other sentences. */
-  details: string[];
-  /** All sentences, for recognizing repeats. */
-  text: string;
+  /** The step's caption, with any other sentence about a decision or a fault. */
+  brief: string;
+  /** All of the step's sentences, in order. */
+  full: string;
+  /** The sentences other than the caption. */
+  rest: string;
+  /** True for a step that changes little, such as a vote that is kept. */
+  routine: boolean;
 };
 
-type Sentences = Omit<EventRow, "position" | "at_us">;
-
-const cache = new WeakMap<Moment, { language: string; sentences: Sentences }>();
+const cache = new WeakMap<Moment, { language: string; row: EventRow }>();
 
 export function eventRow(record: BranchRecord, moment: Moment): EventRow {
-  const { position, at_us, told } = moment;
   const language = currentLanguage();
-  let cached = cache.get(moment);
-  if (cached?.language !== language) {
-    cached = { language, sentences: describe(sceneAt(record, position), told) };
-    cache.set(moment, cached);
-  }
-  return { position, at_us, ...cached.sentences };
-}
+  const cached = cache.get(moment);
+  if (cached?.language === language) return cached.row;
 
-function describe(scene: Scene, items: readonly Narration[]): Sentences {
-  const headline = captionFor(scene, items).text;
-  const all = items.length > 1 ? sentencesFor(scene, items).map(({ text }) => text) : [headline];
-  return {
-    headline,
-    details: all.filter((text) => text && text !== headline),
-    text: all.join(" "),
+  const { position, at_us, told } = moment;
+  const scene = sceneAt(record, position);
+  const caption = mostImportant(told);
+  const textOf = (items: readonly Narration[]): string[] =>
+    sentencesFor(scene, items).map(({ text }) => text);
+  const all = textOf(told);
+  const captionText = told.length > 1 ? captionFor(scene, told).text : all[0];
+  const major = told.filter((item) => item === caption || importanceOf(item) >= Importance.Major);
+  const row = {
+    position,
+    at_us,
+    brief: (major.length === told.length ? all : textOf(major)).join(" "),
+    full: all.join(" "),
+    rest: all.filter((text) => text !== captionText).join(" "),
+    routine: told.every((item) => importanceOf(item) < Importance.Normal),
   };
+  cache.set(moment, { language, row });
+  return row;
 }
 
 /** Returns the hosts and messages as they were at the step, so that its text never changes. */
