@@ -154,6 +154,7 @@
             <SpaceTime
               {lab}
               bind:mode={workspace.diagramMode}
+              onanchor={(to) => (anchor = to)}
               branchName={(lane) => branchName(lane, lab.picture)}
               onselect={select}
             />

@@ -11,7 +11,7 @@
 
   import type { LabApi } from "../model/api";
   import type { Selection } from "../model/picture";
-  import { measure, UNMEASURED } from "../ui/measure";
+  import { anchorOf, measure, UNMEASURED } from "../ui/measure";
   import type { Anchor } from "../ui/views";
   import { layoutTree } from "./layout";
   import { isAncestor, searchTree } from "./paths";
@@ -30,8 +30,8 @@
   };
   let { lab, onselect, onanchor, focus, still = false }: Props = $props();
 
-  /** The padding of the viewport on both sides together, in layout units. */
-  const PADDING = { x: 28, y: 36 };
+  /** The padding of the viewport in layout units. `x` and `y` include both sides. */
+  const PADDING = { x: 28, y: 36, top: 14 };
   /** Larger trees get a search field. */
   const SEARCH_MIN = 24;
   /** A step that deletes more znodes is a bulk change, whose znodes are not drawn. */
@@ -46,6 +46,8 @@
   const selectedPath = $derived(lab.selection?.kind === "znode" ? lab.selection.path : null);
   /** The last selected path. It outlives the selection so that selecting a client moves nothing. */
   let reveal = $state<string | null>(null);
+  const shownPath = $derived(selectedPath === null ? lab.shownPath : null);
+  const hasSearch = $derived(source.tree.size > SEARCH_MIN && !still);
   const deleted = $derived(
     source.changes.deleted.length > DELETED_MAX ? [] : source.changes.deleted,
   );
@@ -55,7 +57,10 @@
     const { tree, clients } = source;
     if (tree.size === 0 || size.width === 0) return null;
     const room = { width: size.width - PADDING.x, height: size.height - PADDING.y };
-    return layoutTree({ tree, clients, deleted, reveal, expanded, pageStarts }, room);
+    return layoutTree(
+      { tree, clients, deleted, reveal: reveal ?? shownPath, expanded, pageStarts },
+      room,
+    );
   });
 
   $effect.pre(() => {
@@ -80,15 +85,38 @@
 
   let viewport = $state.raw<HTMLElement>();
   function reportAnchor(): void {
-    const box = selected?.getBoundingClientRect();
-    onanchor?.(box ? { x: box.x, y: box.y, width: box.width, height: box.height } : null);
+    if (!selected || !viewport) return onanchor?.(null);
+    const obstacles = [...viewport.querySelectorAll("[data-obstacle]")]
+      .filter((element) => !element.contains(selected))
+      .map(anchorOf);
+    onanchor?.({ ...anchorOf(selected), obstacles });
   }
-  // Unlike `scrollIntoView`, this does not scroll the page around an embed.
+
+  /** Centers a vertical range of the scene if it is out of view. It never scrolls a parent page. */
+  function scrollTo(top: number, height: number): void {
+    if (!viewport) return;
+    const [start, length] = [(top + PADDING.top) * size.pixelsPerUnit, height * size.pixelsPerUnit];
+    const { scrollTop, clientHeight } = viewport;
+    if (start >= scrollTop && start + length <= scrollTop + clientHeight) return;
+    viewport.scrollTop = start - (clientHeight - length) / 2;
+  }
+  const boxOf = (path: string | null | undefined) =>
+    scene?.nodes.find(({ item }) => item.kind === "znode" && item.path === path)?.box;
+
+  // The subject of the step stays in view: a changed znode, or a client that the caption names.
   $effect(() => {
-    if (!selected || !viewport) return;
-    const [box, view] = [selected.getBoundingClientRect(), viewport.getBoundingClientRect()];
-    if (box.top >= view.top && box.bottom <= view.bottom) return;
-    viewport.scrollTop += box.top - view.top - (view.height - box.height) / 2;
+    const [path] = changed;
+    const hosts = focus;
+    untrack(() => {
+      const box =
+        boxOf(path) ?? scene?.owners.findLast(({ client }) => hosts?.has(client.host))?.area;
+      if (box) scrollTo(box.y, box.height);
+    });
+  });
+  $effect(() => {
+    void selected;
+    const box = untrack(() => boxOf(selectedPath));
+    if (box) untrack(() => scrollTo(box.y, box.height));
   });
   $effect(() => {
     void [scene, selected];
@@ -103,17 +131,22 @@
   }
 </script>
 
-<section class="data-view" aria-label={t("data.title")}>
+<section class="data-view" class:searchable={hasSearch} aria-label={t("data.title")}>
   <header>
-    {#if source.tree.size > SEARCH_MIN && !still}
-      <form role="search" aria-label={t("data.title")} onsubmit={selectNextMatch}>
+    {#if hasSearch}
+      <form
+        role="search"
+        data-export="skip"
+        aria-label={t("data.title")}
+        onsubmit={selectNextMatch}
+      >
         <span role="status">
           {query.trim() === "" ? "" : t("data.matches", { count: matches.length })}
         </span>
         <input
           class="input"
           type="search"
-          placeholder={t("data.search")}
+          placeholder={t("data.search.short")}
           aria-label={t("data.search")}
           bind:value={query}
         />
@@ -183,7 +216,7 @@
   }
 
   form input {
-    width: 12rem;
+    width: 9rem;
     color: var(--text);
   }
 
@@ -193,6 +226,22 @@
     min-height: 0;
     padding: 0.875rem 0.875rem 1.375rem;
     overflow: auto;
+  }
+
+  /* The root of a vertical tree fits beside the server picker. */
+  @media (width < 35em) {
+    section:not(.searchable) header {
+      --picker-background: var(--board);
+      position: absolute;
+      z-index: 1;
+      top: 0;
+      right: 0;
+    }
+
+    header {
+      min-height: 0;
+      padding: 0.625rem 0.5rem 0;
+    }
   }
 
   .empty,

@@ -38,6 +38,7 @@
     min-height: 2.125rem;
     padding: 0 0.375rem;
     border-radius: 0.625rem;
+    background: var(--picker-background, none);
     color: var(--muted);
     font-size: 0.8125rem;
     font-weight: 600;

@@ -75,7 +75,7 @@
     {#if item.kind === "znode"}
       {@const { path, folded } = item}
       {@const selected = path === selectedPath}
-      <div class="placed" style={inBox(box)} {@attach selected && trackSelected}>
+      <div data-obstacle class="placed" style={inBox(box)} {@attach selected && trackSelected}>
         <ZnodeCard
           {item}
           {compact}
@@ -95,7 +95,7 @@
         {/if}
       </div>
     {:else}
-      <button class="placed page" style={inBox(box)} onclick={() => onpage(item)}>
+      <button data-obstacle class="placed page" style={inBox(box)} onclick={() => onpage(item)}>
         {t(`data.page.${item.kind}`, { count: item.count })}
       </button>
     {/if}
@@ -112,7 +112,7 @@
         {t("data.owner")}
       </span>
     {/if}
-    <div class="placed row" style={inBox(box)}>
+    <div data-obstacle class="placed row" style={inBox(box)}>
       {@render pawn(
         client,
         t(item.znode ? "data.owns" : "data.owned", { client: name, path: item.path }),
@@ -120,7 +120,7 @@
       )}
       {#if client.paused}<span class="paused" class:compact>{t("data.paused")}</span>{/if}
     </div>
-    <div class="placed row" style={inBox(status)}>
+    <div data-obstacle class="placed row" style={inBox(status)}>
       <OwnerStatus
         claim={item.claim}
         expiredAt={source.expiredAt?.get(client.host)}
@@ -131,7 +131,7 @@
   {/each}
   {#each scene.watchers as { path, clients, box } (path)}
     {@const visible = visibleWatchers(clients)}
-    <div class="placed row" style={inBox(box)}>
+    <div data-obstacle class="placed row" style={inBox(box)}>
       {#each visible as client (client.host)}
         {@render pawn(client, t("data.watching", { client: clientName(client), path }), 0.74)}
       {/each}

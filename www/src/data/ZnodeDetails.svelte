@@ -73,11 +73,13 @@
       <h3>{t("data.details.stat", { server: `S${server.sid}` })}</h3>
       <dl class="code">
         {#each statFields(znode) as field (field.name)}
-          <dt title={t(`data.stat.${field.name}`)}>{field.name}</dt>
-          <dd>
-            {#if "zxid" in field}<span class="decimal">{formatZxid(field.zxid)}</span>{/if}
-            {field.value}
-          </dd>
+          <div>
+            <dt title={t(`data.stat.${field.name}`)}>{field.name}</dt>
+            <dd>
+              {#if "zxid" in field}<span class="decimal">{formatZxid(field.zxid)}</span>{/if}
+              {field.value}
+            </dd>
+          </div>
         {/each}
       </dl>
     </section>
@@ -85,8 +87,10 @@
       <h3>ACL</h3>
       <dl class="code">
         {#each znode.acl as { id, perms }, index (index)}
-          <dt><bdi>{id}</bdi></dt>
-          <dd class="permissions" title={t("data.details.permissions")}>{perms}</dd>
+          <div>
+            <dt><bdi>{id}</bdi></dt>
+            <dd class="permissions" title={t("data.details.permissions")}>{perms}</dd>
+          </div>
         {/each}
       </dl>
     </section>
@@ -96,8 +100,10 @@
       <h3>{t("data.details.watches")}</h3>
       <dl>
         {#each watches as { kind, names } (kind)}
-          <dt>{t(`data.watch.${kind}`)}</dt>
-          <dd>{names}</dd>
+          <div>
+            <dt>{t(`data.watch.${kind}`)}</dt>
+            <dd>{names}</dd>
+          </div>
         {/each}
       </dl>
     </section>
@@ -136,9 +142,13 @@
 
   dl {
     display: grid;
-    grid-template-columns: auto auto;
-    align-items: baseline;
-    gap: 0.375rem 0.625rem;
+    gap: 0.375rem;
+  }
+
+  dl div {
+    display: flex;
+    justify-content: space-between;
+    gap: 0.625rem;
   }
 
   dt,

@@ -64,7 +64,7 @@
       <input
         class="input"
         type="search"
-        placeholder={t("data.search")}
+        placeholder={t("data.search.short")}
         aria-label={t("data.search")}
         bind:value={query}
       />

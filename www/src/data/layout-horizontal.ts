@@ -22,36 +22,66 @@ const BELIEF = { width: 220, height: 56 };
 const SIDE_ARROW = 104;
 const CORNER = 10;
 
-/** A subtree that extends `left` and `right` of its root's center. */
-type Block = { item: Item; left: number; right: number; children: { block: Block; dx: number }[] };
+/** A horizontal range, relative to the center of a subtree's root. */
+type Extent = { left: number; right: number };
+
+/** A subtree, with its extent on each level from its root down. */
+type Block = { item: Item; levels: Extent[]; children: { block: Block; dx: number }[] };
+
+/** The number of levels that a tall card and the clients under it can reach into. */
+const TALL_LEVELS = 6;
+
+const union = (extents: readonly Extent[]): Extent => ({
+  left: Math.min(...extents.map(({ left }) => left)),
+  right: Math.max(...extents.map(({ right }) => right)),
+});
+
+const shift = ({ left, right }: Extent, dx: number): Extent => ({
+  left: left + dx,
+  right: right + dx,
+});
 
 /** True if the watchers of a znode go under it. Otherwise that place is taken and they go right. */
 const hasRoomBelow = (item: ZnodeItem): boolean => item.children.length === 0 && !item.owner;
 
-function measureBlock(item: Item, next: Item | undefined, gaps: Gaps): Block {
+/** Returns the extent of a card with its clients. */
+function ownExtent(item: Item, next: Item | undefined): Extent & { isTall: boolean } {
   const half = sizeOf(item, false).width / 2;
-  const block: Block = { item, left: half, right: half + foldButtonWidth(item), children: [] };
-  if (item.kind !== "znode") return block;
-  const cover = (left: number, right: number): void => {
-    block.left = Math.max(block.left, left);
-    block.right = Math.max(block.right, right);
-  };
-  if (item.claim?.lost) cover(BELIEF.width / 2, BELIEF.width / 2);
+  const card = { left: -half, right: half + foldButtonWidth(item) };
+  if (item.kind !== "znode") return { ...card, isTall: false };
+  const parts = [card];
+  if (item.claim?.lost) parts.push({ left: -BELIEF.width / 2, right: BELIEF.width / 2 });
   const watchers = watchersWidth(splitWatchers(item, next).others.length);
-  if (watchers > 0 && hasRoomBelow(item)) cover(watchers / 2, Math.max(watchers / 2, SIDE_ARROW));
-  else if (watchers > 0) cover(0, half + foldButtonWidth(item) + SIDE_ARROW + watchers);
+  const isBelow = watchers > 0 && hasRoomBelow(item);
+  if (isBelow) parts.push({ left: -watchers / 2, right: Math.max(watchers / 2, SIDE_ARROW) });
+  else if (watchers > 0) parts.push({ left: 0, right: card.right + SIDE_ARROW + watchers });
+  return { ...union(parts), isTall: isBelow || hasSubtitle(item) };
+}
 
-  let x = 0;
-  const centers = item.children.map((child, index) => {
-    const inner = measureBlock(child, item.children[index + 1], gaps);
-    const dx = x + inner.left;
-    x = dx + inner.right + gaps.sibling;
-    return { block: inner, dx };
+/** Packs the child subtrees as closely as their extents on each level allow. */
+function measureBlock(item: Item, next: Item | undefined, gaps: Gaps): Block {
+  const items = item.kind === "znode" ? item.children : [];
+  const below: Extent[] = [];
+  const children = items.map((child, index) => {
+    const block = measureBlock(child, items[index + 1], gaps);
+    const offsets = block.levels.map(
+      ({ left }, level) => (below[level]?.right ?? -Infinity) + gaps.sibling - left,
+    );
+    const dx = Math.max(0, ...offsets);
+    block.levels.forEach((extent, level) => {
+      const shifted = shift(extent, dx);
+      below[level] = union([below[level] ?? shifted, shifted]);
+    });
+    return { block, dx };
   });
-  const middle = ((centers[0]?.dx ?? 0) + (centers.at(-1)?.dx ?? 0)) / 2;
-  block.children = centers.map((child) => ({ ...child, dx: child.dx - middle }));
-  if (centers.length > 0) cover(middle, x - gaps.sibling - middle);
-  return block;
+  const middle = (children.at(-1)?.dx ?? 0) / 2;
+  const own = ownExtent(item, next);
+  const levels = [own, ...below.map((extent) => shift(extent, -middle))];
+  return {
+    item,
+    levels: own.isTall ? Array<Extent>(levels.length + TALL_LEVELS).fill(union(levels)) : levels,
+    children: children.map(({ block, dx }) => ({ block, dx: dx - middle })),
+  };
 }
 
 export function layoutHorizontal(root: ZnodeItem, gaps: Gaps): Scene {
@@ -123,7 +153,7 @@ export function layoutHorizontal(root: ZnodeItem, gaps: Gaps): Scene {
       const to = { x: x + dx + childBox.width * 0.3, y: childY + childBox.height + 10 };
       scene.arrows.push({
         curve: [from, { x: (from.x + 2 * to.x) / 3, y: from.y }, { x: to.x + 4, y: to.y + 44 }, to],
-        label: { x: from.x - 42, y: from.y - 26 },
+        label: { x: from.x - 30, y: from.y - 32 },
         target: child.item,
         clients: [successor],
       });
@@ -132,8 +162,9 @@ export function layoutHorizontal(root: ZnodeItem, gaps: Gaps): Scene {
   };
 
   const block = measureBlock(root, undefined, gaps);
-  placeClients(root, undefined, place(block, block.left, 0), 0);
-  scene.width = block.left + block.right;
+  const { left, right } = union(block.levels);
+  placeClients(root, undefined, place(block, -left, 0), 0);
+  scene.width = right - left;
   return scene;
 }
 

@@ -12,12 +12,12 @@ import {
 } from "./scene";
 
 const INDENT = 28;
-const ROW_GAP = 12;
+const ROW_GAP = 10;
 const OWNER = { width: 44, height: 46 };
 /** The width of the column for owners and their status. */
 const OWNER_COLUMN = 92;
 const STATUS_HEIGHT = 22;
-const BELIEF_HEIGHT = 50;
+const BELIEF_HEIGHT = 42;
 const CARD_WIDTH_MIN = 150;
 
 /** The scene is `width` wide, unless the tree is too deep for that. */
@@ -31,7 +31,7 @@ export function layoutVertical(root: ZnodeItem, width: number): Scene {
     const left = right - OWNER_COLUMN;
     const owner = { ...OWNER, x: left + (OWNER_COLUMN - OWNER.width) / 2, y: box.y - 6 };
     const status = item.claim?.lost
-      ? { x: box.x, y: box.y + box.height + 10, width: right - box.x, height: BELIEF_HEIGHT }
+      ? { x: box.x, y: box.y + box.height + 5, width: right - box.x, height: BELIEF_HEIGHT }
       : { x: left, y: owner.y + OWNER.height + 3, width: OWNER_COLUMN, height: STATUS_HEIGHT };
     const bottom = status.y + status.height;
     const area = {
@@ -42,7 +42,7 @@ export function layoutVertical(root: ZnodeItem, width: number): Scene {
     };
     scene.owners.push({ item, client: item.owner, box: owner, status, area });
     scene.width = Math.max(scene.width, right);
-    y = bottom + ROW_GAP + 12;
+    y = bottom + ROW_GAP + (item.claim?.lost ? 4 : 9);
   };
 
   const placeWatchers = (item: ZnodeItem, next: Item | undefined, box: Box): void => {
@@ -69,7 +69,7 @@ export function layoutVertical(root: ZnodeItem, width: number): Scene {
     const to = { x: Math.min(box.x + box.width + 4, from.x - 28), y: bottom + 2 };
     scene.arrows.push({
       curve: [from, { x: from.x - 20, y: from.y - 4 }, { x: to.x + 12, y: to.y + 14 }, to],
-      label: { x: to.x - 36, y: y - 14 },
+      label: { x: to.x - 36, y: y - 13 },
       target: item,
       clients: [successor],
     });

@@ -5,7 +5,7 @@ import { buildOutline, type OutlineOptions } from "./outline";
 import type { Scene } from "./scene";
 
 const HORIZONTAL_WIDTH_MIN = 560;
-const VERTICAL_WIDTH_MAX = 480;
+const VERTICAL_WIDTH_MAX = 400;
 const PAGE_SIZES = [12, 8, 6, 5, 4, 3];
 const VERTICAL_PAGE_SIZE = 12;
 const TIGHT: Gaps = { sibling: 24, level: 22, owner: 40 };
@@ -19,17 +19,18 @@ export function layoutTree(
     const root = buildOutline({ ...options, pageSize, labelLength: 22 });
     const tight = layoutHorizontal(root, TIGHT);
     if (tight.width > room.width) continue;
-    // The scene grows linearly with the gaps, so interpolation finds the widest gaps that fit.
+    // The scene grows almost linearly with the gaps, so interpolation finds the widest that fit.
     const wide = layoutHorizontal(root, WIDE);
     const gap = (name: keyof Gaps, axis: "width" | "height"): number => {
       const share = (room[axis] - tight[axis]) / Math.max(1, wide[axis] - tight[axis]);
       return Math.floor(TIGHT[name] + Math.min(1, Math.max(0, share)) * (WIDE[name] - TIGHT[name]));
     };
-    return layoutHorizontal(root, {
+    const scene = layoutHorizontal(root, {
       sibling: gap("sibling", "width"),
       level: gap("level", "height"),
       owner: gap("owner", "height"),
     });
+    return scene.width <= room.width ? scene : tight;
   }
   const root = buildOutline({ ...options, pageSize: VERTICAL_PAGE_SIZE, labelLength: 18 });
   return layoutVertical(root, Math.min(room.width, VERTICAL_WIDTH_MAX));

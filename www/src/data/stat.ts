@@ -1,12 +1,14 @@
 import type { Zxid, ZnodeFrame } from "../core/types";
-import { formatSeconds, formatZxidHex } from "../i18n/format";
+import { formatZxidHex } from "../i18n/format";
 
 type StatField = { name: string; value: string; zxid?: Zxid };
 
 /** Returns the fields of a znode's `Stat`, named and ordered as zkCli prints them. */
 export function statFields(znode: ZnodeFrame) {
   const zxid = (value: Zxid) => ({ value: formatZxidHex(value), zxid: value });
-  const time = (ms: number) => ({ value: formatSeconds(ms * 1000) });
+  const time = (ms: number) => ({
+    value: new Date(ms).toISOString().replace("T", " ").slice(0, -1),
+  });
   return [
     { name: "cZxid", ...zxid(znode.czxid) },
     { name: "ctime", ...time(znode.ctime) },

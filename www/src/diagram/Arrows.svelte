@@ -6,7 +6,7 @@
   import { type MessageForm, messagePill } from "../pieces/message";
   import { familyInk, token } from "../pieces/token";
   import type { Arrow } from "../model/span";
-  import { placeLabels, type Point } from "./labels";
+  import { groupBy, placeLabels, type Point } from "./labels";
   import type { LaneLayout } from "./layout";
   import { messageTitle } from "./names";
 
@@ -32,11 +32,19 @@
     highlighted !== null && id !== selected && !highlighted.has(id);
 
   const drawn = $derived.by(() => {
-    const segments = arrows.map((arrow) => ({
-      arrow,
-      from: { x: xOf(arrow.from), y: layout.lanes.get(arrow.flight.from) ?? 0 },
-      to: { x: xOf(arrow.to), y: layout.lanes.get(arrow.flight.to) ?? 0 },
-    }));
+    // Messages that are sent together over one link share an arrow. Their labels line up on it
+    // in order, and the last one gets the first pick, because it prompts the receiver to act.
+    const bundles = groupBy(arrows, ({ flight, sent }) => `${flight.from} ${flight.to} ${sent}`);
+    const segments = [...bundles.values()].flatMap((bundle) =>
+      bundle
+        .map((arrow, index) => ({
+          arrow,
+          from: { x: xOf(arrow.from), y: layout.lanes.get(arrow.flight.from) ?? 0 },
+          to: { x: xOf(arrow.to), y: layout.lanes.get(arrow.flight.to) ?? 0 },
+          share: 0.08 + (0.84 * (index + 0.5)) / bundle.length,
+        }))
+        .reverse(),
+    );
     // The selected message and its causal past get the first pick, and are drawn on top.
     const rank = ({ flight }: Arrow): number =>
       flight.id === selected ? 0 : isFaint(flight) ? 2 : 1;
@@ -48,8 +56,7 @@
     // Unlabeled messages that a host sends in one step share a token, which shows their number.
     const origin = ({ flight, sent }: Arrow): string => `${flight.from} ${sent}`;
     const unlabeled = segments.filter((_, index) => !labels[index]).map(({ arrow }) => arrow);
-    const stacks = new Map<string, Arrow[]>(unlabeled.map((arrow) => [origin(arrow), []]));
-    for (const arrow of unlabeled) stacks.get(origin(arrow))?.push(arrow);
+    const stacks = groupBy(unlabeled, origin);
     return segments
       .map((segment, index) => {
         const stack = stacks.get(origin(segment.arrow)) ?? [];
@@ -106,6 +113,8 @@
   {#if arrow.from <= seen && (label || stacked > 0)}
     <g
       class="label"
+      data-anchor={flight.id === selected ? "" : undefined}
+      data-obstacle={isFaint(flight) ? undefined : ""}
       class:faint={isFaint(flight)}
       data-message={flight.id}
       transform="translate({x} {y})"

@@ -5,6 +5,7 @@
   import type { LabApi } from "../model/api";
   import { sidOf } from "../model/hosts";
   import type { Selection } from "../model/picture";
+  import ClientPiece from "../pieces/ClientPiece.svelte";
   import EpochChip from "../pieces/EpochChip.svelte";
   import ServerPiece from "../pieces/ServerPiece.svelte";
   import ZxidChip from "../pieces/ZxidChip.svelte";
@@ -54,6 +55,8 @@
     {@const name = hostName(host, lab.picture)}
     <button
       data-host={host}
+      data-anchor={isSelected(host) ? "" : undefined}
+      data-obstacle
       style:top={rem(y)}
       aria-pressed={isSelected(host)}
       onclick={() => onselect(sid === null ? { kind: "client", host } : { kind: "server", sid })}
@@ -70,6 +73,10 @@
           {#if zxid}<ZxidChip {zxid} />{/if}
         </span>
       {:else}
+        {#if !server && hasEpochs}<ClientPiece
+            name=""
+            scale={isTall && !narrow ? 0.6 : 0.38}
+          />{/if}
         <bdi class="name">{name}</bdi>
       {/if}
     </button>

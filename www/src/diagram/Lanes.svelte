@@ -70,7 +70,7 @@
   /** The window is rendered in chunks of this width. Scrolling within a chunk only translates it. */
   const CHUNK = 400;
   const CHUNKS_PER_ORIGIN = 32;
-  const TICK_DISTANCE = 92;
+  const TICK_DISTANCE = 62;
   const DRAG_THRESHOLD = 4;
 
   let size = $state.raw(UNMEASURED);

@@ -6,7 +6,7 @@
 </script>
 
 <script lang="ts">
-  import { tick } from "svelte";
+  import { tick, untrack } from "svelte";
 
   import type { MessageId } from "../core/types";
   import type { LabApi, Lane } from "../model/api";
@@ -14,7 +14,8 @@
   import type { Selection } from "../model/picture";
   import Icon from "../ui/Icon.svelte";
   import Lazy from "../ui/Lazy.svelte";
-  import { measure, UNMEASURED } from "../ui/measure";
+  import { anchorOf, measure, UNMEASURED } from "../ui/measure";
+  import type { Anchor } from "../ui/views";
   import BranchDiagram from "./BranchDiagram.svelte";
   import CausalityBar from "./CausalityBar.svelte";
   import CompareBranches from "./CompareBranches.svelte";
@@ -30,23 +31,36 @@
     lab: LabApi;
     mode?: DiagramMode;
     onselect: (selection: Selection) => unknown;
+    onanchor?: (anchor: Anchor | null) => void;
     /** Without it, branches cannot be compared. */
     branchName?: (branch: Lane) => string;
     /** Shows only the arrows and the zoom, and leaves the wheel to the surrounding page. */
     embedded?: boolean;
   };
-  let { lab, mode = $bindable("arrows"), onselect, branchName, embedded = false }: Props = $props();
+  let {
+    lab,
+    mode = $bindable("arrows"),
+    onselect,
+    onanchor,
+    branchName,
+    embedded = false,
+  }: Props = $props();
 
   /** In a narrower diagram, the modes are a drop-down list. */
   const SEGMENTS_WIDTH = 820;
 
   const messages = $derived(new MessageSelection(lab));
   const search = $derived(new EventSearch(lab));
-  const zoom = new Zoom(({ target }) => {
-    const scroller = target instanceof Element ? target.closest("[data-scroller]") : null;
-    return !embedded && (!scroller || scroller.scrollHeight <= scroller.clientHeight + 1);
-  });
+  const zoom = new Zoom(
+    () => isDense,
+    ({ target }) => {
+      const scroller = target instanceof Element ? target.closest("[data-scroller]") : null;
+      return !embedded && (!scroller || scroller.scrollHeight <= scroller.clientHeight + 1);
+    },
+  );
   let room = $state.raw(UNMEASURED);
+  const isDense = $derived(room.width < SEGMENTS_WIDTH || (lab.picture?.servers.length ?? 0) > 3);
+  let section = $state.raw<HTMLElement>();
   let isSearchOpen = $state(false);
   let searchBar = $state.raw<SearchBar>();
 
@@ -81,6 +95,19 @@
     void openSearch();
   });
 
+  /** Reports where the selection is drawn. Its parts mark themselves with data attributes. */
+  function reportAnchor(): void {
+    const selected = lab.selection && section?.querySelector("[data-anchor]");
+    if (!section || !selected) return onanchor?.(null);
+    const obstacles = [...section.querySelectorAll("[data-obstacle]:not([data-anchor])")];
+    onanchor?.({ ...anchorOf(selected), obstacles: obstacles.map(anchorOf) });
+  }
+
+  $effect(() => {
+    void [lab.selection, lab.selection && lab.storyNow, zoom.scale, shown, room];
+    untrack(reportAnchor);
+  });
+
   /** Selects a message, and goes to its sending unless it is in flight at the cursor. */
   function selectMessage({ flight: { id }, sent }: { flight: { id: MessageId }; sent: number }) {
     lab.pause();
@@ -109,8 +136,14 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (keys bubble up from the controls) -->
-<section class="diagram" aria-label={t("diagram.title")} {onkeydown}>
-  <div class="toolbar" class:floating={embedded} data-export="skip">
+<section
+  bind:this={section}
+  onscrollcapture={reportAnchor}
+  class="diagram"
+  aria-label={t("diagram.title")}
+  {onkeydown}
+>
+  <div class="toolbar" data-obstacle class:floating={embedded} data-export="skip">
     {#if !embedded}
       {#if room.width < SEGMENTS_WIDTH}
         <select
@@ -190,7 +223,7 @@
     justify-content: end;
     gap: 0.125rem;
     height: 3.5rem;
-    padding: 0.375rem 0.625rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+    padding: 0 0.625rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
   }
 
   .floating {

@@ -2,12 +2,13 @@
 import type { MessageForm } from "../pieces/message";
 
 export type Point = { x: number; y: number };
-export type Segment = { from: Point; to: Point };
+/** `share` is the preferred position of the label, as a share of the arrow's length. */
+export type Segment = { from: Point; to: Point; share?: number };
 export type Label = Point & { form: MessageForm; width: number };
 
 export const LABEL_HEIGHT = 28;
 const MARGIN = 3;
-/** Where a label may go, as a share of the arrow's length, in order of preference. */
+/** The other positions that a label may take, in order of preference. */
 const STOPS = [0.5, 0.34, 0.66, 0.22, 0.78];
 
 /**
@@ -30,7 +31,7 @@ export function placeLabels<T extends Segment>(
   const tryForm = (arrow: T, index: number, form: MessageForm): boolean => {
     const width = widthOf(arrow, form);
     const { from, to } = arrow;
-    for (const share of STOPS) {
+    for (const share of [arrow.share ?? 0.5, ...STOPS]) {
       const x = from.x + (to.x - from.x) * share;
       const candidate = { x, y: from.y + (to.y - from.y) * share, form, width };
       if (!isFree(candidate, index)) continue;
@@ -42,4 +43,10 @@ export function placeLabels<T extends Segment>(
   arrows.forEach((arrow, index) => tryForm(arrow, index, "name") || tryForm(arrow, index, "brief"));
   arrows.forEach((arrow, index) => labels[index] && tryForm(arrow, index, "full"));
   return labels;
+}
+
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>(items.map((item) => [keyOf(item), []]));
+  for (const item of items) groups.get(keyOf(item))?.push(item);
+  return groups;
 }

@@ -44,17 +44,18 @@ export function layoutLanes(hosts: readonly Host[], room: number): LaneLayout {
 }
 
 /**
- * Keeps items that are at least `distance` apart. The choice depends on a fixed grid, so that
+ * Keeps those of the sorted items that are at least `distance` apart. The choice depends on a fixed grid, so that
  * labels do not flicker while the diagram scrolls.
  */
 export function thinOut<T>(items: readonly T[], xOf: (item: T) => number, distance: number): T[] {
-  const cellWidth = distance * 1.5;
-  const taken = new Set<number>();
-  return items.filter((item) => {
-    const cell = Math.floor(xOf(item) / cellWidth);
-    if (taken.has(cell) || xOf(item) - cell * cellWidth > cellWidth - distance) return false;
-    taken.add(cell);
-    return true;
+  const cellOf = (item: T): number => Math.floor(xOf(item) / (distance * 1.5));
+  const firsts = items.filter((item, index) => {
+    const previous = items[index - 1];
+    return previous === undefined || cellOf(previous) !== cellOf(item);
+  });
+  return firsts.filter((item, index) => {
+    const previous = firsts[index - 1];
+    return previous === undefined || xOf(item) - xOf(previous) >= distance;
   });
 }
 

@@ -1,6 +1,6 @@
 /** Layout units per playback millisecond. */
-const SCALES = [0.0015, 0.004, 0.012, 0.03, 0.06, 0.12, 0.24, 0.36, 0.54, 0.8];
-const DEFAULT_LEVEL = 7;
+const SCALES = [0.0015, 0.004, 0.012, 0.03, 0.06, 0.1, 0.16, 0.24, 0.36, 0.54];
+const DEFAULT_LEVELS = { normal: 7, dense: 6 };
 /** Below this scale, arrows would hide each other. */
 const OVERVIEW_SCALE = 0.05;
 /** The wheel distance for one zoom level, in pixels. */
@@ -8,13 +8,20 @@ const WHEEL_STEP = 60;
 
 /** The time scale of the diagram. */
 export class Zoom {
-  #level = $state(DEFAULT_LEVEL);
+  #chosenLevel = $state<number | null>(null);
+  readonly #isDense: () => boolean;
   #wheel = 0;
   /** False if the plain wheel is needed for scrolling. Ctrl with the wheel always zooms. */
   readonly #wheelZooms: (event: WheelEvent) => boolean;
 
-  constructor(wheelZooms: (event: WheelEvent) => boolean) {
+  /** Until the user zooms, `isDense` selects a smaller scale, which shows more steps. */
+  constructor(isDense: () => boolean, wheelZooms: (event: WheelEvent) => boolean) {
+    this.#isDense = isDense;
     this.#wheelZooms = wheelZooms;
+  }
+
+  get #level(): number {
+    return this.#chosenLevel ?? DEFAULT_LEVELS[this.#isDense() ? "dense" : "normal"];
   }
 
   get scale(): number {
@@ -31,7 +38,7 @@ export class Zoom {
   }
 
   change(by: 1 | -1): void {
-    if (this.canChange(by)) this.#level += by;
+    if (this.canChange(by)) this.#chosenLevel = this.#level + by;
   }
 
   handleWheel(event: WheelEvent): void {

@@ -61,7 +61,7 @@
   {:else if view === "diagram"}
     <Lazy load={() => import("../diagram/SpaceTime.svelte")}>
       {#snippet children({ default: SpaceTime })}
-        <SpaceTime {lab} onselect={select} embedded />
+        <SpaceTime {lab} onselect={select} onanchor={(to) => (anchor = to)} embedded />
       {/snippet}
     </Lazy>
   {:else}
