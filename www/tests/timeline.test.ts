@@ -29,7 +29,7 @@ test.each([
   ["partition 1,2 from 3..5", "partition S1, S2 | S3–S5"],
   ["cut 1->c1", "block S1→C1"],
   ["heal", "heal all links"],
-  ['c1: create /first "hello there"', "C1: create /first"],
+  ['c1: create /first "hello there"', "C1 create /first"],
   ["c1: pause", "pause C1"],
   ["c2: connect 2,3", "connect C2"],
   ["reset 13", "reset a connection"],

@@ -24,6 +24,7 @@
   const LINK_ACTIONS: readonly ActionId[] = ["blockForward", "blockBackward"];
 
   let bar: HTMLElement;
+  let open = $state(false);
   /** The element that gets the focus back when the bar closes. */
   let opener: Element | null = null;
 
@@ -35,7 +36,7 @@
   );
   const label = ({ id }: Action): string => t(`action.${id}`, ends);
 
-  const items = $derived<MenuEntry[]>([
+  const entries = (): MenuEntry[] => [
     ...faultsOfSelection(selection, picture).map(({ remedy, description, lines }) => ({
       label: remedy,
       hint: description,
@@ -47,7 +48,7 @@
       icon: ACTION_ICONS[action.id],
       onselect: () => void actions.run(action.effect),
     })),
-  ]);
+  ];
 
   const buttons = (): HTMLElement[] => [...bar.querySelectorAll<HTMLElement>(":scope > button")];
 
@@ -94,8 +95,13 @@
       {label(action)}
     </button>
   {/each}
-  {#if items.length > 0}
-    <Menu label={t("actions.more")} class="button quiet strong icon" {items}>
+  {#if available.more.length > 0}
+    <Menu
+      label={t("actions.more")}
+      class="button quiet strong icon"
+      items={open ? entries() : []}
+      bind:open
+    >
       {#snippet trigger()}<Icon name="more" />{/snippet}
     </Menu>
   {/if}

@@ -2,10 +2,11 @@
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import { sidOf } from "../model/hosts";
   import Icon from "../ui/Icon.svelte";
   import type { MenuEntry } from "../ui/menu";
   import Menu from "../ui/Menu.svelte";
-  import { activeFaults } from "./active-faults";
+  import { type ActiveFault, activeFaults } from "./active-faults";
   import type { ActionController } from "./controller.svelte";
   import { canHeal } from "./queries";
 
@@ -13,8 +14,17 @@
 
   let open = $state(false);
 
-  const faults = $derived(lab.picture ? activeFaults(lab.picture) : []);
+  const faults = $derived(
+    lab.picture ? activeFaults(lab.picture).filter((fault) => !isUnstarted(fault)) : [],
+  );
   const count = $derived(faults.length);
+
+  /** A server that has never been started is down, but has not failed. */
+  function isUnstarted({ kind, hosts }: ActiveFault): boolean {
+    const sid = sidOf(hosts[0] ?? "");
+    if (kind !== "Down" || sid === null) return false;
+    return (lab.course?.record.roleChanged(sid, lab.cursor.position) ?? 0) <= 0;
+  }
 
   function entries(): MenuEntry[] {
     const { picture } = lab;
@@ -101,6 +111,10 @@
   @media (width < 45em) {
     .label {
       display: none;
+    }
+
+    .count {
+      margin: -1rem -0.625rem 0;
     }
   }
 </style>

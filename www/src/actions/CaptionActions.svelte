@@ -17,7 +17,7 @@
 
 <div class="controls">
   <Undo {lab} />
-  <button class="button quiet" aria-label={request} onclick={() => actions.openRequest()}>
+  <button class="button quiet request" aria-label={request} onclick={() => actions.openRequest()}>
     <Icon name="write" size={16} /><span>{request}</span>
   </button>
   <ActiveFaults {lab} {actions} />
@@ -31,13 +31,14 @@
     justify-content: end;
   }
 
-  /* Two rows leave the caption its width. */
+  /* The caption needs the width. Clients and servers offer the request form too. */
   @media (width < 45em) {
-    .controls {
-      flex-wrap: wrap;
-      max-width: 6.5rem;
+    .request {
+      display: none;
     }
+  }
 
+  @media (width < 60em) {
     span {
       display: none;
     }

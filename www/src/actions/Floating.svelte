@@ -4,15 +4,16 @@
 
   import { remInPixels } from "../ui/viewport.svelte";
   import type { Anchor } from "../ui/views";
-  import { place, type Rect } from "./placement";
+  import { type Dock, place, type Rect } from "./placement";
 
   type Props = {
     anchor: Anchor | null;
     /** Measures the stage, on which the box stays if it fits. */
     stage: () => Rect;
+    dock?: Dock;
     children: Snippet;
   };
-  let { anchor, stage, children }: Props = $props();
+  let { anchor, stage, dock = "bottom", children }: Props = $props();
 
   const GAP_REM = 1.125;
 
@@ -27,6 +28,7 @@
       stage: stage(),
       obstacles: anchor?.obstacles ?? [],
       gap: GAP_REM * remInPixels(),
+      dock,
     }),
   );
 </script>

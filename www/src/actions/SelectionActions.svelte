@@ -58,7 +58,7 @@
   {#if picture}
     <StageHint {lab} invite={hint && !selection && !pending && !form} />
     {#if form}
-      <Floating anchor={selectionAnchor} {stage}>
+      <Floating anchor={selectionAnchor} {stage} dock="corner">
         <Lazy load={() => import("./forms/FormPanel.svelte")}>
           {#snippet children({ default: FormPanel })}
             {#key form}<FormPanel {lab} {picture} {form} onclose={() => actions.cancel()} />{/key}

@@ -2,6 +2,7 @@
 
 export type Size = { width: number; height: number };
 export type Rect = Size & { x: number; y: number };
+export type Dock = "bottom" | "corner";
 export type Side = "right" | "left" | "below" | "above";
 
 /** `side` is null if the box is not adjacent to the selection. `arrow` runs along the near edge. */
@@ -16,6 +17,8 @@ export type Surroundings = {
   obstacles: readonly Rect[];
   /** The distance from the selection. Half of it is kept to the edges. */
   gap: number;
+  /** Where on the stage the box goes if there is no anchor. */
+  dock?: Dock;
 };
 
 /** The cost of one covered square pixel, relative to a pixel of an obstacle. */
@@ -54,20 +57,16 @@ function candidates({ width, height }: Size, anchor: Rect, gap: number): (Rect &
   ];
 }
 
-/** Without an anchor, the box goes to the bottom center of the stage. */
 export function place(
   size: Size,
   anchor: Rect | null,
-  { viewport, stage, obstacles, gap }: Surroundings,
+  { viewport, stage, obstacles, gap, dock }: Surroundings,
 ): Placement {
   const margin = gap / 2;
   if (!anchor) {
-    const x = stage.x + (stage.width - size.width) / 2;
-    const box = moveInside(
-      { ...size, x, y: stage.y + stage.height - size.height - gap },
-      viewport,
-      margin,
-    );
+    const [spareX, spareY] = [stage.width - size.width, stage.height - size.height];
+    const [x, y] = dock === "corner" ? [spareX - margin, margin] : [spareX / 2, spareY - gap];
+    const box = moveInside({ ...size, x: stage.x + x, y: stage.y + y }, viewport, margin);
     return { x: box.x, y: box.y, side: null, arrow: 0 };
   }
 

@@ -135,34 +135,54 @@
     border: 0;
   }
 
-  /* The track takes the whole width, above the other controls. */
+  /* The clock goes above the transport, and the menus form a column. */
   @media (width < 45em) {
+    .timeline {
+      position: relative;
+      gap: 0.5rem;
+      padding: 0 0.25rem;
+    }
+
     .timeline:not(.compact) {
-      grid-template: 4.375rem 3.125rem / auto 1fr;
-      align-items: start;
-      gap: 0;
-      height: auto;
-      padding: 0 0.5rem;
+      height: 5.5625rem;
     }
 
-    .timeline:not(.compact) .track {
-      grid-area: 1 / 1 / 2 / 3;
-      padding: 0 0.5rem;
-    }
-
+    .transport,
     .status {
-      justify-content: end;
       gap: 0;
-      height: 2.875rem;
+    }
+
+    .timeline:not(.compact) .transport {
+      margin-top: 1.25rem;
     }
 
     .transport .button {
-      min-width: 2.75rem;
+      width: 2.75rem;
       height: 2.75rem;
     }
 
+    .status {
+      flex-direction: column;
+    }
+
+    .status > :global(.button.quiet) {
+      gap: 0.125rem;
+      min-width: 2.75rem;
+      min-height: 2.75rem;
+      padding: 0;
+    }
+
     .clock {
+      position: absolute;
+      inset: 0.375rem auto auto 0.25rem;
+      width: 8.25rem;
+      margin: 0;
       font-size: var(--t-14);
+      text-align: center;
+    }
+
+    small {
+      clip-path: inset(50%);
     }
   }
 

@@ -1,6 +1,6 @@
 // The texts and colors of the track: phases, outages, and the ticks under them.
 import { formatSeconds } from "../i18n/format";
-import { t } from "../i18n/t.svelte";
+import { isKey, t } from "../i18n/t.svelte";
 import type { LabApi, Outage, PhaseSpan } from "../model/api";
 import type { Picture } from "../model/picture";
 import { epochLook } from "../pieces/epoch";
@@ -24,7 +24,8 @@ const formatTime = (micros: number): string =>
 /** Returns a phase's labels, from the longest to the shortest. */
 export function phaseLabels({ phase, epoch }: PhaseSpan): string[] {
   const name = t(`timeline.phase.${phase}`);
-  if (phase !== "broadcast" || !epoch) return [name];
+  const short = `timeline.phase.${phase}.short`;
+  if (phase !== "broadcast" || !epoch) return isKey(short) ? [name, t(short)] : [name];
   return [t("timeline.phase.withEpoch", { name, epoch }), t("timeline.epoch", { epoch })];
 }
 

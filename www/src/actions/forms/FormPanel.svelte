@@ -75,7 +75,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.5rem;
-    width: 22.5rem;
+    width: 21rem;
     max-width: 100%;
     max-height: calc(100dvh - 1.5rem);
     padding: 0.375rem 0.875rem 0.875rem;

@@ -9,7 +9,7 @@
 
   let { lab, client }: { lab: LabApi; client: ClientFrame | undefined } = $props();
 
-  const SHOWN = 3;
+  const SHOWN = 2;
   /** Limits the search for a reply that may never come. */
   const STEPS_MAX = 200;
 
@@ -62,7 +62,7 @@
 <style>
   /* The height is reserved, so that the panel does not move when a reply arrives. */
   .replies {
-    min-height: 5.5rem;
+    min-height: 4rem;
     margin-top: 0.25rem;
     padding-top: 0.375rem;
     border-top: 1px solid var(--hair);
