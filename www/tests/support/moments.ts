@@ -1,0 +1,51 @@
+// Plays scripts in the simulator and returns pictures of their key moments.
+import type { Client } from "../../src/core/client";
+import type { Frame } from "../../src/core/types";
+import { pictureAt, type Picture } from "../../src/model/picture";
+import { BranchRecord } from "../../src/model/record";
+
+/** Longer scenarios only repeat one request. */
+const STEPS_MAX = 1500;
+const STILL = { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 };
+
+export type KeyMoment = { picture: Picture; path: string | null };
+
+export async function playFrames(client: Client, script: string): Promise<Frame[]> {
+  const { view, frames } = await client.ask({ do: "open", played: script });
+  const all = frames.slice(0, 1);
+  const end = Math.min(view.length, STEPS_MAX);
+  while (all.length <= end) {
+    const request = { do: "frames", branch: 0, from: all.length - 1, to: end } as const;
+    all.push(...(await client.ask(request)).frames);
+  }
+  return all;
+}
+
+export function recordOf(frames: readonly Frame[]): BranchRecord {
+  const record = new BranchRecord();
+  record.append(frames);
+  return record;
+}
+
+export function momentAt(record: BranchRecord, position: number): KeyMoment {
+  const picture = pictureAt(record, { branch: 0, position, fraction: 0 }, STILL);
+  if (!picture) throw new Error(`no step ${position}`);
+  return { picture, path: record.subject(position) };
+}
+
+/** The last step of each timeline marker, vote switch and hold, the busiest step, and the end. */
+export function keyPositions(frames: readonly Frame[]): number[] {
+  const positions = new Map<string, number>([["end", frames.length - 1]]);
+  const inFlight = new Set<string>();
+  let most = 0;
+  for (const { position, mark, compared, held, sent, ended } of frames) {
+    if (mark) positions.set(mark, position);
+    if (compared?.some(({ switched }) => switched)) positions.set("switch", position);
+    if (held?.length) positions.set("held", position);
+    for (const { id, quiet } of sent) if (!quiet) inFlight.add(id);
+    for (const { id } of ended) inFlight.delete(id);
+    if (inFlight.size > most) positions.set("busiest", position);
+    most = Math.max(most, inFlight.size);
+  }
+  return [...new Set(positions.values())].sort((a, b) => a - b);
+}
