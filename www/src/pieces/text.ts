@@ -24,7 +24,7 @@ function advanceOf(char: string, weight: number, mono: boolean): number {
   if (code >= 0x2100) return 1;
   if (mono) return MONO_ADVANCE;
   const advance = ADVANCES[code - 0x20] ?? (char === "·" ? 34 : char === "…" ? 100 : 72);
-  return (advance / 100) * (weight > 700 ? 1.03 : weight > 500 ? 1 : 0.98);
+  return (advance / 100) * (weight > 700 ? 1.015 : 1);
 }
 
 export function textWidth(text: string, { size, weight, mono }: Omit<TextStyle, "fill">): number {

@@ -26,7 +26,7 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
   const face = box(0, 0, width, height, corner);
   const border = { d: box(0.9, 0.9, width - 1.8, height - 1.8, corner - 0.9), width: 1.8 };
   const blank: Mark = { d: face, fill: "surface" };
-  const tinted: Mark[] = [blank, { d: face, fill, fillAlpha: 0.36 }];
+  const tinted: Mark[] = [blank, { d: face, fill, fillAlpha: 0.3 }];
   const dotted = { ...border, dash: "0.1 3.6", cap: "round" as const };
 
   const content = (ink: string, checked = false): Mark[] => {
@@ -49,8 +49,9 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
       case "disk":
         return [...tinted, { ...border, stroke: "text", dash: "5 3" }, ...content("text")];
       case "acked":
+        return [{ d: face, fill }, { ...border, stroke: "cell-ink", dash: "5 3" }, ...content("cell-ink")];
       case "committed":
-        return [...tinted, { ...border, stroke: "text" }, ...content("text", state !== "acked")];
+        return [...tinted, { ...border, stroke: "text" }, ...content("text", true)];
       case "applied":
       case "snapshot":
         return [

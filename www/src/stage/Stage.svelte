@@ -19,7 +19,7 @@
   import MessageLayer from "./MessageLayer.svelte";
   import { placeMessages, positionAt } from "./messages";
   import { hostName } from "./names";
-  import { buildScene, statusText, type Item } from "./scene";
+  import { buildScene, progressText, statusText, type Item } from "./scene";
 
   type Props = {
     picture: Picture;
@@ -261,7 +261,7 @@
       {/if}
     {/each}
     <MessageLayer {messages} boxes={messageBoxes} {scale} selected={selectedId} animated={!reduced} />
-    <p class="visually-hidden" data-spoiler data-export="skip">{statusText(step)}</p>
+    <p class="visually-hidden" data-spoiler data-export="skip">{statusText(step)}. {progressText(step)}</p>
     {#if tally}
       {@const { have, need } = tally.progress}
       <p class="visually-hidden" data-export="skip">{tally.title}: {t("stage.tally.count", { have, need })}</p>

@@ -199,13 +199,14 @@ function valueRow(read: Read & { path: string }, style: CardStyle): Piece {
       : { size, weight: 700, fill: "text", mono: true };
   const stale = read.stale ? flag(t("stage.flag.stale"), "stale") : null;
   const staleWidth = stale ? stale.box.width + 4 : 0;
-  const text = data === null ? t(read.refused ? "stage.read.refused" : "stage.read.absent") : `"${data}"`;
+  const text = data === null ? t(read.refused ? "stage.read.refused" : mini && stale ? "stage.read.none" : "stage.read.absent") : `"${data}"`;
   const pathStyle = { size: style.size === "full" ? 13.5 : 12, weight: 500, fill: "muted", mono: true };
   const pathShare = mini || (stale && style.size !== "full") ? 0 : 50;
   const value = ellipsize(text, width - 4 - staleWidth - pathShare, valueStyle);
   const valueWidth = textWidth(value, valueStyle);
   const pathRoom = width - 10 - valueWidth - staleWidth;
-  const path = pathRoom < 30 ? "" : ellipsize(read.path, pathRoom, pathStyle, true);
+  const legible = pathRoom >= Math.min(58, textWidth(read.path, pathStyle));
+  const path = legible ? ellipsize(read.path, pathRoom, pathStyle, true) : "";
   const marks: Mark[] = [
     label(path, 2, middle, pathStyle),
     label(value, width - 2, middle, valueStyle, "end"),

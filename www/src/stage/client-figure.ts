@@ -57,10 +57,10 @@ function textLine(text: string, style: TextStyle, room: number, watch = false): 
   const indent = watch ? 17 : 0;
   const shown = ellipsize(text, room - indent - 4, style, watch);
   const width = textWidth(shown, style) + indent + 4;
-  return sized(width, 17, [
-    { d: box(0, 0, width, 17, 5), fill: "board" },
-    ...(watch ? [icon("eye", 8, 8.5, style.fill)] : []),
-    label(shown, indent + 2, 8.5, style),
+  return sized(width, 18, [
+    { d: box(0, 0, width, 18.5, 3), fill: "board" },
+    ...(watch ? [icon("eye", 8, 9.5, style.fill)] : []),
+    label(shown, indent + 2, 9.5, style),
   ]);
 }
 
@@ -77,8 +77,10 @@ export function clientFigure(
   size: ClientSize,
 ): { marks: Mark[]; boxes: Box[] } {
   const { width: room, height, scale } = CLIENT_SLOTS[size];
+  const name = client.name.toUpperCase();
+  const isLong = textWidth(name, { size: 13, weight: 800 }) > 32 && size !== "tiny";
   const body = pawn({
-    name: client.name.toUpperCase(),
+    name: isLong ? name.charAt(0) : name,
     expired: client.expired_unaware,
     offline: client.state !== "Connected",
     scale,
@@ -107,7 +109,7 @@ export function clientFigure(
   const addLine = (topic: string, piece: Piece, spoiler = false): void => {
     if (y + piece.box.height > body.box.y + height) return;
     place(topic, piece, -piece.box.width / 2, y, spoiler);
-    y += piece.box.height + 1;
+    y += piece.box.height;
   };
   const call = client.pending[0] ?? client.done.at(-1);
   const claim = mainClaim(client);
@@ -116,6 +118,7 @@ export function clientFigure(
     const piece = forms.find(({ box }) => box.width <= room) ?? flag(state.short, state.tone, state.icon);
     addLine(state.topic, piece, state.tone === "stale");
   }
+  if (isLong) addLine("host", textLine(name, FLAG_TEXT, room));
   if (claim && client.state === "Connected" && !client.pending[0]) {
     addLine("claim", textLine(claim.path, { ...CODE, weight: 500, fill: "muted" }, room));
   } else {

@@ -3,12 +3,14 @@ import type { Host } from "../core/types";
 import type { Box, Point, Size } from "../pieces/marks";
 import {
   centerOf,
+  crosses,
   distanceToBox,
   freeSpots,
   grown,
   lengthInside,
+  linksBetween,
   overlaps,
-  type Segment,
+  segmentsOf,
 } from "./geometry";
 import { CLIENT_SLOTS, type ClientSize } from "./sizes";
 
@@ -37,14 +39,14 @@ export function placeClients(
 ): Box[] | null {
   if (clients.length === 0) return [];
   const boxes = [...cards.values()];
-  const centers = boxes.map(centerOf);
-  const serverLinks = centers.flatMap((a, index) =>
-    centers.slice(index + 1).map((b): Segment => [a, b]),
-  );
+  const serverLinks = linksBetween(boxes);
+  const ring = segmentsOf([...boxes, ...boxes.slice(0, 1)].map(centerOf));
+  const isInsideRing = (point: Point): boolean =>
+    ring.filter(([a, b]) => crosses(point, { x: -1, y: point.y + 0.5 }, a, b)).length % 2 === 1;
   const obstacles = [...boxes.map((box) => grown(box, 8)), ...reserved];
   let spots = freeSpots(CLIENT_SLOTS[size], area, obstacles, 6).map((box) => {
     const padded = grown(box, 16);
-    let cost = 0;
+    let cost = isInsideRing(centerOf(box)) ? 300 : 0;
     for (const [a, b] of serverLinks) cost += 2 * lengthInside(a, b, padded);
     return { box, pawn: pawnOf(box, size), cost };
   });

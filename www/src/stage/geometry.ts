@@ -126,3 +126,33 @@ export function freeSpots(size: Size, area: Size, obstacles: readonly Box[], gap
   }
   return spots;
 }
+
+/** The free position that hides the least length of the links, preferably near the middle. */
+export function leastCovering(
+  area: Size,
+  size: Size,
+  obstacles: readonly Box[],
+  links: readonly Segment[],
+): { box: Box; covered: number } | null {
+  const middle = { x: area.width / 2, y: area.height / 2 };
+  let best = null;
+  let lowest = Infinity;
+  for (const box of freeSpots(size, area, obstacles, 4)) {
+    const base = 0.12 * distance(centerOf(box), middle) + (isClear(box, obstacles, 14) ? 0 : 20);
+    // The margin leaves room for the messages on a link that passes by.
+    const padded = grown(box, 20);
+    let covered = 0;
+    for (const [a, b] of links) {
+      if (base + covered >= lowest) break;
+      covered += 0.5 * lengthInside(a, b, padded);
+    }
+    if (base + covered < lowest) [best, lowest] = [{ box, covered }, base + covered];
+  }
+  return best;
+}
+
+/** The straight lines between all pairs of boxes. */
+export function linksBetween(boxes: readonly Box[]): Segment[] {
+  const centers = boxes.map(centerOf);
+  return centers.flatMap((a, index) => centers.slice(index + 1).map((b): Segment => [a, b]));
+}

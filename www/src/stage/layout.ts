@@ -5,7 +5,7 @@ import type { Box, Point, Size } from "../pieces/marks";
 import { arrangeBands, arrangeRing, type Arrangement } from "./arrange";
 import { Cache } from "./cache";
 import { pawnOf, placeClients, type ClientInput } from "./client-layout";
-import { centered, centerOf, isClear } from "./geometry";
+import { centered, centerOf, isClear, leastCovering, linksBetween } from "./geometry";
 import {
   CARD_GAPS,
   CARD_SIZES,
@@ -41,6 +41,8 @@ export type Layout = Size & {
   clients: ReadonlyMap<Host, Slot>;
   /** The space for the "3 of 3 up" line. */
   status: Box;
+  /** The space that clients leave free for the vote comparison, if there is any. */
+  comparison: Box | null;
   /** The areas that nothing else may cover. */
   reserved: Box[];
 };
@@ -56,6 +58,13 @@ const SHRUNK_ZOOMS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
 const PRESENT_ZOOM = 1.05;
 const TOP_BAR = 52;
 const NARROW = 520;
+/** From this width, the stage always has room for the vote comparison. */
+const WIDE = 720;
+/** The sizes of the small forms of the panels. */
+const COMPARISON: Size = { width: 264, height: 88 };
+const TALLY: Size = { width: 168, height: 40 };
+/** The margin at each side of a large ring, for clients. */
+const CLIENT_MARGIN = 110;
 
 type Attempt = { size: CardSize; zoom: number; minRoom: number; clientSizes: ClientSize[] };
 
@@ -64,7 +73,7 @@ function* attempts(present: boolean): Generator<Attempt> {
   for (const size of CARD_SIZES) {
     for (const zoom of ZOOMS[size]) {
       const clientSizes: ClientSize[] = size === "mini" ? ["full", "small"] : ["full"];
-      yield { size, zoom: Math.max(zoom, least), minRoom: 1, clientSizes };
+      yield { size, zoom: Math.max(zoom, least), minRoom: size === "mini" && zoom > 1 ? 1.8 : 1, clientSizes };
     }
     if (size === "compact") yield { size, zoom: least, minRoom: 1, clientSizes: ["small"] };
   }
@@ -92,7 +101,7 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
   const area = { width: input.width / zoom, height: input.height / zoom };
   const corner = { x: 0, y: 0, width: input.reserve / zoom, height: TOP_BAR / zoom };
   const statusWidth = area.width < NARROW ? 124 : 176;
-  const status = { x: area.width - statusWidth - 12, y: 28 / zoom - 10, width: statusWidth, height: 20 };
+  const status = { x: area.width - statusWidth - 12, y: 11, width: statusWidth, height: 36 };
   if (status.x < corner.width) status.y = corner.height;
   const reserved = input.reserve > 0 ? [status, corner] : [status];
 
@@ -107,8 +116,21 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
   if (!arrangement) return null;
 
   const cards = new Map(input.servers.map((host, index) => [host, arrangement.boxes[index] as Box]));
+  const taken = [...reserved];
+  const reserve = (panel: Size): Box | null => {
+    const obstacles = [...taken, ...arrangement.boxes.map(withOverhang)];
+    const box = leastCovering(area, panel, obstacles, linksBetween(arrangement.boxes))?.box ?? null;
+    if (box) taken.push(box);
+    return box;
+  };
+  const compares = !input.paxos && cards.size > 1 && input.width >= WIDE;
+  const comparison = compares ? reserve(COMPARISON) : null;
+  const tally = reserve(TALLY);
+  if (zoom >= 1 && (!tally || (compares && !comparison))) return null;
+
   for (const clientSize of attempt.clientSizes) {
-    const slots = placeClients(input.clients, clientSize, area, cards, reserved);
+    if (clientSize === "full" && size === "mini" && cards.size > 5) continue;
+    const slots = placeClients(input.clients, clientSize, area, cards, taken);
     if (!slots) continue;
     // A card is usually shorter than its slot, so its links end above the middle.
     const anchorOf = (box: Box): Point => ({ x: centerOf(box).x, y: box.y + box.height * 0.42 });
@@ -125,6 +147,7 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
       servers: new Map([...cards].map(([host, box]) => [host, { box, anchor: anchorOf(box) }])),
       clients: new Map(clients),
       status,
+      comparison,
       reserved,
     };
   }
@@ -150,7 +173,10 @@ function arrangeServers(input: LayoutInput, size: CardSize, stage: Size, top: nu
       width: Math.min(area.width, columns * card.width + (count === 2 ? 300 : count === 4 ? 380 : 480)),
       height: Math.min(area.height, rows * card.height + (count <= 4 ? 170 : 240)),
     };
-    return arrangeRing(count, centered(centerOf(area), largest), card, gap);
+    const ring = (width: number): Arrangement =>
+      arrangeRing(count, centered(centerOf(area), { ...largest, width }), card, gap);
+    const inset = ring(Math.min(largest.width, area.width - 2 * CLIENT_MARGIN));
+    return count > 5 && inset.room >= 1 ? inset : ring(largest.width);
   });
 }
 

@@ -36,7 +36,7 @@ export type MessageOptions = {
 
 const SAMPLES = 40;
 /** Sideways offsets from the link, in order of preference. */
-const OFFSETS = [0, 18, -18, 34, -34];
+const OFFSETS = [0, 18, -18, 32, -32];
 /** With more messages than this, only the important ones get the form. */
 const FORM_LIMITS: Record<MessageForm, number> = { full: 10, name: 14, brief: 20, token: Infinity };
 const COUNT_WIDTH = 34;
@@ -77,21 +77,27 @@ function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
 
 type Request = { now: FlightNow; lane: Lane; share: number; last: number; priority: number };
 
+/** Votes pile up behind a partition, where they no longer matter. */
+const isStranded = ({ cut, flight }: FlightNow): boolean => cut && flight.family === "election";
+
 function requestsOf(lanes: Lane[], { selected, focus }: MessageOptions): Request[] {
   const requests = lanes.flatMap((lane) =>
     lane.flights.map((now, index): Request => {
       const { id, from, to } = now.flight;
       // Spreads the messages of a burst along the link, the oldest in front.
       const behind = lane.flights.length - 1 - index;
-      const spacing = Math.min(0.5, 1 / Math.max(1, lane.flights.length - 1));
+      const spacing = Math.min(0.7, 1 / Math.max(1, lane.flights.length - 1));
       const progress = Math.max(behind * spacing, Math.min(1 - index * spacing, now.progress));
       const last = now.cut ? Math.max(lane.first, Math.min(lane.last, lane.blockedAt)) : lane.last;
       const inFocus = focus?.has(from) && focus.has(to);
       const priority = id === selected ? 3 : now.held && index === 0 ? 2 : inFocus ? 1 : 0;
-      return { now, lane, last, priority, share: lane.first + (last - lane.first) * progress };
+      // Starting some way out separates the messages that a host sends to several others.
+      const share = lane.first + (last - lane.first) * (now.cut ? progress : 0.25 + 0.6 * progress);
+      return { now, lane, last, priority, share };
     }),
   );
-  return requests.sort((a, b) => b.priority - a.priority);
+  const rank = ({ now, priority }: Request): number => priority - (isStranded(now) ? 2 : 0);
+  return requests.sort((a, b) => rank(b) - rank(a));
 }
 
 export function placeMessages(
@@ -101,7 +107,9 @@ export function placeMessages(
 ): PlacedMessage[] {
   const { layout } = scene;
   const taken = [...layout.reserved, ...[...scene.hosts, ...scene.notes].flatMap(({ boxes }) => boxes)];
-  const isFree = (box: Box): boolean => fitsIn(box, layout, 2) && isClear(box, taken, 2);
+  const isFree = (box: Box, walls: Box[]): boolean =>
+    fitsIn(box, layout, 2) && isClear(box, taken, 2) && isClear(box, walls, 0);
+  const crowd = flights.filter((now) => !isStranded(now)).length;
   const placed: PlacedMessage[] = [];
   const unplaced: Request[] = [];
   const order = new Map(flights.map(({ flight }, index) => [flight.id, index]));
@@ -109,6 +117,12 @@ export function placeMessages(
   for (const request of requestsOf(lanesOf(scene, flights), options)) {
     const { now, lane, priority } = request;
     const { track } = lane;
+    const minor = priority < 3 && isStranded(now);
+    if (minor && placed.some((other) => other.track === track)) {
+      unplaced.push(request);
+      continue;
+    }
+    const walls = now.cut ? (scene.partition?.boxes ?? []) : [];
     // Links are FIFO, so a message must not be drawn ahead of an older one.
     let [low, high] = [Math.max(0, lane.first - 0.1), request.last + (now.cut ? 0 : 0.1)];
     for (const other of placed) {
@@ -120,17 +134,18 @@ export function placeMessages(
     const candidates = candidatesFor(request, low, high);
     let found: Pick<PlacedMessage, "form" | "piece" | "point" | "share"> | undefined;
     for (const form of MESSAGE_FORMS) {
-      if (priority < 2 && flights.length > FORM_LIMITS[form] * (1 + priority)) continue;
+      if (priority < 2 && crowd > FORM_LIMITS[form] * (1 + priority)) continue;
+      if (minor ? form !== "token" : now.lost && form === "full" && crowd > 2) continue;
       const piece = pillOf(now, form, angleAt(track, request.share), layout.cardSize === "mini");
       // A form that is too long would leave no room for the rest of the burst.
       const room = (lane.last - lane.first) * track.length + 60;
       const extent = extentAlong(piece.box, track);
       if (priority < 2 && form !== "token" && lane.flights.length > 1 && extent * lane.flights.length > room) continue;
-      const spot = candidates.find(({ point }) => isFree(moved(piece.box, point)));
+      const spot = candidates.find(({ point }) => isFree(moved(piece.box, point), walls));
       if (spot) found = { form, piece, ...spot };
       else if (priority >= 2 || (form === "token" && lane.flights[0] === now)) {
         const target = pointAt(track, request.share);
-        const point = nearestFree(piece.box, target, priority === 3 ? 220 : 90, scene, taken);
+        const point = nearestFree(piece.box, target, priority === 3 ? 220 : 70, scene, taken);
         if (point) found = { form, piece, point, share: request.share };
       }
       if (found) break;

@@ -1,7 +1,7 @@
 // Finds free places for panels and labels.
-import type { Box, Piece, Point, Size } from "../pieces/marks";
+import type { Box, Piece, Point } from "../pieces/marks";
 import { cachePer } from "./cache";
-import { centered, distance, centerOf, fitsIn, freeSpots, grown, isClear, lengthInside, type Segment } from "./geometry";
+import { centered, fitsIn, isClear, leastCovering, type Segment } from "./geometry";
 import type { Layout } from "./layout";
 
 export type Placed = { piece: Piece; box: Box };
@@ -29,29 +29,6 @@ export function placePanel(
     );
     const cost = spot ? spot.covered + index * FORM_PENALTY : Infinity;
     if (spot && cost < lowest) [best, lowest] = [{ piece, box: spot.box }, cost];
-  }
-  return best;
-}
-
-function leastCovering(
-  layout: Layout,
-  size: Size,
-  obstacles: readonly Box[],
-  links: readonly Segment[],
-): { box: Box; covered: number } | null {
-  const middle = { x: layout.width / 2, y: layout.height / 2 };
-  let best = null;
-  let lowest = Infinity;
-  for (const box of freeSpots(size, layout, obstacles, 4)) {
-    const base = 0.12 * distance(centerOf(box), middle) + (isClear(box, obstacles, 14) ? 0 : 20);
-    // The margin leaves room for the messages on a link that passes by.
-    const padded = grown(box, 20);
-    let covered = 0;
-    for (const [a, b] of links) {
-      if (base + covered >= lowest) break;
-      covered += 0.5 * lengthInside(a, b, padded);
-    }
-    if (base + covered < lowest) [best, lowest] = [{ box, covered }, base + covered];
   }
   return best;
 }

@@ -1,6 +1,7 @@
 // Builds everything on the stage that stays in place during a step: cards, clients, links, walls,
 // labels and panels. A pure function of the picture and the options.
 import type { Host, ServerFrame } from "../core/types";
+import { formatZxid } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
 import { called, serverHost } from "../model/hosts";
 import { alignedLogs } from "../model/logs";
@@ -140,12 +141,22 @@ export function statusText({ ensemble }: Picture, short = false): string {
   return t(short ? "stage.status.short" : "stage.status", { up, voters, quorum });
 }
 
+/** The last committed transaction, or whether Paxos has chosen a value. */
+export function progressText({ ensemble }: Picture): string {
+  if (ensemble?.phase === "chosen") return t("stage.paxos.chosen");
+  const zxid = ensemble?.last_committed;
+  return zxid ? t("stage.committed", { zxid: formatZxid(zxid) }) : "";
+}
+
 function statusItems({ status }: Layout, picture: Picture): Item[] {
   const fill = picture.faults?.quorum === false ? "danger" : "muted";
   const short = textWidth(statusText(picture), { size: 13, weight: 600 }) > status.width;
   const style = { size: short ? 12 : 13, weight: 600, fill };
-  const text = label(statusText(picture, short), status.width, status.height / 2, style, "end");
-  const marks = [{ ...explained("status", 0, 0, sized(status.width, status.height, [text])), spoiler: true }];
+  const lines = [
+    label(statusText(picture, short), status.width, 10, style, "end"),
+    label(progressText(picture), status.width, 28, { ...style, fill: "muted" }, "end"),
+  ];
+  const marks = [{ ...explained("status", 0, 0, sized(status.width, status.height, lines)), spoiler: true }];
   return [{ key: "status", origin: status, marks, box: status, boxes: [status] }];
 }
 
@@ -189,10 +200,12 @@ function addNotes(scene: Scene, picture: Picture): void {
   }
 
   const segments = tally || comparison ? expectedLinks(layout, picture, tally) : [];
-  const place = (forms: Piece[]): Placed | null =>
-    (partition && placePanel(layout, forms, [...taken, ...partition.boxes], segments)) ??
-    placePanel(layout, forms, taken, segments);
-  if (tally) add("tally", place(tallyForms(tally, picture.servers)));
+  const place = (forms: Piece[], keepFree: Box[] = []): Placed | null =>
+    placePanel(layout, forms, [...taken, ...keepFree, ...(partition?.boxes ?? [])], segments) ??
+    placePanel(layout, forms, [...taken, ...keepFree], segments);
+  const electing = comparison !== null || (tally?.progress.of === "votes" && !picture.servers[0]?.paxos);
+  const keepFree = electing && layout.comparison ? [layout.comparison] : [];
+  if (tally) add("tally", place(tallyForms(tally, picture.servers), keepFree));
   if (comparison) add("comparison", place(comparisonForms(comparison)));
 }
 
