@@ -96,7 +96,7 @@ test("an embed loads when it becomes visible, and exchanges messages with the gi
   await frame.getByRole("button", { name: "A follower" }).click();
   await receives({ is: "answered", question: "q1", said: "follows", answer: "wins" });
   await send(page, { do: "goto", step: 9 });
-  await receives({ is: "error", message: "This lesson has no section 9. Choose 1 to 8." });
+  await receives({ is: "error", message: "This lesson has no step 9. Choose 1 to 8." });
   await send(page, { zablab: 2, do: "play" });
   await receives({ is: "error", message: "unsupported version 2, expected 1" });
 

@@ -66,7 +66,7 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await page.goto(`${await page.getByLabel("Link to this step").inputValue()}).`);
   await page.getByRole("tabpanel", { name: "Space-time" }).waitFor();
   await warning.getByRole("button").click();
-  await page.getByRole("group", { name: "Correct protocol" }).waitFor();
+  await page.getByRole("group", { name: "Without the bug" }).waitFor();
 
   await drop(page, "notes.txt", "Buy milk.");
   await page.getByRole("alert").getByText("notes.txt").waitFor();

@@ -139,7 +139,7 @@ test("the keyboard reaches events, messages and log entries", async () => {
   await panel.getByRole("button", { name: /5:3.*truncated/ }).click();
   await shows(page, "cannot be corrupted");
   await press("ArrowLeft", "ArrowUp");
-  await panel.getByRole("button", { name: "Corrupt on disk" }).press("Enter");
+  await panel.getByRole("button", { name: "Corrupt this entry" }).press("Enter");
   await shows(page, "This log is corrupt");
   expect(await page.evaluate(() => window.zablab.lab.picture?.servers[1]?.damaged)).toEqual({
     epoch: 5,
@@ -169,7 +169,7 @@ test("details mark the beliefs of an expired client and a deposed leader", async
   await shows(page, "Session and znode expiry");
   await page.evaluate(() => window.zablab.lab.act("pause 3"));
   await stepTo(page, '"deposed":');
-  await shows(page, "Deposed, but does not know");
+  await shows(page, "Unaware that it is deposed");
   await shows(page, "Voter · leader · paused");
   await close();
 }, 120_000);

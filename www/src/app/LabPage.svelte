@@ -198,6 +198,7 @@
                 onshow={workspace.show}
                 onarrange={(arrangement) => workspace.arrange(arrangement)}
                 onhighlight={(hosts) => (highlighted = hosts)}
+                onreading={(value) => (reading = value)}
               />
             {/if}
           {/snippet}

@@ -14,8 +14,16 @@
     onshow: Show;
     onarrange: (arrangement: Arrangement) => void;
     onhighlight: (hosts: ReadonlySet<Host> | null) => void;
+    /** Called with true while a lesson waits for its text to be read, and with false afterwards. */
+    onreading: (reading: boolean) => void;
   };
-  let { lab, guide, onclose, onshow, onarrange, onhighlight }: Props = $props();
+  let { lab, guide, onclose, onshow, onarrange, onhighlight, onreading }: Props = $props();
+
+  const isReading = $derived("lesson" in guide && guide.lesson.mode === "reading");
+  $effect(() => {
+    onreading(isReading);
+    return () => onreading(false);
+  });
 
   // Keeps the current part in the URL, for sharing and for a reload.
   $effect(() => {

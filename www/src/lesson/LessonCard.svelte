@@ -34,17 +34,15 @@
   let { lab, open, onclose, onarrange, onshow, onhighlight, related }: Props = $props();
 
   const { id, lesson, texts } = $derived(open);
-  const { part, phase, practice, diverged, explained } = $derived(lesson);
+  const { part, phase, practice, diverged, explained, finished, mode } = $derived(lesson);
   const text = $derived(texts[currentLanguage()]);
   const section = $derived(sectionOf(text, part?.name ?? ""));
   const filled = (template = ""): string => (practice ? fill(template, practice.draw) : template);
   const items = $derived(section?.items.map((item) => filled(item)) ?? []);
 
-  const isFinished = $derived(practice ? explained : part?.name === "end");
-  const isPlaying = $derived(!isFinished && (phase === "playing" || phase === "continuing"));
+  const isPlaying = $derived(!finished && (phase === "playing" || phase === "continuing"));
   const isQuestion = $derived(part?.is === "question" && !explained);
-  const isTask = $derived(part?.is === "task" && phase === "reading");
-  const mode = $derived(isTask ? "task" : isPlaying || diverged ? "watching" : "reading");
+  const isTask = $derived(mode === "task");
 
   const isCorrect = $derived(
     lesson.solved || (lesson.choice !== null && lesson.choice === lesson.answer),
@@ -175,13 +173,13 @@
         {/each}
       </div>
     {/if}
-    {#if isFinished && !practice}{@render related?.()}{/if}
+    {#if finished && !practice}{@render related?.()}{/if}
   </div>
   <LessonButtons
     bind:this={buttons}
     {id}
     {lesson}
-    step={isFinished
+    step={finished
       ? "finished"
       : isTask
         ? "task"

@@ -112,6 +112,17 @@ export class Lesson {
     return this.#openTask ? isOnLessonBranch : !isOnLessonBranch && !this.#solved;
   }
 
+  /** True at the end of the lesson, and once a practice question is answered. */
+  get finished(): boolean {
+    return this.#practice ? this.explained : this.part?.name === "end";
+  }
+
+  /** What the user is doing now. */
+  get mode(): "reading" | "watching" | "task" {
+    if (this.#openTask) return "task";
+    return this.diverged || !(this.#isWaiting || this.finished) ? "watching" : "reading";
+  }
+
   get #openTask(): Task | null {
     return this.part?.is === "task" && this.#phase === "reading" ? this.part : null;
   }
