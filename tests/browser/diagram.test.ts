@@ -102,7 +102,7 @@ test("the diagram fits, traces a message's causes, and compares branches", async
     lab.pause();
   });
   await diagram.getByRole("button", { name: "Compare branches" }).click();
-  const differences = diagram.getByRole("button", { name: "Only here" });
+  const differences = diagram.getByRole("button", { name: "Only in this run" });
   await differences.filter({ hasText: /hold/i }).waitFor();
   expect(await axeFindings(page, { within: ".diagram" })).toEqual([]);
   await differences.first().click();
