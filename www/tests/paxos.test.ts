@@ -119,9 +119,9 @@ describe("a new run of Paxos", () => {
   });
 
   it("begins only what there are processes for", () => {
-    const alone = { ...PAXOS_DEFAULT, proposers: 1, preset: "walls" } as const;
-    expect(supportsPreset("walls", alone)).toBe(false);
+    const alone = { ...PAXOS_DEFAULT, proposers: 1, preset: "partitioned" } as const;
+    expect(supportsPreset("partitioned", alone)).toBe(false);
     expect(paxosActions(alone)).toEqual(['P1: propose "v1"']);
-    expect(paxosActions({ ...PAXOS_DEFAULT, preset: "walls" })).toEqual(["cut P2 from A3", "cut P1 from A1", 'P1: propose "v1"', 'P2: propose "v2"']);
+    expect(paxosActions({ ...PAXOS_DEFAULT, preset: "partitioned" })).toEqual(["cut P2 from A3", "cut P1 from A1", 'P1: propose "v1"', 'P2: propose "v2"']);
   });
 });
