@@ -4,8 +4,8 @@ import { readFile } from "node:fs/promises";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-import { type Lab, launch } from "./harness";
-import { chooseScenario, opened, state, until } from "./reader";
+import { type Lab, launch, waitFor } from "./harness";
+import { chooseScenario, opened, state } from "./reader";
 
 let lab: Lab;
 beforeAll(async () => {
@@ -16,7 +16,7 @@ afterAll(() => lab.close());
 async function download(page: Page, name: string): Promise<Buffer> {
   const [file] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("button", { name }).click(),
+    page.getByRole("button", { name, exact: true }).click(),
   ]);
   return readFile(await file.path());
 }
@@ -72,7 +72,7 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await page.getByRole("alert").getByText("notes.txt").waitFor();
   expect((await state(page)).position).toBe(position);
   await drop(page, "five.txt", "zablab script 1\ngiven servers 5\nstart 1..4\n");
-  await until(page, "the script is open", ({ servers }) => servers.length === 5);
+  await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
   await warning.waitFor({ state: "detached" });
 
   await chooseScenario(page, "Open");
@@ -100,7 +100,7 @@ test("after the simulator crashes, the run can be saved and continued", async ()
     .workers()[0]
     ?.evaluate(() => self.postMessage({ is: "failed", message: "index out of bounds" }));
   await page.getByRole("alert").getByText("index out of bounds").waitFor();
-  expect((await download(page, "Save the run")).toString("latin1", 0, 4)).toBe("ZLAB");
+  expect((await download(page, "Save the run (.zlab)")).toString("latin1", 0, 4)).toBe("ZLAB");
   await Promise.all([
     page.waitForEvent("load"),
     page.getByRole("button", { name: "Restart from here" }).click(),

@@ -112,17 +112,16 @@ test("the frame has at most 20 controls, and its panels resize, fold and present
     .filter({ hasText: /LEADING/i })
     .waitFor({ state: "attached" });
 
-  const rem = (): Promise<string> =>
-    page.evaluate(() => getComputedStyle(document.documentElement).fontSize);
+  const rem = (): Promise<number> => page.evaluate(() => parseFloat(getComputedStyle(document.documentElement).fontSize));
   await page.setViewportSize({ width: 1920, height: 1080 });
-  expect(await rem()).toBe("19.2px");
+  expect(await rem()).toBeCloseTo(19.2);
   await button(page, "Present").click();
-  expect(await rem()).toBe("25.6px");
+  expect(await rem()).toBeCloseTo(25.6);
   expect((await controls(page)).length).toBeLessThanOrEqual(5);
   await page.keyboard.press("Escape");
   await button(page, "Settings").click();
   await button(page, "Larger").click();
-  expect(await rem()).toBe("24px");
+  expect(await rem()).toBeCloseTo(24);
   await button(page, "简体中文").click();
   await page.getByRole("link", { name: "课程" }).waitFor();
   await close();
@@ -137,11 +136,8 @@ test("a new run starts running, branches, and survives another run and a reload"
   await page.getByRole("combobox", { name: "Servers" }).selectOption("5");
   await page.getByLabel("already running").check();
   await button(page, "Start").click();
-  await until(
-    page,
-    "C1 is connected",
-    ({ servers, clients }) => servers.length === 5 && clients[0] === 1,
-  );
+  await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
+  await holds(page, "leads(5) and serving(1)");
   await opened(page);
 
   await page.locator("[data-host=s5]").click();

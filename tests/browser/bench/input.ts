@@ -27,7 +27,7 @@ export async function input(): Promise<Row[]> {
     return byInput;
   }, SHORTEST_MS);
   for (let round = 0; round < ROUNDS; round += 1) {
-    await page.locator(`.board button[data-host=s${1 + Math.floor(round / 2)}]`).click();
+    await page.locator(`button[data-host=s${1 + Math.floor(round / 2)}]`).click();
     for (const key of KEYS) {
       await page.keyboard.press(key);
       await painted();

@@ -63,7 +63,7 @@ async function visit(
 
 export async function load(): Promise<Row[]> {
   const lab = await visit("", "button[data-host=s1]");
-  const lesson = await visit("#/lesson/el-1", ".lesson button");
+  const lesson = await visit("#/lesson/el-1", "[data-part] button");
   return [
     {
       measure: "slow visit: first contentful paint",

@@ -76,7 +76,7 @@ export async function pausedTab(options: BrowserContextOptions = {}): Promise<Ta
   const tab = await newTab(options);
   await tab.page.addInitScript(() => window.localStorage.setItem("zablab.first", "closed"));
   await tab.go();
-  await tab.page.locator("#pane").waitFor();
+  await tab.page.getByRole("slider").waitFor();
   await tab.page.waitForFunction(
     () => window.zablab.lab.status === "ready" && window.zablab.lab.playing,
   );
