@@ -20,7 +20,7 @@ const WWW = fileURLToPath(new URL("..", import.meta.url));
 const IMAGES = join(WWW, "../docs/images");
 const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
 const LANGUAGES = ["en", "zh-CN"];
-const VIEWPORT = { width: 1200, height: 680 };
+const VIEWPORT = { width: 1280, height: 720 };
 
 const STEPS_PER_FRAME = 2;
 const FRAME_MS = 700;
@@ -29,7 +29,7 @@ const KEY_FRAME_MS = 2200;
 const MAX_FRAMES_PER_ELECTION = 40;
 const MAX_GIF_BYTES = 1_500_000;
 
-/** Opens the lab's default run, paused at its start and without the first-visit card. */
+/** Opens the lab's default run, paused at its start and without the welcome panel. */
 async function openLab(browser: Browser, url: string, locale: string): Promise<Page> {
   const page = await browser.newPage({
     viewport: VIEWPORT,
@@ -46,7 +46,7 @@ async function openLab(browser: Browser, url: string, locale: string): Promise<P
     window.zablab.lab.pause();
     window.zablab.lab.toStart();
   });
-  // Captions are loaded separately from the page.
+  // The fonts, the timeline and the inspector load after the stage.
   await page.waitForLoadState("networkidle");
   return page;
 }
@@ -87,8 +87,8 @@ async function recordElection(page: Page, frames: Frame[]): Promise<number> {
 async function saveDiagram(page: Page, path: string): Promise<void> {
   await page.keyboard.press("s");
   const diagram = page.locator("section.diagram");
-  await diagram.locator("[data-flight]").first().waitFor({ state: "attached" });
-  await diagram.screenshot({ path, animations: "disabled" });
+  await diagram.locator("[data-message]").first().waitFor({ state: "attached" });
+  await page.locator("main").screenshot({ path, animations: "disabled" });
   await page.keyboard.press("s");
   await diagram.waitFor({ state: "hidden" });
 }

@@ -78,15 +78,17 @@ async function measure(
 }
 
 export async function frames(): Promise<Row[]> {
+  const five = await measure(5, 12, { slower: 4 });
   const plain = await measure(7, 200);
   const slow = await measure(7, 200, { slower: 4 });
   const dense = await measure(7, 200, { deviceScaleFactor: 2 });
   const full = await measure(9, 1_000);
   return [
+    { measure: "5 servers, 12 messages: CPU 4 times slower", figure: five.fps, unit: "fps", least: 45 },
     { measure: "7 servers, 200 messages", figure: plain.fps, unit: "fps" },
     { measure: "7 servers, 200 messages: a frame", figure: plain.ms, unit: "ms", most: 8 },
     {
-      measure: "7 servers, 200 messages: processor 4 times slower",
+      measure: "7 servers, 200 messages: CPU 4 times slower",
       figure: slow.fps,
       unit: "fps",
       least: 45,

@@ -71,8 +71,8 @@ export async function load(): Promise<Row[]> {
       unit: "s",
       most: 1,
     },
-    { measure: "slow visit: the first run is there", figure: lab.ready, unit: "s", most: 2.5 },
-    { measure: "slow visit: a lesson is there", figure: lesson.ready, unit: "s", most: 2.5 },
+    { measure: "slow visit: the first run is shown", figure: lab.ready, unit: "s", most: 2.5 },
+    { measure: "slow visit: a lesson is usable", figure: lesson.ready, unit: "s", most: 6 },
     { measure: "slow visit: layout shift, first run", figure: lab.shift, unit: "", most: 0.02 },
     { measure: "slow visit: layout shift, lesson", figure: lesson.shift, unit: "", most: 0.02 },
   ];

@@ -99,19 +99,19 @@ export async function diagram({ tab }: Long): Promise<Row[]> {
   const without = await draws(tab);
   const open = await tab.cost(async () => {
     await page.keyboard.press("s");
-    await waitFor(page, () => document.querySelector(".strip .tick"));
+    await waitFor(page, () => document.querySelector(".diagram .lanes .grid"));
   });
   /** Returns false at the zoom limit. */
-  const zoom = (end: "first" | "last"): Promise<boolean> =>
-    page.evaluate((end) => {
-      const button = document.querySelector<HTMLElement>(`.diagram .zoom button:${end}-child`);
+  const zoom = (direction: "in" | "out"): Promise<boolean> =>
+    page.evaluate((direction) => {
+      const button = document.querySelector<HTMLElement>(`[aria-label="Zoom ${direction}"]`);
       if (!button) throw new Error("the diagram has no zoom");
-      const can = button.ariaDisabled !== "true";
+      const enabled = button.ariaDisabled !== "true";
       button.click();
-      return can;
-    }, end);
-  while (await zoom("last")) await tab.painted();
-  const [moving, anew]: [number[], number[]] = [[], []];
+      return enabled;
+    }, direction);
+  while (await zoom("in")) await tab.painted();
+  const [moving, seeks]: [number[], number[]] = [[], []];
   do {
     moving.push(
       quantile(
@@ -119,8 +119,8 @@ export async function diagram({ tab }: Long): Promise<Row[]> {
         0.95,
       ),
     );
-    anew.push(await tab.cost(() => goTo(tab, scattered(anew.length))));
-  } while (await zoom("first"));
+    seeks.push(await tab.cost(() => goTo(tab, scattered(seeks.length))));
+  } while (await zoom("out"));
   return [
     { measure: "diagram, first open", figure: open, unit: "ms", most: 200 },
     {
@@ -131,7 +131,7 @@ export async function diagram({ tab }: Long): Promise<Row[]> {
     },
     {
       measure: "diagram, seek at the worst zoom",
-      figure: Math.max(...anew),
+      figure: Math.max(...seeks),
       unit: "ms",
       most: 250,
     },

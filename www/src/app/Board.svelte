@@ -167,7 +167,7 @@
               {lab}
               {actions}
               {anchor}
-              hint={hints && workspace.view !== "diagram"}
+              hint={hints && workspace.view === "servers"}
             />{/snippet}
         </Lazy>
       {/if}
