@@ -59,13 +59,10 @@ test("the diagram fits, traces a message's causes, and compares branches", async
     .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
   expect(overflow).toBe(0);
 
-  const commit = await page.evaluate(
-    () =>
-      window.zablab.lab.course?.record.lives.findLast(({ flight }) => flight.kind === "COMMIT")
-        ?.flight.id,
-  );
-  await diagram.locator(`.label[data-message="${commit}"]`).click();
-  await diagram.getByText("messages are in its causal past").waitFor();
+  const label = diagram.locator(".label", { hasText: "COMMIT 1:2" });
+  const commit = await label.getAttribute("data-message");
+  await label.click();
+  await diagram.getByText("messages in its causal past").waitFor();
   expect((await state(page)).flights.map(({ id }) => id)).toContain(commit);
   expect(await diagram.locator(".arrow.faint").count()).toBeGreaterThan(0);
   expect(await diagram.locator(".arrow:not(.faint, .selected)").count()).toBeGreaterThan(3);

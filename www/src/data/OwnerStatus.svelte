@@ -3,6 +3,7 @@
   import type { ClaimFrame } from "../core/types";
   import { formatSeconds } from "../i18n/format";
   import { t } from "../i18n/t.svelte";
+  import Icon from "../ui/Icon.svelte";
   import { claimText } from "./labels";
 
   type Props = {
@@ -17,7 +18,7 @@
 </script>
 
 {#snippet padlock()}
-  <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M5 9h10v8H5zM7 9V6.5a3 3 0 016 0V9" /></svg>
+  {#if claim?.verb.endsWith("lock")}<Icon name="lock" size={14} />{/if}
 {/snippet}
 
 {#if claim?.lost}
@@ -29,7 +30,7 @@
   </div>
 {:else if claim?.held}
   <span class="flag holds" class:compact>
-    {@render padlock()}{compact ? t("data.holds.short") : claimText(claim, "holds")}
+    {@render padlock()}{claimText(claim, compact ? "holder" : "holds")}
   </span>
 {:else if claim}
   <span class="flag" class:compact>
@@ -38,15 +39,6 @@
 {/if}
 
 <style>
-  svg {
-    flex: none;
-    width: 0.875rem;
-    fill: none;
-    stroke: currentcolor;
-    stroke-width: 2.3;
-    stroke-linejoin: round;
-  }
-
   .flag,
   b {
     display: inline-flex;

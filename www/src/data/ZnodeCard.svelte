@@ -173,4 +173,10 @@
     line-height: 1rem;
     pointer-events: none;
   }
+
+  .compact:not(.card) + .rank {
+    top: -0.4375rem;
+    right: -0.75rem;
+    left: auto;
+  }
 </style>

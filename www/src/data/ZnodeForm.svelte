@@ -48,6 +48,12 @@
     writer.reset();
   });
 
+  let outcome = $state.raw<HTMLElement>();
+  const status = $derived(writer.error ?? writer.request?.call.result);
+  $effect(() => {
+    if (status !== undefined) outcome?.scrollIntoView({ block: "nearest" });
+  });
+
   function send(write: Write): void {
     const name = sender === NEW_CLIENT ? null : sender;
     if (name === null) pickedClient = null;
@@ -127,7 +133,7 @@
       {/if}
     </div>
   {/if}
-  <div class="outcome" role="status">
+  <div bind:this={outcome} class="outcome" role="status">
     {#if writer.error}
       <p class="error">{writer.error}</p>
     {:else if writer.request}

@@ -11,7 +11,7 @@ const RESOURCES: Record<string, "lease" | "master" | "registration" | undefined>
   register: "registration",
 };
 
-export function claimText({ verb }: ClaimFrame, state: "holds" | "believes"): string {
+export function claimText({ verb }: ClaimFrame, state: "holds" | "holder" | "believes"): string {
   const key = `data.${state}.${RESOURCES[verb] ?? verb}`;
   return t(isKey(key) ? key : `data.${state}.lock`);
 }

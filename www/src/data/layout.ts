@@ -1,11 +1,11 @@
 // Picks the layout that shows the tree best in the available room.
 import { type Gaps, layoutHorizontal } from "./layout-horizontal";
-import { layoutVertical } from "./layout-vertical";
+import { COLUMN_GAP, layoutVertical } from "./layout-vertical";
 import { buildOutline, type OutlineOptions } from "./outline";
 import type { Scene } from "./scene";
 
 const HORIZONTAL_WIDTH_MIN = 560;
-const VERTICAL_WIDTH_MAX = 400;
+const COLUMN_WIDTH = { min: 336, max: 420 };
 const PAGE_SIZES = [12, 8, 6, 5, 4, 3];
 const VERTICAL_PAGE_SIZE = 12;
 const TIGHT: Gaps = { sibling: 24, level: 22, owner: 40 };
@@ -33,5 +33,15 @@ export function layoutTree(
     return scene.width <= room.width ? scene : tight;
   }
   const root = buildOutline({ ...options, pageSize: VERTICAL_PAGE_SIZE, labelLength: 18 });
-  return layoutVertical(root, Math.min(room.width, VERTICAL_WIDTH_MAX));
+  const count = Math.max(
+    1,
+    Math.floor((room.width + COLUMN_GAP) / (COLUMN_WIDTH.min + COLUMN_GAP)),
+  );
+  const width = Math.min(
+    COLUMN_WIDTH.max,
+    Math.floor((room.width + COLUMN_GAP) / count) - COLUMN_GAP,
+  );
+  const single = layoutVertical(root, { count: 1, width, height: Infinity });
+  if (count === 1 || single.height <= room.height) return single;
+  return layoutVertical(root, { count, width, height: single.height / count + 60 });
 }

@@ -49,15 +49,16 @@ export const visibleWatchers = (clients: readonly ClientFrame[]): readonly Clien
 export const watchersWidth = (count: number): number =>
   Math.min(count, WATCHERS_MAX) * WATCHER_WIDTH;
 
-/** Splits a znode's watchers into the owner of the next sibling and all others. */
+/** In a lock queue, a znode's only watcher is its `successor`, the owner of the next sibling. */
 export function splitWatchers(
   item: ZnodeItem,
   next: Item | undefined,
 ): { successor: ClientFrame | null; others: ClientFrame[] } {
   const owner = next?.kind === "znode" ? next.owner : null;
-  const isLeaf = item.children.length === 0;
-  const successor = owner && isLeaf && item.watchers.includes(owner) ? owner : null;
-  return { successor, others: item.watchers.filter((client) => client !== successor) };
+  const isQueued = item.children.length === 0 && item.znode?.kind !== "persistent";
+  return isQueued && item.watchers.length === 1 && item.watchers[0] === owner
+    ? { successor: owner, others: [] }
+    : { successor: null, others: item.watchers };
 }
 
 /** True if the card has a second line: for a missing znode, or for one that is not persistent. */

@@ -6,7 +6,7 @@
   import { type MessageForm, messagePill } from "../pieces/message";
   import { familyInk, token } from "../pieces/token";
   import type { Arrow } from "../model/span";
-  import { groupBy, placeLabels, type Point } from "./labels";
+  import { groupBy, placeLabels, type Point, type Segment } from "./labels";
   import type { LaneLayout } from "./layout";
   import { messageTitle } from "./names";
 
@@ -24,10 +24,12 @@
 
   /** With more arrows, labels would hide them and cost too much time. */
   const LABELED_MAX = 240;
+  const BROADCAST_MIN = 3;
   const TOKEN_RADIUS = 9;
 
   const pill = (message: MessageFrame, form: MessageForm) =>
     messagePill(message, { form, small: true });
+  const origin = ({ flight, sent }: Arrow): string => `${flight.from} ${sent}`;
   const isFaint = ({ id }: MessageFrame): boolean =>
     highlighted !== null && id !== selected && !highlighted.has(id);
 
@@ -49,19 +51,36 @@
     const rank = ({ flight }: Arrow): number =>
       flight.id === selected ? 0 : isFaint(flight) ? 2 : 1;
     segments.sort((a, b) => rank(a.arrow) - rank(b.arrow));
-    const labels = placeLabels(
-      segments.slice(0, LABELED_MAX),
+    // The copies of a broadcast share the label of the longest arrow.
+    const broadcasts = groupBy(
+      segments,
+      ({ arrow }) => `${origin(arrow)} ${messageTitle(arrow.flight)}`,
+    );
+    const leads = new Set(
+      [...broadcasts.values()].flatMap((copies) => {
+        if (copies.length < BROADCAST_MIN) return copies;
+        const height = ({ from, to }: Segment): number => Math.abs(to.y - from.y);
+        const order = (a: (typeof copies)[number], b: typeof a): number =>
+          rank(a.arrow) - rank(b.arrow) || height(b) - height(a);
+        return copies.sort(order).slice(0, 1);
+      }),
+    );
+    const named = segments.filter((segment) => leads.has(segment));
+    const placed = placeLabels(
+      named.slice(0, LABELED_MAX),
       ({ arrow }, form) => pill(arrow.flight, form).box.width,
     );
+    const labels = new Map(named.map(({ arrow }, index) => [arrow, placed[index] ?? null]));
     // Unlabeled messages that a host sends in one step share a token, which shows their number.
-    const origin = ({ flight, sent }: Arrow): string => `${flight.from} ${sent}`;
-    const unlabeled = segments.filter((_, index) => !labels[index]).map(({ arrow }) => arrow);
-    const stacks = groupBy(unlabeled, origin);
+    const stacks = groupBy(
+      named.map(({ arrow }) => arrow).filter((arrow) => !labels.get(arrow)),
+      origin,
+    );
     return segments
-      .map((segment, index) => {
+      .map((segment) => {
         const stack = stacks.get(origin(segment.arrow)) ?? [];
         const stacked = stack[0] === segment.arrow ? stack.length : 0;
-        return { ...segment, label: labels[index] ?? null, stacked };
+        return { ...segment, label: labels.get(segment.arrow) ?? null, stacked };
       })
       .reverse();
   });

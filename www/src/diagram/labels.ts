@@ -28,13 +28,17 @@ export function placeLabels<T extends Segment>(
         Math.abs(other.y - candidate.y) >= LABEL_HEIGHT ||
         Math.abs(other.x - candidate.x) >= (other.width + candidate.width) / 2 + MARGIN,
     );
+  const hidesOrigin = ({ x, y, width }: Label): boolean =>
+    arrows.some(
+      ({ from }) => Math.abs(from.y - y) < LABEL_HEIGHT / 2 && Math.abs(from.x - x) < width / 2,
+    );
   const tryForm = (arrow: T, index: number, form: MessageForm): boolean => {
     const width = widthOf(arrow, form);
     const { from, to } = arrow;
     for (const share of [arrow.share ?? 0.5, ...STOPS]) {
       const x = from.x + (to.x - from.x) * share;
       const candidate = { x, y: from.y + (to.y - from.y) * share, form, width };
-      if (!isFree(candidate, index)) continue;
+      if (!isFree(candidate, index) || hidesOrigin(candidate)) continue;
       labels[index] = candidate;
       return true;
     }
