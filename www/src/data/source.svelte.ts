@@ -31,6 +31,7 @@ export class TreeSource {
   );
 
   readonly trees: ReadonlyMap<Sid, Tree> = $derived(
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- never mutated
     new Map(this.running.map(({ sid }) => [sid, this.#data?.on(sid) ?? EMPTY_TREE])),
   );
 
@@ -54,6 +55,7 @@ export class TreeSource {
     const written = change && change.znodes.length < this.tree.size ? change.znodes : [];
     const deleted = change?.gone ?? [];
     // The parent of a created or deleted znode changes too, but only in its Stat.
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- never mutated
     const parents = new Set([...written.map(({ path }) => path), ...deleted].map(parentOf));
     return {
       written: written.map(({ path }) => path).filter((path) => !parents.has(path)),

@@ -53,6 +53,7 @@ export class MessageSelection {
   /** The messages that do not fade, or null if none fades. */
   readonly highlighted: ReadonlySet<MessageId> | null = $derived.by(() => {
     if (!this.order || !this.second) return this.causalPast;
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- never mutated
     return new Set([this.second, ...this.order.chain].map(({ flight }) => flight.id));
   });
 
