@@ -46,6 +46,13 @@ export function ellipsize(text: string, width: number, style: TextStyle, keepEnd
   return keepEnd ? `…${kept.reverse().join("")}` : `${kept.join("")}…`;
 }
 
+/** Shortens a zxid to its epoch and the last digits of its counter, such as `1:…295`. */
+export function fitZxid(zxid: string, width: number, style: TextStyle): string {
+  const counter = zxid.slice(zxid.indexOf(":") + 1);
+  const epoch = zxid.slice(0, -counter.length);
+  return epoch + ellipsize(counter, width - textWidth(epoch, style), style, true);
+}
+
 /** A line of text that is vertically centred on `middle`. */
 export const label = (
   text: string,

@@ -6,7 +6,7 @@ import { epochLook } from "./epoch";
 import { icon } from "./icons";
 import { at, sized, type Mark, type Piece } from "./marks";
 import { box } from "./outlines";
-import { label, textWidth } from "./text";
+import { fitZxid, label, textWidth } from "./text";
 
 /** `damaged`: the record can no longer be read from the disk. */
 export type TileState = LogEntryState | "damaged";
@@ -30,11 +30,10 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
   const dotted = { ...border, dash: "0.1 3.6", cap: "round" as const };
 
   const content = (ink: string, checked = false): Mark[] => {
-    const text = formatZxid(zxid);
     const extra = checked ? CHECK_WIDTH : 0;
-    const natural = textWidth(text, { size, weight: 700 });
-    const fitted = Math.min(natural, width - extra - 3);
-    const style = { size: (size * fitted) / natural, weight: 700, fill: ink };
+    const style = { size, weight: 700, fill: ink };
+    const text = fitZxid(formatZxid(zxid), width - extra - 3, style);
+    const fitted = textWidth(text, style);
     const left = (width - fitted - extra) / 2;
     return [
       label(text, left + fitted / 2, height / 2, style, "middle"),

@@ -3,7 +3,7 @@ import type { Vote } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { sized, type Mark, type Piece } from "./marks";
 import { box } from "./outlines";
-import { label, textWidth } from "./text";
+import { fitZxid, label, textWidth } from "./text";
 
 /** The fields of a vote in the order of comparison. The names are the same in all languages. */
 export const VOTE_FIELDS = ["epoch", "zxid", "id"] as const;
@@ -34,12 +34,12 @@ export function voteBox(vote: RankedVote, options: VoteOptions = {}): Piece {
   const { decisive, headings = true, size = 18 } = options;
   const values = voteValues(vote);
   const heading = { size: 12, weight: 600 };
-  const widths = VOTE_FIELDS.map((field) =>
-    Math.max(
-      textWidth(values[field], { size, weight: 800 }),
-      headings ? textWidth(field, heading) : 0,
-    ),
-  );
+  const style = { size, weight: 800, fill: "text" };
+  const widthOf = (field: VoteField): number =>
+    Math.max(textWidth(values[field], style), headings ? textWidth(field, heading) : 0);
+  const zxidRoom = (options.width ?? Infinity) - widthOf("epoch") - widthOf("id") - (headings ? 31 : 21);
+  values.zxid = fitZxid(values.zxid, zxidRoom, style);
+  const widths = VOTE_FIELDS.map(widthOf);
   const content = widths.reduce((sum, width) => sum + width, 0);
   const [left, right] = headings ? [4, 9] : [2, 4];
   const width = options.width ?? Math.ceil(content + 3 * 16 + left + right);
@@ -64,7 +64,7 @@ export function voteBox(vote: RankedVote, options: VoteOptions = {}): Piece {
     const fill = highlighted ? "text" : "muted";
     if (headings) marks.push(label(field, centre, 11.5, { ...heading, fill }, "middle"));
     const middle = headings ? 19 + size / 2 : height / 2;
-    marks.push(label(values[field], centre, middle, { size, weight: 800, fill: "text" }, "middle"));
+    marks.push(label(values[field], centre, middle, style, "middle"));
     x += cell;
   });
   return sized(width, height + 2, marks);

@@ -5,7 +5,7 @@ import type { Box, Point, Size } from "../pieces/marks";
 export type Arrangement = { boxes: Box[]; room: number };
 
 /** 2 is an ellipse. Higher exponents approach a rectangle. */
-const EXPONENTS = [2, 3, 6];
+const EXPONENTS = [2, 3, 6, 16];
 const RELAXATION_STEPS = 40;
 
 function roomBetween(a: Point, b: Point, card: Size, gap: Size): number {

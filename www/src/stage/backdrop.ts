@@ -15,7 +15,7 @@ export const outline = ({ x, y, width, height }: Box, corner: number): string =>
 export function backdrop(scene: Scene, selection: Selection, focus: ReadonlySet<Host> | undefined): Mark[] {
   const { layout, links, partition } = scene;
   const mini = layout.cardSize === "mini";
-  const width = links.length > 12 ? 5 : mini ? 8 : 11;
+  const width = links.length > 18 ? 3 : links.length > 12 ? 6 : mini ? 8 : 11;
   const wallWidth = mini ? 12 : 18;
   const marks: Mark[] = [];
 

@@ -178,7 +178,7 @@ function logRow({ server, tail }: CardContent, style: CardStyle): Piece {
   );
   if (gapShown) {
     const text = { size: 12, weight: 600, fill: "muted" };
-    tiles.push(label(t("stage.log.behind"), width - pitch / 2 - 2, height / 2, text, "middle"));
+    tiles.push(label(t("stage.log.shorter"), width - pitch / 2 - 2, height / 2, text, "middle"));
   }
   const isEmpty = server.log.length === 0 && server.earlier === 0;
   const marks: Mark[] = isEmpty

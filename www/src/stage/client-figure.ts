@@ -43,10 +43,10 @@ function stateFlag(client: ClientFrame, clients: readonly ClientFrame[]): (Flag 
 }
 
 /** The result of a call, or the state of a client that is not connected. */
-function outcome(client: ClientFrame, call: CallFrame | undefined): [string, TextStyle] | null {
+function outcome(client: ClientFrame, call: CallFrame | undefined, size: ClientSize): [string, TextStyle] | null {
   if (client.state !== "Connected") return [t(`stage.client.${client.state}`), PLAIN];
   if (!call) return null;
-  if (call.result === null) return [t("stage.call.pending"), PLAIN];
+  if (call.result === null) return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];
   if (call.result !== "OK") return [call.result, { ...FLAG_TEXT, fill: "danger" }];
   if (call.found === null) return ["OK", { ...PLAIN, weight: 700, fill: "ok" }];
   return [call.op === "get" ? `"${call.found}"` : call.found || "[]", { ...CODE, fill: "ok" }];
@@ -123,7 +123,7 @@ export function clientFigure(
     addLine("claim", textLine(claim.path, { ...CODE, weight: 500, fill: "muted" }, room));
   } else {
     if (call && size === "full") addLine("call", textLine(callText(call, room), CODE, room));
-    const result = outcome(client, call);
+    const result = outcome(client, call, size);
     if (result) addLine("call", textLine(...result, room));
   }
   const [watch, ...more] = client.watches;

@@ -62,7 +62,7 @@ const NARROW = 520;
 const WIDE = 720;
 /** The sizes of the small forms of the panels. */
 const COMPARISON: Size = { width: 264, height: 88 };
-const TALLY: Size = { width: 168, height: 40 };
+const TALLY: Size = { width: 144, height: 40 };
 /** The margin at each side of a large ring, for clients. */
 const CLIENT_MARGIN = 110;
 

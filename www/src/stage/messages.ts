@@ -39,6 +39,8 @@ const SAMPLES = 40;
 const OFFSETS = [0, 18, -18, 32, -32];
 /** With more messages than this, only the important ones get the form. */
 const FORM_LIMITS: Record<MessageForm, number> = { full: 10, name: 14, brief: 20, token: Infinity };
+/** With more messages than this, each direction of a link shows only one, with a count. */
+const FOLD_LIMIT = 30;
 const COUNT_WIDTH = 34;
 
 type Lane = { track: Track; flights: FlightNow[]; first: number; last: number; blockedAt: number };
@@ -80,7 +82,11 @@ type Request = { now: FlightNow; lane: Lane; share: number; last: number; priori
 /** Votes pile up behind a partition, where they no longer matter. */
 const isStranded = ({ cut, flight }: FlightNow): boolean => cut && flight.family === "election";
 
-function requestsOf(lanes: Lane[], { selected, focus }: MessageOptions): Request[] {
+function requestsOf(lanes: Lane[], flights: readonly FlightNow[], { selected, focus }: MessageOptions): Request[] {
+  // In a crowd, one message of the caption's subject keeps its name and payload.
+  const featured = flights.findLast(
+    (now) => focus?.has(now.flight.from) && (focus.size === 1 || focus.has(now.flight.to)) && !isStranded(now),
+  );
   const requests = lanes.flatMap((lane) =>
     lane.flights.map((now, index): Request => {
       const { id, from, to } = now.flight;
@@ -90,7 +96,7 @@ function requestsOf(lanes: Lane[], { selected, focus }: MessageOptions): Request
       const progress = Math.max(behind * spacing, Math.min(1 - index * spacing, now.progress));
       const last = now.cut ? Math.max(lane.first, Math.min(lane.last, lane.blockedAt)) : lane.last;
       const inFocus = focus?.has(from) && focus.has(to);
-      const priority = id === selected ? 3 : now.held && index === 0 ? 2 : inFocus ? 1 : 0;
+      const priority = id === selected ? 3 : (now.held && index === 0) || now === featured ? 2 : inFocus ? 1 : 0;
       // Starting some way out separates the messages that a host sends to several others.
       const share = lane.first + (last - lane.first) * (now.cut ? progress : 0.25 + 0.6 * progress);
       return { now, lane, last, priority, share };
@@ -114,11 +120,12 @@ export function placeMessages(
   const unplaced: Request[] = [];
   const order = new Map(flights.map(({ flight }, index) => [flight.id, index]));
 
-  for (const request of requestsOf(lanesOf(scene, flights), options)) {
+  for (const request of requestsOf(lanesOf(scene, flights), flights, options)) {
     const { now, lane, priority } = request;
     const { track } = lane;
     const minor = priority < 3 && isStranded(now);
-    if (minor && placed.some((other) => other.track === track)) {
+    const folds = minor || (priority < 2 && crowd > FOLD_LIMIT);
+    if (folds && placed.some((other) => other.track === track)) {
       unplaced.push(request);
       continue;
     }
@@ -131,7 +138,7 @@ export function placeMessages(
       if (isOlder) high = Math.min(high, other.share);
       else low = Math.max(low, other.share);
     }
-    const candidates = candidatesFor(request, low, high);
+    const candidates = candidatesFor(request, low, Math.max(low, high));
     let found: Pick<PlacedMessage, "form" | "piece" | "point" | "share"> | undefined;
     for (const form of MESSAGE_FORMS) {
       if (priority < 2 && crowd > FORM_LIMITS[form] * (1 + priority)) continue;
@@ -145,7 +152,7 @@ export function placeMessages(
       if (spot) found = { form, piece, ...spot };
       else if (priority >= 2 || (form === "token" && lane.flights[0] === now)) {
         const target = pointAt(track, request.share);
-        const point = nearestFree(piece.box, target, priority === 3 ? 220 : 70, scene, taken);
+        const point = nearestFree(piece.box, target, priority === 3 ? 220 : form === "token" ? 90 : 50, scene, taken);
         if (point) found = { form, piece, point, share: request.share };
       }
       if (found) break;

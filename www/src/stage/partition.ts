@@ -9,6 +9,7 @@ import {
   distanceToBox,
   distanceToSegment,
   grown,
+  lengthInside,
   linePath,
   segmentsOf,
   union,
@@ -26,6 +27,9 @@ export type Partition = {
 const CELL = 6;
 /** How far a wall extends beyond the cards. */
 const REACH = 26;
+const SHORTEST = 50;
+/** How far a wall may be straightened. It is less than a card, so none can change sides. */
+const SLACK = 60;
 
 /** Returns the connected components of the servers. A one-way link still connects. */
 export function sidesOf(servers: readonly Host[], cuts: readonly LinkDirection[]): Host[][] {
@@ -53,9 +57,11 @@ export function partitionOf(layout: Layout, cuts: readonly LinkDirection[]): Par
   const sides = cuts.length > 0 ? sidesOf([...layout.servers.keys()], cuts) : [];
   if (sides.length < 2) return null;
   return partitions(layout).get(sides.join("|"), () => {
+    const slots = [...layout.servers.values(), ...layout.clients.values()];
+    const obstacles = [...slots.map(({ box }) => withOverhang(box)), ...layout.reserved].map((box) => grown(box, 12));
     const walls = chain(borderEdges(layout, sides))
-      .filter((points) => points.length > 4)
-      .map(simplify);
+      .filter((points) => points.length > SHORTEST / CELL)
+      .map((points) => simplify(points, obstacles));
     const boxes = walls.flatMap(segmentsOf).flatMap(([a, b]) => {
       const steps = Math.ceil(distance(a, b) / 16);
       return Array.from({ length: steps + 1 }, (_, step) =>
@@ -128,14 +134,16 @@ function chain(edges: [Point, Point][]): Point[][] {
   return lines;
 }
 
-/** Removes the steps of the grid (Douglas-Peucker). */
-function simplify(points: Point[]): Point[] {
+/** Straightens a polyline as far as the obstacles allow (Douglas-Peucker). */
+function simplify(points: Point[], obstacles: readonly Box[]): Point[] {
   const [first, last] = [points[0] as Point, points.at(-1) as Point];
   const errors = points.map((point) => distanceToSegment(point, first, last));
   const worst = Math.max(...errors);
-  if (worst <= CELL * 1.3) return [first, last];
+  const isFree = obstacles.every((box) => lengthInside(first, last, box) === 0);
+  if (worst <= (isFree ? SLACK : CELL * 1.3)) return [first, last];
   const split = errors.indexOf(worst);
-  return [...simplify(points.slice(0, split + 1)), ...simplify(points.slice(split)).slice(1)];
+  const [head, tail] = [points.slice(0, split + 1), points.slice(split)];
+  return [...simplify(head, obstacles), ...simplify(tail, obstacles).slice(1)];
 }
 
 export function wallMarks(points: readonly Point[], width: number): Mark[] {

@@ -19,6 +19,8 @@ export function placePanel(
   links: readonly Segment[],
 ): Placed | null {
   const context = JSON.stringify([obstacles, links]);
+  // Among many links a panel always hides some, and no single one matters much.
+  const weight = Math.min(1, 6 / (links.length || 1));
   let best: Placed | null = null;
   let lowest = Infinity;
   for (const [index, piece] of forms.entries()) {
@@ -27,7 +29,7 @@ export function placePanel(
     const spot = spots(layout).get(`${width} ${height} ${context}`, () =>
       leastCovering(layout, piece.box, obstacles, links),
     );
-    const cost = spot ? spot.covered + index * FORM_PENALTY : Infinity;
+    const cost = spot ? spot.covered * weight + index * FORM_PENALTY : Infinity;
     if (spot && cost < lowest) [best, lowest] = [{ piece, box: spot.box }, cost];
   }
   return best;

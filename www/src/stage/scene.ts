@@ -8,7 +8,7 @@ import { alignedLogs } from "../model/logs";
 import type { Picture, Selection } from "../model/picture";
 import { flag } from "../pieces/chip";
 import { explained, sized, type Box, type Mark, type Piece, type Point, type Size } from "../pieces/marks";
-import { label, textWidth } from "../pieces/text";
+import { fitZxid, label, textWidth } from "../pieces/text";
 import { logColumns, serverCard } from "./card";
 import { clientFigure } from "./client-figure";
 import { faultFlags, serverFlags } from "./flags";
@@ -53,6 +53,7 @@ export type Scene = {
   comparison: Comparison | null;
 };
 
+const STATUS_TEXT = { size: 13, weight: 600, fill: "muted" };
 const PAXOS_BANDS = [["proposer"], ["acceptor", "peer"], ["learner"]];
 
 function layoutInput({ servers, clients, firstServers }: Picture, options: SceneOptions): LayoutInput {
@@ -69,7 +70,7 @@ function layoutInput({ servers, clients, firstServers }: Picture, options: Scene
     present,
     servers: (isPaxos ? bands.flat() : servers).map(({ sid }) => serverHost(sid)),
     clients: clients.map(({ host }) => {
-      const first = firstServers?.get(host);
+      const first = firstServers.get(host);
       return { host, home: first === undefined ? null : serverHost(first) };
     }),
     paxos: isPaxos ? { groups: bands.map((band) => band.length), peers: roles.includes("peer") } : null,
@@ -142,19 +143,19 @@ export function statusText({ ensemble }: Picture, short = false): string {
 }
 
 /** The last committed transaction, or whether Paxos has chosen a value. */
-export function progressText({ ensemble }: Picture): string {
+export function progressText({ ensemble }: Picture, zxidWidth = Infinity): string {
   if (ensemble?.phase === "chosen") return t("stage.paxos.chosen");
   const zxid = ensemble?.last_committed;
-  return zxid ? t("stage.committed", { zxid: formatZxid(zxid) }) : "";
+  return zxid ? t("stage.committed", { zxid: fitZxid(formatZxid(zxid), zxidWidth, STATUS_TEXT) }) : "";
 }
 
 function statusItems({ status }: Layout, picture: Picture): Item[] {
   const fill = picture.faults?.quorum === false ? "danger" : "muted";
-  const short = textWidth(statusText(picture), { size: 13, weight: 600 }) > status.width;
-  const style = { size: short ? 12 : 13, weight: 600, fill };
+  const short = textWidth(statusText(picture), STATUS_TEXT) > status.width;
+  const style = { ...STATUS_TEXT, size: short ? 12 : 13, fill };
   const lines = [
     label(statusText(picture, short), status.width, 10, style, "end"),
-    label(progressText(picture), status.width, 28, { ...style, fill: "muted" }, "end"),
+    label(progressText(picture, status.width - 72), status.width, 28, { ...style, fill: "muted" }, "end"),
   ];
   const marks = [{ ...explained("status", 0, 0, sized(status.width, status.height, lines)), spoiler: true }];
   return [{ key: "status", origin: status, marks, box: status, boxes: [status] }];
@@ -206,7 +207,11 @@ function addNotes(scene: Scene, picture: Picture): void {
   const electing = comparison !== null || (tally?.progress.of === "votes" && !picture.servers[0]?.paxos);
   const keepFree = electing && layout.comparison ? [layout.comparison] : [];
   if (tally) add("tally", place(tallyForms(tally, picture.servers), keepFree));
-  if (comparison) add("comparison", place(comparisonForms(comparison)));
+  if (comparison) {
+    // The last form lacks the names of its rows, so it is used only if no other fits.
+    const forms = comparisonForms(comparison);
+    add("comparison", place(forms.slice(0, -1)) ?? place(forms.slice(-1)));
+  }
 }
 
 /** The links that will carry messages while a quorum is counted. Panels avoid them. */
