@@ -1,293 +1,286 @@
-import { describe, expect, it } from "vitest";
-import type { MessageFrame, ServerFrame, Narration, QuorumProgress, LinkDirection } from "../src/core/types";
-import { covers, placeCard } from "../src/explain/place";
-import type { FlightNow, Picture } from "../src/model/picture";
-import type { Moment } from "../src/model/record";
-import { isGroup, isText, type Mark } from "../src/pieces/marks";
-import { estimate } from "../src/pieces/text";
-import { tray as wholeTray, trayPill } from "../src/pieces/tray";
-import { drawnFlights, LANE, nearest, usedLinks, type FlightOptions } from "../src/stage/flights";
-import { distance, toBox, toSegment } from "../src/stage/geometry";
-import { crownBox, layout } from "../src/stage/layout";
-import { trackBetween, wallOn } from "../src/stage/links";
-import { found } from "../src/stage/reach";
-import { trayOf } from "../src/stage/scene";
-import { isEqual, steady } from "../src/stage/steady";
-import { placeTray } from "../src/stage/tray-place";
-import { wallMarks, walls } from "../src/stage/walls";
+// The stage's layout and content, on runs of the real simulator. scenarios.test.ts checks the key
+// moments of every scenario for overlaps.
+import { readFile } from "node:fs/promises";
+import { beforeAll, describe, expect, test } from "vitest";
 
-const board = layout({
-  width: 732, height: 604, widths: { word: 96, above: 96, chip: 86, tag: 56 }, servers: [1, 2, 3, 4, 5],
-  clients: ["c1"],
+import { Client } from "../src/core/client";
+import { placeTooltip } from "../src/explain/place";
+import { explain } from "../src/explain/topics";
+import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import type { FlightNow, Picture, Selection } from "../src/model/picture";
+import { isGroup, type Mark } from "../src/pieces/marks";
+import { dragLine, dragMessage } from "../src/stage/drag";
+import { centerOf, crosses, distance, distanceToBox, overlaps, segmentsOf } from "../src/stage/geometry";
+import { hitTest } from "../src/stage/hit";
+import { placeMessages, positionAt } from "../src/stage/messages";
+import { hostName } from "../src/stage/names";
+import { buildScene, type Scene } from "../src/stage/scene";
+import { pointAt, trackBetween } from "../src/stage/tracks";
+import { flight } from "./support/frames";
+import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "./support/moments";
+import { loadCore, realPort } from "./support/real";
+import { keyMomentDefects, stageDefects, STAGES, textsOf, type StageSize } from "./support/stage-defects";
+
+const DESKTOP = STAGES["1920x1080"];
+
+let client: Client;
+beforeAll(async () => {
+  await Promise.all([loadCore(), loadBundles("explain", "pieces")]);
+  const ignore = (): void => undefined;
+  client = new Client(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
 });
 
-const now = (id: string, from: string, to: string, progress: number, more: Partial<FlightNow> = {}): FlightNow => {
-  const flight: MessageFrame = {
-    id, lane: id, from, to, family: "broadcast", letters: "P", kind: "PROPOSAL", reply: false, quiet: false,
-    zxid: { epoch: 1, counter: 1 }, ballot: null, fields: [], bytes: 1,
-  };
-  return { flight, progress, held: false, cut: false, lost: false, ...more };
-};
+const script = (...lines: string[]): string => ["zablab script 1", ...lines, ""].join("\n");
 
-const picture = (flights: FlightNow[], cuts: LinkDirection[] = []): Picture => ({
-  cursor: { branch: 0, position: 0, fraction: 0 }, at_us: 0, servers: [], clients: [], cuts, faults: null, flights, moment: null, broken: [], fresh: new Map(), before: new Map(), cutsBefore: null,
-  frame: {
-    position: 0, at_us: 0, step: null, told: [], noise: false, mark: null, servers: [], trees: [], clients: [], filled: [], faults: null, cuts: null, sent: [], ended: [], held: null, broken: [],
-  },
+const ensemble = (count: number, ...more: string[]): string =>
+  script(
+    `given servers ${count}`,
+    `start 1..${count}`,
+    "run for 1s",
+    "c1: connect 1",
+    `c2: connect ${count}`,
+    "run for 200ms",
+    'c1: create /config "v1"',
+    "run for 200ms",
+    ...more,
+  );
+
+const scenario = (path: string): Promise<string> =>
+  readFile(new URL(`../../lessons/${path}.txt`, import.meta.url), "utf8");
+
+/** The first moment of a run that satisfies a condition, or else its end. */
+async function moment(text: string, holds?: (picture: Picture) => unknown): Promise<KeyMoment> {
+  const frames = await playFrames(client, text);
+  const record = recordOf(frames);
+  const found = holds ? frames.find(({ position }) => holds(momentAt(record, position).picture)) : frames.at(-1);
+  if (!found) throw new Error("the run has no such moment");
+  return momentAt(record, found.position);
+}
+
+function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP, selection: Selection = null): Scene {
+  const scene = buildScene(picture, { ...stage, path, selection });
+  if (!scene) throw new Error("no layout");
+  return scene;
+}
+
+function textOf(scene: Scene, key: string): string {
+  const item = [...scene.hosts, ...scene.notes].find((one) => one.key === key);
+  return textsOf(item?.marks ?? []).map(({ text }) => text).join(" ");
+}
+
+const inFlight = (id: string, more: Partial<FlightNow> = {}): FlightNow => ({
+  flight: flight(id, { zxid: { epoch: 1, counter: 4 } }),
+  progress: 0.5,
+  held: false,
+  cut: false,
+  lost: false,
+  ...more,
 });
 
-const options: FlightOptions = { reduced: false, selection: null, focus: null, hovered: null, walls: [], avoid: null };
-const draw = (flights: FlightNow[], more: Partial<FlightOptions> = {}) => {
-  const made = picture(flights);
-  return drawnFlights(board, made, usedLinks(made, false), { ...options, ...more });
-};
-const both = (a: string, b: string): LinkDirection[] => [{ from: a, to: b }, { from: b, to: a }];
-
-describe("messages on the board", () => {
-  it("are a function of the picture", () => {
-    const flights = [now("1", "s1", "s2", 0.3), now("2", "s2", "s1", 0.6)];
-    expect(draw(flights)).toEqual(draw(flights));
+describe("layout", () => {
+  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])("nothing overlaps with %i servers", async (count) => {
+    const faults = count > 2 ? ["cut 1 from 2.." + count, "pause 2", "run for 1s"] : [];
+    expect(keyMomentDefects(await playFrames(client, ensemble(count, ...faults)))).toEqual([]);
   });
 
-  it("ride the axis alone, and two lanes when both directions are in use", () => {
-    const track = trackBetween(board, "s1", "s2");
-    if (!track) throw new Error("no track");
-    const [alone] = draw([now("1", "s1", "s2", 0.5)]);
-    expect(alone && toSegment(alone, track.from, track.to).distance).toBeLessThan(0.5);
-    const apart = draw([now("1", "s1", "s2", 0.5), now("2", "s2", "s1", 0.5)]);
-    for (const one of apart) expect(toSegment(one, track.from, track.to).distance).toBeCloseTo(LANE, 1);
-    expect(apart[0] && apart[1] && distance(apart[0], apart[1])).toBeCloseTo(2 * LANE, 1);
+  test.each([
+    ["acceptors 5", "proposers 3", "learners 2"],
+    ["acceptors 7", "proposers 2", "learners 1"],
+    ["peers 5"],
+  ])("nothing overlaps in Paxos with %s", async (...given) => {
+    const proposer = given.length > 1 ? "P1" : "N1";
+    const text = script(...given.map((line) => `given paxos ${line}`), `${proposer}: propose "v1"`, "run for 1s");
+    expect(keyMomentDefects(await playFrames(client, text))).toEqual([]);
   });
 
-  it("move apart without a jump", () => {
-    let before = draw([now("1", "s1", "s2", 0.5), now("2", "s2", "s1", 0)])[0];
-    for (let step = 1; step <= 100; step++) {
-      const after = draw([now("1", "s1", "s2", 0.5), now("2", "s2", "s1", step / 100)])[0];
-      expect(before && after && distance(before, after)).toBeLessThan(2.5);
-      before = after;
+  test("Chinese labels fit as well", async () => {
+    await setLanguage("zh-CN");
+    const defects = [];
+    for (const name of ["zb-5/script", "rc-3/script-b", "px-3/script"]) {
+      defects.push(...keyMomentDefects(await playFrames(client, await scenario(name))));
     }
+    await setLanguage("en");
+    expect(defects).toEqual([]);
   });
 
-  it("stand clear of each other where nothing moves, at either end of all links of a leader", () => {
-    const seven = layout({
-      width: 1068, height: 618, widths: { word: 96, above: 96, chip: 86, tag: 56 }, servers: [1, 2, 3, 4, 5, 6, 7],
-      clients: ["c1"],
-    });
-    for (const progress of [0.12, 0.5, 0.88]) {
-      for (const leader of [1, 4, 7]) {
-        const flights = [1, 2, 3, 4, 5, 6, 7].filter((sid) => sid !== leader)
-          .map((sid) => now(String(sid), `s${leader}`, `s${sid}`, progress));
-        const made = picture(flights);
-        const drawn = drawnFlights(seven, made, usedLinks(made, true), { ...options, reduced: true });
-        for (const [i, one] of drawn.entries()) {
-          for (const other of drawn.slice(i + 1)) expect(distance(one, other)).toBeGreaterThan(2 * one.s);
-          for (const server of seven.servers) expect(distance(one, server)).toBeGreaterThan(seven.r + one.s);
-        }
+  test("takes the largest cards that fit, clockwise from the top", async () => {
+    const five = await moment(ensemble(5));
+    expect(sceneOf(five).layout.cardSize).toBe("full");
+    expect(sceneOf(five, STAGES["1280x720"]).layout.cardSize).toBe("compact");
+    const phone = sceneOf(five, STAGES["390x844"]);
+    expect(phone.layout.cardSize).toBe("mini");
+    for (const { key } of phone.hosts.slice(0, 5)) expect(textOf(phone, key)).toContain("epoch 1 1:3");
+    const [first, second, , , fifth] = sceneOf(five).hosts.map(({ box }) => box);
+    expect([fifth, first, second].map((box) => box?.x).sort((a = 0, b = 0) => a - b)).toEqual([fifth?.x, first?.x, second?.x]);
+    expect(first?.y).toBeLessThan(second?.y ?? 0);
+  });
+
+  test("hosts stay in place when roles and connections change", async () => {
+    const frames = await playFrames(client, ensemble(3, "crash 3", "run for 5s", "start 3", "run for 2s"));
+    const record = recordOf(frames);
+    const origins = keyPositions(frames).map((position) =>
+      JSON.stringify(sceneOf(momentAt(record, position)).hosts.map(({ origin }) => origin)),
+    );
+    expect(new Set(origins).size).toBe(1);
+  });
+
+  test("a stage that is too small for mini cards shrinks them", async () => {
+    const tiny = { ...STAGES["390x844"], height: 170 };
+    const defects = stageDefects(await moment(ensemble(5)), tiny);
+    expect(defects.filter((defect) => !defect.endsWith("too small"))).toEqual([]);
+  });
+});
+
+describe("content", () => {
+  test("marks a deposed leader and its stale value", async () => {
+    const split = await moment(await scenario("zb-5/script"), ({ servers, data }) =>
+      servers.some((server) => server.deposed && data.read(server, "/a").stale),
+    );
+    const scene = sceneOf(split);
+    expect(textOf(scene, "s5")).toMatch(/LEADING epoch 1 .*"0" stale Deposed/);
+    expect(textOf(scene, "s4")).toMatch(/LEADING epoch 2 .*2:1 \/a "1"$/);
+    expect(textOf(scene, "status")).toBe("5 of 5 up · quorum 3 last commit 2:1");
+    expect(hostName("s5", split.picture, "/a")).toMatch(/^Server 5, LEADING, epoch 1, .*stale, deposed/);
+  });
+
+  test("compares two votes field by field", async () => {
+    const switched = await moment(await scenario("el-2/script"), ({ frame }) =>
+      frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
+    );
+    const scene = sceneOf(switched);
+    expect(textOf(scene, "comparison")).toMatch(/epoch 1 1 equal zxid 1:123 1:122 decides id 1 3 unused/);
+    expect(textOf(scene, "tally")).toMatch(/^Votes for S1 at S3/);
+  });
+
+  test("tells the true holder of a resource from an expired one", async () => {
+    const both = await moment(await scenario("rc-3/script-b"), ({ clients }) =>
+      clients.filter(({ claims }) => claims.some(({ held }) => held)).length === 2,
+    );
+    const texts = sceneOf(both).hosts.map(({ key }) => textOf(sceneOf(both), key));
+    expect(texts.filter((text) => text.includes("ex-master, unaware"))).toHaveLength(1);
+    expect(texts.filter((text) => text.includes("is the master"))).toHaveLength(1);
+  });
+
+  test("shows faults with their direction and size, and explains every part", async () => {
+    const faults = ["cut 1->2", "delay 2->3 250ms", "pause 1", "fill-disk 2 20", "jump-clock 3 5s"];
+    const faulty = await moment(ensemble(3, ...faults));
+    const scene = sceneOf(faulty);
+    const items = [...scene.hosts, ...scene.notes];
+    const all = items.map(({ key }) => textOf(scene, key)).join("\n");
+    for (const text of ["S1 → S2", "250 ms", "paused", "disk full", "clock +5 s"]) expect(all).toContain(text);
+
+    const topicsOf = (marks: readonly Mark[]): string[] =>
+      marks.filter(isGroup).flatMap((group) => [...(group.topic ? [group.topic.name] : []), ...topicsOf(group.marks)]);
+    for (const { marks, host = null } of items) {
+      for (const topic of topicsOf(marks)) {
+        expect(explain(topic, host, { ...faulty, tally: null })?.text, topic).toBeTruthy();
       }
     }
   });
 
-  it("break at the wall", () => {
-    const cuts = both("s5", "s1");
-    const made = walls(board, cuts);
-    const [one] = draw([now("1", "s5", "s1", 1, { cut: true, lost: true })], { walls: made });
-    const track = trackBetween(board, "s5", "s1");
-    const stop = track && wallOn(track, made);
-    expect(one?.state).toBe("dropped");
-    expect(stop).toBeCloseTo(0.5, 1);
-    expect(one && track && distance(one, track.from) < distance(one, track.to)).toBe(true);
+  test("counts at the leader that the step is about, although another one leads too", async () => {
+    const twoLeaders = await moment(await scenario("av-5/script"), ({ servers, moment }) =>
+      servers.filter(({ up }) => up?.role === "Leading" && up.tray).length === 2 && moment?.told[0]?.host === "s3",
+    );
+    expect(sceneOf(twoLeaders).tally?.sid).toBe(3);
+    expect(sceneOf(twoLeaders, DESKTOP, { kind: "server", sid: 5 }).tally?.sid).toBe(5);
   });
 
-  it("wait at the wall, however long they are under way", () => {
-    const made = walls(board, both("s5", "s1"));
-    const track = trackBetween(board, "s5", "s1");
-    const stop = track && wallOn(track, made);
-    const places = [0.1, 0.5, 0.95].map((progress) => {
-      const [one] = draw([now("1", "s5", "s1", progress, { cut: true })], { walls: made });
-      return one && track ? distance(one, track.from) / distance(track.to, track.from) : 1;
-    });
-    expect(places[0]).toBeLessThan(0.3);
-    expect(places[1]).toBeLessThan(stop ?? 0);
-    expect(places[2]).toBe(places[1]);
+  test("draws the working links of Paxos", async () => {
+    const scene = sceneOf(await moment(await scenario("px-3/script")));
+    expect(scene.links.filter(({ blocked }) => !blocked[0])).toHaveLength(4);
+    expect(textOf(scene, "s1")).toMatch(/Acceptor.* promised 3·P2 accepted/);
+  });
+});
+
+describe("messages", () => {
+  let scene: Scene;
+  beforeAll(async () => {
+    scene = sceneOf(await moment(ensemble(3)));
+  });
+  const place = (flights: FlightNow[], selected: string | null = null) => placeMessages(scene, flights, { selected });
+
+  test("have their name and zxid, and glide from where they were placed", () => {
+    const [placed] = place([inFlight("1a.1", { held: true })]);
+    if (!placed) throw new Error("not placed");
+    expect(textsOf(placed.piece.marks).map(({ text }) => text)).toEqual(["PROPOSAL", "1:4", "held"]);
+    expect(positionAt(placed, 0.5)).toEqual(placed.point);
+    const { to } = placed.track;
+    expect(distance(positionAt(placed, 0.9), to)).toBeLessThan(distance(placed.point, to));
   });
 
-  it("pass beside a wall that is not theirs", () => {
-    const cuts = [{ from: "s5", to: "s1" }];
-    const made = picture([now("1", "s1", "s5", 0.25)], cuts);
-    const [one] = drawnFlights(board, made, usedLinks(made, false), { ...options, walls: walls(board, cuts) });
-    const [wall] = walls(board, cuts);
-    const track = trackBetween(board, "s1", "s5");
-    expect(one && track && toSegment(one, track.from, track.to).distance).toBeCloseTo(LANE, 1);
-    expect(one && wall && toSegment(one, wall.from, wall.to).distance).toBeGreaterThan(10);
+  test("shrink in a burst and keep their order, but the selected one stays whole", () => {
+    const burst = Array.from({ length: 25 }, (_, index) => inFlight(`1a.${index + 10}`));
+    const placed = place(burst, "1a.20").sort((a, b) => a.message.id.localeCompare(b.message.id));
+    expect(placed.filter(({ form }) => form === "full").map(({ message }) => message.id)).toEqual(["1a.20"]);
+    expect(placed.flatMap(({ message, stacked }) => [message.id, ...stacked])).toHaveLength(25);
+    const shares = placed.map(({ share }) => share);
+    expect(shares).toEqual([...shares].sort((a, b) => b - a));
   });
 
-  it("become a pile when more than six lie in one place", () => {
-    expect(draw(Array.from({ length: 6 }, (_, i) => now(String(i), "s1", "s2", 0.5)))).toHaveLength(6);
-    const heap = draw(Array.from({ length: 9 }, (_, i) => now(String(i), "s1", "s2", 0.5)));
-    expect(heap).toHaveLength(1);
-    expect(heap[0]?.under).toBe(8);
+  test("can be hit, dragged to the receiver and dragged off the stage", () => {
+    const now = inFlight("1a.1");
+    const boxes = place([now]).map(({ message, box }) => ({ id: message.id, box }));
+    const [receiver, message] = [scene.hosts[1], boxes[0]];
+    if (!receiver || !message) throw new Error("not placed");
+    expect(hitTest(centerOf(message.box), scene, boxes)?.selects).toEqual({ kind: "flight", id: "1a.1" });
+    expect(dragMessage(scene.layout, now.flight, centerOf(receiver.box))).toMatchObject({ share: 1 });
+    expect(dragMessage(scene.layout, now.flight, { x: -5, y: 50 })).toEqual({ is: "off", id: "1a.1" });
   });
+});
 
-  it("are found within 22 pixels", () => {
-    const drawn = draw([now("1", "s1", "s3", 0.5), now("2", "s1", "s4", 0.5)]);
-    const [one] = drawn;
-    if (!one) throw new Error("nothing drawn");
-    expect(nearest(drawn, { x: one.x + 15, y: one.y })?.id).toBe(one.id);
-    expect(nearest(drawn, { x: 5, y: 5 })).toBeNull();
-  });
-
-  it("keep clear of the crown of a leader, who gets them like everybody else", () => {
-    const low = board.servers.find(({ sid }) => sid === 4);
-    if (!low) throw new Error("no server 4");
-    const servers = [{ sid: 4, up: { role: "Leading" } }] as ServerFrame[];
-    for (const other of ["s1", "s2", "s3", "s5"]) {
-      for (const progress of [0, 1]) {
-        const made = { ...picture([now("1", "s4", other, progress), now("2", other, "s4", progress)]), servers };
-        for (const one of drawnFlights(board, made, usedLinks(made, false), options)) {
-          expect(toBox(one, crownBox(low, board.r)), `${other} at ${progress}`).toBeGreaterThan(board.s * 0.9);
-        }
+describe("partitions", () => {
+  test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])("a wall crosses the links of %s", async (sides) => {
+    const scene = sceneOf(await moment(ensemble(5, `cut ${sides}`)));
+    const { layout, partition } = scene;
+    const walls = partition?.walls.flatMap(segmentsOf) ?? [];
+    const [these = [], those = []] = partition?.sides ?? [];
+    expect([these.length, those.length]).toEqual([2, 3]);
+    for (const from of these) {
+      for (const to of those) {
+        const link = segmentsOf(trackBetween(layout, from, to)?.points ?? []);
+        expect(link.some(([a, b]) => walls.some(([c, d]) => crosses(a, b, c, d)))).toBe(true);
       }
     }
-  });
-
-  it("dim when the pointer is on another server", () => {
-    const [one, two] = draw([now("1", "s1", "s2", 0.5), now("2", "s3", "s4", 0.5)], { hovered: "s1" });
-    expect([one?.alpha, two?.alpha]).toEqual([1, 0.35]);
-  });
-});
-
-describe("walls", () => {
-  const groups = (a: number[], b: number[]): LinkDirection[] => a.flatMap((x) => b.flatMap((y) => both(`s${x}`, `s${y}`)));
-
-  it("stand once between two groups and cross every link between them", () => {
-    const made = walls(board, groups([5], [1, 2, 3, 4]));
-    expect(made).toHaveLength(1);
-    const track = trackBetween(board, "s5", "s1");
-    expect(track && wallOn(track, made)).not.toBeNull();
-    const free = trackBetween(board, "s1", "s2");
-    expect(free && wallOn(free, made)).toBeNull();
-  });
-
-  it("are stubs where single links are cut, shorter where only one direction is", () => {
-    const [whole] = walls(board, both("s1", "s2"));
-    const [half] = walls(board, [{ from: "s1", to: "s2" }]);
-    expect(whole && distance(whole.from, whole.to)).toBeCloseTo(54, 0);
-    expect(half?.oneWay).toEqual({ from: "s1", to: "s2" });
-    expect(half && distance(half.from, half.to)).toBeLessThan(40);
-  });
-
-  it("are stubs where the groups are not neighbours on the ring", () => {
-    const made = walls(board, groups([1, 3], [2, 4, 5]));
-    expect(made.every(({ sides }) => sides.flat().length === 2)).toBe(true);
-    expect(made).toHaveLength(6);
-  });
-});
-
-describe("what leads over a wall", () => {
-  const cuts = [1, 2].flatMap((a) => [3, 4, 5].flatMap((b) => both(`s${a}`, `s${b}`)));
-  const made = walls(board, cuts);
-  const groove = (a: string, b: string) => {
-    const track = trackBetween(board, a, b);
-    if (!track) throw new Error("no such way");
-    return { key: `${a} ${b} .`, track, width: 11, alpha: 1, used: false };
-  };
-
-  it("is a way that is not cut, such as that of a client", () => {
-    const [wall] = made;
-    if (!wall) throw new Error("no wall");
-    expect(wall.sides).toEqual([["s1", "s2"], ["s3", "s4", "s5"]]);
-    // Somebody whose way to S4 crosses it.
-    const client = { ...groove("s1", "s4"), key: "c1 s4 ." };
-    const over = (grooves: ReturnType<typeof groove>[]): number => wallMarks(made, null, 1, grooves, cuts).length - made.length;
-    expect(over([client])).toBeGreaterThan(0);
-    expect(over([groove("s1", "s4")])).toBe(0);
-    expect(over([groove("s1", "s2")])).toBe(0);
-  });
-});
-
-describe("a card that explains", () => {
-  const view = { width: 1000, height: 700 };
-  const card = { width: 300, height: 80 };
-  const sign = { x: 480, y: 300, width: 40, height: 40 };
-
-  it("stands above what it explains", () => {
-    expect(placeCard(sign, card, view)).toEqual({ x: 350, y: 210 });
-  });
-
-  it("covers neither that nor a piece or a wall, as long as there is room", () => {
-    const others = [{ x: 300, y: 180, width: 300, height: 100 }, { x: 300, y: 350, width: 400, height: 60 }, { x: 540, y: 280, width: 60, height: 60 }];
-    const place = { ...placeCard(sign, card, view, others), ...card };
-    for (const one of [sign, ...others]) expect(covers(place, one)).toBe(false);
-  });
-
-  it("stays in the window", () => {
-    const place = placeCard({ x: 2, y: 2, width: 20, height: 20 }, card, view);
-    expect(place.x).toBeGreaterThanOrEqual(0);
-    expect(place.y).toBeGreaterThanOrEqual(22);
-  });
-});
-
-describe("a place between the pieces", () => {
-  it("of a long wall is the link that ends there", () => {
-    const cuts = [1, 2, 3, 4].flatMap((sid) => both("s5", `s${sid}`));
-    const all = walls(board, cuts);
-    const [wall] = all;
-    for (const other of ["s1", "s4"]) {
-      const track = trackBetween(board, "s5", other);
-      const share = track && wallOn(track, all);
-      if (!wall || !track || share === null) throw new Error("no wall there");
-      const point = { x: track.from.x + (track.to.x - track.from.x) * share, y: track.from.y + (track.to.y - track.from.y) * share };
-      expect(found(point, { board, cuts, drawn: [], walls: all, grooves: [] })).toEqual({ kind: "way", a: other, b: "s5" });
+    for (const { box } of scene.hosts) {
+      expect(partition?.boxes.every((part) => distanceToBox(centerOf(part), box) > 0)).toBe(true);
     }
-    expect(found({ x: 5, y: 5 }, { board, cuts, drawn: [], walls: all, grooves: [] })).toBeNull();
+    const middle = partition?.boxes.map(centerOf).map((point) => hitTest(point, scene, [])?.selects);
+    expect(middle).toContainEqual({ kind: "partition" });
+  });
+
+  test("a blocked message waits on its sender's side of the wall", async () => {
+    const scene = sceneOf(await moment(ensemble(3, "cut 1 from 2,3")));
+    const [placed] = placeMessages(scene, [inFlight("1a.1", { cut: true, progress: 0.9 })], { selected: null });
+    if (!placed) throw new Error("not placed");
+    const walls = scene.partition?.walls.flatMap(segmentsOf) ?? [];
+    expect(walls.some(([a, b]) => crosses(placed.track.from, positionAt(placed, 1), a, b))).toBe(false);
+  });
+
+  test("one blocked link is no partition, and a dragged line blocks what it crosses", async () => {
+    const scene = sceneOf(await moment(ensemble(3, "cut 1 from 2")));
+    expect(scene.partition).toBeNull();
+    const track = trackBetween(scene.layout, "s1", "s2");
+    if (!track) throw new Error("no link");
+    const { y } = pointAt(track, 0.5);
+    expect(hitTest(pointAt(track, 0.5), scene, [])?.selects).toEqual({ kind: "way", a: "s1", b: "s2" });
+    const dragged = dragLine(scene.layout, { x: 0, y }, { x: scene.layout.width, y });
+    expect(dragged?.is === "line" && dragged.links.map((link) => link.sort().join())).toEqual(["1,2", "1,3"]);
   });
 });
 
-describe("a value that stays", () => {
-  it("is the one before as long as nothing in it has changed", () => {
-    const same = steady<{ a: number[]; b: { c: string | null } }>();
-    const first = same({ a: [1, 2], b: { c: null } });
-    expect(same({ a: [1, 2], b: { c: null } })).toBe(first);
-    const second = same({ a: [1, 2], b: { c: "x" } });
-    expect([second === first, second.b.c]).toEqual([false, "x"]);
-    expect(isEqual({ a: undefined }, { b: undefined })).toBe(false);
-    expect(isEqual([1], [1, 2])).toBe(false);
-  });
-});
+describe("a tooltip", () => {
+  const [view, size] = [{ width: 800, height: 600 }, { width: 200, height: 60 }];
+  const target = { x: 380, y: 300, width: 40, height: 40 };
 
-describe("the tray", () => {
-  const server = (sid: number, role: string, leader: number | null, tray: boolean): ServerFrame =>
-    ({ sid, up: { role, leader, tray: tray ? { of: "acks" } : null } }) as ServerFrame;
-  const told = (host: string): Moment => ({ position: 0, at_us: 0, told: [{ host }] as Narration[] });
-
-  it("is that of the leader whom the sentence is about, though another one leads, too", () => {
-    const servers = [server(1, "Following", 3, false), server(2, "Leading", 2, true), server(3, "Leading", 3, true)];
-    const whose = (host: string): number | undefined => trayOf({ servers, moment: told(host) }, null)?.sid;
-    expect([whose("s1"), whose("s2"), whose("s3"), whose("c1")]).toEqual([3, 2, 3, 2]);
-    expect(trayOf({ servers, moment: told("s3") }, { kind: "server", sid: 2 })?.sid).toBe(2);
+  test("goes above its target, unless it would cover something there", () => {
+    expect(placeTooltip(target, size, view)).toEqual({ x: 300, y: 230 });
+    const card = { x: 200, y: 200, width: 400, height: 90 };
+    const box = { ...placeTooltip(target, size, view, [card]), ...size };
+    expect([card, target].some((other) => overlaps(box, other))).toBe(false);
   });
 
-  it("names its owner in each form, and no candidate on a vote that may come", () => {
-    const votes: QuorumProgress = {
-      of: "votes", candidate: 2, epoch: null, zxid: null, have: 1, need: 2,
-      slots: [{ sid: 1, state: "in" }, { sid: 2, state: "expected" }, { sid: 3, state: "open" }],
-    };
-    const words = { owner: "S1", title: "S1: votes for S2", short: "S1: for S2", count: "1/2" };
-    const texts = (marks: Mark[]): string[] => marks.flatMap((mark) => (isGroup(mark) ? texts(mark.marks) : isText(mark) ? [mark.text] : []));
-    expect(texts(trayPill(votes, words, estimate).marks)).toEqual(["S1", "2", "1/2"]);
-    expect(texts(wholeTray(votes, words, estimate).marks)).toEqual([words.title, "1/2", "2", "S1", "?", "S2", "S3"]);
-  });
-
-  it("hides no message where there is room beside the ways", () => {
-    const ways = board.servers.flatMap((a, i) => board.servers.slice(i + 1).flatMap((b) => trackBetween(board, `s${a.sid}`, `s${b.sid}`) ?? []));
-    expect(placeTray(board, { width: 150, height: 60 }, ways)?.covered).toBeLessThan(1);
-  });
-
-  it("lies on no piece", () => {
-    const place = placeTray(board, { width: 150, height: 60 }, []);
-    expect(place).not.toBeNull();
-    for (const server of board.servers) {
-      expect(place && distance({ x: place.x + 75, y: place.y + 30 }, server)).toBeGreaterThan(board.r + 30);
-    }
+  test("stays in the window", () => {
+    expect(placeTooltip({ ...target, x: 0, y: 0 }, size, view)).toEqual({ x: 8, y: 50 });
   });
 });

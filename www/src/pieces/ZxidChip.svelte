@@ -1,4 +1,4 @@
-<!-- A zxid as an inline chip in the colour of its epoch. -->
+<!-- A zxid as an inline chip in the color of its epoch. -->
 <script lang="ts">
   import type { Zxid } from "../core/types";
   import { formatZxid } from "../i18n/format";

@@ -1,4 +1,4 @@
-// The line of a host in the space-time diagram: as thick and as patterned as its role, so that it is told without colour.
+// A host's line in the space-time diagram. Width and dashes show the role, even without color.
 import type { PathMark } from "./marks";
 
 type Look = Pick<PathMark, "stroke" | "width" | "dash" | "cap">;
@@ -14,8 +14,10 @@ const LOOKS: { readonly [role: string]: Look } = {
   down: { stroke: "down", width: 2, dash: "2 6" },
   Halted: { stroke: "danger", width: 2, dash: "2 6" },
 };
-/** A client's. */
-const PLAIN: Look = { stroke: "m-client", width: 2.5 };
+const CLIENT: Look = { stroke: "m-client", width: 2.5 };
 
-/** A stretch of it, around its own middle. */
-export const band = (role: string, length: number): PathMark => ({ d: `M0 0H${Math.max(0, Math.round(length))}`, ...(LOOKS[role] ?? PLAIN) });
+/** A horizontal segment of the line that starts at the origin. */
+export const band = (role: string, length: number): PathMark => ({
+  d: `M0 0H${Math.max(0, Math.round(length))}`,
+  ...(LOOKS[role] ?? CLIENT),
+});

@@ -19,7 +19,7 @@ export function epochChip(epoch: number, size = 14): Piece {
   ]);
 }
 
-/** A text on the colour of an epoch or a Paxos round. */
+/** A text on the color of an epoch or a Paxos round. */
 export function numberChip(text: string, epoch: number, size = 13): Piece {
   const style = { size, weight: 700, fill: "cell-ink" };
   const height = Math.round(size * 1.54);
@@ -33,7 +33,7 @@ export function numberChip(text: string, epoch: number, size = 13): Piece {
 export const zxidChip = (zxid: Zxid, size = 13): Piece =>
   numberChip(formatZxid(zxid), zxid.epoch, size);
 
-/** Red for a stale belief, black for a fault, grey for waiting, green for a lock. */
+/** Red for a stale belief, black for a fault, gray for waiting, green for a lock. */
 export type FlagTone = "stale" | "fault" | "neutral" | "ok";
 
 const TONES: Record<FlagTone, [fill: Ink, text: Ink]> = {

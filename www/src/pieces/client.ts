@@ -1,4 +1,4 @@
-// A client as a pawn, centred on the origin.
+// A client as a pawn, centered on the origin.
 import { at, type Mark, type Piece } from "./marks";
 import { disc, ellipse, PAWN_BODY } from "./outlines";
 import { ellipsize, label } from "./text";
@@ -7,7 +7,7 @@ export type ClientOptions = {
   name: string;
   /** The session has expired, but the client does not know. Drawn hollow with a red outline. */
   expired?: boolean | undefined;
-  /** The client is not connected. Drawn hollow with a grey outline. */
+  /** The client is not connected. Drawn hollow with a gray outline. */
   offline?: boolean | undefined;
   /** Scales the pawn, but not its name. */
   scale?: number;

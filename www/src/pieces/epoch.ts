@@ -1,11 +1,11 @@
-// The colour of an epoch. There are six, so the number is always printed as well.
+// The color of an epoch. There are six, so the number is always printed as well.
 import type { Ink } from "./marks";
 
 export type EpochLook = { fill: Ink; lip: Ink };
 
-const COLOURS = 6;
+const COLORS = 6;
 
 export function epochLook(epoch: number): EpochLook {
-  const fill = epoch === 0 ? "e0" : `e${((epoch - 1) % COLOURS) + 1}`;
+  const fill = epoch === 0 ? "e0" : `e${((epoch - 1) % COLORS) + 1}`;
   return { fill, lip: `lip-${fill}` };
 }

@@ -1,4 +1,4 @@
-// Icons for flags and tiles: stroked paths, about 10 units wide, centred on the origin.
+// Icons for flags and tiles: stroked paths, about 10 units wide, centered on the origin.
 import type { Ink, Mark } from "./marks";
 
 const ICONS = {

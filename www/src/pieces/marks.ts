@@ -1,7 +1,7 @@
-// Drawings as plain data: paths, text and groups, coloured with the tokens of tokens.css.
+// Drawings as plain data: paths, text and groups, colored with the tokens of tokens.css.
 // Marks.svelte renders them as SVG.
 
-/** The name of a colour token without the leading dashes, such as `m-election`, or `none`. */
+/** The name of a color token without the leading dashes, such as `m-election`, or `none`. */
 export type Ink = string;
 
 export type Point = { x: number; y: number };

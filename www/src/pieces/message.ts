@@ -1,4 +1,4 @@
-// A message as a pill with its name and payload, centred on the origin.
+// A message as a pill with its name and payload, centered on the origin.
 import type { MessageFrame } from "../core/types";
 import { flag, numberChip, zxidChip } from "./chip";
 import { familyOf, fieldOf, proposalOf } from "./datagrams";

@@ -1,4 +1,4 @@
-// SVG path strings of the basic shapes, centred on the origin unless they take a position.
+// SVG path strings of the basic shapes, centered on the origin unless they take a position.
 import { fix } from "./marks";
 
 const p = (x: number, y: number): string => `${fix(x)} ${fix(y)}`;

@@ -1,4 +1,4 @@
-// A server as a game piece, centred on the origin. Its shape and colour show its role.
+// A server as a game piece, centered on the origin. Its shape and color show its role.
 import type { Role, ServerFrame } from "../core/types";
 import { icon } from "./icons";
 import { at, type Ink, type Mark, type Piece } from "./marks";

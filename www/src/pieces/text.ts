@@ -15,7 +15,7 @@ const ADVANCES = [
   62, 27, 27, 58, 27, 91, 62, 61, 63, 63, 41, 56, 37, 62, 60, 85, 58, 60, 57, 47, 37, 47, 68,
 ];
 const MONO_ADVANCE = 0.6;
-/** Control and bidirectional formatting characters. They must not affect neighbouring text. */
+/** Control and bidirectional formatting characters. They must not affect neighboring text. */
 const INVISIBLE = /[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 
 function advanceOf(char: string, weight: number, mono: boolean): number {
@@ -53,7 +53,7 @@ export function fitZxid(zxid: string, width: number, style: TextStyle): string {
   return epoch + ellipsize(counter, width - textWidth(epoch, style), style, true);
 }
 
-/** A line of text that is vertically centred on `middle`. */
+/** A line of text that is vertically centered on `middle`. */
 export const label = (
   text: string,
   x: number,

@@ -1,4 +1,4 @@
-// The smallest form of a message, centred on the origin: the shape and colour of its category, and
+// The smallest form of a message, centered on the origin: the shape and color of its category, and
 // the initials of its name.
 import type { MessageFrame } from "../core/types";
 import { icon } from "./icons";
@@ -29,7 +29,7 @@ const INKS: Record<Family, string> = {
   paxos2: "broadcast",
 };
 
-/** The suffix of a family's colour tokens: `m-…` (fill), `i-…` (text) and `lip-m-…`. */
+/** The suffix of a family's color tokens: `m-…` (fill), `i-…` (text) and `lip-m-…`. */
 export const familyInk = (family: Family): string => INKS[family];
 
 function outlineOf({ family, letters, s = 14 }: TokenOptions): Pick<PathMark, "d" | "turn"> {

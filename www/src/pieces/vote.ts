@@ -60,11 +60,11 @@ export function voteBox(vote: RankedVote, options: VoteOptions = {}): Piece {
       const d = box(x + 0.5, inset, cell - 1, height - 2 * inset, 4.5);
       marks.push({ d, fill: "spot", stroke: "text", width: 1.7 });
     }
-    const centre = x + cell / 2;
+    const center = x + cell / 2;
     const fill = highlighted ? "text" : "muted";
-    if (headings) marks.push(label(field, centre, 11.5, { ...heading, fill }, "middle"));
+    if (headings) marks.push(label(field, center, 11.5, { ...heading, fill }, "middle"));
     const middle = headings ? 19 + size / 2 : height / 2;
-    marks.push(label(values[field], centre, middle, style, "middle"));
+    marks.push(label(values[field], center, middle, style, "middle"));
     x += cell;
   });
   return sized(width, height + 2, marks);

@@ -36,7 +36,7 @@ function stretched(angles: number[], exponent: number, area: Box, card: Size): B
   }));
 }
 
-/** Places cards clockwise from the top, and evens out the gaps between neighbours. */
+/** Places cards clockwise from the top, and evens out the gaps between neighbors. */
 export function arrangeRing(count: number, area: Box, card: Size, gap: Size): Arrangement {
   let best: Arrangement = { boxes: [], room: -Infinity };
   if (area.width < card.width || area.height < card.height) return best;

@@ -1,5 +1,5 @@
 // A client on the stage: its pawn, its lock, its last call and its watches. The origin is the
-// centre of the pawn.
+// center of the pawn.
 import type { CallFrame, ClaimFrame, ClientFrame } from "../core/types";
 import { t } from "../i18n/t.svelte";
 import { flag } from "../pieces/chip";
@@ -52,7 +52,7 @@ function outcome(client: ClientFrame, call: CallFrame | undefined, size: ClientS
   return [call.op === "get" ? `"${call.found}"` : call.found || "[]", { ...CODE, fill: "ok" }];
 }
 
-/** A line of text on the colour of the stage, which hides the link behind it. */
+/** A line of text on the color of the stage, which hides the link behind it. */
 function textLine(text: string, style: TextStyle, room: number, watch = false): Piece {
   const indent = watch ? 17 : 0;
   const shown = ellipsize(text, room - indent - 4, style, watch);
@@ -95,9 +95,9 @@ export function clientFigure(
 
   const [fault] = faults;
   if (fault) {
-    const labelled = flag(fault.text, "fault");
-    const fits = labelled.box.width + 14 <= room / 2;
-    const piece = fits ? labelled : flag("", "fault", fault.icon);
+    const labeled = flag(fault.text, "fault");
+    const fits = labeled.box.width + 14 <= room / 2;
+    const piece = fits ? labeled : flag("", "fault", fault.icon);
     place(fault.topic, piece, size === "tiny" ? -26 : -14 - piece.box.width, body.box.y + 2);
   }
   if (size === "tiny") {

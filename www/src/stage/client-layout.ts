@@ -20,7 +20,7 @@ export type ClientInput = { host: Host; home: Host | null };
 /** The length of link that a message needs, at the side of a card and above or below it. */
 const LINK_ROOM: Size = { width: 190, height: 85 };
 
-/** The centre of the pawn in a client's slot. */
+/** The center of the pawn in a client's slot. */
 export const pawnOf = (slot: Box, size: ClientSize): Point => ({
   x: slot.x + slot.width / 2,
   y: slot.y + 31 * CLIENT_SLOTS[size].scale,

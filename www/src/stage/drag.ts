@@ -10,7 +10,7 @@ import { pointAt, trackBetween } from "./tracks";
 export type Dragged =
   /** The first server of each pair is on the same side of the line. */
   | { is: "line"; links: [number, number][] }
-  /** `share` is the part of the link that the message has travelled when it is at `at`. */
+  /** `share` is the part of the link that the message has traveled when it is at `at`. */
   | { is: "along"; id: string; share: number; at: Point }
   | { is: "off"; id: string };
 

@@ -73,9 +73,9 @@ export function serverFlags(server: ServerFrame, picture: Pick<Picture, "faults"
 /** Draws flags right-aligned in a row. The least important ones lose their text first. */
 export function flagRow(flags: readonly Flag[], right: number, top: number, room: number): Mark[] {
   const GAP = 3;
-  const draw = (labelled: number, icons: boolean) =>
+  const draw = (labeled: number, icons: boolean) =>
     flags.map(({ text, tone, icon }, index) =>
-      index < labelled ? flag(text, tone, icons ? icon : undefined) : flag("", tone, icon),
+      index < labeled ? flag(text, tone, icons ? icon : undefined) : flag("", tone, icon),
     );
   const candidates = flags.flatMap((_, index) =>
     [true, false].map((icons) => draw(flags.length - index, icons)),

@@ -14,7 +14,7 @@ export type PlacedMessage = {
   message: MessageFrame;
   form: MessageForm;
   piece: Piece;
-  /** The centre and the bounding box when the message was placed. */
+  /** The center and the bounding box when the message was placed. */
   point: Point;
   box: Box;
   /** The ids of the messages that found no room and are shown as a count on this one. */
@@ -240,11 +240,11 @@ function pillOf({ flight, held, lost }: FlightNow, form: MessageForm, angle: num
   return messagePill(flight, { form, angle, state, stateText, small });
 }
 
-/** The centre of a placed message after it has travelled on to `progress`. */
+/** The center of a placed message after it has traveled on to `progress`. */
 export function positionAt(placed: PlacedMessage, progress: number): Point {
   const { track, share, point } = placed;
-  const travelled = (progress - placed.progress) / (1 - placed.progress);
-  if (!(travelled > 0)) return point;
-  const [from, to] = [pointAt(track, share), pointAt(track, share + (placed.lastShare - share) * travelled)];
+  const traveled = (progress - placed.progress) / (1 - placed.progress);
+  if (!(traveled > 0)) return point;
+  const [from, to] = [pointAt(track, share), pointAt(track, share + (placed.lastShare - share) * traveled)];
   return { x: point.x + to.x - from.x, y: point.y + to.y - from.y };
 }

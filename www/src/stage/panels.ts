@@ -49,7 +49,7 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
       sid: one.sid,
       state: state.counted.includes(one.sid) ? "in" : one.paxos?.up ? "open" : "down",
     }));
-  // The kind only selects the colour of the matching messages.
+  // The kind only selects the color of the matching messages.
   const of = state.stage === "Accepting" ? "acks" : "votes";
   const { counted, need } = state;
   return {

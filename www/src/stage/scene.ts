@@ -70,7 +70,7 @@ function layoutInput({ servers, clients, firstServers }: Picture, options: Scene
     present,
     servers: (isPaxos ? bands.flat() : servers).map(({ sid }) => serverHost(sid)),
     clients: clients.map(({ host }) => {
-      const first = firstServers.get(host);
+      const first = firstServers?.get(host);
       return { host, home: first === undefined ? null : serverHost(first) };
     }),
     paxos: isPaxos ? { groups: bands.map((band) => band.length), peers: roles.includes("peer") } : null,

@@ -20,7 +20,7 @@ export const PAXOS_SLOTS: Record<CardSize, Size> = {
 /** The additional height of a Paxos card that is both a proposer and an acceptor. */
 export const PEER_EXTRA: Record<CardSize, number> = { full: 56, compact: 48, mini: 24 };
 
-/** Neighbouring cards leave at least this much room for messages, in one of the two directions. */
+/** Neighboring cards leave at least this much room for messages, in one of the two directions. */
 export const CARD_GAPS: Record<CardSize, Size> = {
   full: { width: 130, height: 70 },
   compact: { width: 100, height: 60 },

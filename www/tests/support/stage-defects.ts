@@ -1,10 +1,11 @@
 // Finds overlapping, clipped and illegible parts of the stage.
+import type { Frame } from "../../src/core/types";
 import { isGroup, isText, type Box, type Mark } from "../../src/pieces/marks";
 import { textWidth } from "../../src/pieces/text";
 import { fitsIn, grown, moved, overlaps } from "../../src/stage/geometry";
 import { placeMessages } from "../../src/stage/messages";
 import { buildScene } from "../../src/stage/scene";
-import type { KeyMoment } from "./moments";
+import { keyPositions, momentAt, recordOf, type KeyMoment } from "./moments";
 
 /** The size of the stage in each window, in sixteenths of a rem. */
 export const STAGES = {
@@ -75,4 +76,15 @@ export function stageDefects({ picture, path }: KeyMoment, stage: StageSize): st
     defects.push("the vote comparison is missing");
   }
   return defects;
+}
+
+/** The defects of a run's key moments on every stage. */
+export function keyMomentDefects(frames: readonly Frame[]): string[] {
+  const record = recordOf(frames);
+  return keyPositions(frames).flatMap((position) => {
+    const moment = momentAt(record, position);
+    return Object.entries(STAGES).flatMap(([window, stage]) =>
+      stageDefects(moment, stage).map((defect) => `step ${position} at ${window}: ${defect}`),
+    );
+  });
 }
