@@ -52,35 +52,54 @@ function renderingDefects(smallest: number): string[] {
   const stage = document.querySelector("[data-cards]");
   if (!stage) return ["no stage"];
   const contains = (outer: DOMRect, inner: DOMRect): boolean =>
-    inner.left >= outer.left - 1 && inner.right <= outer.right + 1 && inner.bottom <= outer.bottom + 6;
+    inner.left >= outer.left - 1 &&
+    inner.right <= outer.right + 1 &&
+    inner.bottom <= outer.bottom + 6;
   const overlap = (a: DOMRect, b: DOMRect, slack: number): boolean =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
   const defects: string[] = [];
-  const texts = [...stage.querySelectorAll("text")].filter((text) => text.textContent);
+  const texts = [...stage.querySelectorAll("text")].filter(
+    (text) => text.textContent,
+  );
   for (const [index, text] of texts.entries()) {
     const box = text.getBoundingClientRect();
     const name = text.textContent;
     const host = text.closest("[data-item]")?.getAttribute("data-item");
-    const owner = text.closest("[data-message]") ?? stage.querySelector(`[data-host="${host}"]`) ?? stage;
-    if (!contains(owner.getBoundingClientRect(), box)) defects.push(`${name} sticks out`);
-    const size = Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0);
+    const owner =
+      text.closest("[data-message]") ??
+      stage.querySelector(`[data-host="${host}"]`) ??
+      stage;
+    if (!contains(owner.getBoundingClientRect(), box))
+      defects.push(`${name} sticks out`);
+    const size =
+      Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0);
     if (size < smallest - 0.1) defects.push(`${name} is ${size} px`);
     for (const other of texts.slice(index + 1)) {
       // Line boxes are taller than glyphs.
-      const hides = overlap(box, other.getBoundingClientRect(), box.height * 0.45);
-      if (hides && other.textContent !== name) defects.push(`${name} overlaps ${other.textContent}`);
+      const hides = overlap(
+        box,
+        other.getBoundingClientRect(),
+        box.height * 0.45,
+      );
+      if (hides && other.textContent !== name)
+        defects.push(`${name} overlaps ${other.textContent}`);
     }
   }
-  const boxes = [...stage.querySelectorAll('[data-host^="s"], [data-message]')].map((part) => part.getBoundingClientRect());
+  const boxes = [
+    ...stage.querySelectorAll('[data-host^="s"], [data-message]'),
+  ].map((part) => part.getBoundingClientRect());
   for (const [index, box] of boxes.entries()) {
-    if (!contains(stage.getBoundingClientRect(), box)) defects.push("a card or message is clipped");
-    if (boxes.slice(index + 1).some((other) => overlap(box, other, 1))) defects.push("two boxes overlap");
+    if (!contains(stage.getBoundingClientRect(), box))
+      defects.push("a card or message is clipped");
+    if (boxes.slice(index + 1).some((other) => overlap(box, other, 1)))
+      defects.push("two boxes overlap");
   }
   return defects;
 }
 
-const selection = (page: Page): Promise<unknown> => page.evaluate(() => window.zablab.lab.selection);
+const selection = (page: Page): Promise<unknown> =>
+  page.evaluate(() => window.zablab.lab.selection);
 
 async function centerOf(locator: Locator): Promise<[number, number]> {
   const box = await locator.boundingBox();
@@ -89,13 +108,24 @@ async function centerOf(locator: Locator): Promise<[number, number]> {
 }
 
 test("rendered cards, labels and messages fit at every size", async () => {
-  const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab" });
+  const { page, close } = await lab.open({
+    calm: true,
+    greeted: true,
+    route: "#/lab",
+  });
   for (const script of [ELECTION, STALE_READ]) {
     await showEnd(page, script);
-    for (const size of [SIZES.phone, { width: 1280, height: 720 }, { width: 1920, height: 1080 }]) {
+    for (const size of [
+      SIZES.phone,
+      { width: 1280, height: 720 },
+      { width: 1920, height: 1080 },
+    ]) {
       await page.setViewportSize(size);
       await runFor(page, 300);
-      expect(await page.evaluate(renderingDefects, 12), `${size.width} px`).toEqual([]);
+      expect(
+        await page.evaluate(renderingDefects, 12),
+        `${size.width} px`,
+      ).toEqual([]);
     }
     expect(await page.locator("[data-message]").count()).toBeGreaterThan(0);
     await page.keyboard.press("Shift+P");
@@ -108,22 +138,38 @@ test("rendered cards, labels and messages fit at every size", async () => {
 });
 
 test("mouse and keyboard select and explain, and a drag partitions", async () => {
-  const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab" });
+  const { page, close } = await lab.open({
+    calm: true,
+    greeted: true,
+    route: "#/lab",
+  });
   await showEnd(page, STALE_READ);
   const tooltip = page.getByRole("tooltip");
   const second = page.locator("button[data-host=s2]");
-  expect(await second.getAttribute("aria-label")).toMatch(/FOLLOWING, epoch 1, .*“old”, stale/);
+  expect(await second.getAttribute("aria-label")).toMatch(
+    /FOLLOWING, epoch 1, .*“old”, stale/,
+  );
 
   await expect
-    .poll(async () => {
-      await page.mouse.move(...(await centerOf(page.locator("[data-item=s2] [data-topic=value]"))), { steps: 2 });
-      await runFor(page, 600);
-      return tooltip.allInnerTexts();
-    }, { timeout: 20_000 })
+    .poll(
+      async () => {
+        await page.mouse.move(
+          ...(await centerOf(
+            page.locator("[data-item=s2] [data-topic=value]"),
+          )),
+          { steps: 2 },
+        );
+        await runFor(page, 600);
+        return tooltip.allInnerTexts();
+      },
+      { timeout: 20_000 },
+    )
     .toEqual(["/config: A read from S2 would return “old”."]);
   expect(await axeFindings(page, { within: "[data-cards]" })).toEqual([]);
 
-  await page.mouse.click(...(await centerOf(page.locator("[data-kind=PROPOSAL]"))));
+  await page.mouse.click(
+    ...(await centerOf(page.locator("[data-kind=PROPOSAL]"))),
+  );
   expect(await selection(page)).toMatchObject({ kind: "flight" });
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Link between S2 and S3" }).click();
@@ -134,11 +180,16 @@ test("mouse and keyboard select and explain, and a drag partitions", async () =>
   expect(await selection(page)).toEqual({ kind: "server", sid: 2 });
   await page.keyboard.press("ArrowDown");
   await runFor(page, 800);
-  expect(await tooltip.innerText()).toMatch(/^PROPOSAL: S3 proposes 1:4\..*link is blocked/);
+  expect(await tooltip.innerText()).toMatch(
+    /^PROPOSAL: S3 proposes 1:4\..*link is blocked/,
+  );
   await page.keyboard.press("Escape");
   await page.evaluate(() => window.zablab.lab.select(null));
 
-  const [stage, first] = await Promise.all([page.locator("[data-cards]").boundingBox(), page.locator("button[data-host=s1]").boundingBox()]);
+  const [stage, first] = await Promise.all([
+    page.locator("[data-cards]").boundingBox(),
+    page.locator("button[data-host=s1]").boundingBox(),
+  ]);
   if (!stage || !first) throw new Error("not visible");
   const y = first.y + first.height + 20;
   await page.mouse.move(stage.x + 3, y);
@@ -157,18 +208,33 @@ test("mouse and keyboard select and explain, and a drag partitions", async () =>
 });
 
 test("a tap selects, and a long press only explains", async () => {
-  const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab", size: SIZES.phone });
+  const { page, close } = await lab.open({
+    calm: true,
+    greeted: true,
+    route: "#/lab",
+    size: SIZES.phone,
+  });
   await showEnd(page, STALE_READ);
   const session = await page.context().newCDPSession(page);
-  const [x, y] = await centerOf(page.locator("[data-item=s1] [data-topic=epoch]"));
+  const [x, y] = await centerOf(
+    page.locator("[data-item=s1] [data-topic=epoch]"),
+  );
   await page.locator("[data-cards] [aria-live]").waitFor({ state: "attached" });
-  await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x, y }] });
+  await session.send("Input.dispatchTouchEvent", {
+    type: "touchStart",
+    touchPoints: [{ x, y }],
+  });
   await runFor(page, 600);
-  await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await session.send("Input.dispatchTouchEvent", {
+    type: "touchEnd",
+    touchPoints: [],
+  });
   expect(await page.getByRole("tooltip").innerText()).toContain("currentEpoch");
   expect(await selection(page)).toBeNull();
 
-  await page.touchscreen.tap(...(await centerOf(page.locator("button[data-host=s3]"))));
+  await page.touchscreen.tap(
+    ...(await centerOf(page.locator("button[data-host=s3]"))),
+  );
   await expect.poll(() => selection(page)).toEqual({ kind: "server", sid: 3 });
   await close();
 });

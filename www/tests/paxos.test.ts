@@ -1,13 +1,29 @@
 import { describe, expect, it } from "vitest";
 
 import type { MessageFrame } from "../src/core/types";
-import { PAXOS_DEFAULT, paxosActions, paxosScript, supportsPreset } from "../src/model/paxos-presets";
+import {
+  PAXOS_DEFAULT,
+  paxosActions,
+  paxosScript,
+  supportsPreset,
+} from "../src/model/paxos-presets";
 import { familyOf, proposalOf } from "../src/pieces/datagrams";
 
 describe("Paxos messages", () => {
   const flight = (kind: string, fields: Record<string, string>): MessageFrame => ({
-    id: "1a.0", lane: "1a", from: "s1", to: "s11", family: "election", letters: "X", kind, reply: false, quiet: false, zxid: null,
-    ballot: null, fields: Object.entries(fields).map(([name, value]) => ({ name, value })), bytes: 1,
+    id: "1a.0",
+    lane: "1a",
+    from: "s1",
+    to: "s11",
+    family: "election",
+    letters: "X",
+    kind,
+    reply: false,
+    quiet: false,
+    zxid: null,
+    ballot: null,
+    fields: Object.entries(fields).map(([name, value]) => ({ name, value })),
+    bytes: 1,
   });
 
   it("belong to the family of their phase", () => {
@@ -17,19 +33,32 @@ describe("Paxos messages", () => {
   });
 
   it("show the accepted proposal, or else the requested ballot", () => {
-    expect(proposalOf(flight("PROMISE", { ballot: "(3,P2)", accepted: "(1,P1)", value: "v1" })))
-      .toEqual({ number: "1·P1", round: 1, value: "v1" });
-    expect(proposalOf(flight("PROMISE", { ballot: "(3,P2)", accepted: "none" }))).toEqual({ number: "3·P2", round: 3, value: "" });
+    expect(
+      proposalOf(flight("PROMISE", { ballot: "(3,P2)", accepted: "(1,P1)", value: "v1" })),
+    ).toEqual({ number: "1·P1", round: 1, value: "v1" });
+    expect(proposalOf(flight("PROMISE", { ballot: "(3,P2)", accepted: "none" }))).toEqual({
+      number: "3·P2",
+      round: 3,
+      value: "",
+    });
     expect(proposalOf(flight("NOTIFICATION", { leader: "3" }))).toBeNull();
   });
 });
 
 describe("a new Paxos run", () => {
   it("is written as a script", () => {
-    expect(paxosScript(PAXOS_DEFAULT)).toBe([
-      "zablab script 1", "given paxos acceptors 3", "given paxos proposers 2", "given paxos learners 1", "given seed 1",
-      "given delay 10ms", "given sync-time 1ms", "",
-    ].join("\n"));
+    expect(paxosScript(PAXOS_DEFAULT)).toBe(
+      [
+        "zablab script 1",
+        "given paxos acceptors 3",
+        "given paxos proposers 2",
+        "given paxos learners 1",
+        "given seed 1",
+        "given delay 10ms",
+        "given sync-time 1ms",
+        "",
+      ].join("\n"),
+    );
     expect(paxosScript({ ...PAXOS_DEFAULT, peers: true })).toContain("given paxos peers 3\n");
   });
 
@@ -37,6 +66,11 @@ describe("a new Paxos run", () => {
     const alone = { ...PAXOS_DEFAULT, proposers: 1, preset: "partitioned" } as const;
     expect(supportsPreset("partitioned", alone)).toBe(false);
     expect(paxosActions(alone)).toEqual(['P1: propose "v1"']);
-    expect(paxosActions({ ...PAXOS_DEFAULT, preset: "partitioned" })).toEqual(["cut P2 from A3", "cut P1 from A1", 'P1: propose "v1"', 'P2: propose "v2"']);
+    expect(paxosActions({ ...PAXOS_DEFAULT, preset: "partitioned" })).toEqual([
+      "cut P2 from A3",
+      "cut P1 from A1",
+      'P1: propose "v1"',
+      'P2: propose "v2"',
+    ]);
   });
 });

@@ -10,7 +10,14 @@ import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
 import type { FlightNow, Picture, Selection } from "../src/model/picture";
 import { isGroup, type Mark } from "../src/pieces/marks";
 import { dragLine, dragMessage } from "../src/stage/drag";
-import { centerOf, crosses, distance, distanceToBox, overlaps, segmentsOf } from "../src/stage/geometry";
+import {
+  centerOf,
+  crosses,
+  distance,
+  distanceToBox,
+  overlaps,
+  segmentsOf,
+} from "../src/stage/geometry";
 import { hitTest } from "../src/stage/hit";
 import { placeMessages, positionAt } from "../src/stage/messages";
 import { hostName } from "../src/stage/names";
@@ -19,7 +26,13 @@ import { pointAt, trackBetween } from "../src/stage/tracks";
 import { flight } from "./support/frames";
 import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "./support/moments";
 import { loadCore, realPort } from "./support/real";
-import { keyMomentDefects, stageDefects, STAGES, textsOf, type StageSize } from "./support/stage-defects";
+import {
+  keyMomentDefects,
+  stageDefects,
+  STAGES,
+  textsOf,
+  type StageSize,
+} from "./support/stage-defects";
 
 const DESKTOP = STAGES["1920x1080"];
 
@@ -52,12 +65,18 @@ const scenario = (path: string): Promise<string> =>
 async function moment(text: string, holds?: (picture: Picture) => unknown): Promise<KeyMoment> {
   const frames = await playFrames(client, text);
   const record = recordOf(frames);
-  const found = holds ? frames.find(({ position }) => holds(momentAt(record, position).picture)) : frames.at(-1);
+  const found = holds
+    ? frames.find(({ position }) => holds(momentAt(record, position).picture))
+    : frames.at(-1);
   if (!found) throw new Error("the run has no such moment");
   return momentAt(record, found.position);
 }
 
-function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP, selection: Selection = null): Scene {
+function sceneOf(
+  { picture, path }: KeyMoment,
+  stage: StageSize = DESKTOP,
+  selection: Selection = null,
+): Scene {
   const scene = buildScene(picture, { ...stage, path, selection });
   if (!scene) throw new Error("no layout");
   return scene;
@@ -65,7 +84,9 @@ function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP, selec
 
 function textOf(scene: Scene, key: string): string {
   const item = [...scene.hosts, ...scene.notes].find((one) => one.key === key);
-  return textsOf(item?.marks ?? []).map(({ text }) => text).join(" ");
+  return textsOf(item?.marks ?? [])
+    .map(({ text }) => text)
+    .join(" ");
 }
 
 const inFlight = (id: string, more: Partial<FlightNow> = {}): FlightNow => ({
@@ -89,7 +110,11 @@ describe("layout", () => {
     ["peers 5"],
   ])("nothing overlaps in Paxos with %s", async (...given) => {
     const proposer = given.length > 1 ? "P1" : "N1";
-    const text = script(...given.map((line) => `given paxos ${line}`), `${proposer}: propose "v1"`, "run for 1s");
+    const text = script(
+      ...given.map((line) => `given paxos ${line}`),
+      `${proposer}: propose "v1"`,
+      "run for 1s",
+    );
     expect(keyMomentDefects(await playFrames(client, text))).toEqual([]);
   });
 
@@ -109,14 +134,22 @@ describe("layout", () => {
     expect(sceneOf(five, STAGES["1280x720"]).layout.cardSize).toBe("compact");
     const phone = sceneOf(five, STAGES["390x844"]);
     expect(phone.layout.cardSize).toBe("mini");
-    for (const { key } of phone.hosts.slice(0, 5)) expect(textOf(phone, key)).toContain("epoch 1 1:3");
+    for (const { key } of phone.hosts.slice(0, 5))
+      expect(textOf(phone, key)).toContain("epoch 1 1:3");
     const [first, second, , , fifth] = sceneOf(five).hosts.map(({ box }) => box);
-    expect([fifth, first, second].map((box) => box?.x).sort((a = 0, b = 0) => a - b)).toEqual([fifth?.x, first?.x, second?.x]);
+    expect([fifth, first, second].map((box) => box?.x).sort((a = 0, b = 0) => a - b)).toEqual([
+      fifth?.x,
+      first?.x,
+      second?.x,
+    ]);
     expect(first?.y).toBeLessThan(second?.y ?? 0);
   });
 
   test("hosts stay in place when roles and connections change", async () => {
-    const frames = await playFrames(client, ensemble(3, "crash 3", "run for 5s", "start 3", "run for 2s"));
+    const frames = await playFrames(
+      client,
+      ensemble(3, "crash 3", "run for 5s", "start 3", "run for 2s"),
+    );
     const record = recordOf(frames);
     const origins = keyPositions(frames).map((position) =>
       JSON.stringify(sceneOf(momentAt(record, position)).hosts.map(({ origin }) => origin)),
@@ -140,7 +173,9 @@ describe("content", () => {
     expect(textOf(scene, "s5")).toMatch(/LEADING epoch 1 .*"0" stale Deposed/);
     expect(textOf(scene, "s4")).toMatch(/LEADING epoch 2 .*2:1 \/a "1"$/);
     expect(textOf(scene, "status")).toBe("5 of 5 up · quorum 3 last commit 2:1");
-    expect(hostName("s5", split.picture, "/a")).toMatch(/^Server 5, LEADING, epoch 1, .*stale, deposed/);
+    expect(hostName("s5", split.picture, "/a")).toMatch(
+      /^Server 5, LEADING, epoch 1, .*stale, deposed/,
+    );
   });
 
   test("compares two votes field by field", async () => {
@@ -148,13 +183,16 @@ describe("content", () => {
       frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
     );
     const scene = sceneOf(switched);
-    expect(textOf(scene, "comparison")).toMatch(/epoch 1 1 equal zxid 1:123 1:122 decides id 1 3 unused/);
+    expect(textOf(scene, "comparison")).toMatch(
+      /epoch 1 1 equal zxid 1:123 1:122 decides id 1 3 unused/,
+    );
     expect(textOf(scene, "tally")).toMatch(/^Votes for S1 at S3/);
   });
 
   test("tells the true holder of a resource from an expired one", async () => {
-    const both = await moment(await scenario("rc-3/script-b"), ({ clients }) =>
-      clients.filter(({ claims }) => claims.some(({ held }) => held)).length === 2,
+    const both = await moment(
+      await scenario("rc-3/script-b"),
+      ({ clients }) => clients.filter(({ claims }) => claims.some(({ held }) => held)).length === 2,
     );
     const texts = sceneOf(both).hosts.map(({ key }) => textOf(sceneOf(both), key));
     expect(texts.filter((text) => text.includes("ex-master, unaware"))).toHaveLength(1);
@@ -167,10 +205,13 @@ describe("content", () => {
     const scene = sceneOf(faulty);
     const items = [...scene.hosts, ...scene.notes];
     const all = items.map(({ key }) => textOf(scene, key)).join("\n");
-    for (const text of ["S1 → S2", "250 ms", "paused", "disk full", "clock +5 s"]) expect(all).toContain(text);
+    for (const text of ["S1 → S2", "250 ms", "paused", "disk full", "clock +5 s"])
+      expect(all).toContain(text);
 
     const topicsOf = (marks: readonly Mark[]): string[] =>
-      marks.filter(isGroup).flatMap((group) => [...(group.topic ? [group.topic.name] : []), ...topicsOf(group.marks)]);
+      marks
+        .filter(isGroup)
+        .flatMap((group) => [...(group.topic ? [group.topic.name] : []), ...topicsOf(group.marks)]);
     for (const { marks, host = null } of items) {
       for (const topic of topicsOf(marks)) {
         expect(explain(topic, host, { ...faulty, tally: null })?.text, topic).toBeTruthy();
@@ -179,8 +220,11 @@ describe("content", () => {
   });
 
   test("counts at the leader that the step is about, although another one leads too", async () => {
-    const twoLeaders = await moment(await scenario("av-5/script"), ({ servers, moment }) =>
-      servers.filter(({ up }) => up?.role === "Leading" && up.tray).length === 2 && moment?.told[0]?.host === "s3",
+    const twoLeaders = await moment(
+      await scenario("av-5/script"),
+      ({ servers, moment }) =>
+        servers.filter(({ up }) => up?.role === "Leading" && up.tray).length === 2 &&
+        moment?.told[0]?.host === "s3",
     );
     expect(sceneOf(twoLeaders).tally?.sid).toBe(3);
     expect(sceneOf(twoLeaders, DESKTOP, { kind: "server", sid: 5 }).tally?.sid).toBe(5);
@@ -198,12 +242,17 @@ describe("messages", () => {
   beforeAll(async () => {
     scene = sceneOf(await moment(ensemble(3)));
   });
-  const place = (flights: FlightNow[], selected: string | null = null) => placeMessages(scene, flights, { selected });
+  const place = (flights: FlightNow[], selected: string | null = null) =>
+    placeMessages(scene, flights, { selected });
 
   test("have their name and zxid, and glide from where they were placed", () => {
     const [placed] = place([inFlight("1a.1", { held: true })]);
     if (!placed) throw new Error("not placed");
-    expect(textsOf(placed.piece.marks).map(({ text }) => text)).toEqual(["PROPOSAL", "1:4", "held"]);
+    expect(textsOf(placed.piece.marks).map(({ text }) => text)).toEqual([
+      "PROPOSAL",
+      "1:4",
+      "held",
+    ]);
     expect(positionAt(placed, 0.5)).toEqual(placed.point);
     const { to } = placed.track;
     expect(distance(positionAt(placed, 0.9), to)).toBeLessThan(distance(placed.point, to));
@@ -212,7 +261,9 @@ describe("messages", () => {
   test("shrink in a burst and keep their order, but the selected one stays whole", () => {
     const burst = Array.from({ length: 25 }, (_, index) => inFlight(`1a.${index + 10}`));
     const placed = place(burst, "1a.20").sort((a, b) => a.message.id.localeCompare(b.message.id));
-    expect(placed.filter(({ form }) => form === "full").map(({ message }) => message.id)).toEqual(["1a.20"]);
+    expect(placed.filter(({ form }) => form === "full").map(({ message }) => message.id)).toEqual([
+      "1a.20",
+    ]);
     expect(placed.flatMap(({ message, stacked }) => [message.id, ...stacked])).toHaveLength(25);
     const shares = placed.map(({ share }) => share);
     expect(shares).toEqual([...shares].sort((a, b) => b - a));
@@ -223,38 +274,55 @@ describe("messages", () => {
     const boxes = place([now]).map(({ message, box }) => ({ id: message.id, box }));
     const [receiver, message] = [scene.hosts[1], boxes[0]];
     if (!receiver || !message) throw new Error("not placed");
-    expect(hitTest(centerOf(message.box), scene, boxes)?.selects).toEqual({ kind: "flight", id: "1a.1" });
-    expect(dragMessage(scene.layout, now.flight, centerOf(receiver.box))).toMatchObject({ share: 1 });
-    expect(dragMessage(scene.layout, now.flight, { x: -5, y: 50 })).toEqual({ is: "off", id: "1a.1" });
+    expect(hitTest(centerOf(message.box), scene, boxes)?.selects).toEqual({
+      kind: "flight",
+      id: "1a.1",
+    });
+    expect(dragMessage(scene.layout, now.flight, centerOf(receiver.box))).toMatchObject({
+      share: 1,
+    });
+    expect(dragMessage(scene.layout, now.flight, { x: -5, y: 50 })).toEqual({
+      is: "off",
+      id: "1a.1",
+    });
   });
 });
 
 describe("partitions", () => {
-  test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])("a wall crosses the links of %s", async (sides) => {
-    const scene = sceneOf(await moment(ensemble(5, `cut ${sides}`)));
-    const { layout, partition } = scene;
-    const walls = partition?.walls.flatMap(segmentsOf) ?? [];
-    const [these = [], those = []] = partition?.sides ?? [];
-    expect([these.length, those.length]).toEqual([2, 3]);
-    for (const from of these) {
-      for (const to of those) {
-        const link = segmentsOf(trackBetween(layout, from, to)?.points ?? []);
-        expect(link.some(([a, b]) => walls.some(([c, d]) => crosses(a, b, c, d)))).toBe(true);
+  test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])(
+    "a wall crosses the links of %s",
+    async (sides) => {
+      const scene = sceneOf(await moment(ensemble(5, `cut ${sides}`)));
+      const { layout, partition } = scene;
+      const walls = partition?.walls.flatMap(segmentsOf) ?? [];
+      const [these = [], those = []] = partition?.sides ?? [];
+      expect([these.length, those.length]).toEqual([2, 3]);
+      for (const from of these) {
+        for (const to of those) {
+          const link = segmentsOf(trackBetween(layout, from, to)?.points ?? []);
+          expect(link.some(([a, b]) => walls.some(([c, d]) => crosses(a, b, c, d)))).toBe(true);
+        }
       }
-    }
-    for (const { box } of scene.hosts) {
-      expect(partition?.boxes.every((part) => distanceToBox(centerOf(part), box) > 0)).toBe(true);
-    }
-    const middle = partition?.boxes.map(centerOf).map((point) => hitTest(point, scene, [])?.selects);
-    expect(middle).toContainEqual({ kind: "partition" });
-  });
+      for (const { box } of scene.hosts) {
+        expect(partition?.boxes.every((part) => distanceToBox(centerOf(part), box) > 0)).toBe(true);
+      }
+      const middle = partition?.boxes
+        .map(centerOf)
+        .map((point) => hitTest(point, scene, [])?.selects);
+      expect(middle).toContainEqual({ kind: "partition" });
+    },
+  );
 
   test("a blocked message waits on its sender's side of the wall", async () => {
     const scene = sceneOf(await moment(ensemble(3, "cut 1 from 2,3")));
-    const [placed] = placeMessages(scene, [inFlight("1a.1", { cut: true, progress: 0.9 })], { selected: null });
+    const [placed] = placeMessages(scene, [inFlight("1a.1", { cut: true, progress: 0.9 })], {
+      selected: null,
+    });
     if (!placed) throw new Error("not placed");
     const walls = scene.partition?.walls.flatMap(segmentsOf) ?? [];
-    expect(walls.some(([a, b]) => crosses(placed.track.from, positionAt(placed, 1), a, b))).toBe(false);
+    expect(walls.some(([a, b]) => crosses(placed.track.from, positionAt(placed, 1), a, b))).toBe(
+      false,
+    );
   });
 
   test("one blocked link is no partition, and a dragged line blocks what it crosses", async () => {
@@ -263,14 +331,24 @@ describe("partitions", () => {
     const track = trackBetween(scene.layout, "s1", "s2");
     if (!track) throw new Error("no link");
     const { y } = pointAt(track, 0.5);
-    expect(hitTest(pointAt(track, 0.5), scene, [])?.selects).toEqual({ kind: "way", a: "s1", b: "s2" });
+    expect(hitTest(pointAt(track, 0.5), scene, [])?.selects).toEqual({
+      kind: "way",
+      a: "s1",
+      b: "s2",
+    });
     const dragged = dragLine(scene.layout, { x: 0, y }, { x: scene.layout.width, y });
-    expect(dragged?.is === "line" && dragged.links.map((link) => link.sort().join())).toEqual(["1,2", "1,3"]);
+    expect(dragged?.is === "line" && dragged.links.map((link) => link.sort().join())).toEqual([
+      "1,2",
+      "1,3",
+    ]);
   });
 });
 
 describe("a tooltip", () => {
-  const [view, size] = [{ width: 800, height: 600 }, { width: 200, height: 60 }];
+  const [view, size] = [
+    { width: 800, height: 600 },
+    { width: 200, height: 60 },
+  ];
   const target = { x: 380, y: 300, width: 40, height: 40 };
 
   test("goes above its target, unless it would cover something there", () => {

@@ -29,9 +29,13 @@ function variantOf(message: MessageFrame): string {
   }
 }
 
-export function explainMessage({ flight, held, cut, lost }: FlightNow, nameOf: (host: Host) => string): string {
+export function explainMessage(
+  { flight, held, cut, lost }: FlightNow,
+  nameOf: (host: Host) => string,
+): string {
   const { kind, zxid } = flight;
-  const key = [`explain.${kind}.${variantOf(flight)}`, `explain.${kind}`].find(isKey) ?? "explain.other";
+  const key =
+    [`explain.${kind}.${variantOf(flight)}`, `explain.${kind}`].find(isKey) ?? "explain.other";
   const first = t(key, {
     from: nameOf(flight.from),
     to: nameOf(flight.to),

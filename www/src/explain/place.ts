@@ -10,7 +10,13 @@ const overlapArea = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
 /** Returns the top left corner. Above the target is preferred, then below, then beside it. */
-export function placeTooltip(target: Box, size: Size, view: Size, others: readonly Box[] = [], gap = 10): Point {
+export function placeTooltip(
+  target: Box,
+  size: Size,
+  view: Size,
+  others: readonly Box[] = [],
+  gap = 10,
+): Point {
   const aligned = (axis: "x" | "y", length: "width" | "height"): number[] =>
     [0.5, 0, 1]
       .map((share) => target[axis] + (target[length] - size[length]) * share)
@@ -23,10 +29,18 @@ export function placeTooltip(target: Box, size: Size, view: Size, others: readon
     ...ys.map((y) => ({ x: target.x - gap - extra - size.width, y })),
   ]).filter(
     ({ x, y }) =>
-      x >= MARGIN && y >= MARGIN && x + size.width <= view.width - MARGIN && y + size.height <= view.height - MARGIN,
+      x >= MARGIN &&
+      y >= MARGIN &&
+      x + size.width <= view.width - MARGIN &&
+      y + size.height <= view.height - MARGIN,
   );
-  const covered = candidates.map((at) => others.reduce((sum, other) => sum + overlapArea({ ...at, ...size }, other), 0));
+  const covered = candidates.map((at) =>
+    others.reduce((sum, other) => sum + overlapArea({ ...at, ...size }, other), 0),
+  );
   const inLowerHalf = target.y + target.height / 2 > view.height / 2;
-  const atFarEdge = { x: xs[0] ?? MARGIN, y: inLowerHalf ? MARGIN : view.height - size.height - MARGIN };
+  const atFarEdge = {
+    x: xs[0] ?? MARGIN,
+    y: inLowerHalf ? MARGIN : view.height - size.height - MARGIN,
+  };
   return candidates[covered.indexOf(Math.min(...covered))] ?? atFarEdge;
 }

@@ -28,7 +28,8 @@ export function explain(topic: string, host: Host | null, context: Context): Exp
   const { picture, tally } = context;
   const [kind = "", ...args] = topic.split(" ");
   const nameOf = (one: Host): string =>
-    picture.clients.find((client) => client.host === one)?.name.toUpperCase() ?? called(one, picture.servers);
+    picture.clients.find((client) => client.host === one)?.name.toUpperCase() ??
+    called(one, picture.servers);
   const server = picture.servers.find(({ sid }) => serverHost(sid) === host);
   if (server) return explainServer(kind, args[0], server, context) ?? legendEntry(kind);
   const client = picture.clients.find((one) => one.host === host);
@@ -46,7 +47,9 @@ export function explain(topic: string, host: Host | null, context: Context): Exp
     }
     case "slot": {
       const slot = tally?.slots.find(({ sid }) => String(sid) === args[0]);
-      return slot ? { name: nameOf(serverHost(slot.sid)), text: t(`pieces.slot.${slot.state}.is`) } : null;
+      return slot
+        ? { name: nameOf(serverHost(slot.sid)), text: t(`pieces.slot.${slot.state}.is`) }
+        : null;
     }
     default:
       return legendEntry(kind);
@@ -59,18 +62,29 @@ export function explainHost(host: Host, context: Context): Explanation[] {
   const server = context.picture.servers.find(({ sid }) => serverHost(sid) === host);
   const client = context.picture.clients.find((one) => one.host === host);
   return topics.flatMap(
-    (topic) => (server ? explainServer(topic, undefined, server, context) : client && explainClient(topic, client)) ?? [],
+    (topic) =>
+      (server
+        ? explainServer(topic, undefined, server, context)
+        : client && explainClient(topic, client)) ?? [],
   );
 }
 
-function explainServer(kind: string, arg: string | undefined, frame: ServerFrame, { picture, path }: Context): Explanation | null {
+function explainServer(
+  kind: string,
+  arg: string | undefined,
+  frame: ServerFrame,
+  { picture, path }: Context,
+): Explanation | null {
   const { sid, up, paxos, log, deposed } = frame;
   const server = called(serverHost(sid), picture.servers);
   if (paxos) {
     if (kind !== "host") return null;
     const roles = (["proposer", "acceptor", "learner"] as const).filter((role) => paxos[role]);
     const texts = roles.map((role) => t(`pieces.${role}.is`));
-    return { name: server, text: texts.reduce((first, then) => t("explain.then", { first, then })) };
+    return {
+      name: server,
+      text: texts.reduce((first, then) => t("explain.then", { first, then })),
+    };
   }
   switch (kind) {
     case "host":
@@ -81,24 +95,36 @@ function explainServer(kind: string, arg: string | undefined, frame: ServerFrame
         const args = { server, leader: `S${deposed.by}`, epoch: String(deposed.epoch) };
         return { name, text: t("explain.deposed", args) };
       }
-      const key = role === "Leading" && !up?.serving ? "explain.role.Leading.early" : (`explain.role.${role}` as const);
+      const key =
+        role === "Leading" && !up?.serving
+          ? "explain.role.Leading.early"
+          : (`explain.role.${role}` as const);
       return { name, text: t(key, { server, leader: `S${up?.leader}` }) };
     }
     case "tile": {
       const entry = log.findLast(({ zxid }) => formatZxid(zxid) === arg);
       if (!entry) return null;
-      const name = [`${arg} = ${formatZxidHex(entry.zxid)}`, entry.op, entry.path].filter(Boolean).join(" ");
+      const name = [`${arg} = ${formatZxidHex(entry.zxid)}`, entry.op, entry.path]
+        .filter(Boolean)
+        .join(" ");
       const damaged = frame.damaged && formatZxid(frame.damaged) === arg;
       return { name, text: t(damaged ? "pieces.damaged.is" : `pieces.tile.${entry.state}.is`) };
     }
     case "vote": {
       if (up?.role !== "Looking" || !up.vote) return null;
-      return { name: t("pieces.vote"), text: t("explain.vote", { server, leader: `S${up.vote.leader}` }) };
+      return {
+        name: t("pieces.vote"),
+        text: t("explain.vote", { server, leader: `S${up.vote.leader}` }),
+      };
     }
     case "value": {
       if (path === null || !up) return null;
       const { refused, znode } = picture.data.read(frame, path);
-      const key = refused ? "explain.read.refused" : znode ? "explain.read.value" : "explain.read.absent";
+      const key = refused
+        ? "explain.read.refused"
+        : znode
+          ? "explain.read.value"
+          : "explain.read.absent";
       return { name: path, text: t(key, { server, value: znode?.data ?? "" }) };
     }
     default:

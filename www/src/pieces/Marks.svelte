@@ -15,10 +15,17 @@
         font-size={fix(mark.size)}
         font-weight={mark.weight}
         text-anchor={mark.anchor}
-        fill={cssInk(mark.fill)}>{mark.text}</text
+        fill={cssInk(mark.fill)}
       >
+        {mark.text}
+      </text>
     {:else if isGroup(mark)}
-      <g transform={transformOf(mark)} opacity={mark.alpha} data-topic={mark.topic?.name} data-spoiler={mark.spoiler ? "" : undefined}>
+      <g
+        transform={transformOf(mark)}
+        opacity={mark.alpha}
+        data-topic={mark.topic?.name}
+        data-spoiler={mark.spoiler ? "" : undefined}
+      >
         {@render list(mark.marks)}
       </g>
     {:else}

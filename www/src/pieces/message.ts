@@ -79,7 +79,9 @@ export function messagePill(message: MessageFrame, options: MessageOptions = {})
   }
 
   const padding = gap + 3;
-  const width = Math.ceil(parts.reduce((sum, part) => sum + part.box.width + gap, 2 * padding - gap));
+  const width = Math.ceil(
+    parts.reduce((sum, part) => sum + part.box.width + gap, 2 * padding - gap),
+  );
   const d = box(-width / 2, -height / 2, width, height, height);
   const marks: Mark[] = [
     { d, fill: `lip-m-${ink}`, dy: 3 },

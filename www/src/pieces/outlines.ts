@@ -33,8 +33,7 @@ export function hexagon(radius: number): string {
 }
 
 export const CROWN = "M-17 2L-19 -12L-9 -5L0 -17L9 -5L19 -12L17 2Z";
-export const PAWN_BODY =
-  "M-20 20C-20 8 -9 4 -8 -6H8C9 4 20 8 20 20Q20 25 14 25H-14Q-20 25 -20 20Z";
+export const PAWN_BODY = "M-20 20C-20 8 -9 4 -8 -6H8C9 4 20 8 20 20Q20 25 14 25H-14Q-20 25 -20 20Z";
 
 /** A disc with a notch at the top. */
 export function notched(radius: number): string {

@@ -115,7 +115,14 @@ const crown = (ink: Ink): Mark[] => [
 /** The piece of a server or a Paxos process in its current state. */
 export function pieceOf(server: ServerFrame, size: number): Piece {
   const { sid, paxos, observer } = server;
-  if (!paxos) return serverPiece({ id: sid, look: roleOf(server), size, observer, deposed: Boolean(server.deposed) });
+  if (!paxos)
+    return serverPiece({
+      id: sid,
+      look: roleOf(server),
+      size,
+      observer,
+      deposed: Boolean(server.deposed),
+    });
   // Paxos has no leader, so its roles reuse the plain shapes.
   const running = paxos.acceptor ? "Following" : paxos.proposer ? "Standalone" : "Observing";
   return serverPiece({ id: paxos.name, look: paxos.up ? running : "Down", size });

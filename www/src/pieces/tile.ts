@@ -48,7 +48,11 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
       case "disk":
         return [...tinted, { ...border, stroke: "text", dash: "5 3" }, ...content("text")];
       case "acked":
-        return [{ d: face, fill }, { ...border, stroke: "cell-ink", dash: "5 3" }, ...content("cell-ink")];
+        return [
+          { d: face, fill },
+          { ...border, stroke: "cell-ink", dash: "5 3" },
+          ...content("cell-ink"),
+        ];
       case "committed":
         return [...tinted, { ...border, stroke: "text" }, ...content("text", true)];
       case "applied":

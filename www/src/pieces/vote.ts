@@ -37,7 +37,8 @@ export function voteBox(vote: RankedVote, options: VoteOptions = {}): Piece {
   const style = { size, weight: 800, fill: "text" };
   const widthOf = (field: VoteField): number =>
     Math.max(textWidth(values[field], style), headings ? textWidth(field, heading) : 0);
-  const zxidRoom = (options.width ?? Infinity) - widthOf("epoch") - widthOf("id") - (headings ? 31 : 21);
+  const zxidRoom =
+    (options.width ?? Infinity) - widthOf("epoch") - widthOf("id") - (headings ? 31 : 21);
   values.zxid = fitZxid(values.zxid, zxidRoom, style);
   const widths = VOTE_FIELDS.map(widthOf);
   const content = widths.reduce((sum, width) => sum + width, 0);

@@ -17,27 +17,27 @@
   const textOf = (key: string): string => (isKey(key) ? t(key) : "");
 </script>
 
-  <main>
-    <a href="#/lab">{t("pieces.back")}</a>
-    <h1>{t("pieces.title")}</h1>
-    <p class="muted">{t("pieces.lead")}</p>
-    {#each LEGEND_GROUPS as group (group)}
-      <section aria-labeledby="legend-{group}">
-        <h2 id="legend-{group}">{t(`pieces.group.${group}`)}</h2>
-        <dl>
-          {#each entries[group] as [id, piece] (id)}
-            <div>
-              <dt>
-                <span><Piece {piece} scale={Math.min(1, PICTURE_WIDTH / piece.box.width)} /></span>
-                {textOf(`pieces.${id}`)}
-              </dt>
-              <dd>{textOf(`pieces.${id}.is`)}</dd>
-            </div>
-          {/each}
-        </dl>
-      </section>
-    {/each}
-  </main>
+<main>
+  <a href="#/lab">{t("pieces.back")}</a>
+  <h1>{t("pieces.title")}</h1>
+  <p class="muted">{t("pieces.lead")}</p>
+  {#each LEGEND_GROUPS as group (group)}
+    <section aria-labeledby="legend-{group}">
+      <h2 id="legend-{group}">{t(`pieces.group.${group}`)}</h2>
+      <dl>
+        {#each entries[group] as [id, piece] (id)}
+          <div>
+            <dt>
+              <span><Piece {piece} scale={Math.min(1, PICTURE_WIDTH / piece.box.width)} /></span>
+              {textOf(`pieces.${id}`)}
+            </dt>
+            <dd>{textOf(`pieces.${id}.is`)}</dd>
+          </div>
+        {/each}
+      </dl>
+    </section>
+  {/each}
+</main>
 
 <style>
   main {

@@ -11,23 +11,69 @@ import { logTile } from "../pieces/tile";
 import { voteBox } from "../pieces/vote";
 import { wallMarks } from "../stage/partition";
 
-export const LEGEND_GROUPS = ["servers", "log", "votes", "messages", "clients", "faults", "paxos"] as const;
+export const LEGEND_GROUPS = [
+  "servers",
+  "log",
+  "votes",
+  "messages",
+  "clients",
+  "faults",
+  "paxos",
+] as const;
 export type LegendGroup = (typeof LEGEND_GROUPS)[number];
 export type LegendEntry = [id: string, piece: Piece];
 
 const ZXID = { epoch: 2, counter: 3 };
-const ROLES: ServerLook[] = ["Looking", "Following", "Leading", "Observing", "Down", "Halted", "Settling", "Standalone"];
-const TILES = ["memory", "disk", "acked", "committed", "applied", "snapshot", "truncated", "torn"] as const;
+const ROLES: ServerLook[] = [
+  "Looking",
+  "Following",
+  "Leading",
+  "Observing",
+  "Down",
+  "Halted",
+  "Settling",
+  "Standalone",
+];
+const TILES = [
+  "memory",
+  "disk",
+  "acked",
+  "committed",
+  "applied",
+  "snapshot",
+  "truncated",
+  "torn",
+] as const;
 const SLOTS = ["in", "expected", "open", "down", "cut"] as const;
 
-function pill(kind: string, family: MessageFrame["family"], more: Partial<MessageFrame> = {}, options: MessageOptions = {}): Piece {
-  const blank = { id: "", lane: "", from: "", to: "", zxid: null, ballot: null, fields: [], bytes: 0 };
-  return messagePill({ ...blank, kind, family, letters: kind.charAt(0), reply: false, quiet: false, ...more }, options);
+function pill(
+  kind: string,
+  family: MessageFrame["family"],
+  more: Partial<MessageFrame> = {},
+  options: MessageOptions = {},
+): Piece {
+  const blank = {
+    id: "",
+    lane: "",
+    from: "",
+    to: "",
+    zxid: null,
+    ballot: null,
+    fields: [],
+    bytes: 0,
+  };
+  return messagePill(
+    { ...blank, kind, family, letters: kind.charAt(0), reply: false, quiet: false, ...more },
+    options,
+  );
 }
 
 export function legendEntries(): Record<LegendGroup, LegendEntry[]> {
   const vote = { peer_epoch: 2, zxid: ZXID, leader: 3 };
-  const wall = [{ x: 8, y: 10 }, { x: 96, y: 10 }];
+  const wall = [
+    { x: 8, y: 10 },
+    { x: 96, y: 10 },
+  ];
   return {
     servers: [
       ...ROLES.map((look): LegendEntry => [`role.${look}`, serverPiece({ id: 1, look })]),
@@ -38,7 +84,10 @@ export function legendEntries(): Record<LegendGroup, LegendEntry[]> {
       ["Discovery", flag(t("stage.flag.Discovery"), "neutral", "sync")],
       ["Synchronization", flag(t("stage.flag.Synchronization"), "neutral", "sync")],
     ],
-    log: [["zxid", zxidChip(ZXID, 16)], ...TILES.map((state): LegendEntry => [`tile.${state}`, logTile(ZXID, state)])],
+    log: [
+      ["zxid", zxidChip(ZXID, 16)],
+      ...TILES.map((state): LegendEntry => [`tile.${state}`, logTile(ZXID, state)]),
+    ],
     votes: [
       ["vote", voteBox(vote, { decisive: "zxid", size: 15, width: 120 })],
       ...SLOTS.map((state): LegendEntry => [`slot.${state}`, quorumSlot("acks", state, "S1")]),

@@ -28,7 +28,9 @@
   let end = $state.raw<Point | null>(null);
   const dragged = $derived.by(() => {
     if (!start || !end) return null;
-    return start.message ? dragMessage(layout, start.message, end) : dragLine(layout, start.point, end);
+    return start.message
+      ? dragMessage(layout, start.message, end)
+      : dragLine(layout, start.point, end);
   });
   const crossed = $derived(dragged?.is === "line" ? dragged.links : []);
 
@@ -72,7 +74,10 @@
       {@const track = trackBetween(layout, serverHost(a), serverHost(b))}
       {#if track}<path class="link" d={trackPath(track)} />{/if}
     {/each}
-    <path class={start.message ? "link" : "wall"} d="M{start.point.x} {start.point.y}L{tip.x} {tip.y}" />
+    <path
+      class={start.message ? "link" : "wall"}
+      d="M{start.point.x} {start.point.y}L{tip.x} {tip.y}"
+    />
     {#if start.message}<circle cx={tip.x} cy={tip.y} r="17" />{/if}
   </svg>
   <p class="chip">{t(`stage.drag.${hint}`, { count: crossed.length })}</p>

@@ -103,7 +103,13 @@
   const messages = $derived.by(() => {
     void [settled, reduced && fraction];
     const options = { selected: selectedId, focus: highlighted };
-    return scene ? placeMessages(scene, untrack(() => picture.flights), options) : [];
+    return scene
+      ? placeMessages(
+          scene,
+          untrack(() => picture.flights),
+          options,
+        )
+      : [];
   });
   $effect(() => {
     void fraction;
@@ -120,7 +126,12 @@
 
   function toViewport({ x, y, width, height }: Box): Anchor {
     const { left = 0, top = 0 } = root?.getBoundingClientRect() ?? {};
-    return { x: left + x * scale, y: top + y * scale, width: width * scale, height: height * scale };
+    return {
+      x: left + x * scale,
+      y: top + y * scale,
+      width: width * scale,
+      height: height * scale,
+    };
   }
 
   function pointOf({ clientX, clientY }: { clientX: number; clientY: number }): Point {
@@ -128,12 +139,15 @@
     return { x: (clientX - left) / scale, y: (clientY - top) / scale };
   }
 
-  const hitAt = (point: Point, slack = 0): Hit | null => scene && hitTest(point, scene, messageBoxes, slack);
+  const hitAt = (point: Point, slack = 0): Hit | null =>
+    scene && hitTest(point, scene, messageBoxes, slack);
 
   const selectedBox = $derived(scene && boxOf(selection, scene, selectedId ? messageBoxes : []));
   $effect(() => {
     if (!onanchor) return;
-    const others = [...(scene?.hosts ?? []), ...(scene?.notes ?? [])].filter(({ box }) => box !== selectedBox);
+    const others = [...(scene?.hosts ?? []), ...(scene?.notes ?? [])].filter(
+      ({ box }) => box !== selectedBox,
+    );
     const anchor = selectedBox && {
       ...toViewport(grown(selectedBox, 6)),
       obstacles: others.map(({ box }) => toViewport(box)),
@@ -177,7 +191,9 @@
 
   /** Up and Down cycle through the messages of a host, and Enter opens the message's menu. */
   function onkeydown(event: KeyboardEvent, host: Host | undefined): void {
-    const own = picture.flights.map(({ flight }) => flight).filter(({ from, to }) => from === host || to === host);
+    const own = picture.flights
+      .map(({ flight }) => flight)
+      .filter(({ from, to }) => from === host || to === host);
     const index = own.findIndex(({ id }) => id === selectedId);
     const direction = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
     const next = own.at((index < 0 ? Math.min(0, direction) : index + direction) % own.length);
@@ -194,7 +210,9 @@
   function grab(point: Point): MessageFrame | null | undefined {
     const hit = hitAt(point);
     const id = hit?.selects?.kind === "flight" ? hit.selects.id : null;
-    return hit?.host ? undefined : (messages.find(({ message }) => message.id === id)?.message ?? null);
+    return hit?.host
+      ? undefined
+      : (messages.find(({ message }) => message.id === id)?.message ?? null);
   }
 
   function nameOf({ host, selects }: Item): string {
@@ -260,23 +278,33 @@
         ></button>
       {/if}
     {/each}
-    <MessageLayer {messages} boxes={messageBoxes} {scale} selected={selectedId} animated={!reduced} />
-    <p class="visually-hidden" data-spoiler data-export="skip">{statusText(step)}. {progressText(step)}</p>
+    <MessageLayer
+      {messages}
+      boxes={messageBoxes}
+      {scale}
+      selected={selectedId}
+      animated={!reduced}
+    />
+    <p class="visually-hidden" data-spoiler data-export="skip">
+      {statusText(step)}. {progressText(step)}
+    </p>
     {#if tally}
       {@const { have, need } = tally.progress}
-      <p class="visually-hidden" data-export="skip">{tally.title}: {t("stage.tally.count", { have, need })}</p>
+      <p class="visually-hidden" data-export="skip">
+        {tally.title}: {t("stage.tally.count", { have, need })}
+      </p>
     {/if}
     {#if ondrag}<DragLayer {root} {layout} {pointOf} {grab} {ondrag} />{/if}
     {#if Tooltips}<Tooltips
-      {root}
-      {scene}
-      picture={step}
-      {path}
-      {selection}
-      {selectedBox}
-      {toViewport}
-      hitAt={(event) => hitAt(pointOf(event))}
-    />{/if}
+        {root}
+        {scene}
+        picture={step}
+        {path}
+        {selection}
+        {selectedBox}
+        {toViewport}
+        hitAt={(event) => hitAt(pointOf(event))}
+      />{/if}
   {/if}
 </div>
 
@@ -286,7 +314,8 @@
     width: 100%;
     height: 100%;
     overflow: hidden;
-    background: radial-gradient(circle, var(--hair) 1px, transparent 1.5px) 0 0 / 1.625rem 1.625rem var(--board);
+    background: radial-gradient(circle, var(--hair) 1px, transparent 1.5px) 0 0 / 1.625rem 1.625rem
+      var(--board);
     font-family: var(--font);
     font-variant-numeric: normal;
     text-rendering: geometricPrecision;

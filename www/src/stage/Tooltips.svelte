@@ -49,7 +49,9 @@
     return explanation ? [explanation] : [];
   });
   const announcement = $derived(
-    shown?.source === "keyboard" ? explanations.map(({ name, text }) => t("explain.name", { name }) + text).join(" ") : "",
+    shown?.source === "keyboard"
+      ? explanations.map(({ name, text }) => t("explain.name", { name }) + text).join(" ")
+      : "",
   );
 
   function after(ms: number, action: () => void): void {
@@ -102,7 +104,8 @@
   function onfocusin({ target }: FocusEvent): void {
     if (!(target instanceof HTMLElement) || !target.matches(":focus-visible")) return;
     const item = scene.hosts.find(({ host }) => host === target.dataset["host"]);
-    if (item) after(FOCUS_MS, () => show({ topic: "host", host: item.key, box: item.box }, "keyboard"));
+    if (item)
+      after(FOCUS_MS, () => show({ topic: "host", host: item.key, box: item.box }, "keyboard"));
   }
 
   function onkeydown(event: KeyboardEvent): void {

@@ -71,7 +71,10 @@ const BAND_GAP: Size = { width: 10, height: 16 };
 /** Places each group in its own column, or its own row if that leaves more room. */
 export function arrangeBands(groups: number[], area: Box, card: Size, gap: Size): Arrangement {
   const arrange = (across: "width" | "height", along: "width" | "height"): Arrangement => {
-    const spacing = Math.min(4 * gap[across], (area[across] - groups.length * card[across]) / (groups.length - 1));
+    const spacing = Math.min(
+      4 * gap[across],
+      (area[across] - groups.length * card[across]) / (groups.length - 1),
+    );
     const depth = groups.length * (card[across] + spacing) - spacing;
     let room = spacing / gap[across];
     const boxes = groups.flatMap((count, band) => {

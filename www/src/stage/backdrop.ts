@@ -12,7 +12,11 @@ import { linkName, trackBetween, trackPath } from "./tracks";
 export const outline = ({ x, y, width, height }: Box, corner: number): string =>
   box(x, y, width, height, corner);
 
-export function backdrop(scene: Scene, selection: Selection, focus: ReadonlySet<Host> | undefined): Mark[] {
+export function backdrop(
+  scene: Scene,
+  selection: Selection,
+  focus: ReadonlySet<Host> | undefined,
+): Mark[] {
   const { layout, links, partition } = scene;
   const mini = layout.cardSize === "mini";
   const width = links.length > 18 ? 3 : links.length > 12 ? 6 : mini ? 8 : 11;
@@ -31,17 +35,26 @@ export function backdrop(scene: Scene, selection: Selection, focus: ReadonlySet<
   marks.push(...links.filter((link) => !isOpen(link)).flatMap((link) => linkMarks(link, width)));
   for (const wall of partition?.walls ?? []) {
     if (selection?.kind === "partition") {
-      marks.push({ d: linePath(wall), stroke: "ring", width: wallWidth + 8, cap: "round", join: "round" });
+      marks.push({
+        d: linePath(wall),
+        stroke: "ring",
+        width: wallWidth + 8,
+        cap: "round",
+        join: "round",
+      });
     }
     marks.push(...wallMarks(wall, wallWidth));
   }
-  const selected = selection?.kind === "way" ? trackBetween(layout, selection.a, selection.b) : null;
+  const selected =
+    selection?.kind === "way" ? trackBetween(layout, selection.a, selection.b) : null;
   if (selected) {
     const d = trackPath(selected);
     marks.push({ d, stroke: "ring", width: width + 12 }, { d, stroke: "board", width: width + 6 });
   }
   // Open links pass over walls. Idle ones come first, so that they hide no chevrons.
   const open = links.filter(isOpen);
-  open.sort((first, second) => Number(first.busy.includes(true)) - Number(second.busy.includes(true)));
+  open.sort(
+    (first, second) => Number(first.busy.includes(true)) - Number(second.busy.includes(true)),
+  );
   return [...marks, ...open.flatMap((link) => linkMarks(link, width))];
 }

@@ -148,7 +148,13 @@ function miniHeader(server: ServerFrame, style: CardStyle): Mark[] {
   ];
 }
 
-function tileOf(server: ServerFrame, entry: LogEntry, x: number, y: number, options: TileOptions): Mark {
+function tileOf(
+  server: ServerFrame,
+  entry: LogEntry,
+  x: number,
+  y: number,
+  options: TileOptions,
+): Mark {
   const name = formatZxid(entry.zxid);
   const state = server.damaged && formatZxid(server.damaged) === name ? "damaged" : entry.state;
   return explained(`tile ${name}`, x, y, logTile(entry.zxid, state, options));
@@ -199,8 +205,22 @@ function valueRow(read: Read & { path: string }, style: CardStyle): Piece {
       : { size, weight: 700, fill: "text", mono: true };
   const stale = read.stale ? flag(t("stage.flag.stale"), "stale") : null;
   const staleWidth = stale ? stale.box.width + 4 : 0;
-  const text = data === null ? t(read.refused ? "stage.read.refused" : mini && stale ? "stage.read.none" : "stage.read.absent") : `"${data}"`;
-  const pathStyle = { size: style.size === "full" ? 13.5 : 12, weight: 500, fill: "muted", mono: true };
+  const text =
+    data === null
+      ? t(
+          read.refused
+            ? "stage.read.refused"
+            : mini && stale
+              ? "stage.read.none"
+              : "stage.read.absent",
+        )
+      : `"${data}"`;
+  const pathStyle = {
+    size: style.size === "full" ? 13.5 : 12,
+    weight: 500,
+    fill: "muted",
+    mono: true,
+  };
   const pathShare = mini || (stale && style.size !== "full") ? 0 : 50;
   const value = ellipsize(text, width - 4 - staleWidth - pathShare, valueStyle);
   const valueWidth = textWidth(value, valueStyle);

@@ -20,9 +20,16 @@ export const mainClaim = ({ claims }: ClientFrame): ClaimFrame | undefined =>
   claims.find(({ lost }) => lost) ?? claims.find(({ held }) => held) ?? claims[0];
 
 /** The client's most important state as a flag, with a shorter text for small clients. */
-function stateFlag(client: ClientFrame, clients: readonly ClientFrame[]): (Flag & { short: string }) | null {
+function stateFlag(
+  client: ClientFrame,
+  clients: readonly ClientFrame[],
+): (Flag & { short: string }) | null {
   const claim = mainClaim(client);
-  const kind = claim?.verb.includes("master") ? "master" : claim?.verb.includes("lock") ? "lock" : "other";
+  const kind = claim?.verb.includes("master")
+    ? "master"
+    : claim?.verb.includes("lock")
+      ? "lock"
+      : "other";
   if (claim?.lost) {
     const [text, short] = [t(`stage.claim.lost.${kind}`), t("stage.claim.lost.short")];
     return { topic: "claim", text, short, tone: "stale", icon: "lock" };
@@ -43,10 +50,15 @@ function stateFlag(client: ClientFrame, clients: readonly ClientFrame[]): (Flag 
 }
 
 /** The result of a call, or the state of a client that is not connected. */
-function outcome(client: ClientFrame, call: CallFrame | undefined, size: ClientSize): [string, TextStyle] | null {
+function outcome(
+  client: ClientFrame,
+  call: CallFrame | undefined,
+  size: ClientSize,
+): [string, TextStyle] | null {
   if (client.state !== "Connected") return [t(`stage.client.${client.state}`), PLAIN];
   if (!call) return null;
-  if (call.result === null) return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];
+  if (call.result === null)
+    return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];
   if (call.result !== "OK") return [call.result, { ...FLAG_TEXT, fill: "danger" }];
   if (call.found === null) return ["OK", { ...PLAIN, weight: 700, fill: "ok" }];
   return [call.op === "get" ? `"${call.found}"` : call.found || "[]", { ...CODE, fill: "ok" }];
@@ -115,7 +127,8 @@ export function clientFigure(
   const claim = mainClaim(client);
   if (state) {
     const forms = [flag(state.text, state.tone, state.icon), flag(state.text, state.tone)];
-    const piece = forms.find(({ box }) => box.width <= room) ?? flag(state.short, state.tone, state.icon);
+    const piece =
+      forms.find(({ box }) => box.width <= room) ?? flag(state.short, state.tone, state.icon);
     addLine(state.topic, piece, state.tone === "stale");
   }
   if (isLong) addLine("host", textLine(name, FLAG_TEXT, room));

@@ -19,23 +19,33 @@ const POSITIONS = 60;
 const REACH = 60;
 
 export function dragLine(layout: Layout, from: Point, to: Point): Dragged | null {
-  const servers = [...layout.servers].map(([host, { anchor }]) => ({ sid: sidOf(host) ?? 0, ...anchor }));
-  const isLeft = ({ x, y }: Point): boolean => (to.x - from.x) * (y - from.y) < (to.y - from.y) * (x - from.x);
+  const servers = [...layout.servers].map(([host, { anchor }]) => ({
+    sid: sidOf(host) ?? 0,
+    ...anchor,
+  }));
+  const isLeft = ({ x, y }: Point): boolean =>
+    (to.x - from.x) * (y - from.y) < (to.y - from.y) * (x - from.x);
   const links = servers
     .filter(isLeft)
-    .flatMap((a) => servers.filter((b) => crosses(from, to, a, b)).map((b): [number, number] => [a.sid, b.sid]));
+    .flatMap((a) =>
+      servers.filter((b) => crosses(from, to, a, b)).map((b): [number, number] => [a.sid, b.sid]),
+    );
   return links.length > 0 ? { is: "line", links } : null;
 }
 
-export function dragMessage(layout: Layout, { id, from, to }: MessageFrame, point: Point): Dragged | null {
+export function dragMessage(
+  layout: Layout,
+  { id, from, to }: MessageFrame,
+  point: Point,
+): Dragged | null {
   if (!fitsIn({ ...point, width: 0, height: 0 }, layout)) return { is: "off", id };
   const track = trackBetween(layout, from, to);
   const [sender, receiver] = [slotOf(layout, from), slotOf(layout, to)];
   if (!track || !sender || !receiver) return null;
   if (distanceToBox(point, receiver.box) === 0) return { is: "along", id, share: 1, at: point };
-  const visible = Array.from({ length: POSITIONS }, (_, index) => pointAt(track, index / POSITIONS)).filter(
-    (at) => distanceToBox(at, sender.box) > 0 && distanceToBox(at, receiver.box) > 0,
-  );
+  const visible = Array.from({ length: POSITIONS }, (_, index) =>
+    pointAt(track, index / POSITIONS),
+  ).filter((at) => distanceToBox(at, sender.box) > 0 && distanceToBox(at, receiver.box) > 0);
   const distances = visible.map((at) => distance(at, point));
   const index = distances.indexOf(Math.min(...distances));
   const at = visible[index];

@@ -44,11 +44,22 @@ export const faultFlags = (host: Host, faults: FaultsFrame | null): Flag[] =>
   (faults?.lasting ?? []).filter((one) => one.host === host && !one.to).flatMap(faultFlag);
 
 /** A server's flags, most important first. */
-export function serverFlags(server: ServerFrame, picture: Pick<Picture, "faults" | "broken">): Flag[] {
+export function serverFlags(
+  server: ServerFrame,
+  picture: Pick<Picture, "faults" | "broken">,
+): Flag[] {
   const { sid, up } = server;
   const flags: Flag[] = [];
   const add = (
-    topic: "deposed" | "followsDeposed" | "diskFailing" | "damaged" | "readOnly" | "observer" | "Discovery" | "Synchronization",
+    topic:
+      | "deposed"
+      | "followsDeposed"
+      | "diskFailing"
+      | "damaged"
+      | "readOnly"
+      | "observer"
+      | "Discovery"
+      | "Synchronization",
     tone: FlagTone,
     icon: IconName,
   ): void => void flags.push({ topic, text: t(`stage.flag.${topic}`), tone, icon });

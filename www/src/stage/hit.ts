@@ -16,14 +16,19 @@ const LINE_REACH = 12;
 const SPOT = { width: 28, height: 28 };
 
 /** The innermost topic at a point. */
-function topicAt(point: Point, marks: readonly Mark[], origin: Point): { topic: string; box: Box } | null {
+function topicAt(
+  point: Point,
+  marks: readonly Mark[],
+  origin: Point,
+): { topic: string; box: Box } | null {
   for (const mark of [...marks].reverse()) {
     if (!isGroup(mark)) continue;
     const at = { x: origin.x + (mark.dx ?? 0), y: origin.y + (mark.dy ?? 0) };
     const inner = topicAt(point, mark.marks, at);
     if (inner) return inner;
     const box = mark.topic && moved(mark.topic.box, at);
-    if (mark.topic && box && distanceToBox(point, box) === 0) return { topic: mark.topic.name, box };
+    if (mark.topic && box && distanceToBox(point, box) === 0)
+      return { topic: mark.topic.name, box };
   }
   return null;
 }
@@ -35,7 +40,12 @@ function hitItem(point: Point, item: Item, slack: number): Hit | null {
 }
 
 /** `slack` enlarges the targets, for touch. */
-export function hitTest(point: Point, scene: Scene, messages: readonly MessageBox[], slack = 0): Hit | null {
+export function hitTest(
+  point: Point,
+  scene: Scene,
+  messages: readonly MessageBox[],
+  slack = 0,
+): Hit | null {
   for (const reach of slack > 0 ? [0, slack] : [0]) {
     const message = messages.findLast(({ box }) => distanceToBox(point, box) <= reach);
     if (message) {
@@ -55,20 +65,34 @@ export function hitTest(point: Point, scene: Scene, messages: readonly MessageBo
   const least = Math.min(...distances);
   const link = least <= LINE_REACH + slack ? scene.links[distances.indexOf(least)] : undefined;
   if (!link) return null;
-  return { selects: { kind: "way", a: link.a, b: link.b }, topic: `link ${link.name}`, host: null, box };
+  return {
+    selects: { kind: "way", a: link.a, b: link.b },
+    topic: `link ${link.name}`,
+    host: null,
+    box,
+  };
 }
 
 export const isSame = (a: Selection | undefined, b: Selection | undefined): boolean =>
   Boolean(a && b) && keyOf(a) === keyOf(b);
 
-const keyOf = (selection: Selection | undefined): string => Object.values(selection ?? {}).sort().join(" ");
+const keyOf = (selection: Selection | undefined): string =>
+  Object.values(selection ?? {})
+    .sort()
+    .join(" ");
 
 /** The box of the selection, or null if it is not on the stage. */
-export function boxOf(selection: Selection, scene: Scene, messages: readonly MessageBox[]): Box | null {
-  if (selection?.kind === "flight") return messages.find(({ id }) => id === selection.id)?.box ?? null;
+export function boxOf(
+  selection: Selection,
+  scene: Scene,
+  messages: readonly MessageBox[],
+): Box | null {
+  if (selection?.kind === "flight")
+    return messages.find(({ id }) => id === selection.id)?.box ?? null;
   const item = [...scene.hosts, ...scene.notes].find(({ selects }) => isSame(selects, selection));
   if (item) return item.box;
   if (selection?.kind === "partition") return scene.partition?.boxes[0] ?? null;
-  const track = selection?.kind === "way" ? trackBetween(scene.layout, selection.a, selection.b) : null;
+  const track =
+    selection?.kind === "way" ? trackBetween(scene.layout, selection.a, selection.b) : null;
   return track && centered(pointAt(track, 0.5), SPOT);
 }

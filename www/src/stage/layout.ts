@@ -73,7 +73,12 @@ function* attempts(present: boolean): Generator<Attempt> {
   for (const size of CARD_SIZES) {
     for (const zoom of ZOOMS[size]) {
       const clientSizes: ClientSize[] = size === "mini" ? ["full", "small"] : ["full"];
-      yield { size, zoom: Math.max(zoom, least), minRoom: size === "mini" && zoom > 1 ? 1.8 : 1, clientSizes };
+      yield {
+        size,
+        zoom: Math.max(zoom, least),
+        minRoom: size === "mini" && zoom > 1 ? 1.8 : 1,
+        clientSizes,
+      };
     }
     if (size === "compact") yield { size, zoom: least, minRoom: 1, clientSizes: ["small"] };
   }
@@ -115,7 +120,9 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
     );
   if (!arrangement) return null;
 
-  const cards = new Map(input.servers.map((host, index) => [host, arrangement.boxes[index] as Box]));
+  const cards = new Map(
+    input.servers.map((host, index) => [host, arrangement.boxes[index] as Box]),
+  );
   const taken = [...reserved];
   const reserve = (panel: Size): Box | null => {
     const obstacles = [...taken, ...arrangement.boxes.map(withOverhang)];
@@ -161,7 +168,12 @@ function arrangeServers(input: LayoutInput, size: CardSize, stage: Size, top: nu
     if (paxos?.peers) card.height += PEER_EXTRA[size];
     const gap = CARD_GAPS[size];
     const side = stage.width < NARROW ? 8 : 20;
-    const area = { x: side, y: top, width: stage.width - 2 * side, height: stage.height - top - 14 };
+    const area = {
+      x: side,
+      y: top,
+      width: stage.width - 2 * side,
+      height: stage.height - top - 14,
+    };
     if (paxos && paxos.groups.length > 1) {
       const bands = arrangeBands(paxos.groups, area, card, gap);
       if (bands.room > 0 || size !== "mini") return bands;
@@ -170,7 +182,10 @@ function arrangeServers(input: LayoutInput, size: CardSize, stage: Size, top: nu
     const count = servers.length;
     const [columns, rows] = count <= 4 ? [2, 2] : count <= 6 ? [3, 3] : [4, 4];
     const largest = {
-      width: Math.min(area.width, columns * card.width + (count === 2 ? 300 : count === 4 ? 380 : 480)),
+      width: Math.min(
+        area.width,
+        columns * card.width + (count === 2 ? 300 : count === 4 ? 380 : 480),
+      ),
       height: Math.min(area.height, rows * card.height + (count <= 4 ? 170 : 240)),
     };
     const ring = (width: number): Arrangement =>

@@ -37,8 +37,10 @@ function faultText(act: string, value: number): string | null {
 
 export function linksOf(layout: Layout, picture: Picture, partition: Partition | null): Link[] {
   const links = new Map<string, Link>();
-  const sideOf = (host: Host): number => partition?.sides.findIndex((side) => side.includes(host)) ?? -1;
-  const isWalled = (a: Host, b: Host): boolean => sideOf(a) >= 0 && sideOf(b) >= 0 && sideOf(a) !== sideOf(b);
+  const sideOf = (host: Host): number =>
+    partition?.sides.findIndex((side) => side.includes(host)) ?? -1;
+  const isWalled = (a: Host, b: Host): boolean =>
+    sideOf(a) >= 0 && sideOf(b) >= 0 && sideOf(a) !== sideOf(b);
   const add = (from: Host, to: Host, update?: (link: Link, direction: 0 | 1) => void): void => {
     const name = linkName(from, to);
     const [a, b] = from < to ? [from, to] : [to, from];
@@ -103,13 +105,22 @@ export function linkMarks({ track, busy, blocked }: Link, width: number): Mark[]
   }
   const marks: Mark[] = [{ d, stroke: "peg", width }];
   if (busy[0] !== busy[1] && width >= 8) {
-    marks.push({ d: chevrons(track, busy[1]), stroke: "muted", width: 1.5, cap: "round", join: "round" });
+    marks.push({
+      d: chevrons(track, busy[1]),
+      stroke: "muted",
+      width: 1.5,
+      cap: "round",
+      join: "round",
+    });
   }
   return marks;
 }
 
 /** The labels of a link. Each comes in several forms, largest first. */
-export function linkLabels(link: Link, picture: Pick<Picture, "servers">): { topic: string; forms: Piece[] }[] {
+export function linkLabels(
+  link: Link,
+  picture: Pick<Picture, "servers">,
+): { topic: string; forms: Piece[] }[] {
   const { a, b, track, blocked, faults } = link;
   const [first, second] = [called(a, picture.servers), called(b, picture.servers)];
   const directions = [`${first} → ${second}`, `${second} → ${first}`];
@@ -134,7 +145,10 @@ export function linkLabels(link: Link, picture: Pick<Picture, "servers">): { top
   else {
     [forward, backward].forEach((text, direction) => {
       if (!text) return;
-      const forms = [faultChip(`${directions[direction]} ${text}`, null), faultChip(text, angles[direction] ?? 0)];
+      const forms = [
+        faultChip(`${directions[direction]} ${text}`, null),
+        faultChip(text, angles[direction] ?? 0),
+      ];
       labels.push({ topic, forms });
     });
   }

@@ -5,7 +5,10 @@ import type Tooltips from "./Tooltips.svelte";
 /** Resolves to null if they are unavailable: the stage works without them. */
 export async function loadTooltips(): Promise<typeof Tooltips | null> {
   try {
-    const [module] = await Promise.all([import("./Tooltips.svelte"), loadBundles("explain", "pieces")]);
+    const [module] = await Promise.all([
+      import("./Tooltips.svelte"),
+      loadBundles("explain", "pieces"),
+    ]);
     return module.default;
   } catch {
     return null;

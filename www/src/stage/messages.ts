@@ -6,7 +6,16 @@ import type { FlightNow } from "../model/picture";
 import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
-import { distance, distanceToBox, fitsIn, freeSpots, centerOf, isClear, moved, union } from "./geometry";
+import {
+  distance,
+  distanceToBox,
+  fitsIn,
+  freeSpots,
+  centerOf,
+  isClear,
+  moved,
+  union,
+} from "./geometry";
 import type { Scene } from "./scene";
 import { angleAt, pointAt, pointBeside, trackBetween, type Track } from "./tracks";
 
@@ -58,7 +67,8 @@ function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
       const points = Array.from({ length: SAMPLES + 1 }, (_, i) => pointAt(track, i / SAMPLES));
       const near = (boxes: readonly Box[], reach: number) => (point: Point) =>
         boxes.some((box) => distanceToBox(point, box) < reach);
-      const boxesOf = (host: Host): Box[] => scene.hosts.find((item) => item.host === host)?.boxes ?? [];
+      const boxesOf = (host: Host): Box[] =>
+        scene.hosts.find((item) => item.host === host)?.boxes ?? [];
       const first = (points.findLastIndex(near(boxesOf(from), 16)) + 1) / SAMPLES;
       const last = (points.findIndex(near(boxesOf(to), 16)) - 1) / SAMPLES;
       const wall = points.findIndex(near(scene.partition?.boxes ?? [], 22));
@@ -82,10 +92,17 @@ type Request = { now: FlightNow; lane: Lane; share: number; last: number; priori
 /** Votes pile up behind a partition, where they no longer matter. */
 const isStranded = ({ cut, flight }: FlightNow): boolean => cut && flight.family === "election";
 
-function requestsOf(lanes: Lane[], flights: readonly FlightNow[], { selected, focus }: MessageOptions): Request[] {
+function requestsOf(
+  lanes: Lane[],
+  flights: readonly FlightNow[],
+  { selected, focus }: MessageOptions,
+): Request[] {
   // In a crowd, one message of the caption's subject keeps its name and payload.
   const featured = flights.findLast(
-    (now) => focus?.has(now.flight.from) && (focus.size === 1 || focus.has(now.flight.to)) && !isStranded(now),
+    (now) =>
+      focus?.has(now.flight.from) &&
+      (focus.size === 1 || focus.has(now.flight.to)) &&
+      !isStranded(now),
   );
   const requests = lanes.flatMap((lane) =>
     lane.flights.map((now, index): Request => {
@@ -96,7 +113,8 @@ function requestsOf(lanes: Lane[], flights: readonly FlightNow[], { selected, fo
       const progress = Math.max(behind * spacing, Math.min(1 - index * spacing, now.progress));
       const last = now.cut ? Math.max(lane.first, Math.min(lane.last, lane.blockedAt)) : lane.last;
       const inFocus = focus?.has(from) && focus.has(to);
-      const priority = id === selected ? 3 : (now.held && index === 0) || now === featured ? 2 : inFocus ? 1 : 0;
+      const priority =
+        id === selected ? 3 : (now.held && index === 0) || now === featured ? 2 : inFocus ? 1 : 0;
       // Starting some way out separates the messages that a host sends to several others.
       const share = lane.first + (last - lane.first) * (now.cut ? progress : 0.25 + 0.6 * progress);
       return { now, lane, last, priority, share };
@@ -112,7 +130,10 @@ export function placeMessages(
   options: MessageOptions,
 ): PlacedMessage[] {
   const { layout } = scene;
-  const taken = [...layout.reserved, ...[...scene.hosts, ...scene.notes].flatMap(({ boxes }) => boxes)];
+  const taken = [
+    ...layout.reserved,
+    ...[...scene.hosts, ...scene.notes].flatMap(({ boxes }) => boxes),
+  ];
   const isFree = (box: Box, walls: Box[]): boolean =>
     fitsIn(box, layout, 2) && isClear(box, taken, 2) && isClear(box, walls, 0);
   const crowd = flights.filter((now) => !isStranded(now)).length;
@@ -147,12 +168,24 @@ export function placeMessages(
       // A form that is too long would leave no room for the rest of the burst.
       const room = (lane.last - lane.first) * track.length + 60;
       const extent = extentAlong(piece.box, track);
-      if (priority < 2 && form !== "token" && lane.flights.length > 1 && extent * lane.flights.length > room) continue;
+      if (
+        priority < 2 &&
+        form !== "token" &&
+        lane.flights.length > 1 &&
+        extent * lane.flights.length > room
+      )
+        continue;
       const spot = candidates.find(({ point }) => isFree(moved(piece.box, point), walls));
       if (spot) found = { form, piece, ...spot };
       else if (priority >= 2 || (form === "token" && lane.flights[0] === now)) {
         const target = pointAt(track, request.share);
-        const point = nearestFree(piece.box, target, priority === 3 ? 220 : form === "token" ? 90 : 50, scene, taken);
+        const point = nearestFree(
+          piece.box,
+          target,
+          priority === 3 ? 220 : form === "token" ? 90 : 50,
+          scene,
+          taken,
+        );
         if (point) found = { form, piece, point, share: request.share };
       }
       if (found) break;
@@ -165,7 +198,15 @@ export function placeMessages(
     taken.push(box);
     const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
     const lastShare = Math.max(found.share, request.last - overhang);
-    placed.push({ ...found, message: now.flight, box, stacked: [], track, progress: now.progress, lastShare });
+    placed.push({
+      ...found,
+      message: now.flight,
+      box,
+      stacked: [],
+      track,
+      progress: now.progress,
+      lastShare,
+    });
   }
 
   stack(placed, unplaced, scene, taken);
@@ -177,8 +218,14 @@ export function placeMessages(
 function stack(placed: PlacedMessage[], unplaced: Request[], scene: Scene, taken: Box[]): void {
   for (const { now, lane, share } of unplaced) {
     const point = pointAt(lane.track, share);
-    const cost = (one: PlacedMessage): number => distance(one.point, point) + (one.track === lane.track ? 0 : 1e4);
-    placed.reduce<PlacedMessage | null>((best, one) => (best && cost(best) <= cost(one) ? best : one), null)?.stacked.push(now.flight.id);
+    const cost = (one: PlacedMessage): number =>
+      distance(one.point, point) + (one.track === lane.track ? 0 : 1e4);
+    placed
+      .reduce<PlacedMessage | null>(
+        (best, one) => (best && cost(best) <= cost(one) ? best : one),
+        null,
+      )
+      ?.stacked.push(now.flight.id);
   }
   for (const one of placed) {
     if (one.stacked.length === 0) continue;
@@ -203,10 +250,18 @@ function stack(placed: PlacedMessage[], unplaced: Request[], scene: Scene, taken
 }
 
 /** The positions on and beside the track between two shares, nearest to the true one first. */
-function candidatesFor({ lane: { track }, share }: Request, low: number, high: number): { point: Point; share: number }[] {
+function candidatesFor(
+  { lane: { track }, share }: Request,
+  low: number,
+  high: number,
+): { point: Point; share: number }[] {
   const step = 12 / track.length;
   const candidates = [];
-  for (let index = Math.ceil((low - share) / step); share + index * step <= high + 1e-9; index += 1) {
+  for (
+    let index = Math.ceil((low - share) / step);
+    share + index * step <= high + 1e-9;
+    index += 1
+  ) {
     for (const offset of OFFSETS) {
       const at = share + index * step;
       const cost = Math.abs(index) * 12 + Math.abs(offset) * 5;
@@ -216,7 +271,13 @@ function candidatesFor({ lane: { track }, share }: Request, low: number, high: n
   return candidates.sort((a, b) => a.cost - b.cost);
 }
 
-function nearestFree(box: Box, target: Point, reach: number, { layout }: Scene, taken: Box[]): Point | null {
+function nearestFree(
+  box: Box,
+  target: Point,
+  reach: number,
+  { layout }: Scene,
+  taken: Box[],
+): Point | null {
   let best: Point | null = null;
   let least = reach;
   const offset = centerOf(box);
@@ -231,10 +292,18 @@ function nearestFree(box: Box, target: Point, reach: number, { layout }: Scene, 
 /** The length of track that a box occupies. */
 function extentAlong({ width, height }: Box, { from, to }: Track): number {
   const length = distance(from, to);
-  return Math.min((width * length) / Math.abs(to.x - from.x), (height * length) / Math.abs(to.y - from.y));
+  return Math.min(
+    (width * length) / Math.abs(to.x - from.x),
+    (height * length) / Math.abs(to.y - from.y),
+  );
 }
 
-function pillOf({ flight, held, lost }: FlightNow, form: MessageForm, angle: number, small: boolean): Piece {
+function pillOf(
+  { flight, held, lost }: FlightNow,
+  form: MessageForm,
+  angle: number,
+  small: boolean,
+): Piece {
   const state = lost ? "dropped" : held ? "held" : "flight";
   const stateText = lost ? t("stage.message.lost") : held ? t("stage.message.held") : "";
   return messagePill(flight, { form, angle, state, stateText, small });
@@ -245,6 +314,9 @@ export function positionAt(placed: PlacedMessage, progress: number): Point {
   const { track, share, point } = placed;
   const traveled = (progress - placed.progress) / (1 - placed.progress);
   if (!(traveled > 0)) return point;
-  const [from, to] = [pointAt(track, share), pointAt(track, share + (placed.lastShare - share) * traveled)];
+  const [from, to] = [
+    pointAt(track, share),
+    pointAt(track, share + (placed.lastShare - share) * traveled),
+  ];
   return { x: point.x + to.x - from.x, y: point.y + to.y - from.y };
 }

@@ -11,8 +11,14 @@ import { formatBallot, paxosActivity, paxosRole, paxosRows } from "./paxos-card"
 export function hostName(host: Host, picture: Picture, path: string | null): string {
   const server = picture.servers.find(({ sid }) => serverHost(sid) === host);
   const client = picture.clients.find((one) => one.host === host);
-  const parts = server ? serverParts(server, picture, path) : client ? clientParts(client, picture) : [];
-  const peers = picture.cuts.flatMap(({ from, to }) => (from === host ? [to] : to === host ? [from] : []));
+  const parts = server
+    ? serverParts(server, picture, path)
+    : client
+      ? clientParts(client, picture)
+      : [];
+  const peers = picture.cuts.flatMap(({ from, to }) =>
+    from === host ? [to] : to === host ? [from] : [],
+  );
   const others = [...new Set(peers)].sort().map((peer) => called(peer, picture.servers));
   if (others.length > 0) parts.push(t("stage.name.blocked", { others }));
   return parts.filter(Boolean).join(t("stage.name.separator"));
@@ -23,10 +29,17 @@ function serverParts(server: ServerFrame, picture: Picture, path: string | null)
   const flags = serverFlags(server, picture).map(({ text }) => text);
   if (paxos) {
     const rows = paxosRows(paxos).map(({ name, ballot, value }) => {
-      const content = [ballot && formatBallot(ballot, picture.servers), value].filter(Boolean).join(" ");
+      const content = [ballot && formatBallot(ballot, picture.servers), value]
+        .filter(Boolean)
+        .join(" ");
       return `${name} ${content || t("stage.paxos.none")}`;
     });
-    return [`${t(`stage.paxos.role.${paxosRole(paxos)}`)} ${paxos.name}`, paxosActivity(paxos), ...rows, ...flags];
+    return [
+      `${t(`stage.paxos.role.${paxosRole(paxos)}`)} ${paxos.name}`,
+      paxosActivity(paxos),
+      ...rows,
+      ...flags,
+    ];
   }
   const last = log.findLast(({ state }) => state !== "truncated");
   const parts = [
@@ -47,9 +60,13 @@ function clientParts(client: ClientFrame, { faults }: Picture): string[] {
   const { name, state, server, claims } = client;
   return [
     t("stage.name.client", { name }),
-    state === "Connected" ? t("stage.name.connected", { sid: String(server) }) : t(`stage.client.${state}`),
+    state === "Connected"
+      ? t("stage.name.connected", { sid: String(server) })
+      : t(`stage.client.${state}`),
     client.expired_unaware ? t("stage.name.expired") : "",
-    ...claims.map(({ path, held, lost }) => t(`stage.name.${lost ? "lost" : held ? "holds" : "waits"}`, { path })),
+    ...claims.map(({ path, held, lost }) =>
+      t(`stage.name.${lost ? "lost" : held ? "holds" : "waits"}`, { path }),
+    ),
     ...faultFlags(client.host, faults).map(({ text }) => text),
   ];
 }

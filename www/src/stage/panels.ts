@@ -32,16 +32,25 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
   if (up?.tray) {
     const { candidate, epoch, zxid } = up.tray;
     const of = countedIn(up.tray);
-    const title = t(of === "votes" && candidate === null ? "stage.tally.anyVotes" : `stage.tally.${of}`, {
-      server: name,
-      candidate: `S${candidate}`,
-      epoch: String(epoch),
-      zxid: zxid ? formatZxid(zxid) : "",
-    });
+    const title = t(
+      of === "votes" && candidate === null ? "stage.tally.anyVotes" : `stage.tally.${of}`,
+      {
+        server: name,
+        candidate: `S${candidate}`,
+        epoch: String(epoch),
+        zxid: zxid ? formatZxid(zxid) : "",
+      },
+    );
     return { sid, progress: up.tray, title };
   }
   const state = paxos?.up;
-  if (!state?.ballot || state.stage === "Idle" || state.stage === "Refused" || state.stage === "Waiting") return null;
+  if (
+    !state?.ballot ||
+    state.stage === "Idle" ||
+    state.stage === "Refused" ||
+    state.stage === "Waiting"
+  )
+    return null;
   if (state.stage === "Done") return null;
   const slots = servers
     .filter((one) => one.paxos?.acceptor)
@@ -55,12 +64,18 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
   return {
     sid,
     progress: { of, candidate: null, epoch: null, zxid: null, slots, have: counted.length, need },
-    title: t(`stage.paxos.tally.${of}`, { server: name, ballot: formatBallot(state.ballot, servers) }),
+    title: t(`stage.paxos.tally.${of}`, {
+      server: name,
+      ballot: formatBallot(state.ballot, servers),
+    }),
   };
 }
 
 /** The tally of the selected server, else of the step's leader, else of the step's subject. */
-export function tallyOf({ servers, moment }: Pick<Shown, "servers" | "moment">, selection: Selection): Tally | null {
+export function tallyOf(
+  { servers, moment }: Pick<Shown, "servers" | "moment">,
+  selection: Selection,
+): Tally | null {
   const subject = servers.find(({ sid }) => serverHost(sid) === moment?.told[0]?.host);
   const leaders = servers.filter(({ up }) => up?.role === "Leading");
   const candidates = [
@@ -80,7 +95,8 @@ export function tallyOf({ servers, moment }: Pick<Shown, "servers" | "moment">, 
 /** The comparison made in this step, else the one that explains the vote of the tally's server. */
 export function comparisonOf(picture: Shown, tally: Tally | null): Comparison | null {
   const { frame, servers, voteSwitches } = picture;
-  const server = tally?.progress.of === "votes" ? servers.find(({ sid }) => sid === tally.sid) : undefined;
+  const server =
+    tally?.progress.of === "votes" ? servers.find(({ sid }) => sid === tally.sid) : undefined;
   const lead = server?.vote_lead && { ...server.vote_lead, sid: server.sid, switched: false };
   const found = [...(frame.compared ?? []), server && voteSwitches.get(server.sid), lead].find(
     (one) => one && isVoteField(one.field),
@@ -91,7 +107,12 @@ export function comparisonOf(picture: Shown, tally: Tally | null): Comparison | 
 }
 
 function panel(topic: string, width: number, height: number, marks: Mark[]): Piece {
-  const frame: Mark = { d: box(0, 0, width, height, 13), fill: "raised", stroke: "peg", width: 1.2 };
+  const frame: Mark = {
+    d: box(0, 0, width, height, 13),
+    fill: "raised",
+    stroke: "peg",
+    width: 1.2,
+  };
   return sized(width, height, [explained(topic, 0, 0, sized(width, height, [frame, ...marks]))]);
 }
 
@@ -111,7 +132,13 @@ export function tallyForms({ progress, title }: Tally, servers: readonly ServerF
     const top = pad + size + 7;
     const slots = progress.slots.map(({ sid, state }, index) => {
       const name = called(serverHost(sid), servers);
-      const piece = quorumSlot(countedIn(progress), state, slot < 26 ? name.slice(1) : name, slot, height);
+      const piece = quorumSlot(
+        countedIn(progress),
+        state,
+        slot < 26 ? name.slice(1) : name,
+        slot,
+        height,
+      );
       return explained(`slot ${sid}`, pad + index * (slot + gap), top, piece);
     });
     return panel(
@@ -148,7 +175,10 @@ export function tallyForms({ progress, title }: Tally, servers: readonly ServerF
 export function comparisonForms({ sid, winner, loser, field, kind }: Comparison): Piece[] {
   const rows = [voteValues(winner), voteValues(loser)];
   const server = `S${sid}`;
-  const names = [t(`stage.compare.${kind}.winner`, { server }), t(`stage.compare.${kind}.loser`, { server })];
+  const names = [
+    t(`stage.compare.${kind}.winner`, { server }),
+    t(`stage.compare.${kind}.loser`, { server }),
+  ];
   const decisive = VOTE_FIELDS.indexOf(field);
   const form = (size: number, named: boolean): Piece => {
     const large = size > 16;
@@ -167,7 +197,9 @@ export function comparisonForms({ sid, winner, loser, field, kind }: Comparison)
     }
     VOTE_FIELDS.forEach((name, column) => {
       const chosen = column === decisive;
-      const verdict = t(`stage.compare.${chosen ? "decides" : column < decisive ? "equal" : "unused"}`);
+      const verdict = t(
+        `stage.compare.${chosen ? "decides" : column < decisive ? "equal" : "unused"}`,
+      );
       const value = { size, weight: 800, fill: "text" };
       const texts = rows.map((row) => textWidth(row[name], value));
       const words = [name, verdict].map((word) => textWidth(word, small));
@@ -181,7 +213,13 @@ export function comparisonForms({ sid, winner, loser, field, kind }: Comparison)
       marks.push(
         label(name, center, pad + small.size / 2 + 4, word, "middle"),
         ...rows.map((row, index) =>
-          label(row[name], center, rowY(index), { ...value, fill: index ? "muted" : "text" }, "middle"),
+          label(
+            row[name],
+            center,
+            rowY(index),
+            { ...value, fill: index ? "muted" : "text" },
+            "middle",
+          ),
         ),
         label(verdict, center, height - pad - small.size / 2 - 4, word, "middle"),
       );

@@ -58,7 +58,9 @@ export function partitionOf(layout: Layout, cuts: readonly LinkDirection[]): Par
   if (sides.length < 2) return null;
   return partitions(layout).get(sides.join("|"), () => {
     const slots = [...layout.servers.values(), ...layout.clients.values()];
-    const obstacles = [...slots.map(({ box }) => withOverhang(box)), ...layout.reserved].map((box) => grown(box, 12));
+    const obstacles = [...slots.map(({ box }) => withOverhang(box)), ...layout.reserved].map(
+      (box) => grown(box, 12),
+    );
     const walls = chain(borderEdges(layout, sides))
       .filter((points) => points.length > SHORTEST / CELL)
       .map((points) => simplify(points, obstacles));

@@ -16,24 +16,34 @@ export const paxosRole = ({ acceptor, proposer }: PaxosFrame): PaxosRole =>
   acceptor ? (proposer ? "peer" : "acceptor") : proposer ? "proposer" : "learner";
 
 /** `1·P2`: the round and the proposer. */
-export const formatBallot = ({ round, proposer }: Ballot, servers: readonly ServerFrame[]): string =>
-  `${round}·${called(serverHost(proposer), servers)}`;
+export const formatBallot = (
+  { round, proposer }: Ballot,
+  servers: readonly ServerFrame[],
+): string => `${round}·${called(serverHost(proposer), servers)}`;
 
 /** One line of a card: a name with a ballot, a value or both. */
 export type PaxosRow = { name: string; ballot: Ballot | null; value: string | null };
 
 export function paxosRows({ acceptor, proposer, learner, up }: PaxosFrame): PaxosRow[] {
   if (!up) return [];
-  const row = (name: string, proposal: Proposal | null, ballot = proposal?.ballot ?? null): PaxosRow => ({
+  const row = (
+    name: string,
+    proposal: Proposal | null,
+    ballot = proposal?.ballot ?? null,
+  ): PaxosRow => ({
     name,
     ballot,
     value: proposal?.value ?? null,
   });
   const rows: PaxosRow[] = [];
   if (acceptor) {
-    rows.push(row(t("stage.paxos.promised"), null, up.promised), row(t("stage.paxos.accepted"), up.accepted));
+    rows.push(
+      row(t("stage.paxos.promised"), null, up.promised),
+      row(t("stage.paxos.accepted"), up.accepted),
+    );
   }
-  if (proposer && (!acceptor || up.ballot)) rows.push(row(t("stage.paxos.proposal"), up.proposal, up.ballot));
+  if (proposer && (!acceptor || up.ballot))
+    rows.push(row(t("stage.paxos.proposal"), up.proposal, up.ballot));
   if (typeof up.reading === "object") rows.push(row(t("stage.paxos.read"), up.reading.Found));
   else if (up.learned !== null || (learner && !acceptor && !proposer)) {
     rows.push({ name: t("stage.paxos.learned"), ballot: null, value: up.learned });
@@ -44,7 +54,8 @@ export function paxosRows({ acceptor, proposer, learner, up }: PaxosFrame): Paxo
 /** The current activity of a process, or an empty string if it is idle. */
 export function paxosActivity({ up, proposer }: PaxosFrame): string {
   if (!up) return t("stage.paxos.down");
-  if (up.reading === "Asking" || up.reading === "Failed") return t(`stage.paxos.reading.${up.reading}`);
+  if (up.reading === "Asking" || up.reading === "Failed")
+    return t(`stage.paxos.reading.${up.reading}`);
   return proposer && up.stage !== "Idle" ? t(`stage.paxos.stage.${up.stage}`) : "";
 }
 
@@ -67,7 +78,9 @@ export function paxosCard(
   const { pad, piece, top } = metrics;
   const mini = size === "mini";
   const middle = mini ? 21 : top / 2 + 1;
-  const marks: Mark[] = [at(pad + piece / 2 - (mini ? 2 : 0), middle, pieceOf(server, piece).marks)];
+  const marks: Mark[] = [
+    at(pad + piece / 2 - (mini ? 2 : 0), middle, pieceOf(server, piece).marks),
+  ];
   const activity = paxosActivity(paxos);
   if (!mini) {
     const left = piece + 2 * pad;
@@ -86,7 +99,11 @@ export function paxosCard(
     const nameStyle = { size: metrics.name, weight: 600, fill: "muted" };
     if (!mini) marks.push(label(name, pad, y, nameStyle));
     // On a mini card, only the first row is beside the piece.
-    let x = mini ? (index === 0 ? piece + 4 : pad) : pad + Math.max(4.6 * metrics.name, textWidth(name, nameStyle)) + 4;
+    let x = mini
+      ? index === 0
+        ? piece + 4
+        : pad
+      : pad + Math.max(4.6 * metrics.name, textWidth(name, nameStyle)) + 4;
     if (ballot) {
       const chip = numberChip(formatBallot(ballot, servers), ballot.round, metrics.chip);
       marks.push(at(x, y - chip.box.height / 2, chip.marks));
@@ -95,7 +112,8 @@ export function paxosCard(
     const style = { size: metrics.value, weight: 700, fill: "text", mono: true };
     const room = width - pad - x;
     if (value === null) {
-      if (!ballot) marks.push(label("–", mini ? width - 40 : x + 4, y, { ...style, fill: "muted" }));
+      if (!ballot)
+        marks.push(label("–", mini ? width - 40 : x + 4, y, { ...style, fill: "muted" }));
     } else if (ballot) {
       const fitted = textWidth(value, style) <= room ? style : { ...style, size: 12 };
       marks.push(label(ellipsize(value, room, fitted), width - pad, y, fitted, "end"));

@@ -7,7 +7,15 @@ import { called, serverHost } from "../model/hosts";
 import { alignedLogs } from "../model/logs";
 import type { Picture, Selection } from "../model/picture";
 import { flag } from "../pieces/chip";
-import { explained, sized, type Box, type Mark, type Piece, type Point, type Size } from "../pieces/marks";
+import {
+  explained,
+  sized,
+  type Box,
+  type Mark,
+  type Piece,
+  type Point,
+  type Size,
+} from "../pieces/marks";
 import { fitZxid, label, textWidth } from "../pieces/text";
 import { logColumns, serverCard } from "./card";
 import { clientFigure } from "./client-figure";
@@ -15,7 +23,15 @@ import { faultFlags, serverFlags } from "./flags";
 import { centerOf, moved, segmentsOf, union, type Segment } from "./geometry";
 import { layOut, withOverhang, type Layout, type LayoutInput } from "./layout";
 import { linkLabels, linksOf, type Link } from "./links";
-import { comparisonForms, comparisonOf, isVoteField, tallyForms, tallyOf, type Comparison, type Tally } from "./panels";
+import {
+  comparisonForms,
+  comparisonOf,
+  isVoteField,
+  tallyForms,
+  tallyOf,
+  type Comparison,
+  type Tally,
+} from "./panels";
 import { partitionOf, type Partition } from "./partition";
 import { paxosCard, paxosRole } from "./paxos-card";
 import { placeLabel, placePanel, type Placed } from "./placement";
@@ -56,12 +72,15 @@ export type Scene = {
 const STATUS_TEXT = { size: 13, weight: 600, fill: "muted" };
 const PAXOS_BANDS = [["proposer"], ["acceptor", "peer"], ["learner"]];
 
-function layoutInput({ servers, clients, firstServers }: Picture, options: SceneOptions): LayoutInput {
+function layoutInput(
+  { servers, clients, firstServers }: Picture,
+  options: SceneOptions,
+): LayoutInput {
   const { width, height, reserve, present } = options;
   const roles = servers.map(({ paxos }) => paxos && paxosRole(paxos));
-  const bands = PAXOS_BANDS.map((band) => servers.filter((_, index) => band.includes(roles[index] ?? ""))).filter(
-    (band) => band.length > 0,
-  );
+  const bands = PAXOS_BANDS.map((band) =>
+    servers.filter((_, index) => band.includes(roles[index] ?? "")),
+  ).filter((band) => band.length > 0);
   const isPaxos = bands.length > 0;
   return {
     width,
@@ -73,7 +92,9 @@ function layoutInput({ servers, clients, firstServers }: Picture, options: Scene
       const first = firstServers?.get(host);
       return { host, home: first === undefined ? null : serverHost(first) };
     }),
-    paxos: isPaxos ? { groups: bands.map((band) => band.length), peers: roles.includes("peer") } : null,
+    paxos: isPaxos
+      ? { groups: bands.map((band) => band.length), peers: roles.includes("peer") }
+      : null,
   };
 }
 
@@ -120,7 +141,17 @@ function cardItems(layout: Layout, picture: Picture, path: string | null): Item[
     const card = cardOf(server, slot);
     const box = moved(card.box, slot);
     const selects = { kind: "server", sid: server.sid } as const;
-    return [{ key: host, host, selects, origin: slot, marks: card.marks, box, boxes: [withOverhang(box)] }];
+    return [
+      {
+        key: host,
+        host,
+        selects,
+        origin: slot,
+        marks: card.marks,
+        box,
+        boxes: [withOverhang(box)],
+      },
+    ];
   });
 }
 
@@ -146,7 +177,9 @@ export function statusText({ ensemble }: Picture, short = false): string {
 export function progressText({ ensemble }: Picture, zxidWidth = Infinity): string {
   if (ensemble?.phase === "chosen") return t("stage.paxos.chosen");
   const zxid = ensemble?.last_committed;
-  return zxid ? t("stage.committed", { zxid: fitZxid(formatZxid(zxid), zxidWidth, STATUS_TEXT) }) : "";
+  return zxid
+    ? t("stage.committed", { zxid: fitZxid(formatZxid(zxid), zxidWidth, STATUS_TEXT) })
+    : "";
 }
 
 function statusItems({ status }: Layout, picture: Picture): Item[] {
@@ -155,9 +188,17 @@ function statusItems({ status }: Layout, picture: Picture): Item[] {
   const style = { ...STATUS_TEXT, size: short ? 12 : 13, fill };
   const lines = [
     label(statusText(picture, short), status.width, 10, style, "end"),
-    label(progressText(picture, status.width - 72), status.width, 28, { ...style, fill: "muted" }, "end"),
+    label(
+      progressText(picture, status.width - 72),
+      status.width,
+      28,
+      { ...style, fill: "muted" },
+      "end",
+    ),
   ];
-  const marks = [{ ...explained("status", 0, 0, sized(status.width, status.height, lines)), spoiler: true }];
+  const marks = [
+    { ...explained("status", 0, 0, sized(status.width, status.height, lines)), spoiler: true },
+  ];
   return [{ key: "status", origin: status, marks, box: status, boxes: [status] }];
 }
 
@@ -173,7 +214,12 @@ function addNotes(scene: Scene, picture: Picture): void {
     ...[...layout.servers.values()].map(({ box }) => withOverhang(box)),
     ...[...layout.clients.values()].map(({ box }) => box),
   ];
-  const add = (key: string, placed: Placed | null, topic?: string, selects?: Item["selects"]): void => {
+  const add = (
+    key: string,
+    placed: Placed | null,
+    topic?: string,
+    selects?: Item["selects"],
+  ): void => {
     if (!placed) return;
     const { piece, box } = placed;
     const marks = topic ? [explained(topic, 0, 0, piece)] : piece.marks;
@@ -182,12 +228,19 @@ function addNotes(scene: Scene, picture: Picture): void {
   };
 
   if (partition) {
-    const names = partition.sides.map((side) => side.map((host) => called(host, picture.servers)).join(" "));
+    const names = partition.sides.map((side) =>
+      side.map((host) => called(host, picture.servers)).join(" "),
+    );
     const word = t("stage.partition");
     const forms = [flag(`${word} ${names.join(" | ")}`, "fault"), flag(word, "fault")];
     const points = partition.boxes.map(centerOf).sort((a, b) => a.y - b.y);
     // The sides need naming only if the wall does not make them obvious.
-    const placed = placeLabel(layout, forms.slice(partition.walls.length > 1 ? 0 : 1), points, taken);
+    const placed = placeLabel(
+      layout,
+      forms.slice(partition.walls.length > 1 ? 0 : 1),
+      points,
+      taken,
+    );
     add("partition", placed, "partition", { kind: "partition" });
   }
   for (const link of scene.links) {
@@ -204,7 +257,8 @@ function addNotes(scene: Scene, picture: Picture): void {
   const place = (forms: Piece[], keepFree: Box[] = []): Placed | null =>
     placePanel(layout, forms, [...taken, ...keepFree, ...(partition?.boxes ?? [])], segments) ??
     placePanel(layout, forms, [...taken, ...keepFree], segments);
-  const electing = comparison !== null || (tally?.progress.of === "votes" && !picture.servers[0]?.paxos);
+  const electing =
+    comparison !== null || (tally?.progress.of === "votes" && !picture.servers[0]?.paxos);
   const keepFree = electing && layout.comparison ? [layout.comparison] : [];
   if (tally) add("tally", place(tallyForms(tally, picture.servers), keepFree));
   if (comparison) {

@@ -15,8 +15,10 @@ const SAMPLES = 10;
 /** The sideways offsets of the control point, in order of preference. */
 const BENDS = [0, 60, -60, 120, -120, 190, -190, 270, -270, 360, -360, 460, -460];
 
-export const pointAt = ({ from, via, to }: Pick<Track, "from" | "via" | "to">, share: number): Point =>
-  between(between(from, via, share), between(via, to, share), share);
+export const pointAt = (
+  { from, via, to }: Pick<Track, "from" | "via" | "to">,
+  share: number,
+): Point => between(between(from, via, share), between(via, to, share), share);
 
 /** The direction of a track in degrees, clockwise from the right. */
 export function angleAt({ from, via, to }: Track, share: number): number {
@@ -64,7 +66,9 @@ function route(layout: Layout, a: Host, b: Host): Track | null {
       y: middle.y + ((to.x - from.x) * bend) / direct,
     };
     const count = bend === 0 ? 1 : SAMPLES;
-    const points = Array.from({ length: count + 1 }, (_, i) => pointAt({ from, via, to }, i / count));
+    const points = Array.from({ length: count + 1 }, (_, i) =>
+      pointAt({ from, via, to }, i / count),
+    );
     if (!points.every((point) => fitsIn({ ...point, width: 0, height: 0 }, layout, 16))) continue;
     let length = 0;
     for (const [p, q] of segmentsOf(points)) {

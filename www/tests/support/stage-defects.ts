@@ -21,12 +21,19 @@ type Text = { text: string; size: number; box: Box };
 /** The texts among marks. A red spoiler that repeats a text is not listed twice. */
 export function textsOf(marks: readonly Mark[], origin = { x: 0, y: 0 }): Text[] {
   const texts = marks.flatMap((mark): Text[] => {
-    if (isGroup(mark)) return textsOf(mark.marks, { x: origin.x + (mark.dx ?? 0), y: origin.y + (mark.dy ?? 0) });
+    if (isGroup(mark))
+      return textsOf(mark.marks, { x: origin.x + (mark.dx ?? 0), y: origin.y + (mark.dy ?? 0) });
     if (!isText(mark) || !mark.text) return [];
     const { text, size, anchor } = mark;
     const width = textWidth(text, mark);
     const x = mark.x - width * (anchor === "middle" ? 0.5 : anchor === "end" ? 1 : 0);
-    return [{ text, size, box: moved({ x, y: mark.y - 0.75 * size, width, height: 0.85 * size }, origin) }];
+    return [
+      {
+        text,
+        size,
+        box: moved({ x, y: mark.y - 0.75 * size, width, height: 0.85 * size }, origin),
+      },
+    ];
   });
   return [...new Map(texts.map((text) => [JSON.stringify(text), text])).values()];
 }
@@ -60,9 +67,11 @@ export function stageDefects({ picture, path }: KeyMoment, stage: StageSize): st
     }
     const texts = textsOf(marks, origin);
     texts.forEach(({ text, size, box }, at) => {
-      if (!boxes.some((outer) => contains(grown(outer, 1), box))) defects.push(`"${text}" sticks out of ${key}`);
+      if (!boxes.some((outer) => contains(grown(outer, 1), box)))
+        defects.push(`"${text}" sticks out of ${key}`);
       const pixels = size * layout.zoom * (stage.present ? 1.6 : 1);
-      if (pixels < (stage.present ? 20 : 12) - 0.01) defects.push(`"${text}" of ${key} is too small`);
+      if (pixels < (stage.present ? 20 : 12) - 0.01)
+        defects.push(`"${text}" of ${key} is too small`);
       const hidden = texts.slice(at + 1).find((other) => overlaps(box, other.box));
       if (hidden) defects.push(`"${text}" overlaps "${hidden.text}" in ${key}`);
     });
