@@ -167,6 +167,7 @@ fn stale_read_is_narrated_with_its_reason() {
         let item = frames.narrated("read.stale")[0];
         assert_eq!(item.host, server_host(2));
         assert_eq!((frames.server(1).behind, frames.server(2).behind), (false, true));
+        assert!(frames.server(3).log.iter().any(|entry| entry.value.as_deref() == Some("new")));
         assert_eq!(frames.committed()["/a"].data.as_deref(), Some("new"));
         assert_eq!(frames.0.iter().rev().find_map(|it| it.subject.as_deref()), Some(path));
         if path == "/a" {
@@ -224,6 +225,10 @@ fn paused_holder_keeps_a_stale_belief_until_it_resumes() {
         assert!(old.expired_unaware && old.claims[0].held && old.claims[0].lost);
         assert!(!new.expired_unaware && new.claims[0].held && !new.claims[0].lost);
         assert!(old.claims[0].token.is_some() && old.claims[0].token < new.claims[0].token);
+        assert_eq!(
+            frames.narrated("session.expired")[0].args,
+            [("client", NarrationArg::Hosts(vec![old.host]))]
+        );
         assert_eq!([frames.keys("lock."), frames.keys("master.")].concat(), keys);
         let resumed = Frames::after_election(&format!("{script}c1: resume\nrun for 10s\n"));
         assert!(!resumed.client("c1").expired_unaware && resumed.client("c1").claims.is_empty());

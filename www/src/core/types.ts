@@ -175,14 +175,22 @@ committed?: CommittedTreeFrame,
  */
 compared?: Array<VoteDecision>, 
 /**
- * The znode that a client began to read or write in this step, outside a recipe.
+ * The znode whose data a client began to read or write in this step.
  */
-subject?: string, };
+subject?: string, 
+/**
+ * The action that this step completes, in script syntax. Absent for scheduled steps.
+ */
+action?: string, };
 
 /**
  * The state of the ensemble as a whole.
  */
-export type EnsembleFrame = { phase: EnsemblePhase, 
+export type EnsembleFrame = { 
+/**
+ * The current phase.
+ */
+phase: EnsemblePhase, 
 /**
  * The leader that the phase refers to, or the proposer in Paxos.
  */
@@ -196,15 +204,19 @@ epoch: Epoch | null,
  */
 available: boolean, 
 /**
- * The number of voters whose process is running, including paused ones.
+ * The number of voters whose process is up, including paused ones.
  */
-up: number, voters: number, 
+up: number, 
+/**
+ * The number of voters, or of acceptors in Paxos.
+ */
+voters: number, 
 /**
  * The size of the smallest quorum.
  */
 quorum: number, 
 /**
- * The last committed transaction.
+ * The last transaction in the committed tree.
  */
 last_committed: Zxid | null, 
 /**
@@ -212,32 +224,105 @@ last_committed: Zxid | null,
  */
 links: Array<LinkDirection>, };
 
+/**
+ * The phase of the ensemble, as an observer of all servers would name it.
+ */
 export type EnsemblePhase = "election" | "sync" | "broadcast" | "leader-lost" | "leader-silent" | "leader-cut-off" | "no-quorum" | "idle" | "prepare" | "accept" | "chosen";
 
-export type DeposedFrame = { by: Sid, epoch: Epoch, 
 /**
- * The time at which it will step down unless something changes. Null if unknown or paused.
+ * The leader that has replaced a server that still acts as leader.
+ */
+export type DeposedFrame = { 
+/**
+ * The leader of the latest established epoch.
+ */
+by: Sid, 
+/**
+ * That epoch.
+ */
+epoch: Epoch, 
+/**
+ * The time at which the old leader will step down unless a message reaches it. Null if it is
+ * paused, or if the time is unknown.
  */
 steps_down_us: Micros | null, };
 
+/**
+ * The field that decides between two votes.
+ */
 export type VoteField = "epoch" | "zxid" | "id" | "round" | "weight";
 
 /**
  * Two votes and the first field in which they differ. A vote is (peer_epoch, zxid, leader).
  */
-export type VoteComparison = { winner: Vote, loser: Vote, field: VoteField, };
+export type VoteComparison = { 
+/**
+ * The better vote.
+ */
+winner: Vote, 
+/**
+ * The worse vote.
+ */
+loser: Vote, 
+/**
+ * The deciding field.
+ */
+field: VoteField, };
 
 /**
- * A server's comparison of a received vote with its own. If `switched`, `loser` is its old vote.
+ * A server's comparison of a received vote with its own.
  */
-export type VoteDecision = { sid: Sid, from: Sid, switched: boolean, } & VoteComparison;
-
-export type CommittedTreeFrame = { znodes: Array<ZnodeFrame>, gone: Array<string>, };
+export type VoteDecision = { 
+/**
+ * The server that compared the votes.
+ */
+sid: Sid, 
+/**
+ * The sender of the received vote.
+ */
+from: Sid, 
+/**
+ * True if the server adopted the received vote, in which case `loser` is its old vote.
+ */
+switched: boolean, 
+/**
+ * The better vote.
+ */
+winner: Vote, 
+/**
+ * The worse vote.
+ */
+loser: Vote, 
+/**
+ * The deciding field.
+ */
+field: VoteField, };
 
 /**
- * An ACL entry as zkCli prints it, such as `world:anyone` and `cdrwa`.
+ * The changes to the tree as of the last committed transaction.
  */
-export type AclEntry = { id: string, perms: string, };
+export type CommittedTreeFrame = { 
+/**
+ * The full state of each created or changed znode.
+ */
+znodes: Array<ZnodeFrame>, 
+/**
+ * The paths of the deleted znodes.
+ */
+gone: Array<string>, };
+
+/**
+ * An ACL entry as zkCli prints it.
+ */
+export type AclEntry = { 
+/**
+ * The scheme and identity, such as `world:anyone`.
+ */
+id: string, 
+/**
+ * The permissions, as letters from `cdrwa`.
+ */
+perms: string, };
 
 /**
  * The kind of a marker on the timeline.
@@ -450,19 +535,19 @@ paused: boolean,
  */
 log_index: number, 
 /**
- * Set if the server is LEADING although a leader of a later epoch is established.
+ * Set if the server is LEADING although a leader of a later epoch was established.
  */
 deposed?: DeposedFrame, 
 /**
- * Set if the server is a learner of a deposed leader.
+ * True if the server is a learner of a deposed leader.
  */
 follows_deposed?: boolean, 
 /**
- * Set if the server is running and has not applied the last committed transaction.
+ * True if the server is running and has not applied the last committed transaction.
  */
 behind?: boolean, 
 /**
- * While LOOKING: the server's vote against the strongest candidate that it beats.
+ * While LOOKING: the server's vote against the strongest known candidate that it beats.
  */
 vote_lead?: VoteComparison, };
 
@@ -731,7 +816,11 @@ path: string | null,
 /**
  * The entry's state on this server.
  */
-state: LogEntryState, };
+state: LogEntryState, 
+/**
+ * The start of the data that the transaction writes, as text.
+ */
+value?: string, };
 
 /**
  * The progress of a log entry from write to apply.
@@ -787,7 +876,7 @@ claims: Array<ClaimFrame>,
  */
 watches: Array<WatchFrame>, 
 /**
- * Set if the ensemble has expired the session and the client has not learned of it.
+ * True if the ensemble has expired the session and the client has not learned of it.
  */
 expired_unaware?: boolean, };
 
@@ -854,7 +943,7 @@ znode?: string,
  */
 token?: Zxid, 
 /**
- * The number of znodes ahead of it in the committed queue.
+ * The number of znodes ahead of that znode in the committed queue.
  */
 position?: number, 
 /**
@@ -862,7 +951,7 @@ position?: number,
  */
 waits_for?: Host, 
 /**
- * Set if the client believes that it holds the resource, but its znode has been deleted.
+ * True if the client believes that it holds the resource, but its znode has been deleted.
  */
 lost?: boolean, };
 
@@ -1002,7 +1091,7 @@ fields: Array<PacketField>,
  */
 bytes: number, 
 /**
- * The vote, if the message carries one.
+ * The vote, if the message carries one with an epoch.
  */
 vote?: Vote, 
 /**

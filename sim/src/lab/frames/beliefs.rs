@@ -6,6 +6,7 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, MonoTime, ServerId};
 
+use super::ensemble::can_commit;
 use super::frame::ServerFrame;
 use super::votes::{self, VoteComparison};
 use crate::ids::Host;
@@ -86,7 +87,9 @@ fn successor(
     let up = servers.get(&sid)?.up.as_ref()?;
     let leads = up.role == Role::Leading && up.phase == Phase::Broadcast;
     let is_later = |(epoch, by): &(Epoch, ServerId)| *epoch > up.epochs.current && *by != sid;
-    world.committed().established.filter(|latest| leads && is_later(latest))
+    let latest = world.committed().established.filter(|latest| leads && is_later(latest))?;
+    // After a wiped disk or a split configuration, the leader of an earlier epoch can commit.
+    (!can_commit(world, servers, sid, up)).then_some(latest)
 }
 
 /// Fires the timers of a copy of a leader until it steps down, and returns that time.

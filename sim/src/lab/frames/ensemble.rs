@@ -146,7 +146,12 @@ fn is_quorum(world: &World, servers: Vec<ServerId>) -> bool {
 
 /// Returns true for a standalone server, and for an established leader that can reach a quorum of
 /// synchronized followers.
-fn can_commit(world: &World, servers: &Servers, sid: ServerId, up: &ServerState) -> bool {
+pub(super) fn can_commit(
+    world: &World,
+    servers: &Servers,
+    sid: ServerId,
+    up: &ServerState,
+) -> bool {
     if up.role != Role::Leading || up.phase != Phase::Broadcast {
         return up.role == Role::Standalone;
     }

@@ -462,6 +462,10 @@ pub struct LogEntry {
     pub path: Option<String>,
     /// The entry's state on this server.
     pub state: LogEntryState,
+    /// The start of the data that the transaction writes, as text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub value: Option<String>,
 }
 
 /// The progress of a log entry from write to apply.

@@ -11,7 +11,7 @@ use zablab_core::wire::txn;
 
 use super::LOG_ENTRIES_MAX;
 use super::frame::{LogEntry, LogEntryState};
-use super::message_decoder::{txn_name, txn_path};
+use super::message_decoder::{txn_name, txn_path, txn_value};
 use crate::disk::Disk;
 use crate::node::Node;
 use crate::world::World;
@@ -48,7 +48,8 @@ pub(super) fn running_entries(
         } else {
             durable_entry_state(world, sid, zxid)
         };
-        LogEntry { zxid, op: txn_name(&record.txn), path: txn_path(&record.txn), state }
+        let txn = &record.txn;
+        LogEntry { zxid, op: txn_name(txn), path: txn_path(txn), state, value: txn_value(txn) }
     };
     let entries = all.skip(skipped).map(entry).collect();
     prepend_snapshot(world, sid, node.disk(), entries)
@@ -72,6 +73,7 @@ pub(super) fn read_disk(disk: &Disk) -> Vec<LogEntry> {
                     entries.push(LogEntry {
                         zxid: record.zxid,
                         op: txn.as_ref().map_or_else(String::new, |txn| txn_name(&txn.txn)),
+                        value: txn.as_ref().and_then(|txn| txn_value(&txn.txn)),
                         path: txn.and_then(|txn| txn_path(&txn.txn)),
                         state: LogEntryState::Disk,
                     });
@@ -82,7 +84,13 @@ pub(super) fn read_disk(disk: &Disk) -> Vec<LogEntry> {
                     let last = entries.last().map_or(Zxid::ZERO, |entry| entry.zxid);
                     let zxid = Zxid(last.0 + 1);
                     let state = LogEntryState::Torn;
-                    entries.push(LogEntry { zxid, op: String::new(), path: None, state });
+                    entries.push(LogEntry {
+                        zxid,
+                        op: String::new(),
+                        path: None,
+                        state,
+                        value: None,
+                    });
                     break;
                 }
                 Ok(ScanResult::End) | Err(_) => break,
@@ -155,7 +163,7 @@ fn prepend_snapshot(
         let before = ends.filter(|end| first.is_none_or(|first| *end < first));
         if let Some(zxid) = before.max().filter(|zxid| *zxid > Zxid::ZERO) {
             let (op, state) = (SNAPSHOT_OP.to_owned(), LogEntryState::Snapshot);
-            entries.insert(0, LogEntry { zxid, op, path: None, state });
+            entries.insert(0, LogEntry { zxid, op, path: None, state, value: None });
             return (entries, 0);
         }
     }

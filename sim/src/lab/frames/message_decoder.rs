@@ -571,6 +571,16 @@ pub(super) fn txn_path(txn: &Txn) -> Option<String> {
     }
 }
 
+/// Returns the start of the data that a transaction writes, as text.
+pub(super) fn txn_value(txn: &Txn) -> Option<String> {
+    let data = match txn {
+        Txn::Create(create) => &create.data,
+        Txn::SetData { data, .. } => data,
+        _ => return None,
+    };
+    data.as_deref().filter(|data| !data.is_empty()).map(preview)
+}
+
 /// Returns the client-facing name of an error code, or `OK` for success.
 pub(super) fn error_name(code: i32) -> String {
     ErrorCode::from_wire(code)
@@ -579,11 +589,17 @@ pub(super) fn error_name(code: i32) -> String {
 
 /// Formats znode data as quoted text, truncating long values.
 fn data_text(data: Option<&Bytes>) -> String {
-    let Some(data) = data else { return "null".to_owned() };
-    let text = String::from_utf8_lossy(data);
+    data.map_or_else(|| "null".to_owned(), |data| format!("\"{}\"", preview(data)))
+}
+
+/// Converts data to text. A long value is truncated and ends with an ellipsis.
+fn preview(data: &[u8]) -> String {
+    // This runs for every visible log entry, so avoid decoding a large value. A character has at
+    // most four bytes.
+    let text = String::from_utf8_lossy(&data[..data.len().min(4 * (DATA_PREVIEW_MAX + 1))]);
     let mut short: String = text.chars().take(DATA_PREVIEW_MAX).collect();
     if short.len() < text.len() {
         short.push('…');
     }
-    format!("\"{short}\"")
+    short
 }

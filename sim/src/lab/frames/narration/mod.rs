@@ -189,6 +189,13 @@ fn narrate_server_event(scene: &StepContext<'_>, sid: ServerId, event: &Event) -
         | Event::NotificationAcked { .. }
         | Event::SessionAttached { .. }
         | Event::ClientRefused { .. } => EventNarration::Routine,
+        Event::SessionExpired { session } => match scene.world.committed().owner(*session) {
+            Some(id) => {
+                let item = NarrationItem::new("session.expired", Host::Server(sid));
+                item.host("client", Host::Client(id)).into()
+            }
+            None => EventNarration::Verbatim,
+        },
         Event::Halted { why } => disk::narrate_halt(sid, why),
         // Show all other events by default, including those added in future.
         _ => EventNarration::Verbatim,
