@@ -1,5 +1,5 @@
-// What is seen before everything is known: the first run before the core has come, and the moment of a link before the
-// steps that led to it.
+// Early pictures: the first run before the simulator has loaded, and a link's final state before
+// its steps have.
 import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test, vi } from "vitest";
 
@@ -15,12 +15,14 @@ beforeAll(async () => {
   await init({ module_or_path: await readFile(module) });
 });
 
-/** What worker.ts does, with a core that comes when `come` is called. */
+/** Imitates worker.ts with a simulator that loads when `come` is called. */
 function lateCore(): { port: Port; come: () => void; answered: number[] } {
   const core = new Core();
   const answered: number[] = [];
   let come = (): void => undefined;
-  let last = new Promise<void>((resolve) => { come = resolve; });
+  let last = new Promise<void>((resolve) => {
+    come = resolve;
+  });
   let receive: (message: FromWorker) => void = () => undefined;
   const port: Port = {
     send({ silent, ...request }: ToWorker) {
@@ -31,7 +33,9 @@ function lateCore(): { port: Port; come: () => void; answered: number[] } {
         receive({ is: "answer", answer });
       });
     },
-    listen(received) { receive = received; },
+    listen(received) {
+      receive = received;
+    },
     close: () => undefined,
   };
   return { port, come, answered };
@@ -44,9 +48,15 @@ const comeCore = (): Port => {
 };
 
 const begin = (lab: Lab): Promise<boolean> => lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
-const state = (lab: Lab): string => JSON.stringify([lab.cursor, lab.lanes.map(({ seen }) => seen), lab.picture?.servers, lab.picture?.flights]);
+const state = (lab: Lab): string =>
+  JSON.stringify([
+    lab.cursor,
+    lab.lanes.map(({ seen }) => seen),
+    lab.picture?.servers,
+    lab.picture?.flights,
+  ]);
 
-test("what the build has noted is what the core answers", () => {
+test("the recorded responses match the simulator's", () => {
   const core = new Core();
   expect(known.length).toBeGreaterThan(2);
   for (const { request, answer } of known) {
@@ -57,13 +67,13 @@ test("what the build has noted is what the core answers", () => {
   expect(known.at(-1)?.answer.frames.at(-1)?.at_us).toBeGreaterThan(15_000_000);
 });
 
-test("the first run is there before the core, and goes on with it as if it had been there", async () => {
+test("the first run plays before the simulator loads, and continues with it", async () => {
   const { port, come, answered } = lateCore();
   const lab = new Lab(ahead(port, Promise.resolve(known)));
   expect(await begin(lab)).toBe(true);
   for (let n = 0; n < 10; n += 1) await lab.stepForward();
   expect(answered).toEqual([]);
-  // Whoever does something now waits for the core.
+  // An action now waits for the simulator.
   const act = lab.act("crash 3");
   come();
   expect(await act).toBe(true);
@@ -83,7 +93,7 @@ test("the first run is there before the core, and goes on with it as if it had b
   expect(lab.problem).toBeNull();
 });
 
-test("another run, or a recording that does not come, is the core's affair", async () => {
+test("another run, or a missing recording, waits for the simulator", async () => {
   for (const recording of [Promise.resolve(known), Promise.reject(new Error("offline"))]) {
     const { port, come, answered } = lateCore();
     come();
@@ -94,22 +104,30 @@ test("another run, or a recording that does not come, is the core's affair", asy
   }
 });
 
-test("a link to a long run shows its moment first, and then the way there", async () => {
+test("a link to a long run shows its final state before loading its steps", async () => {
   const maker = new Lab(comeCore());
   await maker.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (maker.cursor.position < 5_000) await maker.stepForward();
   const link = (await maker.exportAs("zlab"))?.text ?? "";
 
-  // Which it does not get to read yet.
+  // The steps are withheld for now.
   const core = comeCore();
   const asked: ToWorker[] = [];
-  const lab = new Lab({ ...core, send: (request) => { if (request.do === "frames") asked.push(request); else core.send(request); } });
+  const lab = new Lab({
+    ...core,
+    send: (request) => {
+      if (request.do === "frames") asked.push(request);
+      else core.send(request);
+    },
+  });
   const opening = lab.openLink(link);
   await vi.waitFor(() => expect(asked).toHaveLength(1));
   const first = JSON.stringify(lab.picture?.servers);
   expect(first).toBe(JSON.stringify(maker.picture?.servers));
   expect(lab.moments(1)).toEqual([]);
-  const rest = setInterval(() => { for (const request of asked.splice(0)) core.send(request); }, 1);
+  const rest = setInterval(() => {
+    for (const request of asked.splice(0)) core.send(request);
+  }, 1);
   expect(await opening).toBe(true);
   expect(lab.cursor).toEqual(maker.cursor);
   expect(JSON.stringify(lab.picture?.servers)).toBe(first);

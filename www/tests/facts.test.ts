@@ -118,6 +118,7 @@ describe("time", () => {
   test("phases and outages end where the user has seen the run", async () => {
     const lab = await running();
     expect(lab.outages).toEqual([]);
+    expect(lab.phases[0]).toMatchObject({ phase: "election", from: { position: 0 } });
     const { at_us } = pictureOf(lab);
     await lab.act("pause 3");
     await lab.advanceBy(3000);
@@ -132,6 +133,10 @@ describe("time", () => {
     ]);
     expect(lab.outages).toMatchObject([{ to: lab.phases.at(-1)?.from, open: false }]);
     expect(lab.actions.at(-1)?.line).toBe("pause 3");
+    expect([...pictureOf(lab).firstServers]).toEqual([
+      ["c1", 1],
+      ["c2", 2],
+    ]);
     expect(await lab.runUntilQuiet()).toBe(false);
   });
 

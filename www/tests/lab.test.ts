@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { Lab } from "../src/model/lab.svelte";
 import { portOf, TinyCore } from "./support/core";
 
-/** Animation frames by hand. */
+/** The pending animation frame callbacks. */
 let frames: ((now: number) => void)[] = [];
 let now = 0;
 
@@ -11,7 +11,7 @@ async function settle(): Promise<void> {
   for (let n = 0; n < 60; n += 1) await Promise.resolve();
 }
 
-/** Lets the screen draw for so long. */
+/** Runs animation frames for `ms`. */
 async function draw(ms: number): Promise<void> {
   for (let spent = 0; spent < ms; spent += 16) {
     now += 16;
@@ -26,7 +26,9 @@ beforeEach(() => {
   frames = [];
   now = 0;
   vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => { frames = []; });
+  vi.stubGlobal("cancelAnimationFrame", () => {
+    frames = [];
+  });
 });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -37,11 +39,12 @@ async function opened(core = new TinyCore()): Promise<Lab> {
   return lab;
 }
 
-/** What is drawn, without what depends on when it was asked for. */
-const state = (lab: Lab) => JSON.stringify([lab.cursor, lab.picture?.servers, lab.picture?.flights, lab.picture?.at_us]);
+/** The parts of the picture that do not depend on the timing of requests. */
+const state = (lab: Lab) =>
+  JSON.stringify([lab.cursor, lab.picture?.servers, lab.picture?.flights, lab.picture?.at_us]);
 
 describe("the lab", () => {
-  test("opens, and runs ahead without moving or asking for frames", async () => {
+  test("opens and simulates ahead without moving the cursor or animating", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
     expect(lab.status).toBe("ready");
@@ -53,7 +56,7 @@ describe("the lab", () => {
     lab.dispose();
   });
 
-  test("plays, asks for frames only then, and has seen what it played", async () => {
+  test("animates only while playing, and marks played steps as seen", async () => {
     const lab = await opened();
     lab.play();
     await draw(1_000);
@@ -71,7 +74,7 @@ describe("the lab", () => {
     lab.pause();
   });
 
-  test("time stands still for who has chosen a message, and goes on with an act or without it", async () => {
+  test("selecting a message suspends playback until it is deselected or acted on", async () => {
     const lab = await opened();
     lab.play();
     while (!lab.picture?.flights.some(({ lost }) => !lost)) await draw(16);
@@ -88,14 +91,14 @@ describe("the lab", () => {
     expect(await lab.act("crash 1")).toBe(true);
     expect([lab.waiting, lab.playing]).toEqual([false, true]);
 
-    // Who has paused is not set going again.
+    // An explicit pause cancels the wait.
     lab.wait("message", true);
     lab.pause();
     lab.wait("message", false);
     expect(lab.playing).toBe(false);
   });
 
-  test("time that stands still for two things goes on after both", async () => {
+  test("playback resumes only when both reasons to wait have ended", async () => {
     const lab = await opened();
     lab.wait("page", true);
     expect(lab.waiting).toBe(false);
@@ -103,13 +106,17 @@ describe("the lab", () => {
     lab.wait("question", true);
     lab.wait("page", true);
     lab.wait("question", false);
-    expect([lab.waitsFor("question"), lab.waitsFor("page"), lab.playing]).toEqual([false, true, false]);
+    expect([lab.waitsFor("question"), lab.waitsFor("page"), lab.playing]).toEqual([
+      false,
+      true,
+      false,
+    ]);
     lab.wait("page", false);
     expect([lab.waiting, lab.playing]).toEqual([false, true]);
     lab.pause();
   });
 
-  test("stops by itself where the core has nothing more to do", async () => {
+  test("playback stops when nothing is scheduled", async () => {
     const lab = await opened(new TinyCore({ ends: 12 }));
     lab.play();
     await draw(6_000);
@@ -120,14 +127,15 @@ describe("the lab", () => {
     expect(lab.problem).toBeNull();
   });
 
-  test("comes to the last step, also if nothing is told of it", async () => {
+  test("reaches the last step even if it has no narration", async () => {
     for (let ends = 1; ends < 12; ends += 1) {
       const stepping = await opened(new TinyCore({ ends }));
       while (await stepping.stepForward());
       const playing = await opened(new TinyCore({ ends }));
       playing.play();
       await draw(9_000);
-      for (const lab of [stepping, playing]) expect([lab.cursor.position, lab.atEnd]).toEqual([ends, true]);
+      for (const lab of [stepping, playing])
+        expect([lab.cursor.position, lab.atEnd]).toEqual([ends, true]);
     }
   });
 
@@ -147,12 +155,15 @@ describe("the lab", () => {
     expect(state(lab)).toBe(seen[20]);
   });
 
-  test("steps to one server, and to chapter marks", async () => {
+  test("steps by server and by marker", async () => {
     const lab = await opened();
     for (let n = 0; n < 5; n += 1) {
       await lab.stepForward({ server: 2 });
       const { frame } = lab.picture ?? {};
-      expect(frame?.told.some(({ host }) => host === "s2") || frame?.servers.some(({ sid }) => sid === 2)).toBe(true);
+      expect(
+        frame?.told.some(({ host }) => host === "s2") ||
+          frame?.servers.some(({ sid }) => sid === 2),
+      ).toBe(true);
     }
     const position = lab.cursor.position;
     expect(await lab.stepForward({ chapter: true })).toBe(true);
@@ -162,7 +173,7 @@ describe("the lab", () => {
     expect(lab.cursor.position).toBeGreaterThanOrEqual(position);
   });
 
-  test("keeps no branch of what was never seen", async () => {
+  test("an action discards unseen steps instead of forking", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
     await lab.stepForward();
@@ -174,7 +185,7 @@ describe("the lab", () => {
     expect(core.length(0)).toBeGreaterThan(lab.cursor.position + 5);
   });
 
-  test("begins a branch in the seen past, and goes between the two", async () => {
+  test("an action in the past forks, and both branches remain reachable", async () => {
     const lab = await opened();
     for (let n = 0; n < 6; n += 1) await lab.stepForward();
     const end = state(lab);
@@ -184,12 +195,16 @@ describe("the lab", () => {
     await lab.act("crash 3");
     await settle();
     expect(lab.cursor.branch).toBe(1);
-    expect(lab.lanes.map(({ id, parent, step, current }) => [id, parent?.position, step, current]))
-      .toEqual([[0, undefined, null, false], [1, fork, "!crash 3", true]]);
+    expect(
+      lab.lanes.map(({ id, parent, step, current }) => [id, parent?.position, step, current]),
+    ).toEqual([
+      [0, undefined, null, false],
+      [1, fork, "crash 3", true],
+    ]);
     expect(await lab.switchBranch(0)).toBe(true);
     lab.toEnd();
     expect(state(lab)).toBe(end);
-    // Each branch keeps its place; what both have is the same moment.
+    // Each branch remembers its cursor, and shared positions stay the same.
     await lab.switchBranch(1);
     await lab.stepForward();
     const there = state(lab);
@@ -204,7 +219,7 @@ describe("the lab", () => {
     expect(lab.lanes[1]?.name).toBe("trial");
   });
 
-  test("acts where the cursor is between two moments, without a jump", async () => {
+  test("an action between two stops does not move the cursor's time", async () => {
     const lab = await opened();
     for (let n = 0; n < 4; n += 1) await lab.stepForward();
     lab.play();
@@ -240,7 +255,7 @@ describe("the lab", () => {
     expect(lab.canRedo).toBe(false);
   });
 
-  test("says what was refused, and forgets it with the next success", async () => {
+  test("reports a refused action until the next success", async () => {
     const lab = await opened();
     expect(await lab.act("bad")).toBe(false);
     expect(lab.problem?.message).toBe("no such act");
@@ -254,7 +269,7 @@ describe("the lab", () => {
     expect(lab.problem).toBeNull();
   });
 
-  test("fails when the worker does, and says so", async () => {
+  test("reports a failed worker", async () => {
     const port = portOf(new TinyCore());
     const lab = new Lab(port);
     await lab.open("");
@@ -265,11 +280,13 @@ describe("the lab", () => {
     expect(lab.picture).not.toBeNull();
   });
 
-  test("tells that the worker is busy, but only if it takes long", async () => {
+  test("reports a busy worker only after a delay", async () => {
     vi.useFakeTimers();
     try {
       let answer = (): void => undefined;
-      const first = new Promise<void>((resolve) => { answer = resolve; });
+      const first = new Promise<void>((resolve) => {
+        answer = resolve;
+      });
       const lab = new Lab(portOf(new TinyCore(), () => first));
       const open = lab.open("");
       await vi.advanceTimersByTimeAsync(149);
@@ -286,7 +303,7 @@ describe("the lab", () => {
     }
   });
 
-  test("keeps its moment when heartbeats are shown or hidden", async () => {
+  test("keeps its time when heartbeats are toggled", async () => {
     const lab = await opened();
     lab.play();
     await draw(700);
@@ -307,17 +324,18 @@ describe("the lab", () => {
     expect(file?.text.endsWith("!crash 3")).toBe(true);
   });
 
-  test("can be gone on with while it is exported as a link", async () => {
+  test("can step during an export", async () => {
     const lab = await opened();
     const exported = lab.exportAs("zlab");
     for (let n = 0; n < 4; n += 1) expect(await lab.stepForward()).toBe(true);
     expect(await exported).not.toBeNull();
-    for (let n = 0; n < 40; n += 1) expect(await lab.stepForward(), String(lab.problem?.message)).toBe(true);
+    for (let n = 0; n < 40; n += 1)
+      expect(await lab.stepForward(), String(lab.problem?.message)).toBe(true);
     expect(await lab.act("x")).toBe(true);
     lab.dispose();
   });
 
-  test("exports as a link what was seen, and goes on as before", async () => {
+  test("a link contains only the seen steps, and exporting changes nothing", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
     for (let n = 0; n < 5; n += 1) await lab.stepForward();
@@ -335,7 +353,7 @@ describe("the lab", () => {
     expect(lab.problem).toBeNull();
   });
 
-  test("keeps an act that is done while the run is exported", async () => {
+  test("keeps an action that is performed during an export", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
     for (let n = 0; n < 3; n += 1) await lab.stepForward();
@@ -346,7 +364,7 @@ describe("the lab", () => {
     expect(lab.picture?.frame).toEqual(core.frames(0)[position + 1]);
   });
 
-  test("keeps the run that is left for another one, unless nothing was done there", async () => {
+  test("keeps the previous run, unless it was unmodified", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
     expect(lab.left).toBeNull();
@@ -356,7 +374,7 @@ describe("the lab", () => {
     const work = (await lab.exportAs("zlab"))?.text;
     await lab.open("");
     expect(lab.left).toBe(work);
-    // A second new run does not take its place, work does.
+    // A second unmodified run does not replace it, but a modified one does.
     await lab.open("");
     expect(lab.left).toBe(work);
     for (let n = 0; n < 5; n += 1) await lab.stepForward();
@@ -365,12 +383,12 @@ describe("the lab", () => {
     expect(await lab.openLeft()).toBe(true);
     expect(core.asked).toContainEqual({ do: "open", link: work });
     expect(lab.left).toBe(more);
-    // What an earlier visit left does not take the place of either.
+    // A run from an earlier visit replaces neither.
     lab.setLeft("another");
     expect(lab.left).toBe(more);
   });
 
-  test("says why a link leads nowhere, also when another run is opened for it", async () => {
+  test("keeps an invalid link's error when the fallback run opens", async () => {
     const core = new TinyCore();
     const lab = new Lab(portOf(core));
     expect(await lab.openLink("bad")).toBe(false);
@@ -381,7 +399,7 @@ describe("the lab", () => {
     expect(lab.problem).toBeNull();
   });
 
-  test("opens with acts that cannot be undone", async () => {
+  test("opens with actions that cannot be undone", async () => {
     const lab = new Lab(portOf(new TinyCore()));
     expect(await lab.open("", ["start 1", "start 2"])).toBe(true);
     expect([lab.cursor.position, lab.canUndo, lab.lanes.length]).toEqual([2, false, 1]);
@@ -389,7 +407,7 @@ describe("the lab", () => {
     expect(lab.problem?.message).toBe("no such act");
   });
 
-  test("shows the run before until another one has taken its place, and opens one after the other", async () => {
+  test("shows the old run until the new one is ready, and opens runs in order", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
     lab.play();
@@ -398,7 +416,9 @@ describe("the lab", () => {
     expect(before).toBeGreaterThan(0);
     let isOpen = false;
     void lab.open("", ["start 1", "start 2"]);
-    void lab.open("", ["start 3"]).then(() => { isOpen = true; });
+    void lab.open("", ["start 3"]).then(() => {
+      isOpen = true;
+    });
     const shown = new Set<number | undefined>();
     while (!isOpen) {
       shown.add(lab.picture?.at_us);
@@ -408,60 +428,104 @@ describe("the lab", () => {
     expect([...shown]).toEqual([before, 0]);
   });
 
-  const doings = fc.array(fc.oneof(
-    fc.constant("play"), fc.constant("step"), fc.constant("back"), fc.constant("undo"),
-    fc.constant("redo"), fc.constant("chapter"), fc.constant("export"), fc.constant("end"), fc.constant("start"),
-    fc.nat(3).map((n) => `act ${n}`), fc.nat(3).map((n) => `two ${n}`), fc.nat(3).map((n) => `beside ${n}`), fc.nat(4).map((n) => `branch ${n}`), fc.nat(100).map((n) => `seek ${n}`),
-  ), { maxLength: 25 });
+  const commands = fc.array(
+    fc.oneof(
+      fc.constant("play"),
+      fc.constant("step"),
+      fc.constant("back"),
+      fc.constant("undo"),
+      fc.constant("redo"),
+      fc.constant("chapter"),
+      fc.constant("export"),
+      fc.constant("end"),
+      fc.constant("start"),
+      fc.nat(3).map((n) => `act ${n}`),
+      fc.nat(3).map((n) => `two ${n}`),
+      fc.nat(3).map((n) => `beside ${n}`),
+      fc.nat(4).map((n) => `branch ${n}`),
+      fc.nat(100).map((n) => `seek ${n}`),
+    ),
+    { maxLength: 25 },
+  );
 
-  test("knows of every branch what the core knows, whatever the reader does", async () => {
-    await fc.assert(fc.asyncProperty(doings, async (list) => {
-      const core = new TinyCore();
-      const lab = await opened(core);
-      for (const doing of list) {
-        const [what, n] = doing.split(" ");
-        switch (what) {
-          case "play": lab.play(); await draw(160); lab.pause(); break;
-          case "step": await lab.stepForward(); break;
-          case "chapter": await lab.stepForward({ chapter: true }); break;
-          case "back": lab.stepBack(); break;
-          case "undo": await lab.undo(); break;
-          case "redo": await lab.redo(); break;
-          case "act": await lab.act(`crash ${n}`); break;
-          case "two": await lab.act(`crash ${n};start ${n}`); break;
-          case "branch": await lab.switchBranch(Number(n)); break;
-          case "seek": lab.seekStory(lab.duration * Number(n) / 100); break;
-          case "export": await lab.exportAs("zlab"); break;
-          // The page writes the run down by itself, whatever the reader does meanwhile.
-          case "beside": {
-            const before = lab.exportAs("zlab");
-            await lab.stepForward();
-            await lab.stepForward();
-            await before;
-            const acted = lab.act(`crash ${n}`);
-            await Promise.all([lab.exportAs("zlab"), acted]);
-            break;
+  test("matches the simulator on every branch after any sequence of commands", async () => {
+    await fc.assert(
+      fc.asyncProperty(commands, async (list) => {
+        const core = new TinyCore();
+        const lab = await opened(core);
+        for (const command of list) {
+          const [what, n] = command.split(" ");
+          switch (what) {
+            case "play":
+              lab.play();
+              await draw(160);
+              lab.pause();
+              break;
+            case "step":
+              await lab.stepForward();
+              break;
+            case "chapter":
+              await lab.stepForward({ chapter: true });
+              break;
+            case "back":
+              lab.stepBack();
+              break;
+            case "undo":
+              await lab.undo();
+              break;
+            case "redo":
+              await lab.redo();
+              break;
+            case "act":
+              await lab.act(`crash ${n}`);
+              break;
+            case "two":
+              await lab.act(`crash ${n};start ${n}`);
+              break;
+            case "branch":
+              await lab.switchBranch(Number(n));
+              break;
+            case "seek":
+              lab.seekStory((lab.duration * Number(n)) / 100);
+              break;
+            case "export":
+              await lab.exportAs("zlab");
+              break;
+            // The page exports in the background, concurrently with other commands.
+            case "beside": {
+              const before = lab.exportAs("zlab");
+              await lab.stepForward();
+              await lab.stepForward();
+              await before;
+              const acted = lab.act(`crash ${n}`);
+              await Promise.all([lab.exportAs("zlab"), acted]);
+              break;
+            }
+            case "end":
+              lab.toEnd();
+              break;
+            default:
+              lab.toStart();
           }
-          case "end": lab.toEnd(); break;
-          default: lab.toStart();
+          expect(lab.problem).toBeNull();
+          expect(lab.status).toBe("ready");
+          const { branch, position } = lab.cursor;
+          expect(position).toBeLessThanOrEqual(core.length(branch));
+          expect(lab.picture?.frame).toEqual(core.frames(branch)[position]);
         }
-        expect(lab.problem).toBeNull();
-        expect(lab.status).toBe("ready");
-        const { branch, position } = lab.cursor;
-        expect(position).toBeLessThanOrEqual(core.length(branch));
-        expect(lab.picture?.frame).toEqual(core.frames(branch)[position]);
-      }
-      await settle();
-      for (const { id, seen, parent } of lab.lanes) {
-        expect(seen).toBeLessThanOrEqual(core.length(id));
-        await lab.switchBranch(id);
-        expect(lab.duration).toBeGreaterThanOrEqual(parent?.story ?? 0);
-        for (const position of [0, seen >> 1, seen]) {
-          lab.seekPosition(position);
-          expect(lab.picture?.frame).toEqual(core.frames(id)[position]);
+        await settle();
+        for (const { id, seen, parent } of lab.lanes) {
+          expect(seen).toBeLessThanOrEqual(core.length(id));
+          await lab.switchBranch(id);
+          expect(lab.duration).toBeGreaterThanOrEqual(parent?.story ?? 0);
+          for (const position of [0, seen >> 1, seen]) {
+            lab.seekPosition(position);
+            expect(lab.picture?.frame).toEqual(core.frames(id)[position]);
+          }
         }
-      }
-      lab.dispose();
-    }), { numRuns: 40 });
+        lab.dispose();
+      }),
+      { numRuns: 40 },
+    );
   }, 60_000);
 });

@@ -7,16 +7,27 @@ import { delivered, ELECTION, flight, frame, lost, server, shown } from "./suppo
 
 const DRAWN = { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 };
 
-/** Frames in which messages set out, are held, let go and end, and servers change. */
-const runs = fc.array(fc.record({
-  gap: fc.nat(30_000), shown: fc.boolean(), sends: fc.nat(2), ends: fc.nat(3), loses: fc.boolean(),
-  holds: fc.option(fc.nat(5), { nil: null }), quiet: fc.boolean(), changes: fc.nat(3),
-}), { maxLength: 200 });
+/** Random frames in which messages are sent, held, released and ended, and servers change. */
+const runs = fc.array(
+  fc.record({
+    gap: fc.nat(30_000),
+    shown: fc.boolean(),
+    sends: fc.nat(2),
+    ends: fc.nat(3),
+    loses: fc.boolean(),
+    holds: fc.option(fc.nat(5), { nil: null }),
+    quiet: fc.boolean(),
+    changes: fc.nat(3),
+  }),
+  { maxLength: 200 },
+);
 type Runs = typeof runs extends fc.Arbitrary<infer T> ? T : never;
 
 function framesOf(list: Runs, begin = 0, at = 0, under: string[] = []): Frame[] {
-  const frames = begin === 0
-    ? [frame(0, 0, { servers: [server(1), server(2), server(3)], cuts: [], held: [] })] : [];
+  const frames =
+    begin === 0
+      ? [frame(0, 0, { servers: [server(1), server(2), server(3)], cuts: [], held: [] })]
+      : [];
   let now = at;
   let open = [...under];
   list.forEach((one, index) => {
@@ -25,18 +36,20 @@ function framesOf(list: Runs, begin = 0, at = 0, under: string[] = []): Frame[] 
     const ended = open.slice(0, one.ends);
     const sent = Array.from({ length: one.sends }, (_, n) => `${position}a.${n}`);
     open = [...open.slice(one.ends), ...sent];
-    frames.push(frame(position, now, {
-      ...(one.shown ? shown : {}),
-      sent: sent.map((id) => flight(id, { quiet: one.quiet })),
-      ended: ended.map(one.loses ? lost : delivered),
-      held: one.holds === null ? null : open.slice(0, one.holds),
-      servers: one.changes === 0 ? [] : [{ ...server(one.changes), earlier: position }],
-    }));
+    frames.push(
+      frame(position, now, {
+        ...(one.shown ? shown : {}),
+        sent: sent.map((id) => flight(id, { quiet: one.quiet })),
+        ended: ended.map(one.loses ? lost : delivered),
+        held: one.holds === null ? null : open.slice(0, one.holds),
+        servers: one.changes === 0 ? [] : [{ ...server(one.changes), earlier: position }],
+      }),
+    );
   });
   return frames;
 }
 
-/** The fold that a record is meant to be, in the plainest words. */
+/** A simple reference implementation of a record. */
 function naive(frames: readonly Frame[], position: number) {
   const servers = new Map<number, ServerFrame>();
   const flights = new Map<string, { quiet: boolean }>();
@@ -69,8 +82,12 @@ function expectFold(record: BranchRecord, frames: readonly Frame[]): void {
     expect(drawn.servers).toEqual(complete.sort((a, b) => a.sid - b.sid));
     const here = drawn.flights.filter((one) => !one.lost);
     expect(here.map((one) => one.flight.id).sort()).toEqual([...flights.keys()].sort());
-    expect(here.filter((one) => one.held).map((one) => one.flight.id).sort())
-      .toEqual(held.filter((id) => flights.has(id)).sort());
+    expect(
+      here
+        .filter((one) => one.held)
+        .map((one) => one.flight.id)
+        .sort(),
+    ).toEqual(held.filter((id) => flights.has(id)).sort());
     for (const { progress } of drawn.flights) {
       expect(progress).toBeGreaterThanOrEqual(0);
       expect(progress).toBeLessThanOrEqual(1);
@@ -79,38 +96,48 @@ function expectFold(record: BranchRecord, frames: readonly Frame[]): void {
 }
 
 describe("a record", () => {
-  test("is the fold of its frames", () => {
-    fc.assert(fc.property(runs, (list) => {
-      const frames = framesOf(list);
-      const record = new BranchRecord();
-      record.append(frames);
-      expectFold(record, frames);
-    }), { numRuns: 40 });
+  test("equals the accumulated state of its frames", () => {
+    fc.assert(
+      fc.property(runs, (list) => {
+        const frames = framesOf(list);
+        const record = new BranchRecord();
+        record.append(frames);
+        expectFold(record, frames);
+      }),
+      { numRuns: 40 },
+    );
   });
 
-  test("cut or forked anywhere goes on as if it had never been longer", () => {
-    fc.assert(fc.property(runs, runs, fc.nat(), (list, other, where) => {
-      const at = where % (list.length + 1);
-      const all = framesOf(list);
-      const begin = all.slice(0, at + 1);
-      const under = [...naive(all, at).flights.keys()];
-      const joined = [...begin, ...framesOf(other, at + 1 === 1 ? 0 : at, begin[at]?.at_us, under)
-        .filter((one) => one.position > at)];
-      const record = new BranchRecord();
-      record.append(all);
-      const fork = record.fork(at);
-      fork.append(joined);
-      expectFold(fork, joined);
-      expectFold(record, all);
-      record.truncate(at);
-      expectFold(record, begin);
-      record.append(joined);
-      expectFold(record, joined);
-      expectFold(fork, joined);
-    }), { numRuns: 40 });
+  test("continues correctly after being truncated or forked anywhere", () => {
+    fc.assert(
+      fc.property(runs, runs, fc.nat(), (list, other, where) => {
+        const at = where % (list.length + 1);
+        const all = framesOf(list);
+        const begin = all.slice(0, at + 1);
+        const under = [...naive(all, at).flights.keys()];
+        const joined = [
+          ...begin,
+          ...framesOf(other, at + 1 === 1 ? 0 : at, begin[at]?.at_us, under).filter(
+            (one) => one.position > at,
+          ),
+        ];
+        const record = new BranchRecord();
+        record.append(all);
+        const fork = record.fork(at);
+        fork.append(joined);
+        expectFold(fork, joined);
+        expectFold(record, all);
+        record.truncate(at);
+        expectFold(record, begin);
+        record.append(joined);
+        expectFold(record, joined);
+        expectFold(fork, joined);
+      }),
+      { numRuns: 40 },
+    );
   });
 
-  test("skips frames that it has, and refuses a gap", () => {
+  test("skips known frames and rejects a gap", () => {
     const record = new BranchRecord();
     record.append(ELECTION.slice(0, 10));
     record.append(ELECTION.slice(5, 12));
@@ -119,7 +146,7 @@ describe("a record", () => {
     expect(record.length).toBe(12);
   });
 
-  test("of the recorded election is its fold", () => {
+  test("equals the accumulated state of the recorded election", () => {
     const record = new BranchRecord();
     record.append(ELECTION);
     expectFold(record, ELECTION);
@@ -128,22 +155,25 @@ describe("a record", () => {
   });
 });
 
-/** A message from 1 to `end` and steps in between. */
+/** A message that is sent at step 1, with steps up to `end`. */
 function journey(end: Partial<Frame>, ...between: Partial<Frame>[]): BranchRecord {
   const record = new BranchRecord();
   const middle = between.map((more, n) => frame(n + 2, (n + 2) * 10_000, { ...shown, ...more }));
   const last = middle.length + 2;
   record.append([
-    frame(0, 0), frame(1, 10_000, { ...shown, sent: [flight("1a.1")] }), ...middle,
+    frame(0, 0),
+    frame(1, 10_000, { ...shown, sent: [flight("1a.1")] }),
+    ...middle,
     frame(last, last * 10_000, { ...shown, ...end }),
   ]);
   return record;
 }
 
-const first = (record: BranchRecord, position: number, fraction = 0) => picture(record, position, fraction).flights[0];
+const first = (record: BranchRecord, position: number, fraction = 0) =>
+  picture(record, position, fraction).flights[0];
 
 describe("a message", () => {
-  test("is where story time is between its sending and its end", () => {
+  test("moves linearly in story time", () => {
     const record = journey({ ended: [delivered("1a.1")] }, {});
     expect(first(record, 0)).toBeUndefined();
     expect(first(record, 1)?.progress).toBe(0);
@@ -153,9 +183,14 @@ describe("a message", () => {
     expect(first(record, 3)).toBeUndefined();
   });
 
-  test("stands still while it is held, and does not jump when it is let go", () => {
+  test("stops while it is held, and does not jump when released", () => {
     const record = journey(
-      { ended: [delivered("1a.1")] }, {}, { held: ["1a.1"] }, {}, { held: [] }, {},
+      { ended: [delivered("1a.1")] },
+      {},
+      { held: ["1a.1"] },
+      {},
+      { held: [] },
+      {},
     );
     const held = first(record, 3);
     expect(held?.held).toBe(true);
@@ -165,7 +200,7 @@ describe("a message", () => {
     expect(first(record, 6, 0.999)?.progress).toBeGreaterThan(0.99);
   });
 
-  test("does not jump when an act takes its end away", () => {
+  test("does not jump when an action discards its arrival", () => {
     const record = journey({ ended: [delivered("1a.1")] });
     const cursor = { position: 1, fraction: 0.4 };
     const before = first(record, 1, 0.4)?.progress ?? 0;
@@ -178,7 +213,7 @@ describe("a message", () => {
     expect(first(record, 2)?.held).toBe(true);
   });
 
-  test("on its way to be lost never arrives, and is drawn a moment longer", () => {
+  test("never arrives if it is lost, and stays visible briefly", () => {
     const record = journey({ ended: [lost("1a.1")] }, {}, {}, {});
     expect(first(record, 4, 0.99)).toMatchObject({ cut: false, lost: false });
     expect(first(record, 4, 0.99)?.progress).toBeLessThan(0.96);
@@ -188,12 +223,17 @@ describe("a message", () => {
     expect(first(later, 4)).toBeUndefined();
   });
 
-  test("on a way that is cut looks the same, whether one knows what becomes of it or not", () => {
+  test("looks the same on a blocked link whether or not its end is recorded", () => {
     const cuts = [{ from: "s1", to: "s2" }];
     const healed = { cuts: [] };
-    const known = [{ ended: [lost("1a.1")] }, { ended: [delivered("1a.1")] }, {}]
-      .map((end) => journey(end, { cuts }, {}, healed, {}));
-    for (const [position, cut] of [[1, false], [2, true], [3, true]] as const) {
+    const known = [{ ended: [lost("1a.1")] }, { ended: [delivered("1a.1")] }, {}].map((end) =>
+      journey(end, { cuts }, {}, healed, {}),
+    );
+    for (const [position, cut] of [
+      [1, false],
+      [2, true],
+      [3, true],
+    ] as const) {
       for (const fraction of [0, 0.6]) {
         const [one, ...others] = known.map((record) => first(record, position, fraction));
         expect(one).toMatchObject({ cut, lost: false });
@@ -202,20 +242,21 @@ describe("a message", () => {
     }
     const arrives = known[1];
     if (!arrives) throw new Error("no record");
-    // From the wall it goes on, and arrives.
+    // It continues from the partition and arrives.
     expect(first(arrives, 4)).toMatchObject({ cut: false, progress: 0.5 });
     expect(first(arrives, 5, 0.99)?.progress).toBeGreaterThan(0.98);
   });
 
-  test("sent on a way that is cut already is stopped, too", () => {
+  test("is blocked if its link already was", () => {
     const record = new BranchRecord();
     record.append([
-      frame(0, 0, { cuts: [{ from: "s1", to: "s2" }] }), frame(1, 10_000, { ...shown, sent: [flight("1a.1"), flight("2a.1", { to: "s3" })] }),
+      frame(0, 0, { cuts: [{ from: "s1", to: "s2" }] }),
+      frame(1, 10_000, { ...shown, sent: [flight("1a.1"), flight("2a.1", { to: "s3" })] }),
     ]);
     expect(picture(record, 1).flights.map(({ cut }) => cut)).toEqual([true, false]);
   });
 
-  test("without a known end comes nearer and nearer, and never arrives", () => {
+  test("approaches its receiver while its end is unknown", () => {
     const record = journey({}, {}, {}, {}, {}, {}, {});
     const ways = [1, 2, 3, 4, 5, 6, 7, 8].map((position) => first(record, position)?.progress ?? 0);
     ways.reduce((before, after) => {
@@ -225,7 +266,7 @@ describe("a message", () => {
     expect(ways.at(-1)).toBeLessThan(0.96);
   });
 
-  test("is at three places only if motion is reduced", () => {
+  test("has only three positions with reduced motion", () => {
     const record = journey({ ended: [delivered("1a.1")] });
     const places = [0, 0.1, 0.4, 0.6, 0.8, 0.99].map((fraction) => {
       const cursor = { branch: 0, position: 1, fraction };
@@ -234,10 +275,12 @@ describe("a message", () => {
     expect(places).toEqual([0.12, 0.12, 0.5, 0.5, 0.88, 0.88]);
   });
 
-  test("that is quiet is not drawn unless heartbeats are", () => {
+  test("is hidden if it is a heartbeat, unless heartbeats are shown", () => {
     const record = new BranchRecord();
     record.append([
-      frame(0, 0), frame(1, 1_000, { sent: [flight("1a.1", { quiet: true })] }), frame(2, 2_000, shown),
+      frame(0, 0),
+      frame(1, 1_000, { sent: [flight("1a.1", { quiet: true })] }),
+      frame(2, 2_000, shown),
     ]);
     expect(picture(record, 1, 0, false).flights).toEqual([]);
     expect(picture(record, 1, 0, true).flights).toHaveLength(1);
@@ -246,7 +289,7 @@ describe("a message", () => {
   });
 });
 
-test("200 messages are found between thousands of steps", () => {
+test("finds 200 messages in flight among thousands of steps", () => {
   const record = new BranchRecord();
   const sent = Array.from({ length: 200 }, (_, n) => flight(`${n}a.1`));
   record.append([
@@ -255,6 +298,7 @@ test("200 messages are found between thousands of steps", () => {
     ...Array.from({ length: 2_000 }, (_, n) => frame(n + 2, 2_000 + n * 100, n % 2 ? shown : {})),
     frame(2_002, 999_000, { ...shown, ended: sent.map(({ id }) => delivered(id)) }),
   ]);
-  for (const position of [1, 500, 1_999]) expect(picture(record, position, 0.5).flights.length).toBe(200);
+  for (const position of [1, 500, 1_999])
+    expect(picture(record, position, 0.5).flights.length).toBe(200);
   expect(picture(record, 2_002).flights.length).toBe(0);
 });

@@ -1,5 +1,5 @@
-// However one comes to a moment, it is the one that was seen first: by stepping back, by scrubbing, by playing again from the
-// start, or by a link in another core. `ZABLAB_RUNS` says in how many random runs, and `ZABLAB_SEED` from which seed on.
+// A position looks the same however it is reached: by stepping back, scrubbing, replaying, or
+// opening a link. `ZABLAB_RUNS` sets the number of random runs, and `ZABLAB_SEED` the first seed.
 import { createHash } from "node:crypto";
 
 import { beforeAll, expect, test, vi } from "vitest";
@@ -12,17 +12,23 @@ import { loadCore, realPort } from "./support/real";
 import { begin, Dice, wander } from "./support/wander";
 
 beforeAll(loadCore);
-// Else most of the time goes into steps that the core runs ahead, and that nobody looks at.
-vi.mock("../src/model/player", async (real) => ({ ...await real<object>(), CHUNK_STEPS: 40, wantsMore: () => false }));
+// Otherwise most of the time is spent simulating steps that are never checked.
+vi.mock("../src/model/player", async (real) => ({
+  ...(await real<object>()),
+  CHUNK_STEPS: 40,
+  wantsMore: () => false,
+}));
 
 const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 12);
 const SEED = Number(process.env["ZABLAB_SEED"] ?? 40);
-/** In this run the reader takes a step by hand that the random chooser had taken before. */
+/** In this run the user repeats a step that the random scheduler had already taken. */
 const TAKEN_TWICE = 61;
-const SEEDS = [...new Set([...Array.from({ length: RUNS }, (_, index) => SEED + index), TAKEN_TWICE])];
+const SEEDS = [
+  ...new Set([...Array.from({ length: RUNS }, (_, index) => SEED + index), TAKEN_TWICE]),
+];
 const MOMENTS = 10;
 
-/** A page with a core of its own. */
+/** A lab with its own simulator. */
 class Page {
   readonly core = new Core();
   readonly lab = new Lab(realPort(this.core));
@@ -31,17 +37,26 @@ class Page {
     this.lab.showHeartbeats = heartbeats;
   }
 
-  /** What the page shows, and the hash of all that the core tells of its servers there. */
+  /** The picture, and a hash of the simulator's server states at the cursor. */
   async look() {
     const { lab } = this;
     await idle();
-    // Any question takes the core to the cursor, from the nearest copy of the world.
+    // Any query seeks the simulator to the cursor, from the nearest checkpoint.
     await lab.check("1 == 1", lab.cursor);
     const { now_us, position, servers } = this.#ask({ do: "view" }).view;
     expect(position).toBe(lab.cursor.position);
-    const state = JSON.stringify([now_us, servers.map(({ sid }) => this.#ask({ do: "view", server: sid }).server)]);
+    const state = JSON.stringify([
+      now_us,
+      servers.map(({ sid }) => this.#ask({ do: "view", server: sid }).server),
+    ]);
     if (!lab.picture) throw new Error("nothing is open");
-    return { hash: createHash("sha256").update(state).digest("hex"), picture: structuredClone(lab.picture) };
+    const { data } = lab.picture;
+    const trees = [data.committed, ...servers.map(({ sid }) => data.on(sid))];
+    const znodes = trees.map((tree) =>
+      Object.fromEntries(tree.all().map((znode) => [znode.path, znode])),
+    );
+    const picture = structuredClone({ ...lab.picture, data: znodes, firstServers: null });
+    return { hash: createHash("sha256").update(state).digest("hex"), picture };
   }
 
   async close(): Promise<void> {
@@ -55,18 +70,26 @@ class Page {
   }
 }
 
-/** The core has run ahead as far as it is going to. */
-const idle = (): Promise<void> => new Promise((done) => { setImmediate(done); });
+/** Waits until the simulator has stopped running ahead. */
+const idle = (): Promise<void> =>
+  new Promise((done) => {
+    setImmediate(done);
+  });
 
 type Sight = Awaited<ReturnType<Page["look"]>>;
 
 /**
- * Without what depends on story time: how far messages have come, and what is still fading. An act is drawn when the reader
- * did it, and changes when the messages arrive that are under way; a link knows only simulated time.
+ * Removes what depends on story time or on later steps. Story time depends on when the user acted,
+ * which a link does not record.
  */
 const untimed = ({ hash, picture }: Sight) => ({
-  hash, ...picture, cursor: picture.cursor.position, fresh: null,
-  flights: picture.flights.filter(({ lost }) => !lost).map((flight) => ({ ...flight, progress: null })),
+  hash,
+  ...picture,
+  cursor: picture.cursor.position,
+  fresh: null,
+  flights: picture.flights
+    .filter(({ lost }) => !lost)
+    .map((flight) => ({ ...flight, progress: null })),
 });
 
 const WAYS: Record<string, (lab: Lab, to: Cursor, dice: Dice) => Promise<void> | void> = {
@@ -84,47 +107,54 @@ const WAYS: Record<string, (lab: Lab, to: Cursor, dice: Dice) => Promise<void> |
   },
 };
 
-test.each(SEEDS)("every way leads to the same moments of run %i", async (seed) => {
-  const dice = new Dice(seed);
-  const heartbeats = dice.below(4) === 0;
-  const page = new Page(heartbeats);
-  const { lab } = page;
-  expect(await begin(lab, dice)).toBe(true);
-  const seen: Sight[] = [];
-  while (seen.length < MOMENTS) {
-    for (let steps = 1 + dice.below(16); steps > 0; steps -= 1) await lab.stepForward();
-    seen.push(await page.look());
-    await wander(lab, dice);
-  }
-
-  for (const first of seen) {
-    const { cursor } = first.picture;
-    const where = `step ${cursor.position} of branch ${cursor.branch}`;
-    let again: Sight | undefined;
-    for (const [way, go] of Object.entries(WAYS)) {
-      // From somewhere else, for the core, too.
-      await lab.switchBranch(dice.one(lab.lanes).id);
-      lab.seekStory(dice.share() * lab.duration);
-      await page.look();
-      await lab.switchBranch(cursor.branch);
-      await go(lab, cursor, dice);
-      const now = await page.look();
-      if (again) expect(now, `${way} to ${where}`).toEqual(again);
-      else expect(untimed(now), `${way} to ${where}`).toEqual(untimed(first));
-      again = now;
+test.each(SEEDS)(
+  "every route gives the same pictures in run %i",
+  async (seed) => {
+    const dice = new Dice(seed);
+    const heartbeats = dice.below(4) === 0;
+    const page = new Page(heartbeats);
+    const { lab } = page;
+    expect(await begin(lab, dice)).toBe(true);
+    const seen: Sight[] = [];
+    while (seen.length < MOMENTS) {
+      for (let steps = 1 + dice.below(16); steps > 0; steps -= 1) await lab.stepForward();
+      seen.push(await page.look());
+      await wander(lab, dice);
     }
 
-    const other = new Page(heartbeats);
-    expect(await other.lab.openLink((await lab.exportAs("zlab"))?.text ?? ""), `link to ${where}`).toBe(true);
-    // It would say so if the hash of the whole trace were another one.
-    expect(other.lab.problem, `link to ${where}`).toBeNull();
-    expect(untimed(await other.look()), `link to ${where}`).toEqual(untimed(first));
-    await other.close();
-  }
-  await page.close();
-}, 120_000);
+    for (const first of seen) {
+      const { cursor } = first.picture;
+      const where = `step ${cursor.position} of branch ${cursor.branch}`;
+      let again: Sight | undefined;
+      for (const [way, go] of Object.entries(WAYS)) {
+        // Start from another position, in the simulator too.
+        await lab.switchBranch(dice.one(lab.lanes).id);
+        lab.seekStory(dice.share() * lab.duration);
+        await page.look();
+        await lab.switchBranch(cursor.branch);
+        await go(lab, cursor, dice);
+        const now = await page.look();
+        if (again) expect(now, `${way} to ${where}`).toEqual(again);
+        else expect(untimed(now), `${way} to ${where}`).toEqual(untimed(first));
+        again = now;
+      }
 
-test("a link that is asked for while another run opens is one of that run", async () => {
+      const other = new Page(heartbeats);
+      expect(
+        await other.lab.openLink((await lab.exportAs("zlab"))?.text ?? ""),
+        `link to ${where}`,
+      ).toBe(true);
+      // A different trace hash would be reported as a problem.
+      expect(other.lab.problem, `link to ${where}`).toBeNull();
+      expect(untimed(await other.look()), `link to ${where}`).toEqual(untimed(first));
+      await other.close();
+    }
+    await page.close();
+  },
+  120_000,
+);
+
+test("an export during an open returns the new run", async () => {
   const page = new Page(false);
   const { lab } = page;
   await lab.open("zablab script 1\ngiven servers 3\n", ["start 1", "start 2"]);

@@ -4,8 +4,11 @@ import { expect, test } from "vitest";
 
 import { shareParts } from "../src/model/shared";
 
-test("what two values have in common becomes one object", () => {
-  const server = (due_us: number) => ({ log: [{ zxid: { epoch: 1, counter: 2 }, op: "create" }], timer: { due_us } });
+test("equal parts of two values become one object", () => {
+  const server = (due_us: number) => ({
+    log: [{ zxid: { epoch: 1, counter: 2 }, op: "create" }],
+    timer: { due_us },
+  });
   const [first, second] = [server(1), server(2)];
   shareParts(first);
   shareParts(second);
@@ -13,12 +16,29 @@ test("what two values have in common becomes one object", () => {
   expect([first, second]).toEqual([server(1), server(2)]);
 });
 
-test("values stay what they were, also those with one hash", () => {
-  const alike = [{ a: 1 }, { b: 1 }, { a: true }, { a: 1.5 }, [null], [0], [false], [2 ** 32], { a: 1, b: 1 }, { b: 1, a: 1 }, [], {}, ""];
-  fc.assert(fc.property(fc.array(fc.jsonValue()), (values) => {
-    const text = JSON.stringify([alike, values, values]);
-    const read: unknown = JSON.parse(text);
-    shareParts(read);
-    expect(JSON.stringify(read)).toBe(text);
-  }), { seed: 1 });
+test("values are unchanged, even if their hashes collide", () => {
+  const alike = [
+    { a: 1 },
+    { b: 1 },
+    { a: true },
+    { a: 1.5 },
+    [null],
+    [0],
+    [false],
+    [2 ** 32],
+    { a: 1, b: 1 },
+    { b: 1, a: 1 },
+    [],
+    {},
+    "",
+  ];
+  fc.assert(
+    fc.property(fc.array(fc.jsonValue()), (values) => {
+      const text = JSON.stringify([alike, values, values]);
+      const read: unknown = JSON.parse(text);
+      shareParts(read);
+      expect(JSON.stringify(read)).toBe(text);
+    }),
+    { seed: 1 },
+  );
 });

@@ -1,4 +1,4 @@
-// A second core: for a run on the same schedule, and for a run whose own core has failed.
+// The second simulator: repeating a run with other settings, and rebuilding a failed run.
 import { beforeAll, expect, test } from "vitest";
 
 import { ALL_BUGS, type Bug, UNSEEN } from "../src/model/bugs";
@@ -16,13 +16,20 @@ beforeAll(loadCore);
 
 const twinOf = async (lab: Lab, variant?: Variant): Promise<Twin> => {
   const { given, chosen } = parseSchedule((await lab.exportAs("schedule"))!.text);
-  const twin = await Twin.open(spareCore(realPort()), { given: variant ? varied(given, variant) : given, chosen });
+  const twin = await Twin.open(spareCore(realPort()), {
+    given: variant ? varied(given, variant) : given,
+    chosen,
+  });
   await twin.follow(lab.course!.record);
   return twin;
 };
 const stepsOf = (record: BranchRecord): string[] =>
-  Array.from({ length: record.length }, (_, position) => `${record.frame(position)?.at_us} ${record.frame(position)?.step}`);
-const brokenIn = (record: BranchRecord): string[] => record.broken(record.length).map(({ invariant }) => invariant);
+  Array.from(
+    { length: record.length },
+    (_, position) => `${record.frame(position)?.at_us} ${record.frame(position)?.step}`,
+  );
+const brokenIn = (record: BranchRecord): string[] =>
+  record.broken(record.length).map(({ invariant }) => invariant);
 
 const watched = async (bug: Bug): Promise<Lab> => {
   const lab = new Lab(realPort());
@@ -32,16 +39,18 @@ const watched = async (bug: Bug): Promise<Lab> => {
   return lab;
 };
 
-/** On a branch: a vote overtakes the others, one is held and let go, and later the leader crashes between two steps. */
+/** On a branch: a vote overtakes the others, one is held and released, and later the leader crashes between two steps. */
 const handled = async (port = realPort()): Promise<Lab> => {
   const lab = new Lab(port);
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
-  const votes = () => lab.picture!.flights.map(({ flight }) => flight).filter(({ kind }) => kind === "NOTIFICATION");
+  const votes = () =>
+    lab.picture!.flights.map(({ flight }) => flight).filter(({ kind }) => kind === "NOTIFICATION");
   while (votes().length < 3) await lab.stepForward();
   await lab.stepForward();
   lab.stepBack();
   const [first, ...others] = votes();
-  for (const step of [`hold ${first!.id}`, `deliver ${others.at(-1)!.id}`]) expect(await lab.step(step)).toBe(true);
+  for (const step of [`hold ${first!.id}`, `deliver ${others.at(-1)!.id}`])
+    expect(await lab.step(step)).toBe(true);
   await lab.stepForward();
   expect(await lab.step(`release ${first!.lane}`)).toBe(true);
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
@@ -50,10 +59,12 @@ const handled = async (port = realPort()): Promise<Lab> => {
   return lab;
 };
 
-test("with the same start it is the same run, also as that goes on", async () => {
+test("equal settings give an equal run, also as it grows", async () => {
   const lab = await handled();
   while (lab.picture!.flights.every(({ lost }) => lost)) await lab.stepForward();
-  expect(await lab.step(`retime ${lab.picture!.flights.find(({ lost }) => !lost)!.flight.id} 70000`)).toBe(true);
+  expect(
+    await lab.step(`retime ${lab.picture!.flights.find(({ lost }) => !lost)!.flight.id} 70000`),
+  ).toBe(true);
   expect(await lab.act("trouble seed 1 every 1s times 3")).toBe(true);
   const twin = await twinOf(lab);
   const { record } = lab.course!;
@@ -63,51 +74,72 @@ test("with the same start it is the same run, also as that goes on", async () =>
   expect([lab.cursor.branch, twin.missed]).toEqual([2, []]);
 });
 
-test("with another elector a crash comes at the same time, and what has no message is counted", async () => {
+test("another election algorithm crashes at the same time, and counts missing messages", async () => {
   const lab = await handled();
   const twin = await twinOf(lab, "election-alg 0");
-  const crashes = (record: BranchRecord) => stepsOf(record).filter((step) => step.includes("crash 3"));
+  const crashes = (record: BranchRecord) =>
+    stepsOf(record).filter((step) => step.includes("crash 3"));
   expect(crashes(twin.record)).toEqual([crashes(lab.course!.record)[0]]);
   expect(twin.record.lives.some(({ flight }) => flight.kind === "POLL")).toBe(true);
   expect(twin.missed).toHaveLength(3);
 });
 
-// Two scripts wait for minutes in vain, and take as long here as twenty others.
-const WATCHED = ALL_BUGS.filter((bug) => scriptOfBug(bug) && (process.env["WHOLE"] || !["M22", "M43"].includes(bug)));
+// Two scripts simulate minutes of waiting, and would take as long as twenty others.
+const WATCHED = ALL_BUGS.filter(
+  (bug) => scriptOfBug(bug) && (process.env["WHOLE"] || !["M22", "M43"].includes(bug)),
+);
 
-test.each(WATCHED)("the schedule of %s breaks what the list says, and nothing without the bug", async (bug) => {
-  const lab = await watched(bug);
-  const { record } = lab.course!;
-  expect(brokenIn(record).length === 0).toBe(bug in UNSEEN);
-  expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
-  const correct = (await twinOf(lab, "correct")).record;
-  expect(brokenIn(correct)).toEqual([]);
-  if (UNSEEN[bug] !== "afterwards") expect(onlyIn(record, correct, 0, false) ?? onlyIn(correct, record, 0, false)).not.toBeNull();
-});
+test.each(WATCHED)(
+  "the schedule of %s violates the listed invariant, and none without the bug",
+  async (bug) => {
+    const lab = await watched(bug);
+    const { record } = lab.course!;
+    expect(brokenIn(record).length === 0).toBe(bug in UNSEEN);
+    expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
+    const correct = (await twinOf(lab, "correct")).record;
+    expect(brokenIn(correct)).toEqual([]);
+    if (UNSEEN[bug] !== "afterwards")
+      expect(onlyIn(record, correct, 0, false) ?? onlyIn(correct, record, 0, false)).not.toBeNull();
+  },
+);
 
-test("a run whose core fails is made again, with its branches and its moment", async () => {
+test("a run is rebuilt with its branches and cursor after the simulator fails", async () => {
   const port = realPort();
   let fail = (_: string): void => undefined;
-  const lab = await handled({ ...port, listen(received, failed) {
-    port.listen(received, failed);
-    received({ is: "ready" });
-    fail = failed;
-  } });
+  const lab = await handled({
+    ...port,
+    listen(received, failed) {
+      port.listen(received, failed);
+      received({ is: "ready" });
+      fail = failed;
+    },
+  });
   expect(lab.journal).toBeNull();
   fail("unreachable");
   const again = new Lab(realPort());
-  expect(await again.openLink(await rescue(lab.journal!, lab.cursor, spareCore(realPort())))).toBe(true);
-  expect([again.problem, again.cursor, again.lanes.length, again.picture?.servers]).toEqual([null, lab.cursor, 3, lab.picture?.servers]);
+  expect(await again.openLink(await rescue(lab.journal!, lab.cursor, spareCore(realPort())))).toBe(
+    true,
+  );
+  expect([again.problem, again.cursor, again.lanes.length, again.picture?.servers]).toEqual([
+    null,
+    lab.cursor,
+    3,
+    lab.picture?.servers,
+  ]);
 });
 
-/** What `zablab-sim fuzz --bug M02` has found: no step of it is the chooser's. */
-const FOUND = "#/lab/z1.WkxBQgEAAAHljY5RbsMgEET_OcVcoBYLJqSH6CFgs7WpXIjAzkdPX0ttLTXkI1-rmX2ama8QlxBRtwxSXKpADzRoNaWbZDSpN6kN9tByAfmTI9LOeT9qp0fvxr__R0k55eng4zbhTZtfxUuSvDYwgQ3YgkewA5_AXsUaMs-qraGu-5Sfa_YrV1xk2QMqTNiX_XdK54SBOoY6xnTMnWO7Ltt12aOLy-d1kVVeUrkfbcsjiLok80xS71jFW22lQoPOag5thvjRRS8kZxde47tX3w";
+/** A counterexample from `zablab-sim fuzz --bug M02`. It has no scheduled steps. */
+const FOUND =
+  "#/lab/z1.WkxBQgEAAAHljY5RbsMgEET_OcVcoBYLJqSH6CFgs7WpXIjAzkdPX0ttLTXkI1-rmX2ama8QlxBRtwxSXKpADzRoNaWbZDSpN6kN9tByAfmTI9LOeT9qp0fvxr__R0k55eng4zbhTZtfxUuSvDYwgQ3YgkewA5_AXsUaMs-qraGu-5Sfa_YrV1xk2QMqTNiX_XdK54SBOoY6xnTMnWO7Ltt12aOLy-d1kVVeUrkfbcsjiLok80xS71jFW22lQoPOag5thvjRRS8kZxde47tX3w";
 
-test("a counterexample differs from the correct protocol only where it breaks", async () => {
+test("a counterexample differs from the correct protocol only at its violation", async () => {
   const lab = new Lab(realPort());
   await lab.openLink(FOUND);
   const { record } = lab.course!;
   const same = await twinOf(lab);
   expect(stepsOf(same.record)).toEqual(stepsOf(record));
-  expect(onlyIn(record, (await twinOf(lab, "correct")).record, 0, false)).toMatchObject({ position: lab.cursor.position, breaks: ["L2"] });
+  expect(onlyIn(record, (await twinOf(lab, "correct")).record, 0, false)).toMatchObject({
+    position: lab.cursor.position,
+    breaks: ["L2"],
+  });
 });

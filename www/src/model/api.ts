@@ -3,7 +3,6 @@
 import type { ExportFormat, Frame, Host, Problem, Request, TimelineMark } from "../core/types";
 import type { BranchLabel, Lane } from "./branches";
 import type { Cursor, Position } from "./cursor";
-import type { HistoryState } from "./history.svelte";
 import type { Outage, PhaseSpan } from "./phases";
 import type { Picture, Selection } from "./picture";
 import type { ActionAt, Arrival, BranchRecord, Moment } from "./record";
@@ -37,6 +36,19 @@ export type Refusal = {
 
 /** An exported file. */
 export type Export = { name: string; type: string; text: string };
+
+/** An action on the undo stack. */
+export type HistoryEntry = {
+  /** The action in script syntax. */
+  line: string;
+  /** The simulated time of the action, in microseconds. */
+  at_us: number;
+  before: Cursor;
+  after: Cursor;
+};
+
+/** The undo and redo stacks have their next entry last. */
+export type HistoryState = { done: readonly HistoryEntry[]; undone: readonly HistoryEntry[] };
 
 /** The state of a run that its link does not contain. It can be stored as JSON. */
 export type ViewState = { cursor: Cursor; labels: BranchLabel[]; history: HistoryState };

@@ -159,10 +159,20 @@ export class Branches {
     const { step = null, parent = null } = this.#views[id] ?? {};
     const stored = this.#labels.get(id);
     const record = parent && this.#recordAtFork(id, parent);
-    const named = stored?.step ?? step;
+    const named = stored?.step ?? (parent && this.#partitionAt(id, parent.at)) ?? step;
     const message =
       stored?.message ?? (named && parent ? record?.messageNamedBy(named, parent.at) : null);
     return { id, name: null, undone: null, ...stored, step: named, message: message ?? null };
+  }
+
+  /** The whole partition that begins a branch. The simulator names only its first pair of servers. */
+  #partitionAt(id: number, fork: number): string | null {
+    const record = this.record(id);
+    for (let position = fork + 1; ; position += 1) {
+      const { step, action } = record?.frame(position) ?? {};
+      if (!step || !/^(cut|wait) /.test(step)) return null;
+      if (action !== undefined) return action;
+    }
   }
 
   /** Any record that reaches a branch's fork point. */

@@ -97,6 +97,7 @@ export class Editor {
       run.branches.see(before.branch, before);
       const after = await run.act(before, action, at_us);
       const line = "line" in action ? action.line : action.step;
+      if (after.branch !== before.branch) run.branches.relabel(after.branch, { step: line });
       this.#isModified = true;
       this.history.push({ line, at_us: at_us ?? 0, before, after });
       this.editCount += 1;

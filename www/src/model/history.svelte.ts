@@ -1,17 +1,5 @@
 // The undo stack. Undoing an action only moves the cursor: its steps remain on a branch.
-import type { Cursor } from "./cursor";
-
-export type HistoryEntry = {
-  /** The action in script syntax. */
-  line: string;
-  /** The simulated time of the action, in microseconds. */
-  at_us: number;
-  before: Cursor;
-  after: Cursor;
-};
-
-/** Both stacks have their next entry last. */
-export type HistoryState = { done: readonly HistoryEntry[]; undone: readonly HistoryEntry[] };
+import type { HistoryEntry, HistoryState } from "./api";
 
 export const EMPTY_HISTORY: HistoryState = { done: [], undone: [] };
 

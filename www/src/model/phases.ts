@@ -28,19 +28,30 @@ export const isSamePhase = (a: PhaseState, b: PhaseState): boolean =>
   a.epoch === b.epoch &&
   a.available === b.available;
 
+const FAULT_PHASES: readonly EnsemblePhase[] = [
+  "no-quorum",
+  "leader-lost",
+  "leader-silent",
+  "leader-cut-off",
+];
+
 export function phaseSpans(changes: readonly PhaseChange[], end: Point): PhaseSpan[] {
   const spans: PhaseSpan[] = [];
   for (const { at, state } of changes) {
     const { phase, leader, epoch } = state;
+    // An action on several servers takes several steps. Omit the phases that lie between them.
+    const previous = spans.at(-1);
+    const isInstant = previous?.from.at_us === at.at_us && FAULT_PHASES.includes(previous.phase);
+    const from = (isInstant ? spans.pop()?.from : undefined) ?? at;
     const last = spans.at(-1);
     // A leader chooses its epoch during synchronization.
     const isSameEpoch = epoch === null || (last?.epoch ?? epoch) === epoch;
     if (last?.phase === phase && last.leader === leader && isSameEpoch) {
-      last.epoch ??= epoch;
-      continue;
+      Object.assign(last, { epoch: last.epoch ?? epoch, to: end, open: true });
+    } else {
+      if (last) Object.assign(last, { to: from, open: false });
+      spans.push({ phase, leader, epoch, from, to: end, open: true });
     }
-    if (last) Object.assign(last, { to: at, open: false });
-    spans.push({ phase, leader, epoch, from: at, to: end, open: true });
   }
   return spans;
 }

@@ -47,6 +47,8 @@ export type Picture = {
   voteSwitches: ReadonlyMap<number, VoteDecision>;
   /** For each client with `expired_unaware`, the time at which its session expired, in µs. */
   expiredAt: ReadonlyMap<Host, number>;
+  /** The first server that each client contacts on this branch, even after the cursor. */
+  firstServers: ReadonlyMap<Host, number>;
   /** The messages in flight, in the order sent. Heartbeats are included only if they are shown. */
   flights: FlightNow[];
   /** The last narrated step. */
@@ -148,7 +150,15 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
 
 type State = Pick<
   Picture,
-  "servers" | "clients" | "cuts" | "faults" | "ensemble" | "data" | "voteSwitches" | "expiredAt"
+  | "servers"
+  | "clients"
+  | "cuts"
+  | "faults"
+  | "ensemble"
+  | "data"
+  | "voteSwitches"
+  | "expiredAt"
+  | "firstServers"
 >;
 /** Caches the last state, so that its objects keep their identity between two steps. */
 const states = new WeakMap<BranchRecord, { frame: Frame; state: State }>();
@@ -167,6 +177,7 @@ function stateAt(record: BranchRecord, frame: Frame): State {
     ensemble: record.ensemble(position),
     data: record.data(position),
     voteSwitches: record.voteSwitches(position),
+    firstServers: record.firstServers,
     expiredAt: record.expiries(position),
   };
   states.set(record, { frame, state });

@@ -58,6 +58,7 @@ const createTracks = () => ({
   logChanges: new TrackMap<Sid, true>(),
   voteSwitches: new TrackMap<Sid, VoteDecision | null>(),
   clients: new TrackMap<Host, ClientFrame>(),
+  firstServers: new TrackMap<Host, Sid>(),
   expiries: new TrackMap<Host, number | null>(),
   notifications: new TrackMap<Host, Arrival>(),
   cuts: new Track<LinkDirection[]>(),
@@ -102,6 +103,11 @@ export class BranchRecord {
 
   get clientHosts(): Host[] {
     return this.#tracks.clients.keys();
+  }
+
+  /** The first server that each client contacts, at any recorded position. */
+  get firstServers(): Map<Host, Sid> {
+    return this.#tracks.firstServers.valuesAt(Infinity);
   }
 
   /** All messages, in the order sent. */
@@ -343,6 +349,9 @@ export class BranchRecord {
       if (this.client(client.host, position)?.expired_unaware !== client.expired_unaware) {
         tracks.expiries.of(client.host).push(position, client.expired_unaware ? at_us : null);
       }
+      const first = tracks.firstServers.of(client.host);
+      if (client.server !== null && first.changed(position) < 0)
+        first.push(position, client.server);
       tracks.clients.of(client.host).push(position, client);
     }
     if (frame.cuts) tracks.cuts.push(position, frame.cuts);

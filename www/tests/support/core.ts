@@ -1,19 +1,18 @@
-// A tiny core behind a port: it speaks the worker's messages and has branches, but its protocol is
-// nonsense. What it does next depends on all it did before, so two histories are never alike by
-// chance.
+// A fake simulator with branches but no real protocol. Each step depends on all earlier ones, so
+// two histories are never equal by chance.
 import type { FromWorker, Port, ToWorker } from "../../src/core/client";
 import type { Answer, BranchView, Done, Frame, Request } from "../../src/core/types";
 import { beat, delivered, flight, frame, server } from "./frames";
 
-/** A step, a number for all of the history up to it, and how many steps of the chooser that has. */
+/** A step, a hash of the history up to it, and the number of scheduled steps in that history. */
 type Step = { step: string; hash: number; autos: number };
 type Line = { parent: { branch: number; at: number } | null; steps: Step[] };
 type Options = {
-  /** After so many steps nothing happens any more. */
+  /** The number of steps after which nothing is scheduled. */
   ends?: number;
 };
 
-/** Simulated time of one step of the chooser. */
+/** The simulated time of one scheduled step. */
 const STEP_US = 10_000;
 
 export class TinyCore {
@@ -138,7 +137,7 @@ export class TinyCore {
   }
 }
 
-/** It behind a port. Answers come one after the other, each after `wait`. */
+/** Wraps the fake simulator as a port. Responses are sent in order, each after `wait`. */
 export function portOf(core: TinyCore, wait: () => Promise<void> = async () => undefined): Port & { crash(): void } {
   let receive: (message: FromWorker) => void = () => undefined;
   let fail: (message: string) => void = () => undefined;

@@ -1,4 +1,4 @@
-// Frames made by hand, and those that the real core has recorded.
+// Frame builders, and the frames of a recorded election.
 import type { NarrationItem, MessageFrame, MessageEnd, Frame, ServerFrame, TraceLine } from "../../src/core/types";
 import recorded from "../fixtures/election.json";
 

@@ -1,15 +1,15 @@
-// The core itself, without a worker.
+// The real simulator, without a worker.
 import { readFile } from "node:fs/promises";
 
 import type { FromWorker, Port } from "../../src/core/client";
 import init, { Core } from "../../src/core/wasm/zablab_wasm.js";
 
-/** Loads the module; to be awaited before the first port. */
+/** Loads the module. Await it before creating a port. */
 export const loadCore = async (): Promise<void> => {
   await init({ module_or_path: await readFile(new URL("../../src/core/wasm/zablab_wasm_bg.wasm", import.meta.url)) });
 };
 
-/** A core, by default a new one, that answers at once. */
+/** A port whose simulator responds immediately. */
 export function realPort(core = new Core()): Port {
   let receive: (message: FromWorker) => void = () => undefined;
   return {

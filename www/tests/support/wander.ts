@@ -1,7 +1,7 @@
-// A reader who does things at random: plays, scrubs, breaks and mends, undoes, and changes branches. A seed decides it all.
+// A seeded random user: seeks, injects and repairs faults, undoes and switches branches.
 import type { Lab } from "../../src/model/lab.svelte";
-import { PAXOS_DEFAULT, PAXOS_PRESETS, paxosActs, paxosScript } from "../../src/shell/paxos-presets";
-import { actsOf, DEFAULT, scriptOf } from "../../src/shell/presets";
+import { PAXOS_DEFAULT, PAXOS_PRESETS, paxosActions, paxosScript } from "../../src/model/paxos-presets";
+import { actionsOf, DEFAULT, scriptOf } from "../../src/model/presets";
 
 export class Dice {
   #state: number;
@@ -10,7 +10,7 @@ export class Dice {
     this.#state = Math.imul(seed, 0x9e3779b1);
   }
 
-  /** From 0 to below 1. */
+  /** A number from 0 to below 1. */
   share(): number {
     this.#state = (Math.imul(this.#state, 1664525) + 1013904223) >>> 0;
     return this.#state / 2 ** 32;
@@ -27,21 +27,21 @@ export class Dice {
   }
 }
 
-/** Opens an ensemble, or now and then Paxos. */
+/** Opens an ensemble, or occasionally a Paxos run. */
 export function begin(lab: Lab, dice: Dice): Promise<boolean> {
   const seed = dice.below(1000);
   const timing = dice.one(["", "", "given jitter 8ms\n", "given chooser random\n"]);
   if (dice.below(8) === 0) {
     const choice = { ...PAXOS_DEFAULT, seed, preset: dice.one(PAXOS_PRESETS) };
-    return lab.open(paxosScript(choice) + timing, paxosActs(choice));
+    return lab.open(paxosScript(choice) + timing, paxosActions(choice));
   }
   const choice = {
     ...DEFAULT, seed, servers: dice.one([3, 3, 4, 5]), observer: dice.below(4) === 0, clients: 2, election: dice.one([0, 1, 2, 3, 3, 3, 3, 3] as const),
   };
-  return lab.open(scriptOf(choice) + timing, actsOf(choice));
+  return lab.open(scriptOf(choice) + timing, actionsOf(choice));
 }
 
-/** Does one thing. The core may refuse it, as it refuses a reader. */
+/** Performs one random command, which the simulator may refuse. */
 export async function wander(lab: Lab, dice: Dice): Promise<void> {
   const inThePast = (): Promise<boolean> => {
     lab.seekStory(lab.duration * (1 - dice.share() ** 3));
