@@ -24,27 +24,31 @@
   </h3>
   <dl>
     {#each replicas as { sids, znode } (sids[0])}
-      <dt>{names(sids)}</dt>
-      <dd>
-        {#if znode}
-          <bdi class="value">
-            {dataPreview(znode, 120) || (znode.data === null ? "null" : '""')}
-          </bdi>
-          {#if replicas.length > 1}
-            <small>
-              {t("data.replica.state", {
-                version: String(znode.version),
-                zxid: formatZxid(znode.mzxid),
-                count: znode.num_children,
-              })}
-            </small>
-          {/if}
-        {:else}{t("data.absent")}{/if}
-      </dd>
+      <div>
+        <dt>{names(sids)}</dt>
+        <dd>
+          {#if znode}
+            <bdi class="value">
+              {dataPreview(znode, 120) || (znode.data === null ? "null" : '""')}
+            </bdi>
+            {#if replicas.length > 1}
+              <small>
+                {t("data.replica.state", {
+                  version: String(znode.version),
+                  zxid: formatZxid(znode.mzxid),
+                  count: znode.num_children,
+                })}
+              </small>
+            {/if}
+          {:else}{t("data.absent")}{/if}
+        </dd>
+      </div>
     {/each}
     {#if down.length > 0}
-      <dt>{names(down)}</dt>
-      <dd>{t("data.down")}</dd>
+      <div>
+        <dt>{names(down)}</dt>
+        <dd>{t("data.down")}</dd>
+      </div>
     {/if}
   </dl>
 </section>
@@ -69,9 +73,7 @@
 
   dl {
     display: grid;
-    grid-template-columns: fit-content(45%) minmax(0, 1fr);
-    align-items: baseline;
-    gap: 0.375rem 0.75rem;
+    gap: 0.375rem;
     font-size: 0.8125rem;
   }
 
@@ -80,8 +82,15 @@
     color: var(--muted);
   }
 
+  dl div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    column-gap: 0.75rem;
+  }
+
   dd {
-    text-align: end;
     overflow-wrap: anywhere;
   }
 

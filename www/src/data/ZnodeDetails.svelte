@@ -17,7 +17,7 @@
   let { lab, path }: { lab: LabApi; path: string } = $props();
 
   /** Longer data does not fit in the list of replicas and gets its own section. */
-  const SHORT_DATA = 40;
+  const SHORT_DATA = 120;
 
   const source = $derived(new TreeSource(lab));
   /** The shown server, or another one if only others have the znode. */

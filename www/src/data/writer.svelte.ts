@@ -77,7 +77,9 @@ export class ZnodeWriter {
   #connect(name: string): Promise<boolean> {
     const servers = this.#lab.picture?.servers ?? [];
     const serving = servers.filter(({ up }) => up?.serving);
-    const sids = [...serving, ...servers.filter((server) => !serving.includes(server))].map(({ sid }) => sid);
+    const sids = [...serving, ...servers.filter((server) => !serving.includes(server))].map(
+      ({ sid }) => sid,
+    );
     return this.#act(`${name}: connect ${sids.join(",")}`);
   }
 

@@ -29,7 +29,7 @@
 
   const pill = (message: MessageFrame, form: MessageForm) =>
     messagePill(message, { form, small: true });
-  const origin = ({ flight, sent }: Arrow): string => `${flight.from} ${sent}`;
+  const origin = ({ flight, from }: Arrow): string => `${flight.from} ${from}`;
   const isFaint = ({ id }: MessageFrame): boolean =>
     highlighted !== null && id !== selected && !highlighted.has(id);
 
@@ -52,9 +52,8 @@
       flight.id === selected ? 0 : isFaint(flight) ? 2 : 1;
     segments.sort((a, b) => rank(a.arrow) - rank(b.arrow));
     // The copies of a broadcast share the label of the longest arrow.
-    const broadcasts = groupBy(
-      segments,
-      ({ arrow }) => `${origin(arrow)} ${messageTitle(arrow.flight)}`,
+    const broadcasts = groupBy(segments, ({ arrow }) =>
+      JSON.stringify([origin(arrow), arrow.flight.kind, arrow.flight.fields]),
     );
     const leads = new Set(
       [...broadcasts.values()].flatMap((copies) => {
@@ -71,7 +70,7 @@
       ({ arrow }, form) => pill(arrow.flight, form).box.width,
     );
     const labels = new Map(named.map(({ arrow }, index) => [arrow, placed[index] ?? null]));
-    // Unlabeled messages that a host sends in one step share a token, which shows their number.
+    // Unlabeled messages that a host sends at one time share a token, which shows their number.
     const stacks = groupBy(
       named.map(({ arrow }) => arrow).filter((arrow) => !labels.get(arrow)),
       origin,
@@ -85,8 +84,8 @@
       .reverse();
   });
 
-  /** A lost message ends between the lanes. */
-  const lostAt = (from: Point, to: Point): Point => ({
+  /** A lost or undelivered message ends before the receiver's lane. */
+  const shortOf = (from: Point, to: Point): Point => ({
     x: to.x,
     y: from.y + (to.y - from.y) * 0.8,
   });
@@ -99,7 +98,7 @@
   {@const isSent = arrow.from <= seen}
   {@const isPending = arrow.to > seen}
   {@const isLost = arrow.lost && !isPending}
-  {@const tip = isLost ? lostAt(from, to) : to}
+  {@const tip = isLost || isPending ? shortOf(from, to) : to}
   {#if isSent}
     <g
       class="arrow"
