@@ -321,11 +321,13 @@ describe("the action bar", () => {
     );
   });
 
-  test("avoids other cards", () => {
+  test("avoids other cards and the links to them", () => {
     const viewport = { x: 0, y: 0, width: 1440, height: 900 };
     const anchor = { x: 500, y: 300, width: 244, height: 160 };
     const sideWith = (...obstacles: (typeof anchor)[]) =>
       place(size, anchor, { viewport, stage: viewport, obstacles, gap: 18 }).side;
     expect([sideWith(), sideWith({ ...anchor, x: 800 })]).toEqual(["right", "left"]);
+ const far = { ...anchor, x: 1150 };
+ expect(place(size, anchor, { viewport, stage: viewport, obstacles: [far], gap: 18 }).y).toBe(anchor.y);
   });
 });

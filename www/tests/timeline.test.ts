@@ -75,7 +75,7 @@ test("a branch is named after the action that created it, and keeps that name", 
   expect(names()).toEqual(["Original run", "Undo: pause C1"]);
   lab.stepBack();
   await lab.act("partition 2 from 1,3");
-  expect(names()[2]).toBe("Partition S2 | S1, S3");
+  expect(names()[2]).toBe("Partition S2");
   lab.nameBranch(1, "mine");
   expect(names()[1]).toBe("mine");
 });

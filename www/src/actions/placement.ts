@@ -24,6 +24,10 @@ export type Surroundings = {
 /** The cost of one covered square pixel, relative to a pixel of an obstacle. */
 const SELECTION_COST = 1000;
 const OFF_STAGE_COST = 2;
+const LINK_COST = 0.2;
+const DETACHED_COST = 0.1;
+/** Limits the work in views with many obstacles. */
+const LINKS_MAX = 12;
 
 const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(max, value));
@@ -41,6 +45,21 @@ function moveInside(box: Rect, bounds: Rect, margin: number): Rect {
     y: clamp(box.y, bounds.y + margin, bounds.y + bounds.height - box.height - margin),
   };
 }
+
+/** Approximates the line between two pieces, along which messages travel, by a row of squares. */
+function lineBetween(a: Rect, b: Rect, thickness: number): Rect[] {
+  const [x, y] = [a.x + a.width / 2, a.y + a.height / 2];
+  const [dx, dy] = [b.x + b.width / 2 - x, b.y + b.height / 2 - y];
+  const count = Math.ceil(Math.hypot(dx, dy) / thickness);
+  return Array.from({ length: count }, (_, index) => ({
+    x: x + (dx * index) / count - thickness / 2,
+    y: y + (dy * index) / count - thickness / 2,
+    width: thickness,
+    height: thickness,
+  }));
+}
+
+const coveredArea = (box: Rect, areas: readonly Rect[]): number => areas.reduce((sum, area) => sum + overlap(box, area), 0);
 
 /** Returns the positions to try, best first. */
 function candidates({ width, height }: Size, anchor: Rect, gap: number): (Rect & { side: Side })[] {
@@ -70,6 +89,8 @@ export function place(
     return { x: box.x, y: box.y, side: null, arrow: 0 };
   }
 
+  const links = obstacles.slice(0, LINKS_MAX).flatMap((other) => lineBetween(anchor, other, 2 * gap));
+  const coverCost = (box: Rect): number => overlap(box, anchor) * SELECTION_COST + coveredArea(box, obstacles) + coveredArea(box, links) * LINK_COST;
   let best = { cost: Infinity, placement: { x: 0, y: 0, side: null, arrow: 0 } as Placement };
   for (const candidate of candidates(size, anchor, gap)) {
     const isBeside = candidate.side === "right" || candidate.side === "left";
@@ -81,10 +102,7 @@ export function place(
       margin,
     );
     const covered = overlap(box, anchor);
-    const cost =
-      covered * SELECTION_COST +
-      (size.width * size.height - overlap(box, stage)) * OFF_STAGE_COST +
-      obstacles.reduce((sum, obstacle) => sum + overlap(box, obstacle), 0);
+    const cost = (size.width * size.height - overlap(box, stage)) * OFF_STAGE_COST + coverCost(box);
     // The tolerance keeps rounding errors from changing the side.
     if (cost >= best.cost - 1) continue;
     const arrow = isBeside
@@ -94,6 +112,14 @@ export function place(
       cost,
       placement: { x: box.x, y: box.y, side: covered > 0 ? null : candidate.side, arrow },
     };
+  }
+  // A form stays open while the user watches its effect, so it may move to the top
+  // right corner of the stage or of the window.
+  const spots = dock === "corner" ? [stage.x + stage.width - size.width - margin, Infinity] : [];
+  for (const x of spots) {
+    const box = moveInside({ ...size, x, y: stage.y + margin }, viewport, margin);
+    const cost = size.width * size.height * DETACHED_COST + coverCost(box);
+    if (cost < best.cost) best = { cost, placement: { x: box.x, y: box.y, side: null, arrow: 0 } };
   }
   return best.placement;
 }

@@ -115,8 +115,9 @@
   onpointercancel={endDrag}
   {onkeydown}
 >
-  <TrackLabels {lab} {annotations} {scale} {width} {rem} {slim} measuring={measured !== null} />
-  <div class="future" style:clip-path="inset(0 0 0 {playedX}px)"></div>
+  <div class="future"></div>
+<TrackLabels {lab} {annotations} {playedX} {scale} {width} {rem} {slim} measuring={measured !== null} />
+  
   {#if measured}
     <div class="range" style:left="{measured.left}px" style:width="{measured.span}px">
       <output>{measured.text}</output>

@@ -17,13 +17,15 @@
     annotations: readonly Annotation[];
     /** Pixels per millisecond of playback. */
     scale: number;
-    width: number;
+    /** The end of what has been played. */
+ playedX: number;
+ width: number;
     rem: number;
     slim: boolean;
     /** Hides the ticks, whose row shows the measurement. */
     measuring: boolean;
   };
-  let { lab, annotations, scale, width, rem, slim, measuring }: Props = $props();
+  let { lab, annotations, scale, playedX, width, rem, slim, measuring }: Props = $props();
 
   const measure = (text: string): number => textWidth(text, { size: 0.75 * rem, weight: 700 });
 
@@ -70,13 +72,14 @@
         ),
   );
 
-  /** An open span is drawn up to the end of the track, where the unplayed part covers it. */
+  /** An open span is drawn up to the end of the track, and clipped to what has been played. */
   const phaseWidth = ({ left, right, data }: Band<Span>): number =>
     (data.open ? width : right) - left;
 </script>
 
 <div class="labels" class:slim aria-hidden="true">
-  {#each phases as band, index (index)}
+  <div class="phases" style:clip-path="inset(0 {width - playedX}px 0 0)">
+{#each phases as band, index (index)}
     {@const color = phaseColor(band.data)}
     <div
       class="phase"
@@ -94,7 +97,8 @@
       {/if}
     </div>
   {/each}
-  {#each outages as band, index (index)}
+  </div>
+{#each outages as band, index (index)}
     {@const x = outsideLabels[index] ?? null}
     <div
       class="outage"
@@ -151,9 +155,9 @@
     text-overflow: ellipsis;
   }
 
-  .phase {
-    top: var(--band-top);
-    height: var(--band-height);
+  .phases { inset: var(--band-top) 0 auto; height: var(--band-height); background: var(--surface); }
+
+ .phase { position: absolute; height: 100%;
     border-radius: var(--band-radius);
     box-shadow: inset -0.125rem 0 var(--surface);
     color: var(--cell-ink);

@@ -6,7 +6,7 @@ import type { TargetedAction } from "../pending";
 /** `wait` is omitted because the timeline advances time. */
 export type FaultName = Exclude<keyof typeof FORMS, "Wait">;
 
-export const GROUPS = ["processes", "links", "messages", "ensemble", "disks", "clocks"] as const;
+export const GROUPS = ["processes", "messages", "links", "ensemble", "disks", "clocks"] as const;
 
 /** The state that a server must be in to be the fault's target. */
 export type ServerCondition =
