@@ -327,7 +327,9 @@ describe("the action bar", () => {
     const sideWith = (...obstacles: (typeof anchor)[]) =>
       place(size, anchor, { viewport, stage: viewport, obstacles, gap: 18 }).side;
     expect([sideWith(), sideWith({ ...anchor, x: 800 })]).toEqual(["right", "left"]);
- const far = { ...anchor, x: 1150 };
- expect(place(size, anchor, { viewport, stage: viewport, obstacles: [far], gap: 18 }).y).toBe(anchor.y);
+    const far = { ...anchor, x: 1150 };
+    expect(place(size, anchor, { viewport, stage: viewport, obstacles: [far], gap: 18 }).y).toBe(
+      anchor.y,
+    );
   });
 });

@@ -86,11 +86,12 @@ function execute(
   actions: CommandTarget,
   page: Page,
 ): void {
-  // With the focus on another piece, a shortcut must not hit the piece selected earlier.
+  // With the focus on another piece, a shortcut must not hit the piece selected earlier. A
+  // message is the exception: it is selected with the arrow keys from its sender or receiver.
   const focusIsElsewhere =
     event.target instanceof Element &&
     event.target.matches('[data-host][aria-pressed="false"]:focus-visible');
-  const selection = focusIsElsewhere ? null : lab.selection;
+  const selection = focusIsElsewhere && lab.selection?.kind !== "flight" ? null : lab.selection;
   const applies = (id: ActionId): boolean =>
     lab.picture !== null && findAction(id, selection, lab.picture) !== undefined;
   const ownSteps: StepBy = lab.selection?.kind === "server" ? { server: lab.selection.sid } : {};

@@ -59,7 +59,8 @@ function lineBetween(a: Rect, b: Rect, thickness: number): Rect[] {
   }));
 }
 
-const coveredArea = (box: Rect, areas: readonly Rect[]): number => areas.reduce((sum, area) => sum + overlap(box, area), 0);
+const coveredArea = (box: Rect, areas: readonly Rect[]): number =>
+  areas.reduce((sum, area) => sum + overlap(box, area), 0);
 
 /** Returns the positions to try, best first. */
 function candidates({ width, height }: Size, anchor: Rect, gap: number): (Rect & { side: Side })[] {
@@ -89,8 +90,13 @@ export function place(
     return { x: box.x, y: box.y, side: null, arrow: 0 };
   }
 
-  const links = obstacles.slice(0, LINKS_MAX).flatMap((other) => lineBetween(anchor, other, 2 * gap));
-  const coverCost = (box: Rect): number => overlap(box, anchor) * SELECTION_COST + coveredArea(box, obstacles) + coveredArea(box, links) * LINK_COST;
+  const links = obstacles
+    .slice(0, LINKS_MAX)
+    .flatMap((other) => lineBetween(anchor, other, 2 * gap));
+  const coverCost = (box: Rect): number =>
+    overlap(box, anchor) * SELECTION_COST +
+    coveredArea(box, obstacles) +
+    coveredArea(box, links) * LINK_COST;
   let best = { cost: Infinity, placement: { x: 0, y: 0, side: null, arrow: 0 } as Placement };
   for (const candidate of candidates(size, anchor, gap)) {
     const isBeside = candidate.side === "right" || candidate.side === "left";

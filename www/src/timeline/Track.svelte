@@ -116,8 +116,17 @@
   {onkeydown}
 >
   <div class="future"></div>
-<TrackLabels {lab} {annotations} {playedX} {scale} {width} {rem} {slim} measuring={measured !== null} />
-  
+  <TrackLabels
+    {lab}
+    {annotations}
+    {playedX}
+    {scale}
+    {width}
+    {rem}
+    {slim}
+    measuring={measured !== null}
+  />
+
   {#if measured}
     <div class="range" style:left="{measured.left}px" style:width="{measured.span}px">
       <output>{measured.text}</output>

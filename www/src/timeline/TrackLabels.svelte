@@ -18,8 +18,8 @@
     /** Pixels per millisecond of playback. */
     scale: number;
     /** The end of what has been played. */
- playedX: number;
- width: number;
+    playedX: number;
+    width: number;
     rem: number;
     slim: boolean;
     /** Hides the ticks, whose row shows the measurement. */
@@ -79,26 +79,26 @@
 
 <div class="labels" class:slim aria-hidden="true">
   <div class="phases" style:clip-path="inset(0 {width - playedX}px 0 0)">
-{#each phases as band, index (index)}
-    {@const color = phaseColor(band.data)}
-    <div
-      class="phase"
-      class:stalled={color === null}
-      data-phase={band.data.phase}
-      title="{phaseLabels(band.data)[0]}, {formatDuration(
-        band.data.to.at_us - band.data.from.at_us,
-      )}"
-      style:left="{band.left}px"
-      style:width="{phaseWidth(band)}px"
-      style:background-color={color}
-    >
-      {#if band.label}
-        <div style:width="{band.right - band.left}px"><span>{band.label}</span></div>
-      {/if}
-    </div>
-  {/each}
+    {#each phases as band, index (index)}
+      {@const color = phaseColor(band.data)}
+      <div
+        class="phase"
+        class:stalled={color === null}
+        data-phase={band.data.phase}
+        title="{phaseLabels(band.data)[0]}, {formatDuration(
+          band.data.to.at_us - band.data.from.at_us,
+        )}"
+        style:left="{band.left}px"
+        style:width="{phaseWidth(band)}px"
+        style:background-color={color}
+      >
+        {#if band.label}
+          <div style:width="{band.right - band.left}px"><span>{band.label}</span></div>
+        {/if}
+      </div>
+    {/each}
   </div>
-{#each outages as band, index (index)}
+  {#each outages as band, index (index)}
     {@const x = outsideLabels[index] ?? null}
     <div
       class="outage"
@@ -155,9 +155,15 @@
     text-overflow: ellipsis;
   }
 
-  .phases { inset: var(--band-top) 0 auto; height: var(--band-height); background: var(--surface); }
+  .phases {
+    inset: var(--band-top) 0 auto;
+    height: var(--band-height);
+    background: var(--surface);
+  }
 
- .phase { position: absolute; height: 100%;
+  .phase {
+    position: absolute;
+    height: 100%;
     border-radius: var(--band-radius);
     box-shadow: inset -0.125rem 0 var(--surface);
     color: var(--cell-ink);

@@ -90,6 +90,7 @@ export function actionLabel(line: string, message: MessageFrame | null, names: N
     return labelFor(keyword === "partition" ? "block" : keyword, `${hosts}–${others}`) ?? line;
   // If the sides include every server, the smaller one identifies the partition.
   const [left, right] = [subject.split(",").length, object.split(",").length];
-  if (left + right === names.servers.length) return labelFor(keyword, left <= right ? hosts : others) ?? line;
+  if (left + right === names.servers.length)
+    return labelFor(keyword, left <= right ? hosts : others) ?? line;
   return labelFor(keyword, `${hosts} | ${others}`) ?? line;
 }
