@@ -300,7 +300,8 @@ export const sideways = (page: Page, may: string): Promise<string[]> =>
       if (element.clientWidth <= 1 || element.matches("input, select") || element.closest(may))
         continue;
       const over = element.scrollWidth - element.clientWidth;
-      if (over > 1 && getComputedStyle(element).overflowX !== "visible")
+      const { overflowX, textOverflow } = getComputedStyle(element);
+ if (over > 1 && overflowX !== "visible" && textOverflow !== "ellipsis")
         say(`${over} px hidden`, element);
       if (!element.matches("button, input, select, a")) continue;
       const box = element.getBoundingClientRect();

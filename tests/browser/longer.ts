@@ -1,46 +1,30 @@
 // Pseudo-localization with texts 40% longer than English, and a check for clipped text.
 import { readdir, readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { join, parse } from "node:path";
 import type { Page } from "playwright-core";
 
 import { DIST } from "./harness";
 
 const MESSAGES = join(DIST, "../src/i18n/messages/en");
 
-/** Lengthens each word, except placeholders and words in capitals. */
-const longer = (text: string): string =>
-  text.replace(/\{\w+\}|\\.|[A-Z]?[a-z]+/g, (word) =>
-    /^\w/.test(word) ? word + "ëñàïéñ".slice(0, Math.round(word.length * 0.4)) : word,
+/** Runs in the page. Lengthens each word of each message, except placeholders and words in capitals. */
+function lengthen(messages: unknown): unknown {
+  const lengthenWord = (word: string): string =>
+    word.startsWith("{") ? word : word + "ëñàïéñ".slice(0, Math.round(word.length * 0.4));
+  return JSON.parse(JSON.stringify(messages), (_, value: unknown) =>
+    typeof value === "string" ? value.replace(/\{\w+\}|[A-Z]?[a-z]+/g, lengthenWord) : value,
   );
+}
 
-/** Replaces the English messages of the page. */
-export async function speakLonger(page: Page): Promise<void> {
-  const files = (await readdir(MESSAGES)).filter((file) => file.endsWith(".json"));
-  const bundles = new Map(
-    await Promise.all(
-      files.map(async (file) => {
-        const texts: unknown = JSON.parse(
-          await readFile(join(MESSAGES, file), "utf8"),
-          (_, value: unknown) => (typeof value === "string" ? longer(value) : value),
-        );
-        return [file.replace(".json", ""), texts as object] as const;
-      }),
-    ),
-  );
-  await page.route(/\/assets\/[^/]+\.js$/, async (route) => {
-    const script = await readFile(join(DIST, new URL(route.request().url()).pathname), "utf8");
-    // A bundle is recognized by its first key. A script exports one as default, or several by
-    // name.
-    const inside = [...bundles].filter(([, texts]) =>
-      new RegExp(`\\{"${Object.keys(texts)[0]}":`).test(script),
-    );
-    if (inside.length === 0) return route.continue();
-    const body = inside
-      .map(
-        ([name, texts]) =>
-          `export ${inside.length > 1 ? `const ${name} =` : "default"} ${JSON.stringify(texts)};`,
-      )
-      .join("\n");
+/** Replaces each script of messages by one that imports and lengthens them. */
+export async function useLongerTexts(page: Page): Promise<void> {
+  const names = (await readdir(MESSAGES)).map((file) => parse(file).name);
+  await page.route(new RegExp(`/assets/(${names.join("|")})-[^/]+\\.js$`), async (route) => {
+    const url = route.request().url();
+    const script = await readFile(join(DIST, new URL(url).pathname), "utf8");
+    // Scripts with code can have the same names as bundles.
+    if (!/^(?!import).*"\w+\.[\w.]+":.* as default\};$/s.test(script)) return route.continue();
+    const body = `import messages from "${url}?original"; export default (${lengthen})(messages);`;
     return route.fulfill({ contentType: "text/javascript; charset=utf-8", body });
   });
 }
@@ -80,7 +64,7 @@ export const clipped = (page: Page): Promise<string[]> =>
     for (let text; (text = texts.nextNode());) {
       const { parentElement: parent, textContent: words } = text;
       // The diagram is drawn beyond its edges.
-      if (words?.trim() && parent?.checkVisibility() && !parent.closest(".strip") && isCut(text))
+      if (words?.trim() && parent?.checkVisibility() && !parent.closest(".lanes") && isCut(text))
         found.push(`cut off: "${words.trim().slice(0, 40)}"`);
     }
     return found;

@@ -13,7 +13,7 @@ import {
   SIZES,
   THEMES,
 } from "./harness";
-import { clipped, speakLonger } from "./longer";
+import { clipped, useLongerTexts } from "./longer";
 import { chooseScenario, opened } from "./reader";
 
 let lab: Lab;
@@ -96,7 +96,7 @@ test.each(VARIANTS.map((variant, index) => ({ ...variant, index })))(
       theme,
       calm: true,
       ...(language === "longer"
-        ? { prepare: speakLonger }
+        ? { prepare: useLongerTexts }
         : { language: language === "en" ? "en" : "zh-CN" }),
     });
     await opened(page);

@@ -377,7 +377,7 @@
     }
 
     .timeline {
-      min-height: 5.25rem;
+      min-height: 5.5625rem;
     }
   }
 </style>
