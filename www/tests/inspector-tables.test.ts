@@ -134,7 +134,7 @@ describe("votes", () => {
     expect(record.notifications("s3", 49, 12)).toEqual([]);
     const fork = record.fork(51);
     expect(fork.notifications("s3", 60, 12)).toHaveLength(2);
-    fork.cut(50);
+    fork.truncate(50);
     expect(fork.notifications("s3", 60, 12)).toHaveLength(1);
   });
 });

@@ -66,7 +66,7 @@
     text={t("inspector.claim.believes.text", { client: name })}
   />
 {/each}
-{#if client.paused}<Notice
+{#if client.paused && !client.expired_unaware}<Notice
     title={t("inspector.paused")}
     text={t("inspector.client.paused.text", { client: name })}
   />{/if}

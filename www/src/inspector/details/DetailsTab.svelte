@@ -150,6 +150,11 @@
     gap: 0.625rem;
   }
 
+  /* In a wide panel, only the aligned logs use the whole width. */
+  .details > :global(:not([data-section="logs"])) {
+    max-width: 34rem;
+  }
+
   .back {
     display: flex;
     align-items: center;

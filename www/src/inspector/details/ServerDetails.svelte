@@ -77,7 +77,7 @@
     text={t("inspector.server.followsDeposed.text", { server: name })}
   />
 {/if}
-{#if paused}<Notice
+{#if paused && !deposed}<Notice
     title={t("inspector.paused")}
     text={t("inspector.server.paused.text", { server: name })}
   />{/if}

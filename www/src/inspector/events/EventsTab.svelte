@@ -1,4 +1,9 @@
 <!-- The events up to the cursor, grouped by phase. The current step is a marker, because the caption describes it. -->
+<script lang="ts" module>
+  /** Kept while another tab is shown. */
+  let detailed = $state(false);
+</script>
+
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
@@ -59,7 +64,7 @@
     goTo(lab, position);
   }
 
-  /** The marker is the list's only tab stop. The arrow keys reach the other rows. */
+  /** Of the rows, only the marker is a tab stop. The arrow keys reach the others. */
   function onkeydown(event: KeyboardEvent): void {
     const step = { ArrowUp: -1, ArrowDown: 1, PageUp: -10, PageDown: 10 }[event.key];
     if (!step || !list || hasModifier(event)) return;
@@ -74,6 +79,12 @@
   let following = true;
   /** The step that the panel last scrolled to. Unfolding a phase does not scroll. */
   let scrolledTo = -1;
+
+  function toggleDetail(): void {
+    detailed = !detailed;
+    following = true;
+    scrolledTo = -1;
+  }
 
   $effect(() => {
     const scroller = panel();
@@ -127,15 +138,21 @@
           summary={summaryOf(group)}
           openByDefault={index >= shown.length - OPEN_GROUPS}
           ongoing={index === shown.length - 1}
+          {detailed}
           onseek={seek}
         />
       </section>
     {/each}
     {@const lastGroup = shown.at(-1)}
     <div class="current" style:--color={lastGroup && colorOf(lastGroup)}>
-      <button type="button" aria-current="step" bind:this={marker} onclick={() => seek(current)}>
-        {t("inspector.events.current")}
-      </button>
+      <div class="line">
+        <button type="button" aria-current="step" bind:this={marker} onclick={() => seek(current)}>
+          {t("inspector.events.current")}
+        </button>
+        <button type="button" class="inspector-link" onclick={toggleDetail}>
+          {t(detailed ? "inspector.events.brief" : "inspector.events.detailed")}
+        </button>
+      </div>
       {#if rest}<p class="inspector-note">{rest}</p>{/if}
     </div>
   {:else}
@@ -154,11 +171,18 @@
     margin-top: 1rem;
   }
 
-  .current button {
+  .line {
+    display: flex;
+    gap: 0.5rem;
+    font-size: var(--t-12);
+  }
+
+  [aria-current] {
+    flex: 1;
     display: flex;
     align-items: center;
     gap: 0.5rem;
-    width: 100%;
+
     min-height: 1.625rem;
     padding: 0;
     border: 0;
@@ -168,7 +192,7 @@
     white-space: nowrap;
   }
 
-  .current button::after {
+  [aria-current]::after {
     content: "";
     flex: 1;
     border-top: 0.125rem solid var(--text);
@@ -179,7 +203,7 @@
   }
 
   @media (pointer: coarse) {
-    .current button {
+    [aria-current] {
       min-height: var(--control);
     }
   }

@@ -15,12 +15,24 @@
     title: string;
     summary: string;
     openByDefault: boolean;
-    /** A phase that has ended omits its routine steps, unless the user asks for them. */
+    /** A phase that has ended omits its routine steps. */
     ongoing: boolean;
+    /** Lists every step with all of its sentences. */
+    detailed: boolean;
     onseek: (position: number) => void;
   };
-  let { record, first, last, heartbeats, title, summary, openByDefault, ongoing, onseek }: Props =
-    $props();
+  let {
+    record,
+    first,
+    last,
+    heartbeats,
+    title,
+    summary,
+    openByDefault,
+    ongoing,
+    detailed,
+    onseek,
+  }: Props = $props();
 
   /** Each page adds this many rows, and looks for repeats among this many steps. */
   const ROWS = 40;
@@ -28,7 +40,7 @@
 
   let toggled = $state<boolean | null>(null);
   let pages = $state(1);
-  let detailed = $state(false);
+
   const open = $derived(toggled ?? openByDefault);
 
   // Props are getters over objects that change with every step. These copies change only by value.
@@ -41,9 +53,6 @@
   );
   const rows = $derived(moments.slice(-pages * STEPS).map((moment) => eventRow(record, moment)));
   const keyRows = $derived(ongoing ? rows : rows.filter(({ routine }) => !routine));
-  const hasDetails = $derived(
-    keyRows.length < rows.length || rows.some(({ brief, full }) => brief !== full),
-  );
   const repeats = $derived(
     foldRepeats(
       (detailed ? rows : keyRows).map(({ position, at_us, brief, full }) => ({
@@ -102,16 +111,6 @@
     {/each}
   </ol>
 {/if}
-{#if hasDetails}
-  <button
-    type="button"
-    class="inspector-link more"
-    tabindex="-1"
-    onclick={() => (detailed = !detailed)}
-  >
-    {t(detailed ? "inspector.events.brief" : "inspector.events.detailed")}
-  </button>
-{/if}
 
 <style>
   h2 {
@@ -160,7 +159,7 @@
 
   .event {
     display: grid;
-    grid-template-columns: minmax(2.625rem, max-content) minmax(0, 1fr);
+    grid-template-columns: minmax(2.75rem, max-content) minmax(0, 1fr);
     align-items: baseline;
     gap: 0.375rem;
   }
@@ -168,16 +167,6 @@
   time {
     color: var(--muted);
     font-size: var(--t-12);
-  }
-
-  .more {
-    display: block;
-    margin-inline-start: 3rem;
-    text-decoration: underline dotted;
-    text-underline-offset: 0.1875rem;
-    color: var(--muted);
-    font-size: var(--t-12);
-    font-weight: 500;
   }
 
   .sequence {

@@ -3,7 +3,7 @@ import type { Narration } from "../../core/types";
 import { captionFor, type Scene, sentencesFor } from "../../i18n/caption";
 import { Importance, importanceOf, mostImportant } from "../../i18n/importance";
 import { currentLanguage } from "../../i18n/t.svelte";
-import type { BranchRecord, Moment } from "../../model/record";
+import { type BranchRecord, messagesOf, type Moment } from "../../model/record";
 
 export type EventRow = {
   position: number;
@@ -26,7 +26,7 @@ export function eventRow(record: BranchRecord, moment: Moment): EventRow {
   if (cached?.language === language) return cached.row;
 
   const { position, at_us, told } = moment;
-  const scene = sceneAt(record, position);
+  const scene = sceneAt(record, moment);
   const caption = mostImportant(told);
   const textOf = (items: readonly Narration[]): string[] =>
     sentencesFor(scene, items).map(({ text }) => text);
@@ -46,12 +46,20 @@ export function eventRow(record: BranchRecord, moment: Moment): EventRow {
 }
 
 /** Returns the hosts and messages as they were at the step, so that its text never changes. */
-function sceneAt(record: BranchRecord, position: number): Scene {
+function sceneAt(record: BranchRecord, { position, told }: Moment): Scene {
+  // Only an action names a message that is still in flight, and there can be thousands of those.
+  const inFlight = record.frame(position)?.action
+    ? record.around(position).map(({ flight }) => flight)
+    : [];
   return {
     servers: record.sids.flatMap((sid) => record.server(sid, position) ?? []),
     clients: record.clientHosts.flatMap((host) => record.client(host, position) ?? []),
-    flights: record
-      .around(position)
-      .map(({ flight }) => ({ flight, progress: 0, held: false, cut: false, lost: false })),
+    flights: [...messagesOf(told), ...inFlight].map((flight) => ({
+      flight,
+      progress: 0,
+      held: false,
+      cut: false,
+      lost: false,
+    })),
   };
 }
