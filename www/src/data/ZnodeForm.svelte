@@ -90,7 +90,7 @@
       />
     </label>
   {:else}
-    <h3 class="code"><bdi>{path}</bdi></h3>
+    <h2 class="code"><bdi>{path}</bdi></h2>
   {/if}
   {#if creating || znode}
     <label class="field">
@@ -162,6 +162,10 @@
     border-top: 1px solid var(--hair);
     font-size: 0.8125rem;
     overflow-wrap: anywhere;
+  }
+
+  h2 {
+    font-size: 0.875rem;
   }
 
   form .code {
