@@ -128,7 +128,7 @@ test("the keyboard moves through time, injects faults and sends requests", async
   }
 
   await prepare(page, ...SERVING);
-  await act("p", "1", "2", "1", "Enter");
+  await act("p", "1", "1", "2", "Enter");
   expect(await blockedLinks(page)).toBe("s1s2 s2s3");
   await act("f");
   await act("1", "c", "2");

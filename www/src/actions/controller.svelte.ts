@@ -105,6 +105,7 @@ export class ActionController implements CommandTarget {
   pick(selection: Selection): boolean {
     const pending = this.#pending;
     const { picture } = this.#lab;
+    this.#focusRequested = false;
     if (!pending) this.#form = null;
     if (!pending || !selection || !picture || isArrowNavigation()) return false;
 

@@ -1,7 +1,7 @@
 // The texts and colors of the track: phases, outages, and the ticks under them.
 import { formatSeconds } from "../i18n/format";
 import { isKey, t } from "../i18n/t.svelte";
-import type { LabApi, Outage, PhaseSpan } from "../model/api";
+import type { ActionAt, LabApi, Outage, PhaseSpan } from "../model/api";
 import type { Picture } from "../model/picture";
 import { epochLook } from "../pieces/epoch";
 import { actionLabel, capitalize } from "./action-label";
@@ -11,6 +11,8 @@ import type { Tick } from "./layout";
 export type Annotation = Omit<Tick, "x"> & { story: number; position: number; violation: boolean };
 
 const PRIORITY = { violation: 4, fault: 3, request: 2, outage: 1, start: 0 };
+/** Bounds the number of labels to format for a long script. */
+const ACTION_SLOTS = 200;
 
 /** Formats a duration with two significant digits or more: `70 ms`, `0.23 s`, `10.4 s`. */
 export function formatDuration(micros: number): string {
@@ -69,27 +71,30 @@ export function annotationsOf(
     priority: PRIORITY[kind],
     violation: kind === "violation",
   });
-  const isRequest = (line: string): boolean =>
-    /^\S+: (?!pause|resume|crash|close|disconnect)/.test(line);
+  // The actions at time 0 only set the run up. Of many actions at one place, the last is kept.
+  const slot = Math.max(1, story.at(lab.actions.at(-1)?.position ?? 0) / ACTION_SLOTS);
+  const actions = new Map<string, ActionAt>();
+  for (const action of lab.actions) {
+    if (record.frame(action.position)?.at_us === 0 || action.line.startsWith("wait ")) continue;
+    actions.set(`${kindOf(action)} ${Math.floor(story.at(action.position) / slot)}`, action);
+  }
   return [
     at(0, "start"),
     ...lab.outages
       .flatMap(({ from, to, open }) => (open ? [from] : [from, to]))
       .map(({ position }) => at(position, "outage")),
-    // The actions at time 0 only set the run up.
-    ...lab.actions
-      .filter(
-        ({ position, line }) => record.frame(position)?.at_us !== 0 && !line.startsWith("wait "),
-      )
-      .map(({ position, line, message }) =>
-        at(
-          position,
-          isRequest(line) ? "request" : "fault",
-          capitalize(actionLabel(line, message, names)),
-        ),
+    ...[...actions.values()].map((action) =>
+      at(
+        action.position,
+        kindOf(action),
+        capitalize(actionLabel(action.line, action.message, names)),
       ),
+    ),
     ...lab.marks
       .filter(({ mark }) => mark === "broken")
       .map(({ position }) => at(position, "violation", t("timeline.violation"))),
   ];
 }
+
+const kindOf = ({ line }: ActionAt): "request" | "fault" =>
+  /^\S+: (?!pause|resume|crash|close|disconnect)/.test(line) ? "request" : "fault";
