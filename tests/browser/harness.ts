@@ -301,7 +301,7 @@ export const sideways = (page: Page, may: string): Promise<string[]> =>
         continue;
       const over = element.scrollWidth - element.clientWidth;
       const { overflowX, textOverflow } = getComputedStyle(element);
- if (over > 1 && overflowX !== "visible" && textOverflow !== "ellipsis")
+      if (over > 1 && overflowX !== "visible" && textOverflow !== "ellipsis")
         say(`${over} px hidden`, element);
       if (!element.matches("button, input, select, a")) continue;
       const box = element.getBoundingClientRect();

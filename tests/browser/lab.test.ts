@@ -112,7 +112,8 @@ test("the frame has at most 20 controls, and its panels resize, fold and present
     .filter({ hasText: /LEADING/i })
     .waitFor({ state: "attached" });
 
-  const rem = (): Promise<number> => page.evaluate(() => parseFloat(getComputedStyle(document.documentElement).fontSize));
+  const rem = (): Promise<number> =>
+    page.evaluate(() => parseFloat(getComputedStyle(document.documentElement).fontSize));
   await page.setViewportSize({ width: 1920, height: 1080 });
   expect(await rem()).toBeCloseTo(19.2);
   await button(page, "Present").click();

@@ -17,13 +17,20 @@ const ROOT = new URL("../../", import.meta.url);
 const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "utf8");
 
 test("the page has the bugs of the simulator, and a sentence for each in both languages", async () => {
-  const known = [...(await read("sim/src/bugs.rs")).matchAll(/^ {4}M\w+ "(\w+)",$/gm)].map(([, name]) => name);
+  const known = [...(await read("sim/src/bugs.rs")).matchAll(/^ {4}M\w+ "(\w+)",$/gm)].map(
+    ([, name]) => name,
+  );
   expect(ALL_BUGS).toEqual(known);
-  for (const messages of [en, zh]) expect(Object.keys(messages).filter((key) => key.startsWith("bug."))).toEqual(known.map((bug) => `bug.${bug}`));
+  for (const messages of [en, zh])
+    expect(Object.keys(messages).filter((key) => key.startsWith("bug."))).toEqual(
+      known.map((bug) => `bug.${bug}`),
+    );
 });
 
 test("each bug that has a script can be watched", async () => {
-  const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) => file.endsWith(".txt"));
+  const files = (await readdir(new URL("lessons", ROOT), { recursive: true })).filter((file) =>
+    file.endsWith(".txt"),
+  );
   const scripts = await Promise.all(files.map((file) => read(`lessons/${file}`)));
   const shown = new Set(scripts.flatMap((script) => /^given bug (\w+)/m.exec(script)?.[1] ?? []));
   expect(ALL_BUGS.filter(scriptOfBug)).toEqual([...shown].sort());
@@ -33,20 +40,30 @@ test("each bug has a valid ensemble", async () => {
   const core = spareCore(realPort());
   for (const bug of ALL_BUGS) {
     const { script, actions } = bugSetup(bug);
-    expect((await core.ask({ do: "open", played: `${script}${actions.join("\n")}\n` })).view.bugs).toEqual([bug]);
+    expect(
+      (await core.ask({ do: "open", played: `${script}${actions.join("\n")}\n` })).view.bugs,
+    ).toEqual([bug]);
   }
 });
 
 test("an address without a script reports the reason", async () => {
   const lab = new Lab(realPort());
-  expect([await openBug(lab, "#/bug/M99"), lab.problem?.message]).toEqual([false, expect.stringContaining("M99")]);
-  expect([await openBug(lab, "#/bug/m42"), lab.problem?.message]).toEqual([false, expect.stringContaining("has no script")]);
+  expect([await openBug(lab, "#/bug/M99"), lab.problem?.message]).toEqual([
+    false,
+    expect.stringContaining("M99"),
+  ]);
+  expect([await openBug(lab, "#/bug/m42"), lab.problem?.message]).toEqual([
+    false,
+    expect.stringContaining("has no script"),
+  ]);
 });
 
 test("playback stops at each violation, and can continue", async () => {
   const frames: ((now: number) => void)[] = [];
   vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => { frames.length = 0; });
+  vi.stubGlobal("cancelAnimationFrame", () => {
+    frames.length = 0;
+  });
   const lab = new Lab(realPort());
   await openBug(lab, "#/bug/M02");
   lab.setSpeed(4);

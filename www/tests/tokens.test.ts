@@ -47,7 +47,7 @@ const THEMES: [string, Tokens][] = [
 function rgb(tokens: Tokens, name: string): Rgb {
   const hex = tokens.get(name) ?? shared.get(name) ?? "";
   const m = /^#([0-9A-F]{2})([0-9A-F]{2})([0-9A-F]{2})$/i.exec(hex);
-  if (!m) throw new Error(`--${name} is no plain colour: ${hex}`);
+  if (!m) throw new Error(`--${name} is not a hex color: ${hex}`);
   return [1, 2, 3].map((i) => parseInt(m[i] ?? "", 16) / 255) as Rgb;
 }
 
@@ -88,7 +88,7 @@ const VISION_TYPES: Record<string, Matrix> = {
 const times = (m: Matrix, v: Rgb): Rgb =>
   m.map((row) => row[0] * v[0] + row[1] * v[1] + row[2] * v[2]) as Rgb;
 
-/** OKLab of a colour under a type of color vision. */
+/** OKLab of a color under a type of color vision. */
 function oklab(color: Rgb, vision: Matrix): Rgb {
   const seen = times(vision, color.map(linear) as Rgb).map((c) =>
     Math.max(0, Math.min(1, c)),
@@ -137,12 +137,12 @@ describe("tokens", () => {
     expect([...moreLight.keys()].sort()).toEqual([...moreDark.keys()].sort());
   });
 
-  it("give every colour a system colour where colours are forced", () => {
-    const colours = [
+  it("give every color a system color where colors are forced", () => {
+    const colors = [
       ...light.keys(),
       ...[...shared.keys()].filter((name) => /^(e\d|cell-ink|edge|chevron|lip-)/.test(name)),
     ].filter((name) => !/^lip-[sml]$/.test(name));
-    expect(colours.filter((name) => !forced.has(name))).toEqual([]);
+    expect(colors.filter((name) => !forced.has(name))).toEqual([]);
     expect([...forced.values()].filter((value) => value.startsWith("#"))).toEqual([]);
   });
 

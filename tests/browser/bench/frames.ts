@@ -84,7 +84,12 @@ export async function frames(): Promise<Row[]> {
   const dense = await measure(7, 200, { deviceScaleFactor: 2 });
   const full = await measure(9, 1_000);
   return [
-    { measure: "5 servers, 12 messages: CPU 4 times slower", figure: five.fps, unit: "fps", least: 45 },
+    {
+      measure: "5 servers, 12 messages: CPU 4 times slower",
+      figure: five.fps,
+      unit: "fps",
+      least: 45,
+    },
     { measure: "7 servers, 200 messages", figure: plain.fps, unit: "fps" },
     { measure: "7 servers, 200 messages: a frame", figure: plain.ms, unit: "ms", most: 8 },
     {

@@ -22,14 +22,14 @@ export async function slowHost(): Promise<FileServer> {
       DIST,
       new URL(request.url ?? "/", "http://host").pathname.slice(1) || "index.html",
     );
-    const [packed, plain] = await Promise.all(
+    const [compressed, plain] = await Promise.all(
       [`${file}.br`, file].map((name) => readFile(name).catch(() => undefined)),
     );
-    const bytes = packed ?? plain ?? Buffer.alloc(0);
+    const bytes = compressed ?? plain ?? Buffer.alloc(0);
     await sleep(ROUND_TRIP_MS);
     response.writeHead(plain ? 200 : 404, {
       "Content-Type": TYPES[extname(file)] ?? "application/octet-stream",
-      ...(packed && { "Content-Encoding": "br" }),
+      ...(compressed && { "Content-Encoding": "br" }),
     });
     for (let at = 0; at < bytes.length; at += PIECE) {
       const piece = bytes.subarray(at, at + PIECE);

@@ -167,12 +167,13 @@
               {lab}
               {actions}
               {anchor}
-              hint={hints && workspace.view === "servers"}
+              hint={hints && workspace.view === "servers" && !workspace.sheetOpen}
             />{/snippet}
         </Lazy>
       {/if}
     </div>
-    {#if violated}
+    <!-- A comparison states each side's violations itself. -->
+    {#if violated && !workspace.sideBySide}
       <Lazy load={() => import("../inspector/ViolationBar.svelte")}>
         {#snippet children({ default: ViolationBar })}<ViolationBar
             {lab}
@@ -304,6 +305,14 @@
     font-size: clamp(1rem, 2.7cqi, 1.9375rem);
     line-height: 1.05;
     text-align: center;
+  }
+
+  /* The taller switch must still fit into the space that the views reserve. */
+  @media (pointer: coarse) {
+    .corner {
+      top: 0.25rem;
+      left: 0.5rem;
+    }
   }
 
   @media (width < 45em) {

@@ -34,7 +34,7 @@
 
   let chosenHeight = $state<number | null>(null);
   const maxHeight = $derived(toRem(innerHeight.current) - HEADER_AND_TIMELINE_HEIGHT);
-  const height = $derived(Math.min(maxHeight, chosenHeight ?? maxHeight / 2));
+  const height = $derived(Math.min(maxHeight, chosenHeight ?? maxHeight * 0.45));
 
   const open = $derived(workspace.inspectorOpen);
   const sheet = $derived(viewport.phone && !workspace.presenting);

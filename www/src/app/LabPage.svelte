@@ -156,10 +156,14 @@
     document.documentElement.toggleAttribute("data-present", visible && workspace.presenting);
   });
 
-  // On a phone, the sheet would hide that a lesson's task is solved.
+  // On a phone, the sheet would hide a solved task, or the welcome panel's question.
   $effect(() => {
     const { guide } = launcher;
     if (guide && "lesson" in guide && guide.lesson.solved) workspace.uncoverStage();
+  });
+
+  $effect(() => {
+    if (welcome && viewport.phone && lab.waitsFor("question")) workspace.uncoverStage();
   });
 </script>
 
@@ -187,7 +191,7 @@
   <main>
     <h1 class="visually-hidden">{t("page.heading")}</h1>
     {#if launcher.guided}
-      <div class="guide" class:covered={viewport.phone && workspace.inspectorOpen}>
+      <div class="guide" class:covered={workspace.sheetOpen}>
         <Lazy load={() => import("../course/GuidePanel.svelte")}>
           {#snippet children({ default: GuidePanel })}
             {#if launcher.guide}
@@ -229,11 +233,14 @@
         highlighted={launcher.guide && highlighted}
         onlogs={() => workspace.show(openTarget(lab, "log"))}
       />
-      {#if welcome && !workspace.presenting}
-        <Welcome {lab} onexample={startExample} onclose={() => (welcome = false)} />
-      {/if}
     </div>
   </main>
+
+  {#if welcome && !workspace.presenting}
+    <div class="welcome" class:covered={workspace.sheetOpen}>
+      <Welcome {lab} onexample={startExample} onclose={() => (welcome = false)} />
+    </div>
+  {/if}
 
   <InspectorPanel {lab} {settings} {workspace} onfocuslost={() => header?.focusInspectorButton()} />
 
@@ -284,6 +291,7 @@
     grid-template:
       "header header" auto
       "main inspector" minmax(0, 1fr)
+      "welcome inspector" auto
       "footer footer" auto
       "sheet sheet" auto
       / minmax(0, 1fr) auto;
@@ -321,6 +329,11 @@
     min-width: 0;
     min-height: 0;
     padding: 0.75rem;
+  }
+
+  .welcome {
+    grid-area: welcome;
+    padding: 0 0.75rem 0.75rem;
   }
 
   footer {
@@ -365,6 +378,10 @@
       max-height: 40dvh;
       border-top: 1px solid var(--hair);
       border-right: 0;
+    }
+
+    .welcome {
+      padding: 0 0.5rem 0.5rem;
     }
 
     .covered {

@@ -49,6 +49,18 @@ export class Workspace {
     return viewport.wide && !this.presenting;
   }
 
+  /** True while the diagram shows two runs or branches side by side. */
+  get sideBySide(): boolean {
+    return (
+      this.view === "diagram" && (this.diagramMode === "compare" || this.diagramMode === "twin")
+    );
+  }
+
+  /** True while the inspector takes the lower part of a phone's screen. */
+  get sheetOpen(): boolean {
+    return viewport.phone && this.inspectorOpen;
+  }
+
   get inspectorOpen(): boolean {
     if (!this.inspectorDocked) return this.#overlayOpen;
     return this.#guidedOpen ?? !this.#settings.inspectorFolded;

@@ -42,13 +42,13 @@
     <p role="alert"><b>{t("checks.now", { id })}</b> {describeInvariant(id)}</p>
     {#if latest}
       {#key latest}
-        <Witnesses {lab} violation={latest} brief {onfollow} />
         <div class="buttons">
           <CopyLink {lab} position={latest.position} />
           <button type="button" class="button" onclick={showChecks}>
             {t("checks.open", { count: reports.length })}
           </button>
         </div>
+        <div class="evidence"><Witnesses {lab} violation={latest} brief {onfollow} /></div>
       {/key}
     {/if}
   </div>
@@ -71,13 +71,18 @@
   }
 
   p {
-    flex: 1 0 100%;
+    flex: 1 1 20rem;
     font-size: var(--t-14);
   }
 
   b {
     margin-inline-end: 0.25rem;
     color: var(--danger);
+  }
+
+  .evidence {
+    flex: 1 1 100%;
+    min-width: 0;
   }
 
   .buttons {
