@@ -141,7 +141,9 @@ test("the keyboard moves through time, injects faults and sends requests", async
   await button(page, "Branch: Undo: pause S3").waitFor();
   await press("[");
   await button(page, "Branch: Original run").waitFor();
-  await press("]", "b");
+  await press("]");
+  await button(page, "Branch: Undo: pause S3").waitFor();
+  await press("b");
   await page.locator("dialog input:focus").fill("mine");
   await press("Enter");
   await button(page, "Branch: mine").waitFor();
@@ -193,7 +195,7 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
   expect((await state(page)).clients).toEqual([2]);
 
   await form.getByLabel("Operation").selectOption("command");
-  await form.getByLabel("Command").fill("get -w /a");
+  await form.getByRole("textbox", { name: "Command" }).fill("get -w /a");
   await page.keyboard.press("Enter");
   await form
     .getByRole("alert")
@@ -294,13 +296,13 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   await acting(page, () => action(page, "applyPartition").tap());
   expect(await blockedLinks(page)).toBe("s1s3 s2s3");
 
-  await button(page, "故障（当前1个）").tap();
+  await button(page, "故障：1").tap();
   await menuItem(page, "全部故障").tap();
   await page.locator("[data-fault=SlowDisk]").tap();
   expect(await page.locator("dialog code").innerText()).toBe("slow-disk 1 500ms");
   expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
   await acting(page, () => page.locator("dialog [type=submit]").tap());
-  await button(page, "故障（当前2个）").tap();
+  await button(page, "故障：2").tap();
   await acting(page, () => menuItem(page, "S1每次落盘需要500毫秒").tap());
   expect(await lastStep(page)).toBe("slow-disk 1 1ms");
   await page.evaluate(() => window.zablab.lab.runUntilQuiet());

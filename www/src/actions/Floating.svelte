@@ -11,9 +11,11 @@
     /** Measures the stage, on which the box stays if it fits. */
     stage: () => Rect;
     dock?: Dock;
+    /** True while obstacles are in motion. The box then ignores their changes. */
+    frozen: boolean;
     children: Snippet;
   };
-  let { anchor, stage, dock = "bottom", children }: Props = $props();
+  let { anchor, stage, dock = "bottom", frozen, children }: Props = $props();
 
   const GAP_REM = 1.125;
 
@@ -22,11 +24,21 @@
   let viewportWidth = $state(window.innerWidth);
   let viewportHeight = $state(window.innerHeight);
 
+  let hovered = false;
+  let settled: Anchor | null = null;
+
+  // The box must not jump during playback, or from under the pointer.
+  const obstacles = $derived.by(() => {
+    const isSameAnchor = anchor?.x === settled?.x && anchor?.y === settled?.y;
+    if (!isSameAnchor || !(frozen || hovered)) settled = anchor;
+    return settled?.obstacles ?? [];
+  });
+
   const placement = $derived(
     place({ width, height }, anchor, {
       viewport: { x: 0, y: 0, width: viewportWidth, height: viewportHeight },
       stage: stage(),
-      obstacles: anchor?.obstacles ?? [],
+      obstacles,
       gap: GAP_REM * remInPixels(),
       dock,
     }),
@@ -37,6 +49,9 @@
 
 <div
   class="floating"
+  role="presentation"
+  onpointerenter={() => (hovered = true)}
+  onpointerleave={() => (hovered = false)}
   data-side={placement.side}
   data-export="skip"
   style:left="{Math.round(placement.x)}px"

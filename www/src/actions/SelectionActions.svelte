@@ -58,7 +58,7 @@
   {#if picture}
     <StageHint {lab} invite={hint && !selection && !pending && !form} />
     {#if form}
-      <Floating anchor={selectionAnchor} {stage} dock="corner">
+      <Floating anchor={selectionAnchor} {stage} frozen={lab.playing} dock="corner">
         <Lazy load={() => import("./forms/FormPanel.svelte")}>
           {#snippet children({ default: FormPanel })}
             {#key form}<FormPanel {lab} {picture} {form} onclose={() => actions.cancel()} />{/key}
@@ -69,11 +69,12 @@
       <Floating
         anchor={actions.highlighted && selection?.kind === "server" ? anchor : null}
         {stage}
+        frozen={lab.playing}
       >
         <PendingPrompt {actions} {pending} {picture} />
       </Floating>
     {:else if selection && available && available.primary.length > 0}
-      <Floating {anchor} {stage}>
+      <Floating {anchor} {stage} frozen={lab.playing}>
         <ActionBar {actions} {available} {picture} {selection} named={!anchor} />
       </Floating>
     {/if}

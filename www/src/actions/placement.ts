@@ -25,7 +25,7 @@ export type Surroundings = {
 const SELECTION_COST = 1000;
 const OFF_STAGE_COST = 2;
 const LINK_COST = 0.2;
-const DETACHED_COST = 0.1;
+
 /** Limits the work in views with many obstacles. */
 const LINKS_MAX = 12;
 
@@ -119,12 +119,15 @@ export function place(
       placement: { x: box.x, y: box.y, side: covered > 0 ? null : candidate.side, arrow },
     };
   }
-  // A form stays open while the user watches its effect, so it may move to the top
-  // right corner of the stage or of the window.
-  const spots = dock === "corner" ? [stage.x + stage.width - size.width - margin, Infinity] : [];
-  for (const x of spots) {
-    const box = moveInside({ ...size, x, y: stage.y + margin }, viewport, margin);
-    const cost = size.width * size.height * DETACHED_COST + coverCost(box);
+  // A form stays open while the user watches its effect, so it may move away from the pieces: to
+  // the corner of the stage, or else over the side panel, below its tabs.
+  const detached = [
+    { x: stage.x + stage.width - size.width - margin, y: stage.y + margin, penalty: 0.1 },
+    { x: Infinity, y: stage.y + 2.5 * gap, penalty: 0.25 },
+  ];
+  for (const { x, y, penalty } of dock === "corner" ? detached : []) {
+    const box = moveInside({ ...size, x, y }, viewport, margin);
+    const cost = size.width * size.height * penalty + coverCost(box);
     if (cost < best.cost) best = { cost, placement: { x: box.x, y: box.y, side: null, arrow: 0 } };
   }
   return best.placement;

@@ -138,11 +138,15 @@
   .labels {
     --phase-election: color-mix(in oklab, var(--m-election) 55%, var(--i-sync));
     --phase-sync: color-mix(in oklab, var(--m-sync) 35%, var(--i-sync));
+    --phase-accept: color-mix(in oklab, var(--m-broadcast) 45%, var(--i-sync));
+    --phase-chosen: color-mix(in oklab, var(--ok) 35%, var(--i-sync));
   }
 
   .labels.slim {
     --phase-election: var(--m-election);
     --phase-sync: var(--m-sync);
+    --phase-accept: var(--m-broadcast);
+    --phase-chosen: var(--ok);
   }
 
   .labels > div {

@@ -35,15 +35,15 @@ export function phaseLabels({ phase, epoch }: PhaseSpan): string[] {
 export function phaseColor({ phase, epoch }: PhaseSpan): string | null {
   switch (phase) {
     case "election":
-    case "prepare":
       return "var(--phase-election)";
     case "sync":
-    case "accept":
+    case "prepare":
       return "var(--phase-sync)";
     case "broadcast":
       return `var(--${epochLook(epoch ?? 0).fill})`;
+    case "accept":
     case "chosen":
-      return `var(--${epochLook(1).fill})`;
+      return `var(--phase-${phase})`;
     default:
       return null;
   }
