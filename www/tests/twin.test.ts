@@ -14,13 +14,18 @@ import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
+function defined<T>(value: T | null | undefined): T {
+  if (value === null || value === undefined) throw new Error("expected a value");
+  return value;
+}
+
 const twinOf = async (lab: Lab, variant?: Variant): Promise<Twin> => {
-  const { given, chosen } = parseSchedule((await lab.exportAs("schedule"))!.text);
+  const { given, chosen } = parseSchedule(defined(await lab.exportAs("schedule")).text);
   const twin = await Twin.open(spareCore(realPort()), {
     given: variant ? varied(given, variant) : given,
     chosen,
   });
-  await twin.follow(lab.course!.record);
+  await twin.follow(defined(lab.course).record);
   return twin;
 };
 const stepsOf = (record: BranchRecord): string[] =>
@@ -33,26 +38,28 @@ const brokenIn = (record: BranchRecord): string[] =>
 
 const watched = async (bug: Bug): Promise<Lab> => {
   const lab = new Lab(realPort());
-  expect(await lab.openPlayed(scriptOfBug(bug)!)).toBe(true);
+  expect(await lab.openPlayed(defined(scriptOfBug(bug)))).toBe(true);
   await lab.beside(0);
-  await lab.reach(lab.course!.record.length);
+  await lab.reach(defined(lab.course).record.length);
   return lab;
 };
 
-/** On a branch: a vote overtakes the others, one is held and released, and later the leader crashes between two steps. */
+/** A branch on which votes are reordered and held, and the leader crashes between two steps. */
 const handled = async (port = realPort()): Promise<Lab> => {
   const lab = new Lab(port);
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   const votes = () =>
-    lab.picture!.flights.map(({ flight }) => flight).filter(({ kind }) => kind === "NOTIFICATION");
+    defined(lab.picture)
+      .flights.map(({ flight }) => flight)
+      .filter(({ kind }) => kind === "NOTIFICATION");
   while (votes().length < 3) await lab.stepForward();
   await lab.stepForward();
   lab.stepBack();
   const [first, ...others] = votes();
-  for (const step of [`hold ${first!.id}`, `deliver ${others.at(-1)!.id}`])
+  for (const step of [`hold ${defined(first).id}`, `deliver ${defined(others.at(-1)).id}`])
     expect(await lab.step(step)).toBe(true);
   await lab.stepForward();
-  expect(await lab.step(`release ${first!.lane}`)).toBe(true);
+  expect(await lab.step(`release ${defined(first).lane}`)).toBe(true);
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
   lab.seekStory(lab.storyNow - 100);
   expect(await lab.act("crash 3")).toBe(true);
@@ -61,13 +68,15 @@ const handled = async (port = realPort()): Promise<Lab> => {
 
 test("equal settings give an equal run, also as it grows", async () => {
   const lab = await handled();
-  while (lab.picture!.flights.every(({ lost }) => lost)) await lab.stepForward();
+  while (defined(lab.picture).flights.every(({ lost }) => lost)) await lab.stepForward();
   expect(
-    await lab.step(`retime ${lab.picture!.flights.find(({ lost }) => !lost)!.flight.id} 70000`),
+    await lab.step(
+      `retime ${defined(lab.picture?.flights.find(({ lost }) => !lost)).flight.id} 70000`,
+    ),
   ).toBe(true);
   expect(await lab.act("trouble seed 1 every 1s times 3")).toBe(true);
   const twin = await twinOf(lab);
-  const { record } = lab.course!;
+  const { record } = defined(lab.course);
   expect(await lab.reach(record.length + 50)).toBe(true);
   await twin.follow(record);
   expect(stepsOf(twin.record)).toEqual(stepsOf(record));
@@ -79,7 +88,7 @@ test("another election algorithm crashes at the same time, and counts missing me
   const twin = await twinOf(lab, "election-alg 0");
   const crashes = (record: BranchRecord) =>
     stepsOf(record).filter((step) => step.includes("crash 3"));
-  expect(crashes(twin.record)).toEqual([crashes(lab.course!.record)[0]]);
+  expect(crashes(twin.record)).toEqual([crashes(defined(lab.course).record)[0]]);
   expect(twin.record.lives.some(({ flight }) => flight.kind === "POLL")).toBe(true);
   expect(twin.missed).toHaveLength(3);
 });
@@ -93,7 +102,7 @@ test.each(WATCHED)(
   "the schedule of %s violates the listed invariant, and none without the bug",
   async (bug) => {
     const lab = await watched(bug);
-    const { record } = lab.course!;
+    const { record } = defined(lab.course);
     expect(brokenIn(record).length === 0).toBe(bug in UNSEEN);
     expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
     const correct = (await twinOf(lab, "correct")).record;
@@ -105,7 +114,7 @@ test.each(WATCHED)(
 
 test("a run is rebuilt with its branches and cursor after the simulator fails", async () => {
   const port = realPort();
-  let fail = (_: string): void => undefined;
+  let fail: (message: string) => void = () => undefined;
   const lab = await handled({
     ...port,
     listen(received, failed) {
@@ -117,9 +126,9 @@ test("a run is rebuilt with its branches and cursor after the simulator fails", 
   expect(lab.journal).toBeNull();
   fail("unreachable");
   const again = new Lab(realPort());
-  expect(await again.openLink(await rescue(lab.journal!, lab.cursor, spareCore(realPort())))).toBe(
-    true,
-  );
+  expect(
+    await again.openLink(await rescue(defined(lab.journal), lab.cursor, spareCore(realPort()))),
+  ).toBe(true);
   expect([again.problem, again.cursor, again.lanes.length, again.picture?.servers]).toEqual([
     null,
     lab.cursor,
@@ -135,7 +144,7 @@ const FOUND =
 test("a counterexample differs from the correct protocol only at its violation", async () => {
   const lab = new Lab(realPort());
   await lab.openLink(FOUND);
-  const { record } = lab.course!;
+  const { record } = defined(lab.course);
   const same = await twinOf(lab);
   expect(stepsOf(same.record)).toEqual(stepsOf(record));
   expect(onlyIn(record, (await twinOf(lab, "correct")).record, 0, false)).toMatchObject({

@@ -14,7 +14,8 @@ export function ahead(core: Port, known: Promise<readonly Known[]>): Port {
   return {
     ...core,
     send(message) {
-      const { id, v, ...request } = message;
+      // JSON omits undefined fields.
+      const request = { ...message, id: undefined, v: undefined };
       rest = rest.then(([next, ...others]) => {
         const isNext =
           next !== undefined && JSON.stringify(next.request) === JSON.stringify(request);

@@ -11,7 +11,7 @@ export type BranchLabel = {
   id: number;
   /** The name that the user gave it. */
   name: string | null;
-  /** The step that began it, such as `crash 3`. Empty if none did, and null for the first branch. */
+  /** The step that began it, such as `crash 3`. Empty if none did; null on the first branch. */
   step: string | null;
   /** The message that this step applies to, if known. */
   message: MessageFrame | null;
@@ -72,7 +72,7 @@ export class Branches {
     return record;
   }
 
-  /** Returns a branch's record. A new one has only the steps that it shares with a loaded branch. */
+  /** Returns a branch's record. A new one has only the steps shared with a loaded branch. */
   recordOrFork(branch: number): BranchRecord | null {
     const existing = this.record(branch);
     if (existing) return existing;
@@ -165,7 +165,7 @@ export class Branches {
     return { id, name: null, undone: null, ...stored, step: named, message: message ?? null };
   }
 
-  /** The whole partition that begins a branch. The simulator names only its first pair of servers. */
+  /** The partition that begins a branch. The simulator names only its first pair of servers. */
   #partitionAt(id: number, fork: number): string | null {
     const record = this.record(id);
     for (let position = fork + 1; ; position += 1) {

@@ -8,7 +8,7 @@ export interface Tree {
   /** The number of znodes, including the root. Zero for a server that is down. */
   readonly size: number;
   get(path: string): ZnodeFrame | undefined;
-  /** Sequential znodes by sequence number, which is lock and queue order, after the others by name. */
+  /** Sorted by name, followed by the sequential znodes in lock and queue order. */
   children(path: string): readonly ZnodeFrame[];
   /** All znodes, unordered. */
   all(): ZnodeFrame[];

@@ -181,7 +181,7 @@ export class Editor {
     }
   }
 
-  /** Returns the link of the open run, unless it is unmodified and would displace an earlier one. */
+  /** Returns the link of the open run, unless it is unmodified and would replace another. */
   async #linkToKeep(run: Run): Promise<string | null> {
     if (!this.#session.isOpen || (this.previousRun !== null && !this.#isModified)) return null;
     // The run may be too long for a link.

@@ -11,7 +11,7 @@ import type { Story } from "./story";
 export class Playback {
   speed = $state(1);
   reducedMotion = $state(false);
-  /** Replaces the picture while another run is loading: one frame of that run, or the old picture. */
+  /** Replaces the picture while another run is loading: its preview, or the old picture. */
   placeholder = $state.raw<{ preview: BranchRecord | null; previous: Picture | null } | null>(null);
   /** A lesson decides itself where playback stops on its prepared branch. */
   isLesson = false;

@@ -1,9 +1,9 @@
-// The initial settings of a run and the steps that the scheduler did not pick, as exported by the worker.
+// The initial settings of a run and the steps that the scheduler did not pick.
 
 export type Schedule = {
-  /** The lines of the start, without the word `given`. */
+  /** The `given` lines, without that keyword. */
   given: string[];
-  /** The positions after the steps of one branch that somebody chose. */
+  /** The positions of a branch's manual steps. */
   chosen: ReadonlySet<number>;
 };
 
@@ -13,7 +13,7 @@ export function parseSchedule(text: string): Schedule {
   return { given, chosen: new Set(chosen) };
 }
 
-/** One thing that is otherwise at the start: a line more, or no bug at all. */
+/** A change to the initial settings: an added line, or the removal of all bugs. */
 export type Variant = `election-alg ${number}` | `bug ${string}` | "correct";
 
 export function varied(given: readonly string[], variant: Variant): string[] {

@@ -1,4 +1,4 @@
-// Deduplicates the parts of frames, to save memory. A frame has a server's parent state even if only
+// Deduplicates the parts of frames, to save memory. A frame has a server's whole state even if only
 // a timer changed. Frames are never modified, so sharing is safe.
 
 type Parts = Record<string | number, unknown>;

@@ -114,7 +114,7 @@ fn zab_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseOf 
     // The remaining phases describe the best-connected group of voters.
     let group = || running().filter(|(sid, _)| is_in_group(faults, *sid));
     let syncing = |up: &ServerState| up.role == Role::Leading && up.phase != Phase::Broadcast;
-    if let Some((sid, up)) = group().filter(|(_, up)| syncing(up)).last() {
+    if let Some((sid, up)) = group().rfind(|(_, up)| syncing(up)) {
         let accepted = (up.phase == Phase::Synchronization).then_some(up.epochs.accepted);
         let epoch = up.tray.as_ref().and_then(|tray| tray.epoch).or(accepted);
         return (EnsemblePhase::Sync, Some(sid), epoch);
