@@ -131,6 +131,7 @@ describe("user text", () => {
 
 test("zxids and times have one notation", () => {
   expect(formatZxid({ epoch: 2, counter: 26 })).toBe("2:26");
+  expect(formatZxidHex({ epoch: 0, counter: 0 })).toBe("0x0");
   expect(formatZxidHex({ epoch: 2, counter: 26 })).toBe("0x20000001a");
   expect(formatZxidHex({ epoch: 0x7fff_ffff, counter: 0xffff_ffff })).toBe("0x7fffffffffffffff");
   expect([formatSeconds(91_010_000), formatSeconds(1_500, 3)]).toEqual(["91.01 s", "0.002 s"]);

@@ -14,7 +14,8 @@ export function formatZxid({ epoch, counter }: Zxid): string {
 
 /** Formats a zxid as ZooKeeper prints it, such as `0x20000001a`. */
 export function formatZxidHex({ epoch, counter }: Zxid): string {
-  return `0x${((BigInt(epoch) << 32n) | BigInt(counter)).toString(16)}`;
+  const digits = [epoch, counter].map((half) => half.toString(16).padStart(8, "0")).join("");
+  return `0x${digits.replace(/^0+(?=.)/, "")}`;
 }
 
 /** Formats microseconds as seconds, such as `91.01 s`. Minutes would look like a zxid. */

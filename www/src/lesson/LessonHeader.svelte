@@ -39,7 +39,7 @@
     <Icon name="close" size={16} />
   </button>
   <ol class="parts" aria-label={t("lesson.parts")}>
-    {#each { length: all + 1 } as _, n (n)}
+    {#each { length: all + 1 }, n (n)}
       {@const name = n < all ? t("lesson.part", { at: n + 1, all }) : t("lesson.practice")}
       <li>
         <button
@@ -56,7 +56,7 @@
   </ol>
   <p class="long">
     {#if lesson.practice}
-      {t("lesson.practice")}{#if score.tries > 0}{" · "}{t("lesson.score", score)}{/if}
+      {t("lesson.practice")}{#if score.tries > 0}{` · ${t("lesson.score", score)}`}{/if}
     {:else}
       {t("lesson.part", { at: at + 1, all })} · {t("lesson.length", { count: cardOf(id).minutes })}
     {/if}

@@ -37,7 +37,7 @@ function withProposal(line: TraceLine, builder: SentenceBuilder, proposal: unkno
 }
 
 export const PAXOS_EVENTS: EventDescribers = {
-  PaxosAsked: (line, builder) => ({
+  PaxosAsked: (line) => ({
     key: keyByField(line, "ask"),
     args: { value: textOf(line["value"]), round: textOf(line["asked_round"]) },
   }),
