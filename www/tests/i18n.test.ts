@@ -25,6 +25,9 @@ const catalogues = new Map(
 const catalogue = (name: string): Catalogue => catalogues.get(name) ?? {};
 const bundles = [...new Set([...catalogues.keys()].map((name) => name.split("/")[1] ?? ""))];
 
+/** Messages that end with a space, because other text follows them. */
+const SEPARATORS = ["explain.name", "stage.name.separator"];
+
 test("each invariant has a text in every language, and the English one is the simulator's", async () => {
   const source = await readFile(
     new URL("../../sim/src/invariants/mod.rs", import.meta.url),
@@ -57,7 +60,7 @@ describe("the catalogues", () => {
         const texts = typeof message === "string" ? [message] : Object.values(message);
         expect(texts.length, `${name} ${key}`).toBeGreaterThan(0);
         for (const text of texts) {
-          expect(text.trim(), `${name} ${key}`).toBe(text);
+          if (!SEPARATORS.includes(key)) expect(text.trim(), `${name} ${key}`).toBe(text);
           expect(text, `${name} ${key}`).not.toBe("");
           if (name.startsWith("zh"))
             expect(text, `${name} ${key}`).not.toMatch(/\p{sc=Han}\s*[,;!?]|\p{sc=Han}[.:]/u);
