@@ -1,20 +1,18 @@
-<!-- A list of lessons. By default it shows the next few, and a link to the course. -->
+<!-- A list of lessons, with the user's progress. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
   import Icon from "../ui/Icon.svelte";
-  import { cardOf, type LessonId, LESSONS, numberOf } from "./catalogue";
+  import { cardOf, type LessonId, numberOf } from "./catalogue";
   import { finished, resumePoint } from "./progress";
 
-  let { lessons, onchoose }: { lessons?: readonly LessonId[]; onchoose?: () => void } = $props();
+  let { lessons }: { lessons: readonly LessonId[] } = $props();
 
-  const DEFAULT_COUNT = 3;
   const completed = finished();
   const next = resumePoint();
-  const from = next ? numberOf(next.id) - 1 : 0;
 </script>
 
 <ol>
-  {#each lessons ?? LESSONS.slice(from, from + DEFAULT_COUNT) as id (id)}
+  {#each lessons as id (id)}
     {@const { title, about, minutes } = cardOf(id)}
     <li>
       <a
@@ -22,7 +20,6 @@
         href="#/lesson/{id}"
         title={about[currentLanguage()]}
         aria-current={id === next?.id ? "step" : undefined}
-        onclick={() => onchoose?.()}
       >
         <span class="number">{numberOf(id)}</span>
         <span class="name">{title[currentLanguage()]}</span>
@@ -35,7 +32,6 @@
     </li>
   {/each}
 </ol>
-{#if !lessons}<a class="all" href="#/learn">{t("lesson.all")}</a>{/if}
 
 <style>
   ol {
@@ -90,11 +86,5 @@
   .done {
     color: var(--ok);
     font-weight: 650;
-  }
-  .all {
-    display: inline-block;
-    padding: 0.25rem 0.5rem;
-    font-size: var(--t-14);
-    font-weight: 600;
   }
 </style>
