@@ -34,7 +34,16 @@ const named = (pattern) => [...html.matchAll(pattern)].map(([, path]) => path.re
 const styles = named(/<link[^>]+rel="stylesheet"[^>]+href="([^"]+)"/g);
 const entries = named(/<script[^>]+src="([^"]+)"/g);
 const workers = all.filter((file) => /(^|\/)worker-[^/]+\.js$/.test(file));
-const firstView = [...new Set([...entries, ...workers].flatMap((file) => [...withImports(file)]))];
+// The stage also waits for the messages of one language, and for the recorded default run.
+const largest = (pattern) =>
+  all
+    .filter((file) => pattern.test(file))
+    .sort((a, b) => gzip(b) - gzip(a))
+    .slice(0, 1);
+const data = [...largest(/first-view-.+\.js$/), ...largest(/first-run-.+\.js$/)];
+const firstView = [
+  ...new Set([...entries, ...workers, ...data].flatMap((file) => [...withImports(file)])),
+];
 const lazy = all.filter((file) => file.endsWith(".js") && !firstView.includes(file));
 const fonts = all.filter((file) => file.endsWith(".woff2"));
 const wasm = all.filter((file) => file.endsWith(".wasm"));
