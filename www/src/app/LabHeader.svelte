@@ -21,9 +21,11 @@
     /** Says what the page is, if there is room. */
     tagline: boolean;
     onexample: (name: ExampleName) => Promise<void>;
+    onprevious: () => void;
     onrandomfaults: () => void;
   };
-  let { lab, settings, workspace, title, tagline, onexample, onrandomfaults }: Props = $props();
+  let { lab, settings, workspace, title, tagline, onexample, onprevious, onrandomfaults }: Props =
+    $props();
 
   let inspectorButton = $state<HTMLButtonElement>();
 
@@ -51,7 +53,7 @@
           {
             label: t("scenario.previous"),
             icon: "undo",
-            onselect: () => void lab.openLeft(),
+            onselect: onprevious,
           } as const,
         ]),
     "separator",

@@ -102,6 +102,11 @@
     void launcher.start(setup);
   }
 
+  function openPrevious(): void {
+    leaveRun();
+    void lab.openLeft();
+  }
+
   function startExample(name: ExampleName): Promise<void> {
     leaveRun();
     workspace.show("servers");
@@ -183,6 +188,7 @@
         {workspace}
         title={launcher.title}
         onexample={startExample}
+        onprevious={openPrevious}
         onrandomfaults={() => actions?.openFaults("Trouble")}
       />
     </div>

@@ -14,6 +14,7 @@ export class Launcher {
   #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
   #failedAddress = $state<string | null>(null);
   #loadingGuide = $state(false);
+  #visits = 0;
   #restore: boolean;
 
   /** With `restore`, the first visit reopens the run that this tab had before a reload. */
@@ -53,6 +54,7 @@ export class Launcher {
     const isGuided = address !== null && /^#\/(lesson|scenario)\//.test(address);
     const wasOpen = address === null || window.history.state === OPENED;
     const restore = this.#restore && wasOpen && !isGuided;
+    const visit = ++this.#visits;
     this.#restore = false;
     this.#failedAddress = null;
     this.#loadingGuide = isGuided;
@@ -63,6 +65,7 @@ export class Launcher {
         this.#failedAddress = address;
       });
     }
+    if (visit !== this.#visits) return;
     this.#loadingGuide = false;
     if (!this.#lab.picture) await this.startExample("election");
   }

@@ -22,7 +22,7 @@
   <h1>{t("pieces.title")}</h1>
   <p class="muted">{t("pieces.lead")}</p>
   {#each LEGEND_GROUPS as group (group)}
-    <section aria-labeledby="legend-{group}">
+    <section aria-labelledby="legend-{group}">
       <h2 id="legend-{group}">{t(`pieces.group.${group}`)}</h2>
       <dl>
         {#each entries[group] as [id, piece] (id)}
