@@ -1,7 +1,7 @@
 // The second simulator: repeating a run with other settings, and rebuilding a failed run.
 import { beforeAll, expect, test } from "vitest";
 
-import { ALL_BUGS, type Bug, UNSEEN } from "../src/model/bugs";
+import { ALL_BUGS, type Bug, UNDETECTED } from "../src/model/bugs";
 import { scriptOfBug } from "../src/bugs/scripts";
 import { onlyIn } from "../src/model/compare";
 import { Lab } from "../src/model/lab.svelte";
@@ -103,11 +103,11 @@ test.each(WATCHED)(
   async (bug) => {
     const lab = await watched(bug);
     const { record } = defined(lab.course);
-    expect(brokenIn(record).length === 0).toBe(bug in UNSEEN);
+    expect(brokenIn(record).length === 0).toBe(bug in UNDETECTED);
     expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
     const correct = (await twinOf(lab, "correct")).record;
     expect(brokenIn(correct)).toEqual([]);
-    if (UNSEEN[bug] !== "afterwards")
+    if (UNDETECTED[bug] !== "afterwards")
       expect(onlyIn(record, correct, 0, false) ?? onlyIn(correct, record, 0, false)).not.toBeNull();
   },
 );

@@ -28,6 +28,9 @@ const FRAME_MS = 700;
 const KEY_FRAME_MS = 2200;
 const MAX_FRAMES_PER_ELECTION = 40;
 const MAX_GIF_BYTES = 1_500_000;
+/** The default run has finished its first synchronization by this time. */
+const FIRST_SYNC_END_US = 500_000;
+const TOGGLE_DIAGRAM_AND_PANEL = "sI";
 
 /** Opens the lab's default run, paused at its start and without the welcome panel. */
 async function openLab(browser: Browser, url: string, locale: string): Promise<Page> {
@@ -84,13 +87,21 @@ async function recordElection(page: Page, frames: Frame[]): Promise<number> {
   throw new Error(`no leader was elected within ${MAX_FRAMES_PER_ELECTION} frames`);
 }
 
+/** Saves the diagram of the first synchronization, at the full width of the window. */
 async function saveDiagram(page: Page, path: string): Promise<void> {
-  await page.keyboard.press("s");
+  const position = await page.evaluate((endUs) => {
+    const { lab } = window.zablab;
+    const { position } = lab.cursor;
+    while ((lab.picture?.at_us ?? 0) > endUs) lab.stepBack();
+    return position;
+  }, FIRST_SYNC_END_US);
+  await page.keyboard.type(TOGGLE_DIAGRAM_AND_PANEL);
   const diagram = page.locator("section.diagram");
   await diagram.locator("[data-message]").first().waitFor({ state: "attached" });
   await page.locator("main").screenshot({ path, animations: "disabled" });
-  await page.keyboard.press("s");
+  await page.keyboard.type(TOGGLE_DIAGRAM_AND_PANEL);
   await diagram.waitFor({ state: "hidden" });
+  await page.evaluate((position) => window.zablab.lab.seekPosition(position), position);
 }
 
 async function saveAnimation(frames: Frame[], path: string): Promise<void> {
