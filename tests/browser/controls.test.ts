@@ -140,7 +140,7 @@ test("the keyboard moves through time, injects faults and sends requests", async
   await press("Escape", "Control+z");
   await button(page, "Branch: Undo: pause S3").waitFor();
   await press("[");
-  await button(page, "Branch: Original run").waitFor();
+  await button(page, "Branch: Partition S2").waitFor();
   await press("]");
   await button(page, "Branch: Undo: pause S3").waitFor();
   await press("b");
@@ -170,12 +170,20 @@ test("the keyboard moves through time, injects faults and sends requests", async
     await press(key);
     await page.getByRole("tab", { name: tab, selected: true }).waitFor();
   }
-  for (const [key, selector] of Object.entries({ F: "[data-fault=Crash]", "?": "dialog kbd" })) {
+  for (const [key, selector] of Object.entries({
+    F: "[data-fault=Crash]",
+    "?": "dialog kbd",
+    y: "dialog input",
+  })) {
     await press(key);
     await page.locator(selector).first().waitFor();
     await press("Escape");
     await page.locator("dialog").waitFor({ state: "detached" });
   }
+  await press("R");
+  await page.locator("[aria-live]", { hasText: /Server 1.*Server 3/s }).waitFor();
+  await press("/");
+  await page.getByRole("tabpanel", { name: "Space-time" }).locator("input:focus").waitFor();
   await close();
 });
 
