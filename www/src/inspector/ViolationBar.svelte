@@ -48,7 +48,7 @@
             {t("checks.open", { count: reports.length })}
           </button>
         </div>
-        <div class="evidence"><Witnesses {lab} violation={latest} brief {onfollow} /></div>
+        <div class="witnesses"><Witnesses {lab} violation={latest} brief {onfollow} /></div>
       {/key}
     {/if}
   </div>
@@ -56,13 +56,13 @@
 
 <style>
   .violation {
-    display: flex;
+    display: grid;
     flex: none;
-    flex-wrap: wrap;
+    grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
-    gap: 0.375rem 0.75rem;
+    gap: 0.3125rem 0.75rem;
     max-height: 10rem;
-    padding: 0.5rem 0.75rem 0.625rem 1.375rem;
+    padding: 0.375rem 0.75rem 0.4375rem 1.375rem;
     border-top: 0.125rem solid var(--danger);
     background: var(--danger-bg);
     font-size: var(--t-13);
@@ -71,7 +71,6 @@
   }
 
   p {
-    flex: 1 1 20rem;
     font-size: var(--t-14);
   }
 
@@ -80,16 +79,20 @@
     color: var(--danger);
   }
 
-  .evidence {
-    flex: 1 1 100%;
-    min-width: 0;
+  .witnesses {
+    grid-column: 1 / -1;
   }
 
   .buttons {
     display: flex;
     flex-wrap: wrap;
     gap: 0.375rem;
-    margin-inline-start: auto;
+  }
+
+  @media (pointer: fine) {
+    .violation {
+      --control: 1.75rem;
+    }
   }
 
   @media (width < 45em) {

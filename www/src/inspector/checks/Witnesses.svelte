@@ -162,6 +162,10 @@
     align-items: center;
   }
 
+  .brief button {
+    padding-block: 0.125rem;
+  }
+
   .brief time {
     display: none;
   }

@@ -20,11 +20,13 @@
   import NetworkDetails from "./NetworkDetails.svelte";
   import ProcessDetails from "./ProcessDetails.svelte";
   import ServerDetails from "./ServerDetails.svelte";
+  import { firedWatchesAt } from "./watches";
 
   let { lab }: { lab: LabApi } = $props();
 
   const panel = getPanel();
   const selection = $derived(lab.selection);
+  const position = $derived(lab.cursor.position);
   const servers = $derived(lab.picture?.servers ?? []);
   const clients = $derived(lab.picture?.clients ?? []);
   const ensemble = $derived(lab.picture?.ensemble);
@@ -126,7 +128,7 @@
       id="watches"
       title={t("inspector.watches.all")}
       summary={String(watchCount)}
-      openByDefault={!selection && watchCount > 0}
+      openByDefault={!selection && (watchCount > 0 || firedWatchesAt(lab, position).length > 0)}
     >
       <AllWatches {lab} />
     </Section>

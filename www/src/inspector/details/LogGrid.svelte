@@ -8,8 +8,10 @@
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
-  import LogTile from "../../pieces/LogTile.svelte";
+  import Piece from "../../pieces/Piece.svelte";
   import ServerPiece from "../../pieces/ServerPiece.svelte";
+  import { logTile, tileWidth } from "../../pieces/tile";
+  import { remInPixels } from "../../ui/viewport.svelte";
   import { formatOperation, serverName } from "../names";
   import { hasModifier } from "../navigation";
   import { cellKey, cellOf, isDamaged, isInSnapshot, isSyncing, type LogTable } from "./logs";
@@ -20,7 +22,15 @@
     picked = $bindable(),
   }: { lab: LabApi; table: LogTable; picked: Cell | null } = $props();
 
+  /** The widths of a row header and a column at full size, in rem. */
+  const HEADER_WIDTH = 3.5;
+  const COLUMN_WIDTH = 3.4;
+
   let region: HTMLElement;
+  let width = $state(0);
+  const compact = $derived(
+    width > 0 && width / remInPixels() < HEADER_WIDTH + COLUMN_WIDTH * table.columns.length,
+  );
   const selectedSid = $derived(lab.selection?.kind === "server" ? lab.selection.sid : null);
   const newest = $derived(table.columns.at(-1));
   // A string changes only with its content, whereas `flights` is new in every animation frame.
@@ -32,8 +42,16 @@
   const arriving = $derived(new Set(arrivingKeys.split(",")));
 
   $effect(() => {
+    void compact;
     if (newest !== undefined) region.scrollLeft = region.scrollWidth;
   });
+
+  function tileOf(server: ServerFrame, entry: LogEntry): ReturnType<typeof logTile> {
+    const options = compact
+      ? { size: 12, height: 26, width: Math.max(37, tileWidth(entry.zxid, 12)) }
+      : {};
+    return logTile(entry.zxid, isDamaged(server, entry) ? "damaged" : entry.state, options);
+  }
 
   function labelOf(server: ServerFrame, entry: LogEntry): string {
     const state = t(`inspector.entry.${isDamaged(server, entry) ? "damaged" : entry.state}`);
@@ -65,6 +83,8 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (it scrolls, and handles the keys of its entries) -->
 <div
   class="region"
+  class:compact
+  bind:clientWidth={width}
   role="region"
   aria-label={t("inspector.log.grid")}
   tabindex="0"
@@ -98,7 +118,7 @@
                 {serverName(sid)}
                 {server.up?.role.toUpperCase() ?? t("inspector.slot.down")}
               </span>
-              {#if server.current_epoch !== undefined}<small>
+              {#if server.current_epoch !== undefined}<small class:visually-hidden={compact}>
                   {t("inspector.epoch", { epoch: String(server.current_epoch) })}
                 </small>{/if}
             </button>
@@ -121,11 +141,7 @@
                   aria-pressed={picked?.sid === sid && picked.column === column}
                   onclick={() => (picked = { sid, column })}
                 >
-                  <LogTile
-                    zxid={entry.zxid}
-                    state={entry.state}
-                    damaged={isDamaged(server, entry)}
-                  />
+                  <Piece piece={tileOf(server, entry)} />
                 </button>
               {:else if arriving.has(cellKey(sid, column))}
                 <span class="arriving" title={t("inspector.message.inFlight")}>
@@ -175,6 +191,15 @@
   tbody td {
     position: relative;
     padding: 0.25rem 0.125rem;
+  }
+
+  .compact tbody td {
+    padding-inline: 0.0625rem;
+  }
+
+  .compact .server {
+    min-width: 2rem;
+    padding-inline: 0;
   }
 
   .syncing > * {

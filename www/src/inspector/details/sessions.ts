@@ -1,5 +1,6 @@
 // Joins what the servers know of each session with what its client believes.
 import type { ClientFrame, Host, Sid } from "../../core/types";
+import { sidOf } from "../../model/hosts";
 import type { Picture } from "../../model/picture";
 import { foldFrames, type Frames, traceEvents } from "./fold";
 
@@ -12,6 +13,7 @@ type History = {
   previousServer?: Sid | undefined;
   /** The step at which a server timed the session out. */
   timedOut?: number | undefined;
+  closed?: true;
   deadlines?: { [sid: Sid]: Deadline };
 };
 
@@ -23,6 +25,7 @@ const historiesAt = foldFrames<ReadonlyMap<string, History>>(new Map(), (before,
     after.set(id, { ...get(id), ...changes });
   };
   for (const { session, state, server, host } of frame.clients) {
+    if (session && state === "Closed" && !get(session).closed) update(session, { closed: true });
     if (session && state === "Connected" && server !== null && get(session).server !== server) {
       update(session, { host, server, previousServer: get(session).server });
     }
@@ -44,6 +47,21 @@ const historiesAt = foldFrames<ReadonlyMap<string, History>>(new Map(), (before,
     ) {
       update(String(line["session"]), { timedOut: frame.position });
     }
+  }
+  // If the simulator knows the session's owner, it narrates the timeout by client instead.
+  for (const item of frame.told) {
+    if ("event" in item || item.tells !== "session.expired") continue;
+    const owner = item.args["client"];
+    const host = owner && "hosts" in owner ? owner.hosts[0] : undefined;
+    // A restarted client can own several sessions. The one with the earliest deadline is meant.
+    const dueOf = ({ deadlines }: History): number =>
+      deadlines?.[sidOf(item.host) ?? -1]?.due_us ?? Infinity;
+    const [first] = [...(after ?? before)]
+      .filter(
+        ([, history]) => history.host === host && history.timedOut === undefined && !history.closed,
+      )
+      .sort(([, a], [, b]) => dueOf(a) - dueOf(b));
+    if (first) update(first[0], { timedOut: frame.position });
   }
   return after ?? before;
 });
@@ -83,6 +101,10 @@ export function sessionRows(
   const unable = new Set(
     servers.filter(({ paused, deposed }) => paused || deposed).map(({ sid }) => sid),
   );
+  // Without a serving leader, a session may still exist on the disk of a stopped server.
+  const hasLeader = servers.some(
+    ({ up }) => up?.serving && (up.role === "Leading" || up.role === "Standalone"),
+  );
   const lastSessions = new Map([...histories].map(([id, { host }]) => [host, id]));
   const ids = new Set([
     ...clients.flatMap(({ session, host }) => session ?? lastSessions.get(host) ?? []),
@@ -96,7 +118,7 @@ export function sessionRows(
       ({ sid, expires_us }) => expires_us !== null && !unable.has(sid),
     );
     const source = trackers[0] ?? holders[0];
-    const state = stateOf(client, timedOut !== null, holders.length > 0);
+    const state = stateOf(client, timedOut !== null, holders.length > 0 || !hasLeader);
     const isOpen = state === "active" || state === "expiring";
     const znodes = isOpen && source?.ephemerals ? data.on(source.sid).all() : [];
     return {
@@ -119,9 +141,9 @@ export function sessionRows(
 function stateOf(
   client: ClientFrame | null,
   timedOut: boolean,
-  hasReplica: boolean,
+  mayExist: boolean,
 ): SessionRow["state"] {
   if (client?.expired_unaware || client?.state === "Expired") return "expired";
-  if (timedOut) return client && hasReplica ? "expiring" : "expired";
-  return client?.state === "Closed" && !hasReplica ? "closed" : "active";
+  if (timedOut) return client && mayExist ? "expiring" : "expired";
+  return (!client || client.state === "Closed") && !mayExist ? "closed" : "active";
 }
