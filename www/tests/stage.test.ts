@@ -109,7 +109,7 @@ describe("layout", () => {
     ["acceptors 7", "proposers 2", "learners 1"],
     ["peers 5"],
   ])("nothing overlaps in Paxos with %s", async (...given) => {
-    const proposer = given.length > 1 ? "P1" : "N1";
+    const proposer = given.length > 1 ? "P1" : "A1";
     const text = script(
       ...given.map((line) => `given paxos ${line}`),
       `${proposer}: propose "v1"`,
@@ -170,7 +170,7 @@ describe("content", () => {
       servers.some((server) => server.deposed && data.read(server, "/a").stale),
     );
     const scene = sceneOf(split);
-    expect(textOf(scene, "s5")).toMatch(/LEADING epoch 1 .*"0" stale Deposed/);
+    expect(textOf(scene, "s5")).toMatch(/LEADING epoch 1 .*"0" stale .*deposed/);
     expect(textOf(scene, "s4")).toMatch(/LEADING epoch 2 .*2:1 \/a "1"$/);
     expect(textOf(scene, "status")).toBe("5 of 5 up · quorum 3 last commit 2:1");
     expect(hostName("s5", split.picture, "/a")).toMatch(

@@ -91,6 +91,7 @@
     const size = { width: Math.round(clientWidth / unit), height: Math.round(clientHeight / unit) };
     return buildScene(step, { ...size, reserve: reserve * 16, present, selection, path });
   });
+  const items = $derived(scene ? [...scene.hosts, ...scene.notes] : []);
   /** Pixels per layout unit. */
   const scale = $derived(scene ? clientWidth / scene.layout.width : 1);
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
@@ -145,9 +146,8 @@
   const selectedBox = $derived(scene && boxOf(selection, scene, selectedId ? messageBoxes : []));
   $effect(() => {
     if (!onanchor) return;
-    const others = [...(scene?.hosts ?? []), ...(scene?.notes ?? [])].filter(
-      ({ box }) => box !== selectedBox,
-    );
+    const pills = messages.filter(({ message }) => message.id !== selectedId);
+    const others = [...items, ...pills].filter(({ box }) => box !== selectedBox);
     const anchor = selectedBox && {
       ...toViewport(grown(selectedBox, 6)),
       obstacles: others.map(({ box }) => toViewport(box)),
@@ -171,9 +171,11 @@
     // A click without a pointer comes from the keyboard, and its button handles it.
     if (event.detail === 0 || pressed.handled) return;
     const target = pressed.hit?.selects ?? null;
+    // The log fills the middle of a card, so the click that selects the card must not open it.
+    const wasSelected = isSame(target, selection);
     const accepted = onselect(target) !== false;
     const onLog = /^(log|tile)/.test(pressed.hit?.topic ?? "") && scene?.layout.cardSize !== "mini";
-    if (accepted && onLog && target?.kind === "server") onlog?.(target.sid);
+    if (accepted && wasSelected && onLog && target?.kind === "server") onlog?.(target.sid);
   }
 
   function oncontextmenu(event: MouseEvent): void {
@@ -230,7 +232,7 @@
     return (scene?.hosts ?? []).map(nameOf).join(". ");
   }
 
-  const items = $derived(scene ? [...scene.hosts, ...scene.notes] : []);
+  
   const ring = $derived(scene?.hosts.find(({ selects }) => isSame(selects, selection))?.box);
 </script>
 
@@ -251,7 +253,7 @@
   {#if scene && root}
     {@const { layout, tally } = scene}
     <svg viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
-      <Marks marks={backdrop(scene, selection, highlighted)} />
+      <Marks marks={backdrop(scene, selection, highlighted, step.moment?.told[0]?.host)} />
       {#if ring}
         {@const margin = layout.cardSize === "mini" ? 4 : 7}
         <path class="ring" data-export="skip" d={outline(grown(ring, margin), 13 + margin)} />

@@ -12,10 +12,12 @@ import { linkName, trackBetween, trackPath } from "./tracks";
 export const outline = ({ x, y, width, height }: Box, corner: number): string =>
   box(x, y, width, height, corner);
 
+/** `actor` is the host at which the current step happened. */
 export function backdrop(
   scene: Scene,
   selection: Selection,
   focus: ReadonlySet<Host> | undefined,
+  actor: Host | undefined,
 ): Mark[] {
   const { layout, links, partition } = scene;
   const mini = layout.cardSize === "mini";
@@ -23,13 +25,15 @@ export function backdrop(
   const wallWidth = mini ? 12 : 18;
   const marks: Mark[] = [];
 
+  // A caption names its actor first. The other hosts in it get a fainter highlight.
+  const [a = "", b = ""] = focus ?? [];
   for (const item of scene.hosts) {
     if (!focus?.has(item.key)) continue;
-    marks.push({ d: outline(grown(item.box, mini ? 6 : 10), mini ? 17 : 24), fill: "spot" });
+    marks.push({ d: outline(grown(item.box, mini ? 6 : 10), mini ? 17 : 24), fill: "spot", fillAlpha: a === actor && item.key !== a ? 0.4 : 1 });
   }
-  const [a = "", b = ""] = focus?.size === 2 ? focus : [];
+  
   const lit = links.find(({ name, busy }) => name === linkName(a, b) && busy.includes(true));
-  if (lit) marks.push({ d: trackPath(lit.track), stroke: "spot", width: mini ? 28 : 42 });
+  if (lit && focus?.size === 2) marks.push({ d: trackPath(lit.track), stroke: "spot", width: mini ? 28 : 42 });
 
   const isOpen = (link: (typeof links)[number]): boolean => !link.walled;
   marks.push(...links.filter((link) => !isOpen(link)).flatMap((link) => linkMarks(link, width)));

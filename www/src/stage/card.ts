@@ -182,8 +182,14 @@ function logRow({ server, tail }: CardContent, style: CardStyle): Piece {
   const tiles = slots.flatMap((entry, index) =>
     entry ? [tileOf(server, entry, TILE_GAP + index * pitch, 4, options)] : [],
   );
+  const text = { size: 12, weight: 600, fill: "muted" };
+  // The entries before a snapshot are not missing: the snapshot contains them.
+  const covered = slots.findIndex(Boolean);
+  if (covered > 0 && slots[covered]?.state === "snapshot") {
+    const word = ellipsize(t("stage.log.snapshot"), covered * pitch, text);
+    tiles.push(label(word, (covered * pitch + TILE_GAP) / 2, height / 2, text, "middle"));
+  }
   if (gapShown) {
-    const text = { size: 12, weight: 600, fill: "muted" };
     tiles.push(label(t("stage.log.shorter"), width - pitch / 2 - 2, height / 2, text, "middle"));
   }
   const isEmpty = server.log.length === 0 && server.earlier === 0;

@@ -20,6 +20,9 @@ export type ClientInput = { host: Host; home: Host | null };
 /** The length of link that a message needs, at the side of a card and above or below it. */
 const LINK_ROOM: Size = { width: 190, height: 85 };
 
+/** The highest cost of a spot with a clear link that is long enough for a message. */
+const STRICT_COST = 340;
+
 /** The center of the pawn in a client's slot. */
 export const pawnOf = (slot: Box, size: ClientSize): Point => ({
   x: slot.x + slot.width / 2,
@@ -27,8 +30,8 @@ export const pawnOf = (slot: Box, size: ClientSize): Point => ({
 });
 
 /**
- * Returns one slot per client, or null if they do not fit. Clients are placed in order, so a new
- * client does not move the others.
+ * Returns one slot per client, or null if they do not fit. With `strict`, it also returns null if a
+ * client would stand between the servers or too close to its own.
  */
 export function placeClients(
   clients: readonly ClientInput[],
@@ -36,6 +39,7 @@ export function placeClients(
   area: Size,
   cards: ReadonlyMap<Host, Box>,
   reserved: readonly Box[],
+  strict: boolean,
 ): Box[] | null {
   if (clients.length === 0) return [];
   const boxes = [...cards.values()];
@@ -44,36 +48,56 @@ export function placeClients(
   const isInsideRing = (point: Point): boolean =>
     ring.filter(([a, b]) => crosses(point, { x: -1, y: point.y + 0.5 }, a, b)).length % 2 === 1;
   const obstacles = [...boxes.map((box) => grown(box, 8)), ...reserved];
-  let spots = freeSpots(CLIENT_SLOTS[size], area, obstacles, 6).map((box) => {
+  const spots = freeSpots(CLIENT_SLOTS[size], area, obstacles, 6).map((box) => {
     const padded = grown(box, 16);
     let cost = isInsideRing(centerOf(box)) ? 300 : 0;
     for (const [a, b] of serverLinks) cost += 2 * lengthInside(a, b, padded);
     return { box, pawn: pawnOf(box, size), cost };
   });
 
+  const homes = clients.flatMap(
+    ({ home }, index) => cards.get(home ?? "") ?? boxes[index % boxes.length] ?? [],
+  );
+  // The first client can take the only good spot of a later one, so both orders are tried.
+  const forward = assign(homes, spots, boxes);
+  const backward = homes.length > 1 ? assign([...homes].reverse(), spots, boxes) : null;
+  const reversed = backward && backward.cost < (forward?.cost ?? Infinity) - 1;
+  const best = reversed ? backward : forward;
+  if (!best || (strict && best.highest > STRICT_COST)) return null;
+  return reversed ? best.slots.reverse() : best.slots;
+}
+
+type Assignment = { slots: Box[]; cost: number; highest: number };
+type Spot = { box: Box; pawn: Point; cost: number };
+
+/** Gives each client in turn the cheapest remaining spot for its home card. */
+function assign(homes: Box[], free: readonly Spot[], cards: Box[]): Assignment | null {
+  let spots = free;
   const slots: Box[] = [];
-  for (const [index, { home }] of clients.entries()) {
-    const card = cards.get(home ?? "") ?? boxes[index % boxes.length];
-    if (!card) return null;
-    const target = centerOf(card);
-    let best: (typeof spots)[number] | undefined;
+  let [total, highest] = [0, 0];
+  for (const home of homes) {
+    const target = centerOf(home);
+    let best: Spot | undefined;
     let lowest = Infinity;
     for (const spot of spots) {
-      let cost = spot.cost + linkCost(spot.box, spot.pawn, card);
+      let cost = spot.cost + linkCost(spot.box, spot.pawn, home);
       if (cost >= lowest) continue;
-      for (const other of boxes) {
-        if (other !== card) cost += 4 * lengthInside(spot.pawn, target, other);
+      for (const card of cards) {
+        if (card !== home) cost += 4 * lengthInside(spot.pawn, target, card);
       }
-      for (const other of slots) cost += 2 * lengthInside(spot.pawn, target, other);
+      for (const slot of slots) cost += 2 * lengthInside(spot.pawn, target, slot);
       if (cost < lowest) [best, lowest] = [spot, cost];
     }
     if (!best) return null;
     const { box, pawn } = best;
     slots.push(box);
-    spots = spots.filter((spot) => !overlaps(spot.box, box, 4));
-    for (const spot of spots) spot.cost += 2 * lengthInside(pawn, target, spot.box);
+    total += lowest;
+    highest = Math.max(highest, lowest);
+    spots = spots
+      .filter((spot) => !overlaps(spot.box, box, 4))
+      .map((spot) => ({ ...spot, cost: spot.cost + 2 * lengthInside(pawn, target, spot.box) }));
   }
-  return slots;
+  return { slots, cost: total, highest };
 }
 
 /** Prefers a link that is just long enough for a message, and close to horizontal or vertical. */
@@ -84,5 +108,5 @@ function linkCost(slot: Box, pawn: Point, card: Box): number {
     (dx - card.width / 2 - 24) / LINK_ROOM.width,
     Math.max(card.y - slot.y - slot.height, slot.y - card.y - card.height) / LINK_ROOM.height,
   );
-  return 320 * Math.max(0, 1 - room) + 0.5 * distanceToBox(pawn, card) + 0.15 * Math.min(dx, dy);
+  return 320 * Math.max(0, 1 - room) + 0.8 * distanceToBox(pawn, card) + 0.15 * Math.min(dx, dy);
 }

@@ -56,13 +56,16 @@ const ZOOMS: Record<CardSize, number[]> = {
 const SHRUNK_ZOOMS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
 /** Turns the smallest text, 12 units, into 20 px in presentation mode at 1920 by 1080. */
 const PRESENT_ZOOM = 1.05;
+/** The smallest gap between mini cards, as a share of the usual gap. */
+const LEAST_ROOM = 0.3;
 const TOP_BAR = 52;
 const NARROW = 520;
 /** From this width, the stage always has room for the vote comparison. */
 const WIDE = 720;
 /** The sizes of the small forms of the panels. */
-const COMPARISON: Size = { width: 264, height: 88 };
-const TALLY: Size = { width: 144, height: 40 };
+const COMPARISON: Size = { width: 276, height: 88 };
+const SMALL_COMPARISON: Size = { width: 144, height: 68 };
+const TALLY: Size = { width: 132, height: 40 };
 /** The margin at each side of a large ring, for clients. */
 const CLIENT_MARGIN = 110;
 
@@ -83,7 +86,7 @@ function* attempts(present: boolean): Generator<Attempt> {
     if (size === "compact") yield { size, zoom: least, minRoom: 1, clientSizes: ["small"] };
   }
   for (const zoom of [least, ...SHRUNK_ZOOMS]) {
-    yield { size: "mini", zoom, minRoom: 0.36, clientSizes: ["small", "tiny"] };
+    yield { size: "mini", zoom, minRoom: LEAST_ROOM, clientSizes: ["small", "tiny"] };
   }
 }
 
@@ -105,8 +108,8 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
   const { size, zoom } = attempt;
   const area = { width: input.width / zoom, height: input.height / zoom };
   const corner = { x: 0, y: 0, width: input.reserve / zoom, height: TOP_BAR / zoom };
-  const statusWidth = area.width < NARROW ? 124 : 176;
-  const status = { x: area.width - statusWidth - 12, y: 11, width: statusWidth, height: 36 };
+  const statusWidth = area.width < NARROW ? 116 : 176;
+  const status = { x: area.width - statusWidth - (area.width < NARROW ? 8 : 14), y: 11, width: statusWidth, height: 36 };
   if (status.x < corner.width) status.y = corner.height;
   const reserved = input.reserve > 0 ? [status, corner] : [status];
 
@@ -116,28 +119,45 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
     .map((top) => arrangeServers(input, size, area, top + OVERHANG))
     .find(
       ({ boxes, room }) =>
-        room >= attempt.minRoom && boxes.every((box) => isClear(box, reserved, OVERHANG)),
+        room >= attempt.minRoom && boxes.every((box) => isClear(withOverhang(box), reserved, 2)),
     );
   if (!arrangement) return null;
 
   const cards = new Map(
     input.servers.map((host, index) => [host, arrangement.boxes[index] as Box]),
   );
-  const taken = [...reserved];
-  const reserve = (panel: Size): Box | null => {
-    const obstacles = [...taken, ...arrangement.boxes.map(withOverhang)];
-    const box = leastCovering(area, panel, obstacles, linksBetween(arrangement.boxes))?.box ?? null;
-    if (box) taken.push(box);
-    return box;
-  };
+  const hint = centered({ x: area.width / 2, y: area.height }, { width: 340 / zoom, height: 40 / zoom });
+  if (!input.present) reserved.push(hint);
   const compares = !input.paxos && cards.size > 1 && input.width >= WIDE;
-  const comparison = compares ? reserve(COMPARISON) : null;
-  const tally = reserve(TALLY);
-  if (zoom >= 1 && (!tally || (compares && !comparison))) return null;
+  /** Finds room for the panels. Returns null if one that is needed has none. */
+  const panelsBeside = (clients: readonly Box[]): { comparison: Box | null; boxes: Box[] } | null => {
+    const boxes: Box[] = [];
+    const find = (panel: Size): Box | null => {
+      const obstacles = [...reserved, ...clients, ...boxes, ...arrangement.boxes.map(withOverhang)];
+      const box = leastCovering(area, panel, obstacles, linksBetween(arrangement.boxes))?.box;
+      if (box) boxes.push(box);
+      return box ?? null;
+    };
+    const comparison = compares ? (find(COMPARISON) ?? (size === "full" || zoom > PRESENT_ZOOM ? null : find(SMALL_COMPARISON))) : null;
+    const complete = find(TALLY) !== null && (comparison !== null || !compares);
+    return complete || zoom < 1 ? { comparison, boxes } : null;
+  };
+  const alone = panelsBeside([]);
+  if (!alone) return null;
 
   for (const clientSize of attempt.clientSizes) {
     if (clientSize === "full" && size === "mini" && cards.size > 5) continue;
-    const slots = placeClients(input.clients, clientSize, area, cards, taken);
+    // Enlarging the cards, or showing the calls of many clients, is not worth a cramped layout.
+    const strict = zoom > PRESENT_ZOOM || (clientSize === "full" && input.clients.length > 3);
+    const placeBeside = (obstacles: Box[]): Box[] | null =>
+      placeClients(input.clients, clientSize, area, cards, obstacles, strict);
+    // Clients choose first, unless that leaves no room for the panels.
+    let slots = placeBeside(reserved);
+    let panels = slots?.length ? panelsBeside(slots) : alone;
+    if (!panels || (panels.comparison?.width ?? 0) < (alone.comparison?.width ?? 0)) {
+      slots = placeBeside([...reserved, ...alone.boxes]);
+      panels = alone;
+    }
     if (!slots) continue;
     // A card is usually shorter than its slot, so its links end above the middle.
     const anchorOf = (box: Box): Point => ({ x: centerOf(box).x, y: box.y + box.height * 0.42 });
@@ -154,7 +174,7 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
       servers: new Map([...cards].map(([host, box]) => [host, { box, anchor: anchorOf(box) }])),
       clients: new Map(clients),
       status,
-      comparison,
+      comparison: panels.comparison,
       reserved,
     };
   }
@@ -163,20 +183,22 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
 
 function arrangeServers(input: LayoutInput, size: CardSize, stage: Size, top: number): Arrangement {
   const { paxos, servers } = input;
-  return arrangements.get(JSON.stringify([paxos, servers.length, size, stage, top]), () => {
+  return arrangements.get(JSON.stringify([paxos, servers.length, size, stage, top, input.present]), () => {
     const card = { ...(paxos ? PAXOS_SLOTS : CARD_SLOTS)[size] };
     if (paxos?.peers) card.height += PEER_EXTRA[size];
     const gap = CARD_GAPS[size];
     const side = stage.width < NARROW ? 8 : 20;
+    // The page shows a one-line hint along the bottom, except in presentation mode.
+    const bottom = input.present ? 14 : 21;
     const area = {
       x: side,
       y: top,
       width: stage.width - 2 * side,
-      height: stage.height - top - 14,
+      height: stage.height - top - bottom,
     };
     if (paxos && paxos.groups.length > 1) {
       const bands = arrangeBands(paxos.groups, area, card, gap);
-      if (bands.room > 0 || size !== "mini") return bands;
+      if (bands.room >= LEAST_ROOM || size !== "mini") return bands;
     }
     // A small ensemble stays together in the middle, which leaves the edges to its clients.
     const count = servers.length;

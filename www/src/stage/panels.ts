@@ -8,7 +8,7 @@ import type { Picture, Selection } from "../model/picture";
 import { explained, sized, type Mark, type Piece } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { countedIn, quorumSlot } from "../pieces/slot";
-import { label, textWidth } from "../pieces/text";
+import { ellipsize, label, textWidth } from "../pieces/text";
 import { VOTE_FIELDS, voteValues, type VoteField } from "../pieces/vote";
 import { formatBallot } from "./paxos-card";
 
@@ -169,6 +169,7 @@ export function tallyForms({ progress, title }: Tally, servers: readonly ServerF
     form(21, 22, 12, false),
     lines(title, t("stage.tally.count", counts)),
     lines(`${title}: ${short}`),
+    lines(ellipsize(title, 118, style), short),
   ];
 }
 
@@ -185,8 +186,10 @@ export function comparisonForms({ sid, winner, loser, field, kind }: Comparison)
     const small = { size: large ? 13 : 12, weight: 600, fill: "muted" };
     const pad = large ? 10 : 5;
     const line = size + (large ? 6 : 4);
-    const height = 2 * (pad + line + small.size + 7);
-    const rowY = (row: number): number => height / 2 + (row - 0.5) * line;
+    const caption = small.size + 7;
+    // The smallest form has neither row names nor verdicts.
+    const height = 2 * (pad + line) + caption + (named ? caption : 2);
+    const rowY = (row: number): number => pad + caption + (row + 0.5) * line;
     const marks: Mark[] = [];
     let x = pad;
     if (named) {
@@ -202,8 +205,8 @@ export function comparisonForms({ sid, winner, loser, field, kind }: Comparison)
       );
       const value = { size, weight: 800, fill: "text" };
       const texts = rows.map((row) => textWidth(row[name], value));
-      const words = [name, verdict].map((word) => textWidth(word, small));
-      const width = Math.max(...texts, ...words) + (large ? 18 : chosen ? 10 : 4);
+      const words = (named ? [name, verdict] : [name]).map((word) => textWidth(word, small));
+      const width = Math.max(...texts, ...words) + (large ? 18 : chosen ? 12 : named ? 8 : 5);
       if (chosen) {
         const d = box(x, pad - 1, width, height - 2 * pad + 2, 8);
         marks.push({ d, fill: "spot", stroke: "text", width: 1.8 });
@@ -221,7 +224,7 @@ export function comparisonForms({ sid, winner, loser, field, kind }: Comparison)
             "middle",
           ),
         ),
-        label(verdict, center, height - pad - small.size / 2 - 4, word, "middle"),
+        label(named ? verdict : "", center, height - pad - small.size / 2 - 4, word, "middle"),
       );
       x += width;
     });

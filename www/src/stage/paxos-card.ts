@@ -62,7 +62,7 @@ export function paxosActivity({ up, proposer }: PaxosFrame): string {
 const METRICS = {
   full: { pad: 10, piece: 46, top: 60, row: 28, name: 13, chip: 14, value: 17 },
   compact: { pad: 7, piece: 36, top: 46, row: 24, name: 12, chip: 12, value: 14 },
-  mini: { pad: 4, piece: 30, top: 7, row: 23, name: 0, chip: 12, value: 12 },
+  mini: { pad: 5, piece: 27, top: 7, row: 23, name: 0, chip: 12, value: 12 },
 };
 
 export function paxosCard(
@@ -77,7 +77,7 @@ export function paxosCard(
   const metrics = METRICS[size];
   const { pad, piece, top } = metrics;
   const mini = size === "mini";
-  const middle = mini ? 21 : top / 2 + 1;
+  const middle = mini ? 17 : top / 2 + 1;
   const marks: Mark[] = [
     at(pad + piece / 2 - (mini ? 2 : 0), middle, pieceOf(server, piece).marks),
   ];
@@ -101,8 +101,7 @@ export function paxosCard(
     // On a mini card, only the first row is beside the piece.
     let x = mini
       ? index === 0
-        ? piece + 4
-        : pad
+        ? piece + 7 : pad
       : pad + Math.max(4.6 * metrics.name, textWidth(name, nameStyle)) + 4;
     if (ballot) {
       const chip = numberChip(formatBallot(ballot, servers), ballot.round, metrics.chip);

@@ -6,17 +6,20 @@ import type { Layout } from "./layout";
 
 export type Placed = { piece: Piece; box: Box };
 
-/** How much hidden link length a larger form of a panel is worth. */
-const FORM_PENALTY = 110;
+
 
 const spots = cachePer<{ box: Box; covered: number } | null>(200);
 
-/** Places the form of a panel that best balances its size against the links that it hides. */
+/**
+ * Places the form of a panel that best balances its size against the links that it hides.
+ * `penalty` is the hidden length that the next larger form is worth.
+ */
 export function placePanel(
   layout: Layout,
   forms: readonly Piece[],
   obstacles: readonly Box[],
   links: readonly Segment[],
+  penalty: number,
 ): Placed | null {
   const context = JSON.stringify([obstacles, links]);
   // Among many links a panel always hides some, and no single one matters much.
@@ -24,12 +27,12 @@ export function placePanel(
   let best: Placed | null = null;
   let lowest = Infinity;
   for (const [index, piece] of forms.entries()) {
-    if (index * FORM_PENALTY >= lowest) break;
+    if (index * penalty >= lowest) break;
     const { width, height } = piece.box;
     const spot = spots(layout).get(`${width} ${height} ${context}`, () =>
       leastCovering(layout, piece.box, obstacles, links),
     );
-    const cost = spot ? spot.covered * weight + index * FORM_PENALTY : Infinity;
+    const cost = spot ? spot.covered * weight + index * penalty : Infinity;
     if (spot && cost < lowest) [best, lowest] = [{ piece, box: spot.box }, cost];
   }
   return best;

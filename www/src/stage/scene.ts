@@ -89,7 +89,7 @@ function layoutInput(
     present,
     servers: (isPaxos ? bands.flat() : servers).map(({ sid }) => serverHost(sid)),
     clients: clients.map(({ host }) => {
-      const first = firstServers?.get(host);
+      const first = firstServers.get(host);
       return { host, home: first === undefined ? null : serverHost(first) };
     }),
     paxos: isPaxos
@@ -205,6 +205,9 @@ function statusItems({ status }: Layout, picture: Picture): Item[] {
 /** Positions along a link, from the middle outwards, and then beside it. */
 const LABEL_SHARES = [0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8];
 const LABEL_OFFSETS = [0, 18, -18];
+/** How much hidden link length a larger form of each panel is worth. */
+const TALLY_PENALTY = 110;
+const COMPARISON_PENALTY = 260;
 
 function addNotes(scene: Scene, picture: Picture): void {
   const { layout, partition, tally, comparison } = scene;
@@ -254,17 +257,17 @@ function addNotes(scene: Scene, picture: Picture): void {
   }
 
   const segments = tally || comparison ? expectedLinks(layout, picture, tally) : [];
-  const place = (forms: Piece[], keepFree: Box[] = []): Placed | null =>
-    placePanel(layout, forms, [...taken, ...keepFree, ...(partition?.boxes ?? [])], segments) ??
-    placePanel(layout, forms, [...taken, ...keepFree], segments);
+  const place = (forms: Piece[], penalty: number, keepFree: Box[] = []): Placed | null =>
+    placePanel(layout, forms, [...taken, ...keepFree, ...(partition?.boxes ?? [])], segments, penalty) ??
+    placePanel(layout, forms, [...taken, ...keepFree], segments, penalty);
   const electing =
     comparison !== null || (tally?.progress.of === "votes" && !picture.servers[0]?.paxos);
   const keepFree = electing && layout.comparison ? [layout.comparison] : [];
-  if (tally) add("tally", place(tallyForms(tally, picture.servers), keepFree));
+  if (tally) add("tally", place(tallyForms(tally, picture.servers), TALLY_PENALTY, keepFree));
   if (comparison) {
     // The last form lacks the names of its rows, so it is used only if no other fits.
     const forms = comparisonForms(comparison);
-    add("comparison", place(forms.slice(0, -1)) ?? place(forms.slice(-1)));
+    add("comparison", place(forms.slice(0, -1), COMPARISON_PENALTY) ?? place(forms.slice(-1), 0));
   }
 }
 

@@ -23,7 +23,7 @@ export const PEER_EXTRA: Record<CardSize, number> = { full: 56, compact: 48, min
 /** Neighboring cards leave at least this much room for messages, in one of the two directions. */
 export const CARD_GAPS: Record<CardSize, Size> = {
   full: { width: 130, height: 70 },
-  compact: { width: 100, height: 60 },
+  compact: { width: 100, height: 54 },
   mini: { width: 44, height: 50 },
 };
 

@@ -9,10 +9,10 @@ import { keyPositions, momentAt, recordOf, type KeyMoment } from "./moments";
 
 /** The size of the stage in each window, in sixteenths of a rem. */
 export const STAGES = {
-  "390x844": { width: 390, height: 500, reserve: 0, present: false },
+  "390x844": { width: 372, height: 518, reserve: 0, present: false },
   "1280x720": { width: 934, height: 492, reserve: 256, present: false },
   "1920x1080": { width: 1254, height: 672, reserve: 256, present: false },
-  "1920x1080 presenting": { width: 1200, height: 550, reserve: 0, present: true },
+  "1920x1080 presenting": { width: 1200, height: 558, reserve: 256, present: true },
 };
 export type StageSize = (typeof STAGES)[keyof typeof STAGES];
 
