@@ -10,6 +10,7 @@ import { setLanguage } from "../src/i18n/t.svelte";
 import { called, serverHost } from "../src/model/hosts";
 import { styleDefects } from "./support/captions";
 import { loadCore, realPort } from "./support/real";
+import { keyMomentDefects } from "./support/stage-defects";
 
 const scripts = import.meta.glob<string>("./*/script*.txt", {
   base: "../../lessons",
@@ -76,10 +77,10 @@ beforeAll(async () => {
 });
 
 test.each(Object.entries(scripts))(
-  "%s ends as it expects, with well-formed captions",
+  "%s ends as it expects, with well-formed captions and a legible stage",
   async (name, whole) => {
     const script = shortened(name, whole);
-    const { view } = await client.ask({ do: "open", played: script });
+    const { view, frames: initial } = await client.ask({ do: "open", played: script });
     expect(view.length).toBeGreaterThan(0);
     await client.ask({ do: "seek", branch: 0, position: view.length });
     const lines = script.split("\n");
@@ -97,6 +98,8 @@ test.each(Object.entries(scripts))(
       from: 0,
       to: Math.min(view.length, NARRATED_STEPS_MAX),
     });
+    await setLanguage("en");
+    expect(keyMomentDefects([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(await captionDefects(frames)).toEqual([]);
   },
 );

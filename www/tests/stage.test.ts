@@ -230,6 +230,26 @@ describe("content", () => {
     expect(sceneOf(twoLeaders, DESKTOP, { kind: "server", sid: 5 }).tally?.sid).toBe(5);
   });
 
+  test("strikes out a truncated entry until the server logs a new one", async () => {
+    const { picture } = await moment(ensemble(3));
+    const lastTile = (epoch: number): string | undefined => {
+      const entry = {
+        zxid: { epoch, counter: 9 },
+        op: "set",
+        path: null,
+        state: "truncated",
+      } as const;
+      const options = {
+        ...DESKTOP,
+        path: null,
+        selection: null,
+        truncated: new Map([[1, [entry]]]),
+      };
+      return textsOf(buildScene(picture, options)?.hosts[0]?.marks ?? []).at(-1)?.text;
+    };
+    expect([lastTile(1), lastTile(0)]).toEqual(["1:9", "1:3"]);
+  });
+
   test("draws the working links of Paxos", async () => {
     const scene = sceneOf(await moment(await scenario("px-3/script")));
     expect(scene.links.filter(({ blocked }) => !blocked[0])).toHaveLength(4);

@@ -6,6 +6,7 @@
   import type { Host } from "../core/types";
   import { captionOf } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
+  import { truncatedAt } from "../inspector/details/truncated";
   import type { LabApi } from "../model/api";
   import type { Selection } from "../model/picture";
   import Stage from "../stage/Stage.svelte";
@@ -39,6 +40,8 @@
   let anchor = $state.raw<Anchor | null>(null);
   let cornerWidth = $state(0);
 
+  const position = $derived(lab.cursor.position);
+  const truncated = $derived(truncatedAt(lab, position));
   const violated = $derived((lab.picture?.broken.length ?? 0) > 0);
   const hints = $derived(!guided && !workspace.presenting);
   const views = $derived(STAGE_VIEWS.map((id) => ({ id, label: t(`view.${id}`) })));
@@ -130,6 +133,7 @@
           picture={lab.picture}
           selection={lab.selection}
           path={lab.shownPath}
+          {truncated}
           reduced={lab.reducedMotion}
           present={workspace.presenting}
           {focus}

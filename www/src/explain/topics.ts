@@ -103,7 +103,8 @@ function explainServer(
     }
     case "tile": {
       const entry = log.findLast(({ zxid }) => formatZxid(zxid) === arg);
-      if (!entry) return null;
+      // A tile that is not in the log has been truncated.
+      if (!entry) return legendEntry("tile.truncated");
       const name = [`${arg} = ${formatZxidHex(entry.zxid)}`, entry.op, entry.path]
         .filter(Boolean)
         .join(" ");

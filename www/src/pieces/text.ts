@@ -67,13 +67,3 @@ export const label = (
   y: middle + 0.36 * style.size,
   anchor,
 });
-
-/** Measures with a font of the page. */
-export function measureWith(font: string): Measure {
-  const context = document.createElement("canvas").getContext("2d");
-  if (!context) return estimate;
-  return (text, size, weight) => {
-    context.font = `${weight} ${size}px ${font}`;
-    return context.measureText(text).width;
-  };
-}

@@ -19,7 +19,7 @@
   import MessageLayer from "./MessageLayer.svelte";
   import { placeMessages, positionAt } from "./messages";
   import { hostName } from "./names";
-  import { buildScene, progressText, statusText, type Item } from "./scene";
+  import { buildScene, progressText, statusText, type Item, type SceneOptions } from "./scene";
 
   type Props = {
     picture: Picture;
@@ -38,6 +38,7 @@
     reduced: boolean;
     /** The znode whose value the cards show. */
     path?: string | null;
+    truncated?: SceneOptions["truncated"];
     present?: boolean;
     /** The width to keep free in the top left corner, in rem. */
     reserve?: number;
@@ -53,6 +54,7 @@
     focus,
     reduced,
     path = null,
+    truncated,
     present = false,
     reserve = 15,
   }: Props = $props();
@@ -89,7 +91,14 @@
   const scene = $derived.by(() => {
     if (!clientWidth || !clientHeight) return null;
     const size = { width: Math.round(clientWidth / unit), height: Math.round(clientHeight / unit) };
-    return buildScene(step, { ...size, reserve: reserve * 16, present, selection, path });
+    return buildScene(step, {
+      ...size,
+      reserve: reserve * 16,
+      present,
+      selection,
+      path,
+      truncated,
+    });
   });
   const items = $derived(scene ? [...scene.hosts, ...scene.notes] : []);
   /** Pixels per layout unit. */
@@ -232,7 +241,6 @@
     return (scene?.hosts ?? []).map(nameOf).join(". ");
   }
 
-  
   const ring = $derived(scene?.hosts.find(({ selects }) => isSame(selects, selection))?.box);
 </script>
 

@@ -29,11 +29,16 @@ export function backdrop(
   const [a = "", b = ""] = focus ?? [];
   for (const item of scene.hosts) {
     if (!focus?.has(item.key)) continue;
-    marks.push({ d: outline(grown(item.box, mini ? 6 : 10), mini ? 17 : 24), fill: "spot", fillAlpha: a === actor && item.key !== a ? 0.4 : 1 });
+    marks.push({
+      d: outline(grown(item.box, mini ? 6 : 10), mini ? 17 : 24),
+      fill: "spot",
+      fillAlpha: a === actor && item.key !== a ? 0.4 : 1,
+    });
   }
-  
+
   const lit = links.find(({ name, busy }) => name === linkName(a, b) && busy.includes(true));
-  if (lit && focus?.size === 2) marks.push({ d: trackPath(lit.track), stroke: "spot", width: mini ? 28 : 42 });
+  if (lit && focus?.size === 2)
+    marks.push({ d: trackPath(lit.track), stroke: "spot", width: mini ? 28 : 42 });
 
   const isOpen = (link: (typeof links)[number]): boolean => !link.walled;
   marks.push(...links.filter((link) => !isOpen(link)).flatMap((link) => linkMarks(link, width)));

@@ -109,7 +109,12 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
   const area = { width: input.width / zoom, height: input.height / zoom };
   const corner = { x: 0, y: 0, width: input.reserve / zoom, height: TOP_BAR / zoom };
   const statusWidth = area.width < NARROW ? 116 : 176;
-  const status = { x: area.width - statusWidth - (area.width < NARROW ? 8 : 14), y: 11, width: statusWidth, height: 36 };
+  const status = {
+    x: area.width - statusWidth - (area.width < NARROW ? 8 : 14),
+    y: 11,
+    width: statusWidth,
+    height: 36,
+  };
   if (status.x < corner.width) status.y = corner.height;
   const reserved = input.reserve > 0 ? [status, corner] : [status];
 
@@ -126,11 +131,16 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
   const cards = new Map(
     input.servers.map((host, index) => [host, arrangement.boxes[index] as Box]),
   );
-  const hint = centered({ x: area.width / 2, y: area.height }, { width: 340 / zoom, height: 40 / zoom });
+  const hint = centered(
+    { x: area.width / 2, y: area.height },
+    { width: 340 / zoom, height: 40 / zoom },
+  );
   if (!input.present) reserved.push(hint);
   const compares = !input.paxos && cards.size > 1 && input.width >= WIDE;
   /** Finds room for the panels. Returns null if one that is needed has none. */
-  const panelsBeside = (clients: readonly Box[]): { comparison: Box | null; boxes: Box[] } | null => {
+  const panelsBeside = (
+    clients: readonly Box[],
+  ): { comparison: Box | null; boxes: Box[] } | null => {
     const boxes: Box[] = [];
     const find = (panel: Size): Box | null => {
       const obstacles = [...reserved, ...clients, ...boxes, ...arrangement.boxes.map(withOverhang)];
@@ -138,7 +148,10 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
       if (box) boxes.push(box);
       return box ?? null;
     };
-    const comparison = compares ? (find(COMPARISON) ?? (size === "full" || zoom > PRESENT_ZOOM ? null : find(SMALL_COMPARISON))) : null;
+    const comparison = compares
+      ? (find(COMPARISON) ??
+        (size === "full" || zoom > PRESENT_ZOOM ? null : find(SMALL_COMPARISON)))
+      : null;
     const complete = find(TALLY) !== null && (comparison !== null || !compares);
     return complete || zoom < 1 ? { comparison, boxes } : null;
   };
@@ -183,38 +196,41 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
 
 function arrangeServers(input: LayoutInput, size: CardSize, stage: Size, top: number): Arrangement {
   const { paxos, servers } = input;
-  return arrangements.get(JSON.stringify([paxos, servers.length, size, stage, top, input.present]), () => {
-    const card = { ...(paxos ? PAXOS_SLOTS : CARD_SLOTS)[size] };
-    if (paxos?.peers) card.height += PEER_EXTRA[size];
-    const gap = CARD_GAPS[size];
-    const side = stage.width < NARROW ? 8 : 20;
-    // The page shows a one-line hint along the bottom, except in presentation mode.
-    const bottom = input.present ? 14 : 21;
-    const area = {
-      x: side,
-      y: top,
-      width: stage.width - 2 * side,
-      height: stage.height - top - bottom,
-    };
-    if (paxos && paxos.groups.length > 1) {
-      const bands = arrangeBands(paxos.groups, area, card, gap);
-      if (bands.room >= LEAST_ROOM || size !== "mini") return bands;
-    }
-    // A small ensemble stays together in the middle, which leaves the edges to its clients.
-    const count = servers.length;
-    const [columns, rows] = count <= 4 ? [2, 2] : count <= 6 ? [3, 3] : [4, 4];
-    const largest = {
-      width: Math.min(
-        area.width,
-        columns * card.width + (count === 2 ? 300 : count === 4 ? 380 : 480),
-      ),
-      height: Math.min(area.height, rows * card.height + (count <= 4 ? 170 : 240)),
-    };
-    const ring = (width: number): Arrangement =>
-      arrangeRing(count, centered(centerOf(area), { ...largest, width }), card, gap);
-    const inset = ring(Math.min(largest.width, area.width - 2 * CLIENT_MARGIN));
-    return count > 5 && inset.room >= 1 ? inset : ring(largest.width);
-  });
+  return arrangements.get(
+    JSON.stringify([paxos, servers.length, size, stage, top, input.present]),
+    () => {
+      const card = { ...(paxos ? PAXOS_SLOTS : CARD_SLOTS)[size] };
+      if (paxos?.peers) card.height += PEER_EXTRA[size];
+      const gap = CARD_GAPS[size];
+      const side = stage.width < NARROW ? 8 : 20;
+      // The page shows a one-line hint along the bottom, except in presentation mode.
+      const bottom = input.present ? 14 : 21;
+      const area = {
+        x: side,
+        y: top,
+        width: stage.width - 2 * side,
+        height: stage.height - top - bottom,
+      };
+      if (paxos && paxos.groups.length > 1) {
+        const bands = arrangeBands(paxos.groups, area, card, gap);
+        if (bands.room >= LEAST_ROOM || size !== "mini") return bands;
+      }
+      // A small ensemble stays together in the middle, which leaves the edges to its clients.
+      const count = servers.length;
+      const [columns, rows] = count <= 4 ? [2, 2] : count <= 6 ? [3, 3] : [4, 4];
+      const largest = {
+        width: Math.min(
+          area.width,
+          columns * card.width + (count === 2 ? 300 : count === 4 ? 380 : 480),
+        ),
+        height: Math.min(area.height, rows * card.height + (count <= 4 ? 170 : 240)),
+      };
+      const ring = (width: number): Arrangement =>
+        arrangeRing(count, centered(centerOf(area), { ...largest, width }), card, gap);
+      const inset = ring(Math.min(largest.width, area.width - 2 * CLIENT_MARGIN));
+      return count > 5 && inset.room >= 1 ? inset : ring(largest.width);
+    },
+  );
 }
 
 export const slotOf = (layout: Layout, host: Host): Slot | undefined =>

@@ -101,7 +101,8 @@ export function paxosCard(
     // On a mini card, only the first row is beside the piece.
     let x = mini
       ? index === 0
-        ? piece + 7 : pad
+        ? piece + 7
+        : pad
       : pad + Math.max(4.6 * metrics.name, textWidth(name, nameStyle)) + 4;
     if (ballot) {
       const chip = numberChip(formatBallot(ballot, servers), ballot.round, metrics.chip);

@@ -6,8 +6,6 @@ import type { Layout } from "./layout";
 
 export type Placed = { piece: Piece; box: Box };
 
-
-
 const spots = cachePer<{ box: Box; covered: number } | null>(200);
 
 /**

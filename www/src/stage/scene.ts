@@ -1,6 +1,6 @@
 // Builds everything on the stage that stays in place during a step: cards, clients, links, walls,
 // labels and panels. A pure function of the picture and the options.
-import type { Host, ServerFrame } from "../core/types";
+import type { Host, LogEntry, ServerFrame, Sid } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
 import { called, serverHost } from "../model/hosts";
@@ -44,6 +44,8 @@ export type SceneOptions = Size & {
   selection: Selection;
   /** The znode whose value the cards show. */
   path: string | null;
+  /** The entries that each server removed in its last truncation. */
+  truncated?: ReadonlyMap<Sid, readonly LogEntry[]> | undefined;
 };
 
 /** A drawing at `origin`. Its `boxes` are in stage coordinates and overlap no other item. */
@@ -105,7 +107,7 @@ export function buildScene(picture: Picture, options: SceneOptions): Scene | nul
   const tally = tallyOf(picture, options.selection);
   const scene: Scene = {
     layout,
-    hosts: [...cardItems(layout, picture, options.path), ...clientItems(layout, picture)],
+    hosts: [...cardItems(layout, picture, options), ...clientItems(layout, picture)],
     notes: statusItems(layout, picture),
     links: linksOf(layout, picture, partition),
     partition,
@@ -116,8 +118,19 @@ export function buildScene(picture: Picture, options: SceneOptions): Scene | nul
   return scene;
 }
 
-function cardItems(layout: Layout, picture: Picture, path: string | null): Item[] {
-  const { servers } = picture;
+/** Truncated entries stay on a card until the server logs an entry of another epoch. */
+function withTruncated(server: ServerFrame, removed: readonly LogEntry[] = []): ServerFrame {
+  const [first] = removed;
+  const last = server.log.at(-1);
+  if (!first || (last && last.zxid.epoch !== first.zxid.epoch)) return server;
+  // Only the first one, so that the remaining log stays in view.
+  return { ...server, log: [...server.log, first] };
+}
+
+function cardItems(layout: Layout, picture: Picture, { path, truncated }: SceneOptions): Item[] {
+  const servers = picture.servers.map((server) =>
+    withTruncated(server, truncated?.get(server.sid)),
+  );
   const style = { size: layout.cardSize, present: layout.present };
   const tails = alignedLogs(servers, logColumns(servers, style));
   const cardOf = (server: ServerFrame, slot: Box): Piece => {
@@ -258,8 +271,13 @@ function addNotes(scene: Scene, picture: Picture): void {
 
   const segments = tally || comparison ? expectedLinks(layout, picture, tally) : [];
   const place = (forms: Piece[], penalty: number, keepFree: Box[] = []): Placed | null =>
-    placePanel(layout, forms, [...taken, ...keepFree, ...(partition?.boxes ?? [])], segments, penalty) ??
-    placePanel(layout, forms, [...taken, ...keepFree], segments, penalty);
+    placePanel(
+      layout,
+      forms,
+      [...taken, ...keepFree, ...(partition?.boxes ?? [])],
+      segments,
+      penalty,
+    ) ?? placePanel(layout, forms, [...taken, ...keepFree], segments, penalty);
   const electing =
     comparison !== null || (tally?.progress.of === "votes" && !picture.servers[0]?.paxos);
   const keepFree = electing && layout.comparison ? [layout.comparison] : [];
