@@ -31,7 +31,6 @@
   const rows = $derived(
     isSearching ? flatRows(searchTree(source.tree, query)) : treeRows(source.tree, expanded),
   );
-  const total = $derived(source.server?.up?.nodes ?? 0);
   /** A zxid that is in the shown tree although its log entry is not committed. */
   const uncommitted = $derived.by(() => {
     const { up, log = [] } = source.server ?? {};
@@ -83,9 +82,6 @@
         onselect={select}
         onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
       />
-    {/if}
-    {#if total > source.tree.size + 1}
-      <p>{t("data.truncated", { shown: source.tree.size, total })}</p>
     {/if}
     {#if uncommitted}<p>{t("data.uncommitted", { zxid: uncommitted })}</p>{/if}
     {#if creating || selected !== null}
