@@ -27,8 +27,8 @@ async function play(page: Page, servers: number, lines: string[]): Promise<void>
   await page.evaluate(async (text) => {
     const { lab } = window.zablab;
     if (!(await lab.openPlayed(text))) throw new Error(lab.problem?.message);
-    await lab.reach(lab.way);
-    lab.seekPosition(lab.way);
+    await lab.reach(lab.preparedSteps);
+    lab.seekPosition(lab.preparedSteps);
   }, script.join("\n"));
 }
 
@@ -93,7 +93,7 @@ test("the diagram fits, traces a message's causes, and compares branches", async
 
   await page.evaluate(async () => {
     const { lab } = window.zablab;
-    const proposal = lab.course?.record.lives.find(({ flight }) => flight.kind === "PROPOSAL");
+    const proposal = lab.recording?.record.lives.find(({ flight }) => flight.kind === "PROPOSAL");
     lab.seekPosition(proposal?.sent ?? 0);
     await lab.step(`hold ${proposal?.flight.id}`);
     lab.pause();

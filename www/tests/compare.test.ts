@@ -14,12 +14,12 @@ test("what is the same moment on both branches lies at one place, and the first 
   const lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
-  const main = lab.course!;
+  const main = lab.recording!;
   const proposal = main.record.lives.find(({ flight }) => flight.kind === "PROPOSAL" && flight.to === "s1")!;
   lab.seekPosition(proposal.sent);
   expect(await lab.step(`hold ${proposal.flight.id}`)).toBe(true);
-  const held = lab.course!;
-  const beside = await lab.beside(0);
+  const held = lab.recording!;
+  const beside = await lab.loadBranch(0);
   expect(beside).toMatchObject({ fork: proposal.sent });
   expect(beside?.record).toBe(main.record);
 

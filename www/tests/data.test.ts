@@ -29,8 +29,8 @@ async function play(...lines: string[]): Promise<Lab> {
   onTestFinished(() => lab.dispose());
   const start = ["given servers 3", "start all", "run until all(s in 1..3: serving(s)) within 20s"];
   expect(await lab.openPlayed(["zablab script 1", ...start, ...lines, ""].join("\n"))).toBe(true);
-  await lab.reach(lab.way);
-  lab.seekPosition(lab.way);
+  await lab.reach(lab.preparedSteps);
+  lab.seekPosition(lab.preparedSteps);
   return lab;
 }
 

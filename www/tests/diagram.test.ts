@@ -24,8 +24,8 @@ beforeAll(async () => {
 afterAll(() => lab.dispose());
 
 function course(): NonNullable<Lab["course"]> {
-  if (!lab.course) throw new Error("no run is open");
-  return lab.course;
+  if (!lab.recording) throw new Error("no run is open");
+  return lab.recording;
 }
 
 test("lists every message once, in order, with its result", () => {

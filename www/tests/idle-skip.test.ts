@@ -20,7 +20,7 @@ test("reports the idle time so far, until the caption after it is replaced", () 
 
 test("does not report the same idle time again after the user has acted", () => {
   const notice = createSkipNotice();
-  const at = (position: number, deeds: number): number | null =>
-    notice({ folds, storyNow: 900, deeds, picture: pictureAt(position, 10_400_000) });
+  const at = (position: number, editCount: number): number | null =>
+    notice({ folds, storyNow: 900, editCount, picture: pictureAt(position, 10_400_000) });
   expect([at(30, 1), at(40, 1), at(40, 2)]).toEqual([9, 9, null]);
 });

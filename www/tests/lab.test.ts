@@ -367,25 +367,25 @@ describe("the lab", () => {
   test("keeps the previous run, unless it was unmodified", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
-    expect(lab.left).toBeNull();
-    expect(await lab.openLeft()).toBe(false);
+    expect(lab.previousRun).toBeNull();
+    expect(await lab.openPreviousRun()).toBe(false);
     await lab.stepForward();
     await lab.act("crash 3");
     const work = (await lab.exportAs("zlab"))?.text;
     await lab.open("");
-    expect(lab.left).toBe(work);
+    expect(lab.previousRun).toBe(work);
     // A second unmodified run does not replace it, but a modified one does.
     await lab.open("");
-    expect(lab.left).toBe(work);
+    expect(lab.previousRun).toBe(work);
     for (let n = 0; n < 5; n += 1) await lab.stepForward();
     await lab.act("crash 1");
     const more = (await lab.exportAs("zlab"))?.text;
-    expect(await lab.openLeft()).toBe(true);
+    expect(await lab.openPreviousRun()).toBe(true);
     expect(core.asked).toContainEqual({ do: "open", link: work });
-    expect(lab.left).toBe(more);
+    expect(lab.previousRun).toBe(more);
     // A run from an earlier visit replaces neither.
-    lab.setLeft("another");
-    expect(lab.left).toBe(more);
+    lab.setPreviousRun("another");
+    expect(lab.previousRun).toBe(more);
   });
 
   test("keeps an invalid link's error when the fallback run opens", async () => {

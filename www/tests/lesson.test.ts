@@ -218,7 +218,7 @@ describe("the player", () => {
     await stop();
     expect(results().map(serializeResult)).toEqual(["el-1:p:practice:1:2:"]);
     await lesson.back();
-    expect([lesson.part?.name, lab.way, lesson.run]).toEqual([
+    expect([lesson.part?.name, lab.preparedSteps, lesson.run]).toEqual([
       "end",
       lesson.part?.position,
       lab.runs,

@@ -52,7 +52,7 @@ test.runIf(process.env["WHOLE"]).each(IDS.filter((id) => !hasTooManyClients(id))
   "scenario %s opens before its end",
   async (id) => {
     expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
-    expect(lab.cursor.position).toBeLessThan(lab.way);
+    expect(lab.cursor.position).toBeLessThan(lab.preparedSteps);
   },
 );
 

@@ -99,7 +99,7 @@ const WAYS: Record<string, (lab: Lab, to: Cursor, dice: Dice) => Promise<void> |
   },
   scrub(lab, to, dice) {
     lab.seekStory(dice.share() * lab.duration);
-    lab.seekStory(lab.course?.story.of(to) ?? 0);
+    lab.seekStory(lab.recording?.story.of(to) ?? 0);
   },
   async replay(lab, { position }) {
     lab.toStart();

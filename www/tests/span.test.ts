@@ -15,8 +15,8 @@ async function elected(): Promise<{ lab: Lab; all: Span }> {
   const lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
-  if (!lab.course) throw new Error("it is open");
-  const { record, story } = lab.course;
+  if (!lab.recording) throw new Error("it is open");
+  const { record, story } = lab.recording;
   return { lab, all: spanOf(record, story, 0, lab.duration, false) };
 }
 
@@ -33,13 +33,13 @@ test("each host has a line without gaps, and each message lies between two of th
   for (const { from, to } of all.arrows) expect(to).toBeGreaterThan(from);
   // A part of it shows what crosses that part, and nothing else.
   const middle = lab.duration / 2;
-  const part = spanOf(lab.course!.record, lab.course!.story, middle, middle + 1, false);
+  const part = spanOf(lab.recording!.record, lab.recording!.story, middle, middle + 1, false);
   for (const { flight, from, to } of part.arrows) expect([flight.id, from <= middle + 500, to >= middle - 500]).toEqual([flight.id, true, true]);
 });
 
 test("a commit was caused by an ACK, and that by the proposal", async () => {
   const { lab } = await elected();
-  const { record } = lab.course!;
+  const { record } = lab.recording!;
   const of = (kind: string): Life[] => record.lives.filter(({ flight }) => flight.kind === kind);
   const [commit] = of("COMMIT");
   const [proposal] = of("PROPOSAL");
@@ -55,7 +55,7 @@ test("a commit was caused by an ACK, and that by the proposal", async () => {
 
 test("two points are ordered by the messages between them, or by nothing", async () => {
   const { lab } = await elected();
-  const { record } = lab.course!;
+  const { record } = lab.recording!;
   const pick = (kind: string, from: string): Life => {
     const found = record.lives.find(({ flight }) => flight.kind === kind && flight.from === from);
     if (!found) throw new Error(`${from} sent a ${kind}`);
@@ -88,7 +88,7 @@ test.each([["", false], ["given bug M32\n", true]])("an ACK leaves inside the wr
   const lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT) + bug, actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
-  const { lines, arrows } = spanOf(lab.course!.record, lab.course!.story, 0, lab.duration, false);
+  const { lines, arrows } = spanOf(lab.recording!.record, lab.recording!.story, 0, lab.duration, false);
   const ack = arrows.findLast(({ flight }) => flight.kind === "ACK" && flight.from === "s1");
   const write = lines[0]?.writes.at(-1);
   expect(write?.to).toBeGreaterThan(write?.from ?? Infinity);

@@ -25,7 +25,7 @@ const twinOf = async (lab: Lab, variant?: Variant): Promise<Twin> => {
     given: variant ? varied(given, variant) : given,
     chosen,
   });
-  await twin.follow(defined(lab.course).record);
+  await twin.follow(defined(lab.recording).record);
   return twin;
 };
 const stepsOf = (record: BranchRecord): string[] =>
@@ -39,8 +39,8 @@ const brokenIn = (record: BranchRecord): string[] =>
 const watched = async (bug: Bug): Promise<Lab> => {
   const lab = new Lab(realPort());
   expect(await lab.openPlayed(defined(scriptOfBug(bug)))).toBe(true);
-  await lab.beside(0);
-  await lab.reach(defined(lab.course).record.length);
+  await lab.loadBranch(0);
+  await lab.reach(defined(lab.recording).record.length);
   return lab;
 };
 
@@ -76,7 +76,7 @@ test("equal settings give an equal run, also as it grows", async () => {
   ).toBe(true);
   expect(await lab.act("trouble seed 1 every 1s times 3")).toBe(true);
   const twin = await twinOf(lab);
-  const { record } = defined(lab.course);
+  const { record } = defined(lab.recording);
   expect(await lab.reach(record.length + 50)).toBe(true);
   await twin.follow(record);
   expect(stepsOf(twin.record)).toEqual(stepsOf(record));
@@ -88,7 +88,7 @@ test("another election algorithm crashes at the same time, and counts missing me
   const twin = await twinOf(lab, "election-alg 0");
   const crashes = (record: BranchRecord) =>
     stepsOf(record).filter((step) => step.includes("crash 3"));
-  expect(crashes(twin.record)).toEqual([crashes(defined(lab.course).record)[0]]);
+  expect(crashes(twin.record)).toEqual([crashes(defined(lab.recording).record)[0]]);
   expect(twin.record.lives.some(({ flight }) => flight.kind === "POLL")).toBe(true);
   expect(twin.missed).toHaveLength(3);
 });
@@ -102,7 +102,7 @@ test.each(WATCHED)(
   "the schedule of %s violates the listed invariant, and none without the bug",
   async (bug) => {
     const lab = await watched(bug);
-    const { record } = defined(lab.course);
+    const { record } = defined(lab.recording);
     expect(brokenIn(record).length === 0).toBe(bug in UNDETECTED);
     expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
     const correct = (await twinOf(lab, "correct")).record;
@@ -144,7 +144,7 @@ const FOUND =
 test("a counterexample differs from the correct protocol only at its violation", async () => {
   const lab = new Lab(realPort());
   await lab.openLink(FOUND);
-  const { record } = defined(lab.course);
+  const { record } = defined(lab.recording);
   const same = await twinOf(lab);
   expect(stepsOf(same.record)).toEqual(stepsOf(record));
   expect(onlyIn(record, (await twinOf(lab, "correct")).record, 0, false)).toMatchObject({

@@ -64,7 +64,7 @@ class Reading {
     english: LessonText,
   ): Promise<void> {
     const parts = partsOf(milestones, steps, english);
-    if (!(await this.#lab.openWay(link, 0))) throw this.#failure("run.json");
+    if (!(await this.#lab.openPrepared(link, 0))) throw this.#failure("run.json");
     if (this.#lab.problem)
       this.defects.push("the WebAssembly module and the native simulator disagree on run.json");
     this.#read("#", `${text.title} ${text.about}`);
@@ -155,7 +155,7 @@ class Reading {
   }
 
   async #record(): Promise<BranchRecord> {
-    const branch = await this.#lab.beside(LESSON_BRANCH);
+    const branch = await this.#lab.loadBranch(LESSON_BRANCH);
     if (!branch) throw this.#failure("the run");
     return branch.record;
   }

@@ -23,7 +23,7 @@
   function isUnstarted({ kind, hosts }: ActiveFault): boolean {
     const sid = sidOf(hosts[0] ?? "");
     if (kind !== "Down" || sid === null) return false;
-    return (lab.course?.record.roleChanged(sid, lab.cursor.position) ?? 0) <= 0;
+    return (lab.recording?.record.roleChanged(sid, lab.cursor.position) ?? 0) <= 0;
   }
 
   function entries(): MenuEntry[] {

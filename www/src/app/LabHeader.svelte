@@ -47,7 +47,7 @@
     { label: t("scenario.library"), icon: "book", href: "#/learn/scenarios" },
     { label: t("scenario.bugs"), icon: "bug", onselect: openDialog("bugs") },
     { label: t("scenario.randomFaults"), icon: "dice", onselect: onrandomfaults },
-    ...(lab.left === null
+    ...(lab.previousRun === null
       ? []
       : [
           {

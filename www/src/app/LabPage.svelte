@@ -104,7 +104,7 @@
 
   function openPrevious(): void {
     leaveRun();
-    void lab.openLeft();
+    void lab.openPreviousRun();
   }
 
   function startExample(name: ExampleName): Promise<void> {

@@ -14,7 +14,7 @@
     "zablab script 1\ngiven servers 3\nstart all\nrun until all(s in all: serving(s)) within 5s\n";
   const lab = new Lab();
   lab.setReading(readingTime);
-  lab.setQuestion((next) => next > lab.way);
+  lab.setQuestion((next) => next > lab.preparedSteps);
   void lab.openPlayed(SCRIPT, untrack(() => reduced) ? Infinity : 3).then(() => {
     if (!reduced) lab.play();
   });
@@ -22,7 +22,7 @@
   $effect(() => () => lab.dispose());
 
   const toggle = (): void => {
-    if (!lab.playing && (lab.waiting || lab.cursor.position >= lab.way)) lab.toStart();
+    if (!lab.playing && (lab.waiting || lab.cursor.position >= lab.preparedSteps)) lab.toStart();
     lab.toggle();
   };
 </script>

@@ -26,7 +26,9 @@
   const CURSOR_SHARE = 0.72;
 
   let width = $state(0);
-  const track = $derived(lab.course && { record: lab.course.record, times: lab.course.story });
+  const track = $derived(
+    lab.recording && { record: lab.recording.record, times: lab.recording.story },
+  );
   const hosts = $derived(track ? hostsOf(track.record).filter((host) => search.hasLane(host)) : []);
   const layout = $derived(layoutLanes(hosts, room.height));
   const position = $derived(lab.cursor.position);

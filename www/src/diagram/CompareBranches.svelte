@@ -35,21 +35,21 @@
   });
   $effect(() => {
     const wanted = pair;
-    void lab.deeds;
+    void lab.editCount;
     untrack(() => void load(wanted));
   });
 
   async function load(wanted: BranchPair): Promise<void> {
     const isOnOlder = wanted[0] === lab.cursor.branch;
-    const other = await lab.beside(wanted[isOnOlder ? 1 : 0]);
-    const own = lab.course?.record;
+    const other = await lab.loadBranch(wanted[isOnOlder ? 1 : 0]);
+    const own = lab.recording?.record;
     if (!other || !own || wanted !== pair) return;
     const records: Loaded["records"] = isOnOlder ? [own, other.record] : [other.record, own];
     loaded = { pair: wanted, records, fork: other.fork };
   }
 
   const axis = $derived.by(() => {
-    if (!loaded || !lab.course) return null;
+    if (!loaded || !lab.recording) return null;
     const [older, newer] = loaded.records;
     const withTiming = (record: BranchRecord) => ({
       record,

@@ -43,7 +43,7 @@
   const branch = $derived(lab.cursor.branch);
   // An action changes the future, which the other run may have passed, so that run starts over.
   $effect(() => {
-    void [lab.deeds, branch];
+    void [lab.editCount, branch];
     let isCancelled = false;
     schedule = null;
     void untrack(async () => {
@@ -84,11 +84,11 @@
     return () => run?.close();
   });
   $effect(() => {
-    if (lab.course) other?.follow(lab.course.record);
+    if (lab.recording) other?.follow(lab.recording.record);
   });
 
   const runs = $derived.by(() => {
-    const [own, theirs, heartbeats] = [lab.course, other?.progress?.record, lab.showHeartbeats];
+    const [own, theirs, heartbeats] = [lab.recording, other?.progress?.record, lab.showHeartbeats];
     if (!own || !theirs) return null;
     const { times } = alongside([own, { record: theirs, story: theirs.story(heartbeats) }], 0);
     // The algorithms count their own vote differently at startup, which is not worth reporting.

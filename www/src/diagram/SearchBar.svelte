@@ -18,12 +18,12 @@
 
   const categories = $derived(
     new Set(
-      (lab.course?.record.lives ?? [])
+      (lab.recording?.record.lives ?? [])
         .filter(({ flight }) => lab.showHeartbeats || !flight.quiet)
         .map(({ flight }) => flight.family),
     ),
   );
-  const hosts = $derived(lab.course ? hostsOf(lab.course.record) : []);
+  const hosts = $derived(lab.recording ? hostsOf(lab.recording.record) : []);
   const total = $derived(search.matches.length);
   let input = $state.raw<HTMLInputElement>();
 

@@ -64,7 +64,7 @@
 
   const now = $derived.by(() => {
     const times = sides.find(({ isCurrent }) => isCurrent)?.track.times;
-    return times && lab.course ? placeOn(times, lab.course.story, lab.cursor) : 0;
+    return times && lab.recording ? placeOn(times, lab.recording.story, lab.cursor) : 0;
   });
   let width = $state(0);
   let pannedTo = $state.raw<number | null>(null);

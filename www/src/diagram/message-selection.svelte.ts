@@ -33,7 +33,7 @@ export class MessageSelection {
 
   readonly order: MessageOrder | null = $derived.by(() => {
     const { first, second } = this;
-    const record = this.#lab.course?.record;
+    const record = this.#lab.recording?.record;
     if (!first || !second || !record) return null;
     const { order, way: chain } = orderOf(record, sendingOf(first), sendingOf(second));
     if (order === "concurrent" || order === "together") return { order, chain, path: [] };
@@ -46,7 +46,7 @@ export class MessageSelection {
   });
 
   readonly causalPast: ReadonlySet<MessageId> | null = $derived.by(() => {
-    const record = this.#lab.course?.record;
+    const record = this.#lab.recording?.record;
     return record && this.first ? causesOf(record, sendingOf(this.first)) : null;
   });
 
@@ -72,6 +72,6 @@ export class MessageSelection {
   }
 
   #find(id: MessageId): Life | null {
-    return this.#lab.course?.record.lives.find(({ flight }) => flight.id === id) ?? null;
+    return this.#lab.recording?.record.lives.find(({ flight }) => flight.id === id) ?? null;
   }
 }

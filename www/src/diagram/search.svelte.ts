@@ -24,7 +24,7 @@ export class EventSearch {
   });
 
   readonly #unfiltered = $derived.by(() => {
-    const record = this.#lab.course?.record;
+    const record = this.#lab.recording?.record;
     return record ? eventsOf(record, this.#lab.showHeartbeats) : [];
   });
 

@@ -206,10 +206,10 @@ export class Lesson {
     const lab = this.#lab;
     const task = this.#openTask;
     if (!task) return;
-    const actions = lab.deeds;
+    const actions = lab.editCount;
     const end = (lab.picture?.at_us ?? 0) + FAST_FORWARD_US;
     const isCurrent = (): boolean =>
-      this.#openTask === task && lab.deeds === actions && !this.seeking;
+      this.#openTask === task && lab.editCount === actions && !this.seeking;
     for (
       let steps = 0;
       steps < FAST_FORWARD_STEPS && (lab.picture?.at_us ?? end) < end;
@@ -258,7 +258,7 @@ export class Lesson {
       this.#hasLessonRun = false;
       this.#run = this.#lab.runs;
       if (!question) return;
-      await this.#lab.beside(LESSON_BRANCH);
+      await this.#lab.loadBranch(LESSON_BRANCH);
       this.#practice = { seed, draw: practice.draw, question };
       this.#enterPart(this.parts.length - 1);
       await this.#computeAnswer();
@@ -298,7 +298,7 @@ export class Lesson {
     return this.#enqueue(async () => {
       const lab = this.#lab;
       if (!this.#practice && !this.#hasLessonRun) {
-        this.#hasLessonRun = await lab.openWay(this.#plan.link, this.#position);
+        this.#hasLessonRun = await lab.openPrepared(this.#plan.link, this.#position);
         if (!this.#hasLessonRun) return;
         this.#run = lab.runs;
       }
@@ -306,7 +306,7 @@ export class Lesson {
       lab.seekPosition(this.#position);
       if (!this.#openTask) return this.#computeAnswer();
       // A task gets its own branch, so that the script does not solve it.
-      await lab.leaveWay();
+      await lab.leavePrepared();
       // In an idle run, only an action creates a branch.
       if (lab.cursor.branch === LESSON_BRANCH) await lab.act("wait 1us");
       lab.nameBranch(lab.cursor.branch, this.#plan.taskBranchName());

@@ -35,7 +35,7 @@ export const openPractice = async (
 ): Promise<Question | null> => {
   // The length of the set-up alone is the position of the question.
   if (!(await lab.openPlayed(setup, Infinity))) return null;
-  const position = lab.way;
+  const position = lab.preparedSteps;
   if (!(await lab.openPlayed(script, position))) return null;
-  return { name: PRACTICE, is: "question", position, line, known: lab.way };
+  return { name: PRACTICE, is: "question", position, line, known: lab.preparedSteps };
 };

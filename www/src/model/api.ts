@@ -87,19 +87,19 @@ export interface OpenApi {
   /** Runs a script to its end and opens it at a position, as a prepared run. */
   openPlayed(script: string, from?: number): Promise<boolean>;
   /** Opens a prepared run. Its later steps are hidden until reached, and are never discarded. */
-  openWay(link: string, from: number): Promise<boolean>;
+  openPrepared(link: string, from: number): Promise<boolean>;
   /** Continues from the cursor on a new branch, without the prepared steps. */
-  leaveWay(): Promise<boolean>;
+  leavePrepared(): Promise<boolean>;
   /** The number of prepared steps. */
-  readonly way: number;
+  readonly preparedSteps: number;
   /** The number of runs opened so far. */
   readonly runs: number;
   /** The link of the previous run, with all its branches. */
-  readonly left: string | null;
+  readonly previousRun: string | null;
   /** Sets the previous run from an earlier visit, unless there already is one. */
-  setLeft(link: string): void;
+  setPreviousRun(link: string): void;
   /** Swaps the current run and the previous one. */
-  openLeft(): Promise<boolean>;
+  openPreviousRun(): Promise<boolean>;
   viewState(): ViewState;
 }
 
@@ -115,9 +115,9 @@ export interface RecordApi {
   /** A frame of the current branch, if it is recorded. */
   frameAt(position: number): Frame | undefined;
   /** The whole current branch, including the steps that the user has not seen. */
-  readonly course: { record: BranchRecord; story: Story } | null;
+  readonly recording: { record: BranchRecord; story: Story } | null;
   /** Loads another branch, and returns the last position that it shares with the current one. */
-  beside(id: number): Promise<{ record: BranchRecord; fork: number } | null>;
+  loadBranch(id: number): Promise<{ record: BranchRecord; fork: number } | null>;
   /** The branches, in order of creation. */
   readonly lanes: Lane[];
   /** These five cover the current branch as far as the user has seen it, in order. */
@@ -186,7 +186,7 @@ export interface EditApi {
   /** True if the cursor is just after an action, and playback is paused. */
   readonly acted: boolean;
   /** Increases with every opened run, action, undo and redo. */
-  readonly deeds: number;
+  readonly editCount: number;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   undo(): Promise<boolean>;

@@ -162,7 +162,7 @@ export class Editor {
   ): Promise<void> {
     const playback = this.#playback;
     this.#isModified = "zlab" in source;
-    playback.isLesson = "way" in source || ("played" in source && source.from > 0);
+    playback.isLesson = "prepared" in source || ("played" in source && source.from > 0);
     this.#session.isOpen = true;
     this.history.state = EMPTY_HISTORY;
     this.#lastCursors = {};

@@ -115,15 +115,15 @@ export class Lab implements LabApi {
     return this.#editor.open({ played: script, from });
   }
 
-  openWay(link: string, from: number): Promise<boolean> {
-    return this.#editor.open({ way: link, from });
+  openPrepared(link: string, from: number): Promise<boolean> {
+    return this.#editor.open({ prepared: link, from });
   }
 
-  leaveWay(): Promise<boolean> {
+  leavePrepared(): Promise<boolean> {
     return this.#editor.leavePrepared();
   }
 
-  get way(): number {
+  get preparedSteps(): number {
     return this.#session.run.preparedSteps;
   }
 
@@ -131,15 +131,15 @@ export class Lab implements LabApi {
     return this.#editor.runCount;
   }
 
-  get left(): string | null {
+  get previousRun(): string | null {
     return this.#editor.previousRun;
   }
 
-  setLeft(link: string): void {
+  setPreviousRun(link: string): void {
     this.#editor.previousRun ??= link;
   }
 
-  openLeft(): Promise<boolean> {
+  openPreviousRun(): Promise<boolean> {
     return this.#editor.openPrevious();
   }
 
@@ -168,12 +168,12 @@ export class Lab implements LabApi {
     return this.#playback.record?.frame(position);
   }
 
-  get course(): LabApi["course"] {
+  get recording(): LabApi["recording"] {
     const { record, story } = this.#playback;
     return record && story && this.#session.isOpen ? { record, story } : null;
   }
 
-  async beside(id: number): Promise<{ record: BranchRecord; fork: number } | null> {
+  async loadBranch(id: number): Promise<{ record: BranchRecord; fork: number } | null> {
     const { branches } = this.#session.run;
     await this.#session.request((run) => run.load(id));
     const record = branches.record(id);
@@ -334,7 +334,7 @@ export class Lab implements LabApi {
     return !this.playing && !this.waiting && this.#editor.afterAction === this.cursor;
   }
 
-  get deeds(): number {
+  get editCount(): number {
     return this.#editor.editCount;
   }
 

@@ -18,17 +18,17 @@ const FRAMES_PER_REQUEST = 2_000;
 const MUTATING: readonly Request["do"][] = ["open", "advance", "step", "act", "seek"];
 
 /**
- * The source of a run. `way` is the link of a prepared run, whose steps after `from` the user has
+ * The source of a run. `prepared` is the link of a prepared run, whose steps after `from` the user has
  * not seen. `played` is a script that is run to its end and treated likewise.
  */
 export type RunSource =
   | { script: string }
   | { zlab: string }
-  | { way: string; from: number }
+  | { prepared: string; from: number }
   | { played: string; from: number };
 
 const requestOf = (from: RunSource): Source => {
-  if ("way" in from) return { link: from.way };
+  if ("prepared" in from) return { link: from.prepared };
   if ("played" in from) return { played: from.played };
   return "zlab" in from ? { link: from.zlab } : from;
 };
@@ -82,7 +82,7 @@ export class Run {
   ): Promise<{ cursor: Cursor; sameTrace: boolean }> {
     return this.#serialize(async () => {
       const done = await this.#request({ do: "open", ...requestOf(from) });
-      const isPrepared = "way" in from || "played" in from;
+      const isPrepared = "prepared" in from || "played" in from;
       const branches = new Branches();
       const { branch } = done.view;
       const position =
@@ -96,7 +96,7 @@ export class Run {
       while (record.length <= position) await this.#catchUp(branch, record, position);
       this.#finished.clear();
       this.#preparedSteps = isPrepared ? done.view.length : 0;
-      const at = "way" in from ? Math.min(from.from, position) : position;
+      const at = "prepared" in from ? Math.min(from.from, position) : position;
       // A script has no recorded hash to compare with.
       return {
         cursor: { branch, position: at, fraction: 0 },

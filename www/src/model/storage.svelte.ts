@@ -5,7 +5,7 @@ import type { LabApi, ViewState } from "./api";
 
 const RUN_KEY = "zablab.run";
 const VIEW_KEY = "zablab.view";
-const PREVIOUS_KEY = "zablab.left";
+const PREVIOUS_KEY = "zablab.previousRun";
 /** Exporting takes time in proportion to the run, so it waits for a pause between actions. */
 const DEBOUNCE_MS = 500;
 
@@ -62,20 +62,21 @@ function storedPreviousRun(): string | null {
 /** Keeps the lab's run stored. Call it once, while a component initializes. */
 export function keepRun(lab: LabApi): void {
   const previous = storedPreviousRun();
-  if (previous !== null) untrack(() => lab.setLeft(previous));
+  if (previous !== null) untrack(() => lab.setPreviousRun(previous));
 
-  const edits = $derived(lab.deeds);
+  const edits = $derived(lab.editCount);
   const branch = $derived(lab.cursor.branch);
   /** The edit count of the stored link. A later view may refer to steps that the link lacks. */
   let storedEdits = -1;
 
   const save = async (): Promise<void> => {
-    const before = lab.deeds;
+    const before = lab.editCount;
     const file = await lab.exportAs("zlab");
-    if (file && lab.deeds === before && storeRun(file.text, lab.viewState())) storedEdits = before;
+    if (file && lab.editCount === before && storeRun(file.text, lab.viewState()))
+      storedEdits = before;
   };
   const saveView = (): void => {
-    if (lab.deeds === storedEdits) write(VIEW_KEY, JSON.stringify(lab.viewState()));
+    if (lab.editCount === storedEdits) write(VIEW_KEY, JSON.stringify(lab.viewState()));
   };
 
   $effect(() => {
@@ -85,7 +86,7 @@ export function keepRun(lab: LabApi): void {
     return () => clearTimeout(timer);
   });
   $effect(() => {
-    if (lab.left !== null) write(PREVIOUS_KEY, lab.left);
+    if (lab.previousRun !== null) write(PREVIOUS_KEY, lab.previousRun);
   });
   $effect(() => {
     window.addEventListener("pagehide", saveView);

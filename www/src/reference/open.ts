@@ -88,7 +88,7 @@ async function findStart(
   entry: Entry | undefined,
 ): Promise<{ at: number; selection: Selection } | null> {
   if (!entry) return (await lab.reach(from)) ? { at: from, selection: null } : null;
-  for (let at = from + 1; at <= lab.way && (await lab.reach(at)); at += 1) {
+  for (let at = from + 1; at <= lab.preparedSteps && (await lab.reach(at)); at += 1) {
     const frame = lab.frameAt(at);
     const selection = frame && entry.find(frame);
     if (selection !== undefined) return { at, selection };

@@ -40,7 +40,7 @@
 
   /** An ongoing outage extends past its last step, to the end of what has been played. */
   function outageBand(outage: Span): Band<Span> {
-    const story = lab.course?.story;
+    const story = lab.recording?.story;
     if (!outage.open || !story) return bandOf(outage, outageLabels(outage));
     const to = { ...outage.to, story: lab.duration, at_us: story.time(story.place(lab.duration)) };
     return bandOf({ ...outage, to }, outageLabels({ ...outage, to }));

@@ -61,8 +61,8 @@ export function annotationsOf(
   lab: Pick<LabApi, "course" | "actions" | "marks" | "outages">,
   names: Pick<Picture, "servers">,
 ): Annotation[] {
-  if (!lab.course) return [];
-  const { record, story } = lab.course;
+  if (!lab.recording) return [];
+  const { record, story } = lab.recording;
   const at = (position: number, kind: keyof typeof PRIORITY, label = ""): Annotation => ({
     position,
     story: story.at(position),

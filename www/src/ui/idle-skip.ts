@@ -14,13 +14,13 @@ export function skippedSeconds({ folds, storyNow, picture }: Playback): number |
 }
 
 /** Like `skippedSeconds`, but stops reporting an idle period once the user has acted in it. */
-export function createSkipNotice(): (lab: Playback & Pick<LabApi, "deeds">) => number | null {
+export function createSkipNotice(): (lab: Playback & Pick<LabApi, "editCount">) => number | null {
   let reported: { from_us: number; actions: number } | null = null;
   return (lab) => {
     const seconds = skippedSeconds(lab);
     const from_us = lab.folds.findLast(({ story }) => story <= lab.storyNow)?.from_us;
     if (seconds === null || from_us === undefined) return null;
-    if (reported?.from_us !== from_us) reported = { from_us, actions: lab.deeds };
-    return reported.actions === lab.deeds ? seconds : null;
+    if (reported?.from_us !== from_us) reported = { from_us, actions: lab.editCount };
+    return reported.actions === lab.editCount ? seconds : null;
   };
 }

@@ -16,7 +16,7 @@ export class ElectionQuestion {
   #phase = $state<Phase>("asking");
   #guess = $state<Guess>(null);
   #decided = $state(false);
-  /** `edits` is the value of `lab.deeds` when the election ended. */
+  /** `edits` is the value of `lab.editCount` when the election ended. */
   #answer = $state.raw<{
     leader: number;
     reason: readonly Narration[];
@@ -59,7 +59,7 @@ export class ElectionQuestion {
     return (
       lab.picture !== null &&
       leaderOf(lab.picture) === this.leader &&
-      lab.deeds === this.#answer?.edits
+      lab.editCount === this.#answer?.edits
     );
   }
 
@@ -99,11 +99,11 @@ export class ElectionQuestion {
       !revealsLeader(lab.frameAt(next)?.told ?? [], lab)
     )
       return false;
-    if (this.#paused?.edits === lab.deeds) {
+    if (this.#paused?.edits === lab.editCount) {
       this.#guess = "skipped";
       return false;
     }
-    this.#paused = { position: lab.cursor.position, edits: lab.deeds };
+    this.#paused = { position: lab.cursor.position, edits: lab.editCount };
     return true;
   }
 
@@ -137,7 +137,7 @@ export class ElectionQuestion {
       .filter(isNarrationItem)
       .findLast((item) => item.tells.startsWith("vote.adopted.") && namesLeader(item, leader));
     const reason = vote ? [vote] : [];
-    this.#answer = { leader, reason, position: lab.cursor.position, edits: lab.deeds };
+    this.#answer = { leader, reason, position: lab.cursor.position, edits: lab.editCount };
     this.#phase = "answered";
   }
 }

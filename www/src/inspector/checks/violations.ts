@@ -41,7 +41,7 @@ const cache = new WeakMap<Frame, Violation[]>();
  * included, because following a witness moves the cursor to before its violation.
  */
 export function violationsOf(lab: Pick<LabApi, "course" | "marks">): Violation[] {
-  const record = lab.course?.record;
+  const record = lab.recording?.record;
   if (!record) return [];
   return lab.marks.flatMap(({ mark, position }) => {
     const frame = mark === "broken" ? record.frame(position) : undefined;

@@ -14,7 +14,7 @@
 
   const host = $derived(serverHost(sid));
   const position = $derived(lab.cursor.position);
-  const record = $derived(lab.course?.record);
+  const record = $derived(lab.recording?.record);
   const servers = $derived(lab.picture?.servers ?? []);
   const received = $derived(record?.notifications(host, position, LIMIT).reverse() ?? []);
   const inFlight = $derived(

@@ -34,7 +34,7 @@
   let marker = $state<HTMLElement>();
   let pages = $state(1);
 
-  const record = $derived(lab.course?.record);
+  const record = $derived(lab.recording?.record);
   const frame = $derived(lab.picture?.frame);
   const servers = $derived(lab.picture?.servers ?? []);
   const moment = $derived(lab.picture?.moment);
