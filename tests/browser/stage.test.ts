@@ -16,7 +16,7 @@ afterAll(() => lab.close());
 const ELECTION = `zablab script 1
 given servers 5
 start 1..5
-run for 35ms
+run for 15ms
 `;
 
 /** S2 returns a stale value, because a COMMIT on its way is blocked. */

@@ -189,7 +189,7 @@ describe("content", () => {
     expect(textOf(scene, "tally")).toMatch(/^Votes for S1 at S3/);
   });
 
-  test("tells the true holder of a resource from an expired one", async () => {
+  test("distinguishes the true holder of a resource from an expired one", async () => {
     const both = await moment(
       await scenario("rc-3/script-b"),
       ({ clients }) => clients.filter(({ claims }) => claims.some(({ held }) => held)).length === 2,
@@ -310,17 +310,19 @@ describe("messages", () => {
 
 describe("partitions", () => {
   test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])(
-    "a wall crosses the links of %s",
+    "a boundary crosses the links of %s",
     async (sides) => {
       const scene = sceneOf(await moment(ensemble(5, `cut ${sides}`)));
       const { layout, partition } = scene;
-      const walls = partition?.walls.flatMap(segmentsOf) ?? [];
+      const boundaries = partition?.boundaries.flatMap(segmentsOf) ?? [];
       const [these = [], those = []] = partition?.sides ?? [];
       expect([these.length, those.length]).toEqual([2, 3]);
       for (const from of these) {
         for (const to of those) {
           const link = segmentsOf(trackBetween(layout, from, to)?.points ?? []);
-          expect(link.some(([a, b]) => walls.some(([c, d]) => crosses(a, b, c, d)))).toBe(true);
+          expect(link.some(([a, b]) => boundaries.some(([c, d]) => crosses(a, b, c, d)))).toBe(
+            true,
+          );
         }
       }
       for (const { box } of scene.hosts) {
@@ -333,19 +335,19 @@ describe("partitions", () => {
     },
   );
 
-  test("a blocked message waits on its sender's side of the wall", async () => {
+  test("a blocked message waits on its sender's side of the boundary", async () => {
     const scene = sceneOf(await moment(ensemble(3, "cut 1 from 2,3")));
     const [placed] = placeMessages(scene, [inFlight("1a.1", { cut: true, progress: 0.9 })], {
       selected: null,
     });
     if (!placed) throw new Error("not placed");
-    const walls = scene.partition?.walls.flatMap(segmentsOf) ?? [];
-    expect(walls.some(([a, b]) => crosses(placed.track.from, positionAt(placed, 1), a, b))).toBe(
-      false,
-    );
+    const boundaries = scene.partition?.boundaries.flatMap(segmentsOf) ?? [];
+    expect(
+      boundaries.some(([a, b]) => crosses(placed.track.from, positionAt(placed, 1), a, b)),
+    ).toBe(false);
   });
 
-  test("one blocked link is no partition, and a dragged line blocks what it crosses", async () => {
+  test("one blocked link is not a partition, and a dragged line blocks what it crosses", async () => {
     const scene = sceneOf(await moment(ensemble(3, "cut 1 from 2")));
     expect(scene.partition).toBeNull();
     const track = trackBetween(scene.layout, "s1", "s2");

@@ -9,7 +9,7 @@ import { serverPiece, type ServerLook } from "../pieces/server";
 import { quorumSlot } from "../pieces/slot";
 import { logTile } from "../pieces/tile";
 import { voteBox } from "../pieces/vote";
-import { wallMarks } from "../stage/partition";
+import { boundaryMarks } from "../stage/partition";
 
 export const LEGEND_GROUPS = [
   "servers",
@@ -70,7 +70,7 @@ function pill(
 
 export function legendEntries(): Record<LegendGroup, LegendEntry[]> {
   const vote = { peer_epoch: 2, zxid: ZXID, leader: 3 };
-  const wall = [
+  const boundary = [
     { x: 8, y: 10 },
     { x: 96, y: 10 },
   ];
@@ -112,7 +112,7 @@ export function legendEntries(): Record<LegendGroup, LegendEntry[]> {
       ["watch", flag("/config", "neutral", "eye")],
     ],
     faults: [
-      ["partition", sized(104, 24, wallMarks(wall, 18))],
+      ["partition", sized(104, 24, boundaryMarks(boundary, 18))],
       ["blocked", flag("S1 → S2", "fault", "cross")],
       ["fault.Pause", flag(t("stage.flag.paused"), "fault", "pause")],
       ["fault.FillDisk", flag(t("stage.flag.diskFull"), "fault", "disk")],

@@ -75,7 +75,7 @@
       {#if track}<path class="link" d={trackPath(track)} />{/if}
     {/each}
     <path
-      class={start.message ? "link" : "wall"}
+      class={start.message ? "link" : "boundary"}
       d="M{start.point.x} {start.point.y}L{tip.x} {tip.y}"
     />
     {#if start.message}<circle cx={tip.x} cy={tip.y} r="17" />{/if}
@@ -100,7 +100,7 @@
     stroke-dasharray: 1 7;
   }
 
-  .wall {
+  .boundary {
     stroke: var(--danger);
     stroke-width: 7;
   }

@@ -1,11 +1,11 @@
-// The layer under the cards: highlights, links and partition walls.
+// The layer under the cards: highlights, links and partition boundarys.
 import type { Host } from "../core/types";
 import type { Selection } from "../model/picture";
 import type { Box, Mark } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { grown, linePath } from "./geometry";
 import { linkMarks } from "./links";
-import { wallMarks } from "./partition";
+import { boundaryMarks } from "./partition";
 import type { Scene } from "./scene";
 import { linkName, trackBetween, trackPath } from "./tracks";
 
@@ -22,7 +22,7 @@ export function backdrop(
   const { layout, links, partition } = scene;
   const mini = layout.cardSize === "mini";
   const width = links.length > 18 ? 3 : links.length > 12 ? 6 : mini ? 8 : 11;
-  const wallWidth = mini ? 12 : 18;
+  const boundaryWidth = mini ? 12 : 18;
   const marks: Mark[] = [];
 
   // A caption names its actor first. The other hosts in it get a fainter highlight.
@@ -40,19 +40,19 @@ export function backdrop(
   if (lit && focus?.size === 2)
     marks.push({ d: trackPath(lit.track), stroke: "spot", width: mini ? 28 : 42 });
 
-  const isOpen = (link: (typeof links)[number]): boolean => !link.walled;
+  const isOpen = (link: (typeof links)[number]): boolean => !link.partitioned;
   marks.push(...links.filter((link) => !isOpen(link)).flatMap((link) => linkMarks(link, width)));
-  for (const wall of partition?.walls ?? []) {
+  for (const boundary of partition?.boundaries ?? []) {
     if (selection?.kind === "partition") {
       marks.push({
-        d: linePath(wall),
+        d: linePath(boundary),
         stroke: "ring",
-        width: wallWidth + 8,
+        width: boundaryWidth + 8,
         cap: "round",
         join: "round",
       });
     }
-    marks.push(...wallMarks(wall, wallWidth));
+    marks.push(...boundaryMarks(boundary, boundaryWidth));
   }
   const selected =
     selection?.kind === "way" ? trackBetween(layout, selection.a, selection.b) : null;
@@ -60,7 +60,7 @@ export function backdrop(
     const d = trackPath(selected);
     marks.push({ d, stroke: "ring", width: width + 12 }, { d, stroke: "board", width: width + 6 });
   }
-  // Open links pass over walls. Idle ones come first, so that they hide no chevrons.
+  // Open links pass over boundaries. Idle ones come first, so that they hide no chevrons.
   const open = links.filter(isOpen);
   open.sort(
     (first, second) => Number(first.busy.includes(true)) - Number(second.busy.includes(true)),

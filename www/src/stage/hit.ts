@@ -58,7 +58,11 @@ export function hitTest(
     }
   }
   const box = centered(point, SPOT);
-  if (scene.partition?.walls.some((wall) => distanceToLine(point, wall) <= LINE_REACH + slack)) {
+  if (
+    scene.partition?.boundaries.some(
+      (boundary) => distanceToLine(point, boundary) <= LINE_REACH + slack,
+    )
+  ) {
     return { selects: { kind: "partition" }, topic: "partition", host: null, box };
   }
   const distances = scene.links.map(({ track }) => distanceToLine(point, track.points));

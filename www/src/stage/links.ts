@@ -24,8 +24,8 @@ export type Link = {
   blocked: [boolean, boolean];
   /** The descriptions of the delays and other faults. */
   faults: [string[], string[]];
-  /** Whether a partition wall crosses the link. */
-  walled: boolean;
+  /** Whether a partition boundary crosses the link. */
+  partitioned: boolean;
 };
 
 function faultText(act: string, value: number): string | null {
@@ -39,23 +39,23 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
   const links = new Map<string, Link>();
   const sideOf = (host: Host): number =>
     partition?.sides.findIndex((side) => side.includes(host)) ?? -1;
-  const isWalled = (a: Host, b: Host): boolean =>
+  const isPartitioned = (a: Host, b: Host): boolean =>
     sideOf(a) >= 0 && sideOf(b) >= 0 && sideOf(a) !== sideOf(b);
   const add = (from: Host, to: Host, update?: (link: Link, direction: 0 | 1) => void): void => {
     const name = linkName(from, to);
     const [a, b] = from < to ? [from, to] : [to, from];
     const track = trackBetween(layout, a, b);
     if (!track) return;
-    const walled = isWalled(a, b);
+    const partitioned = isPartitioned(a, b);
     const link: Link = links.get(name) ?? {
       name,
       a,
       b,
       track,
       busy: [false, false],
-      blocked: [walled, walled],
+      blocked: [partitioned, partitioned],
       faults: [[], []],
-      walled,
+      partitioned,
     };
     links.set(name, link);
     update?.(link, from === a ? 0 : 1);
@@ -74,7 +74,8 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
     add(flight.from, flight.to, (link, direction) => (link.busy[direction] = true));
   }
   for (const { from, to } of picture.cuts) {
-    if (!isWalled(from, to)) add(from, to, (link, direction) => (link.blocked[direction] = true));
+    if (!isPartitioned(from, to))
+      add(from, to, (link, direction) => (link.blocked[direction] = true));
   }
   for (const { act, host, to, value } of picture.faults?.lasting ?? []) {
     const text = faultText(act, value);
@@ -126,7 +127,7 @@ export function linkLabels(
   const directions = [`${first} → ${second}`, `${second} → ${first}`];
   const angles = [angleAt(track, 0.5), angleAt(track, 0.5) + 180];
   const labels = [];
-  if (!link.walled && (blocked[0] || blocked[1])) {
+  if (!link.partitioned && (blocked[0] || blocked[1])) {
     const direction = blocked[0] ? 0 : 1;
     const both = blocked[0] && blocked[1];
     const text = both ? `${first} ↔ ${second}` : (directions[direction] ?? "");

@@ -71,14 +71,14 @@ function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
         scene.hosts.find((item) => item.host === host)?.boxes ?? [];
       const first = (points.findLastIndex(near(boxesOf(from), 16)) + 1) / SAMPLES;
       const last = (points.findIndex(near(boxesOf(to), 16)) - 1) / SAMPLES;
-      const wall = points.findIndex(near(scene.partition?.boxes ?? [], 22));
+      const boundary = points.findIndex(near(scene.partition?.boxes ?? [], 22));
       const middle = (first + last) / 2;
       lane = {
         track,
         flights: [],
         first: Math.min(first, middle),
         last: Math.max(last, middle),
-        blockedAt: wall > 0 ? (wall - 1) / SAMPLES : middle - 30 / track.length,
+        blockedAt: boundary > 0 ? (boundary - 1) / SAMPLES : middle - 30 / track.length,
       };
       lanes.set(key, lane);
     }
@@ -134,8 +134,8 @@ export function placeMessages(
     ...layout.reserved,
     ...[...scene.hosts, ...scene.notes].flatMap(({ boxes }) => boxes),
   ];
-  const isFree = (box: Box, walls: Box[]): boolean =>
-    fitsIn(box, layout, 2) && isClear(box, taken, 2) && isClear(box, walls, 0);
+  const isFree = (box: Box, boundaries: Box[]): boolean =>
+    fitsIn(box, layout, 2) && isClear(box, taken, 2) && isClear(box, boundaries, 0);
   const crowd = flights.filter((now) => !isStranded(now)).length;
   const placed: PlacedMessage[] = [];
   const unplaced: Request[] = [];
@@ -150,7 +150,7 @@ export function placeMessages(
       unplaced.push(request);
       continue;
     }
-    const walls = now.cut ? (scene.partition?.boxes ?? []) : [];
+    const boundaries = now.cut ? (scene.partition?.boxes ?? []) : [];
     // Links are FIFO, so a message must not be drawn ahead of an older one.
     let [low, high] = [Math.max(0, lane.first - 0.1), request.last + (now.cut ? 0 : 0.1)];
     for (const other of placed) {
@@ -175,7 +175,7 @@ export function placeMessages(
         extent * lane.flights.length > room
       )
         continue;
-      const spot = candidates.find(({ point }) => isFree(moved(piece.box, point), walls));
+      const spot = candidates.find(({ point }) => isFree(moved(piece.box, point), boundaries));
       if (spot) found = { form, piece, ...spot };
       else if (priority >= 2 || (form === "token" && lane.flights[0] === now)) {
         const target = pointAt(track, request.share);

@@ -1,4 +1,4 @@
-// Finds network partitions, and traces the walls between their sides.
+// Finds network partitions, and traces the boundaries between their sides.
 import type { Host, LinkDirection } from "../core/types";
 import type { Box, Mark, Point } from "../pieces/marks";
 import { cachePer } from "./cache";
@@ -19,16 +19,16 @@ import { withOverhang, type Layout } from "./layout";
 export type Partition = {
   /** Groups of servers between which every link is blocked in both directions. */
   sides: Host[][];
-  walls: Point[][];
-  /** Boxes that cover the walls. */
+  boundaries: Point[][];
+  /** Boxes that cover the boundaries. */
   boxes: Box[];
 };
 
 const CELL = 6;
-/** How far a wall extends beyond the cards. */
+/** How far a boundary extends beyond the cards. */
 const REACH = 26;
 const SHORTEST = 50;
-/** How far a wall may be straightened. It is less than a card, so none can change sides. */
+/** How far a boundary may be straightened. It is less than a card, so none can change sides. */
 const SLACK = 60;
 
 /** Returns the connected components of the servers. A one-way link still connects. */
@@ -61,16 +61,16 @@ export function partitionOf(layout: Layout, cuts: readonly LinkDirection[]): Par
     const obstacles = [...slots.map(({ box }) => withOverhang(box)), ...layout.reserved].map(
       (box) => grown(box, 12),
     );
-    const walls = chain(borderEdges(layout, sides))
+    const boundaries = chain(borderEdges(layout, sides))
       .filter((points) => points.length > SHORTEST / CELL)
       .map((points) => simplify(points, obstacles));
-    const boxes = walls.flatMap(segmentsOf).flatMap(([a, b]) => {
+    const boxes = boundaries.flatMap(segmentsOf).flatMap(([a, b]) => {
       const steps = Math.ceil(distance(a, b) / 16);
       return Array.from({ length: steps + 1 }, (_, step) =>
         centered(between(a, b, step / steps), { width: 16, height: 16 }),
       );
     });
-    return { sides, walls, boxes };
+    return { sides, boundaries, boxes };
   });
 }
 
@@ -88,7 +88,7 @@ function borderEdges(layout: Layout, sides: Host[][]): [Point, Point][] {
     }
     return nearest;
   };
-  // Walls do not block clients, so they leave a gap where one stands.
+  // Boundaries do not block clients, so they leave a gap where one stands.
   const openings = [...layout.reserved, ...[...layout.clients.values()].map(({ box }) => box)];
   const bounds = grown(union(cards.map(({ box }) => box)), REACH);
   const right = Math.min(layout.width - 14, bounds.x + bounds.width);
@@ -148,7 +148,7 @@ function simplify(points: Point[], obstacles: readonly Box[]): Point[] {
   return [...simplify(head, obstacles), ...simplify(tail, obstacles).slice(1)];
 }
 
-export function wallMarks(points: readonly Point[], width: number): Mark[] {
+export function boundaryMarks(points: readonly Point[], width: number): Mark[] {
   const line = { d: linePath(points), join: "round" as const };
   return [
     { ...line, stroke: "shadow", width, dx: 3, dy: 4, cap: "round" },

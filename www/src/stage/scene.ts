@@ -1,4 +1,4 @@
-// Builds everything on the stage that stays in place during a step: cards, clients, links, walls,
+// Builds everything on the stage that stays in place during a step: cards, clients, links, boundaries,
 // labels and panels. A pure function of the picture and the options.
 import type { Host, LogEntry, ServerFrame, Sid } from "../core/types";
 import { formatZxid } from "../i18n/format";
@@ -63,7 +63,7 @@ export type Item = {
 export type Scene = {
   layout: Layout;
   hosts: Item[];
-  /** The status line, the labels of links and walls, and the panels. */
+  /** The status line, the labels of links and boundaries, and the panels. */
   notes: Item[];
   links: Link[];
   partition: Partition | null;
@@ -250,10 +250,10 @@ function addNotes(scene: Scene, picture: Picture): void {
     const word = t("stage.partition");
     const forms = [flag(`${word} ${names.join(" | ")}`, "fault"), flag(word, "fault")];
     const points = partition.boxes.map(centerOf).sort((a, b) => a.y - b.y);
-    // The sides need naming only if the wall does not make them obvious.
+    // The sides need naming only if the boundary does not make them obvious.
     const placed = placeLabel(
       layout,
-      forms.slice(partition.walls.length > 1 ? 0 : 1),
+      forms.slice(partition.boundaries.length > 1 ? 0 : 1),
       points,
       taken,
     );
