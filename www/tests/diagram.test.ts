@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab.dispose());
 
-function course(): NonNullable<Lab["course"]> {
+function course(): NonNullable<Lab["recording"]> {
   if (!lab.recording) throw new Error("no run is open");
   return lab.recording;
 }

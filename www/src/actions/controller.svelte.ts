@@ -246,8 +246,8 @@ export class ActionController implements CommandTarget {
   }
 
   async #retime(message: string, retiming: Retiming): Promise<void> {
-    const { picture, course } = this.#lab;
-    const step = picture && course && retimeStep(message, retiming, picture, course.record);
+    const { picture, recording } = this.#lab;
+    const step = picture && recording && retimeStep(message, retiming, picture, recording.record);
     if (step) await this.#lab.step(step);
     else showNotice(`actions.notice.${typeof retiming === "number" ? "delay" : retiming}`);
   }
