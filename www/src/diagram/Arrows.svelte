@@ -6,7 +6,7 @@
   import { type MessageForm, messagePill } from "../pieces/message";
   import { familyInk, token } from "../pieces/token";
   import type { Arrow } from "../model/span";
-  import { groupBy, placeLabels, type Point, type Segment } from "./labels";
+  import { groupBy, LABEL_HEIGHT, placeLabels, type Point, type Segment } from "./labels";
   import type { LaneLayout } from "./layout";
   import { messageTitle } from "./names";
 
@@ -17,13 +17,17 @@
     /** The end of what the user has seen. Later deliveries and losses are not revealed. */
     seen: number;
     selected: MessageId | null;
+    /** Messages sent at this time are labeled before the others. */
+    markedTime: number | undefined;
     /** If set, all other messages fade. */
     highlighted: ReadonlySet<MessageId> | null;
   };
-  let { arrows, layout, xOf, seen, selected, highlighted }: Props = $props();
+  let { arrows, layout, xOf, seen, selected, markedTime, highlighted }: Props = $props();
 
   /** With more arrows, labels would hide them and cost too much time. */
   const LABELED_MAX = 240;
+  /** The share of an arrow that the labels of a bundle may cover. */
+  const SPAN = 0.84;
   const BROADCAST_MIN = 3;
   const TOKEN_RADIUS = 9;
 
@@ -39,17 +43,19 @@
     const bundles = groupBy(arrows, ({ flight, sent }) => `${flight.from} ${flight.to} ${sent}`);
     const segments = [...bundles.values()].flatMap((bundle) =>
       bundle
-        .map((arrow, index) => ({
-          arrow,
-          from: { x: xOf(arrow.from), y: layout.lanes.get(arrow.flight.from) ?? 0 },
-          to: { x: xOf(arrow.to), y: layout.lanes.get(arrow.flight.to) ?? 0 },
-          share: 0.08 + (0.84 * (index + 0.5)) / bundle.length,
-        }))
+        .map((arrow, index) => {
+          const from = { x: xOf(arrow.from), y: layout.lanes.get(arrow.flight.from) ?? 0 };
+          const to = { x: xOf(arrow.to), y: layout.lanes.get(arrow.flight.to) ?? 0 };
+          const fitsAll = Math.abs(to.y - from.y) * SPAN >= bundle.length * LABEL_HEIGHT;
+          const share = fitsAll ? 0.5 + SPAN * ((index + 0.5) / bundle.length - 0.5) : 0.5;
+          const wantsLabel = fitsAll || index === bundle.length - 1 || arrow.flight.id === selected;
+          return { arrow, from, to, share, wantsLabel };
+        })
         .reverse(),
     );
     // The selected message and its causal past get the first pick, and are drawn on top.
-    const rank = ({ flight }: Arrow): number =>
-      flight.id === selected ? 0 : isFaint(flight) ? 2 : 1;
+    const rank = ({ flight, from }: Arrow): number =>
+      flight.id === selected ? 0 : isFaint(flight) ? 3 : from === markedTime ? 1 : 2;
     segments.sort((a, b) => rank(a.arrow) - rank(b.arrow));
     // The copies of a broadcast share the label of the longest arrow.
     const broadcasts = groupBy(segments, ({ arrow }) =>
@@ -65,11 +71,9 @@
       }),
     );
     const named = segments.filter((segment) => leads.has(segment));
-    const placed = placeLabels(
-      named.slice(0, LABELED_MAX),
-      ({ arrow }, form) => pill(arrow.flight, form).box.width,
-    );
-    const labels = new Map(named.map(({ arrow }, index) => [arrow, placed[index] ?? null]));
+    const candidates = named.filter(({ wantsLabel }) => wantsLabel).slice(0, LABELED_MAX);
+    const placed = placeLabels(candidates, ({ arrow }, form) => pill(arrow.flight, form).box.width);
+    const labels = new Map(candidates.map(({ arrow }, index) => [arrow, placed[index] ?? null]));
     // Unlabeled messages that a host sends at one time share a token, which shows their number.
     const stacks = groupBy(
       named.map(({ arrow }) => arrow).filter((arrow) => !labels.get(arrow)),
@@ -146,9 +150,7 @@
       {:else}
         {@const { letters, reply } = flight}
         {@const family = familyOf(flight)}
-        <Marks
-          marks={token({ family, letters, reply, s: TOKEN_RADIUS, lettersInside: true }).marks}
-        />
+        <Marks marks={token({ family, letters, reply, s: TOKEN_RADIUS }).marks} />
         {#if stacked > 1}<text x="12" y="-7">+{stacked - 1}</text>{/if}
       {/if}
     </g>

@@ -17,6 +17,7 @@
   import { parseSchedule, type Schedule, type Variant, varied } from "../model/schedule";
   import type { Arrow } from "../model/span";
   import { measure, UNMEASURED } from "../ui/measure";
+  import { NARROW_WIDTH } from "./layout";
   import { formatTime } from "./names";
   import { OtherRun } from "./other-run.svelte";
   import SideBySide, { type Side } from "./SideBySide.svelte";
@@ -188,7 +189,7 @@
   {/if}
   <div class="variant" data-export="skip">
     <label>
-      <span>{t("diagram.twin.with")}</span>
+      <span class:visually-hidden={room.width < NARROW_WIDTH}>{t("diagram.twin.with")}</span>
       <select
         class="input"
         value={variant}
@@ -233,7 +234,12 @@
 
   label {
     flex: 0 1 40rem;
-    flex-wrap: wrap;
+    min-width: 0;
+    white-space: nowrap;
+  }
+
+  .variant button {
+    flex: none;
   }
 
   label select {

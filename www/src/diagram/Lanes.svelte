@@ -218,7 +218,7 @@
     <path class="now" class:mirrored d="M{Math.round((now - left) * scale)} 0V{height}" />
     <g class="scrolled" transform={translation}>
       {#if causalPath?.length}<path class="causal-path" d="M{causalPath.join('L')}" />{/if}
-      <Arrows {arrows} {layout} {xOf} {seen} {selected} {highlighted} />
+      <Arrows {arrows} {layout} {xOf} {seen} {selected} {highlighted} markedTime={marked?.story} />
       <Milestones {track} {lanes} {from} {to} {seen} {zoom} {xOf} />
     </g>
   </svg>

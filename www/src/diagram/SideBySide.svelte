@@ -89,7 +89,7 @@
   {#each sides as side, index (index)}
     {@const { name, isCurrent, track, seen, difference } = side}
     <div class="side" role="group" aria-label={name}>
-      <div style:height={rem(headerHeight)}>
+      <div style:height={isStacked ? undefined : rem(headerHeight)}>
         <header {@attach measure(({ height }) => (headerHeights[index] = height))}>
           <div class="title">
             {@render title(side)}
