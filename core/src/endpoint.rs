@@ -208,7 +208,7 @@ impl Process for Endpoint {
         if let Some(what) = turn.store.take_violation() {
             // Discard all effects of the input that caused the violation.
             turn.out.effects.truncate(seen);
-            peer.halt(turn, format!("this server found that it broke the protocol: {what}"));
+            peer.halt(turn, format!("internal invariant violated: {what}"));
         }
     }
 

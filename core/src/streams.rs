@@ -166,8 +166,8 @@ impl Streams {
                 Decoded::Malformed(what) => return self.reject(peer, turn, conn, &what),
                 Decoded::TooLong(error) => {
                     let limit = match self.unidentified.contains(&conn) {
-                        true => "before there is a session",
-                        false => "by jute.maxbuffer",
+                        true => "(until a session is established)",
+                        false => "(see jute.maxbuffer)",
                     };
                     let why = format!("{error} {limit}");
                     turn.milestone(Event::ClientRefused { conn, why });
@@ -289,7 +289,7 @@ impl Stream {
                     Decoded::Malformed(match error {
                         // Omit the error text, because it contains a znode path.
                         SnapshotError::Tree { offset, .. } => {
-                            format!("a snapshot with an invalid tree at byte {offset}")
+                            format!("received a snapshot whose data tree is invalid at byte {offset}")
                         }
                         error => format!("an invalid snapshot: {error}"),
                     })

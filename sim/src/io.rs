@@ -384,13 +384,13 @@ fn plan_snapshot_install(files: &mut StorageWriter, write: &Write, ops: &mut Vec
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub(crate) enum ConfigLoadError {
     /// `zoo.cfg` refers to a file that does not exist.
-    #[error("there is no file {file}")]
+    #[error("file not found: {file}")]
     Missing {
         /// The missing file.
         file: FileId,
     },
     /// The server was removed from the ensemble.
-    #[error("no configuration that it knows has a line server.{me}")]
+    #[error("this server is not in its own configuration: missing server.{me}")]
     Removed {
         /// The server's id.
         me: ServerId,
@@ -404,7 +404,8 @@ pub(crate) enum ConfigLoadError {
 /// servers.
 pub(crate) fn write_initial_config(disk: &mut Disk) -> Result<(), InitialDiskError> {
     let file = FileId::config("");
-    let text = bytes::Bytes::from_static(b"# The first servers are those of the start.\n");
+    // The length of this text affects free space and torn writes, and therefore trace hashes.
+    let text = bytes::Bytes::from_static(b"# The initial servers come from the script.\n");
     let ops = vec![
         FileOp::Create(file.clone()),
         FileOp::WriteAt(file.clone(), 0, text),
@@ -528,6 +529,6 @@ fn run(disk: &mut Disk, ops: Vec<FileOp>) -> Result<(), UnusableDisk> {
 }
 
 fn read(disk: &Disk, file: &FileId, at: u64, len: usize) -> Result<bytes::Bytes, ReadError> {
-    let missing = || ReadError { message: format!("there is no file {file}") };
+    let missing = || ReadError { message: format!("file not found: {file}") };
     disk.read(file).map(|content| slice_at(&content, at, len)).ok_or_else(missing)
 }

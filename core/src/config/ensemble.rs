@@ -18,9 +18,9 @@ use crate::types::ServerId;
 pub(super) const ANY_ADDRESS: &str = "0.0.0.0";
 
 /// The expected form of the suffix of `server.N`, `group.N` and `weight.N`.
-const SID_FORM: &str = "a number of 0 or more as N";
+const SID_FORM: &str = "a non-negative integer as N";
 /// Given both `server.1` and `server.01`, ZooKeeper's choice depends on hash table order.
-const DUPLICATE_ID: &str = "one line for each id, but another key has the same number";
+const DUPLICATE_ID: &str = "a unique id, but another key has the same id";
 const ENTRY_FORM: &str = "host:port:port[:participant|observer][;[address:]clientPort]";
 
 type ParseEntry = fn(&str) -> Result<ServerEntry, EntryError>;
@@ -173,7 +173,7 @@ impl Hierarchy {
         for sid in property.value.split(':') {
             let sid = parse_sid(sid.trim());
             let sid = sid
-                .ok_or_else(|| property.invalid_number("numbers of servers with colons between"))?;
+                .ok_or_else(|| property.invalid_number("a colon-separated list of server ids"))?;
             if self.groups.insert(sid, GroupId(group.0)).is_some() {
                 return Err(property.invalid_value("servers that are in no other group"));
             }
@@ -533,10 +533,10 @@ mod tests {
         let refused = |lines: &str| {
             Ensemble::parse(&format!("{servers}{lines}")).expect_err(lines).to_string()
         };
-        assert_eq!(refused("weight.1=2"), "server.1 votes and is in no group");
-        assert_eq!(refused("group.1=1"), "server.2 votes and is in no group");
-        let no_voter = "which is not a voter of this ensemble";
-        assert_eq!(refused("group.1=1:2:3"), format!("group names 3, {no_voter}"));
+        assert_eq!(refused("weight.1=2"), "server.1 is a voter but is not assigned to any group");
+        assert_eq!(refused("group.1=1"), "server.2 is a voter but is not assigned to any group");
+        let no_voter = "which is not a voter";
+        assert_eq!(refused("group.1=1:2:3"), format!("a quorum group lists server 3, {no_voter}"));
         assert_eq!(refused("group.1=1:2\nweight.1=0\nweight.2=0"), "every voter has weight 0");
         for line in ["group.1=1:2\ngroup.2=2", "group.1=", "group.x=1:2", "weight.1=-1"] {
             assert!(refused(line).contains("expected"), "{line}");

@@ -523,7 +523,7 @@ pub enum ConfigError {
         max: usize,
     },
     /// A dynamic configuration file contains a key other than a server, group or weight.
-    #[error("line {line}: {key} does not belong into a dynamic configuration file")]
+    #[error("line {line}: {key} is not allowed in a dynamic configuration file")]
     NotDynamic {
         /// The key as written.
         key: String,
@@ -539,7 +539,7 @@ pub enum ConfigError {
         line: u32,
     },
     /// A voter belongs to no group in a hierarchical quorum.
-    #[error("server.{sid} votes and is in no group")]
+    #[error("server.{sid} is a voter but is not assigned to any group")]
     NotInGroup {
         /// The server.
         sid: ServerId,
@@ -548,7 +548,7 @@ pub enum ConfigError {
     #[error("every voter has weight 0")]
     NoWeight,
     /// A group contains a server that is not a voter and has no weight.
-    #[error("group names {sid}, which is not a voter of this ensemble")]
+    #[error("a quorum group lists server {sid}, which is not a voter")]
     NoVoter {
         /// The server.
         sid: ServerId,

@@ -136,7 +136,7 @@ impl Peer {
             RoleState::Leading(leader) => leader.stop(turn),
             RoleState::Learning(learner) => learner.stop(turn),
             RoleState::Standalone(_) => {
-                let why = String::from("the zxid counter of this epoch is used up");
+                let why = String::from("the zxid counter of this epoch is exhausted");
                 return self.halt(turn, why);
             }
             RoleState::New
@@ -217,7 +217,7 @@ impl Peer {
 
     /// Halts after a failed write, because the state of the disk is unknown.
     pub fn on_persist_failed(&mut self, turn: &mut Context, ticket: WriteSeq, error: &str) {
-        self.halt(turn, format!("write {ticket} failed and is not tried again: {error}"));
+        self.halt(turn, format!("disk write {ticket} failed and cannot be retried: {error}"));
     }
 
     /// Handles a completed reload, which also marks all earlier writes as durable.

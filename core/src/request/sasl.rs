@@ -51,22 +51,22 @@ pub enum SaslError {
     #[error("no nonce key is set; call Endpoint::set_nonce_key with random bytes")]
     NoNonceKey,
     /// The exchange does not begin with an empty token.
-    #[error("the exchange does not begin with an empty token")]
+    #[error("the initial SASL token must be empty")]
     InitialResponse,
     /// The token is not a list of directives.
-    #[error("the response is not a list of directives")]
+    #[error("malformed DIGEST-MD5 response")]
     Syntax,
     /// A directive is missing, duplicated or has an invalid value.
-    #[error("{directive} is missing or wrong")]
+    #[error("{directive} is missing or invalid in the DIGEST-MD5 response")]
     Directive {
         /// The directive.
         directive: &'static str,
     },
     /// The user is unknown or the password is wrong.
-    #[error("the user or the password is wrong")]
+    #[error("incorrect username or password")]
     Refused,
     /// The exchange has already finished.
-    #[error("the exchange is over")]
+    #[error("the SASL exchange is already complete")]
     Over,
 }
 

@@ -178,7 +178,7 @@ impl Store {
         if let Write::SetCurrentEpoch(epoch, _) = &write {
             let accepted = self.epochs().accepted;
             self.check_invariant(*epoch <= accepted, || {
-                format!("epoch {epoch} is adopted, and only {accepted} was promised")
+                format!("currentEpoch {epoch} would exceed acceptedEpoch {accepted} if written")
             });
         }
         self.disk.persist(write, out)
@@ -188,7 +188,7 @@ impl Store {
     pub fn append(&mut self, record: LogRecord, out: &mut Output<Effect>) -> WriteSeq {
         let (zxid, last) = (record.zxid(), self.last_logged());
         self.check_invariant(zxid.follows(last), || {
-            format!("transaction {zxid} is logged behind {last}, which leaves a gap")
+            format!("appending transaction {zxid} after {last} would leave a gap in the log")
         });
         // ZooKeeper 3.8.0 must be able to replay the log.
         let portable = without_create2_parts(&record.encoded);
@@ -219,7 +219,7 @@ impl Store {
             self.disk.reset_log_end(found);
         } else {
             self.check_invariant(found == written, || {
-                format!("the disk holds a history up to {found} and not to {written}")
+                format!("the log on disk ends at {found}, expected {written}")
             });
         }
         self.oldest_snapshot = recovered.oldest;
@@ -261,7 +261,7 @@ impl Store {
         let applied = self.database.apply(&header, &record.txn);
         let durable = self.last_durable();
         self.check_invariant(header.zxid <= durable, || {
-            format!("transaction {} is applied, and the disk has only {durable}", header.zxid)
+            format!("applied transaction {} before it was durable; the last durable zxid is {durable}", header.zxid)
         });
         Some(AppliedTxn { header, op, ends_session, applied })
     }
@@ -323,7 +323,7 @@ impl Store {
     pub fn check_durable(&mut self, zxid: Zxid) {
         let durable = self.last_durable();
         self.check_invariant(zxid <= durable, || {
-            format!("transaction {zxid} is acknowledged, and the disk has only {durable}")
+            format!("acknowledged transaction {zxid} before it was durable; the last durable zxid is {durable}")
         });
     }
 

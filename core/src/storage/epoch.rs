@@ -24,7 +24,7 @@ pub const CURRENT_EPOCH: &str = "currentEpoch";
 
 /// An epoch file does not contain a decimal number from 0 to [`Epoch::MAX`].
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[error("not an epoch: {text:?}")]
+#[error("invalid epoch file content: {text:?}")]
 pub struct EpochError {
     /// The file's contents, truncated to 32 bytes.
     pub text: String,

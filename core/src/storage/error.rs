@@ -35,7 +35,7 @@ pub enum RecoverError {
         error: EpochError,
     },
     /// Two marker files exist, although only one operation can be interrupted at a time.
-    #[error("both {first} and {second} are there")]
+    #[error("conflicting marker files {first} and {second} both exist")]
     TwoMarkers {
         /// The first marker.
         first: FileId,
@@ -44,22 +44,20 @@ pub enum RecoverError {
     },
     /// Logs or epoch files exist, but there is no snapshot to start from (ZOOKEEPER-2325).
     #[error(
-        "no snapshot to begin with, but there is {file}. Something is broken, unless this is \
-             the folder of a ZooKeeper before 3.5.3 that has never written one: then set \
-             snapshot.trust.empty=true"
+        "no snapshot found, but {file} exists; restore the snapshot, or set snapshot.trust.empty=true if the data is from a ZooKeeper before 3.5.3 that never wrote one"
     )]
     NoSnapshot {
         /// The file that was found: a non-empty log or an epoch file.
         file: FileId,
     },
     /// A snapshot installation was interrupted, and its snapshot is missing.
-    #[error("there is {marker}, but not the snapshot that it announces")]
+    #[error("marker file {marker} refers to a snapshot that does not exist")]
     NotInstalled {
         /// The marker file of the installation.
         marker: FileId,
     },
     /// All snapshots are corrupt.
-    #[error("no snapshot is whole; the newest, {file}: {error}")]
+    #[error("no valid snapshot found; cannot load the newest, {file}: {error}")]
     NoValidSnapshot {
         /// The newest snapshot.
         file: FileId,
@@ -67,7 +65,7 @@ pub enum RecoverError {
         error: SnapshotError,
     },
     /// A snapshot is corrupt, and the logs do not contain all of its transactions.
-    #[error("{file} is damaged, and the log ends at {last} without what it held: {error}")]
+    #[error("{file} is damaged and cannot be rebuilt from the log, which ends at {last}: {error}")]
     SnapshotLost {
         /// The file.
         file: FileId,
@@ -149,7 +147,7 @@ pub enum RecoverError {
         why: alloc::string::String,
     },
     /// The logs do not contain the transaction at which the history must end.
-    #[error("there is no {after}, the history ends at {last}")]
+    #[error("transaction {after} not found: the log ends at {last}")]
     NotFound {
         /// The expected last transaction.
         after: Zxid,

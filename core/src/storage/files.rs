@@ -35,7 +35,7 @@ const PREALLOCATE_MARGIN: u64 = 4096;
 #[non_exhaustive]
 pub enum WriteError {
     /// A record's zxid is not greater than the last logged zxid.
-    #[error("transaction {zxid} does not come after {last}")]
+    #[error("cannot append transaction {zxid}: its zxid does not come after {last}")]
     OutOfOrder {
         /// The last zxid in the log.
         last: Zxid,
@@ -43,7 +43,7 @@ pub enum WriteError {
         zxid: Zxid,
     },
     /// A record is too long for the length field of the log.
-    #[error("transaction {zxid} is {length} bytes long")]
+    #[error("transaction {zxid} is too large for the log: {length} bytes")]
     RecordTooLong {
         /// The transaction.
         zxid: Zxid,
@@ -51,7 +51,7 @@ pub enum WriteError {
         length: usize,
     },
     /// An epoch would decrease, or `currentEpoch` would exceed `acceptedEpoch`.
-    #[error("accepted epoch {} and current epoch {} may not become {} and {}",
+    #[error("invalid epoch update: from acceptedEpoch {} and currentEpoch {} to {} and {}",
         have.accepted, have.current, want.accepted, want.current)]
     EpochOrder {
         /// The stored epochs.

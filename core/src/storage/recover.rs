@@ -129,8 +129,7 @@ fn recover_with(
     let mut repairs = Vec::new();
     for file in abandoned {
         loaded.warnings.push(format!(
-            "{file} is damaged and is set aside: its epoch was not adopted, so it belongs to an \
-             interrupted synchronization"
+            "{file} is damaged and is ignored: it is left over from an interrupted synchronization with a leader"
         ));
         let name = file.replaced_name(last);
         repairs.push(FileOp::Rename(file, name));
@@ -303,8 +302,8 @@ impl DataFiles {
             return Err(RecoverError::NoSnapshot { file: file.clone() });
         }
         let mut replay = Replay::from_empty_tree(match non_empty_log {
-            Some(_) => "there is no snapshot: all of the history is read from the logs",
-            None => "the disk is empty: a new history begins",
+            Some(_) => "no snapshot found; replaying all transaction logs",
+            None => "no data found; starting with an empty database",
         });
         replay.replay_logs(&self.listing, read)?;
         replay.end()

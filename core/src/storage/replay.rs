@@ -146,7 +146,7 @@ impl Replay {
                     return Ok(replay);
                 }
                 Err(error) => {
-                    notes.push(format!("{file} is damaged and was passed over: {error}"));
+                    notes.push(format!("{file} is damaged and was skipped: {error}"));
                     corrupt_snapshots.push((*base, file.clone(), error));
                 }
             }
@@ -323,7 +323,7 @@ impl Replay {
     }
 
     fn note_torn_tail(&mut self, file: &FileId, end: u64, damage: Damage) {
-        let note = format!("{file} was not written to its end ({damage}); cut at byte {end}");
+        let note = format!("{file} ends with an incomplete record ({damage}); truncated at byte {end}");
         self.loaded.notes.push(note);
     }
 
@@ -400,7 +400,7 @@ impl Replay {
         }
         // As in ZooKeeper, a mismatch does not prevent startup, because the digest may be wrong.
         if let Some(since) = digests.differs_since() {
-            loaded.notes.push(format!("the tree's digest at {last} is not that of the log"));
+            loaded.notes.push(format!("the tree digest at {last} does not match the digest in the log"));
             loaded.warnings.push(format!(
                 "the digests have not matched the tree since {since}: a transaction is missing, or \
                  this server has diverged from its leader"

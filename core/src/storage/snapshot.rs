@@ -96,16 +96,16 @@ pub struct Snapshot {
 #[non_exhaustive]
 pub enum SnapshotError {
     /// The header is not that of a version 2 snapshot.
-    #[error("not the header of a snapshot")]
+    #[error("invalid snapshot header")]
     Header,
     /// The snapshot is truncated.
-    #[error("it ends at byte {offset}, too early")]
+    #[error("the snapshot ends unexpectedly after {offset} bytes")]
     CutOff {
         /// The length in bytes.
         offset: u64,
     },
     /// A count or length is out of range.
-    #[error("unreasonable length {length} at byte {offset}")]
+    #[error("invalid length {length} in the snapshot at byte {offset}")]
     Length {
         /// The offset of the item that contains the length.
         offset: u64,
@@ -113,7 +113,7 @@ pub enum SnapshotError {
         length: i32,
     },
     /// A field cannot be decoded.
-    #[error("item at byte {offset}: {error}")]
+    #[error("invalid snapshot entry at byte {offset}: {error}")]
     Field {
         /// The offset of the item, to which the inner error's offset is relative.
         offset: u64,
@@ -121,7 +121,7 @@ pub enum SnapshotError {
         error: JuteError,
     },
     /// The znodes and ACLs do not form a valid tree.
-    #[error("item at byte {offset}: {error}")]
+    #[error("invalid snapshot entry at byte {offset}: {error}")]
     Tree {
         /// The offset of the item.
         offset: u64,
@@ -129,13 +129,13 @@ pub enum SnapshotError {
         error: LoadError,
     },
     /// A SNAP transfer does not end with `BenWasHere`.
-    #[error("no signature at byte {offset}")]
+    #[error("missing snapshot signature at byte {offset}")]
     Signature {
         /// The expected offset of the signature.
         offset: u64,
     },
     /// A checksum does not match the data.
-    #[error("checksum at byte {offset} is 0x{written:x}, the bytes give 0x{computed:x}")]
+    #[error("checksum mismatch at byte {offset}: stored 0x{written:x}, computed 0x{computed:x}")]
     Checksum {
         /// The offset of the checksum.
         offset: u64,
@@ -145,7 +145,7 @@ pub enum SnapshotError {
         computed: u64,
     },
     /// A checksum is not followed by `/`, or there is data after the last one.
-    #[error("broken seal at byte {offset}")]
+    #[error("invalid snapshot trailer at byte {offset}")]
     Seal {
         /// The offset of the invalid data.
         offset: u64,

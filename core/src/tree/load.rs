@@ -7,7 +7,7 @@ use crate::types::Path;
 #[non_exhaustive]
 pub enum LoadError {
     /// A znode's path is invalid.
-    #[error("no znode can have the path {path:?}")]
+    #[error("invalid znode path: {path:?}")]
     BadPath {
         /// The invalid path.
         path: Path,
@@ -19,18 +19,18 @@ pub enum LoadError {
         path: Path,
     },
     /// A znode appears twice.
-    #[error("{path:?} came twice")]
+    #[error("{path:?} appears more than once in the snapshot")]
     Duplicate {
         /// The duplicate path.
         path: Path,
     },
     /// An ACL key is out of range or used twice.
-    #[error("bad number {key} of an access list")]
+    #[error("ACL key {key} is out of range or duplicated")]
     AclKey {
         /// The invalid key.
         key: i64,
     },
     /// The root znode is missing.
-    #[error("there is no root")]
+    #[error("the root znode is missing")]
     NoRoot,
 }

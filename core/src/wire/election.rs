@@ -62,13 +62,13 @@ impl Vote {
 #[non_exhaustive]
 pub enum ElectionError {
     /// The initial message has an unknown protocol version.
-    #[error("greeting of version {version}")]
+    #[error("unsupported election protocol version {version}")]
     UnknownVersion {
         /// The unknown version.
         version: i64,
     },
     /// The length of the initial message's address list is out of range.
-    #[error("addresses of {length} bytes, at most {max}")]
+    #[error("invalid address list length {length}: the maximum is {max}")]
     BadAddressLength {
         /// The declared length.
         length: i32,
@@ -76,7 +76,7 @@ pub enum ElectionError {
         max: usize,
     },
     /// An address is not `host:port`.
-    #[error("address {address:?}")]
+    #[error("invalid election address {address:?}")]
     BadAddress {
         /// The invalid address.
         address: String,
@@ -85,16 +85,16 @@ pub enum ElectionError {
     #[error(transparent)]
     Frame(#[from] FrameError),
     /// A notification is malformed.
-    #[error("notification does not parse: {0}")]
+    #[error("malformed election notification: {0}")]
     Malformed(#[from] JuteError),
     /// A notification has an unknown peer state.
-    #[error("state {state}")]
+    #[error("unknown peer state in notification: {state}")]
     BadState {
         /// The unknown state.
         state: i32,
     },
     /// A candidate's epoch is out of range.
-    #[error("peer epoch {epoch}")]
+    #[error("invalid peer epoch in notification: {epoch}")]
     BadEpoch {
         /// The invalid epoch.
         epoch: i64,

@@ -12,7 +12,7 @@ use core::hash::{Hash, Hasher};
 #[non_exhaustive]
 pub enum FrameError {
     /// A frame's length is negative or above the limit.
-    #[error("frame of {length} bytes, at most {max}")]
+    #[error("invalid frame length {length}: the maximum is {max}")]
     BadLength {
         /// The declared length.
         length: i32,

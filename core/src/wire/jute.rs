@@ -18,7 +18,7 @@ use crate::limits::ZERO_COPY_BYTES_MIN;
 #[non_exhaustive]
 pub enum JuteError {
     /// The input ends in the middle of a field.
-    #[error("field at byte {offset} needs {need} bytes, {have} are left")]
+    #[error("truncated field at byte {offset}: expected {need} bytes, only {have} remain")]
     Short {
         /// The offset of the field.
         offset: usize,
@@ -28,7 +28,7 @@ pub enum JuteError {
         have: usize,
     },
     /// The length of a buffer or string is below -1 or above the limit.
-    #[error("unreasonable length {length} at byte {offset}, at most {max}")]
+    #[error("invalid field length {length} at byte {offset}: the maximum is {max}")]
     UnreasonableLength {
         /// The offset of the length prefix.
         offset: usize,
@@ -38,7 +38,7 @@ pub enum JuteError {
         max: usize,
     },
     /// A vector's count is below -1, or too large for the remaining input.
-    #[error("vector of {count} at byte {offset}, {have} bytes are left")]
+    #[error("invalid vector length {count} at byte {offset}: only {have} bytes remain")]
     UnreasonableCount {
         /// The offset of the count.
         offset: usize,
@@ -48,13 +48,13 @@ pub enum JuteError {
         have: usize,
     },
     /// A string is not valid UTF-8.
-    #[error("text at byte {offset} is not UTF-8")]
+    #[error("string at byte {offset} is not valid UTF-8")]
     BadUtf8 {
         /// The offset of the string.
         offset: usize,
     },
     /// A required value is null.
-    #[error("null at byte {offset}")]
+    #[error("unexpected null value at byte {offset}")]
     Null {
         /// The offset of the null marker.
         offset: usize,

@@ -79,13 +79,13 @@ pub struct QuorumPacket {
 #[non_exhaustive]
 pub enum QuorumError {
     /// The packet type is unknown.
-    #[error("packet of kind {kind}")]
+    #[error("unknown quorum packet type {kind}")]
     UnknownKind {
         /// The unknown type.
         kind: i32,
     },
     /// The number of identities is negative or too large.
-    #[error("{count} identities, at most {max}")]
+    #[error("invalid number of auth ids {count}: the maximum is {max}")]
     UnreasonableIds {
         /// The declared number of identities.
         count: i32,
@@ -93,7 +93,7 @@ pub enum QuorumError {
         max: usize,
     },
     /// The packet exceeds the size limit.
-    #[error("packet of {length} bytes or more, at most {max}")]
+    #[error("packet too large: at least {length} bytes, the maximum is {max}")]
     TooLong {
         /// A lower bound on the packet's length.
         length: usize,
@@ -101,19 +101,19 @@ pub enum QuorumError {
         max: usize,
     },
     /// The packet or its payload is malformed.
-    #[error("packet does not parse: {0}")]
+    #[error("malformed quorum packet: {0}")]
     Malformed(#[from] JuteError),
     /// The packet lacks a required payload.
-    #[error("packet without data")]
+    #[error("packet is missing its payload")]
     NoData,
     /// An epoch is out of range.
-    #[error("epoch {epoch}")]
+    #[error("invalid epoch in packet: {epoch}")]
     BadEpoch {
         /// The invalid epoch.
         epoch: i32,
     },
     /// The length of a PING payload is not a multiple of the entry size.
-    #[error("ping data of {length} bytes")]
+    #[error("invalid PING payload length: {length} bytes")]
     BadPing {
         /// The payload's length in bytes.
         length: usize,

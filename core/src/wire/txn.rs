@@ -26,19 +26,19 @@ const DIGEST_LEN: usize = 12;
 #[non_exhaustive]
 pub enum TxnError {
     /// The transaction is malformed.
-    #[error("transaction does not parse: {0}")]
+    #[error("malformed transaction: {0}")]
     Malformed(#[from] JuteError),
     /// The transaction type is unknown.
-    #[error("transaction of type {op}")]
+    #[error("unknown transaction type {op}")]
     UnknownType {
         /// The unknown type.
         op: i32,
     },
     /// A closeSession transaction lists an empty path.
-    #[error("an empty path in the end of a session")]
+    #[error("closeSession transaction contains an empty path")]
     EmptyPath,
     /// A multi contains a transaction type that is not allowed there.
-    #[error("transaction of type {op} in a multi")]
+    #[error("transaction type {op} is not allowed in a multi")]
     BadPart {
         /// The invalid type.
         op: i32,

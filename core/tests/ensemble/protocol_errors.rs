@@ -97,7 +97,7 @@ fn a_notification_with_an_unknown_state_is_skipped() {
     server.bytes(conn, bad.into());
     server.elect(conn);
     assert_eq!(server.view().role, Role::Following);
-    assert_eq!(reports(&server), ["3 Election state 9; ignored"]);
+    assert_eq!(reports(&server), ["3 Election unknown peer state in notification: 9; ignored"]);
 }
 
 #[test]

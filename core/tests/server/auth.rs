@@ -76,9 +76,9 @@ fn a_failed_sasl_login_is_reported_even_if_the_client_may_stay() {
         assert_eq!(send(&mut server, sasl_request(1, "")), accepted());
         send(&mut server, sasl_request(2, &response("0").replace("bob", user)))
     };
-    let reason = r#"the user or the password is wrong (unknown user "eve\n")"#;
+    let reason = r#"incorrect username or password (unknown user "eve\n")"#;
     assert_eq!(login("", "eve\n"), refused(Some(-115), "SASL", reason));
-    let reason = "the user or the password is wrong (user \"bob\"); \
+    let reason = "incorrect username or password (user \"bob\"); \
                   the connection stays open without this identity";
     let expected = Outcome { is_closed: false, ..refused(Some(0), "SASL", reason) };
     assert_eq!(login("allowSaslFailedClients=true", "bob"), expected);

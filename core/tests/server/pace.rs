@@ -187,5 +187,5 @@ fn reports_oversized_frame() {
     let [Event::ClientRefused { conn: CLIENT, why }] = &out.events[..] else {
         panic!("{:?}", out.events)
     };
-    assert_eq!(why, "frame of 1048576 bytes, at most 1048575 by jute.maxbuffer");
+    assert_eq!(why, "invalid frame length 1048576: the maximum is 1048575 (see jute.maxbuffer)");
 }

@@ -3,6 +3,7 @@
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 
 mod decimal;
+mod legacy_wording;
 mod writer;
 
 use std::hash::Hasher;
@@ -14,6 +15,7 @@ use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 use crate::trace::{EventKind, TraceEvent};
 use decimal::Decimal;
+pub(crate) use legacy_wording::{legacy_event, legacy_text};
 pub(crate) use writer::to_text;
 
 #[doc(hidden)]
@@ -116,13 +118,15 @@ pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
 }
 
 /// A hash over the JSON lines of a trace, including each line's newline.
+///
+/// Messages are hashed in their original wording, so that stored hashes stay valid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TraceHash(Fnv);
 
 impl TraceHash {
     /// Feeds one event into the hash.
     pub fn add(&mut self, event: &TraceEvent) {
-        writer::to_hash(&event_line(event), &mut self.0);
+        writer::to_hash(&event_line(&legacy_event(event)), &mut self.0);
         self.0.write(b"\n");
     }
 

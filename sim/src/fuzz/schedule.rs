@@ -8,8 +8,9 @@ use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::{self, Branch, BranchPosition, Move};
 use crate::ids::ClientId;
 use crate::lab::frames::step_text;
+use crate::op::ClientOp;
 use crate::scheduler::{Fifo, Scheduler};
-use crate::script::actions::Action;
+use crate::script::actions::{Action, ClientNames, client_name};
 use crate::script::ast::Given;
 use crate::script::{Command, InitialState, Line, Script};
 use crate::step::Step;
@@ -26,10 +27,24 @@ pub struct Schedule {
 
 /// The error returned when a step has no representation in a `.zlab` file.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("cannot represent step {step} in a .zlab file")]
+#[error("cannot write a .zlab file: the step \"{step}\" is not supported in scripts")]
 pub struct UnrepresentableStep {
-    /// The step, in `Debug` format.
+    /// The step in the form of a script line, without its arguments, such as `A: getEphemerals`.
     pub step: String,
+}
+
+impl UnrepresentableStep {
+    /// Only a client request can lack a script action; every other step has a text form.
+    fn new(step: &Step, names: &ClientNames) -> UnrepresentableStep {
+        if let Step::Act { client, op } = step
+            && let ClientOp::Request(request) = &**op
+        {
+            let mut opcode = format!("{:?}", request.op());
+            opcode[..1].make_ascii_lowercase();
+            return UnrepresentableStep { step: format!("{}: {opcode}", client_name(*client, names)) };
+        }
+        UnrepresentableStep { step: step_text::step_text(step, names) }
+    }
 }
 
 impl Schedule {
@@ -89,10 +104,8 @@ impl Schedule {
                 (_, true) => moves.push(Move::Auto(1)),
                 (_, false) => {
                     let exact = step_text::to_exact_step(step).map(Move::Step);
-                    let said = exact.or_else(|| Action::from_step(step, &names).map(Move::Act));
-                    moves.push(
-                        said.ok_or_else(|| UnrepresentableStep { step: format!("{step:?}") })?,
-                    );
+                    let entry = exact.or_else(|| Action::from_step(step, &names).map(Move::Act));
+                    moves.push(entry.ok_or_else(|| UnrepresentableStep::new(step, &names))?);
                 }
             }
             world.apply(step).iter().for_each(|event| hash.add(event));

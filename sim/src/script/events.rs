@@ -1,6 +1,6 @@
 //! Flattens trace events into named fields, for event patterns and script output.
 //!
-//! The field names are those of the JSON trace ([`crate::formats::json`]), so scripts, traces and
+//! The field names are those of the JSON trace ([`crate::formats::trace_json`]), so scripts, traces and
 //! the source code use the same names.
 
 use serde_json::Value as Json;
@@ -172,7 +172,7 @@ impl FlatEvent {
                 let value = self.field(&test.field);
                 let one = test.values.iter().any(|term| match bound(term) {
                     Some(bound) => value == bound,
-                    None => value.matches_literal(term),
+                    None => value.matches_literal(term) || matches_legacy_text(&value, term),
                 });
                 one == test.equal
             })
@@ -201,6 +201,12 @@ impl FlatEvent {
         }
         Some(line)
     }
+}
+
+/// Returns true if `value` is a message that an older script quotes in its legacy wording.
+fn matches_legacy_text(value: &Value, literal: &Term) -> bool {
+    matches!(value, Value::Str(text) if text.contains(' ')
+        && Value::Str(trace_json::legacy_text(text)).matches_literal(literal))
 }
 
 /// Returns ZooKeeper's name for an error code.

@@ -20,7 +20,7 @@ use super::message_rules::MessageRules;
 use super::milestone::{ForReader, Milestone};
 use super::predicate::EvalContext;
 use crate::event_queue::EventQueue;
-use crate::formats::trace_json::TraceHash;
+use crate::formats::trace_json::{TraceHash, legacy_text};
 use crate::formats::zlab::Move;
 use crate::ids::{ClientId, Host};
 use crate::invariants::Violation;
@@ -352,7 +352,7 @@ impl ScriptRunner {
     ) -> Result<(), Failure> {
         let output = self.run_command(run_command)?;
         self.check_invariants()?;
-        if let Some(block) = expected.filter(|block| block.lines != output) {
+        if let Some(block) = expected.filter(|block| !is_same_output(&block.lines, &output)) {
             return Err(Failure::Output { expected: block.lines.clone(), found: output });
         }
         self.outputs.insert(number, output);
@@ -587,4 +587,9 @@ impl ScriptRunner {
             None => Ok(()),
         }
     }
+}
+
+/// Compares a command's output with the expected lines, which may use the legacy wording.
+fn is_same_output(expected: &[String], found: &[String]) -> bool {
+    expected == found || found.iter().map(|line| legacy_text(line)).eq(expected.iter().cloned())
 }

@@ -36,7 +36,7 @@ impl Clients {
         if reply.valid {
             self.attach(scene, conn, offer, true);
         } else {
-            self.reject_expired(scene, conn, offer.supports_read_only, "the session is over");
+            self.reject_expired(scene, conn, offer.supports_read_only, "the session has expired or was closed");
         }
     }
 
@@ -51,12 +51,12 @@ impl Clients {
                 return self.reject_connection(conn, "not serving", scene.out);
             }
             Ok(request) => request,
-            Err(_) => return self.reject_connection(conn, "no connect request", scene.out),
+            Err(_) => return self.reject_connection(conn, "malformed connect request", scene.out),
         };
         if self.service == ServiceLevel::ReadOnly && request.read_only != Some(true) {
             return self.reject_connection(
                 conn,
-                "only reads are served, and it may write",
+                "the server is read-only and the client does not allow that mode",
                 scene.out,
             );
         }
@@ -125,10 +125,10 @@ impl Clients {
         }
         if self.service == ServiceLevel::ReadOnly {
             if self.is_known_expired(session, scene.database) {
-                self.reject_expired(scene, conn, knows_read_only, "the session is over");
+                self.reject_expired(scene, conn, knows_read_only, "the session has expired or was closed");
                 return Vec::new();
             }
-            return self.reject_connection(conn, "only a leader knows whether it lives", scene.out);
+            return self.reject_connection(conn, "cannot validate the session without a leader", scene.out);
         }
         // Close the session's older connections. A delayed request on one of them must not follow
         // the REVALIDATE, or the leader would treat it as the client's next request.

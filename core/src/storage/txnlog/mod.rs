@@ -98,10 +98,10 @@ impl Record {
 #[non_exhaustive]
 pub enum Damage {
     /// The header is not that of a version 2 log.
-    #[error("not the header of a transaction log")]
+    #[error("invalid transaction log header")]
     Header,
     /// The file ends inside the record.
-    #[error("the record needs {need} bytes, {have} are left")]
+    #[error("truncated record: expected {need} bytes, only {have} remain")]
     CutOff {
         /// The length of the record, including its framing.
         need: u64,
@@ -109,19 +109,19 @@ pub enum Damage {
         have: u64,
     },
     /// The length field is negative or too small for a transaction.
-    #[error("unreasonable length {length}")]
+    #[error("invalid record length {length}")]
     Length {
         /// The value of the length field.
         length: i32,
     },
     /// The last byte is not the terminator.
-    #[error("terminator 0x{byte:02x} instead of 0x42")]
+    #[error("invalid record terminator 0x{byte:02x}, expected 0x42")]
     Terminator {
         /// The byte that was found.
         byte: u8,
     },
     /// The record is complete, but its checksum does not match.
-    #[error("checksum 0x{computed:x}, the record says 0x{written:x}")]
+    #[error("checksum mismatch: computed 0x{computed:x}, stored 0x{written:x}")]
     Checksum {
         /// The checksum stored in the record.
         written: u64,

@@ -394,7 +394,7 @@ impl Broadcast {
             let encoded = record.encoded.clone();
             let config = reconfig_of(record).filter(|_| turn.config.rules.reconfig);
             (is_any, is_config) = (true, config.is_some());
-            turn.check_invariant(zxid > before, || format!("{zxid} is committed behind {before}"));
+            turn.check_invariant(zxid > before, || format!("transaction {zxid} was committed out of order, after {before}"));
             match config {
                 Some(config) => self.activate_config(turn, learners, zxid, encoded, config),
                 None => announce_commit(turn, learners, zxid, encoded, None),

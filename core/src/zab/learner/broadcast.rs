@@ -91,7 +91,7 @@ impl Broadcast {
         let config = designated.map(|_| reconfig_of(record).ok_or(RoleExitReason::ProtocolError));
         let config = config.transpose()?;
         let before = core::mem::replace(&mut self.committed, zxid);
-        turn.check_invariant(zxid > before, || format!("{zxid} is committed behind {before}"));
+        turn.check_invariant(zxid > before, || format!("transaction {zxid} was committed out of order, after {before}"));
         turn.event(|| Event::Committed { zxid });
         turn.stats.commits += 1;
         self.apply_committed(turn);

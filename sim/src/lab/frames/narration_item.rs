@@ -99,5 +99,6 @@ fn serialize_args<S: Serializer>(
 }
 
 fn serialize_trace_line<S: Serializer>(event: &TraceEvent, out: S) -> Result<S::Ok, S::Error> {
-    trace_json::js_safe_value(event).serialize(out)
+    // The web UI derives its translation keys from the legacy wording of messages.
+    trace_json::js_safe_value(&trace_json::legacy_event(event)).serialize(out)
 }

@@ -60,7 +60,7 @@ fn sasl_rejects_peer_without_valid_password() {
     let mut trio = ThreeServerEnsemble::new();
     let lines = sasl(&trio);
     assert_eq!(probe_peer_ports(&mut trio, &lines), [false, false]);
-    let wrong = (lines.clone() + &trio.jaas("wrong"), "the user or the password is wrong");
+    let wrong = (lines.clone() + &trio.jaas("wrong"), "incorrect username or password");
     assert_rejected(&mut trio, [(String::new(), "during the SASL handshake"), wrong]);
     trio.serve(1, &lines);
 }

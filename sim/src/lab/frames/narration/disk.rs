@@ -19,9 +19,9 @@ const HALT_KEYS: [(&str, &str); 4] = [
 ];
 const START_KEYS: [(&str, &str); 4] = [
     ("damaged", "started.harmed"),
-    ("was not written to its end", "started.torn"),
+    ("ends with an incomplete record", "started.torn"),
     ("digest", "started.digest"),
-    ("the disk is empty", "started.empty"),
+    ("starting with an empty database", "started.empty"),
 ];
 
 pub(super) fn narrate_start(

@@ -1,0 +1,324 @@
+//! Translates the messages in trace events back to their original wording.
+//!
+//! Share links and `.zlab` files store a hash of the trace, which covers halt reasons, recovery
+//! notes and error messages. Scripts may quote these messages, and the web UI derives translation
+//! keys from them. All three use the legacy wording, so that rewording a message breaks none of
+//! them.
+//!
+//! To reword a message that can appear in a trace, add or update its row in [`REWORDED`].
+
+use std::borrow::Cow;
+
+use zablab_core::trace::Event;
+
+use crate::trace::{EventKind, TraceEvent};
+
+/// The current and legacy wording of each reworded part of a message, applied in order.
+///
+/// `{}` stands for a value without spaces, such as a zxid or a file name. The current wording
+/// starts and ends with literal text. A nested error is translated by its own row.
+const REWORDED: &[(&str, &str)] = &[
+    // Halts.
+    ("internal invariant violated: ", "this server found that it broke the protocol: "),
+    ("the zxid counter of this epoch is exhausted", "the zxid counter of this epoch is used up"),
+    ("disk write {} failed and cannot be retried: ", "write {} failed and is not tried again: "),
+    (
+        "currentEpoch {} would exceed acceptedEpoch {} if written",
+        "epoch {} is adopted, and only {} was promised",
+    ),
+    (
+        "appending transaction {} after {} would leave a gap in the log",
+        "transaction {} is logged behind {}, which leaves a gap",
+    ),
+    ("the log on disk ends at {}, expected ", "the disk holds a history up to {} and not to "),
+    (
+        "applied transaction {} before it was durable; the last durable zxid is ",
+        "transaction {} is applied, and the disk has only ",
+    ),
+    (
+        "acknowledged transaction {} before it was durable; the last durable zxid is ",
+        "transaction {} is acknowledged, and the disk has only ",
+    ),
+    ("transaction {} was committed out of order, after ", "{} is committed behind "),
+    // Refused clients.
+    ("the session has expired or was closed", "the session is over"),
+    ("malformed connect request", "no connect request"),
+    (
+        "the server is read-only and the client does not allow that mode",
+        "only reads are served, and it may write",
+    ),
+    ("cannot validate the session without a leader", "only a leader knows whether it lives"),
+    ("the SASL exchange is already complete", "the exchange is over"),
+    ("the initial SASL token must be empty", "the exchange does not begin with an empty token"),
+    ("malformed DIGEST-MD5 response", "the response is not a list of directives"),
+    (" is missing or invalid in the DIGEST-MD5 response", " is missing or wrong"),
+    ("incorrect username or password", "the user or the password is wrong"),
+    ("(until a session is established)", "before there is a session"),
+    ("(see jute.maxbuffer)", "by jute.maxbuffer"),
+    (
+        "received a snapshot whose data tree is invalid at byte ",
+        "a snapshot with an invalid tree at byte ",
+    ),
+    // Decoding errors.
+    ("invalid frame length {}: the maximum is ", "frame of {} bytes, at most "),
+    ("unsupported election protocol version ", "greeting of version "),
+    ("invalid address list length {}: the maximum is ", "addresses of {} bytes, at most "),
+    ("invalid election address ", "address "),
+    ("malformed election notification: ", "notification does not parse: "),
+    ("unknown peer state in notification: ", "state "),
+    ("invalid peer epoch in notification: ", "peer epoch "),
+    (
+        "truncated field at byte {}: expected {} bytes, only {} remain",
+        "field at byte {} needs {} bytes, {} are left",
+    ),
+    (
+        "invalid field length {} at byte {}: the maximum is ",
+        "unreasonable length {} at byte {}, at most ",
+    ),
+    (
+        "invalid vector length {} at byte {}: only {} bytes remain",
+        "vector of {} at byte {}, {} bytes are left",
+    ),
+    ("string at byte {} is not valid UTF-8", "text at byte {} is not UTF-8"),
+    ("unexpected null value at byte ", "null at byte "),
+    ("unknown quorum packet type ", "packet of kind "),
+    ("invalid number of auth ids {}: the maximum is ", "{} identities, at most "),
+    (
+        "packet too large: at least {} bytes, the maximum is ",
+        "packet of {} bytes or more, at most ",
+    ),
+    ("malformed quorum packet: ", "packet does not parse: "),
+    ("packet is missing its payload", "packet without data"),
+    ("invalid epoch in packet: ", "epoch "),
+    ("invalid PING payload length: {} bytes", "ping data of {} bytes"),
+    ("malformed transaction: ", "transaction does not parse: "),
+    ("closeSession transaction contains an empty path", "an empty path in the end of a session"),
+    ("transaction type {} is not allowed in a multi", "transaction of type {} in a multi"),
+    ("unknown transaction type ", "transaction of type "),
+    // Storage errors and recovery notes.
+    ("invalid znode path: ", "no znode can have the path "),
+    (" appears more than once in the snapshot", " came twice"),
+    ("ACL key {} is out of range or duplicated", "bad number {} of an access list"),
+    ("the root znode is missing", "there is no root"),
+    ("invalid epoch file content: ", "not an epoch: "),
+    ("conflicting marker files {} and {} both exist", "both {} and {} are there"),
+    (
+        "no snapshot found, but {} exists; restore the snapshot, or set \
+         snapshot.trust.empty=true if the data is from a ZooKeeper before 3.5.3 that never \
+          wrote one",
+        "no snapshot to begin with, but there is {}. Something is broken, unless this is the \
+         folder of a ZooKeeper before 3.5.3 that has never written one: then set \
+          snapshot.trust.empty=true",
+    ),
+    (
+        "marker file {} refers to a snapshot that does not exist",
+        "there is {}, but not the snapshot that it announces",
+    ),
+    ("no valid snapshot found; cannot load the newest, ", "no snapshot is whole; the newest, "),
+    (
+        " is damaged and cannot be rebuilt from the log, which ends at {}: ",
+        " is damaged, and the log ends at {} without what it held: ",
+    ),
+    ("transaction {} not found: the log ends at ", "there is no {}, the history ends at "),
+    (
+        "cannot append transaction {}: its zxid does not come after ",
+        "transaction {} does not come after ",
+    ),
+    ("transaction {} is too large for the log: {} bytes", "transaction {} is {} bytes long"),
+    (
+        "invalid epoch update: from acceptedEpoch {} and currentEpoch {} to {} and ",
+        "accepted epoch {} and current epoch {} may not become {} and ",
+    ),
+    (
+        " is damaged and is ignored: it is left over from an interrupted synchronization with \
+         a leader",
+        " is damaged and is set aside: its epoch was not adopted, so it belongs to an \
+         interrupted synchronization",
+    ),
+    (
+        "no snapshot found; replaying all transaction logs",
+        "there is no snapshot: all of the history is read from the logs",
+    ),
+    ("no data found; starting with an empty database", "the disk is empty: a new history begins"),
+    (" is damaged and was skipped: ", " is damaged and was passed over: "),
+    (" ends with an incomplete record (", " was not written to its end ("),
+    ("); truncated at byte ", "); cut at byte "),
+    (
+        "the tree digest at {} does not match the digest in the log",
+        "the tree's digest at {} is not that of the log",
+    ),
+    ("invalid snapshot header", "not the header of a snapshot"),
+    ("the snapshot ends unexpectedly after {} bytes", "it ends at byte {}, too early"),
+    ("invalid length {} in the snapshot at byte ", "unreasonable length {} at byte "),
+    ("invalid snapshot entry at byte ", "item at byte "),
+    ("missing snapshot signature at byte ", "no signature at byte "),
+    (
+        "checksum mismatch at byte {}: stored 0x{}, computed 0x",
+        "checksum at byte {} is 0x{}, the bytes give 0x",
+    ),
+    ("invalid snapshot trailer at byte ", "broken seal at byte "),
+    ("invalid transaction log header", "not the header of a transaction log"),
+    (
+        "truncated record: expected {} bytes, only {} remain",
+        "the record needs {} bytes, {} are left",
+    ),
+    ("invalid record length ", "unreasonable length "),
+    ("invalid record terminator 0x{}, expected 0x42", "terminator 0x{} instead of 0x42"),
+    ("checksum mismatch: computed 0x{}, stored 0x", "checksum 0x{}, the record says 0x"),
+    // Configuration errors.
+    ("a non-negative integer as N", "a number of 0 or more as N"),
+    (
+        "a unique id, but another key has the same id",
+        "one line for each id, but another key has the same number",
+    ),
+    ("a colon-separated list of server ids", "numbers of servers with colons between"),
+    (
+        " is not allowed in a dynamic configuration file",
+        " does not belong into a dynamic configuration file",
+    ),
+    (" is a voter but is not assigned to any group", " votes and is in no group"),
+    (
+        "a quorum group lists server {}, which is not a voter",
+        "group names {}, which is not a voter of this ensemble",
+    ),
+    ("file not found: ", "there is no file "),
+    (
+        "this server is not in its own configuration: missing server.",
+        "no configuration that it knows has a line server.",
+    ),
+];
+
+/// Returns the event with its messages in the legacy wording.
+#[inline]
+pub(crate) fn legacy_event(event: &TraceEvent) -> Cow<'_, TraceEvent> {
+    match &event.what {
+        EventKind::Started { .. }
+        | EventKind::StartRefused { .. }
+        | EventKind::Stopped { .. }
+        | EventKind::DiskRefused { .. }
+        | EventKind::Core(
+            Event::UnexpectedPacket { .. } | Event::ClientRefused { .. } | Event::Halted { .. },
+        ) => Cow::Owned(translate_event(event.clone())),
+        _ => Cow::Borrowed(event),
+    }
+}
+
+#[cold]
+fn translate_event(mut event: TraceEvent) -> TraceEvent {
+    match &mut event.what {
+        EventKind::Started { notes } => notes.iter_mut().for_each(|note| *note = legacy_text(note)),
+        EventKind::StartRefused { why }
+        | EventKind::Stopped { why }
+        | EventKind::DiskRefused { why, .. }
+        | EventKind::Core(
+            Event::UnexpectedPacket { why, .. }
+            | Event::ClientRefused { why, .. }
+            | Event::Halted { why },
+        ) => *why = legacy_text(why),
+        _ => {}
+    }
+    event
+}
+
+/// Returns `text` in the legacy wording. Text that already has it is unchanged.
+pub(crate) fn legacy_text(text: &str) -> String {
+    REWORDED.iter().fold(text.to_owned(), |text, (current, legacy)| replace(text, current, legacy))
+}
+
+/// Replaces every match of the template `from` with the template `to`, keeping the values.
+fn replace(mut text: String, from: &str, to: &str) -> String {
+    let prefix = from.split("{}").next().unwrap_or(from);
+    let mut position = 0;
+    while let Some(offset) = text[position..].find(prefix) {
+        position += offset;
+        match expand_match(&text[position..], from, to) {
+            Some((len, replacement)) => {
+                text.replace_range(position..position + len, &replacement);
+                position += replacement.len();
+            }
+            None => position += prefix.len(),
+        }
+    }
+    text
+}
+
+/// If `text` starts with a match of `from`, returns its length and `to` filled with its values.
+fn expand_match(text: &str, from: &str, to: &str) -> Option<(usize, String)> {
+    let (mut from, mut to) = (from.split("{}"), to.split("{}"));
+    let mut rest = text.strip_prefix(from.next()?)?;
+    let mut expanded = to.next()?.to_owned();
+    for (from, to) in from.zip(to) {
+        let (value, after) = rest.split_once(from).filter(|(value, _)| !value.contains(' '))?;
+        expanded.extend([value, to]);
+        rest = after;
+    }
+    Some((text.len() - rest.len(), expanded))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+    use std::path::Path;
+
+    use super::*;
+
+    /// The templates of the messages that can appear in a trace, as hashed. Never edit a line.
+    const LEGACY_MESSAGES: &str = include_str!("legacy_messages.txt");
+
+    /// Returns the quoted text in the Rust files under `dir`, with each placeholder as `{}`.
+    fn string_literals(dir: &Path) -> Vec<String> {
+        let mut literals = Vec::new();
+        for entry in fs::read_dir(dir).expect("a source directory") {
+            let path = entry.expect("a directory entry").path();
+            if path.is_dir() {
+                literals.extend(string_literals(&path));
+            } else if path.extension() == Some("rs".as_ref()) && !path.ends_with("legacy_wording.rs")
+            {
+                let source = fs::read_to_string(&path).expect("a source file");
+                let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+                let joined: String = code.split("\\\n").map(str::trim_start).collect();
+                let quoted = joined.lines().flat_map(|line| line.split('"').skip(1).step_by(2));
+                literals.extend(quoted.filter(|text| text.contains(' ')).map(strip_placeholders));
+            }
+        }
+        literals
+    }
+
+    fn strip_placeholders(template: &str) -> String {
+        template.split(['{', '}']).step_by(2).collect::<Vec<_>>().join("{}")
+    }
+
+    #[test]
+    fn every_row_translates_and_keeps_its_values() {
+        let fill = |template: &str| {
+            let parts = template.split("{}").enumerate();
+            parts.map(|(n, part)| format!("0x{n}{part}")).collect::<String>()
+        };
+        for (current, legacy) in REWORDED {
+            assert_eq!(legacy_text(&fill(current)), fill(legacy));
+            assert_eq!(legacy_text(&fill(legacy)), fill(legacy));
+        }
+    }
+
+    #[test]
+    fn nested_errors_are_translated() {
+        let current = "no valid snapshot found; cannot load the newest, snapshot.1: \
+                       invalid snapshot entry at byte 9: unexpected null value at byte 4";
+        let legacy = "no snapshot is whole; the newest, snapshot.1: item at byte 9: null at byte 4";
+        assert_eq!(legacy_text(current), legacy);
+    }
+
+    /// Fails if a traced message is reworded without a row, or if a row matches no message.
+    #[test]
+    fn messages_in_the_sources_translate_to_the_hashed_ones() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+        let literals = ["src", "../core/src"].map(|dir| string_literals(&root.join(dir))).concat();
+        let translated: Vec<String> = literals.iter().map(|text| legacy_text(text)).collect();
+        for legacy in LEGACY_MESSAGES.lines() {
+            assert!(translated.iter().any(|text| text == legacy), "no message becomes {legacy:?}");
+        }
+        for (current, _) in REWORDED {
+            assert!(literals.iter().any(|text| text.contains(current)), "unused row {current:?}");
+        }
+    }
+}
