@@ -5,7 +5,7 @@ pub use crate::compat::limits::*;
 
 /// Transactions kept in memory for DIFF (`commitLogCount`, Java's default).
 ///
-/// Operators see (servers): Transactions that a leader keeps in memory for learners
+/// Runtime limit (servers): Transactions that a leader keeps in memory for learners
 /// (`commitLogCount`). A learner that is further behind is synchronized from the log or a snapshot.
 pub const COMMITTED_LOG_LEN: usize = 500;
 /// The length of `committedLog` while a learner catches up: about one second of small writes.
@@ -16,7 +16,7 @@ pub const COMMITTED_LOG_BYTES_MAX: usize = 64 << 20;
 /// The maximum size of a DIFF from the log, in percent of the tree's data (`snapshotSizeFactor`,
 /// Java's default of 0.33). Above that, a snapshot is cheaper.
 ///
-/// Operators see (servers, %): Size of a DIFF from the log, in percent of the tree's data
+/// Runtime limit (servers, %): Size of a DIFF from the log, in percent of the tree's data
 /// (`snapshotSizeFactor`). The learner receives a snapshot instead.
 pub const LOG_DIFF_PERCENT: u32 = 33;
 
@@ -30,12 +30,12 @@ pub const HISTORY_CHUNKS_MAX: usize = 8;
 pub const LOG_DIFF_BYTES_MIN: u64 = 1024;
 /// The default maximum size of a client frame (`jute.maxbuffer`, Java's default).
 ///
-/// Operators see (clients, bytes): Size of a request (`jute.maxbuffer`). The server closes the
+/// Runtime limit (clients, bytes): Size of a request (`jute.maxbuffer`). The server closes the
 /// connection and logs the reason.
 pub const JUTE_MAX_BUFFER: usize = 0xf_ffff;
 /// The upper bound of `jute.maxbuffer`. A reply of that size must fit into [`REPLY_BYTES_MAX`].
 ///
-/// Operators see (clients, bytes): Upper bound of `jute.maxbuffer`. A larger value is reduced to
+/// Runtime limit (clients, bytes): Upper bound of `jute.maxbuffer`. A larger value is reduced to
 /// this one, with a warning.
 pub const JUTE_MAX_BUFFER_MAX: usize = 48 << 20;
 /// The largest jute buffer between servers and on disk, with room for headers (Java's `extrasize`).
@@ -54,17 +54,17 @@ pub const CLOSE_SESSION_PATHS_BYTES_MAX: usize = JUTE_MAX_BUFFER;
 pub const EXTENDED_SERVER_ID_MAX: i64 = 0xfe;
 /// The maximum number of identities in one REQUEST. Each `addauth` adds one to the connection.
 ///
-/// Operators see (clients): Identities per connection. The next `addauth` is rejected.
+/// Runtime limit (clients): Identities per connection. The next `addauth` is rejected.
 pub const AUTH_IDS_MAX: usize = 1024;
 /// The maximum total size of a connection's identities, which every write carries to the leader.
 ///
-/// Operators see (clients, bytes): Total size of a connection's identities. The next `addauth` is
+/// Runtime limit (clients, bytes): Total size of a connection's identities. The next `addauth` is
 /// rejected.
 pub const AUTH_BYTES_MAX: usize = 128 << 10;
 /// The maximum size of the ACLs that the `auth` scheme may expand to in one write. Without this
 /// limit, a short request could produce an arbitrarily large transaction.
 ///
-/// Operators see (clients, bytes): Size of the ACLs that the `auth` scheme expands to in one write.
+/// Runtime limit (clients, bytes): Size of the ACLs that the `auth` scheme expands to in one write.
 /// The request fails with `InvalidACL`.
 pub const AUTH_ACL_BYTES_MAX: usize = 16 << 20;
 /// The maximum size of an election notification (Java's `PACKETMAXSIZE`).
@@ -110,36 +110,36 @@ pub const FAILED_SYNCS_MAX: u32 = 2;
 /// How long a new connection may be idle before it has a session, in ms (Java's
 /// `nio.sessionlessCnxnTimeout`).
 ///
-/// Operators see (clients, ms): Idle time of a connection without a session
+/// Runtime limit (clients, ms): Idle time of a connection without a session
 /// (`nio.sessionlessCnxnTimeout`). The connection is closed.
 pub const SESSIONLESS_TIMEOUT_MS: u64 = 10_000;
 /// The number of outstanding requests at which a connection is throttled (Java's
 /// `globalOutstandingLimit`, but per connection).
 ///
-/// Operators see (clients): Outstanding requests per connection. The connection is throttled until
+/// Runtime limit (clients): Outstanding requests per connection. The connection is throttled until
 /// some complete.
 pub const CLIENT_OUTSTANDING_MAX: usize = 1000;
 /// The total number of outstanding requests at which all clients are throttled.
 ///
-/// Operators see (clients): Outstanding requests per server. All clients are throttled until some
+/// Runtime limit (clients): Outstanding requests per server. All clients are throttled until some
 /// complete.
 pub const OUTSTANDING_MAX: usize = 10_000;
 /// The size at which a connection is throttled, counting its outstanding requests and the replies
 /// to reads that are queued after its writes.
 ///
-/// Operators see (clients, bytes): Size of outstanding requests per connection. The connection is
+/// Runtime limit (clients, bytes): Size of outstanding requests per connection. The connection is
 /// throttled until some complete.
 pub const CLIENT_WAITING_BYTES_MAX: u64 = 4 << 20;
 /// The total size of outstanding requests at which all clients are throttled. A learner forwards
 /// them to the leader, so this plus the largest request must stay below
 /// [`LEARNER_QUEUE_BYTES_MAX`].
 ///
-/// Operators see (clients, bytes): Size of outstanding requests per server. All clients are
+/// Runtime limit (clients, bytes): Size of outstanding requests per server. All clients are
 /// throttled until some complete.
 pub const OUTSTANDING_BYTES_MAX: u64 = 128 << 20;
 /// The size of unread replies and watch events at which a connection is throttled.
 ///
-/// Operators see (clients, bytes): Replies and watch events that a client has not read. The
+/// Runtime limit (clients, bytes): Replies and watch events that a client has not read. The
 /// connection is throttled until the client reads them.
 pub const CLIENT_UNREAD_MAX: u64 = 1 << 20;
 /// The work budget of one client before the server yields to others, measured in reply bytes. It
@@ -152,22 +152,22 @@ pub const ZNODE_WORK: u64 = 16;
 /// The maximum size of a reply, in bytes; enough for the names of 4 million children. A larger
 /// reply becomes `MarshallingError`, as in Java when serialization fails.
 ///
-/// Operators see (clients, bytes): Size of a reply. The request fails with `MarshallingError`.
+/// Runtime limit (clients, bytes): Size of a reply. The request fails with `MarshallingError`.
 pub const REPLY_BYTES_MAX: usize = 64 << 20;
 /// The send queue size at which a client connection is closed. Requests are throttled much earlier,
 /// so only watch events for a client that never reads can reach it.
 ///
-/// Operators see (clients, bytes): Watch events queued for a client that never reads. The
+/// Runtime limit (clients, bytes): Watch events queued for a client that never reads. The
 /// connection is closed.
 pub const CLIENT_QUEUE_BYTES_MAX: u64 = 2 * REPLY_BYTES_MAX as u64;
 /// The send queue size at which a slow learner is disconnected, excluding a snapshot.
 ///
-/// Operators see (servers, bytes): Send queue of a slow learner, excluding its initial
+/// Runtime limit (servers, bytes): Send queue of a slow learner, excluding its initial
 /// synchronization. The connection is closed and the learner reconnects.
 pub const LEARNER_QUEUE_BYTES_MAX: u64 = 256 << 20;
 /// The default maximum number of client connections per address (`maxClientCnxns`).
 ///
-/// Operators see (clients): Connections from one address (`maxClientCnxns`). Additional connections
+/// Runtime limit (clients): Connections from one address (`maxClientCnxns`). Additional connections
 /// are closed.
 pub const CLIENT_CONNECTIONS_PER_ADDRESS: u32 = 60;
 /// The minimum size, in bytes, at which a packet or reply shares its data instead of copying it.
@@ -177,7 +177,7 @@ pub const ZERO_COPY_BYTES_MIN: usize = 1024;
 pub const COPY_OUT_MAX: usize = 4096;
 /// The log file is extended by this many bytes ahead of writing (`preAllocSize`, Java's default).
 ///
-/// Operators see (disks, bytes): Space preallocated for the transaction log (`preAllocSize`). The
+/// Runtime limit (disks, bytes): Space preallocated for the transaction log (`preAllocSize`). The
 /// file is extended again.
 pub const LOG_PREALLOCATE: u64 = 64 << 20;
 /// The size of one file read, unless a record is longer. It is large enough for read-ahead and
@@ -186,34 +186,34 @@ pub const READ_LEN: usize = 4 << 20;
 /// Transactions between two snapshots (`snapCount`, Java's default). The actual threshold is chosen
 /// at random from the upper half of this range.
 ///
-/// Operators see (disks): Transactions between two snapshots (`snapCount`). The server writes a
+/// Runtime limit (disks): Transactions between two snapshots (`snapCount`). The server writes a
 /// snapshot and starts a new log.
 pub const SNAP_COUNT: u64 = 100_000;
 /// Bytes of transactions between two snapshots (`snapSizeLimitInKb`, Java's default). This bounds
 /// the log replay at startup.
 ///
-/// Operators see (disks, bytes): Size of the transactions between two snapshots
+/// Runtime limit (disks, bytes): Size of the transactions between two snapshots
 /// (`snapSizeLimitInKb`). The server writes a snapshot and starts a new log.
 pub const SNAP_BYTES: u64 = 4 << 30;
 /// The minimum number of snapshots that a purge retains (`snapRetainCount` in Java's
 /// `DatadirCleanupManager`).
 ///
-/// Operators see (disks): Minimum number of snapshots that a purge retains
+/// Runtime limit (disks): Minimum number of snapshots that a purge retains
 /// (`autopurge.snapRetainCount`). A smaller value is raised to this one.
 pub const SNAPSHOTS_KEPT_MIN: usize = 3;
 /// The number of old histories kept on disk after a leader's snapshot has replaced them.
 ///
-/// Operators see (disks): Replaced histories (`replaced.*`) kept on disk. The oldest one is
+/// Runtime limit (disks): Replaced histories (`replaced.*`) kept on disk. The oldest one is
 /// removed.
 pub const REPLACED_KEPT: usize = 2;
 /// The interval between two scans for znodes to reap, in ms (`znode.container.checkIntervalMs`).
 ///
-/// Operators see (servers, ms): Interval between scans for empty containers and expired TTL nodes
+/// Runtime limit (servers, ms): Interval between scans for empty containers and expired TTL nodes
 /// (`znode.container.checkIntervalMs`). They remain until the next scan.
 pub const REAP_INTERVAL_MS: u64 = 60_000;
 /// The maximum number of znodes reaped per minute (`znode.container.maxPerMinute`).
 ///
-/// Operators see (servers): Containers and TTL nodes deleted per minute
+/// Runtime limit (servers): Containers and TTL nodes deleted per minute
 /// (`znode.container.maxPerMinute`). The rest are deleted later.
 pub const REAPED_PER_MINUTE: u32 = 10_000;
 /// The number of znodes that the reaper scans before yielding; this takes under a millisecond.
@@ -222,7 +222,7 @@ pub const REAP_BATCH_SIZE: usize = 500;
 pub const REAP_PAUSE_MS: u64 = 5;
 /// The maximum number of servers in a configuration.
 ///
-/// Operators see (servers): Servers in one configuration. The configuration is rejected.
+/// Runtime limit (servers): Servers in one configuration. The configuration is rejected.
 pub const SERVERS_MAX: usize = 255;
 /// The maximum number of queued and in-flight requests of a client session.
 pub const CLIENT_CALLS_MAX: usize = 100_000;

@@ -49,7 +49,7 @@ pub struct InjectedBugs {
     /// Mutation M25 omits that transaction's session changes (ZOOKEEPER-3144).
     pub snapshot_holds_its_zxid: bool,
 
-    // The history that a server reports.
+    // Reported zxids and history.
     /// Whether a new leader reports its last logged zxid until its epoch is established. Mutation
     /// M20 reports `(e,0)` as soon as the epoch is chosen (ZOOKEEPER-790).
     pub leads_with_its_log: bool,
@@ -117,7 +117,7 @@ pub struct InjectedBugs {
 
     /// Whether a LOOKING server resends its vote on schedule, regardless of incoming votes.
     /// Mutation M48 restarts the timer on every vote, as ZooKeeper does, so the server with the
-    /// fastest clock can keep all others from ever resending.
+    /// fastest clock can starve the timers of all others.
     pub asks_on_time: bool,
 
     /// Whether votes from an established ensemble are compared by leader and epoch only. Mutation

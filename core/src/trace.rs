@@ -35,8 +35,8 @@ pub enum Event {
     VoteChanged { vote: Vote, reason: VoteReason },
     /// A quorum agrees on a vote, and the wait for a better one started.
     QuorumReached { vote: Vote, voters: Vec<ServerId> },
-    /// A poll ended with `valid` votes for responsive servers, `votes` of them for the
-    /// front-runner.
+    /// An election poll ended with `valid` usable votes, of which the leading candidate got
+    /// `votes`.
     PollEnded { valid: u32, votes: u32 },
     /// A challenge was requested from a peer before sending it a vote.
     ChallengeAsked { to: ServerId, tag: Tag },
@@ -297,7 +297,7 @@ pub enum SyncMode {
     Snap,
 }
 
-/// Precedes the reason in the text of an [`Event::ClientRefused`] for a failed login.
+/// The separator that marks the message of an [`Event::ClientRefused`] as a failed login.
 pub(crate) const LOGIN_FAILED: &str = " failed: ";
 
 impl Event {

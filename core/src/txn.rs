@@ -50,7 +50,7 @@ pub enum Txn {
     SetData {
         /// The znode's path.
         path: Path,
-        /// The new data. Null is distinct from empty.
+        /// The new data. A null buffer is distinct from an empty one.
         data: Option<Bytes>,
         /// The version after the change.
         version: i32,
@@ -82,7 +82,7 @@ pub enum Txn {
 pub struct CreateTxn {
     /// The full path, including any sequence number.
     pub path: Path,
-    /// The initial data. Null is distinct from empty.
+    /// The initial data. A null buffer is distinct from an empty one.
     pub data: Option<Bytes>,
     /// The znode's ACL.
     pub acl: Vec<Acl>,

@@ -150,7 +150,7 @@ number!(
 );
 
 impl Epoch {
-    /// The highest epoch. The next one would be negative in Java's signed arithmetic.
+    /// The highest epoch. A zxid of any higher epoch would be negative as a Java `long`.
     pub const MAX: Epoch = Epoch(i32::MAX as u32);
 
     /// Returns the next epoch, or `None` at [`Epoch::MAX`].
@@ -200,7 +200,7 @@ impl MonoTime {
     }
 }
 
-/// A session id. Its top byte is the id of the server that created it.
+/// A session id. The top byte of a session id is the id of the server that created the session.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(into = "crate::json::Hex", from = "crate::json::Hex"))]

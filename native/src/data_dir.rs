@@ -74,7 +74,7 @@ impl DataDir {
         let config = self.config.as_deref().and_then(|path| config_file::load(path).ok());
         match config.iter().flat_map(Port::all).find(Port::is_bound) {
             Some(Port { addr, .. }) => Err(Failure::data(format!(
-                "a process listens on {addr} and may be using {}; stop that process first",
+                "a process is listening on {addr} and may be using {}; stop that process first",
                 self.data.display()
             ))),
             None => Ok(()),

@@ -22,9 +22,9 @@ const FIXED_RESERVE: usize = 9;
 /// The minimum reserve for files: transaction log rollover, a snapshot, syncing or listing
 /// directories, a purge, server log rotation, a key store reload, and [`lock_inspection`].
 const MIN_FILE_RESERVE: usize = 11;
-/// Leaves room for servers that a reconfiguration adds.
+/// The reserve leaves room for servers that a reconfiguration adds.
 ///
-/// Operators see (servers): File descriptors reserved for files, or an eighth of the process limit
+/// Runtime limit (servers): File descriptors reserved for files, or an eighth of the process limit
 /// if that is lower. Connections are refused and the server keeps running.
 const MAX_FILE_RESERVE: usize = 256;
 /// The maximum reserve for incoming peer connections; also capped at an eighth of the limit.
@@ -33,9 +33,9 @@ const MAX_PEER_RESERVE: usize = 1024;
 const PER_PORT: usize = 3;
 /// The server refuses to start if the limit allows fewer client connections than this.
 const MIN_CLIENT_CONNECTIONS: usize = 4;
-/// Monitoring needs few connections.
+/// The limit is low because monitoring tools open few connections.
 ///
-/// Operators see (monitoring): Connections to each of the AdminServer, the metrics port and the web
+/// Runtime limit (monitoring): Connections to each of the AdminServer, the metrics port and the web
 /// UI of `zablab up`, or one per 32 file descriptors if that is lower. The oldest connection is
 /// closed.
 pub const HTTP_CONNECTIONS_MAX: usize = 32;
@@ -95,7 +95,8 @@ impl Requirements {
     fn allocate(self, limit: usize) -> Option<Budget> {
         let eighth = limit.saturating_sub(self.open) / 8;
         let for_files = eighth.clamp(MIN_FILE_RESERVE, MAX_FILE_RESERVE);
-        // Each other server connects to both ports; the rest is for reconnections.
+        // Each peer connects to the quorum and election ports; spare descriptors allow for
+        // reconnections.
         let for_servers = match self.servers {
             0 => 0,
             servers => eighth.min(MAX_PEER_RESERVE).max(2 * servers + 1),

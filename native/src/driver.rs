@@ -476,8 +476,8 @@ impl Clock {
     fn now(&self) -> Now {
         let mono = u64::try_from(self.started.elapsed().as_micros()).unwrap_or(u64::MAX);
         // A time before 1970 is clamped to 1970; it is used only for znode timestamps.
-        let wall = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        let wall = i64::try_from(wall.as_millis()).unwrap_or(i64::MAX);
-        Now { mono: MonoTime(mono), wall: WallMs(wall) }
+        let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        let wall_ms = i64::try_from(since_epoch.as_millis()).unwrap_or(i64::MAX);
+        Now { mono: MonoTime(mono), wall: WallMs(wall_ms) }
     }
 }

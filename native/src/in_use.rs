@@ -54,7 +54,7 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
     let locks = dirs.iter().map(|dir| lock_path(dir));
     let files = entries.flatten().map(|entry| entry.path()).chain(locks);
     let files: Vec<_> = files.flat_map(fs::canonicalize).collect();
-    // A wrapper script that started us may carry ZooKeeper's command line.
+    // Skip ancestor processes, because a wrapper script's command line may look like ZooKeeper's.
     let ancestors: Vec<_> =
         successors(Some(Process(std::process::id())), |process| process.parent()).collect();
     let user = |process: Process| {
@@ -89,8 +89,7 @@ fn require_no_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
     let is_suspect = |process: &Process| is_unidentified(*process) && process.user() == Some(owner);
     match Process::all().find(is_suspect) {
         Some(process) => Err(Failure::data(format!(
-            "{} belongs to the user of ZooKeeper {process}, whose configuration cannot be read; \
-             stop that process, or run this command as that user",
+            "{} may be in use: its owner is running ZooKeeper as {process}, whose configuration cannot be read; stop that process, or run this command as that user",
             dir.display()
         ))),
         None => Ok(()),
@@ -118,7 +117,7 @@ pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result
 pub fn require_no_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
     match read_pid_file(pid_file) {
         Ok(Some(process)) if is_unidentified(process) => Err(Failure::data(format!(
-            "{} names ZooKeeper {process}, whose configuration cannot be read; stop that \
+            "the pid file {} refers to ZooKeeper {process}, whose configuration cannot be read; stop that \
                  process, or remove the file if the process uses other data",
             pid_file.display()
         ))),
@@ -201,7 +200,8 @@ impl Port {
             false => addr.clone(),
         };
         let retry_s = config.sockets.election_bind_retry_s;
-        // Longer retries allow for a host name that resolves only after a readiness probe succeeds.
+        // A longer retry time supports host names that resolve only after a readiness probe
+        // succeeds.
         let is_required = retry_s == usual && own.election_addrs().count() == 1;
         for addr in own.election_addrs().map(bound) {
             ports.push(Port { kind: PortKind::Election, addr, retry_s, is_required });

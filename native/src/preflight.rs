@@ -181,7 +181,7 @@ fn check_file(path: &Path) -> io::Result<()> {
 /// Checks that files can be created in the directory, which may itself have to be created.
 fn check_dir(path: &Path) -> io::Result<()> {
     let path = path::absolute(path)?;
-    // A dangling link counts as existing: nothing can be created in its place.
+    // A dangling symlink counts as existing, because no file can be created at its path.
     let existing = path.ancestors().find(|dir| dir.symlink_metadata().is_ok()).unwrap_or(&path);
     if !existing.metadata()?.is_dir() {
         return Err(ErrorKind::NotADirectory.into());

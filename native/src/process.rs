@@ -77,7 +77,7 @@ impl Process {
         if base.is_dir() {
             return Some(base.join(rest));
         }
-        // Another user's process: unless it is in a container, its absolute paths are valid here.
+        // The process belongs to another user. Assume that it shares this root directory.
         let status = fs::read_to_string(self.entry("status")).ok()?;
         let pids = status.lines().find_map(|line| line.strip_prefix("NSpid:"))?;
         (path.is_absolute() && pids.split_whitespace().count() == 1).then(|| path.to_owned())

@@ -92,7 +92,6 @@ fn from_environment(name: &str) -> Option<PathBuf> {
 
 fn dynamic_value_message(name: &str) -> String {
     format!(
-        "a script sets {name} with a command, a condition or an unset variable, and scripts are \
-         not run; assign a constant"
+        "cannot determine {name} without running the script that sets it; assign it a literal value"
     )
 }

@@ -57,7 +57,7 @@ pub struct Status {
     /// Milliseconds since this server became leader, or `None` if it is not the leader.
     pub leader_uptime_ms: Option<u64>,
     /// The wall-clock time.
-    pub wall: WallMs,
+    pub wall_time: WallMs,
     /// The trace mask set by `stmk`.
     pub trace_mask: i64,
     /// Whether the initial ports have been opened.

@@ -17,7 +17,7 @@ pub struct Clock {
     /// The monotonic clock's rate, in millionths of the global rate.
     rate: u32,
     /// The wall clock's reading at global time 0, including all jumps.
-    wall: WallMs,
+    wall_time: WallMs,
 }
 
 impl Clock {
@@ -25,9 +25,9 @@ impl Clock {
     ///
     /// # Panics
     /// If the rate is off by more than [`PPM_MAX`].
-    pub fn new(ppm: i32, wall: WallMs) -> Clock {
+    pub fn new(ppm: i32, wall_time: WallMs) -> Clock {
         assert!(ppm.abs() <= PPM_MAX, "clock drift exceeds 10%");
-        Clock { started: MonoTime(0), base: MonoTime(0), rate: (1_000_000 + ppm) as u32, wall }
+        Clock { started: MonoTime(0), base: MonoTime(0), rate: (1_000_000 + ppm) as u32, wall_time }
     }
 
     /// Resets the monotonic clock to 0 for a process that starts at `now`.
@@ -38,7 +38,7 @@ impl Clock {
 
     /// Sets the monotonic clock's drift from `now` on. See [`Clock::new`] for `ppm`.
     pub fn set_drift(&mut self, now: MonoTime, ppm: i32) {
-        *self = Clock { started: now, base: self.read(now).mono, ..Clock::new(ppm, self.wall) };
+        *self = Clock { started: now, base: self.read(now).mono, ..Clock::new(ppm, self.wall_time) };
     }
 
     /// Returns the monotonic clock's drift in parts per million.
@@ -46,9 +46,9 @@ impl Clock {
         self.rate as i32 - 1_000_000
     }
 
-    /// Returns how far the wall clock is ahead of a clock that read `wall` at global time 0.
-    pub fn ahead_ms(&self, wall: WallMs) -> i64 {
-        self.wall.0.saturating_sub(wall.0)
+    /// Returns how far the wall clock is ahead of a clock that read `wall_time` at global time 0.
+    pub fn ahead_ms(&self, wall_time: WallMs) -> i64 {
+        self.wall_time.0.saturating_sub(wall_time.0)
     }
 
     /// Advances only the monotonic clock by `us` µs of global time. The simulation must have run
@@ -59,14 +59,14 @@ impl Clock {
 
     /// Shifts the wall clock by `by_ms`.
     pub fn jump(&mut self, by_ms: i64) {
-        self.wall = WallMs(self.wall.0.saturating_add(by_ms));
+        self.wall_time = WallMs(self.wall_time.0.saturating_add(by_ms));
     }
 
     /// Returns the server's clock readings at global time `now`.
     pub fn read(&self, now: MonoTime) -> Now {
         let elapsed_us = u128::from(now.0 - self.started.0);
         let mono = MonoTime(self.base.0 + (elapsed_us * u128::from(self.rate) / MILLION) as u64);
-        Now { mono, wall: WallMs(self.wall.0.saturating_add(now.as_ms() as i64)) }
+        Now { mono, wall: WallMs(self.wall_time.0.saturating_add(now.as_ms() as i64)) }
     }
 
     /// Returns the earliest global time at which the monotonic clock reads at least `local`.

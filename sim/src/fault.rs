@@ -90,8 +90,8 @@ pub enum Fault {
         /// The affected server.
         server: ServerId,
     },
-    /// Pauses a process. Its incoming messages, timers and disk completions are deferred, but its
-    /// clocks keep running.
+    /// Pauses a process. A paused host's incoming messages, timers and disk completions are
+    /// deferred, but its clocks keep running.
     Pause {
         /// The host to pause.
         host: Host,

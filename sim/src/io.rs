@@ -168,8 +168,8 @@ impl IoQueue {
         self.queue.push_back(IoJob::ReadLog(part));
     }
 
-    /// Requests a snapshot. If one is in progress, this one is written next, unless a later request
-    /// replaces it.
+    /// Requests a snapshot. If a snapshot is in progress, the new one is queued, replacing any that
+    /// is already queued.
     pub(crate) fn request_snapshot(&mut self, state: Database) {
         self.queued_snapshot = Some(state);
     }

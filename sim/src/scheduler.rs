@@ -27,7 +27,7 @@ impl Scheduler for Fifo {
 }
 
 /// Usually runs the earliest entry, and occasionally a later one. The frequency and distance of the
-/// reordering depend on the seed, so that runs differ in character and not only in detail.
+/// reordering depend on the seed, so that different seeds explore different kinds of schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Random {
     prng: Prng,

@@ -70,7 +70,7 @@ pub struct InitialServer {
 /// A client with an existing session, which it resumes on its first connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct InitialClient {
-    /// The session id. The initial disks contain its createSession transaction.
+    /// The session id. The initial disks contain the session's createSession transaction.
     pub session: SessionId,
     /// The session timeout in milliseconds.
     pub timeout_ms: i32,

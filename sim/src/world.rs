@@ -67,7 +67,7 @@ pub struct World {
     out: Output<Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
     dirty_hosts: Vec<Host>,
-    /// The connections whose SNAP the sender's operating system has accepted.
+    /// The connections on which a snapshot has been fully written to the socket buffer.
     snapshots_sent: Vec<(ServerId, ConnId)>,
     /// The hosts whose visible state may have changed in the last step.
     changed_hosts: Vec<Host>,
@@ -238,7 +238,7 @@ impl World {
     /// Takes the trace events recorded since the last call of this method or [`World::apply`],
     /// including those of the initial state.
     pub fn take_events(&mut self) -> Vec<TraceEvent> {
-        // Events are large, so swap in a new list that is big enough for most steps.
+        // Events are large, so preallocate a list with enough capacity for most steps.
         std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS_CAPACITY))
     }
 

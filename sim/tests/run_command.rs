@@ -36,7 +36,7 @@ fn a_template_among_named_scripts_is_reported_and_skipped() {
 fn a_template_alone_is_a_usage_error() {
     let (code, output) = run(&["lessons/el-1/practice.txt"]);
     assert_eq!(code, Some(2), "{output}");
-    assert!(output.contains("a practice template"), "{output}");
+    assert!(output.contains("exercise templates"), "{output}");
 }
 
 #[test]

@@ -23,6 +23,6 @@ with client.transaction() as multi:
 client.set_acls("/a", [make_acl("world", "anyone", read=True)])
 try:
     client.set("/a", b"2")
-    sys.exit("the access list forbids that")
+    sys.exit("the ACL denies access")
 except NoAuthError:
     client.stop()

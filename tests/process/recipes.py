@@ -174,7 +174,7 @@ def election(clients):
     one = first.Election("/recipes/election", "first")
     other = second.Election("/recipes/election", "second")
     leading = in_background(lambda: one.run(lead, "first", True))
-    until("somebody leads", lambda: led == ["first"])
+    until("a leader is elected", lambda: led == ["first"])
     following = in_background(lambda: other.run(lead, "second", False))
     until("both stand", lambda: one.contenders() == ["first", "second"])
     assert led == ["first"]
@@ -292,7 +292,7 @@ def partitions(clients):
         shares = [set(partitioner) for partitioner in partitioners if partitioner.acquired]
         return len(shares) == 2 and set.union(*shares) == set(names) and not set.intersection(*shares)
 
-    until("everybody has a share", all_have)
+    until("every member has a partition", all_have)
     for partitioner in partitioners:
         partitioner.finish()
 
@@ -314,12 +314,12 @@ def access_lists(clients):
             refused()
         except NoAuthError:
             continue
-        raise AssertionError("a list keeps nobody out")
+        raise AssertionError("the ACL was not enforced")
     assert owner.get_acls("/recipes/private")[0] == [private]
     other_client.add_auth("digest", "ann:secret")
     assert other_client.get("/recipes/private")[0] == b"hush"
     with other_client.transaction() as transaction:
-        transaction.set_data("/recipes/private", b"told")
+        transaction.set_data("/recipes/private", b"data")
         transaction.create("/recipes/private/child", b"")
     owner.sync("/recipes/private")
     assert owner.get("/recipes/private")[1].version == 1

@@ -24,7 +24,7 @@ pub fn apt(packages: &[&str], needed_for: &str) -> Result {
     };
     let install =
         || run(apt_get().args(["install", "-y", "-qq", "--no-install-recommends"]).args(packages));
-    // Only a new machine, which has no package lists yet, needs an update.
+    // Run `apt-get update` only if needed, as on a new machine without package lists.
     if install().is_err() {
         run(apt_get().args(["update", "-qq"])).map_err(|error| format!("{advice} ({error})"))?;
         install().map_err(|error| format!("{advice} ({error})"))?;

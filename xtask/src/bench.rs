@@ -69,5 +69,5 @@ fn instructions(executable: &str, name: &str) -> Result<u64> {
     )?;
     let profile = fs::read_to_string(&file).map_err(|error| format!("{file}: {error}"))?;
     let total = profile.lines().find_map(|line| line.strip_prefix("totals: ")?.parse().ok());
-    total.filter(|total| *total > 0).ok_or_else(|| format!("{file} counts no instructions"))
+    total.filter(|total| *total > 0).ok_or_else(|| format!("no instruction count found in {file}"))
 }

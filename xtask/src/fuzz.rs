@@ -7,11 +7,11 @@ use crate::binary;
 use crate::shell::{Result, at, root, run_merged};
 
 const USAGE: &str = "usage: cargo xtask fuzz RUN SHARD [options of `zablab-sim fuzz`]";
-/// Far more than a shard can try in one night.
+/// The number of seeds per shard, far more than a nightly run can use.
 const SEEDS_PER_SHARD: u64 = 10_000_000;
 
-/// Fuzzes a range of seeds that no other run or shard has. The output, which includes the lab link
-/// of a counterexample, and the counterexample itself are written to `target/fuzz`.
+/// Fuzzes a range of seeds that is unique to this run and shard. The output, which includes the lab
+/// link of a counterexample, and the counterexample itself are written to `target/fuzz`.
 pub fn fuzz(arguments: &[String]) -> Result {
     let [run, shard, options @ ..] = arguments else { return Err(USAGE.into()) };
     let run = run.parse().map_err(|error| format!("invalid run '{run}': {error}"))?;

@@ -3,7 +3,7 @@
 //! Each limit is documented at its constant. A doc comment with a paragraph like
 //!
 //! ```text
-//! /// Operators see (clients, bytes): What is limited. What happens beyond the limit.
+//! /// Runtime limit (clients, bytes): What is limited. What happens beyond the limit.
 //! ```
 //!
 //! becomes a row, with the section and the unit in the parentheses. `cargo xtask tidy` checks that
@@ -20,7 +20,7 @@ pub const PAGE: &str = "docs/run/limits.md";
 /// The directories that are searched.
 const SOURCES: [&str; 2] = ["core/src", "native/src"];
 /// The start of a paragraph that describes a limit.
-const MARK: &str = "Operators see (";
+const MARK: &str = "Runtime limit (";
 /// The introduction of the page.
 const HEAD: &str = "\
 # Limits
@@ -109,7 +109,7 @@ fn rows(text: &str) -> Result<Vec<Row>> {
     Ok(rows)
 }
 
-/// Parses `section, unit): ReplayLimit. Consequence.`
+/// Parses `section, unit): Limit. Consequence.`
 fn row(marked: &str, value: u64) -> Option<Row> {
     let (place, words) = marked.split_once("): ")?;
     let (section, unit) = place.split_once(", ").unwrap_or((place, ""));
@@ -213,11 +213,11 @@ mod tests {
     #[test]
     fn a_marked_constant_is_a_row() {
         let text = "/// Something.\nconst SIZE: usize = 0x10_0000;\n\
-            /// Bytes that wait.\n///\n/// Operators see (clients, bytes): Bytes that wait for a\n\
+            /// Bytes that wait.\n///\n/// Runtime limit (clients, bytes): Bytes that wait for a\n\
             /// client. It is not read until half\n/// are sent.\n\
             pub const MAX: u64 = 3 * SIZE as u64;\n\
-            /// Operators see (servers): Servers (`x`). No start.\nconst N: usize = 10_000;\n\
-            /// Operators see (servers, s): Time. It ends.\n\
+            /// Runtime limit (servers): Servers (`x`). No start.\nconst N: usize = 10_000;\n\
+            /// Runtime limit (servers, s): Time. It ends.\n\
             const T: Duration = Duration::from_secs(90);\n";
         let expected = [
             [
@@ -237,11 +237,11 @@ mod tests {
 
     #[test]
     fn a_malformed_limit_is_an_error() {
-        let mark = "/// Operators see (clients): What. Then.\n";
+        let mark = "/// Runtime limit (clients): What. Then.\n";
         for wrong in ["const A: &str = \"a\";\n", "const A: u8 =\n    1;\n", "fn a() {}\n"] {
             assert!(rows(&format!("{mark}{wrong}")).is_err(), "{wrong}");
         }
-        assert!(rows("/// Operators see (clients): What\nconst A: u8 = 1;\n").is_err());
+        assert!(rows("/// Runtime limit (clients): What\nconst A: u8 = 1;\n").is_err());
     }
 
     #[test]

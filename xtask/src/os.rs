@@ -10,7 +10,7 @@ pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 /// The interpreter of a Python virtual environment, relative to the environment.
 pub const VENV_PYTHON: &str = if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" };
 
-/// Exists only where [`require_server_support`] succeeds.
+/// Available only on platforms where [`require_server_support`] succeeds.
 pub const POSIX_SHELL: &str = "sh";
 
 /// Fails on platforms that the server does not build on.

@@ -30,8 +30,8 @@ pub fn build() -> Result<PathBuf> {
     Ok(www().join("dist"))
 }
 
-/// Builds the page for local use: with a larger module, and without compressed copies. It has its
-/// own directory, so that it is never embedded or published by mistake.
+/// Builds the web UI for local use, with a less optimized WebAssembly module and no precompressed
+/// files. It has its own directory, so that it is never embedded or published by mistake.
 pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
     let directory = root().join("target/lab/page");
     let mut bundler = bundler();
@@ -41,7 +41,7 @@ pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
 }
 
 fn build_with(progress: &Progress, profile: Profile, mut bundler: Command) -> Result {
-    // A missing Node is reported before anything is compiled.
+    // Check that Node.js is installed before compiling anything.
     progress.step(Step::Packages, tools)?;
     progress.with_heartbeat(|| {
         let module = std::thread::scope(|scope| {
@@ -56,7 +56,7 @@ fn build_with(progress: &Progress, profile: Profile, mut bundler: Command) -> Re
     })
 }
 
-/// Bundles the sources and the module that was built last into `www/dist`.
+/// Bundles the web UI with the most recently built WebAssembly module into `www/dist`.
 pub fn bundle() -> Result {
     run(&mut bundler())
 }
@@ -106,7 +106,7 @@ pub fn tools() -> Result {
         Some(_) => return Ok(()),
     };
     Err(format!(
-        "the page needs Node {major}.{minor} or newer with npm ({problem}): https://nodejs.org/"
+        "building the web UI requires Node {major}.{minor} or newer with npm ({problem}): https://nodejs.org/"
     ))
 }
 

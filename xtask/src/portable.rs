@@ -6,7 +6,7 @@ use crate::shell::{Result, cargo, run};
 use crate::{binary, os, page};
 
 /// Builds the lab, runs the unit tests of the portable crates, and builds the server if it is
-/// supported. The page build executes the module, to record the lab's first run.
+/// supported. The web UI build runs the WebAssembly module to record the lab's initial simulation.
 pub fn portable() -> Result {
     page::build_for_lab(&Progress::new())?;
     let mut test = cargo();

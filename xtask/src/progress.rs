@@ -44,7 +44,7 @@ pub enum State {
     Failed,
 }
 
-/// What is known about one step.
+/// The current status of one build step.
 #[derive(Clone, Debug, Default)]
 pub struct Status {
     pub state: State,
@@ -135,7 +135,7 @@ impl Progress {
         let mut running = Vec::new();
         for (step, Status { state, activity, .. }) in self.statuses() {
             match state {
-                // Keeps the error on the screen.
+                // Stop printing progress, so that the error stays visible.
                 State::Failed => return,
                 State::Running if activity.is_empty() => running.push(step.name().to_owned()),
                 State::Running => running.push(format!("{} ({activity})", step.name())),

@@ -18,7 +18,8 @@ pub fn at(path: &Path) -> impl Fn(io::Error) -> String {
     move |error| format!("{}: {error}", path.display())
 }
 
-/// The cargo that started this process, set to run in the workspace.
+/// Returns a `cargo` command that runs in the workspace root, using the toolchain that started
+/// xtask.
 pub fn cargo() -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or("cargo".into()));
     command.current_dir(root());
@@ -69,7 +70,8 @@ pub fn run_merged(command: &mut Command, each: impl FnMut(&str)) -> Result {
     let (reader, writer) = io::pipe().map_err(&failed)?;
     command.stdin(Stdio::null()).stdout(writer.try_clone().map_err(&failed)?).stderr(writer);
     let child = command.spawn().map_err(&failed)?;
-    // Drops this process's write ends, without which the reader would never see end of file.
+    // Close this process's copies of the pipe's write end, or the reader would never see end of
+    // file.
     command.stdout(Stdio::null()).stderr(Stdio::null());
     read_lines(reader, each).map_err(&failed)?;
     wait(child, command)

@@ -18,13 +18,13 @@ pub const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
 /// Separate target directories, so that these builds do not wait for each other's locks.
 const MODULE_TARGET_DIR: &str = "target/wasm";
 const BINDGEN_TARGET_DIR: &str = "target/bindgen";
-/// The page imports the module from here.
+/// The directory from which the web UI imports the WebAssembly module.
 const BINDINGS_DIR: &str = "www/src/core/wasm";
 /// A WebAssembly linker that is new enough for `rustc-web`.
 const DEBIAN_LINKER: &str = "/usr/bin/wasm-ld-19";
 const BUILD_STD: &str = "-Zbuild-std=std,panic_abort";
 
-/// How the module is optimized.
+/// The optimization profile of the WebAssembly module.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Profile {
     /// For download size.
@@ -34,7 +34,7 @@ pub enum Profile {
 }
 
 impl Profile {
-    /// The name in the workspace's Cargo.toml.
+    /// Returns the profile's name in the workspace's `Cargo.toml`.
     fn name(self) -> &'static str {
         match self {
             Profile::Release => "wasm",
@@ -86,7 +86,8 @@ impl Module {
         if fs::read_to_string(&stamp_path).is_ok_and(|previous| previous == stamp) {
             return Ok(());
         }
-        // An interrupted run must not leave a stamp that describes other files.
+        // Remove the stamp file first, so that an interrupted build is not mistaken for an
+        // up-to-date one.
         if directory.exists() {
             fs::remove_dir_all(&directory).map_err(at(&directory))?;
         }
@@ -101,7 +102,7 @@ fn module_cargo(profile: Profile) -> Result<Command> {
     let mut cargo = cargo();
     cargo.args(["rustc", "--locked", "--package", "zablab-wasm", "--profile", profile.name()]);
     cargo.args(["--target", TARGET, "--target-dir", MODULE_TARGET_DIR]);
-    // Overrides flags that are meant for the host.
+    // Override any compiler flags that are meant for the host target.
     cargo.env("CARGO_ENCODED_RUSTFLAGS", "");
     if !has_target() {
         if !has_source(DEBIAN_RUSTC) {
@@ -122,12 +123,12 @@ pub fn has_target() -> bool {
         || succeeds(Command::new("rustup").args(["target", "add", TARGET]))
 }
 
-/// Whether a compiler has the source of its standard library.
+/// Returns whether the compiler's standard library sources are installed.
 pub fn has_source(rustc: &str) -> bool {
     sysroot(rustc).is_ok_and(|it| it.join("lib/rustlib/src/rust/library/core/Cargo.toml").exists())
 }
 
-/// A linker for Debian's compiler, which does not include one as rustup's does.
+/// Finds a WebAssembly linker for Debian's compiler, which does not bundle one.
 fn linker() -> Result<PathBuf> {
     let host = output(Command::new("rustc").args(["--print", "host-tuple"]))?;
     let bundled = sysroot("rustc")?.join("lib/rustlib").join(host.trim()).join("bin/rust-lld");

@@ -432,7 +432,7 @@ fn sends_credentials_first_on_each_connection() {
 fn refused_credentials_end_the_session() {
     let mut fixture = Fixture::connected(1);
     fixture.submit(1, sync("/a"));
-    fixture.submit(2, credentials("nobody"));
+    fixture.submit(2, credentials("unknown"));
     let code = ErrorCode::AuthFailed.to_wire();
     let effects = fixture.reply(XID_AUTH.0, 0, code, &Response::Empty);
     assert_eq!(

@@ -18,12 +18,12 @@ const ADMIN_PORT: u16 = 8080;
 const METRICS_PORT: u16 = 7000;
 /// The default idle timeout, which matches ZooKeeper's.
 ///
-/// Operators see (monitoring, ms): Idle time of an AdminServer connection (`admin.idleTimeout`).
+/// Runtime limit (monitoring, ms): Idle time of an AdminServer connection (`admin.idleTimeout`).
 /// The connection is closed.
 const IDLE_TIMEOUT_MS: u64 = 30_000;
 /// The default snapshot rate limit, as documented in ZooKeeper's administrator's guide.
 ///
-/// Operators see (monitoring, ms): Minimum interval between snapshots over HTTP
+/// Runtime limit (monitoring, ms): Minimum interval between snapshots over HTTP
 /// (`admin.rateLimiterIntervalInMS`). An earlier request gets status 429.
 const SNAPSHOT_PAUSE_MS: u64 = 300_000;
 /// The maximum for these durations: Java's `Integer.MAX_VALUE`.
@@ -73,7 +73,8 @@ pub struct Https {
     pub is_forced: bool,
     /// The TLS context, which uses the `ssl.quorum.*` stores as in ZooKeeper.
     pub context: TlsContext,
-    /// `ssl.trustStore`, which must also trust a certificate for it to be an `x509` identity.
+    /// The `ssl.trustStore`. A certificate counts as an `x509` identity only if this store trusts
+    /// it.
     pub x509_trust_store: Option<Store>,
 }
 
@@ -161,7 +162,7 @@ impl ConfigReader {
         if !self.boolean("admin.portUnification", false)? && !is_forced {
             return Ok(None);
         }
-        // Read from a copy, because quorum TLS needs the same keys.
+        // Read from a copy of the properties, because quorum TLS consumes the same keys.
         let mut context = self.clone().tls_context(TlsSide::Quorum)?;
         context.client_auth = if needs_certificate { ClientAuth::Need } else { ClientAuth::None };
         context.checks_clients = false;

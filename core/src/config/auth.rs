@@ -111,12 +111,12 @@ impl ConfigReader {
                 None => properties.remove(name),
             };
         }
-        // In ZooKeeper a line can override the option with this prefix. Lines are not expanded
-        // here, so such a name counts as undefined.
+        // In ZooKeeper, a `zoo.cfg` line can override a system property with this prefix. This
+        // server does not expand such lines, so it treats the property as undefined.
         for line in properties::parse(sources.zoo_cfg)? {
             properties.remove(&format!("{PREFIX}{}", line.key));
         }
-        // Ignoring an unusable value would leave the old password valid.
+        // Reject an unusable override, because ignoring it would leave the old password valid.
         let is_set = sources.options.iter().any(|it| it.name == [PREFIX, SUPER_PASSWORD].concat());
         let super_password = self.take(SUPER_PASSWORD).map(|it| Password::new(&it.value));
         if super_password.as_ref().map_or(is_set, |password| password.reveal().is_empty()) {

@@ -1,7 +1,8 @@
 //! The Java client's TLS and SASL properties, read from `-D` options and the
 //! `-client-configuration` file.
 //!
-//! A request for either that cannot be honored is an error, even where Java would continue.
+//! If TLS or SASL is requested but cannot be enabled, loading fails, even where Java would
+//! continue.
 //! Source: Java's `ZKClientConfig` and `ZooKeeperSaslClient`.
 
 use alloc::string::String;

@@ -54,7 +54,7 @@ pub fn parse(text: &str, version: u64) -> Result<Ensemble, ConfigError> {
     if let Some(Property { key, line, .. }) = properties::parse(text)?.into_iter().find(foreign) {
         return Err(ConfigError::NotDynamic { key, line });
     }
-    // Versioned files are only written by servers.
+    // Dynamic files with a version in their name are written only by servers.
     let ensemble = if version > 0 { Ensemble::parse_received(text) } else { Ensemble::parse(text) };
     Ok(Ensemble { version, ..ensemble? })
 }

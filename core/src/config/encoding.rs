@@ -79,7 +79,8 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
     Ok(comparison)
 }
 
-/// Returns whether a line that ZooKeeper skips (it is missing from `java`) could weaken security.
+/// Returns whether applying a line that ZooKeeper skips could weaken security. `java` holds the
+/// lines that ZooKeeper reads.
 fn weakens_after_bom(property: &Property, java: &[Property]) -> bool {
     let Property { key, value, .. } = property;
     let in_java = |key: &str| java.iter().rfind(|other| other.key == key);
@@ -92,7 +93,7 @@ fn weakens_after_bom(property: &Property, java: &[Property]) -> bool {
     if key == REQUIRE_SASL && in_java("enforce.auth.schemes").is_some_and(|it| it.value != "sasl") {
         return true;
     }
-    // File-only security settings default to off, and no `-D` option can enable them.
+    // Security settings that exist only in `zoo.cfg` default to off and have no `-D` option.
     match table::find(key).is_some_and(|row| row.place == KeySource::File) {
         _ if security::is_feature(key) => false,
         true => security::grants(key, value),

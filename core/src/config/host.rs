@@ -32,7 +32,8 @@ fn is_number(part: &str) -> bool {
     }
 }
 
-/// Parses decimal parts. The last part fills all remaining bytes: `127.1` is `127.0.0.1`.
+/// Parses decimal parts. The last number of a short IPv4 address fills all remaining bytes: `127.1`
+/// is `127.0.0.1`.
 fn decimal_address(parts: &[&str]) -> Option<Ipv4Addr> {
     let (last, leading) = parts.split_last()?;
     let mut octets = last.parse::<u32>().ok()?.to_be_bytes();

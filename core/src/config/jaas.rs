@@ -15,7 +15,7 @@ use self::syntax::{Module, Sections, Value};
 use super::ConfigError;
 use crate::sorted::SortedMap;
 
-/// The only module whose users ZooKeeper accepts between servers.
+/// The only login module that ZooKeeper accepts for server-to-server authentication.
 const DIGEST_MODULE: &str = "org.apache.zookeeper.server.auth.DigestLoginModule";
 /// Modules that only hold credentials. The package is not compared, because it may be shaded.
 const PASSWORD_MODULES: [&str; 3] = ["DigestLoginModule", "PlainLoginModule", "ScramLoginModule"];
@@ -96,7 +96,7 @@ impl<'a> JaasFile<'a> {
         Ok(users)
     }
 
-    /// Returns the users that other servers can log in as.
+    /// Returns the accounts that are accepted for server-to-server authentication.
     pub(super) fn quorum_users(
         &self,
         section: &str,
@@ -144,7 +144,7 @@ impl<'a> JaasFile<'a> {
 
     fn credential(&self, value: &Value) -> Result<String, ConfigError> {
         let text = expand(value, |name| self.settings.property(name))?;
-        // Decoding replaces invalid bytes with this character, which would weaken a password.
+        // Reject U+FFFD: decoding substitutes it for invalid bytes, which would weaken a password.
         if text.contains(char::REPLACEMENT_CHARACTER) {
             return Err(ConfigError::Jaas { line: value.line, expected: "a value in UTF-8" });
         }

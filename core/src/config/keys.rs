@@ -33,14 +33,13 @@ struct KnownLine {
 enum Deviation {
     /// The setting is padded with whitespace that Java keeps, such as a no-break space.
     Whitespace,
-    /// The option ends a line in a script with CRLF line endings.
+    /// The option has a trailing carriage return, because its script has CRLF line endings.
     CarriageReturn,
     /// The option is in a script, but a shell would not pass it to Java.
     NotPassed,
     /// ZooKeeper reads the setting from this system property, which the line does not set.
     NeedsOption(String),
-    /// The line sets the JAAS file. ZooKeeper needs a `-D` option, but this server documents the
-    /// line.
+    /// The line sets the JAAS file, which this server supports but ZooKeeper reads only from `-D`.
     JaasLine,
 }
 
@@ -83,7 +82,7 @@ impl ConfigReader {
         for option in options {
             skipped.extend(keys.add_option(option));
         }
-        // Add the lines that ZooKeeper reads first, so that nonstandard lines cannot override them.
+        // Add the standard lines first, so that lines that ZooKeeper ignores cannot override them.
         let lines = properties::parse_as_java(text)?;
         let mut nonstandard = Vec::new();
         for written in &lines {
@@ -110,8 +109,8 @@ impl ConfigReader {
         Ok(keys)
     }
 
-    /// Rejects a SASL requirement that ZooKeeper would not read, if it would override
-    /// `enforce.auth.schemes`.
+    /// Rejects a `sessionRequireClientSASLAuth` line that ZooKeeper would ignore, if applying it
+    /// would override `enforce.auth.schemes`.
     fn check_required_sasl(
         &self,
         lines: &[Property],
@@ -129,8 +128,7 @@ impl ConfigReader {
                 if refuses_sasl && !in_java.is_some_and(|it| it.eq_ignore_ascii_case("true")) =>
             {
                 Err(it.unsupported(
-                    "ZooKeeper does not read this as written, and it would replace \
-                     enforce.auth.schemes; remove one of the two",
+                    "this setting conflicts with enforce.auth.schemes, and ZooKeeper would ignore it; remove one of the two",
                 ))
             }
             _ => Ok(()),

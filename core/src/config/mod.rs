@@ -152,9 +152,9 @@ pub struct Config {
     /// (`sync.quorum`, a Zablab extension). Otherwise a deposed leader may still answer, as in
     /// ZooKeeper (ZOOKEEPER-1675).
     pub sync_quorum: bool,
-    /// Whether an election makes up at once for votes that a server dropped while it was still
+    /// Whether an election immediately recovers the votes that a server dropped while it was still
     /// leading or following. ZooKeeper waits for the sender's exponential backoff. Always on in the
-    /// real server; off in simulations that do not ask for it, so that stored runs replay.
+    /// real server; off by default in simulations, so that recorded runs replay unchanged.
     pub recover_dropped_votes: bool,
     /// The leader election algorithm.
     pub election: ElectionAlg,
@@ -422,7 +422,7 @@ impl Whitelist {
 #[non_exhaustive]
 pub enum ConfigError {
     /// A `\u` without four hexadecimal digits, or half of a surrogate pair.
-    #[error("line {line}: \\u needs four hexadecimal digits that name a character")]
+    #[error("line {line}: invalid \\u escape: expected four hexadecimal digits")]
     BadEscape {
         /// The 1-based line number.
         line: u32,
@@ -495,7 +495,7 @@ pub enum ConfigError {
         section: String,
     },
     /// A section of the JAAS file lacks the required credentials.
-    #[error("the section {section} of the JAAS file has no {option}")]
+    #[error("section {section} of the JAAS file is missing the option {option}")]
     NoOption {
         /// The section.
         section: String,
@@ -568,7 +568,7 @@ pub enum ConfigError {
         max_ms: i32,
     },
     /// An ensemble member has no `myid` file.
-    #[error("the file myid is missing in {data_dir}")]
+    #[error("myid file not found in {data_dir}")]
     MyIdMissing {
         /// The directory in which the file was expected.
         data_dir: String,
@@ -594,7 +594,7 @@ pub enum ConfigError {
         max: i64,
     },
     /// Two different client addresses for this server.
-    #[error("clientPort says {fixed}, but the line server.{me} says {entry}")]
+    #[error("conflicting client addresses: {fixed} in clientPort and {entry} in server.{me}")]
     TwoClientAddresses {
         /// This server.
         me: ServerId,

@@ -36,7 +36,7 @@ const GRANT_IF_TRUE: [&str; 10] = [
     "ssl.quorum.allowReverseDnsLookup",
 ];
 
-/// Keys, other than [`ValueKind::Guard`] booleans, that can be stricter than their default.
+/// Keys that can tighten security beyond the default, excluding [`ValueKind::Guard`] booleans.
 const RESTRICT: [&str; 7] = [
     "DigestAuthenticationProvider.enabled",
     "admin.serverAddress",

@@ -23,7 +23,7 @@ pub(super) struct Row {
     pub(super) place: KeySource,
     pub(super) form: ValueKind,
     pub(super) answer: Support,
-    /// The description of a supported key, or what the server does instead for any other key.
+    /// The key's description or, if it is unsupported, the server's actual behavior.
     pub(super) text: &'static str,
 }
 
@@ -41,9 +41,9 @@ pub(super) enum KeySource {
 /// The type of a key's value, which determines how strictly it is parsed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum ValueKind {
-    /// A number, boolean, address or keyword, in which `#` can only be meant as a comment.
+    /// A number, boolean, address or keyword. A `#` in such a value must be a trailing comment.
     Word,
-    /// A security boolean. A value that might mean "on" is never treated as "off".
+    /// A security boolean. An ambiguous value is never treated as false.
     Guard,
     /// A path, name or password, which is used verbatim.
     Text,
@@ -56,7 +56,8 @@ pub(super) enum Support {
     Served(&'static str),
     /// The key tunes a component that this server does not have.
     Harmless,
-    /// The key causes a warning, unless it has this value, which matches the server's behavior.
+    /// The key is ignored with a warning. No warning is logged for this value, which matches the
+    /// server's fixed behavior.
     Ignored(&'static str),
     /// The key requests an unsupported security feature and prevents startup, unless it has this
     /// value.

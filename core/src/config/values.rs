@@ -83,7 +83,7 @@ impl ConfigReader {
         let value = &property.value;
         self.warn_about(
             property,
-            &format!("keeps its default: expected {expected}, not {value:?}"),
+            &format!("is invalid, using the default: expected {expected}, not {value:?}"),
         );
         Ok(())
     }

@@ -257,10 +257,10 @@ impl ConfigReader {
             self.warn(format!("peerType is ignored: it conflicts with the role in server.{me}"));
         }
         if voters <= 2 {
-            self.warn(format!("{voters} participants tolerate no failure; use at least 3"));
+            self.warn(format!("an ensemble of size {voters} cannot tolerate any failure; use at least 3 participants"));
         } else if voters.is_multiple_of(2) {
             self.warn(format!(
-                "{voters} participants tolerate no more failures than {}",
+                "an ensemble of {voters} participants tolerates no more failures than one of {}",
                 voters - 1
             ));
         }
@@ -491,7 +491,7 @@ mod tests {
         let own_line = quorum("").replace("clientPort=2181", "");
         assert_eq!(parse(&own_line, Some("3")).membership.client_addr.to_string(), "[::1]:2183");
         assert_eq!(error(&own_line, Some("1")), "clientPort is missing");
-        let expected = "clientPort says 0.0.0.0:2181, but the line server.3 says [::1]:2183";
+        let expected = "conflicting client addresses: 0.0.0.0:2181 in clientPort and [::1]:2183 in server.3";
         assert_eq!(error(&quorum(""), Some("3")), expected);
     }
 
@@ -504,7 +504,7 @@ mod tests {
         let alone = format!("{text}standaloneEnabled=false\n");
         let config = parse(&alone, Some("1"));
         assert_eq!(config.membership.ensemble.map(|ensemble| ensemble.servers.len()), Some(1));
-        assert_eq!(config.warnings, ["1 participants tolerate no failure; use at least 3"]);
+        assert_eq!(config.warnings, ["an ensemble of size 1 cannot tolerate any failure; use at least 3 participants"]);
     }
 
     #[test]
@@ -578,7 +578,7 @@ mod tests {
         let config = parse(&quorum("server.4=d:1:2\npeerType=observer"), Some("4"));
         let expected = [
             "peerType is ignored: it conflicts with the role in server.4",
-            "4 participants tolerate no more failures than 3",
+            "an ensemble of 4 participants tolerates no more failures than one of 3",
         ];
         assert_eq!(config.warnings, expected);
     }
@@ -616,7 +616,7 @@ mod tests {
                 Some("1"),
                 "minSessionTimeout (70000 ms) is above maxSessionTimeout (60000 ms)",
             ),
-            (quorum(""), None, "the file myid is missing in /d"),
+            (quorum(""), None, "myid file not found in /d"),
             (quorum(""), Some("one"), "myid is \"one\": expected a non-negative integer"),
             (quorum(""), Some("9"), "myid is 9, but server.9 is not configured"),
             (quorum("").replace("syncLimit=5", ""), Some("1"), "syncLimit is missing"),

@@ -4,8 +4,8 @@
 //!
 //! Votes are ordered by zxid, then by server id; they do not include the candidate's epoch. A
 //! server that already leads or follows reports this in its ACKs. Source:
-//! `AuthFastLeaderElection.lookForLeader` in releases before 3.6. Unlike there, a server keeps
-//! counting votes during `finalizeWait`.
+//! `AuthFastLeaderElection.lookForLeader` in releases before 3.6. Unlike in ZooKeeper, a server
+//! keeps counting votes during `finalizeWait`.
 
 use alloc::vec::Vec;
 

@@ -140,7 +140,8 @@ impl ElectionConnections {
         let length = initial_message.len() as u64;
         out.push(Effect::Send { conn, message: initial_message.into() });
         if *sid > self.me {
-            // Only the connection from the higher id is kept, so the peer will connect back.
+            // Only a connection opened by the server with the higher id is kept, so the peer will
+            // connect back.
             link.state = LinkState::Down;
             out.push(Effect::Disconnect { conn });
             return;

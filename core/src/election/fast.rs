@@ -59,8 +59,9 @@ impl FastElection {
         }
     }
 
-    /// If on, a peer that dropped this server's vote gets it again when it enters the same round
-    /// without a better one. ZooKeeper resends the vote only after its exponential backoff.
+    /// If enabled, this server resends its vote to a peer that dropped it, once that peer enters
+    /// the same round without a better vote. ZooKeeper resends the vote only after its exponential
+    /// backoff.
     pub fn set_recover_dropped_votes(&mut self, on: bool) {
         self.dropped_by = on.then(SortedSet::new);
     }
@@ -96,7 +97,8 @@ impl FastElection {
                 Some(ElectionEffect::Nudge)
             }
             Wait::Finalizing { until } if now >= until => {
-                // Keep collecting votes in case the elected leader's address is unknown.
+                // Keep collecting votes, because the election continues if the winner's address is
+                // unknown.
                 self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
                 Some(ElectionEffect::Elected(self.votes.proposal))
             }
@@ -114,9 +116,9 @@ impl FastElection {
         self.previous_quorums = previous_quorums;
     }
 
-    /// Returns the local quorums, followed by those of connected peers. While configurations
-    /// differ, eligibility must not depend on the local one alone, or the best candidate could miss
-    /// a quorum.
+    /// Returns the local quorums, followed by those of connected peers. While the servers'
+    /// configurations differ, all of them determine which candidates are eligible; otherwise the
+    /// best candidate might never reach a quorum.
     fn all_quorums(&self) -> impl Iterator<Item = &Quorums> {
         core::iter::once(&self.quorums).chain(self.peer_quorums.values())
     }
@@ -298,8 +300,8 @@ impl FastElection {
         let is_quorum = |of: &Quorums| of.is_active_quorum(policy, agree.clone());
         // Unlike ZooKeeper, ignore a proposed configuration here: a server that alone has seen it
         // could never rejoin. The leader checks its own quorum. A leader with a different
-        // configuration may never become established, so a server from the last epoch joins it only
-        // if that forms a quorum of the last epoch's configuration.
+        // configuration may never become established. A member of the last epoch therefore joins it
+        // only if its supporters are a quorum of that epoch's configuration.
         let is_later = claim.vote.peer_epoch > self.own.peer_epoch;
         let with_me = agree.clone().filter(|sid| *sid != self.me).chain([self.me]);
         let would_be =

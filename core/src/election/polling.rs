@@ -50,7 +50,7 @@ enum Stage {
 /// The result of one poll.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct PollResult {
-    /// The number of votes for servers that responded themselves.
+    /// The number of votes whose candidate responded to the poll.
     valid: usize,
     /// The best candidate among the valid votes.
     best: Option<Candidate>,

@@ -3,8 +3,8 @@
 //!
 //! The receiver sends a random challenge to the sender's claimed address, and the vote must echo
 //! it. This proves only that the sender can receive at that address: datagrams are neither signed
-//! nor encrypted. Source: `AuthFastLeaderElection.Messenger`. Unlike there, a newer vote for a peer
-//! replaces one that is still pending.
+//! nor encrypted. Source: `AuthFastLeaderElection.Messenger`. Unlike in ZooKeeper, a newer vote for
+//! a peer replaces one that is still pending.
 
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -26,7 +26,7 @@ pub use crate::compat::election_udp_messenger::*;
 #[derive(Clone, Debug, Hash)]
 pub struct UdpMessenger {
     with_challenge: bool,
-    /// The number of tags assigned so far.
+    /// The number of message ids (tags) assigned so far.
     tags: u64,
     /// The number of challenges issued so far.
     challenges: u32,

@@ -121,7 +121,7 @@ impl Peer {
         if let RoleState::Looking(Election::Fast(election)) = &mut self.role {
             election.set_peer_quorums(turn.members.peer_configs().quorums());
             if !election.is_candidate_known() {
-                // The remaining peers may not know the candidate, so start over.
+                // Restart the election, because the remaining peers may not know the candidate.
                 self.start_election(turn);
             }
         }
@@ -316,7 +316,8 @@ impl Peer {
                 return election.on_notification(turn.policy, now, from, ballot, turn.out);
             }
             RoleState::Leading(_) | RoleState::Learning(_) => {
-                // With datagrams, the ACK has already carried this server's vote.
+                // Over UDP no reply is needed, because the ACK already contained this server's
+                // vote.
                 let is_answered = state == PeerState::Looking && self.transport.uses_connections();
                 let verdict =
                     if is_answered { VoteOutcome::Answered } else { VoteOutcome::Ignored };
@@ -354,7 +355,7 @@ impl Peer {
             let Some(proposal) = self.publish_proposal(turn) else { return };
             match effect {
                 ElectionEffect::SendToAll => {
-                    // The effects of this server's own vote run first.
+                    // Execute the effects of this server's own vote before the remaining ones.
                     for effect in self.notify_voters(turn, proposal).into_iter().rev() {
                         effects.push_front(effect);
                     }
@@ -431,8 +432,9 @@ impl Peer {
         }
     }
 
-    /// Returns the configuration to include in notifications. That is the leader's if the local one
-    /// does not list the leader, because peers with the same file could not find it otherwise.
+    /// Returns the configuration to include in notifications. If the local configuration does not
+    /// list the leader, the leader's configuration is sent instead, so that peers can find its
+    /// address.
     fn advertised_config<'a>(&self, turn: &'a Context) -> &'a Ensemble {
         let own = turn.members.ensemble();
         let RoleState::Learning(learner) = &self.role else { return own };
@@ -461,9 +463,9 @@ impl Peer {
     /// Adopts a newer configuration from a notification while LOOKING, and restarts the election. A
     /// configuration that is active on any server is committed.
     ///
-    /// A proposed configuration is adopted too if it is newer than this server's whole history,
-    /// which the server would have to follow anyway. ZooKeeper does not do this, so servers that
-    /// have seen the proposal and servers that have not can deadlock without a quorum.
+    /// A proposed configuration is also adopted if it is newer than this server's last transaction.
+    /// ZooKeeper does not do this, so servers that have seen the proposal and servers that have not
+    /// can deadlock without a quorum.
     fn adopt_newer_configs(&mut self, turn: &mut Context, notification: &Notification) {
         if !turn.config.rules.reconfig || !matches!(self.role, RoleState::Looking(_)) {
             return;

@@ -39,8 +39,9 @@ pub struct Peer {
     transport: ElectionTransport,
     /// The election round (`logicalclock`), which carries over from one election to the next.
     pub(crate) round: ElectionEpoch,
-    /// The highest round of a LOOKING vote that was answered but not counted, because this server
-    /// had a role. The next election starts above it, which makes the sender vote again at once.
+    /// The highest round of a LOOKING vote that was not counted because this server was still
+    /// leading or following. The next election starts in a higher round, which makes the sender
+    /// resend its vote.
     dropped_round: ElectionEpoch,
     /// When to enter read-only mode if the election has not ended by then.
     read_only_at: Option<MonoTime>,

@@ -37,20 +37,21 @@ enum State {
     Joining,
     /// Checking whether `ready` exists.
     Watching,
-    /// Counting the members. `is_stale` is set if `ready` changed in the meantime.
+    /// Counting the members. `is_stale` is set if the `ready` znode changed while the request was
+    /// in flight.
     Counting {
         is_stale: bool,
     },
     /// Waiting for another member to create `ready`.
     Waiting,
-    /// Creating `ready`, as the last member to enter.
+    /// The last member to enter is creating the `ready` znode.
     Opening,
     Inside,
     /// Listing the remaining members.
     Listing,
     /// Deleting this member's znode before waiting for the lowest member.
     Leaving(Path),
-    /// Deleting this member's znode, as the last member.
+    /// The last remaining member is deleting its znode.
     LeavingLast,
     /// Deleting `ready` after the last member has left.
     Closing,

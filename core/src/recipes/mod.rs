@@ -192,7 +192,7 @@ pub enum Notice {
     TimedOut,
     /// The lock was released or the wait was canceled.
     Released,
-    /// The session ended, so everything that it held is lost.
+    /// The session ended, so all of its locks, leases and registrations are lost.
     Lost,
     /// The barrier is open.
     Passed,
@@ -290,7 +290,7 @@ enum Machine {
 struct SentRequest {
     key: RecipeKey,
     request: Request,
-    /// The create to retry after this request has created its missing parent.
+    /// The create request to retry once this request has created the missing parent znode.
     retry: Option<Request>,
 }
 

@@ -1,10 +1,10 @@
 //! Recipes built on sequential ephemeral znodes: fair lock, read-write lock, semaphore and group
 //! membership.
 //!
-//! An owner waits while too many znodes precede its own. Waiters watch only their predecessor,
-//! except for semaphores, which watch all children. Znode names include the owner's id, so that an
-//! owner can find its znode after a connection loss instead of creating a second one. Source:
-//! Curator's `LockInternals` and its protection mode.
+//! A client waits until fewer znodes precede its own than the lock allows holders. Waiters watch
+//! only their predecessor, except for semaphores, which watch all children. Znode names include the
+//! owner's id, so that an owner can find its znode after a connection loss instead of creating a
+//! second one. Source: Curator's `LockInternals` and its protection mode.
 
 use alloc::format;
 use alloc::string::String;
@@ -134,7 +134,8 @@ impl SequentialLock {
                 self.count += 1;
                 out.notify(Notice::Held { fence });
             }
-            // Already waiting or releasing, and an owner may have only one znode.
+            // Ignore the command while waiting or releasing, because an owner may have only one
+            // znode.
             (false, _) => out.notify(Notice::Busy),
             (true, State::Idle) => out.notify(Notice::Released),
             (true, State::Held(name)) if self.count <= 1 => {

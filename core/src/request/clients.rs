@@ -632,11 +632,11 @@ impl Clients {
         };
         let tree = &ctx.database.tree;
         for (kind, path) in missed {
-            // Missed events need READ like any other (CVE-2026-59739). A deleted znode has no ACL,
-            // and `exists` reports its absence to every client.
+            // Missed watch events require READ permission, like live ones (CVE-2026-59739). A
+            // deleted znode has no ACL, and `exists` reports its absence to every client.
             let may_read = |znode| self.acl_checker(conn).check(tree, znode, READ).is_ok();
             if tree.get(&path).is_none_or(may_read) {
-                // The event may stand for several transactions, so it carries no zxid.
+                // A missed watch event may cover several transactions, so it carries no zxid.
                 self.send(ctx, conn, encode_event(NO_ZXID, &WatcherEvent::new(kind, path)));
             }
         }

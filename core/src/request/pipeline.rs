@@ -161,7 +161,8 @@ impl Pipeline {
         self.last_proposed = header.zxid;
         self.prepared.apply(&header, &txn);
         let digest = match txn {
-            // ZooKeeper would parse a digest as the missing list of paths.
+            // Omit the digest, because ZooKeeper would misparse it as the absent list of ephemeral
+            // paths.
             Txn::Error(_) | Txn::CloseSession { paths: None } => None,
             Txn::CreateSession { .. }
             | Txn::CloseSession { .. }
@@ -204,17 +205,19 @@ impl Pipeline {
         let (header, auth, rules) = (*header, &request.auth[..], self.rules);
         let context = PrepContext { header, auth, rules, is_local, members };
         let mut txn = prep(&decoded, &context, &self.prepared, quota_violations);
-        // A ZooKeeper follower disconnects on packets larger than twice `jute.maxbuffer`. A request
-        // larger than this server's limit implies that the followers have a higher one.
+        // A ZooKeeper follower disconnects on packets larger than twice `jute.maxbuffer`. If a
+        // follower forwarded a request above this server's limit, the followers' limit must be
+        // higher.
         let is_too_long = self
             .jute_max_buffer
             .is_some_and(|max| txn::encoded_len(&txn) > 2 * max.max(request.body.len()).max(1024));
         if is_too_long && matches!(txn, Txn::Create(_) | Txn::SetAcl { .. } | Txn::Multi(_)) {
-            // Only the expansion of `auth` ACL entries can grow a request this much.
+            // A transaction can exceed the limit only through the expansion of `auth` ACL entries.
             return Err(ErrorCode::InvalidAcl);
         }
         if let Txn::CloseSession { paths } = &mut txn {
-            // Without the list, each server looks up the ephemerals in its own tree, as before 3.6.
+            // Without the list of ephemeral paths, each server looks up the ephemerals in its own
+            // tree, as before 3.6.
             let len = |paths: &Vec<Path>| paths.iter().map(|path| path.len()).sum::<usize>();
             paths.take_if(|paths| is_too_long || len(paths) > self.max_close_session_bytes);
         }

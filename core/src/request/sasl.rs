@@ -174,7 +174,7 @@ fn verify_response(
     directives.check("realm", |realm| realm == service.realm)?;
     directives.check("nonce", |echoed| echoed == nonce)?;
     directives.check("nc", |count| count == "00000001")?; // each challenge is answered once
-    // Java reads the nonce count from this directive.
+    // Java's SASL server reads the nonce count from this directive.
     directives.check_optional("nonce-count", |count| i32::from_str_radix(count, 16) == Ok(1))?;
     directives.check_optional("qop", |qop| qop == "auth")?;
     directives.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;

@@ -1,6 +1,6 @@
 //! Delays the next synchronization with a server that violated the protocol.
 //!
-//! The cause usually persists, and each attempt may transfer a whole snapshot.
+//! A protocol error usually recurs, and each retry may transfer a whole snapshot.
 
 use crate::config::Config;
 use crate::limits::{BACKOFF_MAX_MS, BACKOFF_MIN_MS, BACKOFF_RESET_MS, SERVERS_MAX};
@@ -27,7 +27,7 @@ impl Backoff {
         if previous.is_none() && self.delays.len() >= SERVERS_MAX {
             return 0;
         }
-        // The peer waits for at most initLimit.
+        // Cap the delay, because the peer times out after initLimit.
         let max = BACKOFF_MAX_MS.min(config.init_limit_ms() / 2);
         let ms = previous.map_or(BACKOFF_MIN_MS, |ms| 2 * ms).min(max);
         self.delays.insert(sid, Delay { ms, until: now.plus_ms(ms) });

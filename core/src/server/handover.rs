@@ -14,15 +14,15 @@ pub type TouchedSessions = PageMap<SessionId, i32>;
 /// Session touches that may have been lost with the connection to the leader.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct UnsentTouches {
-    /// When the touches were due to be sent.
+    /// The time at which the session touches were due to be sent to the leader.
     pub since: MonoTime,
     /// The touched sessions.
     pub signs: TouchedSessions,
 }
 
 impl UnsentTouches {
-    /// Returns the touches unless they are older than one tick. Stale touches would only prolong
-    /// the sessions of dead clients.
+    /// Returns the session touches unless they are older than one tick. Stale session touches would
+    /// only prolong the sessions of dead clients.
     pub fn into_recent(self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions {
         let is_recent = now < self.since.plus_ms(tick_time_ms.into());
         if is_recent { self.signs } else { TouchedSessions::new() }

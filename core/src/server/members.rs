@@ -138,10 +138,10 @@ impl Members {
             .unwrap_or_else(|| self.quorums.is_quorum(&self.policy, servers))
     }
 
-    /// Returns the former configurations of which the next leader also needs a quorum: that of the
-    /// last established epoch, and those of later attempts. Every committed transaction is on a
-    /// quorum of one of them. This makes it safe to change static configuration files by rolling
-    /// restarts.
+    /// Returns the former configurations in which the next leader also needs a quorum: the one of
+    /// the last established epoch, and those of later epochs that were never established. Every
+    /// committed transaction is on a quorum of one of them. This makes it safe to change static
+    /// configuration files by rolling restarts.
     ///
     /// A former configuration is skipped if the local voters are not a quorum of it. The local file
     /// then describes a different ensemble, or one that an operator rebuilt after losing servers
@@ -200,7 +200,7 @@ impl Members {
 
 /// Configuration changes and their persistence.
 impl Context<'_> {
-    /// Returns whether this voter started without any history and may have lost it
+    /// Returns whether this voter started with an empty data directory and may have lost its data
     /// ([`crate::config::Config::autocreate`]). Such a server does not vote until it has
     /// synchronized with an established leader.
     pub fn may_have_lost_data(&self) -> bool {
@@ -279,7 +279,8 @@ impl Context<'_> {
             let active = ActiveConfig { ensemble: config.clone(), me, file };
             self.persist(Write::SetConfig(Box::new(active)));
         } else if is_done {
-            // A joining server restarts from the operator's file, which has an entry for it.
+            // A joining server must restart from its initial configuration file, which lists the
+            // server.
             self.persist(Write::SetNextConfig(None));
         }
         if is_done {

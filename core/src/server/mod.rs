@@ -40,7 +40,7 @@ use store::{AppliedTxn, Store};
 #[doc(hidden)]
 pub use crate::compat::server::*;
 
-/// The part of a server that outlives its roles.
+/// The server state that persists across role changes.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     /// The static configuration.

@@ -5,8 +5,8 @@
 //! that appears only in a peer's configuration is contacted at its advertised address, and a leader
 //! may be followed if a quorum of *its* configuration follows it.
 //!
-//! See [`crate::server::members`] for the quorums used meanwhile, and for dynamic reconfiguration,
-//! where the configuration version decides.
+//! See [`crate::server::members`] for the quorums used during a rolling restart, and for dynamic
+//! reconfiguration, where the configuration version decides.
 
 use alloc::vec::Vec;
 

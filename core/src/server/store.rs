@@ -214,7 +214,7 @@ impl Store {
     pub fn on_reloaded(&mut self, recovered: Recovered) {
         let (found, written) = (recovered.database.last_zxid, self.last_logged());
         if recovered.oldest > written || found < written {
-            // The snapshots needed to truncate there have been purged, or the log has no such
+            // The truncation failed: the required snapshots were purged, or the log has no such
             // record. The learner decides whether it can continue.
             self.disk.reset_log_end(found);
         } else {

@@ -13,9 +13,9 @@ use crate::types::Zxid;
 pub struct DigestCheck {
     /// The digest of a fuzzy snapshot, until the replay reaches its zxid.
     pending: Option<(Zxid, u64)>,
-    /// The first transaction of the current run of digest mismatches.
+    /// The first transaction in the current sequence of digest mismatches.
     differs_since: Option<Zxid>,
-    /// Whether a log has started a new epoch since the last digest.
+    /// Whether a log file with a new epoch was opened since the last digest comparison.
     after_epoch_change: bool,
 }
 

@@ -74,7 +74,7 @@ pub enum RecoverError {
         /// The last transaction that could be recovered.
         last: Zxid,
     },
-    /// A log has damage that an interrupted write cannot explain.
+    /// A log is corrupt in a way that a torn write cannot cause.
     #[error("{file} is corrupt {corrupt}")]
     CorruptLog {
         /// The file.
@@ -120,7 +120,7 @@ pub enum RecoverError {
     Unreached {
         /// A snapshot, or a log without records.
         file: FileId,
-        /// The transaction that its name or content refers to.
+        /// The transaction that the file's name or content refers to.
         zxid: Zxid,
         /// The last transaction that was replayed.
         last: Zxid,

@@ -270,7 +270,8 @@ impl StorageWriter {
         // Load the remaining history first, to verify that recovery will succeed.
         let loaded = load(&self.listing, ReplayLimit::AtMost(after), None, read)
             .map_err(|why| WriteError::Truncate { after, why })?;
-        // Name the marker after an existing transaction, so that recovery can require it.
+        // Put an existing zxid in the marker file's name, so that recovery can verify that the log
+        // reaches it.
         let after = loaded.database.last_zxid;
         self.sync(ops);
         ops.push(FileOp::Create(FileId::truncating(after)));

@@ -182,7 +182,7 @@ impl ValidHistory {
         let marker = files.iter().find_map(|file| match FileKind::from_name(&file.name) {
             FileKind::Truncating(after) => Some(ValidHistory::Through(after)),
             FileKind::Syncing(zxid) => {
-                // As in recovery, prefer the temporary name, which is the longer one.
+                // As in recovery, prefer the temporary snapshot file, which has the longer name.
                 let is_it = |file: &&FileId| snapshot_zxid(&file.name) == Some(zxid);
                 let file = files.iter().filter(is_it).max_by_key(|file| file.name.len())?;
                 Some(ValidHistory::Snapshot(zxid, file.clone()))

@@ -74,7 +74,7 @@ pub fn read_log_chunk(
     let (mut part, mut last, mut size): (Option<LogChunk>, _, _) = (None, None, 0);
     for (log, file) in &logs[first..] {
         let Some(mut scan) = LogScanner::open(|at, len| read(file, at, len)).ok()? else {
-            // Only the newest log may still lack its header.
+            // Only the newest log file can lack a header, because it may still be being created.
             return part.filter(|_| logs.last() == Some(&(*log, *file)));
         };
         if let Some(place) = place.filter(|place| place.log == *log) {

@@ -85,8 +85,8 @@ impl PurgePlan {
     }
 }
 
-/// Returns the `replaced.*` files to delete, keeping the [`REPLACED_KEPT`] sets with the highest
-/// zxids. The set replaced by `just_installed` is always kept.
+/// Returns the `replaced.*` files to delete, keeping the [`REPLACED_KEPT`] newest generations. The
+/// files that the snapshot `just_installed` superseded are always kept.
 pub fn excess_replaced(files: &[FileId], just_installed: Option<Zxid>) -> Vec<FileId> {
     let mut histories: Vec<Zxid> = files.iter().filter_map(FileId::replaced_by).collect();
     histories.sort_unstable_by_key(|zxid| (Some(*zxid) == just_installed, *zxid));

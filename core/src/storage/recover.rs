@@ -45,8 +45,8 @@ pub struct Recovery {
 pub struct VerifiedRecovery {
     /// The state to start with.
     pub recovery: Recovery,
-    /// Warnings about possibly missing transactions that a crash could also explain. They do not
-    /// prevent startup, but must be shown to the operator.
+    /// Warnings that transactions may be missing, in cases that a crash could also have caused.
+    /// They do not prevent startup, but must be shown to the operator.
     pub warnings: Vec<String>,
 }
 
@@ -116,7 +116,8 @@ fn recover_with(
             return Err(error);
         }
     }
-    // One snapshot from a leader or backup needs no log, but several snapshots imply lost logs.
+    // A single snapshot without logs is normal after a SNAP or restore; several mean that logs were
+    // lost.
     let taken = found.listing.snapshots.iter().filter(|(zxid, _)| zxid.counter() != 0);
     if found.marker.is_none() && found.listing.logs.is_empty() && taken.count() > 1 {
         loaded.warnings.push(format!(
@@ -135,15 +136,15 @@ fn recover_with(
         repairs.push(FileOp::Rename(file, name));
     }
     found.repair(&loaded, config.packing, &mut repairs);
-    // Write the epoch even if a missing file implies the same value, so that a later truncation
-    // cannot lower an epoch that has already been reported.
+    // Write a missing epoch file even though its value can be derived from the log, so that a later
+    // truncation cannot lower an epoch that has already been reported.
     for (name, epoch, stored) in [
         (ACCEPTED_EPOCH, epochs.accepted, stored_accepted),
         (CURRENT_EPOCH, epochs.current, stored_current),
     ] {
         if stored == StoredEpoch::NoEpoch || epoch != stored.epoch().unwrap_or_default() {
             notes.push(format!("{name} set to {epoch}, the epoch of transaction {last}"));
-            // The new epoch's leader configuration is unknown, so keep the stored ones.
+            // Keep the stored configurations, because the one used in the new epoch is unknown.
             let led_by = if name == CURRENT_EPOCH { &led_by[..] } else { &[] };
             epoch_ops(name, epoch::encode_with_configs(epoch, led_by), &mut repairs);
         }

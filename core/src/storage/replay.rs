@@ -87,7 +87,7 @@ pub(super) struct Replay {
     limit: ReplayLimit,
     synced_before: Option<Epoch>,
     digests: DigestCheck,
-    /// The log that the last applied record came from, and the last zxid before that log.
+    /// The log file of the last applied record, and the zxid that precedes that file.
     current_log: Option<(FileId, Zxid)>,
     /// Corrupt snapshots newer than `base` whose zxid the replay has not reached yet.
     corrupt_snapshots: Vec<(Zxid, FileId, SnapshotError)>,
@@ -242,7 +242,7 @@ impl Replay {
         Ok(())
     }
 
-    /// Handles a log without a valid header, which a crash can explain only for the newest log.
+    /// Handles a log without a valid header. A crash can cause this only in the newest log.
     fn log_without_header(
         &mut self,
         log: LogFile<'_>,
@@ -299,7 +299,7 @@ impl Replay {
     ) -> Result<(), RecoverError> {
         let (file, last) = (log.file, self.loaded.database.last_zxid);
         let in_snapshot = last_read.map_or(log.first <= self.base, |zxid| zxid < self.base);
-        // ZooKeeper leaves such a tail in place, and its next log repeats the lost zxids.
+        // ZooKeeper does not truncate a torn tail; its next log file reuses the lost zxids.
         let is_end = log.next.is_none_or(|next| next.0 == last.0.wrapping_add(1));
         let is_synced = |(first, _): (Zxid, Zxid)| Some(first.epoch()) < self.synced_before;
         let tail = tail.filter(|tail| !tail.zxids.is_some_and(is_synced));
@@ -358,7 +358,8 @@ impl Replay {
         }
         self.loaded.database.apply(&record.header, &record.txn);
         assert_eq!(self.loaded.database.last_zxid, zxid);
-        // A NEWLEADER zxid never appears in a log, so a later digest must verify that state.
+        // A NEWLEADER zxid never appears in a log, so the next transaction's digest verifies the
+        // state at that zxid.
         let is_checked = |corrupt_snapshots: Zxid| {
             corrupt_snapshots.counter() == 0 && corrupt_snapshots < zxid && record.digest.is_some()
         };

@@ -32,7 +32,7 @@ const CHUNK_LEN: usize = 64 << 10;
 const SESSION_LEN: usize = 12;
 /// The encoded size of the fields after a znode's data: ACL id and `StatPersisted`.
 const ZNODE_TAIL_LEN: usize = 8 + 60;
-/// The encoded size of a seal: a checksum followed by [`END`].
+/// The encoded size of a section trailer (seal): a checksum followed by [`END`].
 pub(super) const SEAL_LEN: usize = 8 + 5;
 
 /// Encodes the snapshot body in chunks: sessions, ACLs, znodes and the `/` terminator.
@@ -266,7 +266,7 @@ impl ItemBuffer {
     ) -> Result<Option<Bytes>, SnapshotError> {
         if self.pending.is_empty() {
             let mut need_len = need(chunk)?;
-            // Each call sees a longer prefix, until the length is stable.
+            // Call `min_len` with ever longer prefixes until it returns the item's final length.
             while need_len <= chunk.len() {
                 let again = need(&chunk[..need_len])?;
                 if again == need_len {
@@ -419,7 +419,7 @@ fn next_acl_section(left: u32) -> Section {
 impl Section {
     /// Returns a lower bound on the next item's length, given its prefix; see [`ItemBuffer::next`].
     fn min_len(self, have: &[u8], offset: u64) -> Result<usize, SnapshotError> {
-        // Returns the end of the length-prefixed buffer at `at`, as far as it is known.
+        // Returns a lower bound on the end offset of the length-prefixed buffer at `at`.
         let after_buffer = |at: usize| match read_length(have, at) {
             None => Ok(at + 4),
             Some(length) => Ok(at + 4 + buffer_len(length, offset)?),
@@ -586,7 +586,8 @@ fn read_znode(input: &mut Reader) -> Result<Znode, JuteError> {
     })
 }
 
-/// Encodes the trailer: seal, digest, seal, last zxid, seal. `sum` covers all preceding bytes.
+/// Encodes the trailer: the digest and the last zxid, with a checksum before, between and after
+/// them. `sum` covers all preceding bytes.
 fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     let zxid = state.last_zxid;
     let mut digest = Writer::default();

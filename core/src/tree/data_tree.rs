@@ -87,7 +87,7 @@ impl DataTree {
         let children = children.take_while(move |(key, _)| key.parent == parent);
         let deeper = self.nodes.iter_from(&inside);
         let deeper = deeper.take_while(move |(key, _)| key.parent.starts_with(&*inside));
-        // The root shares its key range with its children.
+        // Skip the root, whose key is in the same range as the keys of its children.
         let all = children.filter(|(key, _)| !key.is_root()).chain(deeper);
         all.map(|(_, node)| &node.znode)
     }
@@ -321,8 +321,9 @@ impl DataTree {
     }
 
     /// Writes the active configuration to `/zookeeper/config` unless that already has the same or a
-    /// newer one. The znode starts empty, and a static file may have changed since. The mtime is 0
-    /// because there is no transaction, so servers with equal files get equal znodes.
+    /// newer one. The znode is initially empty, and a static configuration file may have been
+    /// edited since it was written. The mtime is 0 because there is no transaction, so servers with
+    /// equal files get equal znodes.
     pub fn update_config_znode(&mut self, data: Bytes, version: Zxid) {
         let is_outdated = |znode: &Znode| {
             let says = znode.data.as_deref().unwrap_or_default();

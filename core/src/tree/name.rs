@@ -13,7 +13,7 @@ const PREFIX_LEN: usize = 16;
 pub(super) struct Name {
     /// The first bytes of the name, padded with zeros.
     prefix: [u8; PREFIX_LEN],
-    /// The full name, if the prefix does not determine it.
+    /// The full name, if it cannot be reconstructed from the inline prefix.
     full: Option<Arc<str>>,
 }
 

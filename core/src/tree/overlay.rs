@@ -10,7 +10,8 @@ use core::iter;
 use super::path_map::{PathKey, PathMap};
 use crate::types::Zxid;
 
-/// The number of changes that may accumulate before those already in the base are swept.
+/// The number of overlay entries that triggers the removal of those already applied to the base
+/// map.
 const SWEEP_THRESHOLD: usize = 1024;
 
 /// An ordered map that is cheap to clone and can overlay another one.
@@ -21,7 +22,7 @@ pub(super) struct Overlay<V> {
     changes: PathMap<(Zxid, Option<V>)>,
     /// The zxid that new changes are recorded under. If `None`, they go directly to the base.
     writer: Option<Zxid>,
-    /// The number of changes that remained after the last sweep.
+    /// The number of overlay entries that remained after the last cleanup.
     swept_len: usize,
     len: usize,
 }

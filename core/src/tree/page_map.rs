@@ -15,8 +15,8 @@ use core::{mem, slice};
 /// The maximum number of entries per page. A page of znodes is about 8 KiB and copies in
 /// microseconds.
 const PAGE_MAX: usize = 64;
-/// A page with fewer entries is merged with a neighbor. The limit is a quarter rather than half, so
-/// that the next removal does not undo a split.
+/// A page with fewer entries is merged with a neighbor. The threshold is a quarter of a page rather
+/// than half, so that a removal right after a split causes no merge.
 const PAGE_MIN: usize = PAGE_MAX / 4;
 /// The maximum step by which a leaf's capacity grows. Doubling would waste up to half of it.
 const LEAF_GROWTH: usize = 8;
@@ -236,7 +236,8 @@ impl<K: Clone, V: Clone> Page<K, V> {
         }
         Some(Arc::new(match self {
             Page::Leaf(entries) => {
-                // Reallocate the left half too, because shrinking a block may not free memory.
+                // Reallocate the left half too, because shrinking an allocation in place may not
+                // free memory.
                 let left = entries.drain(..split_at).collect();
                 Page::Leaf(mem::replace(entries, left))
             }

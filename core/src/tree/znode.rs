@@ -8,10 +8,10 @@ use super::acl_cache::AclKey;
 use crate::types::{SessionId, WallMs, Zxid};
 use crate::wire::client::Stat;
 
-/// A znode. Its path is its key in the tree.
+/// A znode. The path is not stored here, because it is the znode's key in the tree.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Znode {
-    /// The znode's data. Null is distinct from empty.
+    /// The znode's data. A null buffer is distinct from an empty one.
     pub data: Option<Bytes>,
     /// The key of the znode's ACL.
     pub acl: AclKey,

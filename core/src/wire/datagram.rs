@@ -114,7 +114,8 @@ pub enum AuthFastMessage {
         /// The sender's state.
         state: PeerState,
     },
-    /// A challenge. Echoing it proves that a server can receive at its claimed address.
+    /// A challenge. By echoing the challenge, a server proves that it can receive at its claimed
+    /// address.
     Challenge {
         /// The notification's tag.
         tag: u64,

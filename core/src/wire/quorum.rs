@@ -68,7 +68,7 @@ pub struct QuorumPacket {
     pub kind: PacketKind,
     /// The packet's zxid, or [`QuorumPacket::NO_ZXID`] for types that have none.
     pub zxid: Zxid,
-    /// The payload. Null is distinct from empty.
+    /// The payload. A null buffer is distinct from an empty one.
     pub data: Option<Bytes>,
     /// The client's identities in a REQUEST; null in other packets.
     pub auth: Option<Vec<Id>>,

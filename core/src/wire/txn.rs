@@ -129,7 +129,7 @@ pub fn record(header: TxnHeader, txn: Txn, digest: Option<u64>) -> LogRecord {
     LogRecord { header, txn, digest, encoded }
 }
 
-/// Decodes a transaction. Its buffers share the memory of `bytes`.
+/// Decodes a transaction. The decoded buffers share the memory of `bytes`.
 ///
 /// # Errors
 /// [`TxnError`] if the transaction is malformed or has an unknown type.

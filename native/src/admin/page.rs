@@ -17,23 +17,23 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use flate2::read::GzDecoder;
 
-/// The page's own content security policy, plus a restriction on framing.
+/// The web UI's content security policy, extended with a `frame-ancestors` directive.
 const POLICY: &str = concat!(include_str!("../../../www/csp.txt"), "; frame-ancestors 'self'");
-/// Any site may frame an embed, including slides in a local file, which `frame-ancestors` cannot
-/// express. An embed shows a simulation and has no access to the real servers.
+/// The embedded view may be framed by any origin, including `file:` URLs, which `frame-ancestors`
+/// cannot express. It shows only a simulation and has no access to the real servers.
 const EMBED_POLICY: &str = include_str!("../../../www/csp.txt");
-/// The directory of an installed page, relative to the binary's directory.
+/// The directory of an installed web UI, relative to the binary's directory.
 const INSTALLED: &str = "../share/zablab/page";
 /// File names under this prefix contain a hash of the content.
 const HASHED_ASSETS: &str = "assets/";
 const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 const REVALIDATE: &str = "no-cache";
 
-/// The suffixes and content codings of the compressed copies, smallest first.
+/// The file suffix and `Content-Encoding` of each precompressed variant, smallest first.
 const CODINGS: [(&str, &str); 2] = [(".br", "br"), (GZIP, "gzip")];
 const GZIP: &str = ".gz";
 
-/// The source of the page's files.
+/// The location of the web UI's static files.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Page {
     /// A directory on disk.
@@ -44,11 +44,12 @@ pub enum Page {
 
 /// The files that `build.rs` selected. Empty if the binary has no page.
 static EMBEDDED: include_dir::Dir<'_> = include_dir::include_dir!("$PAGE");
-/// Why the binary has no page.
+/// The reason why the web UI is not embedded in the binary.
 pub const MISSING_REASON: &str = env!("NO_PAGE");
 
 impl Page {
-    /// Returns the requested page, or else the installed one, or else the embedded one.
+    /// Locates the web UI: the requested directory, else the installed one, else the embedded
+    /// files.
     ///
     /// # Errors
     /// The requested path is not a directory.
@@ -91,7 +92,7 @@ impl Page {
             }
         }
         match self.read(name).await {
-            // Compressed files are embedded without their plain copies.
+            // Only the compressed version of a compressible file is embedded.
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
                 let compressed = self.read(&with_suffix(name, GZIP)).await.map_err(|_| error)?;
                 let mut plain = Vec::new();
@@ -103,14 +104,15 @@ impl Page {
     }
 }
 
-/// Marks a response as a file of the page. Without a page, `/` lists the real servers instead.
+/// Marks a response as a static file of the web UI. Without the web UI, `/` lists the servers
+/// instead.
 #[derive(Clone)]
 struct PageFile;
 
-/// The bytes of a file, and their content coding.
+/// A file's contents and their `Content-Encoding`.
 type Representation = (Cow<'static, [u8]>, Option<&'static str>);
 
-/// Responds with the file at `url_path`, in a coding that the client accepts.
+/// Responds with the file at `url_path`, in an encoding that the client accepts.
 pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response {
     let Some(name) = file_name(url_path) else {
         return StatusCode::NOT_FOUND.into_response();
@@ -127,7 +129,7 @@ pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response
     (headers, coding, Extension(PageFile), bytes).into_response()
 }
 
-/// Whether `Accept-Encoding` allows a coding. The order of preference is ignored.
+/// Returns whether `Accept-Encoding` allows an encoding. The order of preference is ignored.
 fn accepts(client: &HeaderMap, coding: &str) -> bool {
     let named = client.get_all(ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
     named.flat_map(|value| value.split(',')).any(|one| {
@@ -157,7 +159,7 @@ pub async fn guard(uri: Uri, mut response: Response) -> Response {
     response
 }
 
-/// Whether the URI names the page with the query parameter `embed`.
+/// Returns whether the URI requests the index page with the `embed` query parameter.
 fn is_embed(uri: &Uri) -> bool {
     let mut parameters = uri.query().unwrap_or_default().split('&');
     matches!(uri.path(), "/" | "/index.html")
@@ -174,8 +176,8 @@ fn error_status(error: &io::Error) -> StatusCode {
     }
 }
 
-/// The relative path that a URL path names, or `None` if it could leave the page's directory.
-/// No file of the page needs percent-encoding, so none is decoded.
+/// Converts a URL path to a relative file path, or returns `None` if it could escape the root
+/// directory. Percent-encoding is not decoded, because no static file needs it.
 fn file_name(url_path: &str) -> Option<PathBuf> {
     let name = Path::new(url_path.trim_start_matches('/'));
     let inside = name.components().all(|part| matches!(part, Component::Normal(_)));

@@ -15,9 +15,9 @@ use super::web::WebServer;
 use crate::inbox::Inbox;
 use crate::net::{self, AcceptMode, Acceptor};
 
-/// Longer than a typical scrape interval, so that scrapes can reuse a connection.
+/// The idle timeout exceeds a typical scrape interval, so that scrapes can reuse a connection.
 ///
-/// Operators see (monitoring, s): Idle timeout of a connection to the metrics port. The connection
+/// Runtime limit (monitoring, s): Idle timeout of a connection to the metrics port. The connection
 /// is closed.
 const METRICS_IDLE: Duration = Duration::from_secs(90);
 

@@ -98,7 +98,7 @@ impl Reporter {
             counters: Arc::clone(&self.counters),
             uptime_ms: now.mono.as_ms(),
             leader_uptime_ms: (role == Role::Leading).then(|| now.mono.as_ms() - since.as_ms()),
-            wall: now.wall,
+            wall_time: now.wall,
             trace_mask: self.trace_mask,
             is_listening: sockets.is_listening,
             secure: sockets.secure,

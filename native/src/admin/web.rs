@@ -27,11 +27,11 @@ use crate::net::{AcceptMode, BoundPort, Stream};
 
 /// Each request occupies a thread and takes time on the core thread.
 ///
-/// Operators see (monitoring): Concurrent requests on each HTTP port. Further requests wait.
+/// Runtime limit (monitoring): Concurrent requests on each HTTP port. Further requests wait.
 const MAX_CONCURRENT_REQUESTS: usize = 2;
 /// The size of each per-connection buffer.
 ///
-/// Operators see (monitoring, bytes): Size of the request line and headers of an HTTP request. The
+/// Runtime limit (monitoring, bytes): Size of the request line and headers of an HTTP request. The
 /// response is 431.
 const BUFFER_SIZE: usize = 64 * 1024;
 /// The delay after a failed `accept`. The usual cause, file descriptor exhaustion, is slow to

@@ -12,7 +12,7 @@ Each run uses a new parent znode, zablab-bench-N, and deletes it afterwards, eve
 Exit codes: 0 success, 1 errors occurred, 2 invalid arguments, 3 cannot establish a
 session, 130 interrupted.";
 
-/// The number of ports available on one address.
+/// The maximum number of connections, limited by the TCP ports of one address.
 const CONNECTIONS_MAX: i64 = 65_535;
 /// One week.
 const SECONDS_MAX: f64 = 604_800.0;

@@ -110,7 +110,7 @@ async fn write(
 
 fn summarize(start: Instant, histories: &[History], report: &mut Report) {
     let acks = || histories.iter().flat_map(|history| &history.acks);
-    // The outage can only be measured once it has ended.
+    // Keep writing until a write succeeds, because the outage is measured only when it ends.
     if histories.iter().any(|history| history.has_recovered) {
         let outage = longest_gap(acks().map(|ack| ack.at).chain([start]).collect());
         report.add_rounded("outage_ms", outage.as_secs_f64() * 1e3, 1);

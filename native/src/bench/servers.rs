@@ -36,8 +36,9 @@ impl Servers {
     }
 
     /// Resumes a session whose connection to `server` failed with `why`. A server that closed the
-    /// connection is still alive, so it is retried for a while first. Otherwise all clients might
-    /// move to an unresponsive leader, and that wait would be counted as part of the outage.
+    /// connection is still running, so it is retried briefly before the others. Otherwise all
+    /// clients might move to an unresponsive leader, and that wait would be counted as part of the
+    /// outage.
     pub async fn resume(
         &self,
         session: ConnectRequest,

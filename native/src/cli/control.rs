@@ -167,10 +167,10 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
         notes.extend(user);
     } else {
         println!("{NOT_RUNNING}");
-        notes.extend(user.map(|user| format!("{user}, which serves no clients on {addr}")));
+        notes.extend(user.map(|user| format!("{user}, but that process is not serving clients on {addr}")));
     }
     if is_other {
-        notes.push(format!("the server on {addr} does not use {}", dir.data.display()));
+        notes.push(format!("the server on {addr} is not using the data directory {}", dir.data.display()));
     }
     if holder.is_none() {
         let ports = Port::all(&config);
@@ -247,7 +247,7 @@ impl Server {
                 && !in_use::is_other_zookeeper(port.addr.port, &self.dirs())
                 && !self.is_other_zablab()
             {
-                return Err(self.not_stopped_error(format!("a process listens on {}", port.addr)));
+                return Err(self.not_stopped_error(format!("a process is listening on {}", port.addr)));
             }
         }
         match fs::remove_file(&self.pid_file) {
@@ -268,8 +268,7 @@ impl Server {
 
     fn not_stopped_error(&self, evidence: impl Display) -> Failure {
         Failure::general(format!(
-            "{evidence}; {} does not identify that process as this server, so stop it the way it \
-             was started",
+            "{evidence}, but it does not match the pid file {}; stop that process manually",
             self.pid_file.display()
         ))
     }
@@ -341,7 +340,7 @@ fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
 
 /// Spawns the server in its own process group so that it does not receive terminal signals.
 fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Child, Failure> {
-    // For output that bypasses the log, such as a panic.
+    // Capture output that bypasses the logger, such as a panic message.
     let errors = logging::open_for_append(log_file);
     let errors = errors.map_err(|error| file_error("write", log_file, &error))?;
     let program = std::env::current_exe().map_err(Failure::general)?;
@@ -367,7 +366,7 @@ fn await_announcement(server: &mut Child) -> Result<(), String> {
         if stdout.read_line(&mut text).is_ok() && text.trim_end() != ANNOUNCEMENT {
             let _ = stdout.read_to_string(&mut text);
         }
-        // The receiver is gone after a timeout.
+        // The send fails if the receiver has already timed out.
         let _ = sender.send(text);
     });
     match announced.recv_timeout(START_TIMEOUT).as_deref().map(str::trim_end) {

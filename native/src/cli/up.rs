@@ -50,7 +50,7 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
             return Err(Failure::data(format!("{directory} is in use by process {pid}")));
         }
     }
-    // The message about the new limit belongs in a server log, not in this output.
+    // Suppress the message about the raised file limit, which is meant for server logs.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
     let runtime = tokio::runtime::Runtime::new().map_err(Failure::general)?;
     let result = runtime.block_on(run(args, members, log));
@@ -89,12 +89,12 @@ async fn supervise(
     tokio::spawn(http::serve(listener, page, servers.links(members)));
     servers.wait_until_serving().await?;
     if !has_page {
-        print_line(format_args!("no page, only a list of the servers: {}", page::MISSING_REASON));
+        print_line(format_args!("the web UI is unavailable, serving only the server list: {}", page::MISSING_REASON));
     }
     print_line(format_args!("ready http://{HOST}:{port}/"));
     loop {
         let Some(Exit { id, pid, status }) = servers.exits.recv().await else {
-            // All servers have exited. The page is still served.
+            // All servers have exited, but the web UI stays available.
             return std::future::pending().await;
         };
         print_line(format_args!("server {id} (pid {pid}) ended: {status}"));
@@ -112,7 +112,8 @@ struct Process {
     pid: u32,
     /// The process exits when this pipe is closed.
     stdin: ChildStdin,
-    /// Whether the server has announced its ports. Until then, another process may answer on them.
+    /// Whether the server has announced its ports. Before that, a response on those ports may come
+    /// from another process.
     listens: Arc<AtomicBool>,
     watcher: tokio::task::JoinHandle<()>,
 }
@@ -143,7 +144,7 @@ impl Servers {
             let (id, sender) = (member.id, sender.clone());
             let watcher = tokio::spawn(async move {
                 if let Ok(status) = child.wait().await {
-                    // The receiver is gone during shutdown.
+                    // The send fails if the receiver was dropped during shutdown.
                     let _ = sender.send(Exit { id, pid, status });
                 }
             });

@@ -22,7 +22,7 @@ pub fn check(directory: &Directory) -> Result<Option<String>, String> {
         return Ok(None);
     };
     let [own_name, other_name] = [own, &other].map(Path::display);
-    let cause = format!("ZooKeeper encodes this {key} differently and has data in {other_name}");
+    let cause = format!("ZooKeeper decodes the {key} path differently and has stored data in {other_name}");
     match has_data(own) {
         true => Ok(Some(format!("{cause}; this server uses the data in {own_name}"))),
         false => Err(format!(

@@ -107,9 +107,10 @@ fn collect(
         };
         warnings.extend(unread.iter().map(|what| format!("{}: {what}", path.display())));
     }
-    // Only Debian's start-up script passes this variable, and it reads only `environment`.
+    // Only Debian's init script passes this variable to Java, and it sources only the `environment`
+    // file.
     literal.variables.insert(DEBIAN_FLAGS.into(), debian_flags);
-    warnings.extend(shell.option_files().map(|word| format!("the options in {word} are not read")));
+    warnings.extend(shell.option_files().map(|word| format!("ignoring {word}: JVM option files are not supported")));
     (mark_differences(shell.options(), &literal.options()), shell, warnings)
 }
 
@@ -127,8 +128,8 @@ fn normalize_script(script: &[u8]) -> String {
 }
 
 /// Marks the options that a real shell, which keeps carriage returns and byte-order marks, would
-/// not pass as written. Such a value keeps its trailing carriage return or gets a trailing line
-/// feed; see [`JavaOption::value`].
+/// not pass as written. The marker is a trailing carriage return or line feed in the value; see
+/// [`JavaOption::value`].
 fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec<JavaOption> {
     for option in options.iter_mut().filter(|option| !literal.contains(option)) {
         let Some(value) = option.value.take() else { continue };
@@ -145,7 +146,7 @@ fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec
 struct Shell {
     /// The variables that are passed on Java's command line.
     flags: &'static [&'static str],
-    /// Whether to skip the assignments that a real shell may discard or not reach.
+    /// Whether to skip assignments in conditionals and subshells, which may have no effect.
     is_literal: bool,
     variables: BTreeMap<String, String>,
     exported: BTreeSet<String>,
@@ -198,7 +199,7 @@ impl Shell {
                     name if is_unset => _ = self.assign(&format!("{name}="), is_certain),
                     "" | "then" | "else" | "do" | "declare" | "readonly" | "typeset" => {}
                     "." | "source" | "eval" => {
-                        warnings.push(format!("\"{word}\" is not run, so it changes no -D option"));
+                        warnings.push(format!("the command \"{word}\" is not executed, so any -D options that it sets are ignored"));
                         is_argument = true;
                     }
                     _ if is_export && word.chars().all(is_name_char) => {}
@@ -217,7 +218,7 @@ impl Shell {
             }
         }
         warnings.extend(self.flags.iter().filter(|name| self.has_unknown_part(name)).map(|name| {
-            format!("ignoring the part of {name} that comes from a command or an unset variable")
+            format!("part of {name} is ignored because it depends on a command substitution or an unset variable")
         }));
         warnings
     }
@@ -368,11 +369,11 @@ mod tests {
         }
         let doubling = format!("JVMFLAGS=x\n{}", "JVMFLAGS+=$JVMFLAGS\n".repeat(99));
         let named = [
-            (". /etc/default/zookeeper", "\".\" is not run"),
+            (". /etc/default/zookeeper", "\".\" is not executed"),
             ("JVMFLAGS=-Xmx1g -Da=1", "-Da is not part of an assignment"),
             (": ${JVMFLAGS:=-Da=1}", "-Da is not part of an assignment"),
-            ("JVMFLAGS=$(cat flags)", "ignoring the part of JVMFLAGS"),
-            (&doubling, "ignoring the part of JVMFLAGS"),
+            ("JVMFLAGS=$(cat flags)", "part of JVMFLAGS is ignored"),
+            (&doubling, "part of JVMFLAGS is ignored"),
         ];
         for (script, warning) in named {
             assert!(read(script).1[0].starts_with(warning), "{script}");

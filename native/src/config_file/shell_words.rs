@@ -68,7 +68,8 @@ impl Tokenizer<'_> {
                     self.chars.next_if_eq(&'-');
                     self.take_while(|c| c == ' ' || c == '\t');
                     let delimiter = self.word(lookup);
-                    // If no line matches the delimiter, this is a shift, as in `((1 << n))`.
+                    // If no line matches the delimiter, `<<` is a bit shift and not a
+                    // here-document.
                     let rest: String = self.chars.clone().collect();
                     if rest.split('\n').any(|line| line.trim_start_matches('\t') == delimiter) {
                         self.delimiters.push(delimiter);

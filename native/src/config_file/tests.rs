@@ -23,14 +23,14 @@ fn fails_if_data_is_under_java_encoded_path() {
         fs::create_dir(&own).expect("mkdir failed");
         let error = load_text(top, &text).expect_err("the tree would be empty");
         assert!(
-            error.contains(&format!("has data in {}", top.join(java_name).display())),
+            error.contains(&format!("has stored data in {}", top.join(java_name).display())),
             "{error}"
         );
 
         add_data(&own);
         let config = load_text(top, &text).expect("this server has its own data");
         assert_eq!(Path::new(&config.data_log_dir), own);
-        assert!(config.warnings.iter().any(|warning| warning.contains("has data in")));
+        assert!(config.warnings.iter().any(|warning| warning.contains("has stored data in")));
     }
 }
 

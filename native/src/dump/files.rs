@@ -37,7 +37,7 @@ pub fn dir(dir: &DataDir, print_contents: bool, output: &mut Output) -> Result<(
         if let Some(last) =
             previous.filter(|last| !print_contents && first > *last && !first.follows(*last))
         {
-            let note = format!("no log has the transactions between {last} and {first}");
+            let note = format!("the transactions between {last} and {first} are missing from the logs");
             output.print(|| note.clone(), || json!({ "note": note }))?;
         }
         previous = match dump_log(&disk, &file, print_contents, output) {
@@ -111,7 +111,8 @@ pub fn file(
 ) -> Result<(), Failure> {
     match kind {
         FileKind::Log => match dump_log(disk, file, print_contents, output)?.incomplete {
-            // Without the rest of the directory, this cannot be shown to be harmless.
+            // Report this as corruption, because a single file is not enough to prove that it is
+            // harmless.
             Some((offset, why)) => output.report_corruption(&file.name, Some(offset), &why),
             None => Ok(()),
         },
@@ -222,7 +223,7 @@ fn dump_log(
             Ok(ScanResult::End) => break scan.offset(),
             Ok(ScanResult::Torn(damage)) => {
                 let end = scan.offset();
-                // A crash during a write leaves such a record, and recovery truncates it.
+                // A torn last record is expected after a crash, and recovery truncates it.
                 let torn = format!("the last record is incomplete: {damage}");
                 output.print(
                     || format!("{file}, byte {end}: {torn}"),

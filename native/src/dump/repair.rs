@@ -77,8 +77,8 @@ pub fn dir(
     check_startup(&copy, output)
 }
 
-/// Returns recovery's reason to suspect data loss, based on missing files and on files that the
-/// copy ignores.
+/// Returns recovery's warning about possible data loss, which covers missing files and files that
+/// are not copied.
 fn recovery_warning(dir: &DataDir, files: &[FileId]) -> Option<String> {
     // Skip the epoch files: a corrupt one would abort the inspection before it reads the history.
     let is_history = |file: &&FileId| ![ACCEPTED_EPOCH, CURRENT_EPOCH].contains(&&*file.name);
@@ -186,7 +186,7 @@ fn load_base_snapshot(
                 return Ok((file, state, digests));
             }
             Err(error) => {
-                output.report_corruption(&file.name, None, &format_args!("left out: {error}"))?
+                output.report_corruption(&file.name, None, &format_args!("not copied: {error}"))?
             }
         }
     }
@@ -209,7 +209,8 @@ struct HistoryCopier {
     first_gap: Option<(FileId, u64, String)>,
     /// The tree after `last`, unless a single log is copied.
     tree: Option<(Database, DigestCheck)>,
-    /// Corruption that may hide transactions after `last`, unless a later record shows otherwise.
+    /// A corrupt region that may contain transactions after `last`. A later record can rule that
+    /// out.
     damage: Option<String>,
     /// An empty log, which counts as corruption if another log follows it.
     empty_log: Option<FileId>,
@@ -246,7 +247,7 @@ impl HistoryCopier {
         output: &mut Output,
     ) -> Result<(), Failure> {
         let Some(mut scan) = open_log(source, file, output)? else {
-            // An empty file is harmless only as the start of the next log.
+            // An empty log file is harmless only if it is the newest one.
             if is_zeroed(source, file) {
                 self.damage = Some(format!("{file}: {ZEROED}"));
             } else if file.log_start() <= Some(self.last) {
@@ -293,7 +294,8 @@ impl HistoryCopier {
     }
 
     fn copy_record(&mut self, file: &FileId, record: &Record) -> Result<(), Failure> {
-        // Corruption before the start of a new epoch may hide the end of the previous epoch.
+        // A corrupt region just before a new epoch may contain the last transactions of the
+        // previous epoch.
         let damage = self.damage.take();
         let skips = match self.accepts_any_zxid {
             true => record.offset > HEADER_LEN,
@@ -334,7 +336,7 @@ impl HistoryCopier {
         !digests.reveals_gap(state, record)
     }
 
-    /// Looks for evidence that the original history went further than the copy.
+    /// Checks whether the other files indicate transactions after the last copied one.
     fn check_other_files(&mut self, files: &[FileId], base: &FileId, limit: Zxid) {
         let last = self.last;
         let logs = logs(files).into_iter().filter(|(first, _)| !first.follows(last));
@@ -344,9 +346,9 @@ impl HistoryCopier {
         let named = snapshots(files).into_iter().chain(logs).chain(fuzzy);
         let beyond = named.filter(|(zxid, _)| last < *zxid && *zxid <= limit).max();
         let beyond =
-            beyond.map(|(zxid, file)| format!("{file} shows that the history reached {zxid}"));
+            beyond.map(|(zxid, file)| format!("{file} indicates that transactions up to {zxid} existed"));
         let since = digests.and_then(|digests| digests.differs_since());
-        let differs = since.map(|since| format!("the digests do not match the tree since {since}"));
+        let differs = since.map(|since| format!("tree digest mismatch starting at transaction {since}"));
         self.suspected_loss = beyond.or(self.suspected_loss.take()).or(differs);
     }
 
@@ -379,7 +381,7 @@ impl HistoryCopier {
                 return output.print(
                     || {
                         format!(
-                            "the copy ends with {last}, and transactions may be missing ({why})"
+                            "the repaired copy ends at {last}, and transactions may be missing ({why})"
                         )
                     },
                     || json!({ "leftOut": null, "last": last.to_string(), "why": why }),
@@ -395,7 +397,7 @@ impl HistoryCopier {
             suspected_loss.map_or(String::new(), |why| format!("; more may be missing ({why})"));
         let text = || {
             format!(
-                "the copy ends with {last}: {lost} later transactions, up to {lost_last}, were \
+                "the repaired copy ends at {last}: {lost} later transactions, up to {lost_last}, were \
                  left out ({file}, byte {offset}: {why}){more}"
             )
         };
@@ -426,7 +428,7 @@ fn copy_epoch_files(
         let bytes = bytes.map_err(|error| read_error(source, file, &error))?;
         let known = epoch::decode(&bytes);
         if let Err(error) = &known {
-            let why = format!("{error}; the copy has {}", greatest.max(least));
+            let why = format!("{error}; writing epoch {} to the repaired copy", greatest.max(least));
             output.report_corruption(name, None, &why)?;
         }
         let epoch = known.as_ref().map_or(greatest, |epoch| *epoch).max(least);

@@ -116,12 +116,13 @@ pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(
         printed?;
         reached = Some(past.database.last_zxid);
         if let Err(error) = ended {
-            // The cause is corruption, or a leader's snapshot that replaced ZooKeeper's history.
+            // The logs have a gap, either from corruption or because ZooKeeper installed a leader's
+            // snapshot.
             let last = past.database.last_zxid;
             output.report_corruption(
                 &dir.data.display().to_string(),
                 None,
-                &format_args!("after {last} the history is available only from snapshots: {error}"),
+                &format_args!("cannot replay the logs after {last}, continuing from a later snapshot: {error}"),
             )?;
         }
     }
@@ -131,7 +132,7 @@ pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(
     }
 }
 
-/// Identifies a state of a znode by its last change of each kind.
+/// Identifies a version of a znode by the zxids and counters of its latest changes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct ZnodeVersion {
     created: Zxid,
@@ -156,7 +157,7 @@ fn describe_change(before: Option<&ZnodeVersion>, now: Option<&ZnodeVersion>) ->
         (None, Some(_)) => "created",
         (Some(before), Some(now)) if before.created != now.created => "created again",
         (Some(before), Some(now)) if before.data_set != now.data_set => "data set",
-        (Some(_), Some(_)) => "access list set",
+        (Some(_), Some(_)) => "ACL set",
     }
 }
 

@@ -18,7 +18,7 @@ use crate::storage;
 const FILE: &str = "zookeeper_audit.log";
 /// The number of rotated files to keep, as in ZooKeeper.
 ///
-/// Operators see (disks): Rotated audit log files, of 16 MiB each. The oldest is removed.
+/// Runtime limit (disks): Rotated audit log files, of 16 MiB each. The oldest is removed.
 const MAX_ROTATED_FILES: u32 = 10;
 
 /// The audit log of a running server.

@@ -11,7 +11,7 @@ use crate::storage;
 
 /// The size in bytes at which a log file is rotated.
 ///
-/// Operators see (disks, bytes): Size of the server log, `zablab.log`. It is rotated to
+/// Runtime limit (disks, bytes): Size of the server log, `zablab.log`. It is rotated to
 /// `zablab.log.1`, and three rotated files are kept.
 const LENGTH_MAX: u64 = 16 << 20;
 /// The number of rotated files to keep, for a total of at most 64 MiB.

@@ -1,4 +1,4 @@
-//! Sets up logging and bounds its disk usage: [`flood`] limits the lines per call site, and
+//! Sets up logging and bounds its disk usage: [`rate_limit`] limits the lines per call site, and
 //! [`file`] limits the file size.
 //!
 //! For the log lines of core events, see [`crate::event_logger`].
@@ -31,8 +31,8 @@ pub fn init(level: LevelFilter, path: Option<&Path>) -> io::Result<()> {
     let format = tracing_subscriber::fmt::format().with_target(false).with_ansi(ansi);
     tracing_subscriber::fmt()
         .with_ansi(ansi)
-        // Otherwise a full disk is reported on standard error, which panics if it is on the same
-        // disk.
+        // Do not report log write errors on standard error: if it is on the same full disk, that
+        // write panics.
         .log_internal_errors(false)
         .event_format(RateLimitedFormat::new(format))
         .with_max_level(level)

@@ -18,7 +18,7 @@ use tracing_subscriber::registry::LookupSpan;
 
 /// The number of lines that one call site may log per [`WINDOW`].
 ///
-/// Operators see (disks): Lines of one kind in the server log per 10 s. Further lines are only
+/// Runtime limit (disks): Lines of one kind in the server log per 10 s. Further lines are only
 /// counted.
 const LINES_MAX: u32 = 50;
 const WINDOW: Duration = Duration::from_secs(10);

@@ -43,7 +43,8 @@ pub struct Connection {
     progress: Arc<Progress>,
     pending: Outbox,
     queued: u64,
-    /// Whether the next message is the greeting, which the SASL handshake has already sent.
+    /// Whether to skip the next message, the initial one, because the SASL handshake has already
+    /// sent it.
     has_greeted: bool,
 }
 

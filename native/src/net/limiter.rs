@@ -20,11 +20,11 @@ use zablab_core::process::PortKind;
 const EVICTED_MAX: usize = 64;
 /// The maximum number of unidentified connections per pool, which bounds their memory use.
 ///
-/// Operators see (clients): Connections that have not completed a handshake. The oldest one from
+/// Runtime limit (clients): Connections that have not completed a handshake. The oldest one from
 /// the address with the most such connections is closed.
 const MAX_UNIDENTIFIED: usize = 10_000;
-/// The minimum age at which an unidentified connection can be evicted for one from an address with
-/// about as many unidentified connections.
+/// The minimum age at which an unidentified connection can be evicted when no address has
+/// significantly more of them than the new connection's address.
 const MIN_EVICTION_AGE: Duration = Duration::from_secs(1);
 
 /// Tracks and limits incoming connections.
@@ -154,8 +154,8 @@ impl Pool {
     }
 
     /// Evicts the oldest unidentified connection of the address that has the most. If the new
-    /// connection's address has about as many, the evicted one must be at least
-    /// [`MIN_EVICTION_AGE`] old.
+    /// connection's address has nearly as many unidentified connections, the victim must be at
+    /// least [`MIN_EVICTION_AGE`] old.
     fn evict_one(&mut self, newcomer: IpAddr, now: Instant) -> bool {
         let of_newcomer = self.unknown.get(&newcomer).map_or(0, BTreeMap::len);
         let crowd = self

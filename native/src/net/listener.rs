@@ -27,7 +27,8 @@ use crate::inbox::{Event, Inbox};
 #[derive(Debug)]
 pub struct Listener {
     pub(super) port: PortKind,
-    /// The addresses to bind. One is sufficient, because another's network may be down.
+    /// The addresses to bind. Binding one of them is sufficient, because the other networks may be
+    /// down.
     pub(super) addrs: Vec<HostPort>,
     /// The bind retry time in seconds, or `None` to retry forever.
     pub(super) retry_s: Option<u32>,

@@ -37,7 +37,7 @@ pub const READ_CHUNK_MAX: usize = 128 * 1024;
 const BIND_RETRY_DELAY: Duration = Duration::from_millis(200);
 /// The handshake timeout; equal to Netty's default.
 ///
-/// Operators see (clients, s): Timeout of a TLS handshake, or of a SASL handshake between servers.
+/// Runtime limit (clients, s): Timeout of a TLS handshake, or of a SASL handshake between servers.
 /// The connection is closed.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The delay after a failed `accept`. The usual cause, file descriptor exhaustion, is slow to
@@ -45,7 +45,7 @@ const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 /// The idle timeout of an unidentified connection on the quorum and election ports.
 ///
-/// Operators see (servers, s): Idle time on a quorum or election port before the peer has
+/// Runtime limit (servers, s): Idle time on a quorum or election port before the peer has
 /// identified itself. The connection is closed.
 const PEER_IDLE_TIMEOUT: Duration = Duration::from_secs(10);
 /// A connection must be identified within this multiple of its idle timeout, even if it keeps

@@ -97,7 +97,8 @@ fn bind_resolved(addresses: &[SocketAddr], backlog: i32) -> io::Result<BoundPort
         }
         match bind_one(address, backlog) {
             Ok(socket) => port.sockets.push(socket),
-            // Falling back to another address would send Java clients to the other process.
+            // Do not fall back to another address: Java clients would connect to the process that
+            // owns this one.
             Err(error) if error.kind() == io::ErrorKind::AddrInUse && port.sockets.is_empty() => {
                 return Err(error);
             }

@@ -91,7 +91,8 @@ impl Reader {
     }
 }
 
-/// Completes when an unidentified connection must be closed; see [`super::Place::permit_expired`].
+/// Completes when an unidentified connection must be closed; see
+/// [`super::limiter::Permit::expired`].
 pub async fn permit_expired(stream: &Stream, at: Instant) {
     match stream.permit() {
         Some(place) => place.expired(at).await,

@@ -56,7 +56,8 @@ async fn run(stream: &Stream, mut handshake: impl Handshake) -> io::Result<Bytes
         let mut out = Vec::new();
         let outcome = handshake.on_bytes(chunk, &mut out);
         let written = stream.write_all(out.concat().into()).await;
-        // A refused peer may have closed the connection already; the refusal is the error to log.
+        // Ignore write errors for a rejected peer, so that the authentication failure is what gets
+        // logged.
         let outcome = outcome.map_err(|error| match handshake.refused_user() {
             Some(user) => auth_error(format!("{error} ({user})")),
             None => auth_error(error),

@@ -38,7 +38,7 @@ pub struct Stream {
 pub struct Prelude {
     /// The bytes already received from the peer.
     pub received: Bytes,
-    /// Whether the core's first message, its greeting, has been sent.
+    /// Whether the core's initial message has been sent.
     pub has_greeted: bool,
 }
 

@@ -223,7 +223,8 @@ type SocketEventSender = mpsc::UnboundedSender<(ConnId, SocketEvent)>;
 struct HeldCall {
     call: Call,
     answer: ReplySender,
-    /// The value of `failures` at which every server has been tried since this call was made.
+    /// The count of failed connection attempts at which this call fails, after each server was
+    /// tried once.
     tried_at: u64,
     /// The call's deadline, if it waits for a connection instead of trying each server once.
     until: Option<Instant>,

@@ -35,7 +35,7 @@ fn last_word_as_option(spec: &CommandSpec, arguments: &mut Arguments) -> Option<
     let [last] = arguments.words.get(*spec.words.end()..)? else { return None };
     let is_version = last.parse::<i32>().is_ok() && !arguments.has("v");
     let (flag, form) = match spec.name {
-        // Any trailing word used to request a watch, but a second path is probably a mistake.
+        // In the old syntax any trailing word set a watch, but a second path is probably a mistake.
         "get" | "ls" | "stat" if !last.starts_with('/') => ("w", "path [watch]"),
         "delete" if is_version => ("v", "path [version]"),
         "set" if is_version => ("v", "path data [version]"),

@@ -48,7 +48,7 @@ pub async fn run(
             true => "it may not be serving, or may require a client certificate",
             false => "it may not be serving, or this port needs TLS (--tls)",
         };
-        io::Error::new(error.kind(), format!("no session from the server ({error}); {hint}"))
+        io::Error::new(error.kind(), format!("cannot establish a session ({error}); {hint}"))
     })?;
     let has_session = ConnectResponse::decode(response.clone()).is_ok_and(|it| it.timeout_ms > 0);
     if let Some(login) = login.filter(|_| has_session) {

@@ -25,7 +25,7 @@ pub fn create_like(path: &Path, model: &Path) -> io::Result<File> {
     let made = file.metadata()?;
     let mut mode = wanted.mode() & PERMISSION_BITS;
     if made.gid() != wanted.gid() && fchown(&file, None, Some(wanted.gid())).is_err() {
-        // The file keeps a different group, which must not get access.
+        // The group could not be changed, so clear the group permission bits.
         mode &= !GROUP_BITS;
     }
     if made.uid() != wanted.uid() {

@@ -68,7 +68,7 @@ impl Disk {
         if !files.iter().any(|file| file.snapshot_end().is_some()) {
             return Ok(());
         }
-        let why = "dataDir has snapshots whose logs should be there; mount or move the logs, or \
+        let why = "the log directory is missing although dataDir has snapshots; mount or move the logs, or \
                    create the directory to start without them";
         Err(disk_error("find", self.log.clone())(io::Error::other(why)))
     }
@@ -169,7 +169,7 @@ impl Disk {
                 let path = self.path(&file);
                 let created = match file.folder {
                     StorageDir::Config => create_like(&path, &self.config),
-                    // A log that recovery did not see must never be overwritten.
+                    // Never overwrite an existing log file, which recovery may not have read.
                     StorageDir::Log => create_new(&path),
                     // This is a temporary file. Remove it first so that a symlink's target is not
                     // modified.
@@ -260,7 +260,7 @@ impl Disk {
     pub fn lock_files(&self) -> Result<File, DiskError> {
         let path = self.data.with_file_name(FILES_LOCK);
         let opened = match create_new(&path) {
-            // Only NFS needs write access for a lock, so another user's file is usable too.
+            // Fall back to read-only access, which is enough for locking except on NFS.
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
                 OpenOptions::new().append(true).open(&path).or_else(|_| File::open(&path))
             }
@@ -317,7 +317,7 @@ fn names(folder: &Path) -> Result<Vec<String>, DiskError> {
         let is_file = entry.file_type().map_err(unreadable)?.is_file();
         match if is_file { Ok(()) } else { require_regular_file(&entry.path()) } {
             Ok(()) => names.push(file.name),
-            // A purge may have removed a link meanwhile.
+            // A concurrent purge may have removed the symlink.
             Err(error) if file.is_data_file() && entry.path().symlink_metadata().is_ok() => {
                 return Err(disk_error("read", entry.path())(error));
             }

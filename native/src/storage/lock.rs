@@ -19,7 +19,7 @@ use super::owner::create_new;
 const LOCK_FILE: &str = "zablab.lock";
 /// How long to wait for the previous server to exit.
 ///
-/// Operators see (disks, s): Time that a server waits for the previous process to release the data
+/// Runtime limit (disks, s): Time that a server waits for the previous process to release the data
 /// directory. The server does not start.
 const RELEASE_TIMEOUT: Duration = Duration::from_secs(8);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -92,7 +92,7 @@ pub fn is_free(data_dir: &Path) -> bool {
     }
 }
 
-/// Like [`holder`], but first waits a few seconds for the holder to exit. See [`DataLock::take`]
+/// Like [`holder`], but first waits a few seconds for the holder to exit. See [`DataLock::acquire`]
 /// for `is_served`.
 pub fn holder_after_wait(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Option<u32> {
     let is_free = || holder(data_dir).is_none().then_some(());

@@ -53,7 +53,7 @@ pub fn inspect(
     for file in dropped {
         recovered
             .notes
-            .push(format!("{file} is empty and is removed: a standalone server does not need it"));
+            .push(format!("removing the empty file {file}, which a standalone server does not need"));
         repairs.insert(0, FileOp::Remove(file));
     }
     Ok(verified)

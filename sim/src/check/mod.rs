@@ -203,7 +203,7 @@ impl Explorer<'_> {
         Ok(Some(SearchNode { world, crashes, writes, choices, taken: self.taken.len() }))
     }
 
-    /// Applies one step. Returns true if it exceeded the bounds.
+    /// Applies one step. Returns true if the step exceeded the search bounds.
     fn apply_step(&mut self, world: &mut World, step: &Step) -> Result<bool, Failure> {
         let events = world.apply_frozen(step);
         self.taken.push(step.clone());

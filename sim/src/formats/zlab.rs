@@ -35,7 +35,8 @@ pub const AUTO_STEPS_MAX: u64 = 2_000_000;
 
 /// Length of the header: magic, version and content length.
 const HEADER_LEN: usize = 9;
-/// The deflate level. Level 9 shortens links by a few percent and costs only milliseconds.
+/// The deflate level. Compression level 9 shortens share links by a few percent and costs only
+/// milliseconds.
 const DEFLATE_LEVEL: u8 = 9;
 
 /// A recorded run that can be replayed.
@@ -45,7 +46,7 @@ pub struct RecordedRun {
     pub core: String,
     /// The `given` lines that define the initial state.
     pub given: Vec<Given>,
-    /// The recorded branches. The first one starts at the initial state.
+    /// The recorded branches. The first branch starts at the initial state.
     pub branches: Vec<Branch>,
     /// The position that was displayed when the run was saved.
     pub cursor: BranchPosition,
@@ -69,8 +70,8 @@ pub struct Branch {
 }
 
 impl Branch {
-    /// Returns the length in units. Each step of an `auto` move is one unit, as is every other
-    /// move.
+    /// Returns the number of positions in the branch: one for each step of an `auto` move, and one
+    /// for every other move.
     pub fn units(&self) -> u64 {
         self.moves.iter().map(Move::units).sum()
     }
@@ -81,7 +82,7 @@ impl Branch {
 pub struct BranchPosition {
     /// The branch index.
     pub branch: usize,
-    /// The number of units since the branch's fork point.
+    /// The number of positions after the branch's fork point.
     pub position: u64,
 }
 

@@ -224,7 +224,7 @@ impl Coverage {
                     if *lost > 0 {
                         self.increment(Kind::LostWrite);
                     }
-                    // Do not mistake a flipped byte for a hole.
+                    // An injected bit flip must not be counted as a lost sector.
                     let intact = server.filter(|sid| world.checker().is_disk_trusted(*sid));
                     let disk = intact.and_then(|sid| world.node(sid)).map(Node::disk);
                     if cause == Kind::LoseSectors && disk.is_some_and(has_log_hole) {
@@ -250,7 +250,7 @@ impl Coverage {
                 self.last_log_read.insert(server, *learner);
             }
             Event::SyncChosen { learner, mode, entries, .. } => match mode {
-                // An empty DIFF does not count.
+                // A DIFF without transactions is not counted.
                 SyncMode::Diff if *entries == 0 => {}
                 SyncMode::Diff if self.last_log_read.remove(&server) == Some(*learner) => {
                     self.increment(Kind::LogDiff);
@@ -304,7 +304,8 @@ fn has_log_hole(disk: &Disk) -> bool {
     })
 }
 
-/// The sync latency in µs above which a disk counts as slow. Lower values are repairs.
+/// The sync latency in µs above which a disk counts as slow. Setting a lower latency counts as a
+/// repair.
 const SLOW_SYNC_US: u64 = 10_000;
 
 /// Returns the coverage point for a fault. Crashes and failed syncs are counted when they take

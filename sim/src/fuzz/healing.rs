@@ -16,7 +16,8 @@ use crate::world::World;
 
 /// The number of steps between two recovery checks.
 const CHECK_INTERVAL: u64 = 64;
-/// The maximum number of leader restarts to let a stranded server rejoin. Each raises the epoch.
+/// The maximum number of leader restarts, each of which raises the epoch so that a server with a
+/// higher acceptedEpoch can rejoin.
 const RESTARTS_MAX: u32 = 20;
 /// The recovery timeout as a percentage of the limit of invariants E5 and E6. It exceeds 100 so
 /// that those invariants, which give better diagnostics, fail first.
@@ -201,7 +202,7 @@ fn is_healed(world: &World) -> bool {
     let Some(Some((zxid, leader, state, config))) = states.next() else { return false };
     states.all(|other| {
         other.is_some_and(|(other_zxid, other_leader, other_state, other_config)| {
-            // Each server exposes its own active configuration, which the digest excludes.
+            // Compare the configuration znodes separately, because the tree digest excludes them.
             let is_same = match other_config == config {
                 true => other_state == state,
                 false => other_state.tree.digest() == state.tree.digest(),

@@ -203,7 +203,8 @@ impl FuzzRun {
                     None => self.chooser.choose(self.play.world.event_queue()),
                 },
             };
-            // If all servers are down there is no step. A later iteration may start one.
+            // No step is scheduled while all servers are down. A later iteration may restart a
+            // server.
             if let Some(step) = step {
                 self.play.apply(step)?;
             }

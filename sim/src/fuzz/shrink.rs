@@ -68,8 +68,9 @@ pub fn shrink(report: &FuzzReport) -> Option<ShrinkResult> {
     Some(ShrinkResult { schedule: Schedule { given, steps }, failure: shrinker.failure, healing })
 }
 
-/// Returns true if the schedule is only safe with timely delivery, because servers run with
-/// different configuration files. Removing a step would delay others.
+/// Returns true if the invariants hold only when messages are not delayed, which is the case while
+/// servers have different configuration files. Removing a step from such a schedule would delay
+/// other messages.
 fn requires_timely_delivery(schedule: &Schedule) -> bool {
     schedule.steps.iter().any(|step| matches!(step, Step::Fault(Fault::ZooCfg { .. })))
 }
@@ -238,7 +239,7 @@ struct Shrinker {
     healing_steps: Vec<Step>,
     /// The total number of steps, including the healing phase.
     total_steps: usize,
-    /// The current failure. Its name never changes during shrinking.
+    /// The current failure. The kind of failure stays the same during shrinking.
     failure: Failure,
     replays: u64,
     steps_replayed: u64,

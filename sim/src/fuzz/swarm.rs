@@ -223,8 +223,8 @@ impl Swarm {
                 initial_config.push(Given::Joining(ServerSelector::one(ServerId(1))));
             }
         }
-        // Mostly as in the real server. Injected bugs keep the election of ZooKeeper, where they
-        // occurred.
+        // Usually enable vote recovery, as in the real server. Runs with injected bugs use
+        // ZooKeeper's original election behavior.
         if plan.bugs.iter().next().is_none() && prng.below(4) > 0 {
             initial_config.push(Given::RecoverDroppedVotes(true));
         }

@@ -39,7 +39,7 @@ impl AclHistory {
     }
 }
 
-/// The identities that a client certainly had, and those that it possibly had.
+/// The lower and upper bounds of a client's set of identities.
 #[derive(Clone, Default)]
 struct Identities {
     certain: Vec<Id>,
@@ -142,7 +142,7 @@ impl ClientCalls<'_> {
             return;
         }
         let Some((path, perms, is_write)) = required_permission(&call.request) else { return };
-        // A write is checked against the state before it.
+        // A write's permission is checked against the ACL that preceded the write.
         let before = if is_write { Zxid(zxid.0.saturating_sub(1)) } else { zxid };
         let Some(list) = acls.at(path, before) else { return };
         let ids = self.identities(call);

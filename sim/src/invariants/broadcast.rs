@@ -95,7 +95,8 @@ impl BroadcastChecker {
         }
     }
 
-    /// Checks a recovery. `explained` is true if the recovered state matches the server's writes.
+    /// Checks a recovery. `explained` is true if the recovered state is consistent with the writes
+    /// that the server issued.
     pub(super) fn on_recovered(
         &mut self,
         facts: &ShadowState,
@@ -254,8 +255,7 @@ fn check_leader_completeness(
         let shared = facts.committed_prefix(initial);
         let (shared, all) = (facts.histories.last(shared), facts.histories.last(earlier));
         let why = format!(
-            "leader {id} of epoch {epoch} has the committed transactions only up to {shared:?}, \
-             but {all:?} was already committed"
+            "leader {id} of epoch {epoch} is missing committed transactions: it has them up to {shared:?}, but {all:?} was already committed"
         );
         report.violation_at(Invariant::Z11, &[id], all, why);
     }

@@ -142,8 +142,7 @@ impl ClientChecker {
         if let Some((earlier, other)) = open.after.filter(|(earlier, _)| *earlier >= zxid) {
             let (call, other) = (call.0, other.0);
             let why = format!(
-                "call {call} began after call {other} succeeded at {earlier:?}, but was \
-                 committed as {zxid:?}"
+                "write order violated: call {call} began after call {other} succeeded at {earlier:?}, but was committed with the earlier zxid {zxid:?}"
             );
             report.violation(Invariant::K1, [], why);
         }
@@ -175,7 +174,7 @@ impl ClientChecker {
         if self.sync_quorum || before.epoch() == zxid.epoch() {
             let (call, other) = (call.0, other.0);
             let why = format!(
-                "sync call {call} returned at {zxid:?}, but began after call {other} succeeded \
+                "stale sync: call {call} returned zxid {zxid:?}, but began after call {other} succeeded \
                  at {before:?}"
             );
             report.violation(Invariant::K5, [], why);

@@ -158,7 +158,7 @@ fn check_vote_improves(
     if same_round && worse && !matches!(reason, VoteReason::OwnVote | VoteReason::Round) {
         let (from, to) = (before.leader, vote.leader);
         let why =
-            format!("server {id} changed its vote from {from} to {to}, which ranks no higher");
+            format!("server {id} changed its vote from {from} to {to}, which is not a better candidate");
         report.violation(Invariant::E2, [id], why);
     }
 }

@@ -226,8 +226,8 @@ impl HistoryTree {
         let (zxid, content) = (first.zxid(), hash_record(&first.encoded));
         let start = match self.first_with(zxid) {
             Some(history) if self.node(history).content == Some(content) => history,
-            // Consecutive zxids of one epoch have nothing between them. Across epochs there may be
-            // records that recovery did not retain.
+            // No transaction can be missing between consecutive zxids of one epoch. Across epochs
+            // there may be records that recovery did not retain.
             _ if zxid.epoch() == oldest.epoch() && super::oracle::is_successor(zxid, oldest) => {
                 let snapshot = self.for_snapshot(oldest);
                 self.append(snapshot, zxid, content).0

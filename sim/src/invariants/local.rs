@@ -26,8 +26,8 @@ pub(super) fn on_event(
 ) {
     match event {
         Event::PacketSent { to, kind, zxid } => packet(facts, id, *to, *kind, *zxid, report),
-        // Check only the first vote of a round. Later the server may adopt a peer's stale vote for
-        // it from before its log was truncated, which is harmless.
+        // Check only the first vote of a round. Later the server may harmlessly adopt a peer's
+        // stale vote that names it with a zxid from before a truncation.
         Event::VoteChanged { vote, reason: VoteReason::OwnVote } if vote.leader == id => {
             check_own_vote(facts, id, *vote, report);
         }
@@ -239,7 +239,7 @@ fn check_commit_sent(
     }
 }
 
-/// Checks L7: a server acknowledges nothing to a leader whose epoch is below its promise.
+/// Checks L7: a server sends no ACK to a leader whose epoch is below its acceptedEpoch.
 fn check_promise_kept(facts: &ShadowState, id: ServerId, packet: &str, report: &mut ViolationLog) {
     let server = facts.server(id);
     let Some(following) = server.following else {

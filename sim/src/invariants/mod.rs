@@ -65,8 +65,9 @@ pub use crate::compat::invariants::*;
 
 macro_rules! invariants {
     ($($name:ident $text:literal),* $(,)?) => {
-        /// An invariant's id. The letter is its family: Z broadcast safety, L local ordering, E
-        /// election, K sessions and clients, Q quorum, W watches, X single-decree Paxos.
+        /// An invariant's id. The letter in an invariant's id denotes its family: Z broadcast
+        /// safety, L local ordering, E election, K sessions and clients, Q quorum, W watches, X
+        /// single-decree Paxos.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
         pub enum Invariant {
             $(#[doc = $text] $name,)*
@@ -167,7 +168,7 @@ pub struct Violation {
     pub invariant: Invariant,
     /// The simulation step, as passed to [`Checker::begin_step`].
     pub step: u64,
-    /// The servers involved. The violation was detected on the first one.
+    /// The servers involved. The violation was detected on the first of these servers.
     pub servers: Vec<ServerId>,
     /// A one-sentence description of the two conflicting observations.
     pub explanation: String,
@@ -447,7 +448,7 @@ impl Checker {
     }
 
     /// Called when a byte on a disk is corrupted. Recovery may then find less than was durable, and
-    /// the lost transactions still count as stored. Whatever is recovered must be intact.
+    /// the lost transactions still count as stored. The recovered data must still be intact.
     pub fn on_damaged(&mut self, server: ServerId) {
         self.facts.damage(server);
     }
@@ -506,7 +507,7 @@ impl Checker {
         self.watches.on_call(client, call, request);
     }
 
-    /// Called when a client starts afresh, without a session or watches.
+    /// Called when a client is reset and has no session or watches.
     pub fn on_client_reset(&mut self, client: ClientId) {
         self.watches.on_client_reset(client);
     }

@@ -205,7 +205,7 @@ impl PaxosChecker {
         if let Some(other) = self.chosen.iter().find(|chosen| chosen.value != *value) {
             let (was, is) = (&other.value, format_ballot(Some(other.ballot)));
             let why =
-                format!("{was:?} was chosen in ballot {is}, and then {value:?} in ballot {number}");
+                format!("two values were chosen: {was:?} in ballot {is} and {value:?} in ballot {number}");
             report.violation(Invariant::X3, [id], why);
         }
         // A higher ballot may have been proposed before this one was chosen.

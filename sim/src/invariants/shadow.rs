@@ -320,7 +320,7 @@ impl ShadowState {
         self.histories.longest_prefix(history, |beginning| self.is_committed(beginning))
     }
 
-    /// Returns the history with which `leader` began `epoch`, if it did.
+    /// Returns the initial history of `epoch`, if `leader` led that epoch.
     pub(super) fn initial(&self, leader: ServerId, epoch: Epoch) -> Option<History> {
         self.initial.get(&(leader, epoch)).copied()
     }
@@ -448,7 +448,7 @@ impl ShadowState {
         self.server_mut(id).pending.retain(|(ticket, _)| *ticket > through);
     }
 
-    /// Records a crash. The next start reveals which pending writes survived.
+    /// Records a crash. Which pending writes survived the crash is determined at the next start.
     pub(super) fn crash(&mut self, id: ServerId) {
         self.server_mut(id).leave_role();
     }
@@ -538,7 +538,7 @@ impl ShadowState {
             Event::Committed { zxid } => self.commit(id, *zxid),
             Event::Applied { zxid, .. } => {
                 if let Some(history) = self.logged(id, *zxid) {
-                    // The quorum of a standalone server is its own disk.
+                    // A standalone server commits a transaction as soon as it is durable locally.
                     let ServerShadow { standalone, durable, .. } = self.server(id);
                     if *standalone && self.histories.is_prefix(history, durable.history) {
                         self.commit(id, *zxid);
@@ -570,7 +570,8 @@ impl ShadowState {
                 server.term_count += 1;
                 let term = LeaderTerm { server: id, number: server.term_count };
                 server.leading = Some(LeaderShadow { term, epoch: None, acked: SortedMap::new() });
-                // The server now writes its own epochs, which are unrelated to its former leader's.
+                // As leader, the server sets its own currentEpoch, which no longer refers to its
+                // former leader.
                 server.adopting = None;
             }
             Role::Standalone => {

@@ -15,7 +15,7 @@ use super::shadow::ShadowState;
 use super::{Invariant, ViolationLog};
 use crate::fingerprint::Fnv;
 
-/// Records the first state that a serving server had at each zxid.
+/// Records the first tree state observed at each zxid, as the reference for all servers.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct TreeChecker {
     first: SortedMap<Zxid, (StateDigest, ServerId)>,

@@ -100,7 +100,7 @@ impl WatchChecker {
         }
     }
 
-    /// Forgets all state of a client that starts afresh.
+    /// Clears all state of a client that was reset.
     pub(super) fn on_client_reset(&mut self, client: ClientId) {
         self.clients.remove(&client);
     }
@@ -165,8 +165,7 @@ impl WatchChecker {
         {
             let call = call.0;
             let why = format!(
-                "client {client} was notified of {zxid:?} on {path} after call {call} returned \
-                 at {last:?}"
+                "client {client} received the watch event for {path} at {zxid:?} late: call {call} had already returned zxid {last:?}"
             );
             report.violation(Invariant::W1, [], why);
         }
@@ -174,7 +173,7 @@ impl WatchChecker {
             && zxid < last
         {
             let why = format!(
-                "client {client} was notified of {zxid:?} on {path} out of order, after {last:?}"
+                "client {client} received the watch event for {path} at {zxid:?} out of order, after {last:?}"
             );
             report.violation(Invariant::W2, [], why);
         }
@@ -183,8 +182,7 @@ impl WatchChecker {
             let number = call.0;
             let Some(set) = seen.set.remove(call) else {
                 let why = format!(
-                    "client {client} was notified of {path} by the watch of call {number}, which \
-                     is not active"
+                    "client {client} received a watch event for {path}, but the watch set by call {number} is not active"
                 );
                 report.violation(Invariant::W3, [], why);
                 continue;
@@ -194,8 +192,7 @@ impl WatchChecker {
                 && zxid <= last
             {
                 let why = format!(
-                    "client {client} was notified of {zxid:?} on {path} by the watch of call \
-                     {number}, which had already seen {last:?}"
+                    "client {client} received a watch event for {path} at {zxid:?}, but call {number}, which set the watch, had already seen {last:?}"
                 );
                 report.violation(Invariant::W3, [], why);
             }
@@ -210,8 +207,7 @@ impl WatchChecker {
                 let (client, call, revealed_by, path) =
                     (client.0, call.0, revealed_by.0, &set.path);
                 let why = format!(
-                    "client {client} was never notified of a change to {path} that call {call} \
-                     watched and call {revealed_by} observed"
+                    "client {client} missed a watch event for {path}: call {call} set the watch, and call {revealed_by} saw the change"
                 );
                 report.violation(Invariant::W4, [], why);
             }
@@ -241,8 +237,7 @@ impl ClientWatches {
             set.revealed_by.get_or_insert(call);
             let (client, watch, call) = (client.0, watch.0, call.0);
             let why = format!(
-                "call {call} showed client {client} a change to {path} before the watch of call \
-                 {watch} fired"
+                "client {client} saw a change to {path} in call {call} before receiving the event of the watch set by call {watch}"
             );
             report.violation(Invariant::W1, [], why);
         }

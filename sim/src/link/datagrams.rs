@@ -238,7 +238,8 @@ impl Net {
         HalfConnectionId { link, to: receiving_side(from, to) }
     }
 
-    /// Enqueues one datagram. It may be reordered, and is dropped if the direction is blocked.
+    /// Enqueues one datagram. The datagram may be reordered, and is dropped if the direction is
+    /// blocked.
     fn enqueue_datagram(&mut self, now: MonoTime, lane: HalfConnectionId, bytes: Bytes) {
         let (delay_us, is_lost) = (self.sample_delay(lane), self.sample_loss(lane));
         let Some(link) = self.links.get_mut(&lane.link) else { return };

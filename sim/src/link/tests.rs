@@ -225,7 +225,7 @@ fn losing_or_holding_datagram_affects_no_other() {
 #[test]
 fn one_way_partition_drops_new_and_in_flight_datagrams() {
     let mut bench = TestNetwork::new();
-    let (lane, in_flight) = send_datagram(&mut bench, "under way");
+    let (lane, in_flight) = send_datagram(&mut bench, "in flight");
     bench.net.send_datagram(bench.now, B, A, Bytes::from_static(b"back"));
     let back = bench.net.take_sent_datagrams()[0].lane;
     assert_eq!((back.link, back.to), (lane.link, lane.to.other()));

@@ -1,6 +1,6 @@
 //! The table of script actions.
 //!
-//! Each row gives an action's syntax, its effect, and the fault that it is printed for. Parsing,
+//! Each row defines an action's syntax, its effect, and the fault that maps back to it. Parsing,
 //! printing and random generation for the fuzzer are derived from the row. To add a fault, add a
 //! variant of [`Fault`] with its effect, and a row here. `execute_action` applies the effects, and
 //! `client_action` defines the client operations.
@@ -135,7 +135,8 @@ macro_rules! acts {
         /// The actions that the fuzzer generates, each with its maximum weight.
         pub(crate) const DRAWN: &[(&str, u64)] = &[$($(($name, $most),)?)*];
 
-        /// The name in [`DRAWN`] for each row of [`FORMS`], or an empty string.
+        /// The fuzzer's name for each row of [`FORMS`], or an empty string if the fuzzer never
+        /// generates it.
         #[cfg(test)]
         pub(crate) const DRAWN_AS: &[&str] = &[$(concat!($($name)?)),*];
 
@@ -220,8 +221,8 @@ acts! { lot names
     "start" Start(at: ServerSelector)
         { ActionEffect::Each(at, Box::new(|server| Fault::Start { server })) }
         is Fault::Start { server } => (ServerSelector::one(server));
-    /// Kills server processes. Their connections close, and `keep` selects which unsynced writes
-    /// survive.
+    /// Kills server processes. The servers' connections close, and `keep` selects which unsynced
+    /// writes survive.
     "crash" Crash(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
         { ActionEffect::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
         is Fault::Crash { server, keep } => (ServerSelector::one(server), keep);
@@ -229,7 +230,7 @@ acts! { lot names
     "torn-write" Tear(at: ServerSelector)
         drawn "tear" 6 (ServerSelector::one(lot.server))
         { ActionEffect::Tear(at) };
-    /// Powers machines off. Their connections go silent instead of closing.
+    /// Powers machines off. The machines' connections stall instead of closing.
     "power-off" PowerOff(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
         { ActionEffect::Each(at, Box::new(|server| Fault::PowerOff { server, keep: *keep })) }
         is Fault::PowerOff { server, keep } => (ServerSelector::one(server), keep);

@@ -132,7 +132,7 @@ pub enum Given {
     CrossEpoch(CrossEpochSync),
     /// Whether a client's `sync` requires a quorum.
     SyncQuorum(bool),
-    /// Whether elections make up for votes that were dropped outside an election.
+    /// Whether an election recovers the votes that a server dropped while it still had a role.
     RecoverDroppedVotes(bool),
     /// Whether reads are served without a leader.
     ReadOnlyMode(bool),

@@ -251,7 +251,8 @@ impl Executor<'_> {
             }
             Some((lane, seq)) => {
                 self.inject(Fault::Lose { lane, seq });
-                // The held messages were dropped with the connection; let the reset through.
+                // Release the hold so that the reset is delivered; the held messages were dropped
+                // with the connection.
                 self.inject(Fault::Release { lane });
             }
         }

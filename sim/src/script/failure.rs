@@ -27,7 +27,7 @@ pub enum Failure {
     #[error("no matching message is ready for delivery")]
     NoMessage,
     /// A torn write was requested while no write was in progress.
-    #[error("cannot tear a write: no disk write is in progress")]
+    #[error("cannot inject a torn write: no disk write is in progress")]
     NoWrite,
     /// An `expect` predicate is false.
     #[error("expectation failed{}", indented_lines(.values))]
@@ -71,13 +71,13 @@ pub enum Failure {
         name: String,
     },
     /// A goal was not reached before the next mark or the end of the script.
-    #[error("goal {name} was not reached before the next mark")]
+    #[error("goal {name} was not reached before the next `mark` line")]
     GoalMissed {
         /// The goal's name.
         name: String,
     },
     /// A `predict` line maps no answer to the resulting value.
-    #[error("the prediction has no answer for the value {value}")]
+    #[error("the `predict` line defines no answer for the value {value}")]
     NoAnswer {
         /// The unmapped value.
         value: Value,

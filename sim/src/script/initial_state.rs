@@ -1,6 +1,6 @@
 //! Builds a run's initial state from the `given` lines of a script.
 //!
-//! The result is a simulator configuration; see [`crate::given`].
+//! The result is a simulator configuration; see [`crate::sim_config`].
 
 use std::sync::Arc;
 
@@ -73,7 +73,7 @@ pub enum InitialStateError {
         why: &'static str,
     },
     /// The `given` lines request more than [`GIVEN_RECORDS_MAX`] records.
-    #[error("more than {GIVEN_RECORDS_MAX} records in the logs and snapshots of all given lines")]
+    #[error("the initial logs and snapshots exceed the limit of {GIVEN_RECORDS_MAX} records")]
     TooManyRecords,
 }
 
@@ -360,7 +360,7 @@ impl Builder {
         zxid: Zxid,
         txn: Option<&GivenTxn>,
     ) -> Result<(), InitialStateError> {
-        let wall = self.given.timing.wall;
+        let wall_time = self.given.timing.wall;
         let session = self.session(txn);
         let history = self.history(sid);
         let refused = |why| Err(InitialStateError::Record { server: sid, zxid, why });
@@ -370,7 +370,7 @@ impl Builder {
         let Some(txn) = build_txn(&history.state, zxid, txn) else {
             return refused("the znode or its parent is missing, or the znode exists");
         };
-        let header = TxnHeader { session, cxid: Xid(0), zxid, time: WallMs(wall.0) };
+        let header = TxnHeader { session, cxid: Xid(0), zxid, time: WallMs(wall_time.0) };
         if history.state.apply(&header, &txn).error != 0 {
             return refused("the transaction cannot be applied");
         }

@@ -33,7 +33,8 @@ pub(super) struct Tokens {
     pub(super) since: Vec<(u32, String)>,
 }
 
-/// The punctuation tokens. Longer ones come before their prefixes.
+/// The punctuation tokens. Longer operators are listed before their prefixes, so that the longest
+/// one matches.
 const PUNCTUATION: [&str; 19] = [
     "->", "..", "==", "!=", "<=", ">=", "<", ">", "=", "(", ")", "{", "}", ",", ";", ":", "|", "*",
     ".",

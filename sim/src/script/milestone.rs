@@ -20,24 +20,24 @@ pub struct Milestone {
     pub what: ForReader,
 }
 
-/// The kind of a lesson milestone.
+/// The kind of a milestone in a lesson script.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(tag = "is", rename_all = "lowercase")]
 pub enum ForReader {
     /// A named position in the run.
     Mark,
-    /// A question that asks the learner to predict an outcome.
+    /// A question that asks the student to predict an outcome.
     Question {
         /// The `predict` line, which the simulator can evaluate on any branch.
         line: String,
         /// The possible answers, in script order. Empty if the value itself is the answer.
         answers: Vec<String>,
-        /// The position at which the answer is known if the learner does not intervene.
+        /// The position at which the answer is known if the student does not intervene.
         #[cfg_attr(feature = "ts", ts(type = "number"))]
         known: usize,
     },
-    /// A task that asks the learner to bring about a condition.
+    /// A task that asks the student to make a condition true.
     Task {
         /// The predicate that completes the task.
         predicate: String,

@@ -448,7 +448,7 @@ fn act(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
 }
 
 fn sequence_number(tokens: &mut Tokens) -> Result<i32, ParseError> {
-    // Leave room for the parent's `cversion`, which becomes one higher.
+    // Exclude the maximum value, because the parent's `cversion` is set to this number plus one.
     let n = tokens.number("a sequence number", 0, i128::from(i32::MAX) - 1)?;
     Ok(i32::try_from(n).expect("the range was checked"))
 }

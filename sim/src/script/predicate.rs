@@ -1,6 +1,6 @@
 //! Evaluates predicates against the current state of a run.
 //!
-//! The parser has already checked the types. [`super::run`] decides when to evaluate.
+//! The parser has already checked the types. [`super::runner`] decides when to evaluate.
 
 use zablab_core::client::{SessionState, acl_text};
 use zablab_core::paxos::{PaxosView, Proposal, ReadStatus};
@@ -128,7 +128,7 @@ impl Evaluator<'_> {
             Term::Vote(leader, epoch, counter) => {
                 Value::Vote { leader: *leader, zxid: Zxid::new(Epoch(*epoch), *counter) }
             }
-            // Proposal literals are only matched by `Value::is` and have no value themselves.
+            // Proposal literals are compared by `Value::matches_literal` and cannot be evaluated.
             Term::Proposal(..) => Value::None,
             Term::Variable(name) => {
                 self.variable(name).map_or(Value::None, |sid| Value::Int(i128::from(sid.0)))

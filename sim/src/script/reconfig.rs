@@ -32,19 +32,19 @@ pub struct Reconfig {
 
 /// Parses the arguments after the keyword `reconfig`.
 pub(super) fn parse(tokens: &mut Tokens) -> Result<Reconfig, ParseError> {
-    let anew = tokens.take_word("members");
+    let is_replacement = tokens.take_word("members");
     let mut list = |first: bool, word: &str| {
         let is_there = first || tokens.take_word(word);
         if is_there { server_ids(tokens) } else { Ok(Vec::new()) }
     };
-    let joining = list(anew, "joining")?;
+    let joining = list(is_replacement, "joining")?;
     let observing = list(false, "observing")?;
-    let leaving = if anew { Vec::new() } else { list(false, "leaving")? };
+    let leaving = if is_replacement { Vec::new() } else { list(false, "leaving")? };
     let from = if tokens.take_word("from") { Some(zxid(tokens)?) } else { None };
     if joining.is_empty() && observing.is_empty() && leaving.is_empty() {
         return tokens.error_at_previous("members, joining, observing or leaving");
     }
-    Ok(Reconfig { anew, joining, observing, leaving, from })
+    Ok(Reconfig { anew: is_replacement, joining, observing, leaving, from })
 }
 
 fn server_ids(tokens: &mut Tokens) -> Result<Vec<ServerId>, ParseError> {
@@ -78,7 +78,7 @@ impl Reconfig {
 
     /// Converts a request to its script form. Returns `None` if its server list is invalid.
     pub(crate) fn from_request(request: &ReconfigRequest) -> Option<Reconfig> {
-        let anew = request.new_members.is_some();
+        let is_replacement = request.new_members.is_some();
         let lines = request.new_members.as_ref().or(request.joining.as_ref());
         let lines = lines.map_or(String::new(), |lines| lines.replace(',', "\n"));
         let members = parse_members(&lines).ok()?;
@@ -89,7 +89,7 @@ impl Reconfig {
         let leaving = request.leaving.as_deref().unwrap_or_default().split(',');
         let from = Zxid::from_wire(request.from_config);
         Some(Reconfig {
-            anew,
+            anew: is_replacement,
             joining: of_role(PeerRole::Participant),
             observing: of_role(PeerRole::Observer),
             leaving: leaving.filter_map(|sid| sid.parse().ok().map(ServerId)).collect(),

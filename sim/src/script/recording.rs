@@ -91,7 +91,7 @@ fn moves_to_cursor(run: &RecordedRun) -> Vec<Move> {
     pieces.into_iter().rev().flatten().collect()
 }
 
-/// Returns the moves that make up the first `units` units of a branch.
+/// Returns the moves that cover the first `units` positions of a branch.
 fn branch_prefix(branch: &Branch, units: u64) -> Vec<Move> {
     let mut left = units;
     let mut moves = Vec::new();

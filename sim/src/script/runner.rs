@@ -34,7 +34,7 @@ use crate::world::World;
 #[doc(hidden)]
 pub use crate::compat::script_runner::*;
 
-/// Every position up to this one gets a fingerprint.
+/// Fingerprints are recorded at every step up to this position.
 const DENSE_FINGERPRINTS_MAX: usize = 2000;
 /// The interval between fingerprints at later positions.
 const FINGERPRINT_STRIDE: usize = 32;
@@ -198,7 +198,7 @@ impl ScriptScheduler {
     }
 }
 
-/// The state besides the world that determines how a run continues.
+/// The scheduler and message rules, which together with the world determine how a run continues.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct SchedulingState {
     /// The scheduler that picks the next step.

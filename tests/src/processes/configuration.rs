@@ -85,7 +85,7 @@ fn accepts_host_aliases_and_shows_warnings_with_errors() {
     assert!(said.contains("dataDir is missing\n  warning: line 2: datadir "), "{said}");
     let by_name = text.replace("127.0.0.1", "localhost");
     let with_line = |host| format!("{by_name}server.1=localhost:1:2;{host}:{}\n", server.port);
-    assert!(refusal(with_line("127.0.0.2")).contains("clientPort says localhost"));
+    assert!(refusal(with_line("127.0.0.2")).contains("conflicting client addresses: localhost"));
     write(with_line("127.0.0.1"));
     server.expect("start", 0);
 }

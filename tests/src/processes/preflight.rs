@@ -162,7 +162,7 @@ fn a_zookeeper_with_other_data_on_the_port_is_not_this_server() {
     let port = OwnedFd::from(TcpListener::bind(("127.0.0.1", server.port)).expect("port is free"));
     let mut other = OtherProcess::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), port.into());
     assert_outcome(run(&server, "stop", &[]), 0, "no zookeeper to stop");
-    assert_outcome(run(&server, "status", &[]), 1, "does not use");
+    assert_outcome(run(&server, "status", &[]), 1, "is not using the data directory");
     assert!(other.is_running());
 }
 

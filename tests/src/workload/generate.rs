@@ -36,7 +36,7 @@ const BAD_PATHS: [&str; 18] = [
     "/zookeeper/",
 ];
 /// The digest credentials that clients use.
-const SECRETS: [&str; 4] = ["bob:secret", "eve:other", "nobody", "bob:with:colons"];
+const SECRETS: [&str; 4] = ["bob:secret", "eve:other", "nocolon", "bob:with:colons"];
 /// The maximum depth of a generated path.
 const DEPTH_MAX: usize = 4;
 
@@ -256,13 +256,13 @@ impl Workload {
         let open = vec![entry(31, "world", "anyone")];
         match self.rng.below(40) {
             0 => vec![],
-            1 => vec![entry(31, "world", "somebody")],
+            1 => vec![entry(31, "world", "invalid")],
             2 => vec![entry(31, "nonsense", "x")],
             3 => vec![entry(31, "digest", "without")],
             4 => vec![entry(31, "ip", "not-an-address")],
             5 => vec![entry(1, "world", "anyone"), entry(1, "world", "anyone")],
             6 => vec![entry(1, "world", "anyone"), entry(31, "auth", "")],
-            7 => vec![entry(31, "auth", "whoever"), entry(31, "digest", &bob)],
+            7 => vec![entry(31, "auth", "ignored"), entry(31, "digest", &bob)],
             8 => vec![entry(31, "digest", &bob)],
             9 => vec![entry(31, "ip", "127.0.0.1")],
             10 => vec![entry(31, "ip", "127.0.0.0/8")],

@@ -120,7 +120,7 @@ impl Replay {
         client.is_connected = true;
         if let Some((server, clock)) = client.recording.origin() {
             assert!(server == client.server, "{}", client.recording.name);
-            self.servers.wall = clock;
+            self.servers.wall_time = clock;
         }
         self.servers.connect(client.server, client.conn, client.recording.connect.clone());
         true
@@ -133,7 +133,7 @@ impl Replay {
         if let ReplyPoint::Write(zxid) = when
             && let Some(time) = self.times.get(&zxid)
         {
-            self.servers.wall = *time;
+            self.servers.wall_time = *time;
         }
         client.asked.insert(xid, ask);
         self.servers.send(client.server, client.conn, frame);

@@ -35,7 +35,7 @@ pub struct Servers {
     queue: VecDeque<(ServerId, Input)>,
     mono: MonoTime,
     /// The current wall-clock time.
-    pub wall: WallMs,
+    pub wall_time: WallMs,
     received: BTreeMap<ConnId, Vec<Bytes>>,
 }
 
@@ -64,7 +64,7 @@ impl Servers {
     pub fn tick(&mut self) {
         let deadlines = self.nodes.values().filter_map(Process::deadline);
         let next = deadlines.min().expect("a timer is pending").max(self.mono);
-        self.wall.0 += (next.as_ms() - self.mono.as_ms()).cast_signed();
+        self.wall_time.0 += (next.as_ms() - self.mono.as_ms()).cast_signed();
         self.mono = next;
         let is_due = |node: &Endpoint| node.deadline().is_some_and(|at| at <= next);
         let due = self.nodes.iter().filter(|(_, node)| is_due(node)).map(|(me, _)| *me);
@@ -118,7 +118,7 @@ impl Servers {
                 continue;
             }
             let mut out = Output::new(false);
-            let now = Now { mono: self.mono, wall: self.wall };
+            let now = Now { mono: self.mono, wall: self.wall_time };
             self.nodes.get_mut(&me).expect("server is running").handle(now, input, &mut out);
             for effect in out.effects {
                 self.run(me, effect);

@@ -1,6 +1,6 @@
 //! `cargo xtask lab` and `cargo xtask up`.
 //!
-//! Both open the HTTP port first, show the build's progress there, and replace it with the lab.
+//! Both commands open the HTTP port first and serve a progress page until the lab is built.
 //! `up` then builds the server and hands the port over to `zablab up`.
 
 mod server;
@@ -51,7 +51,8 @@ pub fn up(arguments: &[String]) -> Result {
             println!("the lab is ready at {}; building the server", server.url());
             page
         }
-        // The servers do not need the lab. `zablab up` continues to show the error.
+        // Start the servers even if the lab failed to build. `zablab up` then serves the error
+        // page.
         None => status::write(&progress, &root().join("target/lab/failed"))?,
     };
     let executable = binary::user_build("zablab").map_err(|error| {

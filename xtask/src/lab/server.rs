@@ -131,7 +131,7 @@ fn is_allowed_host(authority: &str) -> bool {
         || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
 }
 
-/// The file that a request target names, or `None` if the name could leave the directory.
+/// Converts a request target to a file name, or returns `None` if it could escape the directory.
 fn file_name(target: &str) -> Option<&str> {
     let name = target.split('?').next()?.strip_prefix('/')?;
     if name.is_empty() {

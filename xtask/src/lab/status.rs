@@ -68,7 +68,7 @@ fn render_step(step: Step, status: &Status) -> String {
     format!("<li class=\"{class}\">{name}<small>{detail}</small></li>")
 }
 
-/// Both translations. The style sheet hides one of them.
+/// Both translations. The style sheet shows only the user's language.
 fn bilingual(english: &str, chinese: &str) -> String {
     format!("<span lang=\"en\">{english}</span><span lang=\"zh-CN\">{chinese}</span>")
 }

@@ -34,7 +34,7 @@ pub fn release(arguments: &[String]) -> Result {
 }
 
 fn install_script(url: &str) -> Result<String> {
-    // The URL is pasted into a shell script.
+    // Restrict the URL's characters, because it is interpolated into a shell script.
     if !url.chars().all(|c| c.is_ascii_alphanumeric() || ":/.-_".contains(c)) {
         return Err(format!("invalid URL '{url}': expected only letters, digits and :/.-_"));
     }
@@ -62,9 +62,9 @@ fn packages(directory: &Path) -> Result<Vec<String>> {
 fn zip_page(zip: &Path) -> Result {
     let page = root().join("www/dist");
     if !page.join("index.html").exists() {
-        return Err("no page in www/dist: run `cargo xtask page`".into());
+        return Err("the web UI is not built in www/dist: run `cargo xtask page`".into());
     }
-    // zip would add to an existing file.
+    // Remove any old archive first, because `zip` would append to it.
     if zip.exists() {
         fs::remove_file(zip).map_err(at(zip))?;
     }

@@ -64,7 +64,7 @@ fn tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
         install(&packaging("systemd/sysusers.conf"), &sysusers, PLAIN)?;
         tar.args(["--owner=0", "--group=0", "--sort=name"]);
     } else {
-        // BSD tar. The variable keeps macOS metadata files out of the archive.
+        // BSD tar. This environment variable keeps macOS metadata files out of the archive.
         tar.args(["--uid", "0", "--gid", "0"]).env("COPYFILE_DISABLE", "1");
     }
     let tarball = directory.join(format!("{name}.tar.gz"));
@@ -103,7 +103,7 @@ fn libraries(stage: &Path, binary: &Path) -> Result<String> {
     fs::write(&control, "").map_err(at(&control))?;
     let printed = output(Command::new("dpkg-shlibdeps").arg("-O").arg(binary).current_dir(stage))?;
     let list = printed.trim().strip_prefix("shlibs:Depends=").map(String::from);
-    list.ok_or_else(|| format!("dpkg-shlibdeps names no library of {}", binary.display()))
+    list.ok_or_else(|| format!("dpkg-shlibdeps found no shared library dependencies for {}", binary.display()))
 }
 
 /// Installs the binary, the systemd units and the manual.

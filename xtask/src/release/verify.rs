@@ -15,7 +15,7 @@ use crate::os;
 use crate::shell::{Result, at, output, run, succeeds};
 
 const USAGE: &str = "usage: cargo xtask verify [--debian-root DIRECTORY]";
-/// The home directory, which holds the binary and all data.
+/// The test user's home directory, which holds the binary and all data.
 const HOME: &str = "my home 我的目录";
 const TIMEOUT: Duration = Duration::from_secs(90);
 const ZNODE: &str = "/greeting";
@@ -59,7 +59,7 @@ fn check_install(machine: &Machine) -> Result {
     install.env("ZABLAB_DOWNLOAD_URL", format!("file://{}", download.display()));
 
     [archive.as_str(), CHECKSUMS, INSTALL_SCRIPT].into_iter().try_for_each(copy)?;
-    // A change of the gzip header's timestamp is noticed by nothing but the checksum.
+    // Corrupt the gzip header's timestamp, which only the checksum can detect.
     let mut damaged = fs::read(mirror.join(&archive)).map_err(at(&mirror))?;
     *damaged.get_mut(4).ok_or("the archive is empty")? ^= 1;
     fs::write(mirror.join(&archive), damaged).map_err(at(&mirror))?;
@@ -81,11 +81,11 @@ fn check_ensemble(machine: &Machine) -> Result {
     // The service worker lists every file of the page.
     let files = String::from_utf8_lossy(&machine.get("sw.js")?).into_owned();
     let module = files.split('"').find(|name| name.ends_with(".wasm"));
-    let module = machine.get(module.ok_or("the page has no WebAssembly module")?)?;
+    let module = machine.get(module.ok_or("the web UI is missing its WebAssembly module")?)?;
     check("`up` serves the page and its module", has_page && module.starts_with(b"\0asm"))?;
 
     let leader = servers.iter().find(|server| server.is_leader).ok_or("no server is the leader")?;
-    let follower = servers.iter().find(|server| !server.is_leader).ok_or("no server follows")?;
+    let follower = servers.iter().find(|server| !server.is_leader).ok_or("no server is a follower")?;
     let refusal = error_of(machine.zablab().arg("serve").arg(leader.config()))?;
     let names_holder = refusal.contains(&format!("process {}", leader.pid));
     check("a data directory in use is refused, with the holder's pid", names_holder)?;
@@ -104,7 +104,7 @@ fn check_ensemble(machine: &Machine) -> Result {
     for previous_end in ["Ctrl-C", "a kill"] {
         let (up, servers) = machine.up()?;
         let has_data = || servers.iter().all(|server| machine.reads(server));
-        eventually(&format!("the next `up` after {previous_end} has the data"), has_data)?;
+        eventually(&format!("the data is intact when `up` restarts after {previous_end}"), has_data)?;
         drop(up);
         eventually("a kill of `up` leaves no server", || servers.iter().all(Server::is_gone))?;
     }
@@ -115,7 +115,7 @@ fn check_ensemble(machine: &Machine) -> Result {
 /// The system that the commands run on: this one, or a Debian root.
 struct Machine {
     root: Option<PathBuf>,
-    /// A temporary directory, as the commands see it.
+    /// The path of a temporary directory on the target system.
     work: PathBuf,
     /// The first of three client ports. The HTTP port follows them.
     port: u16,
@@ -136,7 +136,7 @@ impl Machine {
         Ok(machine)
     }
 
-    /// Where this process finds a path of the machine.
+    /// Converts a path on the target system to a path on the host.
     fn outside(&self, path: &Path) -> PathBuf {
         match (&self.root, path.strip_prefix("/")) {
             (Some(root), Ok(relative)) => root.join(relative),
@@ -214,7 +214,7 @@ impl Machine {
     }
 }
 
-/// A server, as `zablab up` reports it.
+/// A server entry parsed from the output of `zablab up`.
 struct Server {
     id: String,
     is_leader: bool,

@@ -65,7 +65,7 @@ fn check_length(text: &str, report: &mut impl FnMut(usize, &str)) {
 fn check_width(text: &str, report: &mut impl FnMut(usize, &str)) {
     for (line, content) in (1..).zip(text.lines()) {
         let columns = content.chars().count();
-        // A string literal cannot always be wrapped.
+        // Lines with string literals are exempt, because they cannot always be wrapped.
         if columns > COLUMNS_MAX && !content.contains('"') {
             report(line, &format!("{columns} columns, the limit is {COLUMNS_MAX}"));
         }
@@ -100,7 +100,7 @@ fn check_local_paths(root: &Path, text: &str, report: &mut impl FnMut(usize, &st
     for (line, content) in (1..).zip(text.lines()) {
         for dir in dirs.iter().filter(|dir| dir.len() > 2) {
             if content.contains(dir.as_str()) {
-                report(line, &format!("{dir} is a path on this machine"));
+                report(line, &format!("machine-specific absolute path {dir}"));
             }
         }
     }

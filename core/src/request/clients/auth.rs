@@ -128,7 +128,7 @@ impl Clients {
         if let Some(user) = step.user {
             let is_super = self.auth_config.sasl_supers.contains(&user);
             let known = &mut connection.auth;
-            // The address stays last.
+            // Keep the IP address identity at the end of the list.
             known.insert(known.len() - 1, Id { scheme: "sasl".into(), id: user.into() });
             if is_super {
                 known.insert(known.len() - 1, Id { scheme: "super".into(), id: "".into() });
@@ -164,8 +164,8 @@ impl Clients {
         code
     }
 
-    /// Returns the connection's identities as of when it had `count` of them. Authentication
-    /// overtakes queued requests but must not apply to them.
+    /// Returns the first `count` identities of the connection. Auth requests bypass the queue, but
+    /// new identities must not apply to requests that were queued earlier.
     pub(super) fn earlier_identities(&self, conn: ConnId, count: usize) -> Cow<'_, [Id]> {
         match self.acl_checker(conn).auth {
             [added @ .., address] if added.len() >= count => {

@@ -10,7 +10,7 @@ use crate::types::{ConnId, Zxid};
 use crate::wire::client::SetWatches;
 
 impl Clients {
-    /// M38: replies to a write before firing its watches. Returns whether it did.
+    /// M38: replies to a write before firing its watches. Returns whether the bug took effect.
     pub(super) fn inject_reply_before_events(
         &mut self,
         ctx: &mut ClientContext,
@@ -39,8 +39,8 @@ impl Clients {
 }
 
 impl ClientContext<'_> {
-    /// M39: restores watches without firing the events that the client missed. Returns whether it
-    /// did.
+    /// M39: restores watches without firing the events that the client missed. Returns whether the
+    /// bug took effect.
     pub(super) fn inject_lost_events(
         &self,
         watches: &mut WatchTable,

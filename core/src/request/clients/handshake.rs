@@ -246,7 +246,7 @@ impl Clients {
         };
         let next = |session: SessionId| SessionId(session.0.wrapping_add(1));
         let mut session = self.last_session.map_or_else(first, next);
-        // The clock may have been set back since the last run.
+        // Skip ids that are in use, because the clock may have been set back since the last start.
         while database.sessions.contains_key(&session) || is_reserved(session) {
             session = next(session);
         }

@@ -28,9 +28,9 @@ pub struct UnsyncedTail {
 }
 
 impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
-    /// Checks whether sectors lost from the last batch explain `corrupt`, which the scan has just
-    /// reported. They do if the record overlaps a zeroed sector and the rest of the log fits into
-    /// one batch. Consumes the scan.
+    /// Checks whether the corruption that the scan just reported can be due to sectors lost from
+    /// the last batch. That is the case if the record overlaps a zeroed sector and the rest of the
+    /// log fits into one batch. Consumes the scan.
     ///
     /// # Errors
     /// Fails if the file cannot be read.
@@ -53,7 +53,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
                 tail.records += 1;
                 let first = tail.zxids.map_or(record.zxid, |(first, _)| first);
                 tail.zxids = Some((first, record.zxid));
-                // The zxid distance also counts the records that were lost.
+                // Count records by the difference of their zxids, which includes the lost ones.
                 let same_epoch = before != Zxid::ZERO && record.zxid.epoch() == before.epoch();
                 let distance = if same_epoch { record.zxid.0.saturating_sub(before.0) } else { 0 };
                 // A batch ends with the record that reaches the size limit.

@@ -95,7 +95,7 @@ pub enum MultiResult {
 pub enum ReadResult {
     /// The result of a getData.
     Data {
-        /// The znode's data. Null is distinct from empty.
+        /// The znode's data. A null buffer is distinct from an empty one.
         data: Option<Bytes>,
         /// The znode's stat.
         stat: Stat,
@@ -173,8 +173,8 @@ impl From<ReadOp> for Request {
     }
 }
 
-/// Reads a `MultiHeader` and returns the next opcode, or `None` at the end. Loops over it terminate
-/// because each call consumes bytes of a bounded frame.
+/// Reads a `MultiHeader` and returns the next opcode, or `None` at the end. Each call consumes
+/// input, so a loop over a bounded frame terminates.
 fn read_header(input: &mut Reader) -> Result<Option<i32>, JuteError> {
     let (op, done, _) = (input.int()?, input.boolean()?, input.int()?);
     Ok((!done).then_some(op))

@@ -74,7 +74,7 @@ pub enum Response {
     Stat(Stat),
     /// The reply to getData and reconfig.
     Data {
-        /// The znode's data. Null is distinct from empty.
+        /// The znode's data. A null buffer is distinct from an empty one.
         data: Option<Bytes>,
         /// The znode's stat.
         stat: Stat,

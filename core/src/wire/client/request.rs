@@ -157,7 +157,7 @@ pub enum Request {
 pub struct CreateRequest {
     /// The requested path, without a sequence number.
     pub path: Path,
-    /// The initial data. Null is distinct from empty.
+    /// The initial data. A null buffer is distinct from an empty one.
     pub data: Option<Bytes>,
     /// The znode's ACL.
     pub acl: Vec<Acl>,
@@ -181,7 +181,7 @@ pub struct DeleteRequest {
 pub struct SetDataRequest {
     /// The znode's path.
     pub path: Path,
-    /// The new data. Null is distinct from empty.
+    /// The new data. A null buffer is distinct from an empty one.
     pub data: Option<Bytes>,
     /// The expected version, or -1 for any.
     pub version: i32,

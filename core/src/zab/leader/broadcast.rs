@@ -298,7 +298,8 @@ impl Broadcast {
         self.apply_committed(turn, learners);
     }
 
-    /// Handles an ACK. The zxid `(e,0)` acknowledges NEWLEADER or UPTODATE, any other a proposal.
+    /// Handles an ACK. An ACK with the zxid `(e,0)` is for NEWLEADER or UPTODATE; any other ACK is
+    /// for a proposal.
     pub(super) fn on_ack(
         &mut self,
         turn: &mut Context,
@@ -319,7 +320,8 @@ impl Broadcast {
             for commit in learner.deferred_commits.take().into_iter().flatten() {
                 turn.send(conn, learner.sid, &commit);
             }
-            // syncLimit applies from now on: the synchronization may have taken longer than that.
+            // Start the syncLimit timeout now, because the synchronization may have taken longer
+            // than syncLimit.
             if let Some((_, since)) = &mut learner.unacked {
                 *since = turn.now.mono;
             }

@@ -15,7 +15,8 @@ use crate::types::{ConnId, Epoch, WriteSeq, Xid, Zxid};
 use crate::wire::client::OpCode;
 
 impl Broadcast {
-    /// M33: counts the leader's own ACK before the proposal is durable. Returns whether it did.
+    /// M33: counts the leader's own ACK before the proposal is durable. Returns whether the bug
+    /// took effect.
     pub(super) fn inject_early_own_ack(
         &mut self,
         turn: &mut Context,
@@ -70,7 +71,7 @@ impl Context<'_> {
     }
 
     /// M21: defers a learner's registration for broadcast, so that it misses the transactions in
-    /// between. Returns whether it did.
+    /// between. Returns whether the bug took effect.
     pub(super) fn inject_late_registration(
         &self,
         deferred: &mut VecDeque<(WriteSeq, ConnId)>,

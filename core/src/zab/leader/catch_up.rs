@@ -83,7 +83,8 @@ impl Learners {
         }
     }
 
-    /// Sends the next chunk. If `committedLog` covers it, it is the last one and forwarding starts.
+    /// Sends the next chunk. If `committedLog` has all remaining transactions, this is the last
+    /// chunk and the leader starts forwarding proposals.
     fn continue_catch_up(
         &mut self,
         turn: &mut Context,
@@ -92,7 +93,7 @@ impl Learners {
         catch_up: CatchUp,
     ) {
         let CatchUp { last, log_position: place, .. } = catch_up;
-        // The first zxid of an epoch does not identify its predecessor.
+        // The predecessor of an epoch's first transaction cannot be derived from its zxid.
         let is_next = |first: Zxid| first.epoch() == last.epoch() && first.follows(last);
         let reaches_back = |first: &LogRecord| first.zxid() <= last || is_next(first.zxid());
         if last >= turn.store.database().last_zxid

@@ -179,8 +179,8 @@ impl Learners {
             let mut open: Vec<_> = open.map(packet::proposal).collect();
             if !open.is_empty() && handler.zookeeper_role.is_some() {
                 handler.deferred_commits = Some(Vec::new());
-                // At NEWLEADER, ZooKeeper would forget the proposed configuration, and still
-                // acknowledge it.
+                // On NEWLEADER, a ZooKeeper learner would discard the proposed configuration but
+                // still acknowledge the proposal.
                 after_new_leader = open.split_off(reconfig.unwrap_or(open.len()));
             }
             for proposal in open {

@@ -52,8 +52,8 @@ pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) 
         return SyncPlan { mode: SyncMode::Diff, to: last, from: none };
     }
     if peer > last && peer.counter() != 0 {
-        // Transactions after `last` were proposed in an epoch whose initial history this leader
-        // has, so the learner's log contains `last`. The zxid `(e,0)`, which only ZooKeeper data
+        // The learner's log must contain `last`, because its later transactions come from an epoch
+        // whose initial history this leader also has. The zxid `(e,0)`, which only ZooKeeper data
         // can report, is not a log record and cannot be truncated.
         return SyncPlan { mode: SyncMode::Trunc, to: last, from: none };
     }
@@ -63,7 +63,8 @@ pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) 
             Some(_) if !rules.by_membership => {
                 SyncPlan { mode: SyncMode::Diff, to: last, from: at }
             }
-            // The zxid `(e,0)` gives no information about earlier transactions.
+            // The zxid `(e,0)` does not reveal which transactions of earlier epochs the learner
+            // has.
             Some(common)
                 if rules.cross_epoch == CrossEpochSync::TruncDiff && peer.counter() != 0 =>
             {

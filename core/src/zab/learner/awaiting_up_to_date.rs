@@ -94,7 +94,8 @@ impl AwaitingUpToDate {
         // Every transaction logged so far was committed before NEWLEADER.
         let committed = turn.store.last_logged().max(Zxid::new(epoch, 0));
         let mut broadcast = Broadcast::begin(turn, epoch, committed);
-        // The history just applied may contain an older reconfig, which overwrites the znode.
+        // The history just applied may contain an older reconfig, which overwrites
+        // `/zookeeper/config`.
         turn.update_config_znode();
         for record in core::mem::take(&mut self.proposed) {
             match role {

@@ -94,7 +94,7 @@ impl Context<'_> {
         }
     }
 
-    /// M32: acknowledges a proposal before it is durable. Returns whether it did.
+    /// M32: acknowledges a proposal before it is durable. Returns whether the bug took effect.
     pub(super) fn inject_early_ack(&mut self, leader: LeaderConnection, zxid: Zxid) -> bool {
         if self.policy.ack_waits_for_sync {
             return false;

@@ -21,7 +21,7 @@ pub(super) enum Discovery {
     Connecting { tries: u32, retry_at: Option<MonoTime>, until: MonoTime },
     /// FOLLOWERINFO or OBSERVERINFO was sent; waiting for LEADERINFO.
     Registered { tries: u32, until: MonoTime },
-    /// Persisting acceptedEpoch. ACKEPOCH is sent once it is durable.
+    /// Persisting acceptedEpoch. ACKEPOCH is sent once the new acceptedEpoch is durable.
     PersistingEpoch { epoch: Epoch, ticket: WriteSeq },
 }
 
@@ -64,8 +64,8 @@ impl Discovery {
     pub(super) fn on_disconnected(&mut self, turn: &Context) -> Result<(), RoleExitReason> {
         let now = turn.now.mono;
         // A newly elected leader may not be listening yet. The connection is then refused, or a
-        // proxy accepts and closes it. The latter also happens if the leader has died, so those
-        // retries get no more time than refused connections.
+        // proxy accepts and closes it. A proxy also does that if the leader has crashed, so both
+        // cases share one retry limit.
         let (tries, until) = match *self {
             Discovery::Connecting { tries, until, .. } => (tries, until),
             Discovery::Registered { tries, until } => {

@@ -138,7 +138,7 @@ impl Learner {
                 turn.on_revalidated(&reply.map_err(|_| RoleExitReason::ProtocolError)?);
             }
             (Broadcast(phase), Kind::Sync) if phase.awaits_sync() => phase.on_sync_reply(turn),
-            // These carry no history, and ZooKeeper's learners ignore them too.
+            // These packets carry no transactions, and ZooKeeper's learners ignore them too.
             (Synchronization(_) | AwaitingUpToDate(_), Kind::Revalidate | Kind::Sync)
             | (Broadcast(_), Kind::Sync | Kind::UpToDate) => {
                 turn.report_ignored(leader.sid, self.phase(), &packet::describe(packet));
@@ -341,7 +341,8 @@ impl Learner {
             }
             LearnerPhase::Synchronization(synchronization) => {
                 if synchronization.apply_durable_chunks(turn, self.leader) {
-                    // Reads were paused locally, so the silence does not count against the leader.
+                    // Reset the leader timeout, because this server had paused reading from the
+                    // connection.
                     self.last_heard = turn.now.mono;
                 }
             }

@@ -273,7 +273,8 @@ impl Synchronization {
         }
         let config = match parse_config(packet) {
             Ok(config) => config,
-            // With its old configuration this server would compute the wrong quorums.
+            // The configuration from NEWLEADER is required, or this server would compute quorums
+            // from a stale one.
             Err(_) if turn.config.rules.reconfig => return Err(RoleExitReason::ProtocolError),
             Err(_) => None,
         };

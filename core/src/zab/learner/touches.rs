@@ -12,10 +12,10 @@ use crate::zab::packet;
 /// The session touches that a learner has sent, or has yet to send, to the leader.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct SessionTouches {
-    /// Touches not yet sent to the leader.
+    /// The session touches that have not been sent to the leader yet.
     pending: TouchedSessions,
-    /// Touches sent since `sent_since`; `sent_before` holds those of the previous interval. Both
-    /// may be lost if the connection fails.
+    /// The session touches sent since `sent_since`. `sent_before` holds those of the previous
+    /// interval. Both may be lost if the connection fails.
     sent: TouchedSessions,
     sent_since: MonoTime,
     sent_before: TouchedSessions,

@@ -99,7 +99,7 @@ fn write_expiry_buckets(
             text,
             "{} expire at {}:",
             set.len(),
-            format_date(WallMs(status.wall.0 + from_now))
+            format_date(WallMs(status.wall_time.0 + from_now))
         )?;
         for one in set {
             writeln!(text, "\t{one}")?;

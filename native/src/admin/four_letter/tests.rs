@@ -114,7 +114,7 @@ fn status(zoo_cfg: &str, view: ServerView) -> Status {
         counters,
         uptime_ms: 44_395,
         leader_uptime_ms,
-        wall: WallMs(1_795_382_361_395),
+        wall_time: WallMs(1_795_382_361_395),
         details: Details {
             times: [(ConnId(7), times)].into(),
             watches: vec![watch("/a", &[1, 2]), watch("/b", &[1])],

@@ -162,7 +162,7 @@ impl<'a> Certificate<'a> {
     pub fn check_issuer_validity(&self, time: UnixTime) -> Result<(), CertificateError> {
         let [from, to] =
             [self.validity().not_before, self.validity().not_after].map(|at| date(at.timestamp()));
-        let reason = format!("this issuer has expired or is not yet valid ({from} to {to})");
+        let reason = format!("the issuer certificate has expired or is not yet valid ({from} to {to})");
         self.check_validity(time).map_err(|_| self.refusal(reason))
     }
 

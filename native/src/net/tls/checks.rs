@@ -90,11 +90,11 @@ pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
         let unusable = trust.unusable().iter();
         warnings.extend(unusable.map(|reason| store_error(tls, "trustStore", store, reason)));
     }
-    // Clients have their own trust stores, but their certificates probably resemble the server's.
+    // Client certificates are probably issued like the server's, so they would be rejected too.
     if tls.side == TlsSide::Client
         && let Some((reason, true)) = own_certificate_error(tls, Role::Server, now)
     {
-        warnings.push(format!("{reason}; client certificates of this kind are refused"));
+        warnings.push(format!("{reason}; client certificates with the same defect will be rejected"));
     }
     warnings
 }
@@ -123,6 +123,6 @@ fn own_certificate_error(tls: &TlsContext, role: Role, now: UnixTime) -> Option<
     let (leaf, intermediates) = identity.cert.split_first()?;
     let error = trust.validate(leaf, intermediates, now, role).err()?;
     let reason = describe_certificate_error(&error);
-    let reason = format!("a server with this trust store refuses the certificate: {reason}");
+    let reason = format!("peers that use this trust store will reject the certificate: {reason}");
     Some((store_error(tls, "keyStore", &tls.key_store, &reason), is_unsupported(&error)))
 }

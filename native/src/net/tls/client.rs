@@ -114,7 +114,7 @@ impl Connector {
 }
 
 /// Builds the rustls configuration. [`TrustVerifier`] does not check host names;
-/// [`Connector::secure`] does so before any data is sent.
+/// [`Connector::connect`] does so before any data is sent.
 fn client_config(
     builder: ConfigBuilder<ClientConfig, WantsVerifier>,
     trust: TrustVerifier,

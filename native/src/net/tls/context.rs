@@ -124,7 +124,7 @@ pub fn suite_warnings(tls: &TlsContext) -> Vec<String> {
     let lost = identity(tls).map(|it| versions_without_suite(tls, &it)).unwrap_or_default();
     warnings.extend(lost.into_iter().map(|version| {
         let name = if version == TlsVersion::V1_2 { "TLSv1.2" } else { "TLSv1.3" };
-        format!("{key}: no remaining {name} suite matches the key, so that version is unusable")
+        format!("{key}: no enabled {name} cipher suite is compatible with the private key, so that version cannot be used")
     }));
     warnings
 }

@@ -89,7 +89,7 @@ impl HostCheck {
             ));
         }
         let why = format!(
-            "{error_prefix}: not a certificate of {host}{or}; valid for {}",
+            "{error_prefix}: certificate does not match {host}{or}; valid for {}",
             names.join(", ")
         );
         Err(io::Error::new(io::ErrorKind::PermissionDenied, why))

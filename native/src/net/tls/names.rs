@@ -21,7 +21,7 @@ type Attribute = (Vec<u8>, Option<u32>, Vec<u8>);
 /// Returns whether two distinguished names are equal. For common attributes, case, repeated spaces
 /// and the choice between `PrintableString` and `UTF8String` are ignored.
 pub fn is_same_name(a: &X509Name<'_>, b: &X509Name<'_>) -> bool {
-    // Counting is much cheaper than normalizing, and the peer chooses the length of its names.
+    // Compare attribute counts first, because normalizing a long, peer-supplied name is expensive.
     a.as_raw() == b.as_raw()
         || (a.iter_attributes().count() == b.iter_attributes().count()
             && canonical(a, false) == canonical(b, false))

@@ -94,7 +94,7 @@ impl Acceptor {
             };
             outcome.map_err(|reason| {
                 let reason =
-                    format!("the current ssl.trustStore refuses its certificate: {reason}");
+                    format!("the client certificate is not trusted by the current ssl.trustStore: {reason}");
                 io::Error::new(io::ErrorKind::PermissionDenied, reason)
             })?;
         }
@@ -132,7 +132,7 @@ fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
     let mut config = builder.with_cert_resolver(context::cert_resolver(identity));
     // A resumed session would skip validation of a certificate that has since expired. Also, a peer
     // that only asks to be connected back closes immediately, and an unread session ticket would
-    // reset its connection before its greeting is read.
+    // reset its connection before its initial message is read.
     config.session_storage = Arc::new(NoServerSessionStorage {});
     config.send_tls13_tickets = 0;
     checks::log_warnings(tls);

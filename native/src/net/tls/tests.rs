@@ -217,7 +217,7 @@ async fn accepts_only_trusted_clients() {
         (&want, Some(&foreign), Err("invalid peer certificate: ")),
         (&none, Some(&foreign), Ok(None)),
         (&address, Some(&here), Ok(bob)),
-        (&address, Some(&elsewhere), Err("ssl.clientHostnameVerification: not a certificate of")),
+        (&address, Some(&elsewhere), Err("ssl.clientHostnameVerification: certificate does not match")),
     ];
     for (tls, identity, expected) in cases {
         let config = authority.client(identity.map(String::as_str), TlsVersion::V1_3);
@@ -393,11 +393,11 @@ async fn verifies_peer_host_names() {
     let named = checking(with_stores(vector("java8.jks"), vector("members.jks")));
     connect_peers(&named, &named, "localhost").await.expect("the common name matches");
     connect_peers(&named, &named, "127.0.0.1").await.expect("reverse DNS matches");
-    let why = "ssl.quorum.hostnameVerification: not a certificate of";
+    let why = "ssl.quorum.hostnameVerification: certificate does not match";
     assert_refused(connect_peers(&named, &named, "other").await, why);
     let no_lookup = TlsContext { reverse_lookup: false, ..named.clone() };
     assert_refused(connect_peers(&no_lookup, &named, "127.0.0.1").await, why);
-    let of_caller = "ssl.quorum.clientHostnameVerification: not a certificate of 127.0.0.1";
+    let of_caller = "ssl.quorum.clientHostnameVerification: certificate does not match 127.0.0.1";
     assert_refused(connect_peers(&named, &no_lookup, "localhost").await, of_caller);
     let authority = Authority::new();
     let by_address = checking(authority.server());
@@ -418,7 +418,7 @@ async fn an_address_does_not_match_a_dns_name() {
     let pem = params.signed_by(&key, &authority.issuer).expect("signing failed").pem();
     let key_store = authority.file("dns.pem", &(pem + &key.serialize_pem()));
     let refused = connect_peers(&tls, &TlsContext { key_store, ..tls.clone() }, "127.0.0.1").await;
-    assert_refused(refused, "not a certificate of 127.0.0.1; valid for DNS:127.0.0.1");
+    assert_refused(refused, "certificate does not match 127.0.0.1; valid for DNS:127.0.0.1");
 }
 
 #[tokio::test]

@@ -14,7 +14,7 @@ use crate::net::tls_error::describe_certificate_error;
 #[derive(Debug)]
 pub struct TrustVerifier {
     certificates: Vec<CertificateDer<'static>>,
-    /// The certificates that may sign others.
+    /// The trust anchors, which are allowed to issue certificates.
     anchors: Vec<CertificateDer<'static>>,
     /// The issuers advertised to clients. Java presents a certificate only if its issuer is listed.
     issuers: Vec<DistinguishedName>,

@@ -130,7 +130,7 @@ fn every_issuer_must_be_a_valid_authority() {
     check(vec![root(), ca("a", no_signing), plain()], Some("lacks keyCertSign"));
     check(vec![root(), ca("a", |it| it.is_ca = IsCa::NoCa), plain()], Some("lacks CA:TRUE"));
     let expired = ca("a", |it| it.not_after = rcgen::date_time_ymd(2000, 1, 1));
-    check(vec![root(), expired, plain()], Some("\"CN=a\": this issuer has expired"));
+    check(vec![root(), expired, plain()], Some("\"CN=a\": the issuer certificate has expired"));
     let last = || ca("a", |it| it.is_ca = IsCa::Ca(BasicConstraints::Constrained(0)));
     check(vec![root(), last(), plain()], None);
     check(vec![root(), last(), ca("b", |_| {}), plain()], Some("path length"));

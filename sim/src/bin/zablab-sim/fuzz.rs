@@ -64,7 +64,7 @@ pub(crate) struct Options {
     #[arg(long, alias = "at-least", value_name = "N", default_value_t = 0)]
     min_coverage: u64,
     /// Directory for the first failing schedule, saved as a `.zlab` file for `replay` and the lab.
-    /// The schedule is shrunk first, unless it changes zoo.cfg.
+    /// The schedule is minimized first, unless it edits zoo.cfg.
     #[arg(long, value_name = "DIR", default_value = ".", value_parser = parse_directory)]
     out: PathBuf,
     /// Base URL of the lab, used to print a link to the failure. No request is sent to it.
@@ -242,7 +242,8 @@ fn run_worker(
         let mut report = fuzz::run(options.plan(seed));
         let hash = if options.hash { report.schedule.trace_hash() } else { 0 };
         if report.failure.is_none() {
-            // Free the configuration: only the step count is needed, and the report may be queued.
+            // Drop the configuration to save memory while the report is queued; only the step count
+            // is needed.
             report.schedule.given = Vec::new();
         }
         if reports.send((run, (report, hash))).is_err() {
@@ -316,7 +317,7 @@ impl Summary<'_> {
         let before = found.report.schedule.steps.len();
         let healing = match short.healing {
             0 => String::new(),
-            healing => format!(", the last {healing} of them heal all faults"),
+            healing => format!(", including {healing} recovery steps"),
         };
         println!("\nshrunk from {before} to {length} steps{healing}: {}", found.file.display());
         println!("open it in the lab: {}", found.url);

@@ -37,7 +37,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let mut paths = Vec::new();
     for path in &options.paths {
         if is_template(path) {
-            eprintln!("{}: skipped: a practice template, which the lab fills in", path.display());
+            eprintln!("{}: skipped: exercise templates cannot be run directly", path.display());
             continue;
         }
         match find_scripts(path) {

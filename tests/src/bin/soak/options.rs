@@ -59,7 +59,7 @@ faults    kills, pauses, partitions, wiped followers, power failures, full disks
 growth    from 3 to 5 and 7 servers and back, with rolling restarts, --rounds times (default 1)
 sessions  --rounds sessions (default 200) go idle on 5 servers during kills and pauses
 
---zookeeper 2,3 runs Apache ZooKeeper as servers 2 and 3. PATH is an unpacked binary release, a
+--zookeeper 2,3 runs Apache ZooKeeper as servers 2 and 3. PATH is an extracted binary release, a
 directory of jars, or a script that takes a zoo.cfg and execs a server; the default is the class
 path in ZK_JARS, or Debian's package. Repeat the option to mix versions. A mixed ensemble does not
 grow, and only its Zablab servers get power failures and full disks.
