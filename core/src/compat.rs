@@ -13,8 +13,8 @@ use crate::election::polling::{Candidate, PollingElection};
 use crate::election::udp_messenger::UdpMessenger;
 use crate::election::{Election, ElectionEffect, PeerVote};
 use crate::endpoint::Endpoint;
+use crate::injected_bugs::InjectedBugs;
 use crate::peer::Peer;
-use crate::policy::InjectedBugs;
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
@@ -161,7 +161,7 @@ aliases! {
     use Reading = ReadStatus;
 }
 aliases! {
-    policy for crate::policy:
+    injected_bugs for crate::injected_bugs:
     type Policy = InjectedBugs;
 }
 aliases! {
@@ -255,6 +255,7 @@ aliases! {
 aliases! {
     storage_epoch for crate::storage::epoch:
     use encode_led = encode_with_configs;
+    use led_by = decode_leader_configs;
 }
 aliases! {
     storage_files for crate::storage::files:
@@ -510,21 +511,21 @@ impl Leader {
             self: &Self, me: ServerId, store: &crate::server::store::Store) ->
             Option<(PendingQuorum, Vec<ServerId>)>;
         max_packet_len = fn packet_max(self: &Self, conn: ConnId) -> usize;
-        on_connected = fn on_up(self: &mut Self, turn: &Context, conn: ConnId);
-        on_disconnected = fn on_lost(self: &mut Self, turn: &mut Context, conn: ConnId);
+        on_connected = fn on_up(self: &mut Self, ctx: &Context, conn: ConnId);
+        on_disconnected = fn on_lost(self: &mut Self, ctx: &mut Context, conn: ConnId);
     }
 }
 
 impl Learner {
     methods! {
         is_leader_connection = fn is_on(self: &Self, conn: ConnId) -> bool;
-        on_connected = fn on_up(self: &mut Self, turn: &mut Context);
-        on_disconnected = fn on_down(self: &mut Self, turn: &Context) -> Result<(), RoleExitReason>;
+        on_connected = fn on_up(self: &mut Self, ctx: &mut Context);
+        on_disconnected = fn on_down(self: &mut Self, ctx: &Context) -> Result<(), RoleExitReason>;
         on_leader_activity = fn on_heard(self: &mut Self, now: MonoTime);
-        is_leader_silent = fn is_out_of_touch(self: &Self, turn: &Context) -> bool;
+        is_leader_silent = fn is_out_of_touch(self: &Self, ctx: &Context) -> bool;
         timer_kind = fn alarm(self: &Self, config: &Config) -> TimerKind;
         on_touch = fn on_sign(
-            self: &mut Self, turn: &mut Context, session: SessionId, timeout_ms: i32);
+            self: &mut Self, ctx: &mut Context, session: SessionId, timeout_ms: i32);
         is_reconnecting = fn is_redialing(self: &Self) -> bool;
     }
 }
@@ -543,17 +544,17 @@ impl Members {
 impl Peer {
     methods! {
         on_election_connected = fn on_election_dialed(
-            self: &mut Self, turn: &mut Context, conn: ConnId);
+            self: &mut Self, ctx: &mut Context, conn: ConnId);
         on_initial_message = fn on_greeting(
-            self: &mut Self, turn: &mut Context, conn: ConnId, greeting: &InitialMessage);
+            self: &mut Self, ctx: &mut Context, conn: ConnId, greeting: &InitialMessage);
         on_election_disconnected = fn on_election_down(
-            self: &mut Self, turn: &mut Context, conn: ConnId);
-        detect_pause = fn wake(self: &mut Self, turn: &mut Context);
-        is_throttled = fn is_held_up(self: &Self, turn: &Context, conn: ConnId) -> bool;
-        on_quorum_connected = fn on_quorum_up(self: &mut Self, turn: &mut Context, conn: ConnId);
+            self: &mut Self, ctx: &mut Context, conn: ConnId);
+        detect_pause = fn wake(self: &mut Self, ctx: &mut Context);
+        is_throttled = fn is_held_up(self: &Self, ctx: &Context, conn: ConnId) -> bool;
+        on_quorum_connected = fn on_quorum_up(self: &mut Self, ctx: &mut Context, conn: ConnId);
         on_quorum_disconnected = fn on_quorum_down(
-            self: &mut Self, turn: &mut Context, conn: ConnId);
-        on_quorum_activity = fn on_quorum_heard(self: &mut Self, turn: &mut Context, conn: ConnId);
+            self: &mut Self, ctx: &mut Context, conn: ConnId);
+        on_quorum_activity = fn on_quorum_heard(self: &mut Self, ctx: &mut Context, conn: ConnId);
         max_packet_len = fn packet_max(self: &Self, conn: ConnId) -> usize;
         advances_on_timer = fn goes_on_by_timer(self: &Self) -> bool;
     }
@@ -606,6 +607,8 @@ impl Recipes {
         on_reply = fn replied(
             self: &mut Self, now: MonoTime, call: CallId, result: &Result<Response, CallError>) ->
             Vec<Action>;
+        execute = fn ask(
+            self: &mut Self, now: MonoTime, command: &crate::recipes::RecipeCommand) -> Vec<Action>;
         on_watches_fired = fn fired(self: &mut Self, calls: &[CallId]) -> Vec<Action>;
         on_session_ended = fn over(self: &mut Self) -> Vec<Action>;
     }
@@ -709,7 +712,8 @@ impl UdpMessenger {
 
 impl UnsentTouches {
     methods! {
-        into_recent = fn still_at(self: Self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions;
+        into_unexpired = fn still_at(
+            self: Self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions;
     }
 }
 
@@ -771,4 +775,10 @@ impl crate::tree::data_tree::DataTree {
         update_config_znode = fn show_config(self: &mut Self, data: Bytes, version: Zxid);
         initial = fn fresh() -> crate::tree::data_tree::DataTree;
     }
+}
+
+#[deprecated = "renamed to `injected_bugs`"]
+#[doc(hidden)]
+pub mod policy {
+    pub use crate::injected_bugs::*;
 }

@@ -8,8 +8,8 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 use crate::config::{Config, Membership, Whitelist};
+use crate::injected_bugs::InjectedBugs;
 use crate::peer::Peer;
-use crate::policy::InjectedBugs;
 use crate::process::{Effect, Input, Output, Process};
 use crate::server::Server;
 use crate::server::history::History;
@@ -181,34 +181,34 @@ impl Process for Endpoint {
     fn handle(&mut self, now: Now, input: Input, out: &mut Output<Effect>) {
         let seen = out.effects.len();
         let Endpoint { server, peer, streams } = self;
-        let turn = &mut server.context(now, out);
-        peer.detect_pause(turn);
+        let ctx = &mut server.context(now, out);
+        peer.detect_pause(ctx);
         match input {
-            Input::Start => peer.start(turn),
+            Input::Start => peer.start(ctx),
             Input::ConnUp { conn, port, remote, subject } => {
-                streams.on_connected(peer, turn, conn, port, (remote, subject));
+                streams.on_connected(peer, ctx, conn, port, (remote, subject));
             }
-            Input::ConnDown { conn } => streams.on_disconnected(peer, turn, conn),
-            Input::Bytes { conn, chunk } => streams.on_bytes(peer, turn, conn, chunk),
-            Input::Drained { conn, through } => peer.on_drained(turn, conn, through),
-            Input::SnapshotSent { conn, whole } => peer.on_snapshot_sent(turn, conn, whole),
-            Input::Datagram { from, bytes } => peer.on_datagram(turn, from, &bytes),
-            Input::Tick => peer.on_tick(turn),
-            Input::Persisted { through } => peer.on_persisted(turn, through),
-            Input::PersistFailed { ticket, error } => peer.on_persist_failed(turn, ticket, &error),
-            Input::Reloaded { ticket, recovered } => peer.on_reloaded(turn, ticket, *recovered),
-            Input::LogRead { conn, part } => peer.on_log_read(turn, conn, part),
+            Input::ConnDown { conn } => streams.on_disconnected(peer, ctx, conn),
+            Input::Bytes { conn, chunk } => streams.on_bytes(peer, ctx, conn, chunk),
+            Input::Drained { conn, through } => peer.on_drained(ctx, conn, through),
+            Input::SnapshotSent { conn, whole } => peer.on_snapshot_sent(ctx, conn, whole),
+            Input::Datagram { from, bytes } => peer.on_datagram(ctx, from, &bytes),
+            Input::Tick => peer.on_tick(ctx),
+            Input::Persisted { through } => peer.on_persisted(ctx, through),
+            Input::PersistFailed { ticket, error } => peer.on_persist_failed(ctx, ticket, &error),
+            Input::Reloaded { ticket, recovered } => peer.on_reloaded(ctx, ticket, *recovered),
+            Input::LogRead { conn, part } => peer.on_log_read(ctx, conn, part),
             Input::SnapshotDone { .. } | Input::SnapshotFailed { .. } => {
-                turn.store.on_snapshot_ended();
+                ctx.store.on_snapshot_ended();
             }
         }
-        peer.update_election_connections(turn);
-        streams.forget_disconnected(seen, turn.out);
-        streams.resume_paused(peer, turn, seen);
-        if let Some(what) = turn.store.take_violation() {
+        peer.update_election_connections(ctx);
+        streams.forget_disconnected(seen, ctx.out);
+        streams.resume_paused(peer, ctx, seen);
+        if let Some(what) = ctx.store.take_violation() {
             // Discard all effects of the input that caused the violation.
-            turn.out.effects.truncate(seen);
-            peer.halt(turn, format!("internal invariant violated: {what}"));
+            ctx.out.effects.truncate(seen);
+            peer.halt(ctx, format!("internal invariant violated: {what}"));
         }
     }
 

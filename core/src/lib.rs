@@ -67,6 +67,7 @@ mod conn_map;
 #[doc(hidden)]
 pub mod election;
 pub mod endpoint;
+pub mod injected_bugs;
 #[cfg(feature = "serde")]
 #[doc(hidden)]
 pub mod json;
@@ -74,7 +75,6 @@ pub mod limits;
 pub mod paxos;
 #[doc(hidden)]
 pub mod peer;
-pub mod policy;
 #[doc(hidden)]
 pub mod prng;
 pub mod process;
@@ -98,3 +98,7 @@ pub mod view;
 pub mod wire;
 #[doc(hidden)]
 pub mod zab;
+
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use compat::policy;

@@ -8,7 +8,7 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-use crate::policy::InjectedBugs;
+use crate::injected_bugs::InjectedBugs;
 use crate::sorted::{SortedMap, SortedSet, sort};
 use crate::types::ServerId;
 
@@ -22,7 +22,7 @@ pub struct GroupId(pub i64);
 /// The quorum system of one configuration, or the joint quorum system of several.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub struct Quorums {
-    seats: SortedMap<ServerId, VoterWeight>,
+    voter_weights: SortedMap<ServerId, VoterWeight>,
     /// The total weight of each group with nonzero weight.
     groups: SortedMap<GroupId, u64>,
     /// The voters of all included configurations.
@@ -46,19 +46,19 @@ pub struct VoterWeight {
 impl Quorums {
     /// Creates a simple majority quorum system of `voters`.
     pub fn majority(voters: impl IntoIterator<Item = ServerId>) -> Quorums {
-        let seat = VoterWeight { group: GroupId(0), weight: 1 };
-        Quorums::new(voters.into_iter().map(|sid| (sid, seat)).collect())
+        let member = VoterWeight { group: GroupId(0), weight: 1 };
+        Quorums::new(voters.into_iter().map(|sid| (sid, member)).collect())
     }
 
     /// Creates a hierarchical quorum system from each voter's group and weight.
-    pub fn new(seats: SortedMap<ServerId, VoterWeight>) -> Quorums {
+    pub fn new(voter_weights: SortedMap<ServerId, VoterWeight>) -> Quorums {
         let mut groups: SortedMap<GroupId, u64> = SortedMap::new();
-        for seat in seats.values().filter(|seat| seat.weight > 0) {
-            let whole = groups.entry(seat.group).or_default();
-            *whole += u64::from(seat.weight);
+        for member in voter_weights.values().filter(|member| member.weight > 0) {
+            let whole = groups.entry(member.group).or_default();
+            *whole += u64::from(member.weight);
         }
-        let voters = seats.keys().copied().collect();
-        Quorums { seats, groups, voters, next: None, former: Vec::new() }
+        let voters = voter_weights.keys().copied().collect();
+        Quorums { voter_weights, groups, voters, next: None, former: Vec::new() }
     }
 
     /// Additionally requires a quorum of the proposed configuration `next`.
@@ -82,8 +82,8 @@ impl Quorums {
     }
 
     /// Returns the voters of the active configuration with their groups and weights.
-    pub fn seats(&self) -> impl Iterator<Item = (ServerId, VoterWeight)> + '_ {
-        self.seats.iter().map(|(sid, seat)| (*sid, *seat))
+    pub fn voter_weights(&self) -> impl Iterator<Item = (ServerId, VoterWeight)> + '_ {
+        self.voter_weights.iter().map(|(sid, member)| (*sid, *member))
     }
 
     /// Returns the proposed and former configurations, each of which also requires a quorum.
@@ -99,12 +99,12 @@ impl Quorums {
     /// Returns whether `sid` is a voter in the active or the proposed configuration.
     pub fn is_current_or_next_voter(&self, sid: ServerId) -> bool {
         let next = self.next.iter().any(|next| next.is_current_or_next_voter(sid));
-        next || self.seats.contains_key(&sid)
+        next || self.voter_weights.contains_key(&sid)
     }
 
     /// Returns whether `sid` has nonzero weight in any included configuration.
     pub fn is_electable(&self, sid: ServerId) -> bool {
-        self.seats.get(&sid).is_some_and(|seat| seat.weight > 0)
+        self.voter_weights.get(&sid).is_some_and(|member| member.weight > 0)
             || self.next.iter().any(|next| next.is_electable(sid))
             || self.former.iter().any(|former| former.is_electable(sid))
     }
@@ -133,8 +133,10 @@ impl Quorums {
         servers: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
         let has = |group: GroupId, whole: u64| {
-            let seats = servers.clone().filter_map(|sid| self.seats.get(&sid));
-            let own = seats.filter(|seat| seat.group == group).map(|seat| u64::from(seat.weight));
+            let voter_weights = servers.clone().filter_map(|sid| self.voter_weights.get(&sid));
+            let own = voter_weights
+                .filter(|member| member.group == group)
+                .map(|member| u64::from(member.weight));
             own.sum::<u64>() >= policy.majority(whole)
         };
         let having = self.groups.iter().filter(|(group, whole)| has(**group, **whole)).count();
@@ -160,10 +162,11 @@ impl Quorums {
     /// Returns the minimum number of additional servers needed for a quorum.
     fn missing(&self, policy: &InjectedBugs, counted: &SortedSet<ServerId>) -> usize {
         let of_group = |group: GroupId, whole: u64| {
-            let seats = self.seats.iter().filter(|(_, seat)| seat.group == group);
+            let voter_weights =
+                self.voter_weights.iter().filter(|(_, member)| member.group == group);
             let (inside, outside): (Vec<_>, Vec<_>) =
-                seats.partition(|(sid, _)| counted.contains(sid));
-            let weight = |(_, seat): &(&ServerId, &VoterWeight)| u64::from(seat.weight);
+                voter_weights.partition(|(sid, _)| counted.contains(sid));
+            let weight = |(_, member): &(&ServerId, &VoterWeight)| u64::from(member.weight);
             let mut have: u64 = inside.iter().map(weight).sum();
             let mut rest: Vec<u64> = outside.iter().map(weight).collect();
             sort(&mut rest);
@@ -197,17 +200,17 @@ impl Quorums {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::InjectedBugs;
+    use crate::injected_bugs::InjectedBugs;
 
     fn ids(sids: &[i64]) -> impl Iterator<Item = ServerId> + Clone {
         sids.iter().copied().map(ServerId)
     }
 
-    fn grouped(seats: &[(i64, i64, u32)]) -> Quorums {
-        let seat = |(sid, group, weight): &(i64, i64, u32)| {
+    fn grouped(voter_weights: &[(i64, i64, u32)]) -> Quorums {
+        let member = |(sid, group, weight): &(i64, i64, u32)| {
             (ServerId(*sid), VoterWeight { group: GroupId(*group), weight: *weight })
         };
-        Quorums::new(seats.iter().map(seat).collect())
+        Quorums::new(voter_weights.iter().map(member).collect())
     }
 
     /// Returns ZooKeeper's example of three groups of three, which tolerates the loss of one group

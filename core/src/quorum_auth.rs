@@ -83,11 +83,11 @@ impl<'a> AuthLearner<'a> {
     /// unpredictable.
     pub fn begin(
         login: &'a Login,
-        greeting: Option<&InitialMessage>,
+        initial_message: Option<&InitialMessage>,
         cnonce: String,
         out: &mut Vec<Bytes>,
     ) -> AuthLearner<'a> {
-        out.extend(greeting.map(InitialMessage::encode));
+        out.extend(initial_message.map(InitialMessage::encode));
         out.push(packet(AuthStatus::InProgress, String::new()));
         AuthLearner { login, cnonce, buffer: FrameBuffer::default(), response: None }
     }
@@ -131,7 +131,7 @@ pub struct AuthServer<'a> {
     nonce: String,
     buffer: FrameBuffer,
     /// The peer's initial message, withheld until the peer is admitted.
-    greeting: Option<Bytes>,
+    initial_message: Option<Bytes>,
     exchange: Exchange,
     refused_user: Option<String>,
 }
@@ -145,8 +145,17 @@ impl<'a> AuthServer<'a> {
         nonce: String,
     ) -> AuthServer<'a> {
         let (buffer, exchange) = (FrameBuffer::default(), Exchange::New);
-        let (greeting, refused_user) = (None, None);
-        AuthServer { users, is_required, port, nonce, buffer, greeting, exchange, refused_user }
+        let (initial_message, refused_user) = (None, None);
+        AuthServer {
+            users,
+            is_required,
+            port,
+            nonce,
+            buffer,
+            initial_message,
+            exchange,
+            refused_user,
+        }
     }
 
     /// Returns whether the peer must authenticate. A peer that has started the exchange must finish
@@ -157,7 +166,7 @@ impl<'a> AuthServer<'a> {
 
     /// Returns the received bytes that are not part of the SASL exchange.
     fn remaining_bytes(&self) -> Bytes {
-        [self.greeting.as_deref().unwrap_or_default(), self.buffer.peek()].concat().into()
+        [self.initial_message.as_deref().unwrap_or_default(), self.buffer.peek()].concat().into()
     }
 
     /// Responds to a SASL token. Returns whether the peer is now authenticated.
@@ -177,9 +186,11 @@ impl<'a> AuthServer<'a> {
 impl Handshake for AuthServer<'_> {
     fn on_bytes(&mut self, chunk: Bytes, out: &mut Vec<Bytes>) -> Result<Option<Bytes>, AuthError> {
         self.buffer.push(chunk);
-        if self.port == PortKind::Election && self.greeting.is_none() {
-            let Some(greeting) = InitialMessage::decode(&mut self.buffer)? else { return Ok(None) };
-            self.greeting = Some(greeting.encode());
+        if self.port == PortKind::Election && self.initial_message.is_none() {
+            let Some(initial_message) = InitialMessage::decode(&mut self.buffer)? else {
+                return Ok(None);
+            };
+            self.initial_message = Some(initial_message.encode());
         }
         loop {
             let is_admitted = match QuorumAuthPacket::decode(&mut self.buffer) {
@@ -195,7 +206,7 @@ impl Handshake for AuthServer<'_> {
     }
 
     fn on_timeout(&self) -> Option<Bytes> {
-        self.greeting.clone().filter(|_| !self.must_authenticate() && self.buffer.is_empty())
+        self.initial_message.clone().filter(|_| !self.must_authenticate() && self.buffer.is_empty())
     }
 
     fn refused_user(&self) -> Option<&str> {

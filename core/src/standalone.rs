@@ -27,14 +27,14 @@ pub struct Standalone {
 
 impl Standalone {
     /// Starts serving clients immediately.
-    pub fn start(turn: &mut Context) -> Standalone {
-        let (database, config) = (turn.store.database(), turn.config);
+    pub fn start(ctx: &mut Context) -> Standalone {
+        let (database, config) = (ctx.store.database(), ctx.config);
         let known = database.sessions.iter().map(|(session, timeout)| (*session, *timeout));
-        let sessions = SessionTracker::new(config.tick_time_ms, known, turn.now.mono);
-        let reaper = Reaper::new(config.reaping, turn.now.mono);
+        let sessions = SessionTracker::new(config.tick_time_ms, known, ctx.now.mono);
+        let reaper = Reaper::new(config.reaping, ctx.now.mono);
         let last = database.last_zxid;
         let pipeline = Pipeline::new(database.clone(), last, sessions, config.rules, reaper);
-        turn.clients.start_serving();
+        ctx.clients.start_serving();
         Standalone { pipeline, syncs: PendingSyncs::default(), overflow: None }
     }
 
@@ -42,44 +42,44 @@ impl Standalone {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxids of all epochs are exhausted.
-    pub fn submit(&mut self, turn: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
+    pub fn submit(&mut self, ctx: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
         if request.op == OpCode::Sync {
             let after_zxid = self.pipeline.last_proposed();
             self.syncs.push(after_zxid, request.session, request.cxid);
-            self.apply_durable(turn);
+            self.apply_durable(ctx);
             return Ok(());
         }
         if self.pipeline.last_proposed() >= Zxid::new(Epoch::MAX, u32::MAX) {
             return Err(RoleExitReason::CounterUsedUp);
         }
-        let applied = turn.store.database();
-        let record = self.pipeline.prepare(turn.now, request, applied, None, turn.out);
+        let applied = ctx.store.database();
+        let record = self.pipeline.prepare(ctx.now, request, applied, None, ctx.out);
         let (zxid, op) = (record.zxid(), record.txn.op().to_wire());
         let (session, cxid) = (record.header.session, record.header.cxid);
-        turn.event(|| Event::Proposed { zxid, op, session, cxid });
-        turn.count_proposal(record.encoded.len());
+        ctx.event(|| Event::Proposed { zxid, op, session, cxid });
+        ctx.count_proposal(record.encoded.len());
         if zxid.counter() == 0 {
             // Recovery, like ZooKeeper in an ensemble, rejects a log that is ahead of the epoch
             // files.
-            if turn.store.epochs().accepted < zxid.epoch() {
-                turn.persist(Write::SetAcceptedEpoch(zxid.epoch()));
+            if ctx.store.epochs().accepted < zxid.epoch() {
+                ctx.persist(Write::SetAcceptedEpoch(zxid.epoch()));
             }
             self.overflow = Some(zxid);
         }
-        turn.append(record);
+        ctx.append(record);
         Ok(())
     }
 
     /// Applies durable transactions and answers the sync requests that waited for them.
-    pub fn apply_durable(&mut self, turn: &mut Context) {
-        let durable = turn.store.last_durable();
+    pub fn apply_durable(&mut self, ctx: &mut Context) {
+        let durable = ctx.store.last_durable();
         if let Some(zxid) = self.overflow.take_if(|zxid| *zxid <= durable)
-            && turn.store.epochs().current < zxid.epoch()
+            && ctx.store.epochs().current < zxid.epoch()
         {
-            turn.adopt_epoch(zxid.epoch(), None);
+            ctx.adopt_epoch(zxid.epoch(), None);
         }
-        turn.apply_through(durable, Some(&mut self.pipeline.sessions), &mut self.syncs);
-        turn.maybe_snapshot();
+        ctx.apply_through(durable, Some(&mut self.pipeline.sessions), &mut self.syncs);
+        ctx.maybe_snapshot();
     }
 
     /// Returns when the next session may expire or the next znode may be reaped.
@@ -91,13 +91,13 @@ impl Standalone {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxids of all epochs are exhausted.
-    pub fn on_timer(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
-        for session in self.pipeline.sessions.expire(turn.now.mono) {
-            turn.milestone(Event::SessionExpired { session });
-            self.submit(turn, &Request::expire_session(session))?;
+    pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+        for session in self.pipeline.sessions.expire(ctx.now.mono) {
+            ctx.milestone(Event::SessionExpired { session });
+            self.submit(ctx, &Request::expire_session(session))?;
         }
-        while let Some(request) = self.pipeline.next_reap_request(turn.now, turn.store.database()) {
-            self.submit(turn, &request)?;
+        while let Some(request) = self.pipeline.next_reap_request(ctx.now, ctx.store.database()) {
+            self.submit(ctx, &request)?;
         }
         Ok(())
     }

@@ -39,7 +39,7 @@ enum Stream {
     /// Length-prefixed frames, or one four-letter word.
     Client { buffer: FrameBuffer, is_started: bool },
     /// An initial message (on incoming connections only), followed by notifications.
-    Election { buffer: FrameBuffer, greeted: bool },
+    Election { buffer: FrameBuffer, has_initial_message: bool },
     /// Packets without a length prefix. A snapshot follows SNAP.
     Quorum { buffer: FrameBuffer, snapshot: Option<Box<SnapStreamDecoder>> },
 }
@@ -70,7 +70,7 @@ impl Streams {
     pub(crate) fn on_connected(
         &mut self,
         peer: &mut Peer,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
         port: PortKind,
         (remote, subject): (String, Option<String>),
@@ -78,7 +78,9 @@ impl Streams {
         let buffer = FrameBuffer::default();
         let stream = match port {
             PortKind::Client => Stream::Client { buffer, is_started: false },
-            PortKind::Election => Stream::Election { buffer, greeted: conn.is_outgoing() },
+            PortKind::Election => {
+                Stream::Election { buffer, has_initial_message: conn.is_outgoing() }
+            }
             PortKind::Quorum => Stream::Quorum { buffer, snapshot: None },
         };
         self.connections.insert(conn, stream);
@@ -86,23 +88,23 @@ impl Streams {
             self.unidentified.insert(conn);
         }
         match port {
-            PortKind::Client => turn.clients.on_connected(conn, remote, subject, turn.out),
-            PortKind::Election if conn.is_outgoing() => peer.on_election_connected(turn, conn),
+            PortKind::Client => ctx.clients.on_connected(conn, remote, subject, ctx.out),
+            PortKind::Election if conn.is_outgoing() => peer.on_election_connected(ctx, conn),
             PortKind::Election => {}
-            PortKind::Quorum => peer.on_quorum_connected(turn, conn),
+            PortKind::Quorum => peer.on_quorum_connected(ctx, conn),
         }
     }
 
     /// Handles a closed connection. One that failed to connect was never registered, so its kind is
     /// unknown.
-    pub(crate) fn on_disconnected(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId) {
+    pub(crate) fn on_disconnected(&mut self, peer: &mut Peer, ctx: &mut Context, conn: ConnId) {
         match self.forget(conn) {
-            Some(Stream::Client { .. }) => turn.clients.on_disconnected(conn, turn.out),
-            Some(Stream::Election { .. }) => peer.on_election_disconnected(turn, conn),
-            Some(Stream::Quorum { .. }) => peer.on_quorum_disconnected(turn, conn),
+            Some(Stream::Client { .. }) => ctx.clients.on_disconnected(conn, ctx.out),
+            Some(Stream::Election { .. }) => peer.on_election_disconnected(ctx, conn),
+            Some(Stream::Quorum { .. }) => peer.on_quorum_disconnected(ctx, conn),
             None => {
-                peer.on_election_disconnected(turn, conn);
-                peer.on_quorum_disconnected(turn, conn);
+                peer.on_election_disconnected(ctx, conn);
+                peer.on_quorum_disconnected(ctx, conn);
             }
         }
     }
@@ -111,97 +113,99 @@ impl Streams {
     pub(crate) fn on_bytes(
         &mut self,
         peer: &mut Peer,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
         chunk: Bytes,
     ) {
         let Some(stream) = self.connections.get_mut(&conn) else { return };
         stream.buffer().push(chunk);
         if let Stream::Quorum { .. } = stream {
-            peer.on_quorum_activity(turn, conn);
+            peer.on_quorum_activity(ctx, conn);
         }
-        self.process_buffered(peer, turn, conn);
+        self.process_buffered(peer, ctx, conn);
     }
 
     /// Processes all complete messages unless the connection is throttled. A handler may close the
     /// connection at any point.
-    fn process_buffered(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId) {
+    fn process_buffered(&mut self, peer: &mut Peer, ctx: &mut Context, conn: ConnId) {
         let is_client = matches!(self.connections.get(&conn), Some(Stream::Client { .. }));
-        while !(is_client && peer.is_throttled(turn, conn)) {
+        while !(is_client && peer.is_throttled(ctx, conn)) {
             let Some(stream) = self.connections.get_mut(&conn) else { return };
-            let seen = turn.out.effects.len();
+            let seen = ctx.out.effects.len();
             let length_max = match stream {
                 Stream::Quorum { .. } => peer.max_packet_len(conn),
                 Stream::Client { .. } if self.unidentified.contains(&conn) => HANDSHAKE_MESSAGE_MAX,
-                Stream::Client { .. } | Stream::Election { .. } => turn.config.jute_max_buffer,
+                Stream::Client { .. } | Stream::Election { .. } => ctx.config.jute_max_buffer,
             };
             match stream.next(length_max, self.refuses_trace_mask) {
                 Decoded::Incomplete => return,
                 Decoded::FourLetterWord(word, argument) => {
                     self.forget(conn);
-                    turn.clients.on_disconnected(conn, turn.out);
-                    return turn.push(Effect::Command { conn, word, argument });
+                    ctx.clients.on_disconnected(conn, ctx.out);
+                    return ctx.push(Effect::Command { conn, word, argument });
                 }
-                Decoded::Frame(frame) => peer.on_client_frame(turn, conn, frame),
-                Decoded::InitialMessage(greeting) => peer.on_initial_message(turn, conn, &greeting),
-                Decoded::Notification(heard) => peer.on_notification(turn, conn, &heard),
-                Decoded::Packet(packet) => peer.on_quorum_packet(turn, conn, &packet),
-                Decoded::Snapshot(database) => peer.on_snapshot(turn, conn, database),
+                Decoded::Frame(frame) => peer.on_client_frame(ctx, conn, frame),
+                Decoded::InitialMessage(initial) => peer.on_initial_message(ctx, conn, &initial),
+                Decoded::Notification(notification) => {
+                    peer.on_notification(ctx, conn, &notification)
+                }
+                Decoded::Packet(packet) => peer.on_quorum_packet(ctx, conn, &packet),
+                Decoded::Snapshot(database) => peer.on_snapshot(ctx, conn, database),
                 Decoded::BadNotification(error) => {
-                    peer.on_election_error(turn, conn, &format!("{error}"), false);
+                    peer.on_election_error(ctx, conn, &format!("{error}"), false);
                 }
                 Decoded::UnknownPacket(kind) => {
                     let what = describe_next(stream.buffer(), kind);
                     let Some(from) = peer.established_peer(conn) else {
-                        return self.reject(peer, turn, conn, &what);
+                        return self.reject(peer, ctx, conn, &what);
                     };
                     match QuorumPacket::skip(stream.buffer(), length_max) {
-                        Ok(true) => turn.report_ignored(from, peer.phase(), &what),
+                        Ok(true) => ctx.report_ignored(from, peer.phase(), &what),
                         Ok(false) => return,
                         Err(error) => {
-                            return self.reject(peer, turn, conn, &format!("{what}: {error}"));
+                            return self.reject(peer, ctx, conn, &format!("{what}: {error}"));
                         }
                     }
                 }
-                Decoded::Malformed(what) => return self.reject(peer, turn, conn, &what),
+                Decoded::Malformed(what) => return self.reject(peer, ctx, conn, &what),
                 Decoded::TooLong(error) => {
                     let limit = match self.unidentified.contains(&conn) {
                         true => "(until a session is established)",
                         false => "(see jute.maxbuffer)",
                     };
                     let why = format!("{error} {limit}");
-                    turn.milestone(Event::ClientRefused { conn, why });
-                    return self.disconnect(peer, turn, conn);
+                    ctx.milestone(Event::ClientRefused { conn, why });
+                    return self.disconnect(peer, ctx, conn);
                 }
             }
-            self.forget_disconnected(seen, turn.out);
+            self.forget_disconnected(seen, ctx.out);
             if self.unidentified.remove(&conn) {
-                turn.push(Effect::Known { conn });
+                ctx.push(Effect::Known { conn });
             }
         }
         let waits = |stream: &mut Stream| !stream.buffer().is_empty();
         if self.connections.get_mut(&conn).is_some_and(waits) {
-            peer.pause(turn, conn);
+            peer.pause(ctx, conn);
         }
     }
 
     /// Closes a connection to another server whose bytes cannot be decoded.
-    fn reject(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId, what: &str) {
-        let seen = turn.out.effects.len();
+    fn reject(&mut self, peer: &mut Peer, ctx: &mut Context, conn: ConnId, what: &str) {
+        let seen = ctx.out.effects.len();
         match self.connections.get(&conn) {
-            Some(Stream::Quorum { .. }) => peer.on_quorum_error(turn, conn, what),
-            _ => peer.on_election_error(turn, conn, what, true),
+            Some(Stream::Quorum { .. }) => peer.on_quorum_error(ctx, conn, what),
+            _ => peer.on_election_error(ctx, conn, what, true),
         }
         // A learner that leaves its role closes the connection itself.
-        self.forget_disconnected(seen, turn.out);
+        self.forget_disconnected(seen, ctx.out);
         if self.connections.get(&conn).is_some() {
-            self.disconnect(peer, turn, conn);
+            self.disconnect(peer, ctx, conn);
         }
     }
 
-    fn disconnect(&mut self, peer: &mut Peer, turn: &mut Context, conn: ConnId) {
-        self.on_disconnected(peer, turn, conn);
-        turn.push(Effect::Disconnect { conn });
+    fn disconnect(&mut self, peer: &mut Peer, ctx: &mut Context, conn: ConnId) {
+        self.on_disconnected(peer, ctx, conn);
+        ctx.push(Effect::Disconnect { conn });
     }
 
     fn forget(&mut self, conn: ConnId) -> Option<Stream> {
@@ -219,11 +223,11 @@ impl Streams {
     }
 
     /// Processes the buffered frames of connections that are no longer throttled.
-    pub(crate) fn resume_paused(&mut self, peer: &mut Peer, turn: &mut Context, seen: usize) {
+    pub(crate) fn resume_paused(&mut self, peer: &mut Peer, ctx: &mut Context, seen: usize) {
         let mut at = seen;
-        while at < turn.out.effects.len() {
-            if let Effect::ResumeReads { conn } = turn.out.effects[at] {
-                self.process_buffered(peer, turn, conn);
+        while at < ctx.out.effects.len() {
+            if let Effect::ResumeReads { conn } = ctx.out.effects[at] {
+                self.process_buffered(peer, ctx, conn);
             }
             at += 1;
         }
@@ -244,16 +248,16 @@ impl Stream {
             Stream::Client { buffer, is_started } => {
                 decode_client_message(buffer, is_started, length_max, refuses_trace_mask)
             }
-            Stream::Election { buffer, greeted: greeted @ false } => {
-                let greeting = InitialMessage::decode(buffer);
-                *greeted = matches!(greeting, Ok(Some(_)));
-                to_decoded(greeting, Decoded::InitialMessage, |error| {
+            Stream::Election { buffer, has_initial_message: has_initial_message @ false } => {
+                let initial = InitialMessage::decode(buffer);
+                *has_initial_message = matches!(initial, Ok(Some(_)));
+                to_decoded(initial, Decoded::InitialMessage, |error| {
                     // Truncate the message, because it may quote an address from an unauthenticated
                     // peer.
                     Decoded::Malformed(format!("{error}").chars().take(100).collect())
                 })
             }
-            Stream::Election { buffer, greeted: true } => {
+            Stream::Election { buffer, has_initial_message: true } => {
                 to_decoded(Notification::decode(buffer), Decoded::Notification, |error| match error
                 {
                     ElectionError::Frame(_) => Decoded::Malformed(format!("{error}")),
@@ -289,7 +293,9 @@ impl Stream {
                     Decoded::Malformed(match error {
                         // Omit the error text, because it contains a znode path.
                         SnapshotError::Tree { offset, .. } => {
-                            format!("received a snapshot whose data tree is invalid at byte {offset}")
+                            format!(
+                                "received a snapshot whose data tree is invalid at byte {offset}"
+                            )
                         }
                         error => format!("an invalid snapshot: {error}"),
                     })

@@ -68,7 +68,7 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
 /// Returns a warning for each line that ZooKeeper decodes differently.
 fn check_encoding(zoo_cfg: &str, bytes: &[u8]) -> Result<Vec<String>, String> {
     // ZooKeeper cannot read UTF-16 or UTF-32 files, so there is nothing to compare.
-    if text::is_wide(bytes) {
+    if text::is_utf16_or_utf32(bytes) {
         return Ok(Vec::new());
     }
     let comparison = encoding::compare(zoo_cfg, bytes).map_err(|error| error.to_string())?;
@@ -105,7 +105,7 @@ pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
         let zoo_cfg = fs::read(path).map_err(|error| config_error(path, error))?;
         let backup = with_suffix(path, BACKUP_SUFFIX);
         let tmp = with_suffix(&backup, ".tmp");
-        let written = storage::create_like(&tmp, path)
+        let written = storage::create_with_same_permissions(&tmp, path)
             .and_then(|mut file| file.write_all(&zoo_cfg).and_then(|()| file.sync_all()))
             .and_then(|()| fs::rename(&tmp, &backup));
         written.map_err(|error| config_error(&backup, error))?;

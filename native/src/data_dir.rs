@@ -70,7 +70,7 @@ impl DataDir {
             }
         }
         in_use::require_unused(&[&self.data, &self.logs])?;
-        in_use::require_no_unidentified_zookeeper(&default_pid_file(&self.data))?;
+        in_use::check_pid_file_process(&default_pid_file(&self.data))?;
         let config = self.config.as_deref().and_then(|path| config_file::load(path).ok());
         match config.iter().flat_map(Port::all).find(Port::is_bound) {
             Some(Port { addr, .. }) => Err(Failure::data(format!(

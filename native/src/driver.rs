@@ -304,8 +304,8 @@ impl Driver {
                 {
                     connection.send_snapshot(move |pieces| {
                         // A failed send means that the connection has been closed.
-                        for piece in encode_snap_stream(&state) {
-                            if pieces.blocking_send(piece).is_err() {
+                        for chunk in encode_snap_stream(&state) {
+                            if pieces.blocking_send(chunk).is_err() {
                                 return;
                             }
                         }
@@ -400,8 +400,8 @@ impl Driver {
         };
         let status = self.status(word.query(argument));
         spawn_blocking(move || {
-            let asker = connection.remote().to_string();
-            connection.send(Bytes::from(four_letter::render(word, &status, &asker)));
+            let requester = connection.remote().to_string();
+            connection.send(Bytes::from(four_letter::render(word, &status, &requester)));
             connection.close();
         });
     }

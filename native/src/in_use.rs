@@ -61,7 +61,7 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
         let written = process.find_open_for_writing(&files).ok().flatten().cloned();
         let path = written.or_else(|| {
             let theirs = zookeeper_dirs(process).filter(|_| !ancestors.contains(&process))?;
-            let is_shared = |ours: &Path| theirs.iter().any(|dir| is_same_data(dir, ours));
+            let is_shared = |ours: &Path| theirs.iter().any(|dir| uses_same_data_dir(dir, ours));
             dirs.iter().find(|dir| is_shared(dir)).map(PathBuf::from)
         })?;
         Some(DataUser { process, path })
@@ -76,20 +76,22 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
 pub fn require_unused(dirs: &[&Path]) -> Result<(), Failure> {
     retry(Some(BIND_RETRY_S), || match data_users(dirs).first() {
         Some(user) => Err(Failure::data(format!("{user}; stop that process first"))),
-        None => dirs.iter().try_for_each(|dir| require_no_zookeeper_of_owner(dir)),
+        None => dirs.iter().try_for_each(|dir| check_owner_runs_no_zookeeper(dir)),
     })
 }
 
 /// Fails if the data belongs to another user who runs a ZooKeeper server with unknown directories.
 /// That process's open files and working directory are hidden, and its configuration may be
 /// unreadable.
-fn require_no_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
+fn check_owner_runs_no_zookeeper(dir: &Path) -> Result<(), Failure> {
     let owner = dir.join(VERSION_DIR).metadata().ok().map(|found| found.uid());
     let Some(owner) = owner.filter(|owner| *owner != geteuid().as_raw()) else { return Ok(()) };
-    let is_suspect = |process: &Process| is_unidentified(*process) && process.user() == Some(owner);
+    let is_suspect =
+        |process: &Process| has_unknown_data_dirs(*process) && process.user() == Some(owner);
     match Process::all().find(is_suspect) {
         Some(process) => Err(Failure::data(format!(
-            "{} may be in use: its owner is running ZooKeeper as {process}, whose configuration cannot be read; stop that process, or run this command as that user",
+            "{} may be in use: its owner is running ZooKeeper as {process}, whose configuration \
+             cannot be read; stop that process, or run this command as that user",
             dir.display()
         ))),
         None => Ok(()),
@@ -97,7 +99,7 @@ fn require_no_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
 }
 
 /// Returns whether the process is a ZooKeeper server whose directories cannot be determined.
-fn is_unidentified(process: Process) -> bool {
+fn has_unknown_data_dirs(process: Process) -> bool {
     zookeeper_arguments(process).is_some() && zookeeper_dirs(process).is_none()
 }
 
@@ -107,18 +109,18 @@ fn is_unidentified(process: Process) -> bool {
 /// The error names the other process.
 pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     require_unused(&[&config.data_dir, &config.data_log_dir].map(Path::new))?;
-    require_no_unidentified_zookeeper(pid_file)
+    check_pid_file_process(pid_file)
 }
 
 /// Fails if the pid file names a running ZooKeeper whose directories cannot be determined.
 ///
 /// # Errors
 /// The error names the process and the pid file.
-pub fn require_no_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
+pub fn check_pid_file_process(pid_file: &Path) -> Result<(), Failure> {
     match read_pid_file(pid_file) {
-        Ok(Some(process)) if is_unidentified(process) => Err(Failure::data(format!(
-            "the pid file {} refers to ZooKeeper {process}, whose configuration cannot be read; stop that \
-                 process, or remove the file if the process uses other data",
+        Ok(Some(process)) if has_unknown_data_dirs(process) => Err(Failure::data(format!(
+            "the pid file {} refers to ZooKeeper {process}, whose configuration cannot be read; \
+             stop that process, or remove the file if the process uses other data",
             pid_file.display()
         ))),
         Ok(_) | Err(_) => Ok(()),
@@ -146,7 +148,7 @@ pub fn is_other_zookeeper(port: u16, dirs: &[&Path]) -> bool {
     Process::all().find(listens).is_some_and(|process| !uses_dirs(process))
 }
 
-fn is_same_data(a: &Path, b: &Path) -> bool {
+fn uses_same_data_dir(a: &Path, b: &Path) -> bool {
     is_same_file(a, b) || is_same_file(&a.join(VERSION_DIR), &b.join(VERSION_DIR))
 }
 

@@ -80,7 +80,7 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
         check_destinations(&config, &variables, purpose)?;
     }
     if purpose == Purpose::Start {
-        Disk::at(data_dir, log_dir).list_before_start().map_err(Failure::data)?;
+        Disk::at(data_dir, log_dir).list_without_creating().map_err(Failure::data)?;
     }
     Ok(Preflight { config, network, variables })
 }

@@ -43,7 +43,7 @@ pub fn decode(bytes: &[u8]) -> String {
 /// Removes byte-order marks and converts UTF-16 or UTF-32 to UTF-8. Bytes in a legacy code page are
 /// kept, so that the text can be written back losslessly.
 pub fn ascii_compatible(bytes: &[u8]) -> Vec<u8> {
-    let wide = decode_wide(bytes);
+    let wide = decode_utf16_or_utf32(bytes);
     let bytes = wide.as_ref().map_or(bytes, String::as_bytes);
     let bytes = bytes.strip_suffix(END_OF_FILE).unwrap_or(bytes);
     // A concatenated file can have a byte-order mark at the start of each part.
@@ -52,8 +52,8 @@ pub fn ascii_compatible(bytes: &[u8]) -> Vec<u8> {
 }
 
 /// Returns whether the text is in UTF-16 or UTF-32.
-pub fn is_wide(bytes: &[u8]) -> bool {
-    decode_wide(bytes).is_some()
+pub fn is_utf16_or_utf32(bytes: &[u8]) -> bool {
+    decode_utf16_or_utf32(bytes).is_some()
 }
 
 fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
@@ -62,7 +62,7 @@ fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
 
 /// Decodes UTF-16 or UTF-32. Without a byte-order mark, the encoding is detected from the zero
 /// bytes of the first character, which is ASCII in all supported files.
-fn decode_wide(bytes: &[u8]) -> Option<String> {
+fn decode_utf16_or_utf32(bytes: &[u8]) -> Option<String> {
     match bytes {
         [0xff, 0xfe, 0, 0, ..] | [1..=0x7f, 0, 0, 0, ..] => Some(utf_32(bytes, u32::from_le_bytes)),
         [0, 0, 0xfe, 0xff, ..] | [0, 0, 0, 1..=0x7f, ..] => Some(utf_32(bytes, u32::from_be_bytes)),

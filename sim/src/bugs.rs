@@ -7,9 +7,9 @@
 use std::fmt;
 use std::str::FromStr;
 
+use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use zablab_core::paxos::PaxosRules;
-use zablab_core::policy::InjectedBugs;
 
 #[doc(hidden)]
 pub use crate::compat::bugs::*;

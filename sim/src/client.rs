@@ -141,8 +141,8 @@ impl Client {
     }
 
     /// Records that the client has requested a recipe resource.
-    pub(crate) fn record_recipe_request(&mut self, wish: &RecipeCommand) {
-        self.claims.entry(wish.key()).or_insert(RecipeClaim { verb: wish.verb, held: false });
+    pub(crate) fn record_recipe_request(&mut self, command: &RecipeCommand) {
+        self.claims.entry(command.key()).or_insert(RecipeClaim { verb: command.verb, held: false });
     }
 
     /// Updates the client's claims from a recipe notification.

@@ -38,7 +38,8 @@ impl Clock {
 
     /// Sets the monotonic clock's drift from `now` on. See [`Clock::new`] for `ppm`.
     pub fn set_drift(&mut self, now: MonoTime, ppm: i32) {
-        *self = Clock { started: now, base: self.read(now).mono, ..Clock::new(ppm, self.wall_time) };
+        *self =
+            Clock { started: now, base: self.read(now).mono, ..Clock::new(ppm, self.wall_time) };
     }
 
     /// Returns the monotonic clock's drift in parts per million.

@@ -10,7 +10,7 @@ use crate::event_queue::EventQueue;
 use crate::fault::{CrashOutcome, ServerSet};
 use crate::fuzz::{Coverage, Failure, FaultSet, Kind, Schedule, UnrepresentableStep};
 use crate::ids::{ClientId, HalfConnectionId, Host, Side};
-use crate::invariants::{Checker, TimeLimits, Violation};
+use crate::invariants::{Checker, Invariant, TimeLimits, Violation};
 use crate::lab::Lab;
 use crate::lab::frames::{Frame, FrameBuilder};
 use crate::lab::messages::{MessageError, RequestEnvelope, Response};
@@ -407,6 +407,13 @@ impl Link {
 impl Manual {
     methods! {
         set_next = fn point_at(self: &mut Self, step: Step);
+    }
+}
+
+impl Invariant {
+    methods! {
+        description = fn sentence(self: Self) -> &'static str;
+        is_liveness = fn is_about_time(self: Self) -> bool;
     }
 }
 

@@ -337,7 +337,7 @@ impl Disk {
         self.contents.retain(|inode, _| {
             names.values().any(|named| named == inode)
                 || durable.values().any(|named| named == inode)
-                || pending.iter().any(|change| change.links_inode(*inode))
+                || pending.iter().any(|change| change.references_inode(*inode))
         });
     }
 }
@@ -363,7 +363,7 @@ impl Change {
         }
     }
 
-    fn links_inode(&self, wanted: Inode) -> bool {
+    fn references_inode(&self, wanted: Inode) -> bool {
         match self {
             Change::Link(_, inode) => *inode == wanted,
             Change::Write(..) | Change::SetLen(..) | Change::Rename(..) | Change::Unlink(_) => {

@@ -335,14 +335,14 @@ impl Net {
     pub fn set_reads_paused(&mut self, host: Host, conn: ConnId, paused: bool) {
         let Some(own) = self.ends.get(&(host, conn)).copied() else { return };
         if let Some(link) = self.links.get_mut(&own.link) {
-            link.lane_mut(own.to).paused = paused;
+            link.half_connection_mut(own.to).paused = paused;
             self.dirty.push(own);
         }
     }
 
     /// Returns a half-connection's entry in the event queue.
     pub fn scheduled(&self, lane: HalfConnectionId) -> Option<QueueEntry> {
-        self.links.get(&lane.link)?.lane(lane.to).entry
+        self.links.get(&lane.link)?.half_connection(lane.to).entry
     }
 
     /// Delivers the first segment of a half-connection. Returns its sequence number and the event
@@ -350,7 +350,7 @@ impl Net {
     pub fn arrive(&mut self, lane: HalfConnectionId) -> Option<(u64, Option<Arrival>)> {
         self.dirty.push(lane);
         let link = self.links.get_mut(&lane.link).filter(|link| !link.datagrams)?;
-        let item = link.lane_mut(lane.to).items.pop_front()?;
+        let item = link.half_connection_mut(lane.to).items.pop_front()?;
         let (port, end, from) = (link.port, link.end(lane.to), link.end(lane.to.other()).host);
         let host = end.host;
         let arrival = match item.cargo {
@@ -360,7 +360,7 @@ impl Net {
                 end.conn.map(|conn| Arrival::Up { host, conn, port, from })
             }
             Segment::Message(parts) => {
-                link.lane_mut(lane.to).in_flight -= size(&parts);
+                link.half_connection_mut(lane.to).in_flight -= size(&parts);
                 let drained = link.drain(lane.to);
                 self.queue_drained(drained);
                 end.conn.map(|conn| Arrival::Message { host, conn, from, parts })
@@ -377,7 +377,7 @@ impl Net {
     pub fn abort_on_timeout(&mut self, now: MonoTime, lane: HalfConnectionId) -> Option<Arrival> {
         let link = self.links.get(&lane.link)?;
         let (own, from) = (link.end(lane.to.other()), link.end(lane.to).host);
-        self.drop_from(lane, 0);
+        self.drop_segments_from(lane, 0);
         self.enqueue(now, lane, Segment::Closed);
         self.close_end(HalfConnectionId { link: lane.link, to: lane.to.other() });
         own.conn.map(|conn| Arrival::Down { host: own.host, conn, from })
@@ -426,7 +426,7 @@ impl Net {
         }
         for to in [Side::Opener, Side::Acceptor] {
             let lane = HalfConnectionId { link: id, to };
-            self.drop_from(lane, 0);
+            self.drop_segments_from(lane, 0);
             self.enqueue(now, lane, Segment::Closed);
         }
     }
@@ -436,7 +436,7 @@ impl Net {
         if self.carries_datagrams(lane) {
             return self.drop_datagram(lane, seq);
         }
-        self.drop_from(lane, seq);
+        self.drop_segments_from(lane, seq);
         self.enqueue(now, lane, Segment::Closed);
         self.enqueue(
             now,
@@ -451,7 +451,7 @@ impl Net {
             return self.hold_datagram(lane, seq);
         }
         if let Some(link) = self.links.get_mut(&lane.link) {
-            link.lane_mut(lane.to).held = Some(seq);
+            link.half_connection_mut(lane.to).held = Some(seq);
             self.dirty.push(lane);
         }
     }
@@ -460,7 +460,7 @@ impl Net {
     fn release(&mut self, lane: HalfConnectionId) {
         self.release_datagrams(lane);
         if let Some(link) = self.links.get_mut(&lane.link) {
-            link.lane_mut(lane.to).held = None;
+            link.half_connection_mut(lane.to).held = None;
             self.dirty.push(lane);
         }
     }
@@ -485,7 +485,7 @@ impl Net {
         self.heal_datagrams();
         for (id, link) in &mut self.links {
             for to in [Side::Opener, Side::Acceptor] {
-                link.lane_mut(to).held = None;
+                link.half_connection_mut(to).held = None;
                 self.dirty.push(HalfConnectionId { link: *id, to });
             }
         }
@@ -518,7 +518,7 @@ impl Net {
         for link in links {
             (link.port, &link.opener, &link.acceptor).hash(hasher);
             for to in [Side::Opener, Side::Acceptor] {
-                let HalfConnection { items, held, paused, .. } = link.lane(to);
+                let HalfConnection { items, held, paused, .. } = link.half_connection(to);
                 (items.len(), held, paused).hash(hasher);
                 items.iter().for_each(|item| item.cargo.hash(hasher));
             }
@@ -539,13 +539,13 @@ impl Net {
 
     /// Updates the event queue for all changed half-connections, and removes fully closed
     /// connections.
-    pub fn reschedule(&mut self, agenda: &mut EventQueue) {
-        self.reschedule_datagrams(agenda);
+    pub fn reschedule(&mut self, event_queue: &mut EventQueue) {
+        self.reschedule_datagrams(event_queue);
         while let Some(lane) = self.dirty.pop() {
             let Some(link) = self.links.get(&lane.link) else { continue };
             let entry = self.entry(link, lane);
             let Some(link) = self.links.get_mut(&lane.link) else { continue };
-            agenda.replace(&mut link.lane_mut(lane.to).entry, entry);
+            event_queue.replace(&mut link.half_connection_mut(lane.to).entry, entry);
             // Closing an end drops its incoming segments, so no queue entry remains.
             if link.is_fully_closed() {
                 self.links.remove(&lane.link);
@@ -555,7 +555,7 @@ impl Net {
 }
 
 /// The reason why the first segment of a half-connection cannot be delivered.
-enum Obstacle {
+enum DeliveryBlocker {
     Blocked(MonoTime),
     Waiting,
 }
@@ -565,15 +565,15 @@ impl Net {
         if link.datagrams {
             return None;
         }
-        let first = link.lane(lane.to).items.front()?;
+        let first = link.half_connection(lane.to).items.front()?;
         let (from, to) = (link.end(lane.to.other()).host, link.end(lane.to).host);
-        let (due, what) = match self.obstacle(link, lane.to) {
+        let (due, what) = match self.delivery_blocker(link, lane.to) {
             None => (first.due, ScheduledStep::Deliver { lane, seq: first.seq }),
-            Some(Obstacle::Waiting) => return None,
-            Some(Obstacle::Blocked(_)) if link.is_closed(lane.to.other()) => return None,
-            Some(Obstacle::Blocked(_)) if link.is_orphaned(lane.to.other()) => return None,
-            Some(Obstacle::Blocked(_)) if self.paused_hosts.contains(&from) => return None,
-            Some(Obstacle::Blocked(since)) => (
+            Some(DeliveryBlocker::Waiting) => return None,
+            Some(DeliveryBlocker::Blocked(_)) if link.is_closed(lane.to.other()) => return None,
+            Some(DeliveryBlocker::Blocked(_)) if link.is_orphaned(lane.to.other()) => return None,
+            Some(DeliveryBlocker::Blocked(_)) if self.paused_hosts.contains(&from) => return None,
+            Some(DeliveryBlocker::Blocked(since)) => (
                 MonoTime(since.max(first.sent).0 + self.send_timeout_us),
                 ScheduledStep::GiveUp { lane },
             ),
@@ -581,18 +581,20 @@ impl Net {
         Some(QueueEntry { due, rank: Priority::Message, from, to, what })
     }
 
-    fn obstacle(&self, link: &Link, to: Side) -> Option<Obstacle> {
-        let lane = link.lane(to);
-        let way = (link.end(to.other()).host, link.end(to).host);
-        if let Some(since) = self.blocked_links.get(&way).or_else(|| self.powered_off.get(&way.1)) {
-            return Some(Obstacle::Blocked(*since));
+    fn delivery_blocker(&self, link: &Link, to: Side) -> Option<DeliveryBlocker> {
+        let lane = link.half_connection(to);
+        let direction = (link.end(to.other()).host, link.end(to).host);
+        if let Some(since) =
+            self.blocked_links.get(&direction).or_else(|| self.powered_off.get(&direction.1))
+        {
+            return Some(DeliveryBlocker::Blocked(*since));
         }
         let held = match (lane.held, lane.items.front()) {
             (Some(held), Some(first)) => first.seq >= held,
             (Some(_), None) | (None, _) => false,
         };
-        let waits = held || lane.paused || self.paused_hosts.contains(&way.1);
-        waits.then_some(Obstacle::Waiting)
+        let waits = held || lane.paused || self.paused_hosts.contains(&direction.1);
+        waits.then_some(DeliveryBlocker::Waiting)
     }
 
     /// Enqueues a segment unless the receiving end is closed. Returns its sequence number and
@@ -609,7 +611,7 @@ impl Net {
             return None;
         }
         let receiver = link.end(lane.to).host;
-        let target = link.lane_mut(lane.to);
+        let target = link.half_connection_mut(lane.to);
         let due = MonoTime(now.0 + delay_us).max(target.last_due);
         let seq = target.next_seq;
         target.next_seq += 1;
@@ -633,7 +635,7 @@ impl Net {
 
     /// Closes one end of a connection, and drops the segments in flight to it.
     fn close_end(&mut self, lane: HalfConnectionId) {
-        self.drop_from(lane, 0);
+        self.drop_segments_from(lane, 0);
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let end = link.end_mut(lane.to);
         end.state = EndState::Closed;
@@ -644,10 +646,10 @@ impl Net {
         self.dirty.push(HalfConnectionId { link: lane.link, to: lane.to.other() });
     }
 
-    fn drop_from(&mut self, lane: HalfConnectionId, seq: u64) {
+    fn drop_segments_from(&mut self, lane: HalfConnectionId, seq: u64) {
         self.dirty.push(lane);
         let Some(link) = self.links.get_mut(&lane.link) else { return };
-        let target = link.lane_mut(lane.to);
+        let target = link.half_connection_mut(lane.to);
         let kept = target.items.iter().take_while(|item| item.seq < seq).count();
         for item in target.items.drain(kept..) {
             if let Segment::Message(parts) = item.cargo {
@@ -703,12 +705,12 @@ impl Link {
 
     /// Iterates over the segments in flight to one end, in order.
     pub fn in_flight(&self, to: Side) -> impl Iterator<Item = &InFlightSegment> {
-        self.lane(to).items.iter()
+        self.half_connection(to).items.iter()
     }
 
     /// Returns the sequence number of the first held message in the direction `to`.
     pub fn held(&self, to: Side) -> Option<u64> {
-        self.lane(to).held
+        self.half_connection(to).held
     }
 
     fn is_fully_closed(&self) -> bool {
@@ -730,21 +732,21 @@ impl Link {
     /// Returns a drain notification if the sender's operating system has accepted more bytes.
     fn drain(&mut self, to: Side) -> Option<Drained> {
         let sender = self.end(to.other());
-        let way = self.lane_mut(to);
-        let through = way.sent - way.in_flight.saturating_sub(SOCKET_BUFFER);
-        let conn = sender.conn.filter(|_| through > way.taken)?;
-        way.taken = through;
+        let half = self.half_connection_mut(to);
+        let through = half.sent - half.in_flight.saturating_sub(SOCKET_BUFFER);
+        let conn = sender.conn.filter(|_| through > half.taken)?;
+        half.taken = through;
         Some(Drained { host: sender.host, conn, through })
     }
 
-    fn lane(&self, to: Side) -> &HalfConnection {
+    fn half_connection(&self, to: Side) -> &HalfConnection {
         match to {
             Side::Opener => &self.to_opener,
             Side::Acceptor => &self.to_acceptor,
         }
     }
 
-    fn lane_mut(&mut self, to: Side) -> &mut HalfConnection {
+    fn half_connection_mut(&mut self, to: Side) -> &mut HalfConnection {
         match to {
             Side::Opener => &mut self.to_opener,
             Side::Acceptor => &mut self.to_acceptor,

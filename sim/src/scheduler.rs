@@ -13,7 +13,7 @@ pub use crate::compat::scheduler::*;
 /// Picks the next step.
 pub trait Scheduler {
     /// Returns the next step, or `None` to stop.
-    fn choose(&mut self, agenda: &EventQueue) -> Option<Step>;
+    fn choose(&mut self, queue: &EventQueue) -> Option<Step>;
 }
 
 /// Always runs the earliest entry of the event queue, as on a network without faults.
@@ -21,8 +21,8 @@ pub trait Scheduler {
 pub struct Fifo;
 
 impl Scheduler for Fifo {
-    fn choose(&mut self, agenda: &EventQueue) -> Option<Step> {
-        agenda.first().map(QueueEntry::step)
+    fn choose(&mut self, queue: &EventQueue) -> Option<Step> {
+        queue.first().map(QueueEntry::step)
     }
 }
 
@@ -48,12 +48,12 @@ impl Random {
 }
 
 impl Scheduler for Random {
-    fn choose(&mut self, agenda: &EventQueue) -> Option<Step> {
+    fn choose(&mut self, queue: &EventQueue) -> Option<Step> {
         let place = match self.prng.below(self.reorder_one_in) {
-            0 => self.prng.below(self.reorder_window.min(agenda.len().max(1) as u64)),
+            0 => self.prng.below(self.reorder_window.min(queue.len().max(1) as u64)),
             _ => 0,
         };
-        agenda.iter().nth(place as usize).map(QueueEntry::step)
+        queue.iter().nth(place as usize).map(QueueEntry::step)
     }
 }
 

@@ -294,10 +294,13 @@ impl SimConfig {
 impl SimConfig {
     /// Iterates over the Paxos acceptors.
     pub fn acceptors(&self) -> impl Iterator<Item = ServerId> {
-        self.paxos_with(|roles| roles.acceptor)
+        self.paxos_processes_with_role(|roles| roles.acceptor)
     }
 
-    fn paxos_with(&self, has: impl Fn(Roles) -> bool) -> impl Iterator<Item = ServerId> {
+    fn paxos_processes_with_role(
+        &self,
+        has: impl Fn(Roles) -> bool,
+    ) -> impl Iterator<Item = ServerId> {
         self.servers
             .iter()
             .filter(move |(_, server)| server.paxos.as_ref().is_some_and(|given| has(given.roles)))
@@ -311,7 +314,7 @@ impl SimConfig {
             me,
             roles: given.roles,
             acceptors: self.acceptors().collect(),
-            learners: self.paxos_with(|roles| roles.learner).collect(),
+            learners: self.paxos_processes_with_role(|roles| roles.learner).collect(),
         })
     }
 }

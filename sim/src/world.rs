@@ -249,7 +249,7 @@ impl World {
         self.dropped_datagrams.clear();
         match step {
             Step::Act { .. } | Step::Fault(_) | Step::Ask { .. } => {}
-            Step::Wait { us } => self.now = self.wait_target(*us),
+            Step::Wait { us } => self.now = self.wait_end_time(*us),
             Step::Deliver { .. }
             | Step::GiveUp { .. }
             | Step::Tick { .. }
@@ -280,14 +280,14 @@ impl World {
             Step::Act { client, op } => self.run_client_op(*client, op),
             Step::Wait { .. } => {}
             Step::Fault(fault) => self.inject(*fault),
-            Step::Ask { server, ask } => self.ask(*server, ask),
+            Step::Ask { server, ask } => self.send_paxos_command(*server, ask),
         }
         self.finish_step();
         self.take_events()
     }
 
     /// Returns the time `us` from now, capped at the next due step.
-    fn wait_target(&self, us: u64) -> MonoTime {
+    fn wait_end_time(&self, us: u64) -> MonoTime {
         let then = MonoTime(self.now.0.saturating_add(us));
         let due = self.event_queue.first().map_or(then, |entry| entry.due);
         then.min(due).max(self.now)
@@ -526,13 +526,13 @@ impl World {
     }
 
     /// Pauses or resumes a host. Only a running process can be paused.
-    fn set_paused(&mut self, host: Host, asleep: bool) {
+    fn set_paused(&mut self, host: Host, is_paused: bool) {
         let runs = match host {
             Host::Server(sid) => self.nodes.get(&sid).is_some_and(Node::is_up),
             Host::Client(id) => self.clients.contains_key(&id),
         };
-        if !asleep || runs {
-            self.net.set_paused(host, asleep);
+        if !is_paused || runs {
+            self.net.set_paused(host, is_paused);
             self.mark_dirty(host);
         }
     }

@@ -364,11 +364,21 @@ fn lessons() -> BTreeMap<String, String> {
     named.collect()
 }
 
+/// Returns a frame's narration.
+fn narration_of(frame: &Frame) -> &[Narration] {
+    &frame.told
+}
+
+/// Returns the message key of a narration item.
+fn key_of(item: &NarrationItem) -> &str {
+    &item.tells
+}
+
 /// Returns the kind of a narration item: its message code, or the variant names in an event.
 fn kind(narration: &Narration) -> String {
     let Narration::Event(event) = narration else {
         let Narration::Beat(beat) = narration else { unreachable!("expected a narration item") };
-        return beat.tells.clone();
+        return key_of(beat).to_owned();
     };
     let words = trace_json::encode(event);
     let words = words.split(|one: char| !one.is_ascii_alphabetic());
@@ -403,23 +413,24 @@ fn narration_fixture_is_up_to_date() {
             };
             Some((number("have")?, number("need")?, number("all")?))
         };
-        for narration in frames.iter().flat_map(|frame| &frame.told) {
+        for narration in frames.iter().flat_map(narration_of) {
             kinds.entry(kind(narration)).or_insert_with(|| json_of(narration));
             let Narration::Beat(beat) = narration else { continue };
             let Some((have, need, all)) = of_quorum(beat) else { continue };
             // The sentence reports either a missing quorum or a majority.
             let is_missing = ["vote.own", "votes.count", "count", "acked", "acked.self"];
-            let is_true = if is_missing.contains(&&*beat.tells) {
+            let is_true = if is_missing.contains(&key_of(beat)) {
                 have < need
             } else {
                 have >= need && 2 * have > all
             };
-            assert!(is_true || (need == 1 && beat.tells == "vote.own"), "{name}: {beat:?}");
+            assert!(is_true || (need == 1 && key_of(beat) == "vote.own"), "{name}: {beat:?}");
         }
         if let Some(lesson) = ["el-1", "zb-3"].iter().find(|it| name == format!("{it}/script.txt"))
         {
-            let moments = frames.iter().filter(|frame| !frame.noise && !frame.told.is_empty());
-            let moments: Vec<String> = moments.map(|frame| json_of(&frame.told)).collect();
+            let moments =
+                frames.iter().filter(|frame| !frame.noise && !narration_of(frame).is_empty());
+            let moments: Vec<String> = moments.map(|frame| json_of(&narration_of(frame))).collect();
             first.push(format!("\"{lesson}\":[\n{}\n]", moments.join(",\n")));
         }
     }
@@ -455,7 +466,7 @@ fn frame_numbers_are_safe_javascript_integers() {
 
 /// Returns all narration items in order.
 fn narration_items(filmed: &RecordedRun) -> Vec<&NarrationItem> {
-    let narration = filmed.frames.iter().flat_map(|frame| &frame.told);
+    let narration = filmed.frames.iter().flat_map(narration_of);
     let beats = narration.filter_map(|narration| match narration {
         Narration::Beat(beat) => Some(beat),
         Narration::Event(_) => None,
@@ -471,8 +482,8 @@ fn manual_paxos_narrates_when_proposer_is_ready() {
          run for 1s\n"
     ));
     let narration = narration_items(&filmed);
-    let narration = narration.iter().filter(|beat| beat.tells.starts_with("paxos"));
-    let narration: Vec<_> = narration.map(|beat| (&*beat.tells, beat.host.to_string())).collect();
+    let narration = narration.iter().filter(|beat| key_of(beat).starts_with("paxos"));
+    let narration: Vec<_> = narration.map(|beat| (key_of(beat), beat.host.to_string())).collect();
     let of = |code, host: &str| (code, host.to_owned());
     assert_eq!(
         narration,
@@ -503,8 +514,8 @@ run for 1s
     let narration = narration_items(&filmed);
     let narration = narration
         .iter()
-        .filter(|beat| beat.tells.starts_with("client."))
-        .map(|beat| (&*beat.tells, beat.host.to_string()));
+        .filter(|beat| key_of(beat).starts_with("client."))
+        .map(|beat| (key_of(beat), beat.host.to_string()));
     let narration: Vec<_> = narration.skip_while(|(key, _)| *key != "client.wants").collect();
     let of = |code, host: &str| (code, host.to_owned());
     assert_eq!(
@@ -569,8 +580,8 @@ fn each_snap_reason_has_distinct_narration() {
     for (script, code) in [(empty, "snap.empty"), (old, "snap.old"), (other, "snap.other")] {
         let filmed = record_run(&format!("zablab script 1\ngiven servers 3\n{script}"));
         let narration = narration_items(&filmed);
-        let narration = narration.iter().filter(|beat| beat.tells.starts_with("snap"));
-        assert_eq!(narration.map(|beat| &*beat.tells).collect::<Vec<_>>(), [code]);
+        let narration = narration.iter().filter(|beat| key_of(beat).starts_with("snap"));
+        assert_eq!(narration.map(|beat| key_of(beat)).collect::<Vec<_>>(), [code]);
     }
 }
 

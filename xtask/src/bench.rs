@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use crate::apt::apt;
-use crate::binary::built_by;
+use crate::binary::build_executable;
 use crate::shell::{Result, cargo, output, run, succeeds};
 
 /// Operations per iteration, as in `tests/bench/benches/hot/main.rs`.
@@ -46,7 +46,7 @@ fn count(word: &str) -> Result {
     }
     let mut build = benches("bench");
     build.arg("--no-run");
-    let executable = built_by(build, "hot")?;
+    let executable = build_executable(build, "hot")?;
     let list = output(Command::new(&executable).arg("--list"))?;
     let names = list.lines().filter_map(|line| line.strip_suffix(": benchmark"));
     let names: Vec<&str> = names.filter(|name| name.contains(word)).collect();

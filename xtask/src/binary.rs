@@ -13,14 +13,14 @@ pub fn run(arguments: &[String]) -> Result {
         [name, rest @ ..] if name == "zablab" || name == "zablab-sim" => (name, rest),
         _ => return Err("usage: cargo xtask run zablab|zablab-sim [ARGUMENT...]".into()),
     };
-    let executable = user_build(name)?;
+    let executable = build_package(name)?;
     let error = os::exec(Command::new(&executable).args(arguments));
     Err(format!("cannot run {executable}: {error}"))
 }
 
 /// Builds only the package `name`, which is fastest in a fresh clone, and returns the path of its
 /// binary. Prints nothing if the binary is up to date, and leaves standard input unread.
-pub fn user_build(name: &str) -> Result<String> {
+pub fn build_package(name: &str) -> Result<String> {
     if name == "zablab" {
         os::require_server_support()?;
     }
@@ -29,7 +29,7 @@ pub fn user_build(name: &str) -> Result<String> {
     let mut executable = None;
     run_merged(build.arg(MESSAGE_FORMAT), |line| {
         if line.starts_with('{') {
-            executable = executable_of(line).or(executable.take());
+            executable = parse_executable_path(line).or(executable.take());
         } else if !line.trim_start().starts_with("Finished ") {
             eprintln!("{line}");
         }
@@ -42,26 +42,28 @@ pub fn user_build(name: &str) -> Result<String> {
 pub fn build(name: &str) -> Result<String> {
     let mut build = cargo();
     build.args(["build", "--locked", "--profile", "ci", "--workspace", "--bin", name]);
-    built_by(build, name)
+    build_executable(build, name)
 }
 
 /// Builds the server for release with these features, and returns its path.
 pub fn release(features: &str) -> Result<std::path::PathBuf> {
     let mut build = cargo();
     build.args(["build", "--locked", "--release", "--package", "zablab", "--features", features]);
-    built_by(build, "zablab").map(Into::into)
+    build_executable(build, "zablab").map(Into::into)
 }
 
 /// Runs a cargo command that builds one executable, and returns the executable's path.
-pub fn built_by(mut build: Command, name: &str) -> Result<String> {
+pub fn build_executable(mut build: Command, name: &str) -> Result<String> {
     let mut executable = None;
     build.arg(MESSAGE_FORMAT);
-    run_lines(&mut build, |message| executable = executable_of(message).or(executable.take()))?;
+    run_lines(&mut build, |message| {
+        executable = parse_executable_path(message).or(executable.take())
+    })?;
     executable.ok_or_else(|| format!("cargo reported no executable for {name}"))
 }
 
 /// The executable's path in one of cargo's JSON messages.
-fn executable_of(message: &str) -> Option<String> {
+fn parse_executable_path(message: &str) -> Option<String> {
     let (_, path) = message.split_once("\"executable\":\"")?;
     let (path, _) = path.split_once('"')?;
     Some(path.replace("\\\\", "\\"))
@@ -74,8 +76,8 @@ mod tests {
     #[test]
     fn only_a_binary_has_an_executable() {
         let binary = r#"{"reason":"compiler-artifact","executable":"/a b/zablab","fresh":true}"#;
-        assert_eq!(executable_of(binary).as_deref(), Some("/a b/zablab"));
+        assert_eq!(parse_executable_path(binary).as_deref(), Some("/a b/zablab"));
         let library = r#"{"reason":"compiler-artifact","executable":null,"fresh":true}"#;
-        assert_eq!(executable_of(library), None);
+        assert_eq!(parse_executable_path(library), None);
     }
 }

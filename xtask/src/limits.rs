@@ -115,11 +115,11 @@ fn row(marked: &str, value: u64) -> Option<Row> {
     let (section, unit) = place.split_once(", ").unwrap_or((place, ""));
     let (what, then) = words.split_once(". ")?;
     let value = match unit {
-        "bytes" => bytes(value),
-        "ms" => time(value),
-        "s" => time(value * 1000),
+        "bytes" => format_bytes(value),
+        "ms" => format_duration(value),
+        "s" => format_duration(value * 1000),
         "%" => format!("{value} %"),
-        "" => grouped(value),
+        "" => with_thousands_separators(value),
         _ => return None,
     };
     let then = then.trim_end_matches('.');
@@ -158,23 +158,23 @@ fn evaluate(expression: &str, values: &BTreeMap<String, u64>) -> Option<u64> {
     Some(value)
 }
 
-fn bytes(value: u64) -> String {
+fn format_bytes(value: u64) -> String {
     let units = [(1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB")];
     let unit = units.into_iter().find(|(size, _)| value.is_multiple_of(*size));
     unit.map_or_else(
-        || format!("{} bytes", grouped(value)),
-        |(size, unit)| format!("{} {unit}", grouped(value / size)),
+        || format!("{} bytes", with_thousands_separators(value)),
+        |(size, unit)| format!("{} {unit}", with_thousands_separators(value / size)),
     )
 }
 
-fn time(ms: u64) -> String {
+fn format_duration(ms: u64) -> String {
     let units = [(3_600_000, "h"), (60_000, "min"), (1000, "s")];
     let unit = units.into_iter().find(|(size, _)| ms.is_multiple_of(*size));
     unit.map_or_else(|| format!("{ms} ms"), |(size, unit)| format!("{} {unit}", ms / size))
 }
 
 /// Formats a number with thousands separators.
-fn grouped(value: u64) -> String {
+fn with_thousands_separators(value: u64) -> String {
     let digits = value.to_string();
     let mut text = String::new();
     for (at, digit) in digits.chars().enumerate() {
@@ -246,7 +246,10 @@ mod tests {
 
     #[test]
     fn values_use_the_largest_exact_unit() {
-        assert_eq!((time(1500), time(10_000)), ("1500 ms".into(), "10 s".into()));
-        assert_eq!(bytes(1_048_575), "1,048,575 bytes");
+        assert_eq!(
+            (format_duration(1500), format_duration(10_000)),
+            ("1500 ms".into(), "10 s".into())
+        );
+        assert_eq!(format_bytes(1_048_575), "1,048,575 bytes");
     }
 }

@@ -21,20 +21,20 @@ pub fn page() -> Result {
 
 /// `cargo xtask size`: prints the sizes of the built page, and fails if one exceeds its budget.
 pub fn size() -> Result {
-    run(Command::new("node").arg("tools/size.js").current_dir(www()))
+    run(Command::new("node").arg("tools/size.js").current_dir(www_dir()))
 }
 
 /// Builds the page for publishing, in `www/dist`.
 pub fn build() -> Result<PathBuf> {
-    build_with(&Progress::new(), Profile::Release, bundler())?;
-    Ok(www().join("dist"))
+    build_with(&Progress::new(), Profile::Release, bundler_command())?;
+    Ok(www_dir().join("dist"))
 }
 
 /// Builds the web UI for local use, with a less optimized WebAssembly module and no precompressed
 /// files. It has its own directory, so that it is never embedded or published by mistake.
 pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
     let directory = root().join("target/lab/page");
-    let mut bundler = bundler();
+    let mut bundler = bundler_command();
     bundler.args(["--mode", "lab", "--emptyOutDir", "--outDir", "../target/lab/page"]);
     build_with(progress, Profile::Lab, bundler)?;
     Ok(directory)
@@ -58,10 +58,10 @@ fn build_with(progress: &Progress, profile: Profile, mut bundler: Command) -> Re
 
 /// Bundles the web UI with the most recently built WebAssembly module into `www/dist`.
 pub fn bundle() -> Result {
-    run(&mut bundler())
+    run(&mut bundler_command())
 }
 
-fn bundler() -> Command {
+fn bundler_command() -> Command {
     let mut npm = npm();
     npm.args(["run", "--silent", "build", "--", "--logLevel", "warn"]);
     npm
@@ -75,8 +75,9 @@ pub fn packages() -> Result {
 /// `selection` is the npm flag that includes or omits the test and lint tools.
 fn install_packages(progress: &Progress, selection: &str) -> Result {
     progress.step(Step::Packages, || {
-        if succeeds(Command::new("node").args(["tools/installed.js", selection]).current_dir(www()))
-        {
+        if succeeds(
+            Command::new("node").args(["tools/installed.js", selection]).current_dir(www_dir()),
+        ) {
             return Ok(());
         }
         let install = ["ci", selection, "--no-audit", "--no-fund", "--loglevel=error"];
@@ -87,11 +88,11 @@ fn install_packages(progress: &Progress, selection: &str) -> Result {
 /// An npm command that runs in `www`, without colors, because its output is parsed.
 pub fn npm() -> Command {
     let mut npm = Command::new(os::NPM);
-    npm.current_dir(www()).env("NO_COLOR", "1").env_remove("FORCE_COLOR");
+    npm.current_dir(www_dir()).env("NO_COLOR", "1").env_remove("FORCE_COLOR");
     npm
 }
 
-fn www() -> PathBuf {
+fn www_dir() -> PathBuf {
     root().join("www")
 }
 
@@ -106,7 +107,8 @@ pub fn tools() -> Result {
         Some(_) => return Ok(()),
     };
     Err(format!(
-        "building the web UI requires Node {major}.{minor} or newer with npm ({problem}): https://nodejs.org/"
+        "building the web UI requires Node {major}.{minor} or newer with npm ({problem}): \
+         https://nodejs.org/"
     ))
 }
 

@@ -36,7 +36,7 @@ pub fn cargo() -> Command {
 
 /// Runs a command with inherited output, and fails unless it succeeds.
 pub fn run(command: &mut Command) -> Result {
-    let child = command.spawn().map_err(cannot_run(command))?;
+    let child = command.spawn().map_err(spawn_error(command))?;
     wait(child, command)
 }
 
@@ -49,7 +49,7 @@ pub fn succeeds(command: &mut Command) -> bool {
 /// Runs a command and returns its standard output.
 pub fn output(command: &mut Command) -> Result<String> {
     command.stdin(Stdio::null()).stderr(Stdio::inherit());
-    let output = command.output().map_err(cannot_run(command))?;
+    let output = command.output().map_err(spawn_error(command))?;
     if !output.status.success() {
         return Err(format!("{}: {}", describe(command), output.status));
     }
@@ -59,14 +59,15 @@ pub fn output(command: &mut Command) -> Result<String> {
 
 /// Runs a command and passes each line of its standard output to `each` as it arrives.
 pub fn run_lines(command: &mut Command, each: impl FnMut(&str)) -> Result {
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(cannot_run(command))?;
-    read_lines(child.stdout.take().expect("stdout is piped"), each).map_err(cannot_run(command))?;
+    let mut child = command.stdout(Stdio::piped()).spawn().map_err(spawn_error(command))?;
+    read_lines(child.stdout.take().expect("stdout is piped"), each)
+        .map_err(spawn_error(command))?;
     wait(child, command)
 }
 
 /// Like [`run_lines`], with standard error merged into standard output.
 pub fn run_merged(command: &mut Command, each: impl FnMut(&str)) -> Result {
-    let failed = cannot_run(command);
+    let failed = spawn_error(command);
     let (reader, writer) = io::pipe().map_err(&failed)?;
     command.stdin(Stdio::null()).stdout(writer.try_clone().map_err(&failed)?).stderr(writer);
     let child = command.spawn().map_err(&failed)?;
@@ -85,11 +86,11 @@ fn read_lines(reader: impl Read, mut each: impl FnMut(&str)) -> io::Result<()> {
 }
 
 fn wait(mut child: Child, command: &Command) -> Result {
-    let status = child.wait().map_err(cannot_run(command))?;
+    let status = child.wait().map_err(spawn_error(command))?;
     if status.success() { Ok(()) } else { Err(format!("{}: {status}", describe(command))) }
 }
 
-fn cannot_run(command: &Command) -> impl Fn(io::Error) -> String + use<> {
+fn spawn_error(command: &Command) -> impl Fn(io::Error) -> String + use<> {
     let line = describe(command);
     move |error| format!("cannot run {line}: {error}")
 }

@@ -62,7 +62,7 @@ pub fn compile(progress: &Progress, profile: Profile) -> Result<Module> {
 }
 
 fn compile_module(progress: &Progress, profile: Profile) -> Result<Module> {
-    let mut build = module_cargo(profile)?;
+    let mut build = wasm_cargo_command(profile)?;
     build.args(["--lib", "--crate-type", "cdylib"]);
     progress.run(Step::Module, &mut build)?;
     let directory = root().join(MODULE_TARGET_DIR).join(TARGET).join(profile.name());
@@ -98,7 +98,7 @@ impl Module {
 }
 
 /// `cargo rustc` for the module, with a compiler that has the target's standard library.
-fn module_cargo(profile: Profile) -> Result<Command> {
+fn wasm_cargo_command(profile: Profile) -> Result<Command> {
     let mut cargo = cargo();
     cargo.args(["rustc", "--locked", "--package", "zablab-wasm", "--profile", profile.name()]);
     cargo.args(["--target", TARGET, "--target-dir", MODULE_TARGET_DIR]);

@@ -57,7 +57,7 @@ impl Chroot {
 
     /// Prepends the chroot to all paths in a request. Returns `None` if any path is invalid.
     pub(super) fn apply_to_request(&self, mut req: Request) -> Option<Request> {
-        for (path, is_sequential) in paths_of(&mut req) {
+        for (path, is_sequential) in request_paths(&mut req) {
             // A sequential path is validated with a sequence number appended.
             let is_well_formed = match is_sequential {
                 true => is_valid(&[path, "0"].concat()),
@@ -95,12 +95,12 @@ impl Chroot {
 }
 
 /// Returns each path in a request, and whether the server appends a sequence number to it.
-fn paths_of(request: &mut Request) -> Vec<(&mut Path, bool)> {
+fn request_paths(request: &mut Request) -> Vec<(&mut Path, bool)> {
     match request {
         Request::Create(create)
         | Request::Create2(create)
         | Request::CreateContainer(create)
-        | Request::CreateTtl(CreateTtlRequest { create, .. }) => [path_of_create(create)].into(),
+        | Request::CreateTtl(CreateTtlRequest { create, .. }) => [create_path(create)].into(),
         Request::Delete(delete) => [(&mut delete.path, false)].into(),
         Request::SetData(set) => [(&mut set.path, false)].into(),
         Request::SetAcl(set) => [(&mut set.path, false)].into(),
@@ -117,8 +117,8 @@ fn paths_of(request: &mut Request) -> Vec<(&mut Path, bool)> {
         | Request::CheckWatches { path, .. }
         | Request::RemoveWatches { path, .. }
         | Request::DeleteContainer { path } => [(path, false)].into(),
-        Request::Multi(ops) => ops.iter_mut().map(path_of_write).collect(),
-        Request::MultiRead(ops) => ops.iter_mut().map(path_of_read).collect(),
+        Request::Multi(ops) => ops.iter_mut().map(write_op_path).collect(),
+        Request::MultiRead(ops) => ops.iter_mut().map(read_op_path).collect(),
         // These requests have no paths, or are internal and already use server paths.
         Request::CreateSession { .. }
         | Request::CloseSession
@@ -131,24 +131,24 @@ fn paths_of(request: &mut Request) -> Vec<(&mut Path, bool)> {
     }
 }
 
-fn path_of_create(create: &mut CreateRequest) -> (&mut Path, bool) {
+fn create_path(create: &mut CreateRequest) -> (&mut Path, bool) {
     let mode = CreateMode::from_wire(create.flags);
     (&mut create.path, mode.is_some_and(CreateMode::is_sequential))
 }
 
-fn path_of_write(op: &mut MultiOp) -> (&mut Path, bool) {
+fn write_op_path(op: &mut MultiOp) -> (&mut Path, bool) {
     match op {
         MultiOp::Create(create)
         | MultiOp::Create2(create)
         | MultiOp::CreateContainer(create)
-        | MultiOp::CreateTtl(CreateTtlRequest { create, .. }) => path_of_create(create),
+        | MultiOp::CreateTtl(CreateTtlRequest { create, .. }) => create_path(create),
         MultiOp::Delete(delete) => (&mut delete.path, false),
         MultiOp::SetData(set) => (&mut set.path, false),
         MultiOp::Check(check) => (&mut check.path, false),
     }
 }
 
-fn path_of_read(op: &mut ReadOp) -> (&mut Path, bool) {
+fn read_op_path(op: &mut ReadOp) -> (&mut Path, bool) {
     match op {
         ReadOp::GetData { path, .. } | ReadOp::GetChildren { path, .. } => (path, false),
     }

@@ -210,17 +210,17 @@ impl Process for Session {
             }
             Input::Start => self.start(now, out),
             Input::ConnUp { conn } => {
-                if self.is_current(conn) {
+                if self.is_current_connection(conn) {
                     self.start_handshake(now, out);
                 }
             }
             Input::ConnDown { conn } => {
-                if self.is_current(conn) {
+                if self.is_current_connection(conn) {
                     self.connection_lost(now, out);
                 }
             }
             Input::Bytes { conn, chunk } => {
-                if self.is_current(conn) {
+                if self.is_current_connection(conn) {
                     self.read(now, chunk, out);
                 }
             }
@@ -244,11 +244,12 @@ impl Process for Session {
         match &self.phase {
             Phase::Idle | Phase::Expired | Phase::Closed | Phase::AuthFailed => None,
             Phase::Waiting { until } => Some(*until),
-            Phase::Connecting { timeout_at: give_up_at, .. }
-            | Phase::Handshaking { timeout_at: give_up_at, .. } => Some(*give_up_at),
+            Phase::Connecting { timeout_at: timeout, .. }
+            | Phase::Handshaking { timeout_at: timeout, .. } => Some(*timeout),
             Phase::Connected(connected) => {
                 let timeout_ms = self.identity.timeout_ms;
-                let due = connected.ping_at(timeout_ms).min(connected.timeout_at(timeout_ms));
+                let due =
+                    connected.next_ping_time(timeout_ms).min(connected.timeout_at(timeout_ms));
                 Some(self.search.as_ref().map_or(due, |search| search.deadline().min(due)))
             }
         }
@@ -318,11 +319,11 @@ impl Session {
 
     fn start(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         if matches!(self.phase, Phase::Idle) {
-            self.dial(now, out);
+            self.start_connecting(now, out);
         }
     }
 
-    fn dial(&mut self, now: MonoTime, out: &mut Output<Effect>) {
+    fn start_connecting(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         let link = Link { conn: ConnId::outgoing(self.next_conn), server: self.next_server };
         self.next_conn += 1;
         self.next_server = (self.next_server + 1) % self.settings.server_count;
@@ -347,13 +348,13 @@ impl Session {
             password: Some(self.identity.password.clone()),
             read_only: Some(self.settings.read_only),
         };
-        let give_up_at = self.connect_deadline(now);
+        let timeout = self.connect_deadline(now);
         self.phase =
-            Phase::Handshaking { link, frames: FrameBuffer::default(), timeout_at: give_up_at };
+            Phase::Handshaking { link, frames: FrameBuffer::default(), timeout_at: timeout };
         out.push(Effect::Send { conn: link.conn, frame: request.encode() });
     }
 
-    fn is_current(&self, conn: ConnId) -> bool {
+    fn is_current_connection(&self, conn: ConnId) -> bool {
         self.link().is_some_and(|link| link.conn == conn)
     }
 
@@ -381,7 +382,7 @@ impl Session {
         let phase = core::mem::replace(&mut self.phase, Phase::Waiting { until: now });
         let Phase::Connected(connected) = phase else {
             self.failures += 1;
-            self.try_next(now, out);
+            self.try_next_server(now, out);
             return;
         };
         if let Some(search) = self.search.take() {
@@ -396,26 +397,26 @@ impl Session {
             out.push(Effect::Returned { call, zxid: None, result });
         }
         if closing {
-            self.end(Phase::Closed, CallError::Closed, out);
+            self.terminate(Phase::Closed, CallError::Closed, out);
         } else {
             out.push(Effect::StateChanged { state: SessionState::Connecting });
-            self.try_next(now, out);
+            self.try_next_server(now, out);
         }
     }
 
     /// Tries the next server, after a random delay if all servers have failed.
-    fn try_next(&mut self, now: MonoTime, out: &mut Output<Effect>) {
+    fn try_next_server(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         if self.failures >= self.settings.server_count {
             self.failures = 0;
             let pause_ms = self.prng.below(CLIENT_RECONNECT_MS) + 1;
             self.phase = Phase::Waiting { until: now.plus_ms(pause_ms) };
         } else {
-            self.dial(now, out);
+            self.start_connecting(now, out);
         }
     }
 
     /// Enters a final state and fails all queued calls.
-    fn end(&mut self, phase: Phase, error: CallError, out: &mut Output<Effect>) {
+    fn terminate(&mut self, phase: Phase, error: CallError, out: &mut Output<Effect>) {
         self.phase = phase;
         if let Some(search) = self.search.take() {
             search.stop(out);
@@ -434,12 +435,12 @@ impl Session {
             Phase::Idle | Phase::Expired | Phase::Closed | Phase::AuthFailed => {}
             Phase::Waiting { until } => {
                 if *until <= now {
-                    self.dial(now, out);
+                    self.start_connecting(now, out);
                 }
             }
-            Phase::Connecting { timeout_at: give_up_at, .. }
-            | Phase::Handshaking { timeout_at: give_up_at, .. } => {
-                if *give_up_at <= now {
+            Phase::Connecting { timeout_at: timeout, .. }
+            | Phase::Handshaking { timeout_at: timeout, .. } => {
+                if *timeout <= now {
                     self.reconnect(now, out);
                 }
             }
@@ -447,7 +448,7 @@ impl Session {
                 let timeout_ms = self.identity.timeout_ms;
                 if connected.timeout_at(timeout_ms) <= now {
                     self.reconnect(now, out);
-                } else if connected.ping_at(timeout_ms) <= now {
+                } else if connected.next_ping_time(timeout_ms) <= now {
                     connected.send(now, XID_PING, &Request::Ping, out);
                 }
                 self.tick_search(now, out);
@@ -545,10 +546,10 @@ impl Session {
             // No server is reachable, so let the session expire.
             Phase::Connecting { link, .. } | Phase::Handshaking { link, .. } => {
                 out.push(Effect::Disconnect { conn: link.conn });
-                self.end(Phase::Closed, CallError::Closed, out);
+                self.terminate(Phase::Closed, CallError::Closed, out);
             }
             Phase::Idle | Phase::Waiting { .. } => {
-                self.end(Phase::Closed, CallError::Closed, out);
+                self.terminate(Phase::Closed, CallError::Closed, out);
             }
         }
     }
@@ -559,7 +560,7 @@ impl Connected {
         self.outstanding.back().is_some_and(|last| last.call.is_none())
     }
 
-    fn ping_at(&self, timeout_ms: u32) -> MonoTime {
+    fn next_ping_time(&self, timeout_ms: u32) -> MonoTime {
         self.last_sent.plus_ms(u64::from(timeout_ms / 3).clamp(1, CLIENT_PING_MS))
     }
 

@@ -61,7 +61,7 @@ impl Watches {
         let is_ok = err == ErrorCode::Ok.to_wire();
         match change {
             WatchChange::AddOneTime(path) => {
-                if let Some(kind) = kind_of_read(op, err) {
+                if let Some(kind) = watch_kind_for_read(op, err) {
                     self.insert(kind, path, call);
                 }
             }
@@ -73,7 +73,7 @@ impl Watches {
 
     /// Removes all watches of the given type from a path.
     pub(super) fn forget(&mut self, which: WatcherType, path: &Path) {
-        for kind in kinds_of(which) {
+        for kind in watch_kinds_for_type(which) {
             if let Some(paths) = self.by_kind.get_mut(kind) {
                 paths.remove(path);
             }
@@ -179,7 +179,7 @@ impl Watches {
 }
 
 /// Returns the type of watch that a read's reply sets. Only `exists` watches a missing znode.
-fn kind_of_read(op: OpCode, err: i32) -> Option<WatchKind> {
+fn watch_kind_for_read(op: OpCode, err: i32) -> Option<WatchKind> {
     let found = err == ErrorCode::Ok.to_wire();
     let missing = err == ErrorCode::NoNode.to_wire();
     if op == OpCode::Exists && missing {
@@ -194,7 +194,7 @@ fn kind_of_read(op: OpCode, err: i32) -> Option<WatchKind> {
 }
 
 /// Returns the watch kinds that a `WatcherType` covers, as ZooKeeper 3.9 interprets it.
-fn kinds_of(which: WatcherType) -> &'static [WatchKind] {
+fn watch_kinds_for_type(which: WatcherType) -> &'static [WatchKind] {
     match which {
         WatcherType::Children => &[WatchKind::Child],
         WatcherType::Data => &[WatchKind::Data, WatchKind::Exist],

@@ -128,11 +128,11 @@ impl ConfigReader {
         let is_wanted = ADMIN_SERVER_KEYS.iter().any(|key| self.properties.contains_key(*key));
         let switch = self.take("admin.enableServer");
         if let Some(given) =
-            switch.as_ref().filter(|it| it.value_is("false") && it.value != "false")
+            switch.as_ref().filter(|it| it.value_equals("false") && it.value != "false")
         {
             self.warn_about(given, "is treated as false; ZooKeeper needs it in lower case");
         }
-        if !switch.map_or(is_wanted, |given| !given.value_is("false")) {
+        if !switch.map_or(is_wanted, |given| !given.value_equals("false")) {
             return Ok(None);
         }
         let url = self.take("admin.commandURL").map_or("commands".into(), |given| given.value);
@@ -151,11 +151,14 @@ impl ConfigReader {
             idle_timeout_ms,
             gives_snapshots: self.boolean("admin.snapshot.enabled", false)?,
             snapshot_pause_ms: pause.map_or(SNAPSHOT_PAUSE_MS, i64::unsigned_abs),
-            https: self.https(x509_trust_store)?,
+            https: self.https_config(x509_trust_store)?,
         }))
     }
 
-    fn https(&mut self, x509_trust_store: Option<Store>) -> Result<Option<Https>, ConfigError> {
+    fn https_config(
+        &mut self,
+        x509_trust_store: Option<Store>,
+    ) -> Result<Option<Https>, ConfigError> {
         let needs_certificate = self.boolean("admin.needClientAuth", false)?;
         // Plain HTTP would bypass the client certificate check.
         let is_forced = self.boolean("admin.forceHttps", false)? || needs_certificate;

@@ -85,7 +85,10 @@ impl ConfigReader {
     /// Reads `skipACL`. As in ZooKeeper, only the value `yes` disables ACL checks.
     pub(super) fn skips_acl(&mut self) -> bool {
         let Some(property) = self.take("skipACL") else { return false };
-        if property.value != "yes" && !property.value_is("no") && !property.value_is("false") {
+        if property.value != "yes"
+            && !property.value_equals("no")
+            && !property.value_equals("false")
+        {
             self.warn_about(&property, "has no effect: only \"yes\" disables ACL checks");
         }
         property.value == "yes"
@@ -165,7 +168,7 @@ impl ConfigReader {
         let required_schemes = self.required_schemes()?;
         Ok(AuthConfig {
             sasl_users: None,
-            sasl_supers: self.sasl_supers(),
+            sasl_supers: self.sasl_super_users(),
             x509_super: self
                 .take("X509AuthenticationProvider.superUser")
                 .map(|property| property.value),
@@ -174,7 +177,7 @@ impl ConfigReader {
         })
     }
 
-    fn sasl_supers(&mut self) -> SortedSet<String> {
+    fn sasl_super_users(&mut self) -> SortedSet<String> {
         let mut supers = SortedSet::new();
         self.properties.retain(|key, property| {
             let is_one = key == "superUser" || key.starts_with("superUser.");

@@ -115,7 +115,7 @@ impl ConfigReader {
         let key = property.key.strip_prefix(PREFIX).unwrap_or(&property.key);
         let is_read_by_java = (key == property.key) == (key == JAAS_FILE);
         let asks_for_tls = [SECURE, KAFKA_SECURE].iter().any(|it| key.eq_ignore_ascii_case(it))
-            && !security::is_off(&property.value);
+            && !security::is_false_value(&property.value);
         if asks_for_tls && !(is_read_by_java && key == SECURE) {
             return Err(property.invalid_value("zookeeper.client.secure to enable TLS"));
         }
@@ -143,8 +143,8 @@ impl ConfigReader {
     fn client_boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
         match self.take(key) {
             None => Ok(default),
-            Some(property) if property.value_is("true") => Ok(true),
-            Some(property) if security::is_off(&property.value) => Ok(false),
+            Some(property) if property.value_equals("true") => Ok(true),
+            Some(property) if security::is_false_value(&property.value) => Ok(false),
             Some(property) => Err(property.invalid_value("true or false")),
         }
     }

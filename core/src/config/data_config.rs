@@ -33,7 +33,7 @@ impl DataConfig {
             data_log_dir: keys.data_log_dir().unwrap_or_else(|| data_dir.clone()),
             data_dir,
             files: keys.files().unwrap_or_default(),
-            snapshots_kept: keys.purging().map(|purging| purging.keep),
+            snapshots_kept: keys.purge_config().map(|purging| purging.keep),
         })
     }
 }

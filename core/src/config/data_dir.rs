@@ -20,7 +20,7 @@ pub struct PurgeConfig {
 impl ConfigReader {
     /// Reads the autopurge settings. As in ZooKeeper, a retain count below the minimum is raised to
     /// it.
-    pub(super) fn purging(&mut self) -> Result<PurgeConfig, ConfigError> {
+    pub(super) fn purge_config(&mut self) -> Result<PurgeConfig, ConfigError> {
         let all = i64::from(i32::MIN)..=i64::from(i32::MAX);
         let given = self.integer("autopurge.snapRetainCount", all.clone())?;
         let keep = given.map_or(SNAPSHOTS_KEPT_MIN, |count| usize::try_from(count).unwrap_or(0));

@@ -55,14 +55,14 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
         }
         let mut warn = |what| comparison.warnings.push(format!("{}: {key} {what}", Origin(*line)));
         let Some(other) = java.iter().find(|other| other.line == *line && other.key == *key) else {
-            if weakens_after_bom(&property, &java) {
+            if is_insecure_line_after_bom(&property, &java) {
                 return Err(property.unsupported(AFTER_BOM));
             }
             warn("is applied, but ZooKeeper ignores it: a stray character precedes the key");
             continue;
         };
         if !value.is_ascii() && other.value != *value {
-            if is_identity(key) && security::grants(key, value) {
+            if is_credential_key(key) && security::grants_access(key, value) {
                 return Err(Property { value: "...".into(), ..property }.unsupported(NOT_ASCII));
             }
             warn("is read as UTF-8, but ZooKeeper reads ISO 8859-1; both read \\uXXXX escapes");
@@ -81,29 +81,30 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
 
 /// Returns whether applying a line that ZooKeeper skips could weaken security. `java` holds the
 /// lines that ZooKeeper reads.
-fn weakens_after_bom(property: &Property, java: &[Property]) -> bool {
+fn is_insecure_line_after_bom(property: &Property, java: &[Property]) -> bool {
     let Property { key, value, .. } = property;
     let in_java = |key: &str| java.iter().rfind(|other| other.key == key);
     let replaces = in_java(key).is_some_and(|other| other.value != *value);
-    let restricts =
-        security::restricts(key) || key == "enforce.auth.schemes" || key.ends_with("Address");
+    let restricts = security::restricts_access(key)
+        || key == "enforce.auth.schemes"
+        || key.ends_with("Address");
     if replaces {
-        return restricts || security::grants(key, value);
+        return restricts || security::grants_access(key, value);
     }
     if key == REQUIRE_SASL && in_java("enforce.auth.schemes").is_some_and(|it| it.value != "sasl") {
         return true;
     }
     // Security settings that exist only in `zoo.cfg` default to off and have no `-D` option.
     match table::find(key).is_some_and(|row| row.place == KeySource::File) {
-        _ if security::is_feature(key) => false,
-        true => security::grants(key, value),
-        false => security::weakens(key, value),
+        _ if security::is_feature_key(key) => false,
+        true => security::grants_access(key, value),
+        false => security::weakens_security(key, value),
     }
 }
 
 /// Returns whether the key holds a credential or a JAAS section name. Paths are excluded because a
 /// wrong path already causes an error.
-fn is_identity(key: &str) -> bool {
+fn is_credential_key(key: &str) -> bool {
     key != JAAS_FILE && (key.contains("super") || key == "sasl.serverconfig")
 }
 

@@ -65,7 +65,7 @@ impl Ensemble {
     /// # Errors
     /// See [`Ensemble::parse`].
     pub fn parse_received(text: &str) -> Result<Ensemble, ConfigError> {
-        Ensemble::parse_with(text, ServerEntry::parse_any_port)
+        Ensemble::parse_with(text, ServerEntry::parse_allowing_port_zero)
     }
 
     fn parse_with(text: &str, parse_entry: ParseEntry) -> Result<Ensemble, ConfigError> {
@@ -172,8 +172,8 @@ impl Hierarchy {
         }
         for sid in property.value.split(':') {
             let sid = parse_sid(sid.trim());
-            let sid = sid
-                .ok_or_else(|| property.invalid_number("a colon-separated list of server ids"))?;
+            let sid =
+                sid.ok_or_else(|| property.invalid_number("a colon-separated list of server ids"))?;
             if self.groups.insert(sid, GroupId(group.0)).is_some() {
                 return Err(property.invalid_value("servers that are in no other group"));
             }
@@ -287,14 +287,14 @@ impl ServerEntry {
     /// # Errors
     /// Fails if the entry is malformed, or its quorum and election ports are equal.
     pub fn parse(text: &str) -> Result<ServerEntry, EntryError> {
-        let entry = ServerEntry::parse_any_port(text)?;
+        let entry = ServerEntry::parse_allowing_port_zero(text)?;
         // ZooKeeper accepts port 0, and then listens on a port that its peers do not know.
         let addresses = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
         let has_port_0 = addresses.map(|address| address.port).min() == Some(0);
         if has_port_0 { Err(EntryError::Form) } else { Ok(entry) }
     }
 
-    fn parse_any_port(text: &str) -> Result<ServerEntry, EntryError> {
+    fn parse_allowing_port_zero(text: &str) -> Result<ServerEntry, EntryError> {
         let (server, client) = match split_like_java(text, ';')[..] {
             [] => return Err(EntryError::Number),
             [server] => (server, None),
@@ -520,7 +520,7 @@ mod tests {
         let quorums = ensemble.quorums();
         let is_quorum = |sids: &[i64]| {
             quorums.is_quorum(
-                &crate::policy::InjectedBugs::CORRECT,
+                &crate::injected_bugs::InjectedBugs::CORRECT,
                 sids.iter().copied().map(ServerId),
             )
         };

@@ -113,7 +113,7 @@ impl<'a> JaasFile<'a> {
         let modules = self.modules(section)?;
         let module = modules.iter().find(|module| module.option("username").is_some());
         let get = |option: &'static str| match module.and_then(|module| module.option(option)) {
-            Some(value) => self.credential(value),
+            Some(value) => self.credential_value(value),
             None => Err(ConfigError::NoOption { section: String::from(section), option }),
         };
         Ok(Login { username: get("username")?, password: Password(get("password")?) })
@@ -136,13 +136,13 @@ impl<'a> JaasFile<'a> {
         let mut users = SortedMap::new();
         for (name, value) in modules.iter().flat_map(|module| &module.options) {
             if let Some(user) = name.strip_prefix(USER) {
-                users.insert(String::from(user), Password(self.credential(value)?));
+                users.insert(String::from(user), Password(self.credential_value(value)?));
             }
         }
         Ok(users)
     }
 
-    fn credential(&self, value: &Value) -> Result<String, ConfigError> {
+    fn credential_value(&self, value: &Value) -> Result<String, ConfigError> {
         let text = expand(value, |name| self.settings.property(name))?;
         // Reject U+FFFD: decoding substitutes it for invalid bytes, which would weaken a password.
         if text.contains(char::REPLACEMENT_CHARACTER) {

@@ -116,7 +116,7 @@ impl ConfigReader {
         lines: &[Property],
         options: &[JavaOption],
     ) -> Result<(), ConfigError> {
-        let if_true = |key: &str| self.properties.get(key).filter(|it| it.value_is("true"));
+        let if_true = |key: &str| self.properties.get(key).filter(|it| it.value_equals("true"));
         let schemes = self.properties.get("enforce.auth.schemes");
         let refuses_sasl = if_true("enforce.auth.enabled").is_some()
             && schemes.is_some_and(|it| !it.value.split(',').any(|name| name.trim() == "sasl"));
@@ -128,7 +128,8 @@ impl ConfigReader {
                 if refuses_sasl && !in_java.is_some_and(|it| it.eq_ignore_ascii_case("true")) =>
             {
                 Err(it.unsupported(
-                    "this setting conflicts with enforce.auth.schemes, and ZooKeeper would ignore it; remove one of the two",
+                    "this setting conflicts with enforce.auth.schemes, and ZooKeeper would ignore \
+                     it; remove one of the two",
                 ))
             }
             _ => Ok(()),
@@ -177,10 +178,12 @@ impl ConfigReader {
         let value = lints::strip_comment(&property.value).unwrap_or(&property.value);
         let key = &property.key;
         let counts = match deviation {
-            Deviation::CarriageReturn | Deviation::NotPassed if security::is_feature(key) => true,
+            Deviation::CarriageReturn | Deviation::NotPassed if security::is_feature_key(key) => {
+                true
+            }
             // In Java, any value other than `true` disables a security setting.
-            Deviation::CarriageReturn => !security::grants(key, value),
-            _ => !security::weakens(key, value),
+            Deviation::CarriageReturn => !security::grants_access(key, value),
+            _ => !security::weakens_security(key, value),
         };
         let verdict =
             if counts { "is applied, but" } else { "is ignored because it affects security:" };
@@ -234,8 +237,8 @@ impl ConfigReader {
 
     fn skip_option(&mut self, option: &Property, why: &'static str) -> Result<(), ConfigError> {
         let protects = match option.value.as_str() {
-            "?" => security::restricts(&option.key),
-            _ => security::is_security_flag(&option.key) && !option.value_is("false"),
+            "?" => security::restricts_access(&option.key),
+            _ => security::is_security_flag(&option.key) && !option.value_equals("false"),
         };
         if protects && !self.properties.contains_key(&option.key) {
             return Err(option.unsupported(why));
@@ -250,10 +253,10 @@ impl ConfigReader {
         let uncommented = lints::strip_comment(&property.value);
         // ZooKeeper fails to start if a file-only boolean has a trailing comment.
         let grants = row.place != KeySource::File
-            && uncommented.is_some_and(|value| security::grants(&property.key, value));
+            && uncommented.is_some_and(|value| security::grants_access(&property.key, value));
         if row.form == ValueKind::Text || grants {
-            if let Some(slip) = lints::value_hint(&property.value) {
-                self.warn_about(property, &format!("is used verbatim: {slip}"));
+            if let Some(mistake) = lints::value_hint(&property.value) {
+                self.warn_about(property, &format!("is used verbatim: {mistake}"));
             }
         } else if let Some(value) = uncommented {
             property.value = value.to_string();
@@ -263,7 +266,8 @@ impl ConfigReader {
     }
 
     fn warn_unknown_key(&mut self, property: &Property) {
-        let hint = lints::key_hint(&property.key).map_or(String::new(), |slip| format!(": {slip}"));
+        let hint =
+            lints::key_hint(&property.key).map_or(String::new(), |mistake| format!(": {mistake}"));
         self.warn_about(property, &format!("is unknown and is ignored{hint}"));
     }
 
@@ -299,7 +303,7 @@ impl ConfigReader {
             match row.answer {
                 Support::Harmless => {}
                 Support::Ignored(done) | Support::Refused(done)
-                    if property.value_is(done) || property.value.is_empty() => {}
+                    if property.value_equals(done) || property.value.is_empty() => {}
                 Support::Ignored(_) => {
                     self.warn_about(&property, &format!("is ignored: {}", row.text))
                 }

@@ -130,8 +130,16 @@ mod tests {
         }
         for (from, to, expected) in [
             ("QuorumServer", "Other", "the JAAS file has no section QuorumServer"),
-            ("user_zk", "zk", "section QuorumServer of the JAAS file is missing the option user_NAME"),
-            ("password", "word", "section QuorumLearner of the JAAS file is missing the option password"),
+            (
+                "user_zk",
+                "zk",
+                "section QuorumServer of the JAAS file is missing the option user_NAME",
+            ),
+            (
+                "password",
+                "word",
+                "section QuorumLearner of the JAAS file is missing the option password",
+            ),
             ("Digest", "Krb5", "JAAS file, line 1: expected a DigestLoginModule"),
         ] {
             assert_eq!(refused(ALL, &JAAS.replace(from, to)), expected);

@@ -63,9 +63,9 @@ const FEATURES: [&str; 7] = [
 const OFF: [&str; 5] = ["", "0", "false", "no", "off"];
 
 /// Returns whether the setting grants access that the server would otherwise deny.
-pub(super) fn grants(key: &str, value: &str) -> bool {
+pub(super) fn grants_access(key: &str, value: &str) -> bool {
     match key {
-        "skipACL" => !is_off(value),
+        "skipACL" => !is_false_value(value),
         "ssl.clientAuth" | "ssl.quorum.clientAuth" => !value.eq_ignore_ascii_case("need"),
         _ if GRANT_IF_TRUE.contains(&key) => value.eq_ignore_ascii_case("true"),
         _ => is_listed(&GRANT, key),
@@ -74,7 +74,7 @@ pub(super) fn grants(key: &str, value: &str) -> bool {
 
 /// Returns whether the key is applied even if its file has CRLF line endings, a byte-order mark or
 /// UTF-16 encoding.
-pub(super) fn is_feature(key: &str) -> bool {
+pub(super) fn is_feature_key(key: &str) -> bool {
     is_listed(&FEATURES, key)
 }
 
@@ -83,12 +83,12 @@ fn is_listed(list: &[&str], key: &str) -> bool {
 }
 
 /// Returns whether the setting grants access or disables a security check.
-pub(super) fn weakens(key: &str, value: &str) -> bool {
-    grants(key, value) || (is_security_flag(key) && is_off(value))
+pub(super) fn weakens_security(key: &str, value: &str) -> bool {
+    grants_access(key, value) || (is_security_flag(key) && is_false_value(value))
 }
 
 /// Returns whether ignoring the key could weaken security.
-pub(super) fn restricts(key: &str) -> bool {
+pub(super) fn restricts_access(key: &str) -> bool {
     is_security_flag(key) || RESTRICT.contains(&key)
 }
 
@@ -96,7 +96,7 @@ pub(super) fn is_security_flag(key: &str) -> bool {
     table::find(key).is_some_and(|row| row.form == ValueKind::Guard)
 }
 
-pub(super) fn is_off(value: &str) -> bool {
+pub(super) fn is_false_value(value: &str) -> bool {
     OFF.iter().any(|off| value.eq_ignore_ascii_case(off))
 }
 

@@ -103,11 +103,11 @@ pub(super) fn suggest_key(key: &str) -> Option<&'static str> {
     let given = given.strip_prefix("zookeeper").unwrap_or(&given);
     let known = all().flat_map(Row::keys);
     let near = known.filter_map(|known| {
-        let slips = edit_distance(
+        let distance = edit_distance(
             given.as_bytes(),
             letters(wildcard_prefix(known).unwrap_or(known)).as_bytes(),
         )?;
-        Some((slips, known))
+        Some((distance, known))
     });
     near.min().map(|(_, known)| known)
 }

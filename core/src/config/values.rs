@@ -53,15 +53,16 @@ impl ConfigReader {
                 return Ok(Some(number));
             }
         };
-        self.fall_back(&property, expected).map(|()| None)
+        self.warn_or_reject_invalid(&property, expected).map(|()| None)
     }
 
     pub(super) fn boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
         let Some(property) = self.take(key) else { return Ok(default) };
-        if property.value_is("true") || property.value_is("false") {
-            return Ok(property.value_is("true"));
+        if property.value_equals("true") || property.value_equals("false") {
+            return Ok(property.value_equals("true"));
         }
-        let may_mean_on = security::is_security_flag(key) && !security::is_off(&property.value);
+        let may_mean_on =
+            security::is_security_flag(key) && !security::is_false_value(&property.value);
         if !is_system_property(key) || may_mean_on {
             return Err(property.invalid_value("true or false"));
         }
@@ -72,7 +73,7 @@ impl ConfigReader {
 
     /// Handles an invalid value: warns and keeps the default for a system property, otherwise
     /// fails.
-    pub(super) fn fall_back(
+    pub(super) fn warn_or_reject_invalid(
         &mut self,
         property: &Property,
         expected: &'static str,
@@ -91,7 +92,7 @@ impl ConfigReader {
 
 impl Property {
     /// Returns whether the value equals `word`, ignoring case.
-    pub(super) fn value_is(&self, word: &str) -> bool {
+    pub(super) fn value_equals(&self, word: &str) -> bool {
         self.value.eq_ignore_ascii_case(word)
     }
 }

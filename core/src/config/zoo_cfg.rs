@@ -68,7 +68,7 @@ impl ServerConfig {
         let data_log_dir = keys.data_log_dir().unwrap_or_else(|| data_dir.clone());
         let files = keys.files()?;
         let silence_max_ms = keys.sessionless_timeout_ms()?;
-        let rules = keys.rules()?;
+        let rules = keys.feature_flags()?;
         let plain_client = keys.port_and_address("clientPort", "clientPortAddress")?;
         keys.check_election_alg()?;
         let place =
@@ -82,7 +82,7 @@ impl ServerConfig {
             Some(PlainPort::Plain | PlainPort::Unified) | None => plain_client,
         };
         let client_addr = resolve_client_addr(me, fixed_client, entry_client, &sources.addresses)?;
-        let mut core = keys.core(rules, ensemble.is_some())?;
+        let mut core = keys.core_config(rules, ensemble.is_some())?;
         let membership = Membership {
             me,
             ensemble,
@@ -115,7 +115,7 @@ impl ServerConfig {
             data_log_dir,
             files,
             creates_dirs: keys.autocreate_dirs()?,
-            purging: keys.purging()?,
+            purging: keys.purge_config()?,
             silence_max_ms,
             quorum_auth: keys.quorum_auth(has_ensemble, jaas.is_some())?,
             jaas_settings: keys.jaas_settings(sources, jaas.is_some())?,
@@ -257,7 +257,10 @@ impl ConfigReader {
             self.warn(format!("peerType is ignored: it conflicts with the role in server.{me}"));
         }
         if voters <= 2 {
-            self.warn(format!("an ensemble of size {voters} cannot tolerate any failure; use at least 3 participants"));
+            self.warn(format!(
+                "an ensemble of size {voters} cannot tolerate any failure; use at least 3 \
+                 participants"
+            ));
         } else if voters.is_multiple_of(2) {
             self.warn(format!(
                 "an ensemble of {voters} participants tolerates no more failures than one of {}",
@@ -279,10 +282,10 @@ impl ConfigReader {
     }
 
     /// Reads the core settings. `quorum` is whether the server is part of an ensemble.
-    fn core(&mut self, rules: FeatureFlags, quorum: bool) -> Result<Config, ConfigError> {
+    fn core_config(&mut self, rules: FeatureFlags, quorum: bool) -> Result<Config, ConfigError> {
         let tick_time_ms = self.integer("tickTime", 1..=TICK_TIME_MS_MAX)?.unwrap_or(TICK_TIME_MS);
-        let init_limit = self.ticks("initLimit", quorum)?;
-        let sync_limit = self.ticks("syncLimit", quorum)?;
+        let init_limit = self.tick_limit("initLimit", quorum)?;
+        let sync_limit = self.tick_limit("syncLimit", quorum)?;
         let min = self.session_timeout("minSessionTimeout", tick_time_ms * 2)?;
         let max = self.session_timeout("maxSessionTimeout", tick_time_ms * 20)?;
         if min > max {
@@ -290,7 +293,8 @@ impl ConfigReader {
         }
         let max_client_cnxns = self.integer("maxClientCnxns", i64::MIN..=i64::from(u32::MAX))?;
         let commit_log_count = self.integer("commitLogCount", 1..=COMMIT_LOG_COUNT_MAX)?;
-        if commit_log_count.is_some_and(|count| narrow::<usize>(count) < limits::COMMITTED_LOG_LEN)
+        if commit_log_count
+            .is_some_and(|count| narrow_integer::<usize>(count) < limits::COMMITTED_LOG_LEN)
         {
             let least = limits::COMMITTED_LOG_LEN;
             self.warn(format!(
@@ -302,7 +306,7 @@ impl ConfigReader {
         let cross_epoch = self.cross_epoch()?;
         let sync_quorum = self.sync_quorum()?;
         Ok(Config {
-            tick_time_ms: narrow(tick_time_ms),
+            tick_time_ms: narrow_integer(tick_time_ms),
             init_limit,
             sync_limit,
             min_session_timeout_ms: min,
@@ -310,10 +314,10 @@ impl ConfigReader {
             jute_max_buffer: self.jute_max_buffer()?,
             // As in ZooKeeper, a negative value also means no limit.
             max_client_cnxns: max_client_cnxns
-                .map_or(limits::CLIENT_CONNECTIONS_PER_ADDRESS, |n| narrow(n.max(0))),
+                .map_or(limits::CLIENT_CONNECTIONS_PER_ADDRESS, |n| narrow_integer(n.max(0))),
             snap_count: self.snap_count()?,
             snap_bytes: self.snap_bytes()?,
-            commit_log_count: commit_log_count.map_or(limits::COMMITTED_LOG_LEN, narrow),
+            commit_log_count: commit_log_count.map_or(limits::COMMITTED_LOG_LEN, narrow_integer),
             autocreate,
             log_diff_percent,
             history_part: limits::HISTORY_CHUNK_BYTES,
@@ -342,13 +346,13 @@ impl ConfigReader {
                 }
                 Ok((factor.max(0.0) * 100.0) as u32)
             }
-            Ok(_) | Err(_) => {
-                self.fall_back(&property, "a number up to 1000").map(|()| limits::LOG_DIFF_PERCENT)
-            }
+            Ok(_) | Err(_) => self
+                .warn_or_reject_invalid(&property, "a number up to 1000")
+                .map(|()| limits::LOG_DIFF_PERCENT),
         }
     }
 
-    fn rules(&mut self) -> Result<FeatureFlags, ConfigError> {
+    fn feature_flags(&mut self) -> Result<FeatureFlags, ConfigError> {
         Ok(FeatureFlags {
             without_digest: !self.boolean("DigestAuthenticationProvider.enabled", true)?,
             digest_alg: self.digest_alg()?,
@@ -378,7 +382,7 @@ impl ConfigReader {
         let unused = self.integer("znode.container.maxNeverUsedIntervalMs", 0..=REAPING_MS_MAX)?;
         Ok(ReaperConfig {
             check_interval_ms: interval.map_or(usual.check_interval_ms, i64::unsigned_abs),
-            max_per_minute: rate.map_or(usual.max_per_minute, narrow),
+            max_per_minute: rate.map_or(usual.max_per_minute, narrow_integer),
             max_never_used_ms: unused.map_or(usual.max_never_used_ms, i64::unsigned_abs),
         })
     }
@@ -404,10 +408,10 @@ impl ConfigReader {
     }
 
     /// Reads a tick limit that is required only in an ensemble. Defaults to 0 when standalone.
-    fn ticks(&mut self, key: &'static str, needed: bool) -> Result<u32, ConfigError> {
+    fn tick_limit(&mut self, key: &'static str, needed: bool) -> Result<u32, ConfigError> {
         let least = if needed { 1 } else { i64::MIN };
         match self.integer(key, least..=TICKS_MAX)? {
-            Some(ticks) => Ok(narrow(ticks.max(0))),
+            Some(ticks) => Ok(narrow_integer(ticks.max(0))),
             None if needed => Err(ConfigError::Missing { key }),
             None => Ok(0),
         }
@@ -416,7 +420,7 @@ impl ConfigReader {
     /// Reads a session timeout in milliseconds. As in ZooKeeper, -1 selects the default.
     fn session_timeout(&mut self, key: &str, default_ms: i64) -> Result<i32, ConfigError> {
         let given = self.integer(key, -1..=i64::from(i32::MAX))?.filter(|&ms| ms != -1);
-        Ok(narrow(given.unwrap_or(default_ms)))
+        Ok(narrow_integer(given.unwrap_or(default_ms)))
     }
 }
 
@@ -438,7 +442,7 @@ impl Property {
 }
 
 /// Converts a number whose range has already been checked.
-fn narrow<T: TryFrom<i64>>(number: i64) -> T {
+fn narrow_integer<T: TryFrom<i64>>(number: i64) -> T {
     T::try_from(number).ok().expect("the range of this key fits its type")
 }
 
@@ -491,7 +495,8 @@ mod tests {
         let own_line = quorum("").replace("clientPort=2181", "");
         assert_eq!(parse(&own_line, Some("3")).membership.client_addr.to_string(), "[::1]:2183");
         assert_eq!(error(&own_line, Some("1")), "clientPort is missing");
-        let expected = "conflicting client addresses: 0.0.0.0:2181 in clientPort and [::1]:2183 in server.3";
+        let expected =
+            "conflicting client addresses: 0.0.0.0:2181 in clientPort and [::1]:2183 in server.3";
         assert_eq!(error(&quorum(""), Some("3")), expected);
     }
 
@@ -504,7 +509,10 @@ mod tests {
         let alone = format!("{text}standaloneEnabled=false\n");
         let config = parse(&alone, Some("1"));
         assert_eq!(config.membership.ensemble.map(|ensemble| ensemble.servers.len()), Some(1));
-        assert_eq!(config.warnings, ["an ensemble of size 1 cannot tolerate any failure; use at least 3 participants"]);
+        assert_eq!(
+            config.warnings,
+            ["an ensemble of size 1 cannot tolerate any failure; use at least 3 participants"]
+        );
     }
 
     #[test]

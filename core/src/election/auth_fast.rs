@@ -12,8 +12,8 @@ use alloc::vec::Vec;
 use super::vote_order::compare_without_epoch;
 use super::votes::{Votes, Wait};
 use super::{ElectionEffect, PeerVote};
+use crate::injected_bugs::InjectedBugs;
 use crate::limits::PUSH_FINALIZE_WAIT_MS;
-use crate::policy::InjectedBugs;
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
 use crate::sorted::SortedMap;
@@ -190,7 +190,7 @@ fn voters_for<'a>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::InjectedBugs;
+    use crate::injected_bugs::InjectedBugs;
     use crate::types::{ElectionEpoch, Epoch, Zxid};
 
     fn vote(leader: i64, round: u64, zxid: (u32, u32)) -> Vote {

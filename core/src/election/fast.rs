@@ -10,8 +10,8 @@ use alloc::vec::Vec;
 use super::vote_order::{compare, supersedes};
 use super::votes::{Votes, Wait};
 use super::{ElectionEffect, PeerVote};
+use crate::injected_bugs::InjectedBugs;
 use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION_INTERVAL_MIN_MS};
-use crate::policy::InjectedBugs;
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
 use crate::sorted::{SortedMap, SortedSet};
@@ -344,7 +344,7 @@ fn is_same_leader(policy: &InjectedBugs, a: &PeerVote, b: &PeerVote) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::InjectedBugs;
+    use crate::injected_bugs::InjectedBugs;
     use crate::quorum::{GroupId, VoterWeight};
     use crate::types::{Epoch, Zxid};
 

@@ -109,7 +109,7 @@ impl Election {
             Election::Fast(election) => election.agreeing_voters(),
             Election::Polling(election) => {
                 let vote = election.proposal();
-                let agrees = election.responses().filter(|(_, heard)| *heard == vote);
+                let agrees = election.responses().filter(|(_, received)| *received == vote);
                 agrees.map(|(sid, _)| sid).collect()
             }
             Election::Pushing(election) => election.agreeing_voters(),

@@ -71,10 +71,10 @@ impl PollingElection {
     ) -> PollingElection {
         out.milestone(Event::ElectionStarted { round: own.election_epoch });
         out.event(|| Event::VoteChanged { vote: own, reason: VoteReason::OwnVote });
-        let heard = SortedMap::new();
+        let received_votes = SortedMap::new();
         // The first poll starts on the first tick, which is due immediately.
         let stage = Stage::Pausing { until: now };
-        PollingElection { me, voters, own, proposal: own, xid, responses: heard, stage }
+        PollingElection { me, voters, own, proposal: own, xid, responses: received_votes, stage }
     }
 
     /// Returns the vote that this server reports when polled.
@@ -183,10 +183,10 @@ impl PollingElection {
 
 /// Counts the votes for servers that responded. Each candidate is credited with the highest zxid
 /// reported for it.
-fn count(heard: &SortedMap<ServerId, Candidate>) -> PollResult {
+fn count(received_votes: &SortedMap<ServerId, Candidate>) -> PollResult {
     let mut table: SortedMap<ServerId, (Zxid, usize)> = SortedMap::new();
-    for Candidate { leader, zxid } in heard.values() {
-        if heard.contains_key(leader) {
+    for Candidate { leader, zxid } in received_votes.values() {
+        if received_votes.contains_key(leader) {
             let (greatest, votes) = table.entry(*leader).or_insert((*zxid, 0));
             *greatest = (*greatest).max(*zxid);
             *votes += 1;
@@ -292,21 +292,25 @@ mod tests {
 
     #[test]
     fn uses_highest_reported_zxid_per_candidate() {
-        let heard = [(1, candidate(2, 6)), (2, candidate(2, 7)), (3, candidate(3, 7))];
-        let heard = heard.map(|(sid, candidate)| (ServerId(sid), candidate)).into();
-        let PollResult { valid, best, most_voted } = count(&heard);
+        let received_votes = [(1, candidate(2, 6)), (2, candidate(2, 7)), (3, candidate(3, 7))];
+        let received_votes =
+            received_votes.map(|(sid, candidate)| (ServerId(sid), candidate)).into();
+        let PollResult { valid, best, most_voted } = count(&received_votes);
         assert_eq!((valid, best), (3, Some(candidate(3, 7))));
         assert_eq!(most_voted, Some((candidate(2, 7), 2)));
     }
 
     #[test]
     fn most_votes_win_and_lowest_id_breaks_ties() {
-        let heard = |votes: [(i64, i64); 3]| {
-            let heard = votes.map(|(voter, leader)| (ServerId(voter), candidate(leader, 7)));
-            count(&heard.into()).most_voted.map(|(candidate, votes)| (candidate.leader.0, votes))
+        let received_votes = |votes: [(i64, i64); 3]| {
+            let received_votes =
+                votes.map(|(voter, leader)| (ServerId(voter), candidate(leader, 7)));
+            count(&received_votes.into())
+                .most_voted
+                .map(|(candidate, votes)| (candidate.leader.0, votes))
         };
-        assert_eq!(heard([(1, 1), (2, 3), (3, 3)]), Some((3, 2)));
-        assert_eq!(heard([(1, 1), (2, 2), (3, 3)]), Some((1, 1)));
+        assert_eq!(received_votes([(1, 1), (2, 3), (3, 3)]), Some((3, 2)));
+        assert_eq!(received_votes([(1, 1), (2, 2), (3, 3)]), Some((1, 1)));
     }
 
     #[test]

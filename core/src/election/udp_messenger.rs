@@ -94,15 +94,15 @@ impl UdpMessenger {
         }
     }
 
-    /// Handles a datagram. `mine` is this server's state and vote, used in the reply. Returns the
-    /// vote to process, if any: that of a notification, or of an ACK from a peer that is no longer
-    /// LOOKING.
+    /// Handles a datagram. `own_vote` is this server's state and vote, used in the reply. Returns
+    /// the vote to process, if any: that of a notification, or of an ACK from a peer that is no
+    /// longer LOOKING.
     pub fn on_datagram(
         &mut self,
         now: MonoTime,
         from: ServerId,
         push: AuthFastMessage,
-        mine: PeerVote,
+        own_vote: PeerVote,
         prng: &mut Prng,
         out: &mut Output<Effect>,
     ) -> Option<PeerVote> {
@@ -112,7 +112,7 @@ impl UdpMessenger {
                 out.event(|| Event::ChallengeGiven { to: from, tag: Tag(tag) });
                 send_datagram(
                     from,
-                    &AuthFastMessage::Challenge { tag, state: mine.state, challenge },
+                    &AuthFastMessage::Challenge { tag, state: own_vote.state, challenge },
                     out,
                 );
                 None
@@ -127,14 +127,14 @@ impl UdpMessenger {
                 None
             }
             AuthFastMessage::Notification { tag, state, vote, challenge } => {
-                if self.with_challenge && self.issued(from, tag) != Some(challenge) {
+                if self.with_challenge && self.issued_challenges(from, tag) != Some(challenge) {
                     out.event(|| Event::NotificationDistrusted { from, tag: Tag(tag) });
                     return None;
                 }
                 out.event(|| Event::NotificationAcked { to: from, tag: Tag(tag) });
                 send_datagram(
                     from,
-                    &AuthFastMessage::Ack { tag, state: mine.state, vote: mine.vote },
+                    &AuthFastMessage::Ack { tag, state: own_vote.state, vote: own_vote.vote },
                     out,
                 );
                 Some(PeerVote { state, vote })
@@ -162,7 +162,7 @@ impl UdpMessenger {
         challenge
     }
 
-    fn issued(&self, to: ServerId, tag: u64) -> Option<u64> {
+    fn issued_challenges(&self, to: ServerId, tag: u64) -> Option<u64> {
         self.issued.get(&to)?.get(&tag).copied()
     }
 
@@ -230,8 +230,9 @@ mod tests {
         push: AuthFastMessage,
     ) -> (Option<PeerVote>, Vec<AuthFastMessage>) {
         let out = &mut Output::new(false);
-        let mine = ballot(PeerState::Following, 3);
-        let received = courier.on_datagram(MonoTime(0), from, push, mine, &mut Prng::new(1), out);
+        let own_vote = ballot(PeerState::Following, 3);
+        let received =
+            courier.on_datagram(MonoTime(0), from, push, own_vote, &mut Prng::new(1), out);
         (received, sent_datagrams(out))
     }
 
@@ -239,8 +240,8 @@ mod tests {
     fn vote_is_sent_after_challenge_and_acknowledged() {
         let (mut me, mut other) = (UdpMessenger::new(true), UdpMessenger::new(true));
         let out = &mut Output::new(false);
-        let mine = ballot(PeerState::Looking, 1);
-        me.send(OTHER, mine, MonoTime(0), out);
+        let own_vote = ballot(PeerState::Looking, 1);
+        me.send(OTHER, own_vote, MonoTime(0), out);
         let [request] = sent_datagrams(out)[..] else { panic!("expected exactly one request") };
         let (None, challenge) = deliver(&mut other, ME, request) else {
             panic!("expected no vote yet")
@@ -249,7 +250,7 @@ mod tests {
             panic!("expected no vote yet")
         };
         let (received, ack) = deliver(&mut other, ME, vote[0]);
-        assert_eq!(received, Some(mine));
+        assert_eq!(received, Some(own_vote));
         // The ACK comes from a follower, so its vote also counts.
         let (received, nothing) = deliver(&mut me, OTHER, ack[0]);
         assert_eq!(received, Some(ballot(PeerState::Following, 3)));
@@ -301,7 +302,7 @@ mod tests {
         for tag in 0..=CHALLENGES_KEPT as u64 {
             deliver(&mut other, ME, AuthFastMessage::ChallengeRequest { tag, state });
         }
-        assert_eq!(other.issued(ME, 0), None);
-        assert!(other.issued(ME, 1).is_some());
+        assert_eq!(other.issued_challenges(ME, 0), None);
+        assert!(other.issued_challenges(ME, 1).is_some());
     }
 }

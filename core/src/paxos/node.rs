@@ -137,7 +137,12 @@ impl Paxos {
     }
 
     /// Runs the action once all issued writes are durable.
-    fn when_durable(&mut self, now: MonoTime, action: DeferredAction, out: &mut Output<Effect>) {
+    fn defer_until_durable(
+        &mut self,
+        now: MonoTime,
+        action: DeferredAction,
+        out: &mut Output<Effect>,
+    ) {
         if self.issued == self.durable {
             self.run_deferred(now, action, out);
         } else {
@@ -230,7 +235,7 @@ impl Paxos {
             self.state.round = round;
             self.persist(true, out);
         }
-        self.when_durable(now, DeferredAction::SendPrepare(ballot), out);
+        self.defer_until_durable(now, DeferredAction::SendPrepare(ballot), out);
     }
 
     /// Starts phase 2, if a majority has promised.
@@ -262,7 +267,7 @@ impl Paxos {
 
 /// Handling of incoming messages.
 impl Paxos {
-    fn message(
+    fn on_message(
         &mut self,
         now: MonoTime,
         from: ServerId,
@@ -275,7 +280,7 @@ impl Paxos {
             Message::Accept(proposal) if is_acceptor => self.accept(now, from, proposal, out),
             Message::Read { tag } if is_acceptor => {
                 let message = Message::State { tag, accepted: self.state.accepted.clone() };
-                self.when_durable(now, DeferredAction::SendReply { to: from, message }, out);
+                self.defer_until_durable(now, DeferredAction::SendReply { to: from, message }, out);
             }
             // Ignore replies from processes that are not acceptors.
             _ if !self.config.acceptors.contains(&from) => {}
@@ -290,7 +295,7 @@ impl Paxos {
                     }
                 }
             }
-            Message::Accepted(proposal) => self.accepted(from, &proposal, out),
+            Message::Accepted(proposal) => self.on_accepted(from, &proposal, out),
             Message::Nack { ballot, promised } => {
                 self.proposer.highest_seen_round =
                     self.proposer.highest_seen_round.max(promised.round);
@@ -320,7 +325,7 @@ impl Paxos {
                 Message::Promise { ballot, accepted: self.state.accepted.clone() }
             }
         };
-        self.when_durable(now, DeferredAction::SendReply { to, message }, out);
+        self.defer_until_durable(now, DeferredAction::SendReply { to, message }, out);
     }
 
     fn accept(
@@ -341,10 +346,10 @@ impl Paxos {
                 Message::Accepted(proposal)
             }
         };
-        self.when_durable(now, DeferredAction::SendReply { to, message }, out);
+        self.defer_until_durable(now, DeferredAction::SendReply { to, message }, out);
     }
 
-    fn accepted(&mut self, from: ServerId, proposal: &Proposal, out: &mut Output<Effect>) {
+    fn on_accepted(&mut self, from: ServerId, proposal: &Proposal, out: &mut Output<Effect>) {
         let need = self.quorum_size();
         let mut is_new = self.config.roles.learner && self.learner.report(from, proposal, need);
         if self.proposer.accepted(from, proposal, need) {
@@ -397,7 +402,7 @@ impl Paxos {
         out: &mut Output<Effect>,
     ) {
         if let Ok(message) = Message::decode(bytes) {
-            self.message(now, from, message, out);
+            self.on_message(now, from, message, out);
         }
     }
 }
@@ -424,7 +429,7 @@ impl Process for Paxos {
         }
         // Terminates because each request yields at most one reply, and no exchange is cyclic.
         while let Some(message) = self.inbox.pop_front() {
-            self.message(now, self.config.me, message, out);
+            self.on_message(now, self.config.me, message, out);
         }
     }
 

@@ -77,7 +77,7 @@ impl Reader {
     pub(super) fn stale_acceptors(&self, rule: &ReadRule) -> Vec<ServerId> {
         let ReadStatus::Found(found) = &self.reading else { return Vec::new() };
         let lacks = |reply: &Option<Proposal>| match reply {
-            Some(proposal) => !rule.same(proposal, found),
+            Some(proposal) => !rule.is_same_proposal(proposal, found),
             None => true,
         };
         self.answers.iter().filter(|(_, reply)| lacks(reply)).map(|(from, _)| *from).collect()
@@ -92,7 +92,8 @@ impl Reader {
     fn majority(&self, rule: &ReadRule) -> Option<Proposal> {
         let answers = || self.answers.values().flatten();
         let has_majority = |proposal: &&Proposal| {
-            answers().filter(|other| rule.same(proposal, other)).count() >= rule.quorum_size
+            answers().filter(|other| rule.is_same_proposal(proposal, other)).count()
+                >= rule.quorum_size
         };
         answers().filter(has_majority).max_by_key(|proposal| proposal.ballot).cloned()
     }
@@ -110,7 +111,7 @@ pub(super) struct ReadRule {
 }
 
 impl ReadRule {
-    fn same(&self, a: &Proposal, b: &Proposal) -> bool {
+    fn is_same_proposal(&self, a: &Proposal, b: &Proposal) -> bool {
         if self.by_ballot { a.ballot == b.ballot } else { a.value == b.value }
     }
 }

@@ -94,120 +94,125 @@ impl ElectionTransport {
 /// Input from the election port.
 impl Peer {
     /// Handles an established outgoing election connection.
-    pub fn on_election_connected(&mut self, turn: &mut Context, conn: ConnId) {
+    pub fn on_election_connected(&mut self, ctx: &mut Context, conn: ConnId) {
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
-            connections.on_connected(conn, turn.out);
+            connections.on_connected(conn, ctx.out);
         }
     }
 
     /// Handles the initial message on an incoming election connection.
     pub fn on_initial_message(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
-        greeting: &InitialMessage,
+        initial: &InitialMessage,
     ) {
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
-            let allow_unknown = turn.members.accepts_unknown_peers();
-            connections.on_initial_message(conn, greeting, allow_unknown, turn.opened, turn.out);
+            let allow_unknown = ctx.members.accepts_unknown_peers();
+            connections.on_initial_message(conn, initial, allow_unknown, ctx.opened, ctx.out);
         }
     }
 
     /// Handles a closed election connection.
-    pub fn on_election_disconnected(&mut self, turn: &mut Context, conn: ConnId) {
+    pub fn on_election_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
         let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
         let Some(sid) = connections.on_disconnected(conn) else { return };
-        turn.members.forget_peer_config(sid);
+        ctx.members.forget_peer_config(sid);
         if let RoleState::Looking(Election::Fast(election)) = &mut self.role {
-            election.set_peer_quorums(turn.members.peer_configs().quorums());
+            election.set_peer_quorums(ctx.members.peer_configs().quorums());
             if !election.is_candidate_known() {
                 // Restart the election, because the remaining peers may not know the candidate.
-                self.start_election(turn);
+                self.start_election(ctx);
             }
         }
     }
 
     /// Reports undecodable input on an election connection.
-    pub fn on_election_error(&self, turn: &mut Context, conn: ConnId, what: &str, is_fatal: bool) {
+    pub fn on_election_error(&self, ctx: &mut Context, conn: ConnId, what: &str, is_fatal: bool) {
         let ElectionTransport::Tcp(connections) = &self.transport else { return };
         let from = connections.peer_of(conn).unwrap_or(ServerId::NONE);
         match is_fatal {
-            true => turn.report_protocol_error(from, Phase::Election, what, false),
-            false => turn.report_ignored(from, Phase::Election, what),
+            true => ctx.report_protocol_error(from, Phase::Election, what, false),
+            false => ctx.report_ignored(from, Phase::Election, what),
         }
     }
 
     /// Handles a notification from a peer.
     pub fn on_notification(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
         notification: &Notification,
     ) {
         let ElectionTransport::Tcp(connections) = &self.transport else { return };
         let Some(from) = connections.peer_of(conn) else { return };
-        self.adopt_newer_configs(turn, notification);
-        self.record_peer_config(turn, from, &notification.config);
+        self.adopt_newer_configs(ctx, notification);
+        self.record_peer_config(ctx, from, &notification.config);
         // ZooKeeper reports the round -1 under a designated leader (`QuorumPeer.updateVote`).
         let round = notification.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
         let vote = Vote { election_epoch: ElectionEpoch(round), ..notification.vote };
         let ballot = PeerVote { state: notification.state, vote };
-        self.on_vote(turn, from, ballot);
-        let is_voter = turn.members.quorums().is_voter(from);
+        self.on_vote(ctx, from, ballot);
+        let is_voter = ctx.members.quorums().is_voter(from);
         let both_look = ballot.state == PeerState::Looking && self.state() == PeerState::Looking;
         if both_look
             && !is_voter
-            && !turn.may_have_lost_data()
-            && counts_our_vote(turn, &notification.config)
+            && !ctx.may_have_lost_data()
+            && peer_counts_local_vote(ctx, &notification.config)
         {
-            self.apply_election_effects(turn, Vec::from([ElectionEffect::SendTo(from)]));
+            self.apply_election_effects(ctx, Vec::from([ElectionEffect::SendTo(from)]));
         }
     }
 
     /// Handles an election datagram. Invalid datagrams are dropped silently.
-    pub fn on_datagram(&mut self, turn: &mut Context, from: ServerId, bytes: &Bytes) {
+    pub fn on_datagram(&mut self, ctx: &mut Context, from: ServerId, bytes: &Bytes) {
         // A server has no vote to report while it waits for its previous role's writes.
-        let Some(vote) = *turn.vote else { return };
-        let mine = PeerVote { state: self.state(), vote };
+        let Some(vote) = *ctx.vote else { return };
+        let own_vote = PeerVote { state: self.state(), vote };
         match &mut self.transport {
             ElectionTransport::Polling => {
                 if let Ok(poll) = PollMessage::decode(bytes) {
-                    self.on_poll(turn, from, poll, mine);
+                    self.on_poll(ctx, from, poll, own_vote);
                 }
             }
             ElectionTransport::Udp(messenger) => {
                 let Ok(push) = AuthFastMessage::decode(bytes) else { return };
-                let now = turn.now.mono;
+                let now = ctx.now.mono;
                 if let Some(ballot) =
-                    messenger.on_datagram(now, from, push, mine, turn.prng, turn.out)
+                    messenger.on_datagram(now, from, push, own_vote, ctx.prng, ctx.out)
                 {
-                    self.on_vote(turn, from, ballot);
+                    self.on_vote(ctx, from, ballot);
                 }
             }
             ElectionTransport::Disabled | ElectionTransport::Tcp(_) => {}
         }
     }
 
-    fn on_poll(&mut self, turn: &mut Context, from: ServerId, poll: PollMessage, mine: PeerVote) {
+    fn on_poll(
+        &mut self,
+        ctx: &mut Context,
+        from: ServerId,
+        poll: PollMessage,
+        own_vote: PeerVote,
+    ) {
         match poll {
             PollMessage::Ask { xid } => {
-                let PeerVote { state, vote } = mine;
+                let PeerVote { state, vote } = own_vote;
                 let zxid = match state {
                     PeerState::Looking => vote.zxid,
-                    _ => turn.store.last_logged(),
+                    _ => ctx.store.last_logged(),
                 };
                 let vote = Vote { zxid, ..vote };
-                turn.event(|| Event::NotificationSent { to: from, state, vote });
-                let (sid, leader) = (turn.members.me(), vote.leader);
+                ctx.event(|| Event::NotificationSent { to: from, state, vote });
+                let (sid, leader) = (ctx.members.me(), vote.leader);
                 let response = PollMessage::Answer { xid, sid, leader, zxid };
-                turn.push(Effect::Datagram { to: from, bytes: response.encode() });
+                ctx.push(Effect::Datagram { to: from, bytes: response.encode() });
             }
             PollMessage::Answer { xid, sid, leader, zxid } => {
                 if let RoleState::Looking(Election::Polling(election)) = &mut self.role {
                     let candidate = Candidate { zxid, leader };
-                    let effects =
-                        election.on_response(turn.now.mono, sid, xid, candidate, turn.out);
-                    self.apply_election_effects(turn, effects);
+                    let effects = election.on_response(ctx.now.mono, sid, xid, candidate, ctx.out);
+                    self.apply_election_effects(ctx, effects);
                 }
             }
         }
@@ -217,36 +222,36 @@ impl Peer {
 /// Running an election.
 impl Peer {
     /// Starts an election. The server's vote covers its whole log, committed or not.
-    pub(super) fn start_election(&mut self, turn: &mut Context) {
-        turn.store.fast_forward();
-        if let Some(leader) = turn.handover.appointed.take() {
-            return self.take_designated_role(turn, leader);
+    pub(super) fn start_election(&mut self, ctx: &mut Context) {
+        ctx.store.fast_forward();
+        if let Some(leader) = ctx.handover.appointed.take() {
+            return self.take_designated_role(ctx, leader);
         }
-        turn.stats.elections += 1;
+        ctx.stats.elections += 1;
         self.round.0 = self.round.max(self.dropped_round).0.saturating_add(1);
-        self.enter_looking(turn);
+        self.enter_looking(ctx);
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
-            for (sid, entry) in turn.members.former().flat_map(|former| &former.servers) {
+            for (sid, entry) in ctx.members.former().flat_map(|former| &former.servers) {
                 connections.add_unknown_peer(*sid, &entry.election);
             }
         }
         if !matches!(self.transport, ElectionTransport::Polling) {
-            self.apply_election_effects(turn, Vec::from([ElectionEffect::SendToAll]));
+            self.apply_election_effects(ctx, Vec::from([ElectionEffect::SendToAll]));
         }
         while let Some((from, ballot)) = self.queued_votes.pop_front() {
-            self.on_vote(turn, from, ballot);
+            self.on_vote(ctx, from, ballot);
         }
     }
 
     /// Returns the initial vote: for this server, or for no candidate if it is not a voter.
-    fn initial_vote(&self, turn: &Context) -> Vote {
-        match turn.effective_role() {
-            PeerRole::Participant if turn.members.has_vote() => Vote {
-                leader: turn.members.me(),
-                zxid: turn.store.last_logged(),
+    fn initial_vote(&self, ctx: &Context) -> Vote {
+        match ctx.effective_role() {
+            PeerRole::Participant if ctx.members.has_vote() => Vote {
+                leader: ctx.members.me(),
+                zxid: ctx.store.last_logged(),
                 election_epoch: self.round,
-                peer_epoch: match turn.config.election {
-                    ElectionAlg::Fast => turn.store.epochs().current,
+                peer_epoch: match ctx.config.election {
+                    ElectionAlg::Fast => ctx.store.epochs().current,
                     // These algorithms do not transmit the epoch.
                     ElectionAlg::Polling | ElectionAlg::Pushing { .. } => Epoch(0),
                 },
@@ -255,39 +260,39 @@ impl Peer {
         }
     }
 
-    fn enter_looking(&mut self, turn: &mut Context) {
-        let (own, me) = (self.initial_vote(turn), turn.members.me());
-        let quorums = turn.members.quorums().clone();
-        turn.milestone(Event::RoleChanged { role: Role::Looking, leader: None });
-        turn.milestone(Event::PhaseEntered { phase: Phase::Election });
-        let now = turn.now.mono;
-        self.role = RoleState::Looking(match turn.config.election {
+    fn enter_looking(&mut self, ctx: &mut Context) {
+        let (own, me) = (self.initial_vote(ctx), ctx.members.me());
+        let quorums = ctx.members.quorums().clone();
+        ctx.milestone(Event::RoleChanged { role: Role::Looking, leader: None });
+        ctx.milestone(Event::PhaseEntered { phase: Phase::Election });
+        let now = ctx.now.mono;
+        self.role = RoleState::Looking(match ctx.config.election {
             ElectionAlg::Fast => {
-                let mut election = FastElection::start(me, quorums, own, now, turn.out);
-                election.set_peer_quorums(turn.members.peer_configs().quorums());
+                let mut election = FastElection::start(me, quorums, own, now, ctx.out);
+                election.set_peer_quorums(ctx.members.peer_configs().quorums());
                 election.set_previous_quorums(
-                    turn.members.epoch_configs().iter().map(Ensemble::quorums).collect(),
+                    ctx.members.epoch_configs().iter().map(Ensemble::quorums).collect(),
                 );
-                election.set_recover_dropped_votes(turn.config.recover_dropped_votes);
+                election.set_recover_dropped_votes(ctx.config.recover_dropped_votes);
                 Election::Fast(election)
             }
             ElectionAlg::Polling => {
-                let xid = turn.prng.next_u64() as i32;
+                let xid = ctx.prng.next_u64() as i32;
                 let voters = quorums.voters().collect();
-                Election::Polling(PollingElection::start(me, voters, own, xid, now, turn.out))
+                Election::Polling(PollingElection::start(me, voters, own, xid, now, ctx.out))
             }
             ElectionAlg::Pushing { .. } => {
-                Election::Pushing(AuthFastElection::start(quorums, own, now, turn.out))
+                Election::Pushing(AuthFastElection::start(quorums, own, now, ctx.out))
             }
         });
-        *turn.vote = Some(own);
-        self.prepare_read_only(turn);
+        *ctx.vote = Some(own);
+        self.prepare_read_only(ctx);
     }
 
-    fn on_vote(&mut self, turn: &mut Context, from: ServerId, ballot: PeerVote) {
-        let effects = self.process_vote(turn, from, ballot);
+    fn on_vote(&mut self, ctx: &mut Context, from: ServerId, ballot: PeerVote) {
+        let effects = self.process_vote(ctx, from, ballot);
         if matches!(self.role, RoleState::Looking(_)) {
-            self.apply_election_effects(turn, effects);
+            self.apply_election_effects(ctx, effects);
         }
     }
 
@@ -295,25 +300,25 @@ impl Peer {
     /// resulting election effects.
     fn process_vote(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         from: ServerId,
         ballot: PeerVote,
     ) -> Vec<ElectionEffect> {
         let PeerVote { state, vote } = ballot;
-        let now = turn.now.mono;
+        let now = ctx.now.mono;
         match &mut self.role {
             RoleState::Looking(Election::Fast(_))
-                if state == PeerState::Looking && turn.may_have_lost_data() =>
+                if state == PeerState::Looking && ctx.may_have_lost_data() =>
             {
                 // A server that may have lost its data does not vote; it waits for a leader.
                 let verdict = VoteOutcome::Ignored;
-                turn.event(|| Event::NotificationReceived { from, state, vote, verdict });
+                ctx.event(|| Event::NotificationReceived { from, state, vote, verdict });
             }
             RoleState::Looking(Election::Fast(election)) => {
-                return election.on_notification(turn.policy, now, from, ballot, turn.out);
+                return election.on_notification(ctx.policy, now, from, ballot, ctx.out);
             }
             RoleState::Looking(Election::Pushing(election)) => {
-                return election.on_notification(turn.policy, now, from, ballot, turn.out);
+                return election.on_notification(ctx.policy, now, from, ballot, ctx.out);
             }
             RoleState::Leading(_) | RoleState::Learning(_) => {
                 // Over UDP no reply is needed, because the ACK already contained this server's
@@ -321,13 +326,13 @@ impl Peer {
                 let is_answered = state == PeerState::Looking && self.transport.uses_connections();
                 let verdict =
                     if is_answered { VoteOutcome::Answered } else { VoteOutcome::Ignored };
-                turn.event(|| Event::NotificationReceived { from, state, vote, verdict });
-                let is_voter = turn.members.quorums().is_voter(from);
-                if is_answered && is_voter && turn.config.recover_dropped_votes {
+                ctx.event(|| Event::NotificationReceived { from, state, vote, verdict });
+                let is_voter = ctx.members.quorums().is_voter(from);
+                if is_answered && is_voter && ctx.config.recover_dropped_votes {
                     self.dropped_round = self.dropped_round.max(vote.election_epoch);
                 }
-                if is_answered && let Some(vote) = *turn.vote {
-                    self.notify(turn, from, vote);
+                if is_answered && let Some(vote) = *ctx.vote {
+                    self.notify(ctx, from, vote);
                 }
             }
             RoleState::New | RoleState::Settling { .. } => {
@@ -345,42 +350,42 @@ impl Peer {
 
     pub(super) fn apply_election_effects(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         effects: Vec<ElectionEffect>,
     ) {
         // A poll can change the vote without producing any effect.
-        self.publish_proposal(turn);
+        self.publish_proposal(ctx);
         let mut effects = VecDeque::from(effects);
         while let Some(effect) = effects.pop_front() {
-            let Some(proposal) = self.publish_proposal(turn) else { return };
+            let Some(proposal) = self.publish_proposal(ctx) else { return };
             match effect {
                 ElectionEffect::SendToAll => {
                     // Execute the effects of this server's own vote before the remaining ones.
-                    for effect in self.notify_voters(turn, proposal).into_iter().rev() {
+                    for effect in self.notify_voters(ctx, proposal).into_iter().rev() {
                         effects.push_front(effect);
                     }
-                    self.publish_proposal(turn);
+                    self.publish_proposal(ctx);
                 }
-                ElectionEffect::SendTo(sid) => self.notify(turn, sid, proposal),
+                ElectionEffect::SendTo(sid) => self.notify(ctx, sid, proposal),
                 ElectionEffect::Nudge if self.has_delivered() => {
                     effects.push_front(ElectionEffect::SendToAll)
                 }
-                ElectionEffect::Nudge => self.connect_all(turn),
+                ElectionEffect::Nudge => self.connect_all(ctx),
                 ElectionEffect::Poll { whom, xid } => {
                     let bytes = PollMessage::Ask { xid }.encode();
-                    turn.push(Effect::Datagram { to: whom, bytes });
+                    ctx.push(Effect::Datagram { to: whom, bytes });
                 }
-                ElectionEffect::Elected(vote) => self.take_role(turn, vote),
+                ElectionEffect::Elected(vote) => self.take_role(ctx, vote),
             }
         }
     }
 
     /// Copies the election's proposal to the vote that this server reports, and returns it.
-    fn publish_proposal(&mut self, turn: &mut Context) -> Option<Vote> {
+    fn publish_proposal(&mut self, ctx: &mut Context) -> Option<Vote> {
         let RoleState::Looking(election) = &self.role else { return None };
         let proposal = election.proposal();
         self.round = proposal.election_epoch;
-        *turn.vote = Some(proposal);
+        *ctx.vote = Some(proposal);
         Some(proposal)
     }
 
@@ -390,43 +395,43 @@ impl Peer {
         connections.has_delivered()
     }
 
-    fn connect_all(&mut self, turn: &mut Context) {
+    fn connect_all(&mut self, ctx: &mut Context) {
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
-            connections.connect_all(turn.opened, turn.out);
+            connections.connect_all(ctx.opened, ctx.out);
         }
     }
 
     /// Sends `vote` to every voter and to every server in a peer's configuration, then counts it
     /// locally like any other vote.
-    fn notify_voters(&mut self, turn: &mut Context, vote: Vote) -> Vec<ElectionEffect> {
-        let (me, quorums) = (turn.members.me(), turn.members.quorums());
-        let others = quorums.voters().chain(turn.members.peer_configs().server_ids());
+    fn notify_voters(&mut self, ctx: &mut Context, vote: Vote) -> Vec<ElectionEffect> {
+        let (me, quorums) = (ctx.members.me(), ctx.members.quorums());
+        let others = quorums.voters().chain(ctx.members.peer_configs().server_ids());
         let others: SortedSet<ServerId> = others.filter(|sid| *sid != me).collect();
         for sid in others.iter().copied() {
-            self.notify(turn, sid, vote);
+            self.notify(ctx, sid, vote);
         }
-        if !turn.members.quorums().is_voter(me) {
+        if !ctx.members.quorums().is_voter(me) {
             return Vec::new();
         }
-        self.process_vote(turn, me, PeerVote { state: PeerState::Looking, vote })
+        self.process_vote(ctx, me, PeerVote { state: PeerState::Looking, vote })
     }
 
-    fn notify(&mut self, turn: &mut Context, to: ServerId, vote: Vote) {
+    fn notify(&mut self, ctx: &mut Context, to: ServerId, vote: Vote) {
         let state = self.state();
         let config = match self.transport.uses_connections() {
-            true => Bytes::from(self.advertised_config(turn).to_text()),
+            true => Bytes::from(self.advertised_config(ctx).to_text()),
             false => Bytes::new(),
         };
         match &mut self.transport {
             ElectionTransport::Tcp(connections) => {
-                turn.event(|| Event::NotificationSent { to, state, vote });
-                let proposed = turn.members.next().filter(|_| state == PeerState::Looking);
+                ctx.event(|| Event::NotificationSent { to, state, vote });
+                let proposed = ctx.members.next().filter(|_| state == PeerState::Looking);
                 let next = proposed.map(|next| next.to_text().into()).unwrap_or_default();
                 let message = Notification { next, ..Notification::new(state, vote, config) };
-                connections.send(to, message.encode(), turn.opened, turn.out);
+                connections.send(to, message.encode(), ctx.opened, ctx.out);
             }
             ElectionTransport::Udp(messenger) => {
-                messenger.send(to, PeerVote { state, vote }, turn.now.mono, turn.out);
+                messenger.send(to, PeerVote { state, vote }, ctx.now.mono, ctx.out);
             }
             ElectionTransport::Disabled | ElectionTransport::Polling => {}
         }
@@ -435,12 +440,12 @@ impl Peer {
     /// Returns the configuration to include in notifications. If the local configuration does not
     /// list the leader, the leader's configuration is sent instead, so that peers can find its
     /// address.
-    fn advertised_config<'a>(&self, turn: &'a Context) -> &'a Ensemble {
-        let own = turn.members.ensemble();
+    fn advertised_config<'a>(&self, ctx: &'a Context) -> &'a Ensemble {
+        let own = ctx.members.ensemble();
         let RoleState::Learning(learner) = &self.role else { return own };
-        match own.server_entry(turn.members.next(), learner.leader()) {
+        match own.server_entry(ctx.members.next(), learner.leader()) {
             Some(_) => own,
-            None => turn.members.peer_configs().config_of(learner.leader()).unwrap_or(own),
+            None => ctx.members.peer_configs().config_of(learner.leader()).unwrap_or(own),
         }
     }
 
@@ -466,36 +471,36 @@ impl Peer {
     /// A proposed configuration is also adopted if it is newer than this server's last transaction.
     /// ZooKeeper does not do this, so servers that have seen the proposal and servers that have not
     /// can deadlock without a quorum.
-    fn adopt_newer_configs(&mut self, turn: &mut Context, notification: &Notification) {
-        if !turn.config.rules.reconfig || !matches!(self.role, RoleState::Looking(_)) {
+    fn adopt_newer_configs(&mut self, ctx: &mut Context, notification: &Notification) {
+        if !ctx.config.rules.reconfig || !matches!(self.role, RoleState::Looking(_)) {
             return;
         }
         let mut learned =
-            parse_config(&notification.config).is_some_and(|config| turn.activate(config));
-        let last_seen = turn.members.last_seen().version;
-        let after = turn.store.last_logged().max(Zxid(last_seen));
+            parse_config(&notification.config).is_some_and(|config| ctx.activate(config));
+        let last_seen = ctx.members.last_seen().version;
+        let after = ctx.store.last_logged().max(Zxid(last_seen));
         if let Some(next) =
             parse_config(&notification.next).filter(|next| Zxid(next.version) > after)
         {
-            turn.set_last_seen_config(next);
+            ctx.set_last_seen_config(next);
             learned = true;
         }
         if learned {
-            self.start_election(turn);
+            self.start_election(ctx);
         }
     }
 
     /// Records the configuration that a peer includes in its notifications.
-    fn record_peer_config(&mut self, turn: &mut Context, from: ServerId, config: &[u8]) {
+    fn record_peer_config(&mut self, ctx: &mut Context, from: ServerId, config: &[u8]) {
         // Skip parsing in the common case that the configurations are identical.
-        let is_identical = || config == turn.members.ensemble().to_text().as_bytes();
-        if !turn.members.peer_configs().contains(from) && is_identical() {
+        let is_identical = || config == ctx.members.ensemble().to_text().as_bytes();
+        if !ctx.members.peer_configs().contains(from) && is_identical() {
             return;
         }
-        if !turn.members.record_peer_config(from, parse_config(config)) {
+        if !ctx.members.record_peer_config(from, parse_config(config)) {
             return;
         }
-        let peer_configs = turn.members.peer_configs();
+        let peer_configs = ctx.members.peer_configs();
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
             for sid in peer_configs.server_ids() {
                 if let Some(line) = peer_configs.entry_of(sid) {
@@ -509,62 +514,62 @@ impl Peer {
     }
 
     /// Updates the election connections after a configuration change.
-    pub(crate) fn update_election_connections(&mut self, turn: &mut Context) {
+    pub(crate) fn update_election_connections(&mut self, ctx: &mut Context) {
         let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
-        let Membership { ensemble, next, own, .. } = turn.members.membership();
+        let Membership { ensemble, next, own, .. } = ctx.members.membership();
         if let (Some(current), Some(own)) = (ensemble, own)
-            && turn.config.rules.reconfig
+            && ctx.config.rules.reconfig
             && connections.config_versions()
                 != (current.version, next.as_ref().map(|next| next.version))
         {
-            connections.reconfigure(own, current, next.as_ref(), turn.opened, turn.out);
+            connections.reconfigure(own, current, next.as_ref(), ctx.opened, ctx.out);
         }
     }
 
     /// Takes a role under the leader designated by a reconfiguration, without an election.
-    fn take_designated_role(&mut self, turn: &mut Context, leader: ServerId) {
-        turn.milestone(Event::LeaderDesignated { leader });
-        let zxid = turn.store.last_logged();
-        let (election_epoch, peer_epoch) = (self.round, turn.store.epochs().current);
-        self.begin_role(turn, Vote { leader, zxid, election_epoch, peer_epoch });
+    fn take_designated_role(&mut self, ctx: &mut Context, leader: ServerId) {
+        ctx.milestone(Event::LeaderDesignated { leader });
+        let zxid = ctx.store.last_logged();
+        let (election_epoch, peer_epoch) = (self.round, ctx.store.epochs().current);
+        self.begin_role(ctx, Vote { leader, zxid, election_epoch, peer_epoch });
     }
 
-    fn take_role(&mut self, turn: &mut Context, vote: Vote) {
-        if turn.members.entry_of(vote.leader).is_none() && vote.leader != turn.members.me() {
+    fn take_role(&mut self, ctx: &mut Context, vote: Vote) {
+        if ctx.members.entry_of(vote.leader).is_none() && vote.leader != ctx.members.me() {
             // The leader's address is unknown. Either it is outside the configuration and does not
             // advertise one, as before 3.5, or it has disconnected and the election must restart.
             match &self.role {
                 RoleState::Looking(Election::Fast(election))
                     if !election.is_led_by(vote.leader) =>
                 {
-                    return self.start_election(turn);
+                    return self.start_election(ctx);
                 }
                 _ => return,
             }
         }
-        self.end_read_only(turn);
-        turn.milestone(Event::Elected { vote });
+        self.end_read_only(ctx);
+        ctx.milestone(Event::Elected { vote });
         self.round = vote.election_epoch;
-        self.begin_role(turn, vote);
+        self.begin_role(ctx, vote);
     }
 
-    fn begin_role(&mut self, turn: &mut Context, vote: Vote) {
-        *turn.vote = Some(vote);
-        if vote.leader == turn.members.me() {
-            turn.milestone(Event::RoleChanged { role: Role::Leading, leader: Some(vote.leader) });
-            self.role = RoleState::Leading(Leader::start(turn));
+    fn begin_role(&mut self, ctx: &mut Context, vote: Vote) {
+        *ctx.vote = Some(vote);
+        if vote.leader == ctx.members.me() {
+            ctx.milestone(Event::RoleChanged { role: Role::Leading, leader: Some(vote.leader) });
+            self.role = RoleState::Leading(Leader::start(ctx));
         } else {
-            let learner = Learner::start(turn, vote.leader);
-            self.enter(turn, RoleState::Learning(Box::new(learner)));
+            let learner = Learner::start(ctx, vote.leader);
+            self.enter_role(ctx, RoleState::Learning(Box::new(learner)));
         }
     }
 }
 
 /// Returns whether a peer with configuration `config` counts this server's vote. Two servers that
 /// do not count each other must not reply, or they would exchange replies forever.
-fn counts_our_vote(turn: &Context, config: &[u8]) -> bool {
+fn peer_counts_local_vote(ctx: &Context, config: &[u8]) -> bool {
     let peer_config = parse_config(config).filter(|config| !config.servers.is_empty());
-    peer_config.is_none_or(|config| config.is_voter(turn.members.me()))
+    peer_config.is_none_or(|config| config.is_voter(ctx.members.me()))
 }
 
 fn parse_config(config: &[u8]) -> Option<Ensemble> {

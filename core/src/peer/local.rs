@@ -10,17 +10,17 @@ use crate::types::MonoTime;
 impl Peer {
     /// Schedules read-only mode at the start of an election, unless the server may have lost its
     /// data.
-    pub(super) fn prepare_read_only(&mut self, turn: &Context) {
-        let serves = turn.config.sessions.read_only_mode && !turn.may_have_lost_data();
-        self.read_only_at = serves.then(|| turn.now.mono.plus_ms(turn.config.read_only_wait_ms()));
+    pub(super) fn prepare_read_only(&mut self, ctx: &Context) {
+        let serves = ctx.config.sessions.read_only_mode && !ctx.may_have_lost_data();
+        self.read_only_at = serves.then(|| ctx.now.mono.plus_ms(ctx.config.read_only_wait_ms()));
     }
 
     /// Leaves read-only mode after an election, which disconnects the read-only clients.
-    pub(super) fn end_read_only(&mut self, turn: &mut Context) {
+    pub(super) fn end_read_only(&mut self, ctx: &mut Context) {
         self.read_only_at = None;
-        if turn.clients.is_read_only() {
-            turn.clients.stop_serving(turn.out);
-            turn.milestone(Event::ReadOnlyEnded);
+        if ctx.clients.is_read_only() {
+            ctx.clients.stop_serving(ctx.out);
+            ctx.milestone(Event::ReadOnlyEnded);
         }
     }
 
@@ -29,14 +29,14 @@ impl Peer {
     }
 
     /// Enters read-only mode when it is due, and expires local sessions.
-    pub(super) fn on_local_timer(&mut self, turn: &mut Context) {
-        if self.read_only_at.is_some_and(|at| at <= turn.now.mono) {
+    pub(super) fn on_local_timer(&mut self, ctx: &mut Context) {
+        if self.read_only_at.is_some_and(|at| at <= ctx.now.mono) {
             self.read_only_at = None;
-            turn.clients.start_read_only();
-            turn.milestone(Event::ReadOnlyBegan);
+            ctx.clients.start_read_only();
+            ctx.milestone(Event::ReadOnlyBegan);
         }
-        for session in turn.clients.expire_local(turn.now.mono, turn.out) {
-            self.inject_logged_local_close(turn, session);
+        for session in ctx.clients.expire_local(ctx.now.mono, ctx.out) {
+            self.inject_logged_local_close(ctx, session);
         }
     }
 }

@@ -85,80 +85,80 @@ impl Peer {
     /// Detects a process pause; called on every input. A serving peer gets several inputs per
     /// syncLimit, so a longer gap means that its peers have timed it out. It then leaves its role
     /// before it serves any request.
-    pub fn detect_pause(&mut self, turn: &mut Context) {
-        let before = core::mem::replace(&mut self.last_input_at, turn.now.mono);
-        let timed_out = turn.now.mono >= before.plus_ms(turn.config.sync_limit_ms());
-        if !timed_out || !turn.policy.notices_a_standstill || self.phase() != Phase::Broadcast {
+    pub fn detect_pause(&mut self, ctx: &mut Context) {
+        let before = core::mem::replace(&mut self.last_input_at, ctx.now.mono);
+        let timed_out = ctx.now.mono >= before.plus_ms(ctx.config.sync_limit_ms());
+        if !timed_out || !ctx.policy.notices_a_standstill || self.phase() != Phase::Broadcast {
             return;
         }
         match &self.role {
-            RoleState::Leading(_) => self.leave(turn, RoleExitReason::QuorumLost),
-            RoleState::Learning(_) => self.leave(turn, RoleExitReason::LeaderSilent),
+            RoleState::Leading(_) => self.leave_role(ctx, RoleExitReason::QuorumLost),
+            RoleState::Learning(_) => self.leave_role(ctx, RoleExitReason::LeaderSilent),
             _ => {}
         }
     }
 
     /// Opens the ports, and starts an election or standalone mode.
-    pub fn start(&mut self, turn: &mut Context) {
-        turn.update_config_znode();
-        let membership = turn.members.membership();
+    pub fn start(&mut self, ctx: &mut Context) {
+        ctx.update_config_znode();
+        let membership = ctx.members.membership();
         let (is_standalone, addr) = (membership.ensemble.is_none(), membership.client_addr.clone());
-        turn.push(Effect::Listen { port: PortKind::Client, addr });
+        ctx.push(Effect::Listen { port: PortKind::Client, addr });
         if is_standalone {
-            let standalone = Standalone::start(turn);
-            return self.enter(turn, RoleState::Standalone(standalone));
+            let standalone = Standalone::start(ctx);
+            return self.enter_role(ctx, RoleState::Standalone(standalone));
         }
         if self.transport.uses_connections() {
-            let addr = turn.members.my_entry().election.clone();
-            turn.push(Effect::Listen { port: PortKind::Election, addr });
+            let addr = ctx.members.my_entry().election.clone();
+            ctx.push(Effect::Listen { port: PortKind::Election, addr });
         }
-        self.start_election(turn);
+        self.start_election(ctx);
     }
 
     /// Stops the server permanently, because its memory may differ from its disk (ZOOKEEPER-4882).
-    pub fn halt(&mut self, turn: &mut Context, why: String) {
+    pub fn halt(&mut self, ctx: &mut Context, why: String) {
         self.read_only_at = None;
-        turn.clients.stop_serving(turn.out);
-        turn.milestone(Event::Halted { why: why.clone() });
+        ctx.clients.stop_serving(ctx.out);
+        ctx.milestone(Event::Halted { why: why.clone() });
         self.role = RoleState::Halted;
-        turn.push(Effect::Halt { why });
+        ctx.push(Effect::Halt { why });
     }
 
     /// Leaves the current role if `outcome` is an error.
-    fn leave_on_error(&mut self, turn: &mut Context, outcome: Result<(), RoleExitReason>) {
+    fn leave_on_error(&mut self, ctx: &mut Context, outcome: Result<(), RoleExitReason>) {
         if let Err(why) = outcome {
-            self.leave(turn, why);
+            self.leave_role(ctx, why);
         }
     }
 
-    fn leave(&mut self, turn: &mut Context, why: RoleExitReason) {
-        turn.milestone(Event::RoleLeft { role: self.role(), why });
+    fn leave_role(&mut self, ctx: &mut Context, why: RoleExitReason) {
+        ctx.milestone(Event::RoleLeft { role: self.role(), why });
         match &mut self.role {
-            RoleState::Leading(leader) => leader.stop(turn),
-            RoleState::Learning(learner) => learner.stop(turn),
+            RoleState::Leading(leader) => leader.stop(ctx),
+            RoleState::Learning(learner) => learner.stop(ctx),
             RoleState::Standalone(_) => {
                 let why = String::from("the zxid counter of this epoch is exhausted");
-                return self.halt(turn, why);
+                return self.halt(ctx, why);
             }
             RoleState::New
             | RoleState::Settling { .. }
             | RoleState::Looking(_)
             | RoleState::Halted => {}
         }
-        turn.clients.stop_serving(turn.out);
-        *turn.vote = None;
-        let through = turn.store.last_issued();
-        if turn.store.is_durable(through) || !turn.policy.waits_for_the_log_writer {
-            self.start_election(turn);
+        ctx.clients.stop_serving(ctx.out);
+        *ctx.vote = None;
+        let through = ctx.store.last_issued();
+        if ctx.store.is_durable(through) || !ctx.policy.waits_for_the_log_writer {
+            self.start_election(ctx);
         } else {
-            self.enter(turn, RoleState::Settling { through });
+            self.enter_role(ctx, RoleState::Settling { through });
         }
     }
 
-    fn enter(&mut self, turn: &mut Context, role: RoleState) {
+    fn enter_role(&mut self, ctx: &mut Context, role: RoleState) {
         self.role = role;
-        let (role, leader) = (self.role(), self.leader(turn.members.me()));
-        turn.milestone(Event::RoleChanged { role, leader });
+        let (role, leader) = (self.role(), self.leader(ctx.members.me()));
+        ctx.milestone(Event::RoleChanged { role, leader });
     }
 }
 
@@ -178,36 +178,36 @@ impl Peer {
     }
 
     /// Runs the timers that are due.
-    pub fn on_tick(&mut self, turn: &mut Context) {
-        self.transport.on_timer(turn.now.mono, self.round, turn.out);
-        self.on_local_timer(turn);
+    pub fn on_tick(&mut self, ctx: &mut Context) {
+        self.transport.on_timer(ctx.now.mono, self.round, ctx.out);
+        self.on_local_timer(ctx);
         let outcome = match &mut self.role {
             RoleState::Looking(election) => {
-                let effects = election.on_timer(turn.now.mono, turn.out);
-                return self.apply_election_effects(turn, effects);
+                let effects = election.on_timer(ctx.now.mono, ctx.out);
+                return self.apply_election_effects(ctx, effects);
             }
-            RoleState::Leading(leader) => leader.on_timer(turn),
-            RoleState::Learning(learner) => learner.on_timer(turn),
-            RoleState::Standalone(standalone) => standalone.on_timer(turn),
+            RoleState::Leading(leader) => leader.on_timer(ctx),
+            RoleState::Learning(learner) => learner.on_timer(ctx),
+            RoleState::Standalone(standalone) => standalone.on_timer(ctx),
             RoleState::New | RoleState::Settling { .. } | RoleState::Halted => Ok(()),
         };
-        self.leave_on_error(turn, outcome);
+        self.leave_on_error(ctx, outcome);
     }
 
     /// Handles the completion of all writes up to `through`.
-    pub fn on_persisted(&mut self, turn: &mut Context, through: WriteSeq) {
-        turn.store.on_persisted(through);
-        let last_logged = turn.store.last_durable();
-        turn.event(|| Event::Synced { through, last_logged });
+    pub fn on_persisted(&mut self, ctx: &mut Context, through: WriteSeq) {
+        ctx.store.on_persisted(through);
+        let last_logged = ctx.store.last_durable();
+        ctx.event(|| Event::Synced { through, last_logged });
         match &mut self.role {
             RoleState::Leading(leader) => {
-                let outcome = leader.on_persisted(turn);
-                self.leave_on_error(turn, outcome);
+                let outcome = leader.on_persisted(ctx);
+                self.leave_on_error(ctx, outcome);
             }
-            RoleState::Learning(learner) => learner.on_persisted(turn),
-            RoleState::Standalone(standalone) => standalone.apply_durable(turn),
-            RoleState::Settling { through } if turn.store.is_durable(*through) => {
-                self.start_election(turn)
+            RoleState::Learning(learner) => learner.on_persisted(ctx),
+            RoleState::Standalone(standalone) => standalone.apply_durable(ctx),
+            RoleState::Settling { through } if ctx.store.is_durable(*through) => {
+                self.start_election(ctx)
             }
             RoleState::New
             | RoleState::Settling { .. }
@@ -217,18 +217,18 @@ impl Peer {
     }
 
     /// Halts after a failed write, because the state of the disk is unknown.
-    pub fn on_persist_failed(&mut self, turn: &mut Context, ticket: WriteSeq, error: &str) {
-        self.halt(turn, format!("disk write {ticket} failed and cannot be retried: {error}"));
+    pub fn on_persist_failed(&mut self, ctx: &mut Context, ticket: WriteSeq, error: &str) {
+        self.halt(ctx, format!("disk write {ticket} failed and cannot be retried: {error}"));
     }
 
     /// Handles a completed reload, which also marks all earlier writes as durable.
-    pub fn on_reloaded(&mut self, turn: &mut Context, ticket: WriteSeq, recovered: Recovered) {
-        turn.store.on_reloaded(recovered);
+    pub fn on_reloaded(&mut self, ctx: &mut Context, ticket: WriteSeq, recovered: Recovered) {
+        ctx.store.on_reloaded(recovered);
         if let RoleState::Learning(learner) = &mut self.role {
-            let outcome = learner.on_reloaded(turn, ticket);
-            self.leave_on_error(turn, outcome);
+            let outcome = learner.on_reloaded(ctx, ticket);
+            self.leave_on_error(ctx, outcome);
         }
-        self.on_persisted(turn, ticket);
+        self.on_persisted(ctx, ticket);
     }
 }
 
@@ -236,99 +236,98 @@ impl Peer {
 impl Peer {
     /// Returns whether the client's next frame must wait because of backpressure or a silent
     /// leader.
-    pub fn is_throttled(&self, turn: &Context, conn: ConnId) -> bool {
-        let clients = &turn.clients;
-        clients.is_throttled(conn)
-            || self.is_leader_silent(turn) && clients.has_global_session(conn)
+    pub fn is_throttled(&self, ctx: &Context, conn: ConnId) -> bool {
+        let clients = &ctx.clients;
+        clients.is_throttled(conn) || self.is_leader_silent(ctx) && clients.has_global_session(conn)
     }
 
     /// Stops reading from a throttled client.
-    pub fn pause(&self, turn: &mut Context, conn: ConnId) {
-        let with_all = self.is_leader_silent(turn);
-        turn.clients.pause(conn, with_all, turn.out);
+    pub fn pause(&self, ctx: &mut Context, conn: ConnId) {
+        let with_all = self.is_leader_silent(ctx);
+        ctx.clients.pause(conn, with_all, ctx.out);
     }
 
     /// Returns whether this server may be partitioned from its leader, which would then expire its
     /// sessions. Clients get no replies meanwhile, so that they detect the failure in time.
-    fn is_leader_silent(&self, turn: &Context) -> bool {
+    fn is_leader_silent(&self, ctx: &Context) -> bool {
         let RoleState::Learning(learner) = &self.role else { return false };
-        learner.is_leader_silent(turn)
+        learner.is_leader_silent(ctx)
     }
 
     /// Handles a complete frame from a client.
-    pub fn on_client_frame(&mut self, turn: &mut Context, conn: ConnId, frame: Bytes) {
-        let (clients, mut scene) = turn.client_context();
-        for upstream in clients.on_frame(&mut scene, conn, frame) {
-            self.handle_upstream(turn, upstream);
+    pub fn on_client_frame(&mut self, ctx: &mut Context, conn: ConnId, frame: Bytes) {
+        let (clients, mut client_ctx) = ctx.client_context();
+        for upstream in clients.on_frame(&mut client_ctx, conn, frame) {
+            self.handle_upstream(ctx, upstream);
         }
     }
 
     /// Handles a flush of the first `through` bytes of a connection.
-    pub fn on_drained(&mut self, turn: &mut Context, conn: ConnId, through: u64) {
+    pub fn on_drained(&mut self, ctx: &mut Context, conn: ConnId, through: u64) {
         if let RoleState::Leading(leader) = &mut self.role {
-            leader.on_drained(turn, conn, through);
+            leader.on_drained(ctx, conn, through);
         }
-        self.transport.on_drained(conn, through, turn.out);
-        if let Some(touch) = turn.clients.on_drained(turn.now.mono, conn, through, turn.out) {
-            self.handle_upstream(turn, touch);
+        self.transport.on_drained(conn, through, ctx.out);
+        if let Some(touch) = ctx.clients.on_drained(ctx.now.mono, conn, through, ctx.out) {
+            self.handle_upstream(ctx, touch);
         }
     }
 
-    fn handle_upstream(&mut self, turn: &mut Context, upstream: UpstreamAction) {
+    fn handle_upstream(&mut self, ctx: &mut Context, upstream: UpstreamAction) {
         match upstream {
-            UpstreamAction::Submit(request) => self.submit(turn, &request),
-            UpstreamAction::Revalidate(asked) => self.revalidate(turn, &asked),
-            UpstreamAction::Touch(session, timeout_ms) => self.on_touch(turn, session, timeout_ms),
-            UpstreamAction::EndLocal(session) => self.inject_logged_local_close(turn, session),
+            UpstreamAction::Submit(request) => self.submit(ctx, &request),
+            UpstreamAction::Revalidate(asked) => self.revalidate(ctx, &asked),
+            UpstreamAction::Touch(session, timeout_ms) => self.on_touch(ctx, session, timeout_ms),
+            UpstreamAction::EndLocal(session) => self.inject_logged_local_close(ctx, session),
         }
     }
 
-    fn submit(&mut self, turn: &mut Context, request: &Request) {
+    fn submit(&mut self, ctx: &mut Context, request: &Request) {
         let outcome = match &mut self.role {
-            RoleState::Leading(leader) => leader.submit(turn, request),
+            RoleState::Leading(leader) => leader.submit(ctx, request),
             RoleState::Learning(learner) => {
-                learner.submit(turn, request);
+                learner.submit(ctx, request);
                 Ok(())
             }
-            RoleState::Standalone(standalone) => standalone.submit(turn, request),
+            RoleState::Standalone(standalone) => standalone.submit(ctx, request),
             RoleState::New
             | RoleState::Settling { .. }
             | RoleState::Looking(_)
             | RoleState::Halted => Ok(()),
         };
-        self.leave_on_error(turn, outcome);
+        self.leave_on_error(ctx, outcome);
     }
 
     /// Revalidates a session locally on a leader or standalone server, or forwards it to the
     /// leader.
-    fn revalidate(&mut self, turn: &mut Context, request: &RevalidateRequest) {
+    fn revalidate(&mut self, ctx: &mut Context, request: &RevalidateRequest) {
         let sessions = match &mut self.role {
             RoleState::Leading(leader) => leader.sessions_mut(),
             RoleState::Standalone(standalone) => Some(&mut standalone.pipeline.sessions),
-            RoleState::Learning(learner) => return learner.revalidate(turn, request),
+            RoleState::Learning(learner) => return learner.revalidate(ctx, request),
             RoleState::New
             | RoleState::Settling { .. }
             | RoleState::Looking(_)
             | RoleState::Halted => None,
         };
         let Some(sessions) = sessions else { return };
-        let valid = sessions.revalidate(request, turn.members.me(), turn.now.mono);
-        turn.on_revalidated(&RevalidateReply { session: request.session, valid });
+        let valid = sessions.revalidate(request, ctx.members.me(), ctx.now.mono);
+        ctx.on_revalidated(&RevalidateReply { session: request.session, valid });
     }
 
     /// Records activity on a local client's session.
-    fn on_touch(&mut self, turn: &mut Context, session: SessionId, timeout_ms: i32) {
+    fn on_touch(&mut self, ctx: &mut Context, session: SessionId, timeout_ms: i32) {
         let sessions = match &mut self.role {
             RoleState::Leading(leader) => leader.sessions_mut(),
             RoleState::Standalone(standalone) => Some(&mut standalone.pipeline.sessions),
-            RoleState::Learning(learner) => return learner.on_touch(turn, session, timeout_ms),
+            RoleState::Learning(learner) => return learner.on_touch(ctx, session, timeout_ms),
             RoleState::New
             | RoleState::Settling { .. }
             | RoleState::Looking(_)
             | RoleState::Halted => None,
         };
         if let Some(sessions) = sessions {
-            sessions.touch(session, timeout_ms, turn.now.mono);
+            sessions.touch(session, timeout_ms, ctx.now.mono);
         }
     }
 }
@@ -336,11 +335,11 @@ impl Peer {
 /// Quorum connections.
 impl Peer {
     /// Handles an established incoming or outgoing quorum connection.
-    pub fn on_quorum_connected(&mut self, turn: &mut Context, conn: ConnId) {
+    pub fn on_quorum_connected(&mut self, ctx: &mut Context, conn: ConnId) {
         match &mut self.role {
-            RoleState::Leading(leader) if !conn.is_outgoing() => leader.on_connected(turn, conn),
+            RoleState::Leading(leader) if !conn.is_outgoing() => leader.on_connected(ctx, conn),
             RoleState::Learning(learner) if learner.is_leader_connection(conn) => {
-                learner.on_connected(turn)
+                learner.on_connected(ctx)
             }
             RoleState::Leading(_)
             | RoleState::Learning(_)
@@ -348,15 +347,15 @@ impl Peer {
             | RoleState::Settling { .. }
             | RoleState::Looking(_)
             | RoleState::Standalone(_)
-            | RoleState::Halted => turn.push(Effect::Disconnect { conn }),
+            | RoleState::Halted => ctx.push(Effect::Disconnect { conn }),
         }
     }
 
     /// Records that data arrived on a quorum connection, even if it is only part of a snapshot.
-    pub fn on_quorum_activity(&mut self, turn: &mut Context, conn: ConnId) {
-        if let Some(learner) = self.learner_on(conn) {
-            learner.on_leader_activity(turn.now.mono);
-            turn.clients.resume_all(turn.out);
+    pub fn on_quorum_activity(&mut self, ctx: &mut Context, conn: ConnId) {
+        if let Some(learner) = self.learner_for_connection(conn) {
+            learner.on_leader_activity(ctx.now.mono);
+            ctx.clients.resume_all(ctx.out);
         }
     }
 
@@ -374,11 +373,11 @@ impl Peer {
     }
 
     /// Dispatches a quorum packet to the current role.
-    pub fn on_quorum_packet(&mut self, turn: &mut Context, conn: ConnId, packet: &QuorumPacket) {
+    pub fn on_quorum_packet(&mut self, ctx: &mut Context, conn: ConnId, packet: &QuorumPacket) {
         let outcome = match &mut self.role {
-            RoleState::Leading(leader) => leader.on_packet(turn, conn, packet),
+            RoleState::Leading(leader) => leader.on_packet(ctx, conn, packet),
             RoleState::Learning(learner) if learner.is_leader_connection(conn) => {
-                learner.on_packet(turn, packet)
+                learner.on_packet(ctx, packet)
             }
             RoleState::Learning(_)
             | RoleState::New
@@ -387,28 +386,28 @@ impl Peer {
             | RoleState::Standalone(_)
             | RoleState::Halted => Ok(()),
         };
-        self.leave_on_error(turn, outcome);
+        self.leave_on_error(ctx, outcome);
     }
 
     /// Handles the snapshot that follows a SNAP packet.
-    pub fn on_snapshot(&mut self, turn: &mut Context, conn: ConnId, database: Database) {
-        if let Some(learner) = self.learner_on(conn) {
-            let outcome = learner.on_snapshot(turn, database);
-            self.leave_on_error(turn, outcome);
+    pub fn on_snapshot(&mut self, ctx: &mut Context, conn: ConnId, database: Database) {
+        if let Some(learner) = self.learner_for_connection(conn) {
+            let outcome = learner.on_snapshot(ctx, database);
+            self.leave_on_error(ctx, outcome);
         }
     }
 
     /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
-    pub fn on_snapshot_sent(&mut self, turn: &mut Context, conn: ConnId, whole: bool) {
+    pub fn on_snapshot_sent(&mut self, ctx: &mut Context, conn: ConnId, whole: bool) {
         if let RoleState::Leading(leader) = &mut self.role {
-            leader.on_snapshot_sent(turn, conn, whole);
+            leader.on_snapshot_sent(ctx, conn, whole);
         }
     }
 
     /// Handles a chunk of the transaction log that was read for a learner.
-    pub fn on_log_read(&mut self, turn: &mut Context, conn: ConnId, part: Option<LogChunk>) {
+    pub fn on_log_read(&mut self, ctx: &mut Context, conn: ConnId, part: Option<LogChunk>) {
         if let RoleState::Leading(leader) = &mut self.role {
-            leader.on_log_read(turn, conn, part);
+            leader.on_log_read(ctx, conn, part);
         }
     }
 
@@ -425,22 +424,22 @@ impl Peer {
     }
 
     /// Handles undecodable input on a quorum connection. The caller must close the connection.
-    pub fn on_quorum_error(&mut self, turn: &mut Context, conn: ConnId, what: &str) {
+    pub fn on_quorum_error(&mut self, ctx: &mut Context, conn: ConnId, what: &str) {
         if let RoleState::Leading(leader) = &self.role {
-            leader.report_protocol_error(turn, conn, what);
-        } else if let Some(learner) = self.learner_on(conn) {
-            let why = learner.reject(turn, what);
-            self.leave(turn, why);
+            leader.report_protocol_error(ctx, conn, what);
+        } else if let Some(learner) = self.learner_for_connection(conn) {
+            let why = learner.reject(ctx, what);
+            self.leave_role(ctx, why);
         }
     }
 
     /// Handles a closed quorum connection.
-    pub fn on_quorum_disconnected(&mut self, turn: &mut Context, conn: ConnId) {
+    pub fn on_quorum_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
         match &mut self.role {
-            RoleState::Leading(leader) => leader.on_disconnected(turn, conn),
+            RoleState::Leading(leader) => leader.on_disconnected(ctx, conn),
             RoleState::Learning(learner) if learner.is_leader_connection(conn) => {
-                let outcome = learner.on_disconnected(turn);
-                self.leave_on_error(turn, outcome);
+                let outcome = learner.on_disconnected(ctx);
+                self.leave_on_error(ctx, outcome);
             }
             RoleState::Learning(_)
             | RoleState::New
@@ -452,7 +451,7 @@ impl Peer {
     }
 
     /// Returns the learner state if `conn` is the connection to the leader.
-    fn learner_on(&mut self, conn: ConnId) -> Option<&mut Learner> {
+    fn learner_for_connection(&mut self, conn: ConnId) -> Option<&mut Learner> {
         match &mut self.role {
             RoleState::Learning(learner) if learner.is_leader_connection(conn) => Some(learner),
             _ => None,

@@ -25,8 +25,8 @@ fn deliver(side: &mut impl Handshake, wire: &mut Vec<Bytes>) -> Outcome {
 /// Runs a full handshake and returns the outcomes for the server and the learner.
 fn exchange(login: &Login, port: PortKind, is_required: bool) -> (Outcome, Outcome) {
     let (users, mut wire) = (users(), Vec::new());
-    let greeting = (port == PortKind::Election).then_some(GREETING);
-    let mut learner = AuthLearner::begin(login, greeting.as_ref(), "c".into(), &mut wire);
+    let initial_message = (port == PortKind::Election).then_some(GREETING);
+    let mut learner = AuthLearner::begin(login, initial_message.as_ref(), "c".into(), &mut wire);
     let mut server = AuthServer::new(&users, is_required, port, "n".into());
     assert_eq!(deliver(&mut server, &mut wire), Ok(None));
     assert_eq!(server.on_timeout(), None, "a started handshake must be completed");

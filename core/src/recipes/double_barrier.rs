@@ -107,11 +107,11 @@ impl DoubleBarrier {
                 } else if names.len() < self.size {
                     self.state = State::Waiting;
                 } else {
-                    self.open(out);
+                    self.create_ready_znode(out);
                 }
             }
             (State::Opening, Ok(_) | Err(NODE_EXISTS)) => self.enter(out),
-            (State::Opening, Err(CONNECTION_LOSS)) => self.open(out),
+            (State::Opening, Err(CONNECTION_LOSS)) => self.create_ready_znode(out),
             (State::Listing, Ok(response)) => self.on_members_listed(child_names(response), out),
             (State::Leaving(lowest), Ok(_) | Err(NO_NODE)) => {
                 self.state = State::WatchingOther;
@@ -120,10 +120,10 @@ impl DoubleBarrier {
             (State::Leaving(lowest), Err(CONNECTION_LOSS)) => {
                 self.delete_own_znode(Some(lowest), out)
             }
-            (State::LeavingLast, Ok(_) | Err(NO_NODE)) => self.close(out),
+            (State::LeavingLast, Ok(_) | Err(NO_NODE)) => self.delete_ready_znode(out),
             (State::LeavingLast, Err(CONNECTION_LOSS)) => self.delete_own_znode(None, out),
             (State::Closing, Ok(_) | Err(NO_NODE)) => out.notify(Notice::Left),
-            (State::Closing, Err(CONNECTION_LOSS)) => self.close(out),
+            (State::Closing, Err(CONNECTION_LOSS)) => self.delete_ready_znode(out),
             (State::WatchingOther, Ok(_)) => self.state = State::WaitingForOther,
             (State::WatchingOther, Err(NO_NODE)) => self.list_members(out),
             (
@@ -154,12 +154,12 @@ impl DoubleBarrier {
         out.send(exists_request(&self.ready_path()));
     }
 
-    fn open(&mut self, out: &mut RecipeOutput) {
+    fn create_ready_znode(&mut self, out: &mut RecipeOutput) {
         self.state = State::Opening;
         out.send(create_request(&self.ready_path(), CreateMode::Persistent, ""));
     }
 
-    fn close(&mut self, out: &mut RecipeOutput) {
+    fn delete_ready_znode(&mut self, out: &mut RecipeOutput) {
         self.state = State::Closing;
         out.send(delete_request(&self.ready_path()));
     }

@@ -275,7 +275,7 @@ type Reply<'a> = Result<&'a Response, i32>;
 
 /// The state of one recipe.
 #[derive(Clone, Debug, Hash)]
-enum Machine {
+enum RecipeState {
     Sequential(SequentialLock),
     SimpleLock(SimpleLock),
     Barrier(Barrier),
@@ -298,7 +298,7 @@ struct SentRequest {
 #[derive(Clone, Debug, Hash)]
 pub struct Recipes {
     owner: u64,
-    machines: SortedMap<RecipeKey, Machine>,
+    machines: SortedMap<RecipeKey, RecipeState>,
     sent: SortedMap<CallId, SentRequest>,
     /// Requests that were emitted but have no call id yet, oldest first.
     awaiting_call_id: Vec<SentRequest>,
@@ -316,19 +316,19 @@ impl Recipes {
     }
 
     /// Executes a recipe command.
-    pub fn ask(&mut self, now: MonoTime, command: &RecipeCommand) -> Vec<Action> {
+    pub fn execute(&mut self, now: MonoTime, command: &RecipeCommand) -> Vec<Action> {
         let key = command.key();
         let owner = self.owner;
         let machine = self.machines.entry(key.clone()).or_insert_with(|| new_machine(&key, owner));
         let mut out = RecipeOutput::default();
         match machine {
-            Machine::Sequential(line) => line.on_command(now, command, &mut out),
-            Machine::SimpleLock(single) => single.on_command(now, command, &mut out),
-            Machine::Barrier(barrier) => barrier.start(&mut out),
-            Machine::DoubleBarrier(barrier) => barrier.on_command(command, &mut out),
-            Machine::Producer(producer) => producer.put(command, &mut out),
-            Machine::Consumer(consumer) => consumer.take(&mut out),
-            Machine::Watcher(watcher) => watcher.start(&mut out),
+            RecipeState::Sequential(lock) => lock.on_command(now, command, &mut out),
+            RecipeState::SimpleLock(lock) => lock.on_command(now, command, &mut out),
+            RecipeState::Barrier(barrier) => barrier.start(&mut out),
+            RecipeState::DoubleBarrier(barrier) => barrier.on_command(command, &mut out),
+            RecipeState::Producer(producer) => producer.put(command, &mut out),
+            RecipeState::Consumer(consumer) => consumer.take(&mut out),
+            RecipeState::Watcher(watcher) => watcher.start(&mut out),
         }
         self.collect_actions(key, out)
     }
@@ -381,13 +381,13 @@ impl Recipes {
         }
         let mut out = RecipeOutput::default();
         match self.machines.get_mut(&sent.key) {
-            Some(Machine::Sequential(line)) => line.on_reply(now, reply, &mut out),
-            Some(Machine::SimpleLock(single)) => single.on_reply(now, reply, &mut out),
-            Some(Machine::Barrier(barrier)) => barrier.on_reply(reply, &mut out),
-            Some(Machine::DoubleBarrier(barrier)) => barrier.on_reply(reply, &mut out),
-            Some(Machine::Producer(producer)) => producer.on_reply(reply, &mut out),
-            Some(Machine::Consumer(consumer)) => consumer.on_reply(reply, &mut out),
-            Some(Machine::Watcher(watcher)) => watcher.on_reply(reply, &mut out),
+            Some(RecipeState::Sequential(lock)) => lock.on_reply(now, reply, &mut out),
+            Some(RecipeState::SimpleLock(lock)) => lock.on_reply(now, reply, &mut out),
+            Some(RecipeState::Barrier(barrier)) => barrier.on_reply(reply, &mut out),
+            Some(RecipeState::DoubleBarrier(barrier)) => barrier.on_reply(reply, &mut out),
+            Some(RecipeState::Producer(producer)) => producer.on_reply(reply, &mut out),
+            Some(RecipeState::Consumer(consumer)) => consumer.on_reply(reply, &mut out),
+            Some(RecipeState::Watcher(watcher)) => watcher.on_reply(reply, &mut out),
             None => {}
         }
         self.collect_actions(sent.key, out)
@@ -400,13 +400,13 @@ impl Recipes {
             let Some(SentRequest { key, .. }) = self.sent.remove(call) else { continue };
             let mut out = RecipeOutput::default();
             match self.machines.get_mut(&key) {
-                Some(Machine::Sequential(line)) => line.on_watch_event(&mut out),
-                Some(Machine::SimpleLock(single)) => single.on_watch_event(&mut out),
-                Some(Machine::Barrier(barrier)) => barrier.on_watch_event(&mut out),
-                Some(Machine::DoubleBarrier(barrier)) => barrier.on_watch_event(&mut out),
-                Some(Machine::Producer(producer)) => producer.on_watch_event(&mut out),
-                Some(Machine::Consumer(consumer)) => consumer.on_watch_event(&mut out),
-                Some(Machine::Watcher(watcher)) => watcher.on_watch_event(&mut out),
+                Some(RecipeState::Sequential(lock)) => lock.on_watch_event(&mut out),
+                Some(RecipeState::SimpleLock(lock)) => lock.on_watch_event(&mut out),
+                Some(RecipeState::Barrier(barrier)) => barrier.on_watch_event(&mut out),
+                Some(RecipeState::DoubleBarrier(barrier)) => barrier.on_watch_event(&mut out),
+                Some(RecipeState::Producer(producer)) => producer.on_watch_event(&mut out),
+                Some(RecipeState::Consumer(consumer)) => consumer.on_watch_event(&mut out),
+                Some(RecipeState::Watcher(watcher)) => watcher.on_watch_event(&mut out),
                 None => {}
             }
             actions.extend(self.collect_actions(key, out));
@@ -426,8 +426,8 @@ impl Recipes {
     /// Returns the earliest time at which a wait or hold times out.
     pub fn deadline(&self) -> Option<MonoTime> {
         let deadlines = self.machines.values().filter_map(|machine| match machine {
-            Machine::Sequential(line) => line.deadline(),
-            Machine::SimpleLock(single) => single.deadline(),
+            RecipeState::Sequential(lock) => lock.deadline(),
+            RecipeState::SimpleLock(lock) => lock.deadline(),
             _ => None,
         });
         deadlines.min()
@@ -439,11 +439,11 @@ impl Recipes {
         for (key, machine) in &mut self.machines {
             let mut out = RecipeOutput::default();
             match machine {
-                Machine::Sequential(line) if line.deadline().is_some_and(|due| due <= now) => {
-                    line.time_out(&mut out);
+                RecipeState::Sequential(lock) if lock.deadline().is_some_and(|due| due <= now) => {
+                    lock.time_out(&mut out);
                 }
-                Machine::SimpleLock(single) if single.deadline().is_some_and(|due| due <= now) => {
-                    single.time_out(&mut out);
+                RecipeState::SimpleLock(lock) if lock.deadline().is_some_and(|due| due <= now) => {
+                    lock.time_out(&mut out);
                 }
                 _ => continue,
             }
@@ -469,39 +469,40 @@ impl Recipes {
     }
 }
 
-fn new_machine(key: &RecipeKey, owner: u64) -> Machine {
-    let line = |mark| Machine::Sequential(SequentialLock::new(key.path.clone(), mark, owner));
-    let watcher = |what| Machine::Watcher(Watcher::new(key.path.clone(), what));
+fn new_machine(key: &RecipeKey, owner: u64) -> RecipeState {
+    let sequential =
+        |mark| RecipeState::Sequential(SequentialLock::new(key.path.clone(), mark, owner));
+    let watcher = |what| RecipeState::Watcher(Watcher::new(key.path.clone(), what));
     match key.recipe {
-        Recipe::FairLock => line(LockKind::Lock),
-        Recipe::ReadLock => line(LockKind::Read),
-        Recipe::WriteLock => line(LockKind::Write),
-        Recipe::Semaphore => line(LockKind::Lease),
-        Recipe::Membership => line(LockKind::Member),
+        Recipe::FairLock => sequential(LockKind::Lock),
+        Recipe::ReadLock => sequential(LockKind::Read),
+        Recipe::WriteLock => sequential(LockKind::Write),
+        Recipe::Semaphore => sequential(LockKind::Lease),
+        Recipe::Membership => sequential(LockKind::Member),
         Recipe::HerdLock | Recipe::Election => {
-            Machine::SimpleLock(SimpleLock::new(key.path.clone(), owner))
+            RecipeState::SimpleLock(SimpleLock::new(key.path.clone(), owner))
         }
-        Recipe::Barrier => Machine::Barrier(Barrier::new(key.path.clone())),
+        Recipe::Barrier => RecipeState::Barrier(Barrier::new(key.path.clone())),
         Recipe::DoubleBarrier => {
-            Machine::DoubleBarrier(DoubleBarrier::new(key.path.clone(), owner))
+            RecipeState::DoubleBarrier(DoubleBarrier::new(key.path.clone(), owner))
         }
-        Recipe::Producer => Machine::Producer(Producer::new(key.path.clone(), owner)),
-        Recipe::Consumer => Machine::Consumer(Consumer::new(key.path.clone())),
+        Recipe::Producer => RecipeState::Producer(Producer::new(key.path.clone(), owner)),
+        Recipe::Consumer => RecipeState::Consumer(Consumer::new(key.path.clone())),
         Recipe::Configuration => watcher(watcher::WatchTarget::Value),
         Recipe::Members => watcher(watcher::WatchTarget::Names),
         Recipe::Discovery => watcher(watcher::WatchTarget::Values),
     }
 }
 
-fn is_idle(machine: &Machine) -> bool {
+fn is_idle(machine: &RecipeState) -> bool {
     match machine {
-        Machine::Sequential(line) => line.is_idle(),
-        Machine::SimpleLock(single) => single.is_idle(),
-        Machine::Barrier(barrier) => barrier.is_idle(),
-        Machine::DoubleBarrier(barrier) => barrier.is_idle(),
-        Machine::Producer(producer) => producer.is_idle(),
-        Machine::Consumer(consumer) => consumer.is_idle(),
-        Machine::Watcher(watcher) => watcher.is_idle(),
+        RecipeState::Sequential(lock) => lock.is_idle(),
+        RecipeState::SimpleLock(lock) => lock.is_idle(),
+        RecipeState::Barrier(barrier) => barrier.is_idle(),
+        RecipeState::DoubleBarrier(barrier) => barrier.is_idle(),
+        RecipeState::Producer(producer) => producer.is_idle(),
+        RecipeState::Consumer(consumer) => consumer.is_idle(),
+        RecipeState::Watcher(watcher) => watcher.is_idle(),
     }
 }
 
@@ -562,7 +563,7 @@ fn sequence_number(name: &str, part: &str) -> Option<i32> {
 }
 
 /// Compares sequence numbers with wraparound, assuming that fewer than half of them are in use.
-fn is_before(number: i32, other: i32) -> bool {
+fn sequence_precedes(number: i32, other: i32) -> bool {
     number.wrapping_sub(other) < 0
 }
 

@@ -15,7 +15,8 @@ use bytes::Bytes;
 
 use super::{
     CONNECTION_LOSS, NO_NODE, Notice, RecipeCommand, RecipeOutput, Reply, child_names, child_path,
-    children_request, create_request, data_to_string, delete_request, is_before, sequence_number,
+    children_request, create_request, data_to_string, delete_request, sequence_number,
+    sequence_precedes,
 };
 use crate::sorted::sort_by;
 use crate::types::Path;
@@ -228,7 +229,7 @@ impl Consumer {
     pub(super) fn on_reply(&mut self, reply: Reply<'_>, out: &mut RecipeOutput) {
         match (core::mem::replace(&mut self.state, ConsumerState::Idle), reply) {
             (ConsumerState::Listing, Ok(response)) => {
-                self.try_each(sorted_items(child_names(response)), out)
+                self.take_first_available(sorted_items(child_names(response)), out)
             }
             (ConsumerState::Listing, Err(NO_NODE)) => {
                 self.state = ConsumerState::CreatingParent;
@@ -272,7 +273,7 @@ impl Consumer {
         out.send(children_request(&self.parent, true));
     }
 
-    fn try_each(&mut self, names: Vec<String>, out: &mut RecipeOutput) {
+    fn take_first_available(&mut self, names: Vec<String>, out: &mut RecipeOutput) {
         if names.is_empty() {
             self.state = ConsumerState::Waiting;
         } else {
@@ -312,6 +313,6 @@ impl Consumer {
 fn sorted_items(names: &[Arc<str>]) -> Vec<String> {
     let numbered = |name: &Arc<str>| Some((sequence_number(name, ITEM)?, name.to_string()));
     let mut items: Vec<(i32, String)> = names.iter().filter_map(numbered).collect();
-    sort_by(&mut items, |(a, _), (b, _)| is_before(*b, *a));
+    sort_by(&mut items, |(a, _), (b, _)| sequence_precedes(*b, *a));
     items.into_iter().map(|(_, name)| name).collect()
 }

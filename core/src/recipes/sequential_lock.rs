@@ -13,7 +13,7 @@ use alloc::sync::Arc;
 use super::{
     CONNECTION_LOSS, NO_NODE, Notice, RecipeCommand, RecipeOutput, Reply, Verb, WaitPolicy,
     child_names, child_path, children_request, create_request, delete_request, exists_request,
-    is_before, sequence_number,
+    sequence_number, sequence_precedes,
 };
 use crate::types::{MonoTime, Path};
 use crate::wire::client::{CreateMode, Request, Response};
@@ -283,7 +283,7 @@ impl SequentialLock {
             LockKind::Member => return None,
         };
         let other = words.iter().find_map(|word| sequence_number(name, word))?;
-        is_before(other, number).then_some(other)
+        sequence_precedes(other, number).then_some(other)
     }
 
     fn on_acquired(&mut self, now: MonoTime, name: Path, out: &mut RecipeOutput) {

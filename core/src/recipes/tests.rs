@@ -39,7 +39,7 @@ impl Fixture {
         let path = Path::from("/l");
         let ask =
             RecipeCommand { verb, path, number: 0, text: String::new(), patience, hold_ms: 0 };
-        let actions = self.recipes.ask(self.now, &ask);
+        let actions = self.recipes.execute(self.now, &ask);
         self.submit(actions)
     }
 

@@ -289,7 +289,7 @@ impl Clients {
         subject: Option<String>,
         out: &mut Output<Effect>,
     ) {
-        let address = host_of(&remote);
+        let address = remote_host(&remote);
         let same = self.by_address.get(address).copied().unwrap_or(0);
         if self.max_per_address > 0 && same >= self.max_per_address {
             refuse(conn, "too many connections from this address", out);
@@ -316,7 +316,7 @@ impl Clients {
     /// Removes a closed connection. Its session stays alive until it times out.
     pub fn on_disconnected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
         let Some(connection) = self.connections.remove(&conn) else { return };
-        let address = host_of(&connection.remote);
+        let address = remote_host(&connection.remote);
         match self.by_address.get_mut(address) {
             Some(same @ 2..) => *same -= 1,
             _ => _ = self.by_address.remove(address),
@@ -370,7 +370,7 @@ impl Clients {
             return;
         }
         let Some(conn) = self.by_session.get(&header.session).copied() else { return };
-        let asked = self.take_write(conn, header);
+        let asked = self.dequeue_write(conn, header);
         // On SessionMoved, close the old connection without replying.
         if applied.error == ErrorCode::SessionMoved.to_wire() {
             if asked.is_some() {
@@ -535,7 +535,7 @@ impl Clients {
     }
 
     /// Dequeues the connection's oldest request if it is the write that produced this transaction.
-    fn take_write(&mut self, conn: ConnId, header: &TxnHeader) -> Option<PendingRequest> {
+    fn dequeue_write(&mut self, conn: ConnId, header: &TxnHeader) -> Option<PendingRequest> {
         let is_match = |it: &PendingRequest| {
             it.xid == header.cxid && matches!(it.wait_reason, WaitReason::Commit)
         };
@@ -584,7 +584,7 @@ impl Clients {
             return Ok(Response::Empty);
         }
         let session = self.session_of(conn);
-        let auth = self.earlier_identities(conn, identity_count);
+        let auth = self.identities_at_enqueue(conn, identity_count);
         let context = ReadContext { session, auth: &auth, rules: self.rules };
         let ReadOutcome { result, watches } = read(request, &context, ctx.database);
         for watch in watches {
@@ -722,7 +722,7 @@ fn write_response(applied: &Applied) -> Result<Response, i32> {
     if applied.error == 0 { Ok(applied.result.clone()) } else { Err(applied.error) }
 }
 
-fn host_of(remote: &str) -> &str {
+fn remote_host(remote: &str) -> &str {
     let host = remote.rsplit_once(':').map_or(remote, |(host, _)| host);
     host.trim_start_matches('[').trim_end_matches(']')
 }

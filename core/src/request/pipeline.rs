@@ -10,8 +10,8 @@ mod bugs;
 use alloc::vec::Vec;
 
 use crate::config::FeatureFlags;
+use crate::injected_bugs::InjectedBugs;
 use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
-use crate::policy::InjectedBugs;
 use crate::process::{Effect, Output};
 use crate::request::prep::{PrepContext, prep};
 use crate::request::reaper::Reaper;
@@ -305,7 +305,7 @@ mod tests {
     /// restart, unless its `jute.maxbuffer` was raised.
     #[test]
     fn close_session_txn_fits_in_a_packet() {
-        let (read, left) = end_session(&crate::policy::InjectedBugs::CORRECT);
+        let (read, left) = end_session(&crate::injected_bugs::InjectedBugs::CORRECT);
         let read = read.expect("the packet is decodable");
         let record =
             txn::decode(read.data.expect("a PROPOSAL has a record")).expect("valid record");

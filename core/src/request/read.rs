@@ -39,7 +39,11 @@ impl ReadContext<'_> {
     }
 
     /// Returns the znode if it exists and the connection has READ permission.
-    fn readable<'d>(&self, database: &'d Database, path: &str) -> Result<&'d Znode, ErrorCode> {
+    fn readable_znode<'d>(
+        &self,
+        database: &'d Database,
+        path: &str,
+    ) -> Result<&'d Znode, ErrorCode> {
         let znode = find(database, path)?;
         self.acl_checker().check(&database.tree, znode, READ)?;
         Ok(znode)
@@ -60,10 +64,10 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
     match request {
         // ZooKeeper rejects NUL characters in `exists`, but not in other reads.
         Request::Exists { path, .. } if path.contains('\0') => {
-            unwatched(Err(ErrorCode::BadArguments))
+            without_watch(Err(ErrorCode::BadArguments))
         }
         Request::Exists { path, watch } => {
-            let found = context.readable(database, path);
+            let found = context.readable_znode(database, path);
             // `exists` also watches a missing znode, so that clients can wait for its creation.
             let watch = *watch && !matches!(found, Err(ErrorCode::NoAuth));
             ReadOutcome {
@@ -73,35 +77,35 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
         }
         Request::GetData { path, watch } => {
             let result = context
-                .readable(database, path)
+                .readable_znode(database, path)
                 .map(|znode| Response::Data { data: znode.data.clone(), stat: znode.stat() });
-            watched(result, *watch, || Watch::Data(path.clone()))
+            with_watch(result, *watch, || Watch::Data(path.clone()))
         }
-        Request::GetAcl { path } => unwatched(get_acl(context, database, path)),
+        Request::GetAcl { path } => without_watch(get_acl(context, database, path)),
         Request::GetChildren { path, watch } => {
-            let found = context.readable(database, path);
+            let found = context.readable_znode(database, path);
             let result = found.and_then(|_| Ok(Response::Children(child_names(database, path)?)));
-            watched(result, *watch, || Watch::Child(path.clone()))
+            with_watch(result, *watch, || Watch::Child(path.clone()))
         }
         Request::GetChildren2 { path, watch } => {
-            let found = context.readable(database, path);
+            let found = context.readable_znode(database, path);
             let result = found.and_then(|znode| {
                 let children = child_names(database, path)?;
                 Ok(Response::Children2 { children, stat: znode.stat() })
             });
-            watched(result, *watch, || Watch::Child(path.clone()))
+            with_watch(result, *watch, || Watch::Child(path.clone()))
         }
         Request::GetAllChildrenNumber { path } => {
-            unwatched(context.readable(database, path).map(|_| {
+            without_watch(context.readable_znode(database, path).map(|_| {
                 let number = database.tree.descendant_count(path);
                 Response::Number(i32::try_from(number).unwrap_or(i32::MAX))
             }))
         }
         Request::GetEphemerals { prefix } => {
-            unwatched(ephemerals(database, context.session, prefix).map(Response::Paths))
+            without_watch(ephemerals(database, context.session, prefix).map(Response::Paths))
         }
         Request::WhoAmI => {
-            unwatched(Ok(Response::Identities(context.auth.iter().map(client_info).collect())))
+            without_watch(Ok(Response::Identities(context.auth.iter().map(client_info).collect())))
         }
         Request::MultiRead(ops) => multi_read(ops, context, database),
         Request::CreateSession { .. }
@@ -124,12 +128,12 @@ pub fn read(request: &Request, context: &ReadContext<'_>, database: &Database) -
         | Request::CheckWatches { .. }
         | Request::RemoveWatches { .. }
         | Request::SetWatches(_)
-        | Request::SetWatches2(_) => unwatched(Err(ErrorCode::Unimplemented)),
+        | Request::SetWatches2(_) => without_watch(Err(ErrorCode::Unimplemented)),
     }
 }
 
 /// Adds the requested watch to the result, unless the read failed.
-fn watched(
+fn with_watch(
     result: Result<Response, ErrorCode>,
     watch: bool,
     make: impl FnOnce() -> Watch,
@@ -138,7 +142,7 @@ fn watched(
     ReadOutcome { result, watches }
 }
 
-fn unwatched(result: Result<Response, ErrorCode>) -> ReadOutcome {
+fn without_watch(result: Result<Response, ErrorCode>) -> ReadOutcome {
     ReadOutcome { result, watches: Vec::new() }
 }
 
@@ -155,12 +159,12 @@ fn multi_read(ops: &[ReadOp], context: &ReadContext<'_>, database: &Database) ->
             Err(code) => ReadResult::Error(code.to_wire()),
         };
         let Some(left) = remaining.checked_sub(result.encoded_len()) else {
-            return unwatched(Err(ErrorCode::MarshallingError));
+            return without_watch(Err(ErrorCode::MarshallingError));
         };
         remaining = left;
         results.push(result);
     }
-    unwatched(Ok(Response::MultiRead(results)))
+    without_watch(Ok(Response::MultiRead(results)))
 }
 
 fn get_acl(

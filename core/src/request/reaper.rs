@@ -196,7 +196,7 @@ mod tests {
             assert_eq!(take_one(&mut reaper, due_at, &tree), None);
             turns.push(due_at);
         }
-        let expected: Vec<u64> = (0..=10).map(|turn| 1000 + turn * REAP_PAUSE_MS).collect();
+        let expected: Vec<u64> = (0..=10).map(|ctx| 1000 + ctx * REAP_PAUSE_MS).collect();
         assert_eq!(turns, expected, "ten full batches and a final empty one");
     }
 

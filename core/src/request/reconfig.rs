@@ -11,7 +11,7 @@ use core::net::IpAddr;
 use crate::config::{
     ConfigError, Ensemble, EntryError, FeatureFlags, HostPort, ServerEntry, dynamic,
 };
-use crate::policy::InjectedBugs;
+use crate::injected_bugs::InjectedBugs;
 use crate::types::{ServerId, Zxid};
 use crate::wire::client::{ErrorCode, ReconfigRequest};
 
@@ -133,14 +133,14 @@ fn parse_server_id(text: &str) -> Result<ServerId, ErrorCode> {
 
 /// Returns whether two servers share an address, ignoring wildcard and loopback addresses.
 fn addresses_overlap(one: &ServerEntry, other: &ServerEntry) -> bool {
-    fn all(entry: &ServerEntry) -> impl Iterator<Item = &HostPort> {
+    fn all_addresses(entry: &ServerEntry) -> impl Iterator<Item = &HostPort> {
         let all = entry.quorum_addrs().chain(entry.election_addrs()).chain(&entry.client);
         all.filter(|at| match at.host.parse::<IpAddr>() {
             Ok(address) => !address.is_unspecified() && !address.is_loopback(),
             Err(_) => !at.host.eq_ignore_ascii_case("localhost"),
         })
     }
-    all(one).any(|at| all(other).any(|there| there == at))
+    all_addresses(one).any(|at| all_addresses(other).any(|there| there == at))
 }
 
 #[cfg(test)]

@@ -41,11 +41,11 @@ impl SessionTracker {
         known: impl Iterator<Item = (SessionId, i32)>,
         now: MonoTime,
     ) -> SessionTracker {
-        SessionTracker::with_grace(tick_ms, 0, known, now)
+        SessionTracker::with_grace_period(tick_ms, 0, known, now)
     }
 
     /// Creates a tracker for session touches that other servers report up to `grace_ms` late.
-    pub fn with_grace(
+    pub fn with_grace_period(
         tick_ms: u32,
         grace_ms: u64,
         known: impl Iterator<Item = (SessionId, i32)>,
@@ -238,7 +238,7 @@ mod tests {
     #[test]
     fn grace_period_delays_expiry() {
         let known = [(S, 4000)].into_iter();
-        let mut tracker = SessionTracker::with_grace(2000, 250, known, at_ms(1900));
+        let mut tracker = SessionTracker::with_grace_period(2000, 250, known, at_ms(1900));
         assert!(tracker.expire(at_ms(6000)).is_empty());
         assert_eq!(tracker.expire(at_ms(8000)), [S]);
     }

@@ -1,9 +1,9 @@
 //! Injected bugs in the state that all roles share.
 //!
-//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use super::Context;
-use crate::policy::InjectedBugs;
+use crate::injected_bugs::InjectedBugs;
 use crate::quorum::Quorums;
 use crate::tree::{Database, PageMap};
 use crate::types::{ServerId, SessionId};

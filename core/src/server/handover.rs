@@ -23,7 +23,7 @@ pub struct UnsentTouches {
 impl UnsentTouches {
     /// Returns the session touches unless they are older than one tick. Stale session touches would
     /// only prolong the sessions of dead clients.
-    pub fn into_recent(self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions {
+    pub fn into_unexpired(self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions {
         let is_recent = now < self.since.plus_ms(tick_time_ms.into());
         if is_recent { self.signs } else { TouchedSessions::new() }
     }

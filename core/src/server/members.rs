@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 use super::Context;
 use super::peer_configs::PeerConfigs;
 use crate::config::{Ensemble, Membership, PeerRole, ServerEntry};
-use crate::policy::InjectedBugs;
+use crate::injected_bugs::InjectedBugs;
 use crate::process::{Effect, PortKind};
 use crate::quorum::Quorums;
 use crate::storage::{ActiveConfig, Write};

@@ -19,7 +19,7 @@ use alloc::format;
 use alloc::string::String;
 
 use crate::config::{Config, Membership};
-use crate::policy::InjectedBugs;
+use crate::injected_bugs::InjectedBugs;
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::request::clients::{ClientContext, ClientRules, Clients};
@@ -256,8 +256,8 @@ impl Context<'_> {
             }
             let (zxid, session, error) = (header.zxid, header.session, applied.error);
             self.event(|| Event::Applied { zxid, op, session, error });
-            let (clients, mut scene) = self.client_context();
-            clients.on_applied(&mut scene, &header, &applied);
+            let (clients, mut client_ctx) = self.client_context();
+            clients.on_applied(&mut client_ctx, &header, &applied);
         }
     }
 
@@ -266,8 +266,8 @@ impl Context<'_> {
     pub fn answer_syncs(&mut self, syncs: &mut PendingSyncs) {
         let open = self.store.pending().front().map(LogRecord::zxid);
         while let Some((session, cxid)) = syncs.pop_before(open) {
-            let (clients, mut scene) = self.client_context();
-            clients.on_synced(&mut scene, session, cxid);
+            let (clients, mut client_ctx) = self.client_context();
+            clients.on_synced(&mut client_ctx, session, cxid);
         }
     }
 
@@ -293,7 +293,7 @@ impl Context<'_> {
 impl Context<'_> {
     /// Returns the client connections and the context needed to serve them.
     pub fn client_context(&mut self) -> (&mut Clients, ClientContext<'_>) {
-        let scene = ClientContext {
+        let client_ctx = ClientContext {
             now: self.now,
             database: self.store.database(),
             last_processed: self.store.last_processed(),
@@ -305,12 +305,12 @@ impl Context<'_> {
             stats: self.stats,
             out: self.out,
         };
-        (self.clients, scene)
+        (self.clients, client_ctx)
     }
 
     /// Handles the leader's reply to a session revalidation.
     pub fn on_revalidated(&mut self, reply: &RevalidateReply) {
-        let (clients, mut scene) = self.client_context();
-        clients.on_revalidated(&mut scene, reply);
+        let (clients, mut client_ctx) = self.client_context();
+        clients.on_revalidated(&mut client_ctx, reply);
     }
 }

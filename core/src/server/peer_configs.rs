@@ -11,7 +11,7 @@
 use alloc::vec::Vec;
 
 use crate::config::{Ensemble, ServerEntry};
-use crate::policy::InjectedBugs;
+use crate::injected_bugs::InjectedBugs;
 use crate::quorum::Quorums;
 use crate::sorted::SortedMap;
 use crate::types::ServerId;
@@ -39,13 +39,14 @@ impl PeerConfigs {
         policy: &InjectedBugs,
         from: ServerId,
         own: &Ensemble,
-        heard: Option<Ensemble>,
+        peer_config: Option<Ensemble>,
     ) -> bool {
         let differs =
             |config: &Ensemble| config.servers != own.servers || config.hierarchy != own.hierarchy;
-        let heard =
-            heard.filter(differs).map(|config| PeerConfig { quorums: config.quorums(), config });
-        match heard.filter(|peer| is_related(policy, &own.quorums(), &peer.quorums)) {
+        let peer_config = peer_config
+            .filter(differs)
+            .map(|config| PeerConfig { quorums: config.quorums(), config });
+        match peer_config.filter(|peer| is_same_ensemble(policy, &own.quorums(), &peer.quorums)) {
             Some(peer) => self.by_server.insert(from, peer.clone()) != Some(peer),
             None => self.forget(from),
         }
@@ -90,7 +91,7 @@ impl PeerConfigs {
 
 /// Returns whether two configurations describe the same ensemble: their common voters must be a
 /// quorum of one of them. This filters out foreign ensembles that list this server by mistake.
-fn is_related(policy: &InjectedBugs, own: &Quorums, other: &Quorums) -> bool {
+fn is_same_ensemble(policy: &InjectedBugs, own: &Quorums, other: &Quorums) -> bool {
     let shared = own.voters().filter(|sid| other.is_voter(*sid)).collect::<Vec<_>>();
     let shared = || shared.iter().copied();
     own.is_quorum(policy, shared()) || other.is_quorum(policy, shared())
@@ -102,7 +103,7 @@ mod tests {
     use alloc::string::String;
 
     use super::*;
-    use crate::policy::InjectedBugs;
+    use crate::injected_bugs::InjectedBugs;
 
     fn config(voters: &[i64]) -> Ensemble {
         let line = |sid: &i64| format!("server.{sid}=10.0.0.{sid}:2888:3888\n");
@@ -114,8 +115,13 @@ mod tests {
     fn reported(from: &[(i64, &[i64])]) -> PeerConfigs {
         let mut peer_configs = PeerConfigs::default();
         for (sid, voters) in from {
-            let heard = Some(config(voters));
-            peer_configs.record(&InjectedBugs::CORRECT, ServerId(*sid), &config(&[1, 2, 3]), heard);
+            let peer_config = Some(config(voters));
+            peer_configs.record(
+                &InjectedBugs::CORRECT,
+                ServerId(*sid),
+                &config(&[1, 2, 3]),
+                peer_config,
+            );
         }
         peer_configs
     }

@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 use super::durability::Durability;
 use super::history::History;
 use crate::config::Config;
-use crate::policy::InjectedBugs;
+use crate::injected_bugs::InjectedBugs;
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::storage::{Recovered, Write};
@@ -261,7 +261,10 @@ impl Store {
         let applied = self.database.apply(&header, &record.txn);
         let durable = self.last_durable();
         self.check_invariant(header.zxid <= durable, || {
-            format!("applied transaction {} before it was durable; the last durable zxid is {durable}", header.zxid)
+            format!(
+                "applied transaction {} before it was durable; the last durable zxid is {durable}",
+                header.zxid
+            )
         });
         Some(AppliedTxn { header, op, ends_session, applied })
     }
@@ -323,7 +326,10 @@ impl Store {
     pub fn check_durable(&mut self, zxid: Zxid) {
         let durable = self.last_durable();
         self.check_invariant(zxid <= durable, || {
-            format!("acknowledged transaction {zxid} before it was durable; the last durable zxid is {durable}")
+            format!(
+                "acknowledged transaction {zxid} before it was durable; the last durable zxid is \
+                 {durable}"
+            )
         });
     }
 

@@ -14,7 +14,7 @@ pub struct DigestCheck {
     /// The digest of a fuzzy snapshot, until the replay reaches its zxid.
     pending: Option<(Zxid, u64)>,
     /// The first transaction in the current sequence of digest mismatches.
-    differs_since: Option<Zxid>,
+    first_mismatch: Option<Zxid>,
     /// Whether a log file with a new epoch was opened since the last digest comparison.
     after_epoch_change: bool,
 }
@@ -24,7 +24,7 @@ impl DigestCheck {
     pub fn new(snapshot: &Database, digest: Option<(Zxid, u64)>) -> DigestCheck {
         // A new leader's snapshot has the digest of an earlier zxid, which ZooKeeper ignores.
         let pending = digest.filter(|(zxid, _)| *zxid >= snapshot.last_zxid);
-        let mut check = DigestCheck { pending, differs_since: None, after_epoch_change: false };
+        let mut check = DigestCheck { pending, first_mismatch: None, after_epoch_change: false };
         check.compare_snapshot(snapshot);
         check
     }
@@ -37,22 +37,26 @@ impl DigestCheck {
     /// Compares digests after `record` was applied. Returns true if they matched until a log
     /// started a new epoch and now differ, which means that the end of the previous epoch is
     /// missing.
-    pub fn reveals_gap(&mut self, database: &Database, record: &LogRecord) -> bool {
+    pub fn detects_missing_transactions(
+        &mut self,
+        database: &Database,
+        record: &LogRecord,
+    ) -> bool {
         self.compare_snapshot(database);
         let Some(digest) = record.digest.filter(|_| self.pending.is_none()) else { return false };
-        let agreed = self.differs_since.is_none();
+        let agreed = self.first_mismatch.is_none();
         self.compare(database, digest);
         // A snapshot from a ZooKeeper leader may contain later transactions than its name implies.
         let is_later = |znode: &Znode| znode.mzxid.max(znode.pzxid) > record.zxid();
         core::mem::take(&mut self.after_epoch_change)
             && agreed
-            && self.differs_since.is_some()
+            && self.first_mismatch.is_some()
             && !database.tree.entries().any(|(_, znode)| is_later(znode))
     }
 
     /// Returns the first transaction of the current run of digest mismatches, if any.
-    pub fn differs_since(&self) -> Option<Zxid> {
-        self.differs_since
+    pub fn first_mismatch(&self) -> Option<Zxid> {
+        self.first_mismatch
     }
 
     /// Returns the last zxid in a fuzzy snapshot, if the replay has not reached it yet.
@@ -67,7 +71,7 @@ impl DigestCheck {
     }
 
     fn compare(&mut self, database: &Database, digest: u64) {
-        let since = self.differs_since.unwrap_or(database.last_zxid);
-        self.differs_since = (digest != database.tree.digest()).then_some(since);
+        let since = self.first_mismatch.unwrap_or(database.last_zxid);
+        self.first_mismatch = (digest != database.tree.digest()).then_some(since);
     }
 }

@@ -46,7 +46,7 @@ pub fn encode_with_configs(epoch: Epoch, led_by: &[Ensemble]) -> Bytes {
 
 /// Decodes the leader configurations that follow the epoch. Invalid ones are skipped, and a file
 /// written by ZooKeeper has none.
-pub fn led_by(file: &[u8]) -> Vec<Ensemble> {
+pub fn decode_leader_configs(file: &[u8]) -> Vec<Ensemble> {
     let text = core::str::from_utf8(file).unwrap_or_default();
     let texts = text.split_once('\n').map_or("", |(_, texts)| texts).split("\n\n");
     let known = texts.filter_map(|text| Ensemble::parse_received(text).ok());
@@ -93,10 +93,13 @@ mod tests {
         };
         for led_by in [vec![], vec![of(&[1])], vec![of(&[1, 2, 3]), of(&[1])]] {
             let file = encode_with_configs(Epoch(7), &led_by);
-            assert_eq!((decode(&file), super::led_by(&file)), (Ok(Epoch(7)), led_by));
+            assert_eq!(
+                (decode(&file), super::decode_leader_configs(&file)),
+                (Ok(Epoch(7)), led_by)
+            );
         }
-        assert_eq!(led_by(b"7"), []);
-        assert_eq!(led_by(b"7\n"), []);
+        assert_eq!(decode_leader_configs(b"7"), []);
+        assert_eq!(decode_leader_configs(b"7\n"), []);
     }
 
     #[test]

@@ -44,7 +44,9 @@ pub enum RecoverError {
     },
     /// Logs or epoch files exist, but there is no snapshot to start from (ZOOKEEPER-2325).
     #[error(
-        "no snapshot found, but {file} exists; restore the snapshot, or set snapshot.trust.empty=true if the data is from a ZooKeeper before 3.5.3 that never wrote one"
+        "no snapshot found, but {file} exists; restore the snapshot, or set \
+         snapshot.trust.empty=true if the data is from a ZooKeeper before 3.5.3 that never wrote \
+         one"
     )]
     NoSnapshot {
         /// The file that was found: a non-empty log or an epoch file.

@@ -274,7 +274,7 @@ impl StorageWriter {
         // reaches it.
         let after = loaded.database.last_zxid;
         self.sync(ops);
-        ops.push(FileOp::Create(FileId::truncating(after)));
+        ops.push(FileOp::Create(FileId::truncation_marker(after)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
         self.listing.finish_truncate(after, &loaded.truncations, ops);
         self.writer = None;
@@ -289,7 +289,7 @@ impl StorageWriter {
         // Create the marker only after the temporary snapshot is complete and durable. From then
         // on, recovery finishes the installation.
         ops.push(FileOp::SyncFolder(StorageDir::Data));
-        ops.push(FileOp::Create(FileId::syncing(zxid)));
+        ops.push(FileOp::Create(FileId::install_marker(zxid)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
         ops.push(rename_tmp(zxid, compression));
         self.listing.finish_install(zxid, FileId::snapshot(zxid, compression), ops);

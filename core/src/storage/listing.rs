@@ -37,7 +37,7 @@ impl Listing {
         let truncations: Vec<_> =
             truncations.iter().filter(|(file, _)| remains(file)).cloned().collect();
         self.truncate_logs(&truncations, ops);
-        ops.push(FileOp::Remove(FileId::truncating(after)));
+        ops.push(FileOp::Remove(FileId::truncation_marker(after)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
     }
 
@@ -56,7 +56,7 @@ impl Listing {
         ops.extend(self.snapshots.iter().rev().filter(|(_, old)| *old != file).map(aside));
         self.snapshots = SortedSet::from([(zxid, file)]);
         ops.push(FileOp::SyncFolder(StorageDir::Data));
-        ops.push(FileOp::Remove(FileId::syncing(zxid)));
+        ops.push(FileOp::Remove(FileId::install_marker(zxid)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
     }
 

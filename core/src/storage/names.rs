@@ -123,12 +123,12 @@ impl FileId {
     }
 
     /// Returns the id of the marker file for a snapshot installation.
-    pub(super) fn syncing(zxid: Zxid) -> FileId {
+    pub(super) fn install_marker(zxid: Zxid) -> FileId {
         FileId::data(format!("{SYNCING_PREFIX}{:x}", zxid.0))
     }
 
     /// Returns the id of the marker file for a truncation.
-    pub(super) fn truncating(zxid: Zxid) -> FileId {
+    pub(super) fn truncation_marker(zxid: Zxid) -> FileId {
         FileId::data(format!("{TRUNCATING_PREFIX}{:x}", zxid.0))
     }
 

@@ -53,10 +53,10 @@ pub fn install_ops(
     let file = FileId::snapshot_tmp(state.last_zxid, compression);
     let create = FileOp::Create(file.clone());
     let sync = FileOp::Sync(file.clone());
-    let writes = snapshot::encode_file(state).scan(0, move |offset, piece| {
+    let writes = snapshot::encode_file(state).scan(0, move |offset, chunk| {
         let at = *offset;
-        *offset += piece.len() as u64;
-        Some(FileOp::WriteAt(file.clone(), at, piece))
+        *offset += chunk.len() as u64;
+        Some(FileOp::WriteAt(file.clone(), at, chunk))
     });
     [create].into_iter().chain(writes).chain([sync])
 }

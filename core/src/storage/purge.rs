@@ -54,7 +54,7 @@ impl PurgePlan {
         }
         snapshots.sort_unstable();
         logs.sort_unstable();
-        let Some(oldest) = oldest_kept(&snapshots, keep.max(1), is_intact) else {
+        let Some(oldest) = oldest_retained_snapshot(&snapshots, keep.max(1), is_intact) else {
             return PurgePlan::default();
         };
         // A fuzzy ZooKeeper snapshot is consistent only after replaying the later transactions,
@@ -87,7 +87,7 @@ impl PurgePlan {
 
 /// Returns the `replaced.*` files to delete, keeping the [`REPLACED_KEPT`] newest generations. The
 /// files that the snapshot `just_installed` superseded are always kept.
-pub fn excess_replaced(files: &[FileId], just_installed: Option<Zxid>) -> Vec<FileId> {
+pub fn replaced_files_to_purge(files: &[FileId], just_installed: Option<Zxid>) -> Vec<FileId> {
     let mut histories: Vec<Zxid> = files.iter().filter_map(FileId::replaced_by).collect();
     histories.sort_unstable_by_key(|zxid| (Some(*zxid) == just_installed, *zxid));
     histories.dedup();
@@ -97,7 +97,7 @@ pub fn excess_replaced(files: &[FileId], just_installed: Option<Zxid>) -> Vec<Fi
 }
 
 /// Returns the `keep`-th newest intact snapshot. Compressed and plain copies count as one.
-fn oldest_kept(
+fn oldest_retained_snapshot(
     snapshots: &[(Zxid, &FileId)],
     keep: usize,
     is_intact: &mut dyn FnMut(&FileId) -> bool,
@@ -140,7 +140,7 @@ impl SnapshotVerifier {
 
     /// Returns whether the input ends with a valid checksum of all preceding bytes.
     pub fn is_valid(&self) -> bool {
-        self.last == super::snapshot::encode_seal(self.sum.finish())
+        self.last == super::snapshot::encode_section_checksum(self.sum.finish())
     }
 }
 
@@ -218,9 +218,9 @@ mod tests {
             "replaced.2.log.1 replaced.2.snapshot.0 replaced.9.snapshot.2 replaced.10.snapshot.9 \
              replaced.1.notes snapshot.10",
         );
-        assert_eq!(excess_replaced(&all, None), all[..2]);
-        assert_eq!(excess_replaced(&all, Some(Zxid(2))), all[2..3]);
-        assert_eq!(excess_replaced(&all[2..], None), []);
+        assert_eq!(replaced_files_to_purge(&all, None), all[..2]);
+        assert_eq!(replaced_files_to_purge(&all, Some(Zxid(2))), all[2..3]);
+        assert_eq!(replaced_files_to_purge(&all[2..], None), []);
     }
 
     #[test]

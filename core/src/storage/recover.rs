@@ -90,11 +90,13 @@ fn recover_with(
     let stored_current = read_epoch(found.current.as_ref(), read)?;
     let (accepted, current) = (stored_accepted.epoch(), stored_current.epoch());
     let abandoned = match current.zip(accepted).filter(|_| verify && found.marker.is_none()) {
-        Some((current, accepted)) => found.take_abandoned(Epochs { accepted, current }, read),
+        Some((current, accepted)) => {
+            found.remove_abandoned_snapshots(Epochs { accepted, current }, read)
+        }
         None => Vec::new(),
     };
     let led_by = found.current.as_ref().and_then(|file| read_to_end(file, read).ok());
-    let led_by = led_by.map(|text| epoch::led_by(&text)).unwrap_or_default();
+    let led_by = led_by.map(|text| epoch::decode_leader_configs(&text)).unwrap_or_default();
     // A pending synchronization has raised acceptedEpoch, and may append records of any epoch.
     let synced_before = current.filter(|_| accepted == current);
     let mut loaded = match found.marker {
@@ -102,7 +104,7 @@ fn recover_with(
             load(&found.listing, ReplayLimit::Exactly(after), None, read)?
         }
         Some(Marker::Syncing(zxid)) => {
-            load(&found.installed_listing(zxid)?, ReplayLimit::None, None, read)?
+            load(&found.listing_after_install(zxid)?, ReplayLimit::None, None, read)?
         }
         None if found.listing.snapshots.is_empty() => {
             found.load_logs(config, stored_current == StoredEpoch::NoEpoch, read)?
@@ -130,7 +132,8 @@ fn recover_with(
     let mut repairs = Vec::new();
     for file in abandoned {
         loaded.warnings.push(format!(
-            "{file} is damaged and is ignored: it is left over from an interrupted synchronization with a leader"
+            "{file} is damaged and is ignored: it is left over from an interrupted synchronization \
+             with a leader"
         ));
         let name = file.replaced_name(last);
         repairs.push(FileOp::Rename(file, name));
@@ -246,7 +249,11 @@ impl DataFiles {
     /// Removes from the listing the corrupt snapshots of an epoch that was accepted but never
     /// became current. After a TRUNC, ZooKeeper writes the leader's transactions only to a
     /// snapshot, under its final name, and acknowledges them after raising `currentEpoch`.
-    fn take_abandoned(&mut self, epochs: Epochs, read: &mut ReadFile<'_>) -> Vec<FileId> {
+    fn remove_abandoned_snapshots(
+        &mut self,
+        epochs: Epochs,
+        read: &mut ReadFile<'_>,
+    ) -> Vec<FileId> {
         let is_pending =
             |zxid: &Zxid| epochs.current < zxid.epoch() && zxid.epoch() <= epochs.accepted;
         // Skip the oldest snapshot, because recovery needs at least one.
@@ -259,11 +266,12 @@ impl DataFiles {
 
     /// Returns the listing after an interrupted installation completes: only the installed
     /// snapshot, under its temporary or final name.
-    fn installed_listing(&self, zxid: Zxid) -> Result<Listing, RecoverError> {
+    fn listing_after_install(&self, zxid: Zxid) -> Result<Listing, RecoverError> {
         let tmp = self.temporary_snapshot(zxid).map(|(tmp, _)| tmp);
         let named = || self.listing.snapshots.iter().find(|(end, _)| *end == zxid);
         let file = tmp.or_else(|| named().map(|(_, file)| file.clone()));
-        let file = file.ok_or(RecoverError::NotInstalled { marker: FileId::syncing(zxid) })?;
+        let file =
+            file.ok_or(RecoverError::NotInstalled { marker: FileId::install_marker(zxid) })?;
         Ok(Listing { snapshots: SortedSet::from([(zxid, file)]), logs: SortedSet::new() })
     }
 
@@ -359,8 +367,8 @@ impl DataFiles {
 impl Marker {
     fn file(self) -> FileId {
         match self {
-            Marker::Syncing(zxid) => FileId::syncing(zxid),
-            Marker::Truncating(after) => FileId::truncating(after),
+            Marker::Syncing(zxid) => FileId::install_marker(zxid),
+            Marker::Truncating(after) => FileId::truncation_marker(after),
         }
     }
 }

@@ -178,20 +178,24 @@ impl Replay {
             candidates.iter().rposition(|(first, _)| first.0 <= self.base.0.saturating_add(1));
         for (at, (first, file)) in candidates.iter().enumerate().skip(from.unwrap_or(0)) {
             let next = candidates.get(at + 1).map(|(next, _)| *next);
-            self.log(LogFile { file, first: *first, next }, read)?;
+            self.replay_log(LogFile { file, first: *first, next }, read)?;
         }
         Ok(())
     }
 
-    fn log(&mut self, log: LogFile<'_>, read: &mut ReadFile<'_>) -> Result<(), RecoverError> {
+    fn replay_log(
+        &mut self,
+        log: LogFile<'_>,
+        read: &mut ReadFile<'_>,
+    ) -> Result<(), RecoverError> {
         let file = log.file;
         let failed = |error| RecoverError::from_scan_error(file, error);
         let opened = LogScanner::open(|at, len| read(file, at, len));
         let mut scan = match opened {
             Ok(Some(scan)) => scan,
-            Ok(None) => return self.log_without_header(log, None, read),
+            Ok(None) => return self.handle_headerless_log(log, None, read),
             Err(ScanError::Corrupt(corrupt)) => {
-                return self.log_without_header(log, Some(corrupt), read);
+                return self.handle_headerless_log(log, Some(corrupt), read);
             }
             Err(error) => return Err(failed(error)),
         };
@@ -243,7 +247,7 @@ impl Replay {
     }
 
     /// Handles a log without a valid header. A crash can cause this only in the newest log.
-    fn log_without_header(
+    fn handle_headerless_log(
         &mut self,
         log: LogFile<'_>,
         corrupt: Option<LogCorruption>,
@@ -323,7 +327,8 @@ impl Replay {
     }
 
     fn note_torn_tail(&mut self, file: &FileId, end: u64, damage: Damage) {
-        let note = format!("{file} ends with an incomplete record ({damage}); truncated at byte {end}");
+        let note =
+            format!("{file} ends with an incomplete record ({damage}); truncated at byte {end}");
         self.loaded.notes.push(note);
     }
 
@@ -366,7 +371,7 @@ impl Replay {
         self.corrupt_snapshots.retain(|(corrupt_snapshots, _, _)| {
             *corrupt_snapshots != zxid && !is_checked(*corrupt_snapshots)
         });
-        if self.digests.reveals_gap(&self.loaded.database, &record)
+        if self.digests.detects_missing_transactions(&self.loaded.database, &record)
             && let Some((file, last)) = self.current_log.clone()
         {
             self.set_verification_error(RecoverError::DigestGap { file, last, zxid });
@@ -400,8 +405,10 @@ impl Replay {
             }
         }
         // As in ZooKeeper, a mismatch does not prevent startup, because the digest may be wrong.
-        if let Some(since) = digests.differs_since() {
-            loaded.notes.push(format!("the tree digest at {last} does not match the digest in the log"));
+        if let Some(since) = digests.first_mismatch() {
+            loaded
+                .notes
+                .push(format!("the tree digest at {last} does not match the digest in the log"));
             loaded.warnings.push(format!(
                 "the digests have not matched the tree since {since}: a transaction is missing, or \
                  this server has diverged from its leader"

@@ -37,7 +37,7 @@ pub(super) const SEAL_LEN: usize = 8 + 5;
 
 /// Encodes the snapshot body in chunks: sessions, ACLs, znodes and the `/` terminator.
 pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
-    let mut head = Some(encode_head(state));
+    let mut head = Some(encode_sessions_and_acls(state));
     let mut znodes = Some(state.tree.entries());
     core::iter::from_fn(move || {
         let mut out = head.take().unwrap_or_else(|| Writer::with_capacity(2 * CHUNK_LEN));
@@ -397,7 +397,7 @@ impl BodyParser {
     fn decode_znode(&mut self, input: &mut Reader) -> Result<bool, SnapshotError> {
         let offset = self.offset;
         let field = |error| SnapshotError::Field { offset, error };
-        let path = input.java_text().map_err(field)?;
+        let path = input.non_null_java_string().map_err(field)?;
         if &*path == END {
             return Ok(true);
         }
@@ -498,7 +498,7 @@ impl TrailerReader {
             return Err(SnapshotError::Checksum { offset, written, computed });
         }
         let seal = self.trailer.get(end..end + SEAL_LEN).ok_or(cut_off)?;
-        if seal != encode_seal(computed) {
+        if seal != encode_section_checksum(computed) {
             return Err(SnapshotError::Seal { offset });
         }
         self.sum.write(seal);
@@ -526,7 +526,7 @@ impl TrailerReader {
     }
 }
 
-fn encode_head(state: &Database) -> Writer {
+fn encode_sessions_and_acls(state: &Database) -> Writer {
     let mut out = Writer::with_capacity(CHUNK_LEN);
     let as_count = |len: usize| i32::try_from(len).expect("session and ACL counts fit in i32");
     out.int(as_count(state.sessions.len()));
@@ -601,7 +601,7 @@ fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     for part in [Writer::default(), digest, last_zxid] {
         let part = part.finish();
         sum.write(&part);
-        let seal = encode_seal(sum.finish());
+        let seal = encode_section_checksum(sum.finish());
         sum.write(&seal);
         out.raw(&part);
         out.raw(&seal);
@@ -609,7 +609,7 @@ fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     out.finish()
 }
 
-pub(super) fn encode_seal(checksum: u32) -> [u8; SEAL_LEN] {
+pub(super) fn encode_section_checksum(checksum: u32) -> [u8; SEAL_LEN] {
     let mut seal = [0; SEAL_LEN];
     seal[..8].copy_from_slice(&u64::from(checksum).to_be_bytes());
     seal[8..].copy_from_slice(b"\0\0\0\x01/");

@@ -85,14 +85,15 @@ impl Database {
         changes: &mut Vec<Change>,
     ) -> Vec<MultiResult> {
         if parts.iter().any(|part| matches!(part, Txn::Error(_))) {
-            return failed_multi(parts);
+            return failed_multi_results(parts);
         }
         let mut results = Vec::with_capacity(parts.len());
         for part in parts {
             // The decoder rejects all other operations.
             assert!(part.is_multi_part());
             let outcome = self.apply_single(header, part, changes);
-            results.push(outcome.map_or_else(MultiResult::Error, |done| part_result(part, done)));
+            results
+                .push(outcome.map_or_else(MultiResult::Error, |done| multi_op_result(part, done)));
         }
         results
     }
@@ -253,7 +254,7 @@ impl Database {
     }
 }
 
-fn part_result(part: &Txn, done: Response) -> MultiResult {
+fn multi_op_result(part: &Txn, done: Response) -> MultiResult {
     match (part, done) {
         (_, Response::Create { path }) => MultiResult::Create { path },
         (_, Response::Create2 { path, stat }) => MultiResult::Create2 { path, stat },
@@ -264,7 +265,7 @@ fn part_result(part: &Txn, done: Response) -> MultiResult {
 }
 
 /// Returns the results of a failed multi, with code 0 for the operations before the failing one.
-fn failed_multi(parts: &[Txn]) -> Vec<MultiResult> {
+fn failed_multi_results(parts: &[Txn]) -> Vec<MultiResult> {
     let mut before = ErrorCode::Ok;
     let mut results = Vec::with_capacity(parts.len());
     for part in parts {

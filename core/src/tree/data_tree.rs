@@ -13,7 +13,7 @@ use super::load::LoadError;
 use super::node::Node;
 use super::overlay::Overlay;
 use super::page_map::{PageMap, SearchKey};
-use super::path::{self, subtree_of_limits, to_internal};
+use super::path::{self, quota_root_of_limits_node, to_internal};
 use super::path_map::PathKey;
 use super::znode::{Owner, Znode};
 use crate::types::{Path, SessionId, WallMs, Zxid};
@@ -42,7 +42,7 @@ impl DataTree {
     pub fn initial() -> DataTree {
         let mut tree = DataTree::empty();
         for path in ["", path::ZOOKEEPER, path::QUOTA] {
-            let znode = built_in(AclKey::OPEN);
+            let znode = built_in_znode(AclKey::OPEN);
             tree.insert_loaded(path.into(), znode).expect("built-in znodes form a valid tree");
         }
         tree.add_config();
@@ -190,7 +190,7 @@ impl DataTree {
     }
 
     /// Sets every ACL's reference count to one, to simulate a bug
-    /// ([`crate::policy::InjectedBugs::counts_users_of_lists`]).
+    /// ([`crate::injected_bugs::InjectedBugs::counts_users_of_lists`]).
     pub fn corrupt_acl_ref_counts(&mut self) {
         self.acls.corrupt_ref_counts();
     }
@@ -253,9 +253,9 @@ impl DataTree {
         }
         let above = self.node_mut(parent).expect("every znode but the root has a parent");
         above.znode.children -= 1;
-        let mut doomed = alloc::vec![Path::from(path)];
-        while let Some(path) = doomed.pop() {
-            doomed.extend(self.children(&path).map(|name| join(&path, name)));
+        let mut to_remove = alloc::vec![Path::from(path)];
+        while let Some(path) = to_remove.pop() {
+            to_remove.extend(self.children(&path).map(|name| join(&path, name)));
             let bytes = self.remove_node(&path) as i64;
             self.update_usage(&path, -1, -bytes);
         }
@@ -340,7 +340,7 @@ impl DataTree {
         let acl = self.acls.acquire(&[world_anyone(READ)]);
         self.update(path::ZOOKEEPER, |parent| parent.children += 1);
         // Java sets this znode's ACL with version -1.
-        self.insert_node(&path::CONFIG.into(), Znode { aversion: -1, ..built_in(acl) });
+        self.insert_node(&path::CONFIG.into(), Znode { aversion: -1, ..built_in_znode(acl) });
     }
 
     fn node_mut(&mut self, path: &str) -> Option<&mut Node> {
@@ -358,7 +358,7 @@ impl DataTree {
             }
             Owner::Persistent => {}
         }
-        if let Some(subtree) = subtree_of_limits(path) {
+        if let Some(subtree) = quota_root_of_limits_node(path) {
             self.quota_roots.insert(subtree.into(), ());
         }
         let node = Node::new(path, znode);
@@ -380,7 +380,7 @@ impl DataTree {
             }
             Owner::Persistent => {}
         }
-        if let Some(subtree) = subtree_of_limits(path) {
+        if let Some(subtree) = quota_root_of_limits_node(path) {
             self.quota_roots.remove(subtree);
         }
         self.acls.release(node.znode.acl);
@@ -404,7 +404,7 @@ impl PartialEq for DataTree {
 
 impl Eq for DataTree {}
 
-fn built_in(acl: AclKey) -> Znode {
+fn built_in_znode(acl: AclKey) -> Znode {
     Znode::new(Some(Bytes::new()), acl, Zxid::ZERO, WallMs(0), 0)
 }
 
@@ -468,7 +468,7 @@ mod tests {
     fn children_exclude_siblings_with_common_prefix() {
         let mut tree = DataTree::initial();
         for path in ["/a", "/a/x", "/a/x/y", "/a-", "/a-/z", "/a/x-"] {
-            load(&mut tree, path, built_in(AclKey::OPEN)).expect("parent exists");
+            load(&mut tree, path, built_in_znode(AclKey::OPEN)).expect("parent exists");
         }
         assert!(tree.children("/").eq(["a", "a-", "zookeeper"]));
         assert!(tree.children("/a").eq(["x", "x-"]));
@@ -481,7 +481,7 @@ mod tests {
     #[test]
     fn rejects_invalid_snapshot_content() {
         let mut tree = DataTree::empty();
-        let znode = || built_in(AclKey::OPEN);
+        let znode = || built_in_znode(AclKey::OPEN);
         assert_eq!(tree.finish_load(), Err(LoadError::NoRoot));
         let no_parent = LoadError::NoParent { path: "/a".into() };
         assert_eq!(load(&mut tree, "/a", znode()), Err(no_parent));

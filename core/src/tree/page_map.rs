@@ -226,11 +226,11 @@ impl<K: Clone, V: Clone> Page<K, V> {
         };
         // Split unevenly on appends, so that ascending keys such as sequential znodes fill pages.
         let appended = at + 1 == self.len();
-        (None, self.split_if_over(if appended { PAGE_MAX - PAGE_MIN } else { PAGE_MAX / 2 }))
+        (None, self.split_if_overfull(if appended { PAGE_MAX - PAGE_MIN } else { PAGE_MAX / 2 }))
     }
 
     /// Splits an overfull page after its first `split_at` entries and returns the right half.
-    fn split_if_over(&mut self, split_at: usize) -> Option<Arc<Self>> {
+    fn split_if_overfull(&mut self, split_at: usize) -> Option<Arc<Self>> {
         if self.len() <= PAGE_MAX {
             return None;
         }
@@ -287,7 +287,7 @@ fn merge_with_neighbor<K: Clone, V: Clone>(children: &mut Vec<Child<K, V>>, at: 
     let (bound, right) = children.remove(left + 1);
     let page = Arc::make_mut(&mut children[left].1);
     page.append(Arc::unwrap_or_clone(right), bound);
-    if let Some(right) = page.split_if_over(PAGE_MAX / 2) {
+    if let Some(right) = page.split_if_overfull(PAGE_MAX / 2) {
         children.insert(left + 1, (right.first_key().clone(), right));
     }
 }

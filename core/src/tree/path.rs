@@ -67,16 +67,16 @@ fn is_forbidden(c: char) -> bool {
 }
 
 /// Returns the subtree whose limits znode is `path`. The root cannot have a quota.
-pub(super) fn subtree_of_limits(path: &str) -> Option<&str> {
-    subtree_of(path, LIMITS)
+pub(super) fn quota_root_of_limits_node(path: &str) -> Option<&str> {
+    quota_subtree(path, LIMITS)
 }
 
 /// Returns the subtree whose stats znode is `path`.
-pub(super) fn subtree_of_stats(path: &str) -> Option<&str> {
-    subtree_of(path, STATS)
+pub(super) fn quota_root_of_stats_node(path: &str) -> Option<&str> {
+    quota_subtree(path, STATS)
 }
 
-fn subtree_of<'a>(path: &'a str, name: &str) -> Option<&'a str> {
+fn quota_subtree<'a>(path: &'a str, name: &str) -> Option<&'a str> {
     let subtree = path.strip_prefix(QUOTA)?.strip_suffix(name)?;
     subtree.starts_with('/').then_some(subtree)
 }

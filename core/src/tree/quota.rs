@@ -13,7 +13,7 @@ use core::fmt;
 use bytes::Bytes;
 
 use super::data_tree::DataTree;
-use super::path::{self, LIMITS, STATS, subtree_of_limits, subtree_of_stats};
+use super::path::{self, LIMITS, STATS, quota_root_of_limits_node, quota_root_of_stats_node};
 use crate::types::Path;
 
 #[doc(hidden)]
@@ -152,7 +152,7 @@ impl DataTree {
     /// znode and accepts values that a client writes there, which would then differ after a
     /// restart.
     pub(super) fn recount_if_quota_node(&mut self, path: &str) {
-        if let Some(subtree) = subtree_of_stats(path).or(subtree_of_limits(path))
+        if let Some(subtree) = quota_root_of_stats_node(path).or(quota_root_of_limits_node(path))
             && self.quota_roots().contains_key(subtree)
         {
             self.recount(subtree);
@@ -243,10 +243,13 @@ mod tests {
 
     #[test]
     fn root_cannot_have_quota() {
-        assert_eq!(subtree_of_limits("/zookeeper/quota/a/b/zookeeper_limits"), Some("/a/b"));
+        assert_eq!(
+            quota_root_of_limits_node("/zookeeper/quota/a/b/zookeeper_limits"),
+            Some("/a/b")
+        );
         for path in ["/zookeeper/quota/zookeeper_limits", "/a/zookeeper_limits", "/zookeeper/quota"]
         {
-            assert_eq!(subtree_of_limits(path), None, "{path}");
+            assert_eq!(quota_root_of_limits_node(path), None, "{path}");
         }
     }
 }

@@ -163,7 +163,7 @@ impl Reader {
     ///
     /// # Errors
     /// `Short`, `UnreasonableLength` or `Null`.
-    pub fn java_text(&mut self) -> Result<Arc<str>, JuteError> {
+    pub fn non_null_java_string(&mut self) -> Result<Arc<str>, JuteError> {
         let offset = self.offset;
         self.java_string()?.map(Arc::from).ok_or(JuteError::Null { offset })
     }

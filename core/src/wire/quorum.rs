@@ -172,7 +172,7 @@ impl QuorumPacket {
         buffer: &mut FrameBuffer,
         max: usize,
     ) -> Result<Option<QuorumPacket>, QuorumError> {
-        let Some(kind) = int_at(buffer.peek(), 0) else { return Ok(None) };
+        let Some(kind) = read_i32_at(buffer.peek(), 0) else { return Ok(None) };
         let kind = PacketKind::from_wire(kind).ok_or(QuorumError::UnknownKind { kind })?;
         let Some(length) = packet_len(buffer.peek(), max)? else { return Ok(None) };
         let mut input = Reader::new(buffer.take(length), JUTE_MAX_BUFFER_PEER);
@@ -196,7 +196,7 @@ impl QuorumPacket {
     /// Returns the type and zxid of the next packet without consuming it.
     pub fn peek_header(buffer: &FrameBuffer) -> Option<(i32, Zxid)> {
         let zxid = buffer.peek().get(4..)?.first_chunk::<8>()?;
-        Some((int_at(buffer.peek(), 0)?, Zxid(u64::from_be_bytes(*zxid))))
+        Some((read_i32_at(buffer.peek(), 0)?, Zxid(u64::from_be_bytes(*zxid))))
     }
 }
 
@@ -208,7 +208,7 @@ fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
         end => Ok(end),
     };
     let Some(mut end) = field_end(12)? else { return Ok(None) };
-    let Some(count) = int_at(bytes, end) else { return Ok(None) };
+    let Some(count) = read_i32_at(bytes, end) else { return Ok(None) };
     end += 4;
     // ZooKeeper does not limit the identities of a client, so only the packet's size does.
     let ids_max = max / Id::LEN_MIN;
@@ -232,7 +232,7 @@ fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
 /// Returns the end offset of the buffer or string at `start`, which may be past the end of `bytes`.
 /// Returns `None` if its length prefix is incomplete.
 fn field_end(bytes: &[u8], start: usize) -> Result<Option<usize>, JuteError> {
-    let Some(length) = int_at(bytes, start) else { return Ok(None) };
+    let Some(length) = read_i32_at(bytes, start) else { return Ok(None) };
     let max = JUTE_MAX_BUFFER_PEER;
     let field_len = match length {
         -1 => 0,
@@ -244,7 +244,7 @@ fn field_end(bytes: &[u8], start: usize) -> Result<Option<usize>, JuteError> {
     Ok(Some(start + 4 + field_len))
 }
 
-fn int_at(bytes: &[u8], offset: usize) -> Option<i32> {
+fn read_i32_at(bytes: &[u8], offset: usize) -> Option<i32> {
     bytes.get(offset..)?.first_chunk::<4>().map(|raw| i32::from_be_bytes(*raw))
 }
 
@@ -507,9 +507,9 @@ mod tests {
             Err(QuorumError::Malformed(JuteError::UnreasonableLength { offset: 12, .. }))
         ));
 
-        let mut crowd = good.to_vec();
-        crowd[16] = 0x7f;
-        let ids = QuorumPacket::decode(&mut buffer(&crowd));
+        let mut too_many = good.to_vec();
+        too_many[16] = 0x7f;
+        let ids = QuorumPacket::decode(&mut buffer(&too_many));
         assert!(matches!(ids, Err(QuorumError::UnreasonableIds { count: 0x7fff_ffff, .. })));
     }
 

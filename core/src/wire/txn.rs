@@ -240,21 +240,22 @@ fn read(op: i32, input: &mut Reader) -> Result<Txn, TxnError> {
             let create = read_create(CreateKind::Ttl(0), input)?;
             Txn::Create(CreateTxn { kind: CreateKind::Ttl(input.long()?), ..create })
         }
-        OpCode::Delete | OpCode::DeleteContainer => {
-            Txn::Delete { path: input.java_text()?, container: code == OpCode::DeleteContainer }
-        }
+        OpCode::Delete | OpCode::DeleteContainer => Txn::Delete {
+            path: input.non_null_java_string()?,
+            container: code == OpCode::DeleteContainer,
+        },
         OpCode::SetData | OpCode::Reconfig => Txn::SetData {
-            path: input.java_text()?,
+            path: input.non_null_java_string()?,
             data: input.buffer()?,
             version: input.int()?,
             reconfig: code == OpCode::Reconfig,
         },
         OpCode::SetAcl => Txn::SetAcl {
-            path: input.java_text()?,
+            path: input.non_null_java_string()?,
             acl: Acl::read_list(input)?,
             version: input.int()?,
         },
-        OpCode::Check => Txn::Check { path: input.java_text()?, version: input.int()? },
+        OpCode::Check => Txn::Check { path: input.non_null_java_string()?, version: input.int()? },
         OpCode::Multi => Txn::Multi(read_multi(input)?),
         OpCode::Exists
         | OpCode::GetData
@@ -279,7 +280,7 @@ fn read(op: i32, input: &mut Reader) -> Result<Txn, TxnError> {
 }
 
 fn read_create(kind: CreateKind, input: &mut Reader) -> Result<CreateTxn, JuteError> {
-    let path = input.java_text()?;
+    let path = input.non_null_java_string()?;
     let data = input.buffer()?;
     let acl = Acl::read_list(input)?;
     let ephemeral = match kind {
@@ -304,7 +305,7 @@ fn read_closed_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> 
     if is_digest {
         return Ok(None);
     }
-    let paths = input.vector(4, Reader::java_text)?.unwrap_or_default();
+    let paths = input.vector(4, Reader::non_null_java_string)?.unwrap_or_default();
     match paths.iter().any(|path| path.is_empty()) {
         true => Err(TxnError::EmptyPath),
         false => Ok(Some(paths)),

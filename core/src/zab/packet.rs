@@ -65,7 +65,7 @@ pub fn is_from_zookeeper(learner_info: &QuorumPacket) -> bool {
 
 /// Returns an encoding of `packet` that every ZooKeeper version applies correctly, or `None` if the
 /// packet needs no change.
-pub fn for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
+pub fn encode_for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
     if !matches!(packet.kind, PacketKind::Proposal | PacketKind::Inform) {
         return None;
     }
@@ -168,7 +168,7 @@ pub fn ping(last_proposed: Zxid) -> QuorumPacket {
 }
 
 /// Builds a learner's ping reply, which echoes the zxid and lists the touched sessions.
-pub fn pong(zxid: Zxid, touched: PingData) -> QuorumPacket {
+pub fn ping_reply(zxid: Zxid, touched: PingData) -> QuorumPacket {
     with_data(PacketKind::Ping, zxid, touched.encode())
 }
 

@@ -57,7 +57,7 @@ fn stored_fuzzy_snapshot_is_not_reported_as_gap() {
     check.start_log(OLD_2, FIRST);
     for record in &records {
         database.apply(&record.header, &record.txn);
-        assert!(!check.reveals_gap(&database, record), "{}", record.zxid());
+        assert!(!check.detects_missing_transactions(&database, record), "{}", record.zxid());
     }
-    assert_eq!(check.differs_since(), None);
+    assert_eq!(check.first_mismatch(), None);
 }

@@ -54,7 +54,9 @@ struct LocalEnsemble {
 impl Handler for LocalEnsemble {
     fn handle(&self, call: &HttpRequest) -> Response {
         let head = &call.head;
-        self.runtime.block_on(async { page::guard(head.uri.clone(), self.route(head).await).await })
+        self.runtime.block_on(async {
+            page::add_security_headers(head.uri.clone(), self.route(head).await).await
+        })
     }
 
     /// Allows one request per connection, so that a server list request that is waiting on a paused
@@ -74,7 +76,7 @@ impl LocalEnsemble {
         }
         match (head.uri.path(), &self.page) {
             ("/servers", _) | ("/", None) => Html(server_list(&self.servers).await).into_response(),
-            (path, Some(page)) => page::answer(page, path, &head.headers).await,
+            (path, Some(page)) => page::serve_file(page, path, &head.headers).await,
             (_, None) => StatusCode::NOT_FOUND.into_response(),
         }
     }

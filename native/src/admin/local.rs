@@ -44,8 +44,8 @@ pub async fn serve(data_dir: PathBuf, inbox: Inbox) {
     }
 }
 
-/// Returns the status report of process `pid`: the [`port_line`], followed by its mode if it is
-/// serving clients.
+/// Returns the status report of process `pid`: the [`format_client_port`], followed by its mode if
+/// it is serving clients.
 pub async fn query_status(data_dir: &Path, pid: u32) -> Option<String> {
     let mut stream = UnixStream::connect(socket_name(data_dir).ok()?).await.ok()?;
     // Any process can bind an abstract socket name, so verify the peer's pid.
@@ -56,7 +56,7 @@ pub async fn query_status(data_dir: &Path, pid: u32) -> Option<String> {
 }
 
 /// Formats the client address as `zkServer.sh status` prints it.
-pub fn port_line(config: &ServerConfig, client_addr: &HostPort) -> String {
+pub fn format_client_port(config: &ServerConfig, client_addr: &HostPort) -> String {
     let HostPort { host, port } = connect_address(client_addr);
     let is_secure = is_tls_only(config);
     format!("Client port found: {port}. Client address: {host}. Client SSL: {is_secure}.")
@@ -68,7 +68,7 @@ pub fn is_tls_only(config: &ServerConfig) -> bool {
 }
 
 fn report(status: &Status) -> String {
-    let port = port_line(&status.config, &status.membership.client_addr);
+    let port = format_client_port(&status.config, &status.membership.client_addr);
     if status.is_listening && status.is_serving() {
         format!("{port}\nMode: {}", status.mode())
     } else {

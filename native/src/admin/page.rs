@@ -83,9 +83,13 @@ impl Page {
     }
 
     /// Reads the smallest representation of a file that the client accepts.
-    async fn read_smallest(&self, name: &Path, client: &HeaderMap) -> io::Result<Representation> {
+    async fn read_best_encoding(
+        &self,
+        name: &Path,
+        client: &HeaderMap,
+    ) -> io::Result<Representation> {
         for (suffix, coding) in CODINGS {
-            if accepts(client, coding)
+            if accepts_encoding(client, coding)
                 && let Ok(bytes) = self.read(&with_suffix(name, suffix)).await
             {
                 return Ok((bytes, Some(coding)));
@@ -113,11 +117,11 @@ struct PageFile;
 type Representation = (Cow<'static, [u8]>, Option<&'static str>);
 
 /// Responds with the file at `url_path`, in an encoding that the client accepts.
-pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response {
+pub async fn serve_file(page: &Page, url_path: &str, client: &HeaderMap) -> Response {
     let Some(name) = file_name(url_path) else {
         return StatusCode::NOT_FOUND.into_response();
     };
-    let (bytes, coding) = match page.read_smallest(&name, client).await {
+    let (bytes, coding) = match page.read_best_encoding(&name, client).await {
         Ok((Cow::Borrowed(bytes), coding)) => (Body::from(bytes), coding),
         Ok((Cow::Owned(bytes), coding)) => (Body::from(bytes), coding),
         Err(error) => return error_status(&error).into_response(),
@@ -130,7 +134,7 @@ pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response
 }
 
 /// Returns whether `Accept-Encoding` allows an encoding. The order of preference is ignored.
-fn accepts(client: &HeaderMap, coding: &str) -> bool {
+fn accepts_encoding(client: &HeaderMap, coding: &str) -> bool {
     let named = client.get_all(ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
     named.flat_map(|value| value.split(',')).any(|one| {
         let (name, weight) = one.split_once(';').unwrap_or((one, "q=1"));
@@ -146,8 +150,8 @@ fn with_suffix(name: &Path, suffix: &str) -> PathBuf {
 }
 
 /// Adds the security headers that every response of this server carries.
-pub async fn guard(uri: Uri, mut response: Response) -> Response {
-    let may_be_framed = is_embed(&uri) && response.extensions().get::<PageFile>().is_some();
+pub async fn add_security_headers(uri: Uri, mut response: Response) -> Response {
+    let may_be_framed = is_embed_request(&uri) && response.extensions().get::<PageFile>().is_some();
     let guards: [(HeaderName, &'static str); 3] = [
         (CONTENT_SECURITY_POLICY, if may_be_framed { EMBED_POLICY } else { POLICY }),
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -160,7 +164,7 @@ pub async fn guard(uri: Uri, mut response: Response) -> Response {
 }
 
 /// Returns whether the URI requests the index page with the `embed` query parameter.
-fn is_embed(uri: &Uri) -> bool {
+fn is_embed_request(uri: &Uri) -> bool {
     let mut parameters = uri.query().unwrap_or_default().split('&');
     matches!(uri.path(), "/" | "/index.html")
         && parameters.any(|one| one == "embed" || one.starts_with("embed="))
@@ -218,7 +222,7 @@ mod tests {
 
     /// The status, content type, cache policy and body for a client that accepts no compression.
     async fn get(page: &Page, url_path: &str) -> (u16, String, String, Vec<u8>) {
-        let response = answer(page, url_path, &HeaderMap::new()).await;
+        let response = serve_file(page, url_path, &HeaderMap::new()).await;
         let header = |name| {
             let value = response.headers().get(name).map(|value| value.to_str());
             value.map_or(String::new(), |value| value.expect("the header is ASCII").to_owned())
@@ -265,7 +269,7 @@ mod tests {
         url_path: &str,
         encodings: &'static str,
     ) -> (String, Vec<u8>) {
-        let response = answer(page, url_path, &client(encodings)).await;
+        let response = serve_file(page, url_path, &client(encodings)).await;
         assert_eq!(response.headers()[VARY], "accept-encoding", "{url_path} {encodings}");
         let coding = response.headers().get(CONTENT_ENCODING);
         let coding =
@@ -309,7 +313,7 @@ mod tests {
         let wasm = get_encoded(&page, "/assets/core-1a.wasm", "gzip, br").await;
         assert_eq!(wasm, (String::new(), b"\0asm".to_vec()));
         // The coding does not change the content type.
-        let response = answer(&page, "/", &client("br")).await;
+        let response = serve_file(&page, "/", &client("br")).await;
         assert_eq!(response.headers()[CONTENT_TYPE], "text/html; charset=utf-8");
     }
 
@@ -356,7 +360,9 @@ mod tests {
 
     #[tokio::test]
     async fn every_response_has_the_security_headers() {
-        let response = guard(Uri::from_static("/"), StatusCode::NOT_FOUND.into_response()).await;
+        let response =
+            add_security_headers(Uri::from_static("/"), StatusCode::NOT_FOUND.into_response())
+                .await;
         let policy =
             response.headers()[CONTENT_SECURITY_POLICY].to_str().expect("the header is ASCII");
         let rules: Vec<&str> = policy.split("; ").collect();
@@ -384,11 +390,12 @@ mod tests {
             ("/?lang=embed", POLICY),
             ("/servers?embed", POLICY),
         ] {
-            let file = answer(&page, "/", &HeaderMap::new()).await;
-            let response = guard(Uri::from_static(url), file).await;
+            let file = serve_file(&page, "/", &HeaderMap::new()).await;
+            let response = add_security_headers(Uri::from_static(url), file).await;
             assert_eq!(response.headers()[CONTENT_SECURITY_POLICY], policy, "{url}");
         }
-        let list = guard(Uri::from_static("/?embed"), StatusCode::OK.into_response()).await;
+        let list =
+            add_security_headers(Uri::from_static("/?embed"), StatusCode::OK.into_response()).await;
         assert_eq!(list.headers()[CONTENT_SECURITY_POLICY], POLICY);
         assert!(!EMBED_POLICY.contains("frame-ancestors"));
     }

@@ -35,13 +35,13 @@ pub async fn open(monitoring: &Monitoring, inbox: &Inbox) {
 }
 
 async fn open_admin_server(admin: &AdminServer, inbox: &Inbox) {
-    let door = match admin.https.as_ref().map_or(Ok(AcceptMode::Plain), accept_mode) {
-        Ok(door) => door,
+    let mode = match admin.https.as_ref().map_or(Ok(AcceptMode::Plain), accept_mode) {
+        Ok(mode) => mode,
         Err(error) => return warn!("the AdminServer port stays closed: {error}"),
     };
     let commands = Box::new(Commands::new(admin, inbox.clone()));
     let idle = Duration::from_millis(admin.idle_timeout_ms);
-    listen("AdminServer", &admin.addr, WebServer::new(commands, door, idle)).await;
+    listen("AdminServer", &admin.addr, WebServer::new(commands, mode, idle)).await;
 }
 
 fn accept_mode(https: &Https) -> Result<AcceptMode, String> {

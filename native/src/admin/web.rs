@@ -114,9 +114,10 @@ impl WebServer {
                 // Wait for the task to finish so that its file descriptor is released.
                 let _ = oldest.await;
             }
-            let talk = Arc::clone(&self).handle_connection(socket, remote.ip().to_canonical());
+            let connection =
+                Arc::clone(&self).handle_connection(socket, remote.ip().to_canonical());
             open.push_back(tokio::spawn(async move {
-                match talk.await {
+                match connection.await {
                     Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
                         warn!("rejected HTTPS connection from {remote}: {error}");
                     }
@@ -146,7 +147,8 @@ impl WebServer {
         // Hyper's response to a bad request must still be relayed after the connection future
         // fails.
         let http = async { Ok(connection.await) };
-        let (result, ()) = tokio::try_join!(http, relay(&stream, ours, self.idle))?;
+        let (result, ()) =
+            tokio::try_join!(http, relay_with_idle_timeout(&stream, ours, self.idle))?;
         result.map_err(io::Error::other)
     }
 
@@ -165,9 +167,13 @@ impl WebServer {
 
 /// Copies data in both directions until the pipe closes. Only responses reset the idle timeout, so
 /// a slowly sent request cannot keep the connection open.
-async fn relay(stream: &Stream, pipe: DuplexStream, idle: Duration) -> io::Result<()> {
+async fn relay_with_idle_timeout(
+    stream: &Stream,
+    pipe: DuplexStream,
+    idle: Duration,
+) -> io::Result<()> {
     let (mut answers, mut requests) = tokio::io::split(pipe);
-    let inward = async {
+    let inbound = async {
         let mut buffer = BytesMut::with_capacity(BUFFER_SIZE);
         while matches!(stream.read(&mut buffer).await, Ok(1..))
             && requests.write_all(&buffer).await.is_ok()
@@ -177,7 +183,7 @@ async fn relay(stream: &Stream, pipe: DuplexStream, idle: Duration) -> io::Resul
         requests.shutdown().await?;
         std::future::pending().await
     };
-    let outward = async {
+    let outbound = async {
         loop {
             let mut buffer = BytesMut::with_capacity(BUFFER_SIZE);
             if timeout(idle, answers.read_buf(&mut buffer)).await?? == 0 {
@@ -187,8 +193,8 @@ async fn relay(stream: &Stream, pipe: DuplexStream, idle: Duration) -> io::Resul
         }
     };
     tokio::select! {
-        failed = inward => failed,
-        ended = outward => ended,
+        failed = inbound => failed,
+        ended = outbound => ended,
     }?;
     timeout(LINGER_TIMEOUT, stream.drain()).await?
 }

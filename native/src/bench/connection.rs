@@ -118,7 +118,7 @@ impl Connection {
     async fn handshake(mut self) -> Result<Connection, Error> {
         let hint = "handshake failed (no leader, TLS required, or maxClientCnxns reached)";
         let granted = loop {
-            self.exchange().await.map_err(|_| self.lost(eof_error(hint)))?;
+            self.exchange().await.map_err(|_| self.connection_lost_error(eof_error(hint)))?;
             if let Some(frame) = self.next_frame()? {
                 break ConnectResponse::decode(frame)
                     .map_err(|error| self.protocol_error(error))?;
@@ -146,7 +146,9 @@ impl Connection {
 
     /// Writes queued requests until data arrives or a full queue has space again. Cancel safe.
     pub async fn exchange(&mut self) -> Result<(), Error> {
-        poll_fn(|context| self.poll_exchange(context)).await.map_err(|error| self.lost(error))
+        poll_fn(|context| self.poll_exchange(context))
+            .await
+            .map_err(|error| self.connection_lost_error(error))
     }
 
     fn poll_exchange(&mut self, context: &mut Context<'_>) -> Poll<io::Result<()>> {
@@ -240,7 +242,7 @@ impl Connection {
         Error::Protocol(self.server.clone(), what.to_string())
     }
 
-    fn lost(&self, why: io::Error) -> Error {
+    fn connection_lost_error(&self, why: io::Error) -> Error {
         Error::ConnectionLost(self.server.clone(), why)
     }
 

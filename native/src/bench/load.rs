@@ -68,14 +68,14 @@ async fn run_load(mut pool: Pool, mix: Mix, pace: &LoadArgs, report: &mut Report
     }
     let run = pool.run.clone();
     run.meter().begin_phase("warming up");
-    send_for(pace.warmup, &mut pool, mix, pace).await;
-    run.measure(report, send_for(pace.duration, &mut pool, mix, pace)).await;
+    send_for_duration(pace.warmup, &mut pool, mix, pace).await;
+    run.measure(report, send_for_duration(pace.duration, &mut pool, mix, pace)).await;
     pool.close().await;
 }
 
 /// Sends every request that is scheduled within `time`, however late. Skipping late requests would
 /// hide the highest latencies (coordinated omission).
-async fn send_for(time: Duration, pool: &mut Pool, mix: Mix, pace: &LoadArgs) {
+async fn send_for_duration(time: Duration, pool: &mut Pool, mix: Mix, pace: &LoadArgs) {
     let (start, clients) = (Instant::now(), pool.clients.len() as u64);
     let end = start + time;
     let schedule = pace.rate.map(|rate| Schedule { start, end, rate });

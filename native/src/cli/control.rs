@@ -46,10 +46,10 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
     eprintln!("Using config: {}", config_path.display());
     let config = config_file::load(config_path)?;
-    print_unterminated("Starting zookeeper ... ")?;
+    print_without_newline("Starting zookeeper ... ")?;
     let dirs = preflight::data_dirs(&config);
     let is_served = || client::is_serving(&config.membership.client_addr);
-    if let Some(pid) = storage::holder_after_wait(dirs[0], is_served) {
+    if let Some(pid) = storage::wait_for_release(dirs[0], is_served) {
         println!("already running as process {pid}.");
         return Err(Failure::already_reported());
     }
@@ -72,7 +72,7 @@ pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 pub fn stop(config_path: &Path) -> Result<(), Failure> {
     eprintln!("Using config: {}", config_path.display());
     let server = Server::locate(config_path)?;
-    print_unterminated("Stopping zookeeper ... ")?;
+    print_without_newline("Stopping zookeeper ... ")?;
     let had_pid_file = server.stop().inspect_err(|_| println!("FAILED TO STOP"))?;
     if had_pid_file {
         println!("STOPPED");
@@ -143,7 +143,7 @@ pub fn print_command(config_path: &Path) -> Result<(), Failure> {
 fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Result<(), Failure> {
     let config = config_file::load(config_path)?;
     let addr = client::connect_address(&config.membership.client_addr);
-    println!("{}", local::port_line(&config, &addr));
+    println!("{}", local::format_client_port(&config, &addr));
     let is_tls_only = local::is_tls_only(&config);
     let is_other_zookeeper = in_use::is_other_zookeeper(addr.port, &[&dir.data, &dir.logs]);
     let can_ask = !is_tls_only && !is_other_zookeeper;
@@ -167,10 +167,15 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
         notes.extend(user);
     } else {
         println!("{NOT_RUNNING}");
-        notes.extend(user.map(|user| format!("{user}, but that process is not serving clients on {addr}")));
+        notes.extend(
+            user.map(|user| format!("{user}, but that process is not serving clients on {addr}")),
+        );
     }
     if is_other {
-        notes.push(format!("the server on {addr} is not using the data directory {}", dir.data.display()));
+        notes.push(format!(
+            "the server on {addr} is not using the data directory {}",
+            dir.data.display()
+        ));
     }
     if holder.is_none() {
         let ports = Port::all(&config);
@@ -235,19 +240,21 @@ impl Server {
         }
         if let Some(pid) = storage::holder(&self.dir.data) {
             let dir = self.dir.data.display();
-            return Err(self.not_stopped_error(format!("{dir} is locked by process {pid}")));
+            return Err(self.still_running_error(format!("{dir} is locked by process {pid}")));
         }
         if let Some(user) = in_use::data_users(&self.dirs()).first() {
-            return Err(self.not_stopped_error(user));
+            return Err(self.still_running_error(user));
         }
         if running.is_none() {
-            in_use::require_no_unidentified_zookeeper(&self.pid_file)
+            in_use::check_pid_file_process(&self.pid_file)
                 .map_err(|failure| Failure::general(failure.message))?;
             if let Some(port) = self.ports.iter().find(|port| port.is_bound())
                 && !in_use::is_other_zookeeper(port.addr.port, &self.dirs())
                 && !self.is_other_zablab()
             {
-                return Err(self.not_stopped_error(format!("a process is listening on {}", port.addr)));
+                return Err(
+                    self.still_running_error(format!("a process is listening on {}", port.addr))
+                );
             }
         }
         match fs::remove_file(&self.pid_file) {
@@ -266,7 +273,7 @@ impl Server {
         answer.is_ok_and(|answer| answer.contains(VERSION_MARKER))
     }
 
-    fn not_stopped_error(&self, evidence: impl Display) -> Failure {
+    fn still_running_error(&self, evidence: impl Display) -> Failure {
         Failure::general(format!(
             "{evidence}, but it does not match the pid file {}; stop that process manually",
             self.pid_file.display()
@@ -304,7 +311,7 @@ fn file_error(verb: &str, path: &Path, error: &io::Error) -> Failure {
     Failure::general(format!("cannot {verb} {}: {error}", path.display()))
 }
 
-fn print_unterminated(text: &str) -> Result<(), Failure> {
+fn print_without_newline(text: &str) -> Result<(), Failure> {
     print!("{text}");
     io::stdout().flush().map_err(Failure::general)
 }
@@ -327,7 +334,7 @@ fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
         created.map_err(|error| file_error("create", dir, &error))?;
     }
     let mut server = spawn(config_path, log_file, level)?;
-    await_announcement(&mut server)
+    wait_for_ready_line(&mut server)
         .map_err(|reason| Failure::general(format!("{reason} (log: {})", log_file.display())))?;
     // Create the file with the directory's owner. The write below reports any error.
     let _ = storage::create_new(pid_file);
@@ -358,7 +365,7 @@ fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Chil
 
 /// Waits until the server reports that its ports are open or that it failed to start. The failure
 /// is reported through a pipe because the log may be on a full disk.
-fn await_announcement(server: &mut Child) -> Result<(), String> {
+fn wait_for_ready_line(server: &mut Child) -> Result<(), String> {
     let mut stdout = BufReader::new(server.stdout.take().expect("stdout is piped"));
     let (sender, announced) = mpsc::channel();
     thread::spawn(move || {

@@ -91,7 +91,7 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let log = LogThread::start(disk, files, files_config, inbox.clone(), Arc::clone(&counters));
     stop_on_signal(&runtime, inbox.clone())?;
     if args.exit_with_parent {
-        stop_with_parent(inbox.clone());
+        stop_when_parent_exits(inbox.clone());
     }
     runtime.spawn(local::serve(data_dir.to_owned(), inbox.clone()));
     runtime.block_on(ports::open(&config.monitoring, &inbox));
@@ -116,7 +116,7 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
 fn require_exclusive_use(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     for dir in preflight::data_dirs(config) {
         let is_served = || client::is_serving(&config.membership.client_addr);
-        if let Some(pid) = storage::holder_after_wait(dir, is_served) {
+        if let Some(pid) = storage::wait_for_release(dir, is_served) {
             let dir = dir.display();
             return Err(Failure::data(format!("{dir} is in use by another server, process {pid}")));
         }
@@ -173,7 +173,7 @@ fn stop_on_signal(runtime: &Runtime, inbox: Inbox) -> Result<(), Failure> {
 }
 
 /// Stops the server when standard input is closed, which happens when the parent process exits.
-fn stop_with_parent(inbox: Inbox) {
+fn stop_when_parent_exits(inbox: Inbox) {
     thread::spawn(move || {
         let mut byte = [0];
         while matches!(std::io::stdin().read(&mut byte), Ok(1..)) {}

@@ -45,7 +45,7 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
     let members = layout::members(args).map_err(Failure::config)?;
     for member in &members {
         let is_served = || client::is_serving(&client_addr(member));
-        if let Some(pid) = storage::holder_after_wait(&member.data_dir(), is_served) {
+        if let Some(pid) = storage::wait_for_release(&member.data_dir(), is_served) {
             let directory = member.dir.display();
             return Err(Failure::data(format!("{directory} is in use by process {pid}")));
         }
@@ -89,7 +89,10 @@ async fn supervise(
     tokio::spawn(http::serve(listener, page, servers.links(members)));
     servers.wait_until_serving().await?;
     if !has_page {
-        print_line(format_args!("the web UI is unavailable, serving only the server list: {}", page::MISSING_REASON));
+        print_line(format_args!(
+            "the web UI is unavailable, serving only the server list: {}",
+            page::MISSING_REASON
+        ));
     }
     print_line(format_args!("ready http://{HOST}:{port}/"));
     loop {

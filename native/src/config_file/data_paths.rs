@@ -17,12 +17,13 @@ use zablab_core::config::encoding::Directory;
 pub fn check(directory: &Directory) -> Result<Option<String>, String> {
     let (key, own) = (&directory.key, Path::new(&directory.path));
     let is_other = |path: &PathBuf| fs::canonicalize(path).ok() != fs::canonicalize(own).ok();
-    let mut candidates = encodings(&directory.java_path).into_iter();
+    let mut candidates = encoded_path_variants(&directory.java_path).into_iter();
     let Some(other) = candidates.find(|path| has_data(path) && is_other(path)) else {
         return Ok(None);
     };
     let [own_name, other_name] = [own, &other].map(Path::display);
-    let cause = format!("ZooKeeper decodes the {key} path differently and has stored data in {other_name}");
+    let cause =
+        format!("ZooKeeper decodes the {key} path differently and has stored data in {other_name}");
     match has_data(own) {
         true => Ok(Some(format!("{cause}; this server uses the data in {own_name}"))),
         false => Err(format!(
@@ -32,7 +33,7 @@ pub fn check(directory: &Directory) -> Result<Option<String>, String> {
 }
 
 /// Returns the path as encoded under a UTF-8, a POSIX and an ISO 8859-1 locale.
-fn encodings(path: &str) -> [PathBuf; 3] {
+fn encoded_path_variants(path: &str) -> [PathBuf; 3] {
     let narrow = |max: u8| {
         let byte = |c: char| u8::try_from(c).ok().filter(|byte| *byte <= max).unwrap_or(b'?');
         PathBuf::from(OsString::from_vec(path.chars().map(byte).collect()))

@@ -110,8 +110,12 @@ fn collect(
     // Only Debian's init script passes this variable to Java, and it sources only the `environment`
     // file.
     literal.variables.insert(DEBIAN_FLAGS.into(), debian_flags);
-    warnings.extend(shell.option_files().map(|word| format!("ignoring {word}: JVM option files are not supported")));
-    (mark_differences(shell.options(), &literal.options()), shell, warnings)
+    warnings.extend(
+        shell
+            .option_files()
+            .map(|word| format!("ignoring {word}: JVM option files are not supported")),
+    );
+    (mark_shell_mismatches(shell.options(), &literal.options()), shell, warnings)
 }
 
 /// Normalizes a script: converts line endings to LF, and replaces non-ASCII whitespace, such as a
@@ -130,7 +134,7 @@ fn normalize_script(script: &[u8]) -> String {
 /// Marks the options that a real shell, which keeps carriage returns and byte-order marks, would
 /// not pass as written. The marker is a trailing carriage return or line feed in the value; see
 /// [`JavaOption::value`].
-fn mark_differences(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec<JavaOption> {
+fn mark_shell_mismatches(mut options: Vec<JavaOption>, literal: &[JavaOption]) -> Vec<JavaOption> {
     for option in options.iter_mut().filter(|option| !literal.contains(option)) {
         let Some(value) = option.value.take() else { continue };
         option.value = Some(format!("{value}\r"));
@@ -184,41 +188,45 @@ impl Shell {
                 }
                 Token::Function => (is_in_function, is_argument) = (true, false),
                 Token::Condition => (is_chained, is_argument) = (true, false),
-                Token::Word(word) => match word.as_str() {
-                    "{" => (depth, is_argument) = (depth + 1, false),
-                    _ if is_argument => warnings.extend(stray_option(&word)),
-                    "if" | "case" | "for" | "while" | "until" => depth += 1,
-                    "fi" | "esac" | "done" | "}" => {
-                        depth = depth.saturating_sub(1);
-                        is_in_function &= depth > 0;
-                    }
-                    "function" => (is_in_function, is_argument) = (true, true),
-                    "return" if self.is_literal && !is_in_function => break,
-                    "export" | "-x" => is_export = true,
-                    "unset" => is_unset = true,
-                    name if is_unset => _ = self.assign(&format!("{name}="), is_certain),
-                    "" | "then" | "else" | "do" | "declare" | "readonly" | "typeset" => {}
-                    "." | "source" | "eval" => {
-                        warnings.push(format!("the command \"{word}\" is not executed, so any -D options that it sets are ignored"));
-                        is_argument = true;
-                    }
-                    _ if is_export && word.chars().all(is_name_char) => {}
-                    _ => match self.assign(&word, is_certain) {
-                        Some(old) => replaced.push(old),
-                        None => {
-                            // Assignments before a command apply to that command only.
-                            if self.is_literal && !is_export {
-                                self.variables.extend(replaced.drain(..).rev());
-                            }
-                            warnings.extend(stray_option(&word));
+                Token::Word(word) => {
+                    match word.as_str() {
+                        "{" => (depth, is_argument) = (depth + 1, false),
+                        _ if is_argument => warnings.extend(stray_option_warning(&word)),
+                        "if" | "case" | "for" | "while" | "until" => depth += 1,
+                        "fi" | "esac" | "done" | "}" => {
+                            depth = depth.saturating_sub(1);
+                            is_in_function &= depth > 0;
+                        }
+                        "function" => (is_in_function, is_argument) = (true, true),
+                        "return" if self.is_literal && !is_in_function => break,
+                        "export" | "-x" => is_export = true,
+                        "unset" => is_unset = true,
+                        name if is_unset => _ = self.assign(&format!("{name}="), is_certain),
+                        "" | "then" | "else" | "do" | "declare" | "readonly" | "typeset" => {}
+                        "." | "source" | "eval" => {
+                            warnings.push(format!(
+                                "\"{word}\" is not executed, so any options it sets are ignored"
+                            ));
                             is_argument = true;
                         }
-                    },
-                },
+                        _ if is_export && word.chars().all(is_name_char) => {}
+                        _ => match self.assign(&word, is_certain) {
+                            Some(old) => replaced.push(old),
+                            None => {
+                                // Assignments before a command apply to that command only.
+                                if self.is_literal && !is_export {
+                                    self.variables.extend(replaced.drain(..).rev());
+                                }
+                                warnings.extend(stray_option_warning(&word));
+                                is_argument = true;
+                            }
+                        },
+                    }
+                }
             }
         }
         warnings.extend(self.flags.iter().filter(|name| self.has_unknown_part(name)).map(|name| {
-            format!("part of {name} is ignored because it depends on a command substitution or an unset variable")
+            format!("part of {name} is ignored: it comes from a command or an unset variable")
         }));
         warnings
     }
@@ -306,7 +314,7 @@ fn option(word: &str) -> Option<JavaOption> {
 }
 
 /// Returns a warning for a `-D` option outside an assignment, typically caused by missing quotes.
-fn stray_option(word: &str) -> Option<String> {
+fn stray_option_warning(word: &str) -> Option<String> {
     let name = word.split_whitespace().find_map(option)?.name;
     Some(format!("-D{name} is not part of an assignment and is ignored"))
 }

@@ -25,11 +25,11 @@ use crate::storage::{Disk, inspect_live, replaced_summary};
 
 /// Dumps a data directory. Without `print_contents`, only verifies the files and checks that a
 /// server would start on them.
-pub fn dir(dir: &DataDir, print_contents: bool, output: &mut Output) -> Result<(), Failure> {
+pub fn dump_dir(dir: &DataDir, print_contents: bool, output: &mut Output) -> Result<(), Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     for (_, file) in snapshots(&files) {
-        self::file(&disk, &file, FileKind::Snapshot, false, output)?;
+        dump_file(&disk, &file, FileKind::Snapshot, false, output)?;
     }
     let mut previous: Option<Zxid> = None;
     for (first, file) in logs(&files) {
@@ -37,7 +37,8 @@ pub fn dir(dir: &DataDir, print_contents: bool, output: &mut Output) -> Result<(
         if let Some(last) =
             previous.filter(|last| !print_contents && first > *last && !first.follows(*last))
         {
-            let note = format!("the transactions between {last} and {first} are missing from the logs");
+            let note =
+                format!("the transactions between {last} and {first} are missing from the logs");
             output.print(|| note.clone(), || json!({ "note": note }))?;
         }
         previous = match dump_log(&disk, &file, print_contents, output) {
@@ -102,7 +103,7 @@ pub fn check_startup(dir: &DataDir, output: &mut Output) -> Result<(), Failure> 
 }
 
 /// Dumps one file. Without `print_contents`, prints only a summary line.
-pub fn file(
+pub fn dump_file(
     disk: &Disk,
     file: &FileId,
     kind: FileKind,

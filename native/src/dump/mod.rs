@@ -101,14 +101,14 @@ pub fn dump(args: &DumpArgs) -> Result<(), Failure> {
     for path in &args.of {
         match name(path, args.logs.as_deref())? {
             Target::File(disk, file, kind) => {
-                if let Some(folder) = &args.repair_to {
+                if let Some(destination) = &args.repair_to {
                     let file = (&*disk, &file, kind);
-                    repair::file(file, folder, args.keep_changed, &mut output)?;
+                    repair::repair_file(file, destination, args.keep_changed, &mut output)?;
                 } else if args.path.is_some() || args.at.is_some() {
                     let why = "--path and --at require a data directory";
                     return Err(Failure::config(format!("{}: {why}", path.display())));
                 } else {
-                    files::file(&disk, &file, kind, !args.check, &mut output)?;
+                    files::dump_file(&disk, &file, kind, !args.check, &mut output)?;
                 }
             }
             Target::Dir(dir) => run_on_dir(&dir, args, &mut output)?,
@@ -117,7 +117,7 @@ pub fn dump(args: &DumpArgs) -> Result<(), Failure> {
     output.finish()
 }
 
-fn run_on_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Output) -> Result<(), Failure> {
+fn run_on_dir(dir: &DataDir, args: &DumpArgs, out: &mut Output) -> Result<(), Failure> {
     if args.repair_to.is_some() {
         dir.require_unused()?;
     }
@@ -125,11 +125,11 @@ fn run_on_dir(dir: &DataDir, args: &DumpArgs, sheet: &mut Output) -> Result<(), 
         eprintln!("in use by process {pid}: the newest log may end with a partial record");
     }
     match (&args.repair_to, args.path.as_deref(), args.at) {
-        (Some(folder), ..) => repair::dir(dir, folder, args.keep_changed, sheet),
-        (None, Some(path), None) => znode::print_history(dir, path, sheet),
-        (None, Some(path), Some(at)) => znode::state(dir, path, at, sheet),
-        (None, None, Some(at)) => znode::print_tree(dir, at, sheet),
-        (None, None, None) => files::dir(dir, !args.check, sheet),
+        (Some(destination), ..) => repair::repair_dir(dir, destination, args.keep_changed, out),
+        (None, Some(path), None) => znode::print_history(dir, path, out),
+        (None, Some(path), Some(at)) => znode::print_znode_at(dir, path, at, out),
+        (None, None, Some(at)) => znode::print_tree(dir, at, out),
+        (None, None, None) => files::dump_dir(dir, !args.check, out),
     }
 }
 
@@ -155,8 +155,8 @@ fn name(path: &Path, logs: Option<&Path>) -> Result<Target, Failure> {
         _ if id.snapshot_end().is_some() => FileKind::Snapshot,
         _ => return DataDir::resolve(path, logs).map(Target::Dir),
     };
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
-    let disk = Disk::for_dir(folder.unwrap_or(Path::new(".")));
+    let dir = path.parent().filter(|dir| !dir.as_os_str().is_empty());
+    let disk = Disk::for_dir(dir.unwrap_or(Path::new(".")));
     Ok(Target::File(Box::new(disk), id, kind))
 }
 

@@ -34,7 +34,7 @@ const EPOCH_FILE_MAX: usize = 1 << 20;
 
 /// Writes a repaired copy of a data directory. With `keep_changed`, transactions that can be
 /// decoded but have a wrong checksum are kept.
-pub fn dir(
+pub fn repair_dir(
     dir: &DataDir,
     destination: &Path,
     keep_changed: bool,
@@ -48,7 +48,7 @@ pub fn dir(
     let counts = ValidHistory::from_files(&files);
     let (snapshot, state, digests) = load_base_snapshot(&disk, &files, &counts, output)?;
     let zxid = state.last_zxid;
-    create_dir_like(&copy.data, &dir.data)?;
+    create_dir_with_same_owner(&copy.data, &dir.data)?;
     let mut target = Disk::new(&copy.data, &copy.logs).map_err(Failure::data)?;
     let named = FileId { folder: StorageDir::Data, name: final_name(&snapshot.name).into() };
     copy_file(&disk.path(&snapshot), &target.path(&named))?;
@@ -61,7 +61,7 @@ pub fn dir(
         for (_, file) in logs.iter().filter(|(first, _)| Some(*first) >= from) {
             history.copy(&disk, file, counts.limit(), output)?;
         }
-        history.check_other_files(&files, &snapshot, counts.limit());
+        history.check_for_later_transactions(&files, &snapshot, counts.limit());
     }
     history.suspected_loss =
         history.suspected_loss.take().or_else(|| recovery_warning(dir, &files));
@@ -96,7 +96,7 @@ fn recovery_warning(dir: &DataDir, files: &[FileId]) -> Option<String> {
 }
 
 /// Writes a repaired copy of a single log.
-pub fn file(
+pub fn repair_file(
     (disk, file, kind): (&Disk, &FileId, FileKind),
     destination: &Path,
     keep_changed: bool,
@@ -110,7 +110,7 @@ pub fn file(
     output.allow_corruption();
     let source = disk.path(file);
     let copy = validate_destination(destination, &[source.parent().unwrap_or(Path::new("."))])?;
-    create_dir_like(&copy, &source.with_file_name("."))?;
+    create_dir_with_same_owner(&copy, &source.with_file_name("."))?;
     let mut history = HistoryCopier::new(Disk::for_dir(&copy), None, keep_changed);
     history.copy(disk, file, Zxid(u64::MAX), output)?;
     history.report(output)
@@ -118,7 +118,7 @@ pub fn file(
 
 /// Creates the destination directory with the owner and mode of the original. Files created in it
 /// inherit that owner.
-fn create_dir_like(copy: &Path, original: &Path) -> Result<(), Failure> {
+fn create_dir_with_same_owner(copy: &Path, original: &Path) -> Result<(), Failure> {
     let create = || {
         let is_new = !copy.exists();
         create_dirs(copy)?;
@@ -333,11 +333,11 @@ impl HistoryCopier {
             digests.start_log(state.last_zxid, record.zxid());
         }
         state.apply(&record.header, &record.txn);
-        !digests.reveals_gap(state, record)
+        !digests.detects_missing_transactions(state, record)
     }
 
     /// Checks whether the other files indicate transactions after the last copied one.
-    fn check_other_files(&mut self, files: &[FileId], base: &FileId, limit: Zxid) {
+    fn check_for_later_transactions(&mut self, files: &[FileId], base: &FileId, limit: Zxid) {
         let last = self.last;
         let logs = logs(files).into_iter().filter(|(first, _)| !first.follows(last));
         let digests = self.tree.as_ref().map(|(_, digests)| *digests);
@@ -345,10 +345,11 @@ impl HistoryCopier {
             digests.and_then(|digests| Some((digests.pending_snapshot_zxid()?, base.clone())));
         let named = snapshots(files).into_iter().chain(logs).chain(fuzzy);
         let beyond = named.filter(|(zxid, _)| last < *zxid && *zxid <= limit).max();
-        let beyond =
-            beyond.map(|(zxid, file)| format!("{file} indicates that transactions up to {zxid} existed"));
-        let since = digests.and_then(|digests| digests.differs_since());
-        let differs = since.map(|since| format!("tree digest mismatch starting at transaction {since}"));
+        let beyond = beyond
+            .map(|(zxid, file)| format!("{file} indicates that transactions up to {zxid} existed"));
+        let since = digests.and_then(|digests| digests.first_mismatch());
+        let differs =
+            since.map(|since| format!("tree digest mismatch starting at transaction {since}"));
         self.suspected_loss = beyond.or(self.suspected_loss.take()).or(differs);
     }
 
@@ -381,7 +382,8 @@ impl HistoryCopier {
                 return output.print(
                     || {
                         format!(
-                            "the repaired copy ends at {last}, and transactions may be missing ({why})"
+                            "the repaired copy ends at {last}, and transactions may be missing \
+                             ({why})"
                         )
                     },
                     || json!({ "leftOut": null, "last": last.to_string(), "why": why }),
@@ -397,8 +399,8 @@ impl HistoryCopier {
             suspected_loss.map_or(String::new(), |why| format!("; more may be missing ({why})"));
         let text = || {
             format!(
-                "the repaired copy ends at {last}: {lost} later transactions, up to {lost_last}, were \
-                 left out ({file}, byte {offset}: {why}){more}"
+                "the repaired copy ends at {last}: {lost} later transactions, up to {lost_last}, \
+                 were left out ({file}, byte {offset}: {why}){more}"
             )
         };
         output.print(text, || {
@@ -428,7 +430,8 @@ fn copy_epoch_files(
         let bytes = bytes.map_err(|error| read_error(source, file, &error))?;
         let known = epoch::decode(&bytes);
         if let Err(error) = &known {
-            let why = format!("{error}; writing epoch {} to the repaired copy", greatest.max(least));
+            let why =
+                format!("{error}; writing epoch {} to the repaired copy", greatest.max(least));
             output.report_corruption(name, None, &why)?;
         }
         let epoch = known.as_ref().map_or(greatest, |epoch| *epoch).max(least);
@@ -488,8 +491,9 @@ mod tests {
         change(&data);
         let original = DataDir::resolve(&data, None).expect("invalid data directory");
         let (mut check, mut repair) = (Output::new(true, true), Output::new(true, true));
-        files::dir(&original, false, &mut check).expect("the files are readable");
-        dir(&original, &temp.path().join("copy"), false, &mut repair).expect("there is a snapshot");
+        files::dump_dir(&original, false, &mut check).expect("the files are readable");
+        repair_dir(&original, &temp.path().join("copy"), false, &mut repair)
+            .expect("there is a snapshot");
         [check, repair].map(|output| output.finish().map_or_else(|failure| failure.code, |()| 0))
     }
 

@@ -15,8 +15,13 @@ use crate::data_dir::DataDir;
 use crate::failure::Failure;
 
 /// Prints a znode as of the last transaction up to `at`.
-pub fn state(dir: &DataDir, path: &str, at: Zxid, output: &mut Output) -> Result<(), Failure> {
-    let state = past(dir, at, output)?;
+pub fn print_znode_at(
+    dir: &DataDir,
+    path: &str,
+    at: Zxid,
+    output: &mut Output,
+) -> Result<(), Failure> {
+    let state = load_state_at(dir, at, output)?;
     let last = state.last_zxid;
     let Some(znode) = state.tree.get(path) else {
         let json = || json!({ "path": path, "at": last.to_string(), "exists": false });
@@ -37,7 +42,7 @@ pub fn state(dir: &DataDir, path: &str, at: Zxid, output: &mut Output) -> Result
 
 /// Prints every session and znode as of the last transaction up to `at`.
 pub fn print_tree(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<(), Failure> {
-    let state = past(dir, at, output)?;
+    let state = load_state_at(dir, at, output)?;
     let (last, znodes) = (state.last_zxid, state.tree.node_count());
     output.print(
         || format!("after {last}: {znodes} znodes, {} sessions", state.sessions.len()),
@@ -46,7 +51,7 @@ pub fn print_tree(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<(), Fa
     dump_database(&state, output)
 }
 
-fn past(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<Database, Failure> {
+fn load_state_at(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<Database, Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     let mut reader = disk.reader();
@@ -122,7 +127,9 @@ pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(
             output.report_corruption(
                 &dir.data.display().to_string(),
                 None,
-                &format_args!("cannot replay the logs after {last}, continuing from a later snapshot: {error}"),
+                &format_args!(
+                    "cannot replay the logs after {last}, continuing from a later snapshot: {error}"
+                ),
             )?;
         }
     }

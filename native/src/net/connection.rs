@@ -22,7 +22,7 @@ use zablab_core::wire::message::Message;
 
 use super::outbox::Outbox;
 use super::reader::{Reader, permit_expired};
-use super::stream::Prelude;
+use super::stream::HandshakeData;
 use super::writer::{Progress, SnapshotEncoder, WriteItem, Writer};
 use super::{FLUSH_TIMEOUT, PEER_IDLE_TIMEOUT, Stream};
 use crate::counters::Counters;
@@ -45,7 +45,7 @@ pub struct Connection {
     queued: u64,
     /// Whether to skip the next message, the initial one, because the SASL handshake has already
     /// sent it.
-    has_greeted: bool,
+    sent_initial_message: bool,
 }
 
 /// The result of flushing a connection.
@@ -82,7 +82,7 @@ impl Connection {
         remote: SocketAddr,
     ) -> Connection {
         let ConnectionContext { inbox, counters, idle_timeout } = context;
-        let Prelude { received, has_greeted } = stream.take_prelude();
+        let HandshakeData { received, sent_initial_message } = stream.take_handshake_data();
         let stream = Arc::new(stream);
         let progress = Arc::new(Progress::default());
         let (reading, may_read) = watch::channel(true);
@@ -107,7 +107,7 @@ impl Connection {
             progress,
             pending: Outbox::default(),
             queued: 0,
-            has_greeted,
+            sent_initial_message,
         }
     }
 
@@ -125,7 +125,7 @@ impl Connection {
     pub fn send(&mut self, message: impl Into<Message>) {
         let message = message.into();
         self.queued += message.size() as u64;
-        if std::mem::take(&mut self.has_greeted) {
+        if std::mem::take(&mut self.sent_initial_message) {
             return self.progress.drained.store(self.queued, Ordering::Relaxed);
         }
         self.pending.push(message);

@@ -38,7 +38,7 @@ pub struct Dialer {
     pub(super) connector: Option<Arc<Connector>>,
     pub(super) login: Option<Login>,
     /// The core's first message on this port, which must be sent before SASL authentication.
-    pub(super) greeting: Option<InitialMessage>,
+    pub(super) initial_message: Option<InitialMessage>,
 }
 
 /// The configured address that accepted the connection, the socket, and its remote address.
@@ -86,7 +86,7 @@ impl Dialer {
         let Some(login) = &self.login else { return Ok(stream) };
         timeout(
             HANDSHAKE_TIMEOUT,
-            sasl::authenticate_outgoing(stream, login, self.greeting.as_ref()),
+            sasl::authenticate_outgoing(stream, login, self.initial_message.as_ref()),
         )
         .await?
     }

@@ -97,9 +97,9 @@ impl ConnectionLimiter {
     /// Acquires a permit for a new connection, evicting an unidentified connection if necessary.
     pub fn admit(self: &Arc<Self>, port: PortKind, address: IpAddr) -> Option<Permit> {
         let (id, eviction) = self.pool(port).admit(address, Instant::now())?;
-        let (callers, is_known) = (Arc::clone(self), AtomicBool::new(false));
+        let (limiter, is_known) = (Arc::clone(self), AtomicBool::new(false));
         Some(Permit {
-            limiter: callers,
+            limiter,
             port,
             address,
             id,
@@ -110,12 +110,12 @@ impl ConnectionLimiter {
     }
 
     fn pool(&self, port: PortKind) -> MutexGuard<'_, Pool> {
-        let hall = match port {
+        let pool = match port {
             PortKind::Client => &self.clients,
             PortKind::Quorum | PortKind::Election => &self.servers,
         };
         // A panic aborts the process, so poisoning can be ignored.
-        hall.lock().unwrap_or_else(PoisonError::into_inner)
+        pool.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -158,13 +158,13 @@ impl Pool {
     /// least [`MIN_EVICTION_AGE`] old.
     fn evict_one(&mut self, newcomer: IpAddr, now: Instant) -> bool {
         let of_newcomer = self.unknown.get(&newcomer).map_or(0, BTreeMap::len);
-        let crowd = self
+        let group = self
             .unknown
             .iter()
-            .max_by_key(|(_, callers)| (callers.len(), Reverse(callers.keys().next())));
-        let Some((&address, callers)) = crowd else { return false };
-        let Some((&id, first)) = callers.first_key_value() else { return false };
-        let is_larger = callers.len() > of_newcomer + 1;
+            .max_by_key(|(_, connections)| (connections.len(), Reverse(connections.keys().next())));
+        let Some((&address, connections)) = group else { return false };
+        let Some((&id, first)) = connections.first_key_value() else { return false };
+        let is_larger = connections.len() > of_newcomer + 1;
         let is_favored = self.favors_new_addresses && of_newcomer == 0;
         if !is_larger && !is_favored && now < first.since + MIN_EVICTION_AGE {
             return false;
@@ -176,9 +176,9 @@ impl Pool {
 
     /// Removes an unidentified connection and returns whether it was present.
     fn remove_unidentified(&mut self, address: IpAddr, id: u64) -> bool {
-        let Some(callers) = self.unknown.get_mut(&address) else { return false };
-        let was_here = callers.remove(&id).is_some();
-        if callers.is_empty() {
+        let Some(connections) = self.unknown.get_mut(&address) else { return false };
+        let was_here = connections.remove(&id).is_some();
+        if connections.is_empty() {
             self.unknown.remove(&address);
         }
         self.unknown_count -= usize::from(was_here);
@@ -195,9 +195,9 @@ impl Permit {
 
     /// Marks the connection as identified, which exempts it from eviction.
     pub fn mark_identified(&self) {
-        let mut hall = self.limiter.pool(self.port);
-        if hall.remove_unidentified(self.address, self.id) {
-            hall.known += 1;
+        let mut pool = self.limiter.pool(self.port);
+        if pool.remove_unidentified(self.address, self.id) {
+            pool.known += 1;
             self.is_identified.store(true, Ordering::Relaxed);
         }
     }
@@ -224,11 +224,11 @@ impl Permit {
 
 impl Drop for Permit {
     fn drop(&mut self) {
-        let mut hall = self.limiter.pool(self.port);
+        let mut pool = self.limiter.pool(self.port);
         if self.is_identified() {
-            hall.known -= 1;
-        } else if !hall.remove_unidentified(self.address, self.id) {
-            hall.evicted -= 1;
+            pool.known -= 1;
+        } else if !pool.remove_unidentified(self.address, self.id) {
+            pool.evicted -= 1;
             self.limiter.evicted_closed.notify_waiters();
         }
     }
@@ -248,8 +248,8 @@ mod tests {
         Ipv4Addr::new(127, 0, 0, last).into()
     }
 
-    fn admit_many(callers: &Arc<ConnectionLimiter>, last: u8, count: usize) -> Vec<Permit> {
-        (0..count).map_while(|_| callers.admit(PORT, address(last))).collect()
+    fn admit_many(limiter: &Arc<ConnectionLimiter>, last: u8, count: usize) -> Vec<Permit> {
+        (0..count).map_while(|_| limiter.admit(PORT, address(last))).collect()
     }
 
     /// Returns whether the connection has been evicted.
@@ -265,50 +265,50 @@ mod tests {
     #[tokio::test]
     async fn evicts_only_unidentified_connections() {
         // One slot of each pool is reserved for evictions.
-        let callers = ConnectionLimiter::new(13, 2);
-        let known = admit_many(&callers, 1, 4);
+        let limiter = ConnectionLimiter::new(13, 2);
+        let known = admit_many(&limiter, 1, 4);
         known.iter().for_each(Permit::mark_identified);
-        let silent = admit_many(&callers, 2, 100);
+        let silent = admit_many(&limiter, 2, 100);
         assert_eq!(silent.len(), 8, "an address cannot evict its own new connections");
-        let other = callers.admit(PORT, address(3)).expect("a connection is evicted");
+        let other = limiter.admit(PORT, address(3)).expect("a connection is evicted");
         assert!(is_evicted(&silent[0]).await);
         assert!(!is_evicted(&silent[1]).await);
         other.mark_identified();
         assert!(!is_evicted(&other).await && !is_evicted(&known[0]).await);
         // The server ports have a separate pool.
-        assert!(callers.admit(PortKind::Election, address(2)).is_some());
+        assert!(limiter.admit(PortKind::Election, address(2)).is_some());
         drop(silent);
-        assert_eq!(admit_many(&callers, 4, 100).len(), 7);
+        assert_eq!(admit_many(&limiter, 4, 100).len(), 7);
     }
 
     #[tokio::test]
     async fn evicted_connections_count_until_they_are_closed() {
-        let callers = ConnectionLimiter::new(8, 0);
-        let mut open = admit_many(&callers, 1, 100);
-        open.extend((2..100).filter_map(|last| callers.admit(PORT, address(last))));
+        let limiter = ConnectionLimiter::new(8, 0);
+        let mut open = admit_many(&limiter, 1, 100);
+        open.extend((2..100).filter_map(|last| limiter.admit(PORT, address(last))));
         assert_eq!(open.len(), 8);
-        let mut waiting = std::pin::pin!(callers.wait_for_evictions(PORT));
+        let mut waiting = std::pin::pin!(limiter.wait_for_evictions(PORT));
         assert!(waiting.as_mut().now_or_never().is_none());
         drop(open.remove(0));
         waiting.await;
-        assert!(callers.admit(PORT, address(100)).is_some());
+        assert!(limiter.admit(PORT, address(100)).is_some());
     }
 
     #[tokio::test]
     async fn admits_server_during_flood_from_many_addresses() {
-        let callers = ConnectionLimiter::new(0, 5);
-        let admit = |last| callers.admit(PortKind::Quorum, address(last)).expect("a permit");
+        let limiter = ConnectionLimiter::new(0, 5);
+        let admit = |last| limiter.admit(PortKind::Quorum, address(last)).expect("a permit");
         let places = [1, 2, 3, 4, 5].map(admit);
         assert!(is_evicted(&places[0]).await && !is_evicted(&places[4]).await);
     }
 
     #[test]
     fn evicts_oldest_from_same_address_after_min_age() {
-        let (mut hall, now) = (Pool::new(4), Instant::now());
-        let mut admit = |last, now| hall.admit(address(last), now).map(|(id, _)| id);
+        let (mut pool, now) = (Pool::new(4), Instant::now());
+        let mut admit = |last, now| pool.admit(address(last), now).map(|(id, _)| id);
         assert_eq!([1, 1, 1, 1].map(|last| admit(last, now)), [Some(1), Some(2), Some(3), None]);
         assert_eq!(admit(1, now + MIN_EVICTION_AGE), Some(4), "the oldest can now be evicted");
-        assert!(hall.unknown[&address(1)].keys().eq([&2, &3, &4]));
-        assert_eq!(hall.unknown_count, 3);
+        assert!(pool.unknown[&address(1)].keys().eq([&2, &3, &4]));
+        assert_eq!(pool.unknown_count, 3);
     }
 }

@@ -95,7 +95,7 @@ impl Network {
     /// Returns a dialer for the server at `addr`.
     pub fn dialer(&self, port: PortKind, addr: HostPort, members: &Membership) -> Dialer {
         let ensembles = members.ensemble.iter().chain(&members.next);
-        let greeter = members.own.as_ref().filter(|_| port == PortKind::Election);
+        let own_entry = members.own.as_ref().filter(|_| port == PortKind::Election);
         Dialer {
             port,
             addrs: all_addrs(ensembles.flat_map(|ensemble| ensemble.servers.values()), addr),
@@ -103,7 +103,7 @@ impl Network {
             keep_alive: self.sockets.server_keep_alive,
             connector: self.connector.clone(),
             login: self.auth.as_ref().and_then(|auth| auth.login.clone()),
-            greeting: greeter.map(|own| InitialMessage::of(members.me, own)),
+            initial_message: own_entry.map(|own| InitialMessage::of(members.me, own)),
         }
     }
 

@@ -14,7 +14,7 @@ use zablab_core::process::PortKind;
 use zablab_core::quorum_auth::{AUTH_START_TIMEOUT_MS, AuthLearner, AuthServer, Handshake};
 use zablab_core::wire::election::InitialMessage;
 
-use super::stream::{Prelude, Stream};
+use super::stream::{HandshakeData, Stream};
 
 /// Large enough for a typical SASL packet.
 const READ_CHUNK: usize = 1024;
@@ -27,20 +27,23 @@ pub async fn authenticate_incoming(
 ) -> io::Result<Stream> {
     let server = AuthServer::new(&auth.users, auth.is_required, port, nonce()?);
     let received = run(&stream, server).await?;
-    Ok(stream.with_prelude(Prelude { received, has_greeted: false }))
+    Ok(stream.with_handshake_data(HandshakeData { received, sent_initial_message: false }))
 }
 
 /// Authenticates this server on an outgoing connection. The caller must apply a timeout.
 pub async fn authenticate_outgoing(
     stream: Stream,
     login: &Login,
-    greeting: Option<&InitialMessage>,
+    initial_message: Option<&InitialMessage>,
 ) -> io::Result<Stream> {
     let mut out = Vec::new();
-    let learner = AuthLearner::begin(login, greeting, nonce()?, &mut out);
+    let learner = AuthLearner::begin(login, initial_message, nonce()?, &mut out);
     stream.write_all(out.concat().into()).await?;
     let received = run(&stream, learner).await?;
-    Ok(stream.with_prelude(Prelude { received, has_greeted: greeting.is_some() }))
+    Ok(stream.with_handshake_data(HandshakeData {
+        received,
+        sent_initial_message: initial_message.is_some(),
+    }))
 }
 
 async fn run(stream: &Stream, mut handshake: impl Handshake) -> io::Result<Bytes> {

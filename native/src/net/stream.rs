@@ -30,16 +30,16 @@ pub struct Stream {
     tls: Option<Box<TlsState>>,
     /// The permit of an incoming connection, released after the socket is closed.
     permit: Option<Permit>,
-    prelude: Prelude,
+    handshake_data: HandshakeData,
 }
 
 /// The part of the core's protocol that was exchanged during the SASL handshake.
 #[derive(Debug, Default)]
-pub struct Prelude {
+pub struct HandshakeData {
     /// The bytes already received from the peer.
     pub received: Bytes,
     /// Whether the core's initial message has been sent.
-    pub has_greeted: bool,
+    pub sent_initial_message: bool,
 }
 
 #[derive(Debug)]
@@ -110,13 +110,13 @@ impl Stream {
     }
 
     /// Attaches the data exchanged during the SASL handshake.
-    pub fn with_prelude(self, prelude: Prelude) -> Stream {
-        Stream { prelude, ..self }
+    pub fn with_handshake_data(self, handshake_data: HandshakeData) -> Stream {
+        Stream { handshake_data, ..self }
     }
 
     /// Takes the data exchanged during the SASL handshake.
-    pub fn take_prelude(&mut self) -> Prelude {
-        std::mem::take(&mut self.prelude)
+    pub fn take_handshake_data(&mut self) -> HandshakeData {
+        std::mem::take(&mut self.handshake_data)
     }
 
     /// Returns the connection's permit, or `None` for an outgoing connection.
@@ -300,7 +300,7 @@ impl Stream {
 
 impl From<TcpStream> for Stream {
     fn from(socket: TcpStream) -> Stream {
-        Stream { socket, tls: None, permit: None, prelude: Prelude::default() }
+        Stream { socket, tls: None, permit: None, handshake_data: HandshakeData::default() }
     }
 }
 

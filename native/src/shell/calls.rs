@@ -46,7 +46,7 @@ impl Connection {
     ) -> Result<Response, CliError> {
         let answer = match root {
             Root::Chroot => self.call(request).await,
-            Root::Server => self.call_unrooted(request).await,
+            Root::Server => self.call_without_chroot(request).await,
         };
         answer.map_err(|error| CliError::from_call_error(error, Some(path)))
     }

@@ -98,7 +98,7 @@ impl Connection {
         notify: impl Fn(Notification) + Send + 'static,
     ) -> Connection {
         let (requests, asked) = mpsc::unbounded_channel();
-        let (happened, happenings) = mpsc::unbounded_channel();
+        let (socket_events, socket_event_rx) = mpsc::unbounded_channel();
         let (state_sender, state) = watch::channel(SessionState::Connecting);
         let chroot = target.hosts.chroot.path().to_owned();
         // A random seed, which determines the order in which the servers are tried.
@@ -121,7 +121,7 @@ impl Connection {
                 .then(|| Duration::from_millis(target.timeout_ms.into())),
             began: Instant::now(),
             sockets: BTreeMap::new(),
-            happened,
+            socket_events,
             calls: BTreeMap::new(),
             last_call: 0,
             held: VecDeque::new(),
@@ -129,7 +129,7 @@ impl Connection {
             state: state_sender,
             notify: Box::new(notify),
         };
-        tokio::spawn(driver.run(asked, happenings));
+        tokio::spawn(driver.run(asked, socket_event_rx));
         Connection { requests, state, chroot }
     }
 
@@ -171,7 +171,7 @@ impl Connection {
     ///
     /// # Errors
     /// Fails on a session error or a server error.
-    pub async fn call_unrooted(&self, request: Request) -> Result<Response, CallError> {
+    pub async fn call_without_chroot(&self, request: Request) -> Result<Response, CallError> {
         self.send(Call { request, unrooted: true }).await
     }
 
@@ -241,7 +241,7 @@ struct Driver {
     wait: Option<Duration>,
     began: Instant,
     sockets: BTreeMap<ConnId, SocketTask>,
-    happened: SocketEventSender,
+    socket_events: SocketEventSender,
     calls: BTreeMap<CallId, ReplySender>,
     last_call: u64,
     held: VecDeque<HeldCall>,
@@ -255,7 +255,7 @@ impl Driver {
     async fn run(
         mut self,
         mut asked: mpsc::UnboundedReceiver<DriverRequest>,
-        mut happenings: mpsc::UnboundedReceiver<(ConnId, SocketEvent)>,
+        mut socket_event_rx: mpsc::UnboundedReceiver<(ConnId, SocketEvent)>,
     ) {
         self.handle_input(Input::Start);
         loop {
@@ -265,8 +265,8 @@ impl Driver {
                     Some(ask) => self.handle_request(ask),
                     None => return,
                 },
-                Some((conn, happened)) = happenings.recv() =>
-                    self.handle_socket_event(conn, happened),
+                Some((conn, socket_events)) = socket_event_rx.recv() =>
+                    self.handle_socket_event(conn, socket_events),
                 () = sleep_until(wake) => {
                     if self.session.deadline().is_some_and(|at| at <= self.now().mono) {
                         self.handle_input(Input::Tick);
@@ -327,12 +327,12 @@ impl Driver {
         });
     }
 
-    fn handle_socket_event(&mut self, conn: ConnId, happened: SocketEvent) {
+    fn handle_socket_event(&mut self, conn: ConnId, socket_events: SocketEvent) {
         // Ignore events that were already queued when the connection was closed.
         if !self.sockets.contains_key(&conn) {
             return;
         }
-        let input = match happened {
+        let input = match socket_events {
             SocketEvent::Up => Input::ConnUp { conn },
             SocketEvent::Bytes(chunk) => Input::Bytes { conn, chunk },
             SocketEvent::Down => {
@@ -378,9 +378,11 @@ impl Driver {
         match effect {
             Effect::Connect { conn, server } => {
                 let addr = self.servers[server].clone();
-                let (tls, happened) = (self.tls.clone(), self.happened.clone());
-                self.sockets
-                    .insert(conn, SocketTask::start(conn, addr, tls, self.login.clone(), happened));
+                let (tls, socket_events) = (self.tls.clone(), self.socket_events.clone());
+                self.sockets.insert(
+                    conn,
+                    SocketTask::start(conn, addr, tls, self.login.clone(), socket_events),
+                );
             }
             Effect::Disconnect { conn } => self.remove_socket(conn),
             Effect::Send { conn, frame } => {
@@ -441,18 +443,24 @@ impl SocketTask {
         addr: HostPort,
         tls: Option<Arc<Connector>>,
         login: Option<Arc<Login>>,
-        happened: SocketEventSender,
+        socket_events: SocketEventSender,
     ) -> SocketTask {
         let (frames, queue) = mpsc::unbounded_channel();
         let task = tokio::spawn(async move {
-            let end =
-                match run_socket(conn, &addr, tls.as_deref(), login.as_deref(), queue, &happened)
-                    .await
-                {
-                    Ok(()) => SocketEvent::Down,
-                    Err(error) => SocketEvent::Failed(addr, error),
-                };
-            let _ = happened.send((conn, end));
+            let end = match run_socket(
+                conn,
+                &addr,
+                tls.as_deref(),
+                login.as_deref(),
+                queue,
+                &socket_events,
+            )
+            .await
+            {
+                Ok(()) => SocketEvent::Down,
+                Err(error) => SocketEvent::Failed(addr, error),
+            };
+            let _ = socket_events.send((conn, end));
         });
         SocketTask { frames, task }
     }
@@ -470,24 +478,26 @@ async fn run_socket(
     tls: Option<&Connector>,
     login: Option<&Login>,
     mut queue: mpsc::UnboundedReceiver<Bytes>,
-    happened: &SocketEventSender,
+    socket_events: &SocketEventSender,
 ) -> Result<(), HandshakeError> {
     let (socket, _) = open(addr).await?;
     let stream = match tls {
         None => socket.into(),
-        Some(connector) => connector.connect(socket, &addr.host).await.map_err(explain_tls)?,
+        Some(connector) => {
+            connector.connect(socket, &addr.host).await.map_err(describe_tls_error)?
+        }
     };
-    let _ = happened.send((conn, SocketEvent::Up));
+    let _ = socket_events.send((conn, SocketEvent::Up));
     let Some(request) = queue.recv().await else { return Ok(()) };
     // The search for a read-write server sends a four-letter word instead of a connect request.
     if request == "isro" {
         stream.write_all(request).await?;
     } else {
         let response = handshake::run(&stream, request, login).await?;
-        let _ = happened.send((conn, SocketEvent::Bytes(response)));
+        let _ = socket_events.send((conn, SocketEvent::Bytes(response)));
     }
     let ended = tokio::select! {
-        read = read(conn, &stream, happened) => read,
+        read = read(conn, &stream, socket_events) => read,
         written = write(&stream, queue) => written,
     };
     if let Err(error) = ended {
@@ -496,7 +506,7 @@ async fn run_socket(
     Ok(())
 }
 
-fn explain_tls(error: io::Error) -> io::Error {
+fn describe_tls_error(error: io::Error) -> io::Error {
     let hint = match error.kind() {
         io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset => {
             "; this may not be a TLS port"
@@ -506,13 +516,13 @@ fn explain_tls(error: io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("TLS: {error}{hint}"))
 }
 
-async fn read(conn: ConnId, stream: &Stream, happened: &SocketEventSender) -> io::Result<()> {
+async fn read(conn: ConnId, stream: &Stream, socket_events: &SocketEventSender) -> io::Result<()> {
     loop {
         stream.readable().await?;
         let mut chunk = BytesMut::with_capacity(READ_CHUNK);
         match stream.try_read_buf(&mut chunk) {
             Ok(0) => return Ok(()),
-            Ok(_) => _ = happened.send((conn, SocketEvent::Bytes(chunk.freeze()))),
+            Ok(_) => _ = socket_events.send((conn, SocketEvent::Bytes(chunk.freeze()))),
             Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
             Err(error) => return Err(error),
         }

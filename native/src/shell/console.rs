@@ -59,20 +59,20 @@ impl Console {
     /// Prints the result of a command.
     pub fn print_output(&self, answer: &CommandOutput) {
         if self.json {
-            return self.out(&json_line(&answer.json()));
+            return self.write_stdout(&json_line(&answer.json()));
         }
         if let Some(remark) = answer.stderr_message() {
             self.print_stderr(&remark);
         }
         if !matches!(answer, CommandOutput::Removed(..)) || self.prints_watches() {
-            self.out(&answer.text());
+            self.write_stdout(&answer.text());
         }
     }
 
     /// Prints the error of a failed command.
     pub fn print_error(&self, trouble: &CliError) {
         match self.json {
-            true => self.out(&json_line(&trouble.json())),
+            true => self.write_stdout(&json_line(&trouble.json())),
             false => self.print_stderr(&trouble.to_string()),
         }
     }
@@ -96,7 +96,7 @@ impl Console {
         match &mut *printer {
             // Ignore errors; the input thread detects a closed terminal.
             Some(printer) => drop(printer.print(self.sanitize(&text))),
-            None => self.out(&text),
+            None => self.write_stdout(&text),
         }
     }
 
@@ -121,7 +121,7 @@ impl Console {
         format_event(kind, state, path, zxid)
     }
 
-    fn out(&self, text: &str) {
+    fn write_stdout(&self, text: &str) {
         let mut out = io::stdout().lock();
         let _ = out.write_all(self.sanitize(text).as_bytes()).and_then(|()| out.flush());
     }

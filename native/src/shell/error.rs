@@ -206,13 +206,13 @@ mod tests {
 
     #[test]
     fn explains_invalid_paths() {
-        let said = |path| CliError::from_call_error(CallError::BadPath, Some(path)).to_string();
-        assert_eq!(said("a"), "Path must start with / character");
-        assert_eq!(said("/a/"), "Path must not end with / character");
-        assert_eq!(said(""), "Path length must be > 0");
+        let text = |path| CliError::from_call_error(CallError::BadPath, Some(path)).to_string();
+        assert_eq!(text("a"), "Path must start with / character");
+        assert_eq!(text("/a/"), "Path must not end with / character");
+        assert_eq!(text(""), "Path length must be > 0");
         let empty = "Invalid path string \"/a//b\" caused by empty node name specified";
-        assert_eq!(said("/a//b"), empty);
-        assert!(said("/a/../b").ends_with("relative paths not allowed"));
-        assert!(said("/a\u{1}").ends_with("invalid character"));
+        assert_eq!(text("/a//b"), empty);
+        assert!(text("/a/../b").ends_with("relative paths not allowed"));
+        assert!(text("/a\u{1}").ends_with("invalid character"));
     }
 }

@@ -145,7 +145,7 @@ impl Shell {
         let mut prompt = match self.is_interactive {
             false => Prompt::stdin(),
             true => {
-                self.greet().await?;
+                self.print_welcome().await?;
                 let (current, runtime) = (self.current.clone(), tokio::runtime::Handle::current());
                 let completion = Completion { current, runtime };
                 let editor = Prompt::editor(completion, &self.screen);
@@ -172,7 +172,7 @@ impl Shell {
     }
 
     /// Waits for the initial connection and prints the welcome message.
-    async fn greet(&self) -> Result<(), String> {
+    async fn print_welcome(&self) -> Result<(), String> {
         let server = &self.setup.server;
         self.screen.print_stderr(&format!("Connecting to {server}"));
         let max_wait = match self.setup.wait_for_connection {

@@ -113,9 +113,9 @@ impl Prompt {
 
 /// Returns the path of the history file in the XDG state directory.
 fn history_file() -> Option<PathBuf> {
-    let folder = |name| env::var_os(name).filter(|path| !path.is_empty()).map(PathBuf::from);
-    let state = folder("XDG_STATE_HOME").filter(|path| path.is_absolute());
-    let state = state.or_else(|| Some(folder("HOME")?.join(".local/state")))?;
+    let dir = |name| env::var_os(name).filter(|path| !path.is_empty()).map(PathBuf::from);
+    let state = dir("XDG_STATE_HOME").filter(|path| path.is_absolute());
+    let state = state.or_else(|| Some(dir("HOME")?.join(".local/state")))?;
     Some(state.join("zablab").join("history"))
 }
 
@@ -135,8 +135,8 @@ fn append(file: &Path, line: &str) -> io::Result<()> {
     if line.trim_start().starts_with(SECRET_COMMAND_PREFIX) {
         return Ok(());
     }
-    if let Some(folder) = file.parent() {
-        fs::create_dir_all(folder)?;
+    if let Some(dir) = file.parent() {
+        fs::create_dir_all(dir)?;
     }
     let mut file = OpenOptions::new().create(true).append(true).mode(0o600).open(file)?;
     writeln!(file, "{line}")
@@ -149,8 +149,8 @@ mod tests {
 
     #[test]
     fn history_is_trimmed_and_omits_credentials() {
-        let folder = TempDir::new();
-        let file = folder.path().join("state").join("history");
+        let dir = TempDir::new();
+        let file = dir.path().join("state").join("history");
         assert_eq!(load(&file), [] as [&str; 0]);
         for line in ["ls /", "  addauth digest bob:secret", "get /a"] {
             append(&file, line).expect("write failed");

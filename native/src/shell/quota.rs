@@ -223,23 +223,23 @@ impl Subtree<'_> {
         let limited = |names: &[Path]| names.iter().any(|name| **name == *LIMITS);
         let path = &self.path;
         for depth in 1..self.names.len() {
-            let folder = self.quota_path_at(depth);
-            if limited(&self.child_names(&folder).await?) {
-                let parent = &folder[QUOTA.len()..];
+            let quota_dir = self.quota_path_at(depth);
+            if limited(&self.child_names(&quota_dir).await?) {
+                let parent = &quota_dir[QUOTA.len()..];
                 let message = format!("{path} has a parent {parent} which has a quota");
                 return Err(CliError::Failed(message));
             }
         }
         let mut waiting = vec![self.quota_path()];
-        while let Some(folder) = waiting.pop() {
-            let names = self.child_names(&folder).await?;
-            if limited(&names) && folder != self.quota_path() {
-                let child = &folder[QUOTA.len()..];
+        while let Some(quota_dir) = waiting.pop() {
+            let names = self.child_names(&quota_dir).await?;
+            if limited(&names) && quota_dir != self.quota_path() {
+                let child = &quota_dir[QUOTA.len()..];
                 let message = format!("{path} has a child {child} which has a quota");
                 return Err(CliError::Failed(message));
             }
             let inner = names.iter().filter(|name| ![LIMITS, STATS].contains(&&***name));
-            waiting.extend(inner.map(|name| child_path(&folder, name)));
+            waiting.extend(inner.map(|name| child_path(&quota_dir, name)));
         }
         Ok(())
     }
@@ -258,11 +258,11 @@ impl Subtree<'_> {
         }
         let limits = match self.read_stats(LIMITS).await? {
             None => {
-                let folder = self.quota_path();
-                self.create(child_path(&folder, LIMITS), Some(limits_text(&wanted))).await?;
+                let quota_dir = self.quota_path();
+                self.create(child_path(&quota_dir, LIMITS), Some(limits_text(&wanted))).await?;
                 let QuotaStats { count, bytes, .. } = ZERO_USAGE;
                 let nothing = format!("count={count},bytes={bytes}");
-                self.create(child_path(&folder, STATS), Some(nothing)).await?;
+                self.create(child_path(&quota_dir, STATS), Some(nothing)).await?;
                 wanted
             }
             Some(mut limits) => {
@@ -313,11 +313,11 @@ impl Subtree<'_> {
         }
         // Remove the quota znodes that are now empty.
         for depth in (1..=self.names.len()).rev() {
-            let folder = self.quota_path_at(depth);
-            if !self.child_names(&folder).await?.is_empty() {
+            let quota_dir = self.quota_path_at(depth);
+            if !self.child_names(&quota_dir).await?.is_empty() {
                 break;
             }
-            self.remove(&folder).await?;
+            self.remove(&quota_dir).await?;
         }
         Ok(CommandOutput::Done)
     }

@@ -15,7 +15,7 @@ const GROUP_BITS: u32 = 0o070;
 ///
 /// # Errors
 /// Fails if a file system operation fails.
-pub fn create_like(path: &Path, model: &Path) -> io::Result<File> {
+pub fn create_with_same_permissions(path: &Path, model: &Path) -> io::Result<File> {
     match fs::remove_file(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
         Ok(()) | Err(_) => {}
@@ -51,7 +51,7 @@ mod tests {
         for mode in [0o600, 0o640, 0o644, 0o400] {
             let permissions = Permissions::from_mode(mode);
             fs::set_permissions(&model, permissions).expect("chmod failed");
-            create_like(&path, &model).expect("write failed");
+            create_with_same_permissions(&path, &model).expect("write failed");
             let (made, wanted) = (fs::metadata(&path), fs::metadata(&model));
             let (made, wanted) = (made.expect("stat failed"), wanted.expect("stat failed"));
             assert_eq!(made.mode() & PERMISSION_BITS, mode);
@@ -67,7 +67,7 @@ mod tests {
         fs::write(&model, "").expect("write failed");
         std::os::unix::fs::chown(&model, Some(1234), Some(1235))
             .expect("root can change the owner");
-        create_like(&path, &model).expect("write failed");
+        create_with_same_permissions(&path, &model).expect("write failed");
         let made = fs::metadata(&path).expect("stat failed");
         assert_eq!((made.uid(), made.gid()), (1234, 1235));
     }

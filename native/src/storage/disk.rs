@@ -13,7 +13,7 @@ use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use super::compression::Compressor;
 use super::owner::{create_dirs, create_new};
-use super::{SYNC_WARN_THRESHOLD, create_like};
+use super::{SYNC_WARN_THRESHOLD, create_with_same_permissions};
 use crate::version::VERSION_DIR;
 
 /// The lock file in `dataDir` used by [`Disk::lock_files`].
@@ -68,7 +68,7 @@ impl Disk {
         if !files.iter().any(|file| file.snapshot_end().is_some()) {
             return Ok(());
         }
-        let why = "the log directory is missing although dataDir has snapshots; mount or move the logs, or \
+        let why = "dataDir has snapshots, so logs must exist; mount or move the logs, or \
                    create the directory to start without them";
         Err(disk_error("find", self.log.clone())(io::Error::other(why)))
     }
@@ -103,7 +103,7 @@ impl Disk {
     ///
     /// # Errors
     /// Fails like [`Disk::list`], or if the log directory has disappeared.
-    pub fn list_before_start(&self) -> Result<Vec<FileId>, DiskError> {
+    pub fn list_without_creating(&self) -> Result<Vec<FileId>, DiskError> {
         self.require_log_dir()?;
         self.list_with(|dir| if dir.exists() { names(dir) } else { Ok(Vec::new()) })
     }
@@ -168,7 +168,7 @@ impl Disk {
             FileOp::Create(file) => {
                 let path = self.path(&file);
                 let created = match file.folder {
-                    StorageDir::Config => create_like(&path, &self.config),
+                    StorageDir::Config => create_with_same_permissions(&path, &self.config),
                     // Never overwrite an existing log file, which recovery may not have read.
                     StorageDir::Log => create_new(&path),
                     // This is a temporary file. Remove it first so that a symlink's target is not
@@ -212,7 +212,7 @@ impl Disk {
                 remove(&path).map_err(disk_error("remove", path))
             }
             FileOp::SyncFolder(folder) => {
-                let path = self.folder(folder).to_path_buf();
+                let path = self.dir_path(folder).to_path_buf();
                 File::open(&path).and_then(|dir| dir.sync_all()).map_err(disk_error("sync", path))
             }
         }
@@ -281,7 +281,7 @@ impl Disk {
     pub fn path(&self, file: &FileId) -> PathBuf {
         match file.folder {
             StorageDir::Config => self.config_path(&file.name),
-            StorageDir::Data | StorageDir::Log => self.folder(file.folder).join(&file.name),
+            StorageDir::Data | StorageDir::Log => self.dir_path(file.folder).join(&file.name),
         }
     }
 
@@ -293,7 +293,7 @@ impl Disk {
         PathBuf::from(path)
     }
 
-    fn folder(&self, folder: StorageDir) -> &Path {
+    fn dir_path(&self, folder: StorageDir) -> &Path {
         match folder {
             StorageDir::Data => &self.data,
             StorageDir::Log => &self.log,

@@ -94,7 +94,7 @@ pub fn is_free(data_dir: &Path) -> bool {
 
 /// Like [`holder`], but first waits a few seconds for the holder to exit. See [`DataLock::acquire`]
 /// for `is_served`.
-pub fn holder_after_wait(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Option<u32> {
+pub fn wait_for_release(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Option<u32> {
     let is_free = || holder(data_dir).is_none().then_some(());
     match retry_until_released(data_dir, is_served, is_free) {
         Some(()) => None,
@@ -158,6 +158,6 @@ mod tests {
             });
             DataLock::acquire(dir.path(), || false).expect("the lock should be released");
         });
-        assert_eq!(holder_after_wait(dir.path(), || false), None);
+        assert_eq!(wait_for_release(dir.path(), || false), None);
     }
 }

@@ -19,7 +19,7 @@ use zablab_core::storage::txnlog::{BATCH_BYTES_MAX, BATCH_MAX};
 use zablab_core::storage::{FileId, StorageWriter, Write, install_ops};
 use zablab_core::types::{WriteSeq, Zxid};
 
-use super::purge::limit_replaced;
+use super::purge::purge_replaced_files;
 use super::snapshot::SnapshotThread;
 use super::{Disk, DiskError, Job, open};
 use crate::counters::Counters;
@@ -227,7 +227,7 @@ impl Log {
         drop(reader);
         self.disk.run(ops).map_err(persist_error(ticket))?;
         if let Write::InstallSnapshot { state } = write
-            && let Err(error) = limit_replaced(&mut self.disk, state.last_zxid)
+            && let Err(error) = purge_replaced_files(&mut self.disk, state.last_zxid)
         {
             warn!("cannot remove old replaced.* files: {error}");
         }

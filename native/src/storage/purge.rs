@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use tracing::{info, warn};
 use zablab_core::limits::READ_LEN;
-use zablab_core::storage::purge::{SnapshotVerifier, excess_replaced};
+use zablab_core::storage::purge::{SnapshotVerifier, replaced_files_to_purge};
 use zablab_core::storage::{FileId, FileOp, PurgePlan};
 use zablab_core::types::Zxid;
 
@@ -44,7 +44,7 @@ impl PlannedPurge {
                 *validated.entry(file.clone()).or_insert_with(|| is_valid_snapshot(disk, file))
             });
         }
-        Ok(PlannedPurge { purge, replaced: excess_replaced(&files, None), keep, validated })
+        Ok(PlannedPurge { purge, replaced: replaced_files_to_purge(&files, None), keep, validated })
     }
 
     /// Returns all files to remove.
@@ -74,15 +74,15 @@ impl PlannedPurge {
             let mut is_whole = |file: &FileId| self.validated.get(file).copied().unwrap_or(false);
             self.purge = PurgePlan::plan(&files, self.keep, &mut is_whole);
         }
-        self.replaced = excess_replaced(&files, None);
+        self.replaced = replaced_files_to_purge(&files, None);
         disk.run(self.replaced.iter().cloned().map(FileOp::Remove).chain(self.purge.ops()))?;
         Ok(self)
     }
 }
 
 /// Removes the oldest `replaced.*` files after the snapshot of `installed` has added new ones.
-pub(super) fn limit_replaced(disk: &mut Disk, installed: Zxid) -> Result<(), DiskError> {
-    let excess = excess_replaced(&disk.list()?, Some(installed));
+pub(super) fn purge_replaced_files(disk: &mut Disk, installed: Zxid) -> Result<(), DiskError> {
+    let excess = replaced_files_to_purge(&disk.list()?, Some(installed));
     if !excess.is_empty() {
         info!("removing {} old replaced.* files", excess.len());
         disk.run(excess.into_iter().map(FileOp::Remove))?;
@@ -117,12 +117,12 @@ pub fn spawn_autopurge(interval: Duration, mut disk: Disk, keep: usize) {
 
 fn is_valid_snapshot(disk: &Disk, file: &FileId) -> bool {
     let (mut reader, mut check, mut at) = (disk.reader(), SnapshotVerifier::default(), 0);
-    while let Ok(piece) = reader.read(file, at, READ_LEN) {
-        if piece.is_empty() {
+    while let Ok(chunk) = reader.read(file, at, READ_LEN) {
+        if chunk.is_empty() {
             return check.is_valid();
         }
-        check.push(&piece);
-        at += piece.len() as u64;
+        check.push(&chunk);
+        at += chunk.len() as u64;
     }
     false
 }

@@ -51,9 +51,9 @@ pub fn inspect(
     let mut verified = recover_verified(&files, &mut read, config)?;
     let Recovery { recovered, repairs, .. } = &mut verified.recovery;
     for file in dropped {
-        recovered
-            .notes
-            .push(format!("removing the empty file {file}, which a standalone server does not need"));
+        recovered.notes.push(format!(
+            "removing the empty file {file}, which a standalone server does not need"
+        ));
         repairs.insert(0, FileOp::Remove(file));
     }
     Ok(verified)
@@ -71,7 +71,7 @@ pub fn inspect_live(
 ) -> Result<VerifiedRecovery, OpenError> {
     let mut seen = Vec::new();
     loop {
-        let outcome = inspect(disk, &disk.list_before_start()?, config, standalone);
+        let outcome = inspect(disk, &disk.list_without_creating()?, config, standalone);
         let problem = match &outcome {
             Ok(verified) => verified.warnings.first().cloned(),
             Err(error) => Some(error.to_string()),
@@ -90,7 +90,7 @@ pub fn inspect_live(
 /// # Errors
 /// Fails on an IO error or if the data cannot be recovered.
 pub fn open(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
-    open_as(disk, config, false)
+    open_with_mode(disk, config, false)
 }
 
 /// Like [`open`], but for a standalone server; see [`inspect`].
@@ -98,10 +98,14 @@ pub fn open(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError>
 /// # Errors
 /// Fails on an IO error or if the data cannot be recovered.
 pub fn open_standalone(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
-    open_as(disk, config, true)
+    open_with_mode(disk, config, true)
 }
 
-fn open_as(disk: &mut Disk, config: FilesConfig, standalone: bool) -> Result<Recovery, OpenError> {
+fn open_with_mode(
+    disk: &mut Disk,
+    config: FilesConfig,
+    standalone: bool,
+) -> Result<Recovery, OpenError> {
     let began = Instant::now();
     let _lock = disk.lock_files()?;
     let files = disk.list()?;

@@ -130,29 +130,29 @@ pub fn search(bounds: &Bounds, mut progress: impl FnMut(&SearchResult)) -> Searc
     };
     let starts = first.world.nodes().map(|(server, _)| Step::Fault(Fault::Start { server }));
     let starts: Vec<Step> = starts.collect();
-    let mut walker = Explorer { bounds, search: &mut search, seen: &mut seen, taken: &mut taken };
-    match walker.transition(&first, &starts) {
+    let mut explorer = Explorer { bounds, search: &mut search, seen: &mut seen, taken: &mut taken };
+    match explorer.transition(&first, &starts) {
         Ok(next) => path.extend(next),
-        Err(failure) => walker.search.failure = Some((failure, walker.taken.clone())),
+        Err(failure) => explorer.search.failure = Some((failure, explorer.taken.clone())),
     }
-    while walker.search.failure.is_none() && walker.search.states < bounds.states {
+    while explorer.search.failure.is_none() && explorer.search.states < bounds.states {
         let Some(state) = path.last_mut() else {
-            walker.search.whole = true;
+            explorer.search.whole = true;
             break;
         };
-        walker.taken.truncate(state.taken);
+        explorer.taken.truncate(state.taken);
         let Some(step) = state.choices.pop() else {
             path.pop();
             continue;
         };
-        let before = walker.search.states;
-        match walker.transition(state, &[step]) {
+        let before = explorer.search.states;
+        match explorer.transition(state, &[step]) {
             Ok(next) => path.extend(next),
-            Err(failure) => walker.search.failure = Some((failure, walker.taken.clone())),
+            Err(failure) => explorer.search.failure = Some((failure, explorer.taken.clone())),
         }
-        walker.search.depth = walker.search.depth.max(walker.taken.len());
-        if walker.search.states != before && walker.search.states.is_multiple_of(1 << 16) {
-            progress(walker.search);
+        explorer.search.depth = explorer.search.depth.max(explorer.taken.len());
+        if explorer.search.states != before && explorer.search.states.is_multiple_of(1 << 16) {
+            progress(explorer.search);
         }
     }
     search

@@ -2,8 +2,8 @@
 //!
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 
+mod compat;
 mod decimal;
-mod legacy_wording;
 mod writer;
 
 use std::hash::Hasher;
@@ -14,8 +14,8 @@ use zablab_core::types::{MonoTime, ServerId};
 use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 use crate::trace::{EventKind, TraceEvent};
+pub(crate) use compat::{legacy_event, legacy_text};
 use decimal::Decimal;
-pub(crate) use legacy_wording::{legacy_event, legacy_text};
 pub(crate) use writer::to_text;
 
 #[doc(hidden)]
@@ -172,7 +172,7 @@ impl TryFrom<String> for Host {
     }
 }
 
-fn lane_name(lane: HalfConnectionId) -> Decimal {
+fn half_connection_name(lane: HalfConnectionId) -> Decimal {
     let end = match lane.to {
         Side::Acceptor => b'a',
         Side::Opener => b'o',
@@ -184,13 +184,13 @@ fn lane_name(lane: HalfConnectionId) -> Decimal {
 
 impl Serialize for HalfConnectionId {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        out.serialize_str(lane_name(*self).as_str())
+        out.serialize_str(half_connection_name(*self).as_str())
     }
 }
 
 impl From<HalfConnectionId> for String {
     fn from(lane: HalfConnectionId) -> String {
-        lane_name(lane).as_str().to_owned()
+        half_connection_name(lane).as_str().to_owned()
     }
 }
 

@@ -178,7 +178,7 @@ mod tests {
             _ => None,
         });
         let lane = HalfConnectionId { link: LinkId(12), to: Side::Opener };
-        let act = |line| Move::Act(parse_action(line).expect("valid script text"));
+        let action = |line| Move::Act(parse_action(line).expect("valid script text"));
         let steps = [
             ExactStep::Deliver { lane, seq: 3 },
             ExactStep::GiveUp { lane },
@@ -191,11 +191,12 @@ mod tests {
             ExactStep::Release { lane },
             ExactStep::Reset { link: LinkId(12) },
         ];
-        let mut moves = vec![act("start 1..5"), Move::Auto(153), act("crash 3"), Move::Auto(2)];
+        let mut moves =
+            vec![action("start 1..5"), Move::Auto(153), action("crash 3"), Move::Auto(2)];
         moves.extend(steps.into_iter().map(Move::Step));
         let first = Branch { from: None, moves };
         let from = Some(BranchPosition { branch: 0, position: 17 });
-        let second = Branch { from, moves: vec![act("c: create \"/猫 #\" \"\\n\"")] };
+        let second = Branch { from, moves: vec![action("c: create \"/猫 #\" \"\\n\"")] };
         RecordedRun {
             core: "0.1.0".into(),
             given: given.collect(),

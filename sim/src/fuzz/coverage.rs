@@ -338,7 +338,7 @@ pub(crate) fn unexpected_stop(world: &World, events: &[TraceEvent]) -> Option<Fa
         (
             EventKind::StartRefused { why } | EventKind::Stopped { why },
             Some(Host::Server(server)),
-        ) if world.checker().is_disk_trusted(server) && !may_stop(world, server) => {
+        ) if world.checker().is_disk_trusted(server) && !is_allowed_to_stop(world, server) => {
             Some(Failure::Gone { server, why: why.clone() })
         }
         _ => None,
@@ -346,6 +346,6 @@ pub(crate) fn unexpected_stop(world: &World, events: &[TraceEvent]) -> Option<Fa
 }
 
 /// Returns true if the server's disk is full or the server was removed from the ensemble.
-fn may_stop(world: &World, server: ServerId) -> bool {
+fn is_allowed_to_stop(world: &World, server: ServerId) -> bool {
     world.node(server).is_some_and(|node| node.disk().is_limited() || node.is_removed())
 }

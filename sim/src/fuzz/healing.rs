@@ -34,13 +34,17 @@ pub(super) struct Healing {
 
 impl Healing {
     /// Runs the healing phase to completion or until `steps_max` steps. Returns the first failure.
-    pub(super) fn play(&self, play: &mut Execution, steps_max: usize) -> Result<(), Failure> {
-        Healer { play, steps_max, load: self.load.clone(), final_writes_started: false }.heal()
+    pub(super) fn run_healing(
+        &self,
+        execution: &mut Execution,
+        steps_max: usize,
+    ) -> Result<(), Failure> {
+        Healer { execution, steps_max, load: self.load.clone(), final_writes_started: false }.heal()
     }
 }
 
 struct Healer<'a> {
-    play: &'a mut Execution,
+    execution: &'a mut Execution,
     steps_max: usize,
     load: Workload,
     /// True once the final writes, one through each server, have begun.
@@ -49,45 +53,46 @@ struct Healer<'a> {
 
 impl Healer<'_> {
     fn heal(&mut self) -> Result<(), Failure> {
-        self.play.apply(Step::Fault(Fault::HealAll))?;
-        for host in targets::paused_hosts(&self.play.world).collect::<Vec<_>>() {
-            self.play.apply(Step::Fault(Fault::Resume { host }))?;
+        self.execution.apply(Step::Fault(Fault::HealAll))?;
+        for host in targets::paused_hosts(&self.execution.world).collect::<Vec<_>>() {
+            self.execution.apply(Step::Fault(Fault::Resume { host }))?;
         }
-        let sync_us = self.play.world.config().timing.sync_us;
-        let servers: Vec<ServerId> = self.play.world.nodes().map(|(sid, _)| sid).collect();
+        let sync_us = self.execution.world.config().timing.sync_us;
+        let servers: Vec<ServerId> = self.execution.world.nodes().map(|(sid, _)| sid).collect();
         for server in servers {
-            self.play.apply(Step::Fault(Fault::SlowDisk { server, sync_us }))?;
-            self.play.apply(Step::Fault(Fault::FreeDisk { server }))?;
+            self.execution.apply(Step::Fault(Fault::SlowDisk { server, sync_us }))?;
+            self.execution.apply(Step::Fault(Fault::FreeDisk { server }))?;
         }
         let mut recovered = self.run_until("the servers have no common leader", |healer| {
-            is_healed(&healer.play.world)
+            is_healed(&healer.execution.world)
         })?;
         self.final_writes_started = true;
         let answer = "the final writes were not acknowledged";
         recovered = recovered
-            && self
-                .run_until(answer, |healer| healer.load.final_writes_done(&healer.play.world))?;
+            && self.run_until(answer, |healer| {
+                healer.load.final_writes_done(&healer.execution.world)
+            })?;
         let same = "the replicas have not converged";
-        if !recovered || !self.run_until(same, |healer| is_healed(&healer.play.world))? {
+        if !recovered || !self.run_until(same, |healer| is_healed(&healer.execution.world))? {
             return Ok(());
         }
-        if let Some(violation) = self.play.world.finish().first() {
+        if let Some(violation) = self.execution.world.finish().first() {
             return Err(Failure::Broken(violation.clone()));
         }
-        workload::check_no_lost_writes(&self.play.world)
+        workload::check_no_lost_writes(&self.execution.world)
     }
 
     /// Starts all stopped servers: initially the crashed ones, and later any server that a pending
     /// disk fault has stopped.
     fn start_all(&mut self) -> Result<(), Failure> {
-        for server in targets::startable(&self.play.world).collect::<Vec<_>>() {
+        for server in targets::restartable_servers(&self.execution.world).collect::<Vec<_>>() {
             // Only observers' disks are corrupted, so wiping them is safe.
-            if targets::observers(&self.play.world).any(|sid| sid == server)
-                && !self.play.world.checker().is_disk_trusted(server)
+            if targets::observers(&self.execution.world).any(|sid| sid == server)
+                && !self.execution.world.checker().is_disk_trusted(server)
             {
-                self.play.apply(Step::Fault(Fault::WipeDisk { server }))?;
+                self.execution.apply(Step::Fault(Fault::WipeDisk { server }))?;
             }
-            self.play.apply(Step::Fault(Fault::Start { server }))?;
+            self.execution.apply(Step::Fault(Fault::Start { server }))?;
         }
         Ok(())
     }
@@ -98,8 +103,11 @@ impl Healer<'_> {
     /// Zab does not guarantee liveness in this case, and an operator would also restart the leader.
     /// Returns true if the leader was restarted.
     fn restart_stale_leader(&mut self) -> Result<bool, Failure> {
-        let views =
-            self.play.world.nodes().filter_map(|(sid, _)| Some((sid, self.play.world.view(sid)?)));
+        let views = self
+            .execution
+            .world
+            .nodes()
+            .filter_map(|(sid, _)| Some((sid, self.execution.world.view(sid)?)));
         let (mut leader, mut promised) = (None, Epoch(0));
         for (sid, view) in views {
             if view.serving && view.role == Role::Leading {
@@ -111,16 +119,17 @@ impl Healer<'_> {
         let Some((server, _)) = leader.filter(|(_, epoch)| *epoch < promised) else {
             return Ok(false);
         };
-        self.play.apply(Step::Fault(Fault::Crash { server, keep: CrashOutcome::ALL }))?;
+        self.execution.apply(Step::Fault(Fault::Crash { server, keep: CrashOutcome::ALL }))?;
         Ok(true)
     }
 
     /// Returns true if recovery needs an operator. A removed server that crashes cannot restart
     /// until its configuration is rewritten, even if it was re-added and is needed for a quorum.
     fn is_unrecoverable(&self) -> bool {
-        let up = self.play.world.nodes().filter(|(_, node)| node.is_up());
+        let up = self.execution.world.nodes().filter(|(_, node)| node.is_up());
         let up: Vec<ServerId> = up.map(|(sid, _)| sid).collect();
-        self.play.world.config().timing.reconfig && !self.play.world.checker().can_lead(&up)
+        self.execution.world.config().timing.reconfig
+            && !self.execution.world.checker().can_lead(&up)
     }
 
     /// Runs until `condition` holds. Returns `false` if recovery is impossible or the step limit is
@@ -130,44 +139,46 @@ impl Healer<'_> {
         missing: &str,
         condition: impl Fn(&Healer) -> bool,
     ) -> Result<bool, Failure> {
-        let waited_ms = TimeLimits::from_timing(&self.play.world.config().timing)
+        let waited_ms = TimeLimits::from_timing(&self.execution.world.config().timing)
             .recovery_limit_ms()
             * TIMEOUT_PERCENT
             / 100;
-        let mut end = self.play.world.now().plus_ms(waited_ms);
+        let mut end = self.execution.world.now().plus_ms(waited_ms);
         let (mut looked, mut freed, mut restarted) = (0, 0, 0);
         while looked != 0 || !condition(self) {
-            if self.play.steps.len() > self.steps_max {
+            if self.execution.steps.len() > self.steps_max {
                 return Ok(false);
             }
             // Restart any server that a pending disk fault has stopped, instead of waiting for it.
-            if restarted < RESTARTS_MAX && targets::startable(&self.play.world).next().is_some() {
+            if restarted < RESTARTS_MAX
+                && targets::restartable_servers(&self.execution.world).next().is_some()
+            {
                 restarted += 1;
-                end = self.play.world.now().plus_ms(waited_ms);
+                end = self.execution.world.now().plus_ms(waited_ms);
                 self.start_all()?;
             }
             if looked == 0 {
                 self.start_all()?;
                 if freed < RESTARTS_MAX && self.restart_stale_leader()? {
                     freed += 1;
-                    end = self.play.world.now().plus_ms(waited_ms);
+                    end = self.execution.world.now().plus_ms(waited_ms);
                 }
                 if self.final_writes_started {
-                    for step in self.load.final_writes(&self.play.world) {
-                        self.play.apply(step)?;
+                    for step in self.load.final_writes(&self.execution.world) {
+                        self.execution.apply(step)?;
                     }
                 }
             }
             looked = (looked + 1) % CHECK_INTERVAL;
-            let next = Fifo.choose(self.play.world.event_queue());
-            let Some(step) = next.filter(|_| self.play.world.now() < end) else {
+            let next = Fifo.choose(self.execution.world.event_queue());
+            let Some(step) = next.filter(|_| self.execution.world.now() < end) else {
                 if self.is_unrecoverable() {
                     return Ok(false);
                 }
-                let missing = format!("{missing}; {}", describe_servers(&self.play.world));
+                let missing = format!("{missing}; {}", describe_servers(&self.execution.world));
                 return Err(Failure::Stuck { waited_ms, missing });
             };
-            self.play.apply(step)?;
+            self.execution.apply(step)?;
         }
         Ok(true)
     }

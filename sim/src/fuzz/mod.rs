@@ -132,17 +132,17 @@ pub fn run(plan: FuzzParams) -> FuzzReport {
     let mut failure = run.run_fault_phase().err();
     let mut healing = None;
     if failure.is_none() {
-        let begin = healing.insert(Healing { from: run.play.steps.len(), load: run.load });
-        failure = begin.play(&mut run.play, usize::MAX).err();
+        let begin = healing.insert(Healing { from: run.execution.steps.len(), load: run.load });
+        failure = begin.run_healing(&mut run.execution, usize::MAX).err();
     }
-    let schedule = Schedule { given, steps: run.play.steps };
-    FuzzReport { plan, schedule, coverage: run.play.coverage, failure, healing }
+    let schedule = Schedule { given, steps: run.execution.steps };
+    FuzzReport { plan, schedule, coverage: run.execution.coverage, failure, healing }
 }
 
 struct FuzzRun {
-    play: Execution,
+    execution: Execution,
     prng: Prng,
-    chooser: Random,
+    scheduler: Random,
     swarm: Swarm,
     load: Workload,
 }
@@ -174,39 +174,39 @@ impl FuzzRun {
         let load = Workload::generate(&mut prng, plan);
         let mut given = swarm.initial_config(&mut prng, plan);
         given.push(Given::Clients(load.names()));
-        let chooser = Random::new(prng.next_u64());
+        let scheduler = Random::new(prng.next_u64());
         let world = Schedule { given: given.clone(), steps: Vec::new() }.world();
         let coverage = Coverage::new(world.config());
-        let play = Execution { world, steps: Vec::new(), coverage };
-        (FuzzRun { play, prng, chooser, swarm, load }, given)
+        let execution = Execution { world, steps: Vec::new(), coverage };
+        (FuzzRun { execution, prng, scheduler, swarm, load }, given)
     }
 
     /// Runs the fault phase, which mixes client operations with faults.
     fn run_fault_phase(&mut self) -> Result<(), Failure> {
-        let servers: Vec<ServerId> = self.play.world.nodes().map(|(sid, _)| sid).collect();
+        let servers: Vec<ServerId> = self.execution.world.nodes().map(|(sid, _)| sid).collect();
         for server in self.swarm.initial_servers(&mut self.prng, &servers) {
-            self.play.apply(Step::Fault(Fault::Start { server }))?;
+            self.execution.apply(Step::Fault(Fault::Start { server }))?;
         }
-        for step in self.load.connect_all(&mut self.prng, &self.play.world) {
-            self.play.apply(step)?;
+        for step in self.load.connect_all(&mut self.prng, &self.execution.world) {
+            self.execution.apply(step)?;
         }
-        while self.play.world.steps() < self.swarm.fault_phase_steps {
-            let Execution { world, coverage, .. } = &mut self.play;
+        while self.execution.world.steps() < self.swarm.fault_phase_steps {
+            let Execution { world, coverage, .. } = &mut self.execution;
             let fault = self.swarm.next_fault(&mut self.prng, world, coverage);
             let step = match fault.map(Step::Fault) {
                 Some(fault) => Some(fault),
-                None => match self.load.next_operation(&mut self.prng, &self.play.world) {
+                None => match self.load.next_operation(&mut self.prng, &self.execution.world) {
                     Some(act) => Some(act),
                     None if self.swarm.requires_timely_delivery() => {
-                        Fifo.choose(self.play.world.event_queue())
+                        Fifo.choose(self.execution.world.event_queue())
                     }
-                    None => self.chooser.choose(self.play.world.event_queue()),
+                    None => self.scheduler.choose(self.execution.world.event_queue()),
                 },
             };
             // No step is scheduled while all servers are down. A later iteration may restart a
             // server.
             if let Some(step) = step {
-                self.play.apply(step)?;
+                self.execution.apply(step)?;
             }
         }
         Ok(())

@@ -78,7 +78,7 @@ impl RollingRestart {
 
     /// Returns true if another server may crash without exceeding the tolerated failures.
     pub(super) fn tolerates_crash(world: &World) -> bool {
-        targets::startable(world)
+        targets::restartable_servers(world)
             .filter(|sid| world.node(*sid).is_some_and(|node| node.starts > 0))
             .count()
             < 2
@@ -113,5 +113,6 @@ fn is_stable(world: &World) -> bool {
         .map(|process| process.leader().filter(|_| process.is_serving()));
     let Some(Some(leader)) = leaders.next() else { return false };
     leaders.all(|other| other == Some(leader))
-        && targets::startable(world).all(|sid| world.node(sid).is_some_and(|node| node.starts == 0))
+        && targets::restartable_servers(world)
+            .all(|sid| world.node(sid).is_some_and(|node| node.starts == 0))
 }

@@ -41,7 +41,9 @@ impl UnrepresentableStep {
         {
             let mut opcode = format!("{:?}", request.op());
             opcode[..1].make_ascii_lowercase();
-            return UnrepresentableStep { step: format!("{}: {opcode}", client_name(*client, names)) };
+            return UnrepresentableStep {
+                step: format!("{}: {opcode}", client_name(*client, names)),
+            };
         }
         UnrepresentableStep { step: step_text::step_text(step, names) }
     }

@@ -250,7 +250,7 @@ impl Shrinker {
     fn new(report: &FuzzReport, failure: &Failure) -> Option<Shrinker> {
         let schedule = &report.schedule;
         let needs_healing = match failure {
-            Failure::Broken(violation) => violation.invariant.is_about_time(),
+            Failure::Broken(violation) => violation.invariant.is_liveness(),
             Failure::Gone { .. } => false,
             Failure::Stuck { .. } | Failure::Lost { .. } => true,
         };
@@ -326,11 +326,12 @@ impl Shrinker {
             (None, None) => world.finish().first().cloned().map(Failure::Broken),
             (None, Some(healing)) => {
                 let coverage = Coverage::new(world.config());
-                let mut play = Execution { world, steps: Vec::new(), coverage };
+                let mut execution = Execution { world, steps: Vec::new(), coverage };
                 // Some bugs keep servers so busy that healing would take millions of steps.
-                let failure =
-                    healing.play(&mut play, self.total_steps.saturating_sub(steps.len())).err();
-                healing_steps = play.steps;
+                let failure = healing
+                    .run_healing(&mut execution, self.total_steps.saturating_sub(steps.len()))
+                    .err();
+                healing_steps = execution.steps;
                 self.steps_replayed += healing_steps.len() as u64;
                 failure
             }
@@ -364,18 +365,18 @@ impl Shrinker {
     /// earlier ones. Returns true if any chunk was removed.
     fn remove_chunks(&mut self, size: usize) -> bool {
         self.take_checkpoints();
-        let mut helped = false;
+        let mut has_shrunk = false;
         let mut end = self.portable_steps.len();
         while end > 0 && !self.is_budget_exhausted() {
             let begin = end.saturating_sub(size);
             let mut portable_steps = self.portable_steps.clone();
             portable_steps.drain(begin..end);
             if self.try_candidate(&portable_steps, begin) {
-                helped = true;
+                has_shrunk = true;
             }
             end = begin.min(self.portable_steps.len());
         }
-        helped
+        has_shrunk
     }
 
     /// Tries to remove the steps of all clients together, and then those of each host.

@@ -12,7 +12,7 @@ use zablab_core::types::{Epoch, ServerId};
 use super::FuzzParams;
 use super::coverage::{Coverage, Kind};
 use super::rolling_restart::RollingRestart;
-use super::targets::{observers, paused_hosts, startable};
+use super::targets::{observers, paused_hosts, restartable_servers};
 use crate::bugs::Bug;
 use crate::fault::{CorruptionTarget, CrashOutcome, Fault};
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
@@ -319,7 +319,7 @@ impl Swarm {
     /// Picks the server that a fault targets.
     fn target(&self, prng: &mut Prng, world: &World, servers: &[ServerId]) -> ServerId {
         let any = servers[prng.below(servers.len() as u64) as usize];
-        let aimed = match prng.below(self.targeted_one_in) {
+        let targeted = match prng.below(self.targeted_one_in) {
             0 => servers.iter().find(|sid| world.role(**sid) == Some(Role::Leading)),
             1 => servers.iter().find(|sid| {
                 let view = world.view(**sid);
@@ -327,7 +327,7 @@ impl Swarm {
             }),
             _ => None,
         };
-        aimed.copied().unwrap_or(any)
+        targeted.copied().unwrap_or(any)
     }
 
     fn build_fault(&mut self, kind: FaultKind, prng: &mut Prng, world: &World) -> Option<Fault> {
@@ -372,7 +372,7 @@ impl Swarm {
                 writing.map(|(server, _)| lose_sectors(prng, server))
             }
             FaultKind::Start => {
-                let down: Vec<ServerId> = startable(world).collect();
+                let down: Vec<ServerId> = restartable_servers(world).collect();
                 let server = *down.get(prng.below(down.len().max(1) as u64) as usize)?;
                 Some(Fault::Start { server })
             }
@@ -453,8 +453,9 @@ impl Swarm {
                 let clients = world.clients().filter(|(_, client)| !client.needs_session());
                 let clients: Vec<ClientId> = clients.map(|(id, _)| id).collect();
                 let client = clients.get(prng.below(clients.len().max(1) as u64) as usize).copied();
-                let act = Action::draw(name, &mut RandomArgs { server, other, client, prng })?;
-                self.queued_faults = faults_of(&act, world).ok()?;
+                let action =
+                    Action::generate_random(name, &mut RandomArgs { server, other, client, prng })?;
+                self.queued_faults = faults_of(&action, world).ok()?;
                 self.queued_faults.pop()
             }
         }

@@ -15,7 +15,7 @@ pub(super) fn observers(world: &World) -> impl Iterator<Item = ServerId> + '_ {
 }
 
 /// Returns the stopped servers that can be restarted.
-pub(super) fn startable(world: &World) -> impl Iterator<Item = ServerId> + '_ {
+pub(super) fn restartable_servers(world: &World) -> impl Iterator<Item = ServerId> + '_ {
     members(world).filter(|(_, node)| !node.is_up()).map(|(sid, _)| sid)
 }
 

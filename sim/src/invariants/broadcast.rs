@@ -32,29 +32,29 @@ impl BroadcastChecker {
     /// Checks an event against the shadow state before the event.
     pub(super) fn before_event(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         event: &Event,
         report: &mut ViolationLog,
     ) {
         match event {
             Event::PacketSent { to, kind: PacketKind::AckEpoch, .. } => {
-                if let Some(following) = facts.server(id).following.filter(|f| f.promising) {
+                if let Some(following) = shadow_state.server(id).following.filter(|f| f.promising) {
                     self.promises.insert((id, *to, following.epoch));
                 }
             }
             Event::PacketReceived { from, kind: PacketKind::AckEpoch, .. } => {
-                self.on_promise_received(facts, id, *from, report);
+                self.on_promise_received(shadow_state, id, *from, report);
             }
             Event::Established { epoch } => {
-                self.check_single_leader(facts, id, *epoch, report);
-                check_leader_completeness(facts, id, *epoch, report);
+                self.check_single_leader(shadow_state, id, *epoch, report);
+                check_leader_completeness(shadow_state, id, *epoch, report);
             }
-            Event::Committed { zxid } if facts.server(id).decides_commits() => {
-                check_commit_extends_order(facts, id, *zxid, report);
+            Event::Committed { zxid } if shadow_state.server(id).decides_commits() => {
+                check_commit_extends_order(shadow_state, id, *zxid, report);
             }
-            Event::Applied { zxid, .. } => check_applied(facts, id, *zxid, report),
-            Event::Replied { .. } => check_reply_after_sync(facts, id, report),
+            Event::Applied { zxid, .. } => check_applied(shadow_state, id, *zxid, report),
+            Event::Replied { .. } => check_reply_after_sync(shadow_state, id, report),
             _ => {}
         }
     }
@@ -62,7 +62,7 @@ impl BroadcastChecker {
     /// Checks an event against the shadow state after the event.
     pub(super) fn after_event(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         event: &Event,
         report: &mut ViolationLog,
@@ -70,13 +70,13 @@ impl BroadcastChecker {
         match event {
             Event::Established { .. }
             | Event::PacketReceived { kind: PacketKind::UpToDate, .. } => {
-                check_delivered(facts, id, facts.server(id).delivered, report);
-                check_committed_on_quorum(facts, id, report);
+                check_delivered(shadow_state, id, shadow_state.server(id).delivered, report);
+                check_committed_on_quorum(shadow_state, id, report);
             }
-            Event::Applied { .. } if facts.server(id).serving => {
-                check_delivered(facts, id, facts.server(id).delivered, report);
+            Event::Applied { .. } if shadow_state.server(id).serving => {
+                check_delivered(shadow_state, id, shadow_state.server(id).delivered, report);
             }
-            Event::Committed { .. } => check_committed_on_quorum(facts, id, report),
+            Event::Committed { .. } => check_committed_on_quorum(shadow_state, id, report),
             _ => {}
         }
     }
@@ -84,14 +84,14 @@ impl BroadcastChecker {
     /// Checks a durable change, since a truncation or snapshot may remove committed transactions.
     pub(super) fn on_durable(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         change: DurableChange,
         report: &mut ViolationLog,
     ) {
         let (before, after) = (change.before.history, change.after.history);
-        if before != after && facts.histories.parent(after) != before {
-            check_committed_on_quorum(facts, id, report);
+        if before != after && shadow_state.histories.parent(after) != before {
+            check_committed_on_quorum(shadow_state, id, report);
         }
     }
 
@@ -99,7 +99,7 @@ impl BroadcastChecker {
     /// that the server issued.
     pub(super) fn on_recovered(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         explained: bool,
         recovered: &Recovered,
@@ -114,19 +114,19 @@ impl BroadcastChecker {
             );
             report.violation(Invariant::Z17, [id], why);
         }
-        check_committed_on_quorum(facts, id, report);
+        check_committed_on_quorum(shadow_state, id, report);
     }
 
     /// Checks Z15 for the log: an append leaves no gap (ZOOKEEPER-4925).
     pub(super) fn before_write(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         write: &Write,
         report: &mut ViolationLog,
     ) {
         let Write::Append { zxid, .. } = write else { return };
-        let last = facts.histories.last(facts.server(id).issued().history);
+        let last = shadow_state.histories.last(shadow_state.server(id).issued().history);
         if !oracle::is_successor(*zxid, last) {
             let why = format!("server {id} has a gap in its log: {zxid:?} follows {last:?}");
             report.violation_at(Invariant::Z15, &[id], *zxid, why);
@@ -136,13 +136,13 @@ impl BroadcastChecker {
     /// Reports Z13 or Z14 for an appended record that conflicts with another log.
     pub(super) fn report_log_conflict(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         conflict: LogConflict,
         report: &mut ViolationLog,
     ) {
-        let history = facts.server(id).issued().history;
-        let zxid = facts.histories.last(history);
+        let history = shadow_state.server(id).issued().history;
+        let zxid = shadow_state.histories.last(history);
         match conflict {
             LogConflict::Content => {
                 let why = format!(
@@ -151,7 +151,7 @@ impl BroadcastChecker {
                 report.violation_at(Invariant::Z14, &[id], zxid, why);
             }
             LogConflict::Predecessor { first } => {
-                let before = facts.histories.last(facts.histories.parent(history));
+                let before = shadow_state.histories.last(shadow_state.histories.parent(history));
                 let why = format!(
                     "server {id} logged {zxid:?} after {before:?}, but in another log it follows \
                      {first:?}"
@@ -162,12 +162,14 @@ impl BroadcastChecker {
     }
 
     /// Checks Z3 at the end of the run by comparing the full histories of all pairs of servers.
-    pub(super) fn check_at_end(&mut self, facts: &ShadowState, report: &mut ViolationLog) {
-        for (i, one) in facts.servers() {
-            for (j, other) in facts.servers().filter(|(j, _)| i < *j) {
+    pub(super) fn check_at_end(&mut self, shadow_state: &ShadowState, report: &mut ViolationLog) {
+        for (i, one) in shadow_state.servers() {
+            for (j, other) in shadow_state.servers().filter(|(j, _)| i < *j) {
                 let (a, b) = (one.delivered, other.delivered);
-                if !facts.histories.is_prefix(a, b) && !facts.histories.is_prefix(b, a) {
-                    let (a, b) = (facts.histories.last(a), facts.histories.last(b));
+                if !shadow_state.histories.is_prefix(a, b)
+                    && !shadow_state.histories.is_prefix(b, a)
+                {
+                    let (a, b) = (shadow_state.histories.last(a), shadow_state.histories.last(b));
                     let why = format!(
                         "server {i} delivered up to {a:?} and server {j} up to {b:?}, and \
                          neither history is a prefix of the other"
@@ -181,12 +183,12 @@ impl BroadcastChecker {
     /// Checks Z1: an epoch has at most one established leader.
     fn check_single_leader(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         epoch: Epoch,
         report: &mut ViolationLog,
     ) {
-        let Some(leading) = &facts.server(id).leading else {
+        let Some(leading) = &shadow_state.server(id).leading else {
             return;
         };
         let first = *self.established.entry(epoch).or_insert(leading.term);
@@ -203,12 +205,12 @@ impl BroadcastChecker {
     /// Checks Z2: at most one leader collects a quorum of promises per epoch (ZOOKEEPER-1291).
     fn on_promise_received(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         from: ServerId,
         report: &mut ViolationLog,
     ) {
-        let Some(leading) = &facts.server(id).leading else {
+        let Some(leading) = &shadow_state.server(id).leading else {
             return;
         };
         let Some(epoch) = leading.epoch else { return };
@@ -219,9 +221,9 @@ impl BroadcastChecker {
         promised.insert(from);
         // While configuration files differ, a quorum of the leader's own configuration is not
         // enough.
-        let is_enough = match facts.files_differ {
-            true => facts.can_lead(promised.iter().copied()),
-            false => facts.is_quorum_of(id, promised.iter().copied()),
+        let is_enough = match shadow_state.files_differ {
+            true => shadow_state.can_lead(promised.iter().copied()),
+            false => shadow_state.is_quorum_of(id, promised.iter().copied()),
         };
         if !is_enough {
             return;
@@ -240,22 +242,24 @@ impl BroadcastChecker {
 
 /// Checks Z11: a new leader has all transactions committed in earlier epochs.
 fn check_leader_completeness(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     epoch: Epoch,
     report: &mut ViolationLog,
 ) {
-    let Some(initial) = facts.initial(id, epoch) else {
+    let Some(initial) = shadow_state.initial(id, epoch) else {
         return;
     };
     // Acknowledgements may arrive after the quorum has moved on to a later epoch, so ignore
     // transactions committed in later epochs.
-    let earlier = facts.committed_before(epoch);
-    if !facts.histories.is_prefix(earlier, initial) {
-        let shared = facts.committed_prefix(initial);
-        let (shared, all) = (facts.histories.last(shared), facts.histories.last(earlier));
+    let earlier = shadow_state.committed_before(epoch);
+    if !shadow_state.histories.is_prefix(earlier, initial) {
+        let shared = shadow_state.committed_prefix(initial);
+        let (shared, all) =
+            (shadow_state.histories.last(shared), shadow_state.histories.last(earlier));
         let why = format!(
-            "leader {id} of epoch {epoch} is missing committed transactions: it has them up to {shared:?}, but {all:?} was already committed"
+            "leader {id} of epoch {epoch} is missing committed transactions: it has them up to \
+             {shared:?}, but {all:?} was already committed"
         );
         report.violation_at(Invariant::Z11, &[id], all, why);
     }
@@ -263,18 +267,18 @@ fn check_leader_completeness(
 
 /// Checks Z3 at the leader: a commit must extend the committed order.
 fn check_commit_extends_order(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     zxid: Zxid,
     report: &mut ViolationLog,
 ) {
-    let Some(history) = facts.logged(id, zxid) else {
+    let Some(history) = shadow_state.logged(id, zxid) else {
         return;
     };
-    let order = facts.committed();
-    if !facts.is_committed(history) && !facts.histories.is_prefix(order, history) {
-        let shared = facts.histories.last(facts.committed_prefix(history));
-        let last = facts.histories.last(order);
+    let order = shadow_state.committed();
+    if !shadow_state.is_committed(history) && !shadow_state.histories.is_prefix(order, history) {
+        let shared = shadow_state.histories.last(shadow_state.committed_prefix(history));
+        let last = shadow_state.histories.last(order);
         let why = format!(
             "leader {id} committed {zxid:?} in a history that diverges after {shared:?}, but \
              {last:?} was already committed"
@@ -284,19 +288,19 @@ fn check_commit_extends_order(
 }
 
 /// Checks Z3 and Z4 for the data tree: transactions are applied in log order, each once.
-fn check_applied(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
-    let Some(history) = facts.logged(id, zxid) else {
+fn check_applied(shadow_state: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
+    let Some(history) = shadow_state.logged(id, zxid) else {
         let why = format!("server {id} applied {zxid:?}, which no server ever logged");
         report.violation(Invariant::Z4, [id], why);
         return;
     };
-    let tree = facts.server(id).tree;
-    if facts.histories.is_prefix(history, tree) {
+    let tree = shadow_state.server(id).tree;
+    if shadow_state.histories.is_prefix(history, tree) {
         let why = format!("server {id} applied {zxid:?} again");
         report.violation(Invariant::Z4, [id], why);
-    } else if facts.histories.parent(history) != tree {
-        let last = facts.histories.last(tree);
-        let before = facts.histories.last(facts.histories.parent(history));
+    } else if shadow_state.histories.parent(history) != tree {
+        let last = shadow_state.histories.last(tree);
+        let before = shadow_state.histories.last(shadow_state.histories.parent(history));
         let why = format!(
             "server {id} applied {zxid:?} after {last:?}, but its predecessor is {before:?}"
         );
@@ -307,13 +311,14 @@ fn check_applied(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &mut Vio
 /// Checks the part of Z16 that needs no tree comparison: a server replies only after applying the
 /// whole history that it adopted (ZOOKEEPER-3023). Both histories are prefixes of the committed
 /// order, so comparing their lengths is enough.
-fn check_reply_after_sync(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
-    let server = facts.server(id);
+fn check_reply_after_sync(shadow_state: &ShadowState, id: ServerId, report: &mut ViolationLog) {
+    let server = shadow_state.server(id);
     let Some(following) = server.following.filter(|_| server.serving) else { return };
     let (leader, epoch) = (following.leader, following.epoch);
-    let Some(initial) = facts.initial(leader, epoch) else { return };
-    if facts.histories.len(server.tree) < facts.histories.len(initial) {
-        let (have, need) = (facts.histories.last(server.tree), facts.histories.last(initial));
+    let Some(initial) = shadow_state.initial(leader, epoch) else { return };
+    if shadow_state.histories.len(server.tree) < shadow_state.histories.len(initial) {
+        let (have, need) =
+            (shadow_state.histories.last(server.tree), shadow_state.histories.last(initial));
         let why = format!(
             "server {id} replied to a client at {have:?}, before applying the initial history \
              (up to {need:?}) of epoch {epoch} from leader {leader}"
@@ -323,20 +328,25 @@ fn check_reply_after_sync(facts: &ShadowState, id: ServerId, report: &mut Violat
 }
 
 /// Checks Z3 and Z4 for the history that is visible to clients.
-fn check_delivered(facts: &ShadowState, id: ServerId, history: History, report: &mut ViolationLog) {
-    if facts.is_committed(history) {
+fn check_delivered(
+    shadow_state: &ShadowState,
+    id: ServerId,
+    history: History,
+    report: &mut ViolationLog,
+) {
+    if shadow_state.is_committed(history) {
         return;
     }
-    let (zxid, order) = (facts.histories.last(history), facts.committed());
-    let last = facts.histories.last(order);
-    if facts.histories.is_prefix(order, history) {
+    let (zxid, order) = (shadow_state.histories.last(history), shadow_state.committed());
+    let last = shadow_state.histories.last(order);
+    if shadow_state.histories.is_prefix(order, history) {
         let why = format!(
             "server {id} delivered {zxid:?} before any leader committed it (last committed: \
              {last:?})"
         );
         report.violation_at(Invariant::Z4, &[id], zxid, why);
     } else {
-        let shared = facts.histories.last(facts.committed_prefix(history));
+        let shared = shadow_state.histories.last(shadow_state.committed_prefix(history));
         let why = format!(
             "server {id} delivered {zxid:?} in a history that diverges after {shared:?}, but \
              {last:?} was already committed"
@@ -347,16 +357,17 @@ fn check_delivered(facts: &ShadowState, id: ServerId, history: History, report: 
 
 /// Checks Z10 and reports a violation at server `id`. All histories are paths in one tree, so each
 /// disk holds a prefix of the committed order and only lengths need comparing.
-fn check_committed_on_quorum(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
-    let order = facts.committed();
-    let holds = |history: History| facts.histories.is_prefix(order, history);
-    let holding = facts
+fn check_committed_on_quorum(shadow_state: &ShadowState, id: ServerId, report: &mut ViolationLog) {
+    let order = shadow_state.committed();
+    let holds = |history: History| shadow_state.histories.is_prefix(order, history);
+    let holding = shadow_state
         .servers()
         .filter(|(_, server)| holds(server.durable.history) || holds(server.wiped))
         .map(|(holder, _)| holder);
-    if order != History::EMPTY && !facts.is_quorum(holding.clone()) {
+    if order != History::EMPTY && !shadow_state.is_quorum(holding.clone()) {
         let holding: Vec<ServerId> = holding.collect();
-        let (last, voters) = (facts.histories.last(order), facts.quorums.voters().len());
+        let (last, voters) =
+            (shadow_state.histories.last(order), shadow_state.quorums.voters().len());
         let why = format!(
             "{last:?} was committed, but is durable only on servers {holding:?} of {voters} voters"
         );

@@ -72,7 +72,7 @@ struct SessionProgress {
 
 impl ClientChecker {
     /// Feeds the checker state to a hasher.
-    pub(super) fn hash<H: Hasher>(&self, facts: &ShadowState, hasher: &mut H) {
+    pub(super) fn hash<H: Hasher>(&self, shadow_state: &ShadowState, hasher: &mut H) {
         let ClientChecker {
             open,
             last_acknowledged,
@@ -84,7 +84,7 @@ impl ClientChecker {
             ..
         } = self;
         let last_acknowledged =
-            last_acknowledged.map(|(call, history)| (call, facts.histories.digest(history)));
+            last_acknowledged.map(|(call, history)| (call, shadow_state.histories.digest(history)));
         (open, last_acknowledged, newest, sessions).hash(hasher);
         (proposed, done, &self.ended, &self.ended_local, &self.sequence_numbers).hash(hasher);
     }
@@ -117,7 +117,7 @@ impl ClientChecker {
     /// Checks a completed call.
     pub(super) fn on_return(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         call: CallId,
         outcome: &Outcome,
         report: &mut ViolationLog,
@@ -142,15 +142,16 @@ impl ClientChecker {
         if let Some((earlier, other)) = open.after.filter(|(earlier, _)| *earlier >= zxid) {
             let (call, other) = (call.0, other.0);
             let why = format!(
-                "write order violated: call {call} began after call {other} succeeded at {earlier:?}, but was committed with the earlier zxid {zxid:?}"
+                "write order violated: call {call} began after call {other} succeeded at \
+                 {earlier:?}, but was committed with the earlier zxid {zxid:?}"
             );
             report.violation(Invariant::K1, [], why);
         }
         self.newest = self.newest.max(Some((zxid, call)));
-        let order = facts.committed();
-        let Some(history) = facts.histories.up_to(order, zxid) else {
+        let order = shadow_state.committed();
+        let Some(history) = shadow_state.histories.prefix_through(order, zxid) else {
             let call = call.0;
-            let last = facts.histories.last(order);
+            let last = shadow_state.histories.last(order);
             let why = format!(
                 "write {zxid:?} of call {call} was acknowledged, but no leader committed it \
                  (last committed: {last:?})"
@@ -158,11 +159,10 @@ impl ClientChecker {
             report.violation_at(Invariant::K6, &[], zxid, why);
             return;
         };
-        let len = facts.histories.len(history);
-        if self
-            .last_acknowledged
-            .is_none_or(|(_, last_acknowledged)| facts.histories.len(last_acknowledged) < len)
-        {
+        let len = shadow_state.histories.len(history);
+        if self.last_acknowledged.is_none_or(|(_, last_acknowledged)| {
+            shadow_state.histories.len(last_acknowledged) < len
+        }) {
             self.last_acknowledged = Some((call, history));
         }
     }
@@ -174,8 +174,8 @@ impl ClientChecker {
         if self.sync_quorum || before.epoch() == zxid.epoch() {
             let (call, other) = (call.0, other.0);
             let why = format!(
-                "stale sync: call {call} returned zxid {zxid:?}, but began after call {other} succeeded \
-                 at {before:?}"
+                "stale sync: call {call} returned zxid {zxid:?}, but began after call {other} \
+                 succeeded at {before:?}"
             );
             report.violation(Invariant::K5, [], why);
         }
@@ -272,7 +272,7 @@ impl ClientChecker {
     /// Tracks server events, and checks K6: a new leader has every acknowledged write.
     pub(super) fn before_event(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         event: &Event,
         report: &mut ViolationLog,
@@ -286,7 +286,7 @@ impl ClientChecker {
                 return;
             }
             Event::Committed { zxid } => {
-                return if facts.server(id).decides_commits() {
+                return if shadow_state.server(id).decides_commits() {
                     self.check_commit_order(id, *zxid, report)
                 };
             }
@@ -308,16 +308,18 @@ impl ClientChecker {
         let Some((call, last_acknowledged)) = self.last_acknowledged else {
             return;
         };
-        let Some(initial) = facts.initial(id, *epoch) else {
+        let Some(initial) = shadow_state.initial(id, *epoch) else {
             return;
         };
         // A leader may be established late, after a later epoch has begun.
-        if facts.histories.last(last_acknowledged).epoch() < *epoch
-            && !facts.histories.is_prefix(last_acknowledged, initial)
+        if shadow_state.histories.last(last_acknowledged).epoch() < *epoch
+            && !shadow_state.histories.is_prefix(last_acknowledged, initial)
         {
             let call = call.0;
-            let (last_acknowledged, last) =
-                (facts.histories.last(last_acknowledged), facts.histories.last(initial));
+            let (last_acknowledged, last) = (
+                shadow_state.histories.last(last_acknowledged),
+                shadow_state.histories.last(initial),
+            );
             let why = format!(
                 "write {last_acknowledged:?} of call {call} was acknowledged, but leader {id} of \
                  epoch \

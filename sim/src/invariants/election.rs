@@ -35,7 +35,7 @@ impl ElectionChecker {
     /// Checks an election event.
     pub(super) fn on_event(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         event: &Event,
         report: &mut ViolationLog,
@@ -46,26 +46,33 @@ impl ElectionChecker {
             }
             Event::NotificationReceived { from, state, vote, .. } => {
                 if let Some(election) = self.by_server.get_mut(&id) {
-                    let said = election.received.entry(*from).or_default();
-                    if said.last() != Some(&(*state, *vote)) {
-                        said.push((*state, *vote));
+                    let announced = election.received.entry(*from).or_default();
+                    if announced.last() != Some(&(*state, *vote)) {
+                        announced.push((*state, *vote));
                     }
                 }
             }
             Event::VoteChanged { vote, reason } => {
                 let Some(election) = self.by_server.get_mut(&id) else { return };
                 if let Some(before) = election.vote.replace(*vote)
-                    && facts.election != ElectionAlg::Polling
-                    && !facts.files_differ
+                    && shadow_state.election != ElectionAlg::Polling
+                    && !shadow_state.files_differ
                 {
-                    check_vote_improves(facts.quorums_of(id), id, before, *vote, *reason, report);
+                    check_vote_improves(
+                        shadow_state.quorums_of(id),
+                        id,
+                        before,
+                        *vote,
+                        *reason,
+                        report,
+                    );
                 }
             }
             Event::Elected { vote } => {
                 let Some(election) = self.by_server.remove(&id) else { return };
-                match facts.election {
-                    ElectionAlg::Fast => election.check_decision(facts, id, *vote, report),
-                    older => election.check_legacy_decision(facts, id, *vote, older, report),
+                match shadow_state.election {
+                    ElectionAlg::Fast => election.check_decision(shadow_state, id, *vote, report),
+                    older => election.check_legacy_decision(shadow_state, id, *vote, older, report),
                 }
             }
             _ => {}
@@ -78,25 +85,26 @@ impl Election {
     /// itself announced LEADING.
     fn check_decision(
         &self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         vote: Vote,
         report: &mut ViolationLog,
     ) {
         let senders = |predicate: &dyn Fn(&(PeerState, Vote)) -> bool| {
-            let those = self.received.iter().filter(|(_, said)| said.iter().any(predicate));
+            let those =
+                self.received.iter().filter(|(_, announced)| announced.iter().any(predicate));
             those.map(|(sid, _)| *sid).collect::<Vec<_>>()
         };
         // A decision by vote count must include the server's own vote.
-        let voted = senders(&|(_, said)| *said == vote);
-        let votes = facts.quorums_of(id).is_voter(id);
-        if facts.is_quorum_of(id, voted.iter().copied()) && (!votes || voted.contains(&id)) {
+        let voted = senders(&|(_, announced)| *announced == vote);
+        let votes = shadow_state.quorums_of(id).is_voter(id);
+        if shadow_state.is_quorum_of(id, voted.iter().copied()) && (!votes || voted.contains(&id)) {
             return;
         }
-        let following = senders(&|(state, said)| match state {
-            PeerState::Looking => *said == vote,
+        let following = senders(&|(state, announced)| match state {
+            PeerState::Looking => *announced == vote,
             PeerState::Following | PeerState::Leading => {
-                (said.leader, said.peer_epoch) == (vote.leader, vote.peer_epoch)
+                (announced.leader, announced.peer_epoch) == (vote.leader, vote.peer_epoch)
             }
             PeerState::Observing => false,
         });
@@ -105,7 +113,7 @@ impl Election {
         let confirmed = leader == id || leading.contains(&leader);
         // A quorum of the leader's configuration also counts, in case the files differ.
         let is_quorum =
-            |of| oracle::is_active_quorum(facts.quorums_of(of), following.iter().copied());
+            |of| oracle::is_active_quorum(shadow_state.quorums_of(of), following.iter().copied());
         let why = if !is_quorum(id) && !is_quorum(leader) {
             format!("server {id} elected {leader} without a quorum of votes")
         } else if !confirmed {
@@ -123,19 +131,19 @@ impl Election {
     /// makes the candidate the best one.
     fn check_legacy_decision(
         &self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         vote: Vote,
         algorithm: ElectionAlg,
         report: &mut ViolationLog,
     ) {
         let pushed = algorithm != ElectionAlg::Polling;
-        let names = |(_, said): &(PeerState, Vote)| {
-            said.leader == vote.leader && (!pushed || said.zxid == vote.zxid)
+        let names = |(_, announced): &(PeerState, Vote)| {
+            announced.leader == vote.leader && (!pushed || announced.zxid == vote.zxid)
         };
-        let naming = self.received.iter().filter(|(_, said)| said.iter().any(names));
-        let all = facts.quorums.voters().all(|voter| self.received.contains_key(&voter));
-        if facts.is_quorum(naming.map(|(sid, _)| *sid)) || (pushed && all) {
+        let naming = self.received.iter().filter(|(_, announced)| announced.iter().any(names));
+        let all = shadow_state.quorums.voters().all(|voter| self.received.contains_key(&voter));
+        if shadow_state.is_quorum(naming.map(|(sid, _)| *sid)) || (pushed && all) {
             return;
         }
         let leader = vote.leader;
@@ -157,8 +165,9 @@ fn check_vote_improves(
     let worse = !oracle::is_better_vote(quorums, &vote, &before);
     if same_round && worse && !matches!(reason, VoteReason::OwnVote | VoteReason::Round) {
         let (from, to) = (before.leader, vote.leader);
-        let why =
-            format!("server {id} changed its vote from {from} to {to}, which is not a better candidate");
+        let why = format!(
+            "server {id} changed its vote from {from} to {to}, which is not a better candidate"
+        );
         report.violation(Invariant::E2, [id], why);
     }
 }

@@ -141,7 +141,7 @@ impl HistoryTree {
     }
 
     /// Returns the prefix of a history that ends with `zxid`, if the history contains it.
-    pub(super) fn up_to(&self, history: History, zxid: Zxid) -> Option<History> {
+    pub(super) fn prefix_through(&self, history: History, zxid: Zxid) -> Option<History> {
         let last = self.last(history);
         if last.epoch() == zxid.epoch() && last >= zxid {
             let shorter = (last.counter() - zxid.counter()) as usize;
@@ -160,7 +160,7 @@ impl HistoryTree {
     }
 
     /// Returns the first recorded history that ends with `zxid`.
-    pub(super) fn first_with(&self, zxid: Zxid) -> Option<History> {
+    pub(super) fn first_ending_at(&self, zxid: Zxid) -> Option<History> {
         self.first_of.get(&zxid).copied()
     }
 
@@ -171,7 +171,7 @@ impl HistoryTree {
         zxid: Zxid,
         content: u64,
     ) -> (History, Option<LogConflict>) {
-        let Some(first) = self.first_with(zxid) else {
+        let Some(first) = self.first_ending_at(zxid) else {
             return (self.add(history, zxid, Some(content), false), None);
         };
         let mut at = first;
@@ -197,14 +197,14 @@ impl HistoryTree {
 
     /// Returns the history that a snapshot at `zxid` represents.
     pub(super) fn for_snapshot(&mut self, zxid: Zxid) -> History {
-        match self.first_with(zxid) {
+        match self.first_ending_at(zxid) {
             Some(history) => history,
             None => self.add(History::EMPTY, zxid, None, true),
         }
     }
 
     /// Extends a history with a snapshot at a later zxid, skipping the transactions in between.
-    pub(super) fn jump(&mut self, history: History, zxid: Zxid) -> History {
+    pub(super) fn extend_with_snapshot(&mut self, history: History, zxid: Zxid) -> History {
         self.add(history, zxid, None, true)
     }
 
@@ -224,7 +224,7 @@ impl HistoryTree {
             return self.for_snapshot(last);
         };
         let (zxid, content) = (first.zxid(), hash_record(&first.encoded));
-        let start = match self.first_with(zxid) {
+        let start = match self.first_ending_at(zxid) {
             Some(history) if self.node(history).content == Some(content) => history,
             // No transaction can be missing between consecutive zxids of one epoch. Across epochs
             // there may be records that recovery did not retain.
@@ -271,7 +271,7 @@ impl HistoryTree {
         let mut hasher = Fnv::default();
         (self.digest(parent), zxid, content).hash(&mut hasher);
         let digest = hasher.finish();
-        let jump = self.jump_for_child(parent);
+        let jump = self.skip_pointer_for_child(parent);
         let run = if parent.0 + 1 == history.0 { self.node(parent).run } else { history };
         let next_same_zxid = None;
         let node =
@@ -283,7 +283,7 @@ impl HistoryTree {
 
     /// Returns the skip pointer for a child of `parent`. If the parent's next two jumps have equal
     /// length, it spans both; otherwise it points to the parent.
-    fn jump_for_child(&self, parent: History) -> History {
+    fn skip_pointer_for_child(&self, parent: History) -> History {
         let near = self.node(parent).jump;
         let far = self.node(near).jump;
         let (len, near_len, far_len) = (self.len(parent), self.len(near), self.len(far));
@@ -390,7 +390,7 @@ mod tests {
                 prop_assert_eq!(histories.last(a), list_a.last().copied().unwrap_or_default());
                 for (b, list_b) in logs.into_iter().zip(&lists) {
                     for zxid in list_b {
-                        let found = histories.up_to(a, *zxid).map(|at| histories.last(at));
+                        let found = histories.prefix_through(a, *zxid).map(|at| histories.last(at));
                         prop_assert_eq!(found, list_a.contains(zxid).then_some(*zxid));
                     }
                     prop_assert_eq!(histories.is_prefix(a, b), list_b.starts_with(list_a));

@@ -19,47 +19,47 @@ use super::{Invariant, ViolationLog};
 
 /// Checks an event against the shadow state before the event.
 pub(super) fn on_event(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     event: &Event,
     report: &mut ViolationLog,
 ) {
     match event {
-        Event::PacketSent { to, kind, zxid } => packet(facts, id, *to, *kind, *zxid, report),
+        Event::PacketSent { to, kind, zxid } => packet(shadow_state, id, *to, *kind, *zxid, report),
         // Check only the first vote of a round. Later the server may harmlessly adopt a peer's
         // stale vote that names it with a zxid from before a truncation.
         Event::VoteChanged { vote, reason: VoteReason::OwnVote } if vote.leader == id => {
-            check_own_vote(facts, id, *vote, report);
+            check_own_vote(shadow_state, id, *vote, report);
         }
         Event::Acked { zxid, by } if *by == id && zxid.counter() == 0 => {
             let to = &"itself";
-            check_newleader_ack_durable(facts, id, Some(id), zxid.epoch(), to, report);
+            check_newleader_ack_durable(shadow_state, id, Some(id), zxid.epoch(), to, report);
         }
         Event::Acked { zxid, by } if *by == id => {
-            check_ack_durable(facts, id, &"itself", *zxid, report)
+            check_ack_durable(shadow_state, id, &"itself", *zxid, report)
         }
-        Event::Committed { zxid } => check_commit_has_quorum(facts, id, *zxid, report),
-        Event::ElectionStarted { .. } => check_no_pending_writes(facts, id, report),
+        Event::Committed { zxid } => check_commit_has_quorum(shadow_state, id, *zxid, report),
+        Event::ElectionStarted { .. } => check_no_pending_writes(shadow_state, id, report),
         _ => {}
     }
 }
 
 /// Checks L3 at startup, because the order of writes within a batch is visible only after a crash.
-pub(super) fn check_start(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
-    let server = facts.server(id);
+pub(super) fn check_start(shadow_state: &ShadowState, id: ServerId, report: &mut ViolationLog) {
+    let server = shadow_state.server(id);
     let Some(adopting) = server.adopting else { return };
     let disk = server.durable;
     if disk.epochs.current == adopting.epoch {
-        check_has_initial_history(facts, id, adopting, disk.history, report);
+        check_has_initial_history(shadow_state, id, adopting, disk.history, report);
     }
 }
 
 /// Checks L9: no log write is pending when an election starts (ZOOKEEPER-4712, 4541).
-fn check_no_pending_writes(facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
-    let server = facts.server(id);
+fn check_no_pending_writes(shadow_state: &ShadowState, id: ServerId, report: &mut ViolationLog) {
+    let server = shadow_state.server(id);
     let (durable, issued) = (server.durable.history, server.issued().history);
     if durable != issued {
-        let last = facts.histories.last(issued);
+        let last = shadow_state.histories.last(issued);
         let why = format!(
             "server {id} started an election while log writes up to {last:?} from its previous \
              role were pending"
@@ -69,38 +69,38 @@ fn check_no_pending_writes(facts: &ShadowState, id: ServerId, report: &mut Viola
 }
 
 fn packet(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     to: ServerId,
     kind: PacketKind,
     zxid: Zxid,
     report: &mut ViolationLog,
 ) {
-    let following = facts.server(id).following;
+    let following = shadow_state.server(id).following;
     match kind {
         PacketKind::LeaderInfo => {
-            check_promise_durable(facts, id, zxid.epoch(), "LEADERINFO", report)
+            check_promise_durable(shadow_state, id, zxid.epoch(), "LEADERINFO", report)
         }
         PacketKind::AckEpoch => {
             if let Some(following) = following {
-                check_promise_durable(facts, id, following.epoch, "ACKEPOCH", report);
+                check_promise_durable(shadow_state, id, following.epoch, "ACKEPOCH", report);
             }
-            check_promise_kept(facts, id, "ACKEPOCH", report);
-            check_reported_zxid(facts, id, zxid, report);
+            check_promise_kept(shadow_state, id, "ACKEPOCH", report);
+            check_reported_zxid(shadow_state, id, zxid, report);
         }
         PacketKind::Ack if zxid.counter() == 0 => {
-            check_promise_kept(facts, id, "ACK", report);
+            check_promise_kept(shadow_state, id, "ACK", report);
             let leader = following.map(|following| following.leader);
-            check_newleader_ack_durable(facts, id, leader, zxid.epoch(), &to, report);
+            check_newleader_ack_durable(shadow_state, id, leader, zxid.epoch(), &to, report);
         }
         PacketKind::Ack => {
-            check_promise_kept(facts, id, "ACK", report);
-            check_ack_durable(facts, id, &to, zxid, report);
+            check_promise_kept(shadow_state, id, "ACK", report);
+            check_ack_durable(shadow_state, id, &to, zxid, report);
         }
         PacketKind::Commit
         | PacketKind::CommitAndActivate
         | PacketKind::Inform
-        | PacketKind::InformAndActivate => check_commit_sent(facts, id, to, zxid, report),
+        | PacketKind::InformAndActivate => check_commit_sent(shadow_state, id, to, zxid, report),
         PacketKind::Request
         | PacketKind::Proposal
         | PacketKind::Ping
@@ -118,13 +118,13 @@ fn packet(
 
 /// Checks L1: acceptedEpoch is durable before LEADERINFO or ACKEPOCH is sent (ZOOKEEPER-1291).
 fn check_promise_durable(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     epoch: Epoch,
     packet: &str,
     report: &mut ViolationLog,
 ) {
-    let have = facts.server(id).durable.epochs.accepted;
+    let have = shadow_state.server(id).durable.epochs.accepted;
     if have < epoch {
         let why = format!(
             "server {id} sent {packet} for epoch {epoch} before its acceptedEpoch was durable \
@@ -137,27 +137,27 @@ fn check_promise_durable(
 /// Checks L2: the epoch and its initial history are durable before NEWLEADER is acknowledged
 /// (ZOOKEEPER-3911, 4646).
 fn check_newleader_ack_durable(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     leader: Option<ServerId>,
     epoch: Epoch,
     to: &dyn Display,
     report: &mut ViolationLog,
 ) {
-    let disk = facts.server(id).durable;
-    let histories = &facts.histories;
-    let initial = leader.and_then(|leader| facts.initial(leader, epoch));
-    let lacking = initial.filter(|initial| !histories.is_prefix(*initial, disk.history));
-    let lacking = lacking.map(|initial| histories.last(initial));
+    let disk = shadow_state.server(id).durable;
+    let histories = &shadow_state.histories;
+    let initial = leader.and_then(|leader| shadow_state.initial(leader, epoch));
+    let missing = initial.filter(|initial| !histories.is_prefix(*initial, disk.history));
+    let missing = missing.map(|initial| histories.last(initial));
     if disk.epochs.current < epoch {
         let have = disk.epochs.current;
         let why = format!(
             "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} before its currentEpoch \
              was durable (on disk: {have})"
         );
-        report.add(Invariant::L2, &[id], lacking, why);
+        report.add(Invariant::L2, &[id], missing, why);
     }
-    if let Some(need) = lacking {
+    if let Some(need) = missing {
         let have = histories.last(disk.history);
         let why = format!(
             "server {id} acknowledged NEWLEADER of epoch {epoch} to {to} before the epoch's \
@@ -169,15 +169,15 @@ fn check_newleader_ack_durable(
 
 /// Checks L4: a transaction is durable before it is acknowledged.
 fn check_ack_durable(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     to: &dyn Display,
     zxid: Zxid,
     report: &mut ViolationLog,
 ) {
-    let history = facts.server(id).durable.history;
-    if facts.histories.up_to(history, zxid).is_none() {
-        let have = facts.histories.last(history);
+    let history = shadow_state.server(id).durable.history;
+    if shadow_state.histories.prefix_through(history, zxid).is_none() {
+        let have = shadow_state.histories.last(history);
         let why = format!(
             "server {id} acknowledged {zxid:?} to {to} before its log record was durable (last \
              durable zxid: {have:?})"
@@ -189,30 +189,32 @@ fn check_ack_durable(
 /// Checks L5 when the leader commits. ACKs arrive in log order, so each one also covers all earlier
 /// transactions.
 fn check_commit_has_quorum(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     zxid: Zxid,
     report: &mut ViolationLog,
 ) {
-    let Some(leading) = &facts.server(id).leading else {
+    let Some(leading) = &shadow_state.server(id).leading else {
         return;
     };
     let acked = leading.acked.iter().filter(|(_, last)| **last >= zxid).map(|(server, _)| *server);
-    if !facts.is_quorum_of(id, acked.clone()) {
+    if !shadow_state.is_quorum_of(id, acked.clone()) {
         let acked: Vec<ServerId> = acked.collect();
-        let voters = facts.quorums_of(id).voters().len();
+        let voters = shadow_state.quorums_of(id).voters().len();
         let why = format!(
             "leader {id} committed {zxid:?} before a quorum of {voters} voters acknowledged it \
              (only {acked:?} did)"
         );
         report.violation(Invariant::L5, [id], why);
     }
-    let Some(history) = facts.logged(id, zxid) else {
+    let Some(history) = shadow_state.logged(id, zxid) else {
         return;
     };
-    let before = facts.histories.parent(history);
-    if !facts.is_committed(before) && facts.histories.is_prefix(facts.committed(), before) {
-        let before = facts.histories.last(before);
+    let before = shadow_state.histories.parent(history);
+    if !shadow_state.is_committed(before)
+        && shadow_state.histories.is_prefix(shadow_state.committed(), before)
+    {
+        let before = shadow_state.histories.last(before);
         let why = format!("leader {id} committed {zxid:?} before its predecessor {before:?}");
         report.violation(Invariant::L5, [id], why);
     }
@@ -221,27 +223,32 @@ fn check_commit_has_quorum(
 /// Checks L5 when the leader sends a COMMIT. COMMITs of older epochs are sent during
 /// synchronization and are exempt.
 fn check_commit_sent(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     to: ServerId,
     zxid: Zxid,
     report: &mut ViolationLog,
 ) {
-    let Some(leading) = &facts.server(id).leading else {
+    let Some(leading) = &shadow_state.server(id).leading else {
         return;
     };
     if leading.epoch != Some(zxid.epoch()) {
         return;
     }
-    if !facts.logged(id, zxid).is_some_and(|history| facts.is_committed(history)) {
+    if !shadow_state.logged(id, zxid).is_some_and(|history| shadow_state.is_committed(history)) {
         let why = format!("leader {id} sent COMMIT of {zxid:?} to {to} before it committed it");
         report.violation(Invariant::L5, [id, to], why);
     }
 }
 
 /// Checks L7: a server sends no ACK to a leader whose epoch is below its acceptedEpoch.
-fn check_promise_kept(facts: &ShadowState, id: ServerId, packet: &str, report: &mut ViolationLog) {
-    let server = facts.server(id);
+fn check_promise_kept(
+    shadow_state: &ShadowState,
+    id: ServerId,
+    packet: &str,
+    report: &mut ViolationLog,
+) {
+    let server = shadow_state.server(id);
     let Some(following) = server.following else {
         return;
     };
@@ -257,8 +264,13 @@ fn check_promise_kept(facts: &ShadowState, id: ServerId, packet: &str, report: &
 }
 
 /// Checks L8: ACKEPOCH reports the last zxid of the log (ZOOKEEPER-2355, 2845, 3642).
-fn check_reported_zxid(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
-    let disk = facts.histories.last(facts.server(id).issued().history);
+fn check_reported_zxid(
+    shadow_state: &ShadowState,
+    id: ServerId,
+    zxid: Zxid,
+    report: &mut ViolationLog,
+) {
+    let disk = shadow_state.histories.last(shadow_state.server(id).issued().history);
     if zxid != disk {
         let why = format!(
             "server {id} reported {zxid:?} as its last transaction in ACKEPOCH, \
@@ -269,12 +281,12 @@ fn check_reported_zxid(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &m
 }
 
 /// Checks L8: a server's vote for itself matches its disk.
-fn check_own_vote(facts: &ShadowState, id: ServerId, vote: Vote, report: &mut ViolationLog) {
-    let disk = facts.server(id).issued();
-    let last = facts.histories.last(disk.history);
+fn check_own_vote(shadow_state: &ShadowState, id: ServerId, vote: Vote, report: &mut ViolationLog) {
+    let disk = shadow_state.server(id).issued();
+    let last = shadow_state.histories.last(disk.history);
     // The legacy algorithms do not include the epoch in a vote.
     let epoch_is_true =
-        facts.election != ElectionAlg::Fast || vote.peer_epoch == disk.epochs.current;
+        shadow_state.election != ElectionAlg::Fast || vote.peer_epoch == disk.epochs.current;
     if vote.zxid != last || !epoch_is_true {
         let (zxid, epoch, current) = (vote.zxid, vote.peer_epoch, disk.epochs.current);
         let why = format!(
@@ -287,7 +299,7 @@ fn check_own_vote(facts: &ShadowState, id: ServerId, vote: Vote, report: &mut Vi
 
 /// Checks L3 and L6 for a change that has just become durable.
 pub(super) fn check_durable_change(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     change: DurableChange,
     report: &mut ViolationLog,
@@ -310,21 +322,21 @@ pub(super) fn check_durable_change(
         );
         report.violation(Invariant::L6, [id], why);
     }
-    check_log_within_accepted_epoch(facts, id, change, report);
+    check_log_within_accepted_epoch(shadow_state, id, change, report);
     if before.current != after.current {
-        check_epoch_after_history(facts, id, change, report);
+        check_epoch_after_history(shadow_state, id, change, report);
     }
 }
 
 /// Checks L6 for the log. L3 makes a late follower log transactions of the new epoch before it
 /// writes `currentEpoch`, so the log is bounded by `acceptedEpoch` instead.
 fn check_log_within_accepted_epoch(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     change: DurableChange,
     report: &mut ViolationLog,
 ) {
-    let last = facts.histories.last(change.after.history);
+    let last = shadow_state.histories.last(change.after.history);
     let accepted = change.after.epochs.accepted;
     if change.before.history != change.after.history && last.epoch() > accepted {
         let why =
@@ -335,35 +347,35 @@ fn check_log_within_accepted_epoch(
 
 /// Checks L3: an epoch's history is durable before its currentEpoch (ZOOKEEPER-4643, 1282).
 fn check_epoch_after_history(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     change: DurableChange,
     report: &mut ViolationLog,
 ) {
-    let Some(following) = facts.server(id).following else {
+    let Some(following) = shadow_state.server(id).following else {
         return;
     };
     let epoch = change.after.epochs.current;
     if following.epoch != epoch {
         return;
     }
-    check_has_initial_history(facts, id, following, change.after.history, report);
+    check_has_initial_history(shadow_state, id, following, change.after.history, report);
 }
 
 fn check_has_initial_history(
-    facts: &ShadowState,
+    shadow_state: &ShadowState,
     id: ServerId,
     following: LearnerShadow,
     history: History,
     report: &mut ViolationLog,
 ) {
     let epoch = following.epoch;
-    let Some(initial) = facts.initial(following.leader, epoch) else {
+    let Some(initial) = shadow_state.initial(following.leader, epoch) else {
         return;
     };
-    if !facts.histories.is_prefix(initial, history) {
-        let need = facts.histories.last(initial);
-        let have = facts.histories.last(history);
+    if !shadow_state.histories.is_prefix(initial, history) {
+        let need = shadow_state.histories.last(initial);
+        let have = shadow_state.histories.last(history);
         let why = format!(
             "server {id} wrote currentEpoch {epoch} before the epoch's history up to {need:?} \
              was durable (last durable zxid: {have:?})"

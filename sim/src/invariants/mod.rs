@@ -85,7 +85,7 @@ macro_rules! invariants {
             }
 
             /// Returns true for liveness invariants, which require progress within a time limit.
-            pub fn is_about_time(self) -> bool {
+            pub fn is_liveness(self) -> bool {
                 matches!(self, Invariant::E5 | Invariant::E6)
             }
 
@@ -96,7 +96,7 @@ macro_rules! invariants {
             }
 
             /// Returns a one-sentence description of the invariant.
-            pub fn sentence(self) -> &'static str {
+            pub fn description(self) -> &'static str {
                 match self {
                     $(Invariant::$name => $text,)*
                 }
@@ -227,7 +227,7 @@ impl ViolationLog {
     }
 
     /// Attributes all violations after the first `known` to this event.
-    fn attribute_to(&mut self, known: usize, server: ServerId, event: &Event) {
+    fn set_triggering_event(&mut self, known: usize, server: ServerId, event: &Event) {
         for violation in &mut self.found[known..] {
             violation.shown_by = Some(Box::new((server, event.clone())));
         }
@@ -241,7 +241,7 @@ impl ViolationLog {
 /// [`Checker::on_durable`] must be called before the server is notified.
 #[derive(Clone, Debug)]
 pub struct Checker {
-    facts: ShadowState,
+    shadow_state: ShadowState,
     broadcast: BroadcastChecker,
     clients: ClientChecker,
     elections: ElectionChecker,
@@ -257,7 +257,7 @@ impl Checker {
     /// Creates a checker for an ensemble with these voters. Any other server is an observer.
     pub fn new(quorums: Quorums, limits: TimeLimits) -> Self {
         Checker {
-            facts: ShadowState::new(quorums),
+            shadow_state: ShadowState::new(quorums),
             broadcast: BroadcastChecker::default(),
             clients: ClientChecker::default(),
             elections: ElectionChecker::default(),
@@ -273,7 +273,7 @@ impl Checker {
     /// Sets the ensemble's election algorithm.
     #[must_use]
     pub fn with_election(mut self, election: ElectionAlg) -> Self {
-        self.facts.election = election;
+        self.shadow_state.election = election;
         self
     }
 
@@ -310,10 +310,10 @@ impl Checker {
     /// Hashes the checker state that affects future verdicts, excluding the time-based and Paxos
     /// invariants.
     pub(crate) fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Checker { facts, broadcast, clients, elections, streams, .. } = self;
-        facts.hash(hasher);
+        let Checker { shadow_state, broadcast, clients, elections, streams, .. } = self;
+        shadow_state.hash(hasher);
         broadcast.hash(hasher);
-        clients.hash(facts, hasher);
+        clients.hash(shadow_state, hasher);
         elections.hash(hasher);
         streams.hash(hasher);
         (&self.trees, &self.watches).hash(hasher);
@@ -321,28 +321,36 @@ impl Checker {
 
     /// Returns the number of committed transactions.
     pub fn committed_count(&self) -> usize {
-        self.facts.committed_len()
+        self.shadow_state.committed_len()
     }
 
     /// Returns true if a server's log is committed up to and including `zxid`.
     pub fn is_committed(&self, server: ServerId, zxid: Zxid) -> bool {
-        let history =
-            self.facts.has_server(server).then(|| self.facts.logged(server, zxid)).flatten();
-        history.is_some_and(|history| self.facts.is_committed(history))
+        let history = self
+            .shadow_state
+            .has_server(server)
+            .then(|| self.shadow_state.logged(server, zxid))
+            .flatten();
+        history.is_some_and(|history| self.shadow_state.is_committed(history))
     }
 
     /// Returns the number of known transactions before `zxid` in a server's log.
     pub fn count_before(&self, server: ServerId, zxid: Zxid) -> usize {
-        let history =
-            self.facts.has_server(server).then(|| self.facts.logged(server, zxid)).flatten();
-        history.map_or(0, |history| self.facts.histories.len(history).saturating_sub(1))
+        let history = self
+            .shadow_state
+            .has_server(server)
+            .then(|| self.shadow_state.logged(server, zxid))
+            .flatten();
+        history.map_or(0, |history| self.shadow_state.histories.len(history).saturating_sub(1))
     }
 
     /// Returns the first durable transaction at or after `zxid` on a server's disk.
     pub fn first_durable_from(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
-        let histories = &self.facts.histories;
-        let mut history =
-            self.facts.has_server(server).then(|| self.facts.server(server).durable.history)?;
+        let histories = &self.shadow_state.histories;
+        let mut history = self
+            .shadow_state
+            .has_server(server)
+            .then(|| self.shadow_state.server(server).durable.history)?;
         let mut first = None;
         while history != History::EMPTY && histories.last(history) >= zxid {
             first = Some(histories.last(history));
@@ -353,18 +361,18 @@ impl Checker {
 
     /// Returns the quorums of the active configuration.
     pub fn quorums(&self) -> &Quorums {
-        &self.facts.quorums
+        &self.shadow_state.quorums
     }
 
     /// Returns true if the servers in `up` can elect a leader without any others.
     pub fn can_lead(&self, up: &[ServerId]) -> bool {
-        self.facts.can_lead(up.iter().copied())
+        self.shadow_state.can_lead(up.iter().copied())
     }
 
     /// Returns true if the server's recovery must match its recorded writes. This is false before
     /// its first start, and after its disk was tampered with.
     pub fn is_disk_trusted(&self, server: ServerId) -> bool {
-        self.facts.has_server(server) && self.facts.server(server).known
+        self.shadow_state.has_server(server) && self.shadow_state.server(server).known
     }
 
     /// Sets the step number for violations that the following hooks report.
@@ -386,92 +394,109 @@ impl Checker {
     /// Called periodically with the start of the current stable period, in which all messages
     /// arrive promptly and no server starts or stops.
     pub fn on_stable(&mut self, since: MonoTime) {
-        self.liveness.on_stable(&self.facts, since, &mut self.report);
+        self.liveness.on_stable(&self.shadow_state, since, &mut self.report);
     }
 
     /// Called when a server starts, with its recovered state. Any state is valid at the first
     /// start. Later it must be consistent with the writes before the crash (Z17).
     pub fn on_start(&mut self, server: ServerId, recovered: &Recovered) {
         self.liveness.on_up(server);
-        let explained = self.facts.start(server, recovered);
-        local::check_start(&self.facts, server, &mut self.report);
+        let explained = self.shadow_state.start(server, recovered);
+        local::check_start(&self.shadow_state, server, &mut self.report);
         ClientChecker::check_recovered_ephemerals(server, &recovered.database, &mut self.report);
-        self.broadcast.on_recovered(&self.facts, server, explained, recovered, &mut self.report);
+        self.broadcast.on_recovered(
+            &self.shadow_state,
+            server,
+            explained,
+            recovered,
+            &mut self.report,
+        );
     }
 
     /// Called with the configuration that a server starts with.
     pub fn on_config(&mut self, server: ServerId, membership: &Membership, may_change: bool) {
-        self.facts.on_config(server, membership, may_change);
+        self.shadow_state.on_config(server, membership, may_change);
     }
 
     /// Called when a running server receives the result of a `Reload`.
     pub fn on_reload(&mut self, server: ServerId, recovered: &Recovered) {
-        self.facts.register(server);
-        let explained = self.facts.reload(server, recovered);
-        self.broadcast.on_recovered(&self.facts, server, explained, recovered, &mut self.report);
+        self.shadow_state.register(server);
+        let explained = self.shadow_state.reload(server, recovered);
+        self.broadcast.on_recovered(
+            &self.shadow_state,
+            server,
+            explained,
+            recovered,
+            &mut self.report,
+        );
     }
 
     /// Called when a server issues a write (`Effect::Persist`).
     pub fn on_persist_issued(&mut self, server: ServerId, ticket: WriteSeq, write: &Write) {
-        self.facts.register(server);
-        self.broadcast.before_write(&self.facts, server, write, &mut self.report);
-        if let Some(conflict) = self.facts.issue(server, ticket, write) {
-            self.broadcast.report_log_conflict(&self.facts, server, conflict, &mut self.report);
+        self.shadow_state.register(server);
+        self.broadcast.before_write(&self.shadow_state, server, write, &mut self.report);
+        if let Some(conflict) = self.shadow_state.issue(server, ticket, write) {
+            self.broadcast.report_log_conflict(
+                &self.shadow_state,
+                server,
+                conflict,
+                &mut self.report,
+            );
         }
     }
 
     /// Called when a server's writes up to `through` have become durable.
     pub fn on_durable(&mut self, server: ServerId, through: WriteSeq) {
-        while let Some(change) = self.facts.next_durable(server, through) {
-            local::check_durable_change(&self.facts, server, change, &mut self.report);
-            self.broadcast.on_durable(&self.facts, server, change, &mut self.report);
+        while let Some(change) = self.shadow_state.mark_next_durable(server, through) {
+            local::check_durable_change(&self.shadow_state, server, change, &mut self.report);
+            self.broadcast.on_durable(&self.shadow_state, server, change, &mut self.report);
         }
     }
 
     /// Called when a server continues after its writes up to `through` failed, which only an
     /// injected bug does.
     pub fn on_failed(&mut self, server: ServerId, through: WriteSeq) {
-        self.facts.fail(server, through);
+        self.shadow_state.fail(server, through);
     }
 
     /// Called when a server process ends. The next [`Checker::on_start`] reveals which writes
     /// survived.
     pub fn on_crash(&mut self, server: ServerId) {
         self.liveness.on_down(server);
-        self.facts.crash(server);
+        self.shadow_state.crash(server);
     }
 
     /// Called when a stopped server's disk is wiped. This is outside Zab's fault model, so the lost
     /// transactions still count as stored.
     pub fn on_wiped(&mut self, server: ServerId) {
-        self.facts.wipe(server);
+        self.shadow_state.wipe(server);
     }
 
     /// Called when a byte on a disk is corrupted. Recovery may then find less than was durable, and
     /// the lost transactions still count as stored. The recovered data must still be intact.
     pub fn on_damaged(&mut self, server: ServerId) {
-        self.facts.damage(server);
+        self.shadow_state.damage(server);
     }
 
     /// Called when a stopped server's disk is restored from a backup. This is outside Zab's fault
     /// model, so the lost transactions and promises still count as stored.
     pub fn on_replaced(&mut self, server: ServerId) {
-        self.facts.replace(server);
+        self.shadow_state.replace(server);
     }
 
     /// Called for each trace event of a server.
     pub fn on_event(&mut self, server: ServerId, event: &Event) {
-        self.facts.register(server);
+        self.shadow_state.register(server);
         let known = self.report.found.len();
-        local::on_event(&self.facts, server, event, &mut self.report);
-        self.broadcast.before_event(&self.facts, server, event, &mut self.report);
-        self.clients.before_event(&self.facts, server, event, &mut self.report);
-        self.elections.on_event(&self.facts, server, event, &mut self.report);
-        self.streams.on_event(&self.facts, server, event, &mut self.report);
-        self.liveness.on_event(&self.facts, server, event, &mut self.report);
-        self.facts.on_event(server, event);
-        self.broadcast.after_event(&self.facts, server, event, &mut self.report);
-        self.report.attribute_to(known, server, event);
+        local::on_event(&self.shadow_state, server, event, &mut self.report);
+        self.broadcast.before_event(&self.shadow_state, server, event, &mut self.report);
+        self.clients.before_event(&self.shadow_state, server, event, &mut self.report);
+        self.elections.on_event(&self.shadow_state, server, event, &mut self.report);
+        self.streams.on_event(&self.shadow_state, server, event, &mut self.report);
+        self.liveness.on_event(&self.shadow_state, server, event, &mut self.report);
+        self.shadow_state.on_event(server, event);
+        self.broadcast.after_event(&self.shadow_state, server, event, &mut self.report);
+        self.report.set_triggering_event(known, server, event);
     }
 
     /// Called when a Paxos process starts, with its durable state.
@@ -493,12 +518,12 @@ impl Checker {
     pub fn on_paxos_event(&mut self, process: ServerId, event: &Event) {
         let known = self.report.found.len();
         self.paxos.on_event(process, event, &mut self.report);
-        self.report.attribute_to(known, process, event);
+        self.report.set_triggering_event(known, process, event);
     }
 
     /// Called with a server's state after it has applied a transaction or started serving.
     pub fn on_state(&mut self, server: ServerId, database: &Database) {
-        self.trees.check_state(&self.facts, server, database, &mut self.report);
+        self.trees.check_state(&self.shadow_state, server, database, &mut self.report);
     }
 
     /// Called when a client sends a request.
@@ -520,7 +545,7 @@ impl Checker {
 
     /// Called when a client's call returns.
     pub fn on_client_return(&mut self, client: ClientId, call: CallId, outcome: &Outcome) {
-        self.clients.on_return(&self.facts, call, outcome, &mut self.report);
+        self.clients.on_return(&self.shadow_state, call, outcome, &mut self.report);
         self.watches.on_return(client, call, outcome, &mut self.report);
     }
 
@@ -549,7 +574,7 @@ impl Checker {
     /// Runs the end-of-run checks, which recompute the incrementally checked properties from
     /// scratch.
     pub fn on_end(&mut self) {
-        self.broadcast.check_at_end(&self.facts, &mut self.report);
+        self.broadcast.check_at_end(&self.shadow_state, &mut self.report);
         self.watches.check_at_end(&mut self.report);
     }
 }

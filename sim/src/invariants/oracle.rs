@@ -22,7 +22,7 @@ pub(super) fn is_better_vote(quorums: &Quorums, vote: &Vote, other: &Vote) -> bo
 }
 
 fn has_weight(quorums: &Quorums, sid: ServerId) -> bool {
-    quorums.seats().any(|(voter, seat)| voter == sid && seat.weight > 0)
+    quorums.voter_weights().any(|(voter, entry)| voter == sid && entry.weight > 0)
         || quorums.joint_quorums().any(|other| has_weight(other, sid))
 }
 
@@ -41,18 +41,18 @@ pub(super) fn is_active_quorum(
     quorums: &Quorums,
     servers: impl Iterator<Item = ServerId> + Clone,
 ) -> bool {
-    let weighted = || quorums.seats().filter(|(_, seat)| seat.weight > 0);
+    let weighted = || quorums.voter_weights().filter(|(_, entry)| entry.weight > 0);
     let (mut groups, mut won) = (0, 0);
-    for (voter, seat) in weighted() {
-        let members = || weighted().filter(|(_, member)| member.group == seat.group);
+    for (voter, entry) in weighted() {
+        let members = || weighted().filter(|(_, member)| member.group == entry.group);
         // Count each group once, at its first member.
         if members().next().is_some_and(|(first, _)| first != voter) {
             continue;
         }
         let (mut present, mut absent) = (0, 0);
-        for (member, seat) in members() {
+        for (member, entry) in members() {
             let is_present = servers.clone().any(|sid| sid == member);
-            *if is_present { &mut present } else { &mut absent } += u64::from(seat.weight);
+            *if is_present { &mut present } else { &mut absent } += u64::from(entry.weight);
         }
         groups += 1;
         won += u32::from(present > absent);
@@ -105,10 +105,10 @@ mod tests {
     }
 
     /// Builds quorums from (server id, group, weight) tuples.
-    fn grouped(seats: &[(i64, i64, u32)]) -> Quorums {
-        let seat =
+    fn grouped(voter_weights: &[(i64, i64, u32)]) -> Quorums {
+        let entry =
             |&(sid, group, weight)| (ServerId(sid), VoterWeight { group: GroupId(group), weight });
-        Quorums::new(seats.iter().map(seat).collect())
+        Quorums::new(voter_weights.iter().map(entry).collect())
     }
 
     #[test]

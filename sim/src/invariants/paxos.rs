@@ -63,19 +63,20 @@ impl PaxosChecker {
         report: &mut ViolationLog,
     ) {
         let shadow = self.shadows.entry(id).or_default();
-        if let Some(said) = shadow.promised.filter(|said| state.promised < Some(*said)) {
+        if let Some(reported) = shadow.promised.filter(|reported| state.promised < Some(*reported))
+        {
             let why = format!(
                 "acceptor {id} promised {}, but recovered {} after a restart",
-                format_ballot(Some(said)),
+                format_ballot(Some(reported)),
                 format_ballot(state.promised)
             );
             report.violation(Invariant::X1, [id], why);
         }
         let accepted = state.accepted.as_ref().map(|proposal| proposal.ballot);
-        if let Some(said) = shadow.accepted.filter(|said| accepted < Some(*said)) {
+        if let Some(reported) = shadow.accepted.filter(|reported| accepted < Some(*reported)) {
             let why = format!(
                 "acceptor {id} reported accepting {}, but recovered {} after a restart",
-                format_ballot(Some(said)),
+                format_ballot(Some(reported)),
                 format_ballot(accepted)
             );
             report.violation(Invariant::X1, [id], why);
@@ -204,8 +205,9 @@ impl PaxosChecker {
         }
         if let Some(other) = self.chosen.iter().find(|chosen| chosen.value != *value) {
             let (was, is) = (&other.value, format_ballot(Some(other.ballot)));
-            let why =
-                format!("two values were chosen: {was:?} in ballot {is} and {value:?} in ballot {number}");
+            let why = format!(
+                "two values were chosen: {was:?} in ballot {is} and {value:?} in ballot {number}"
+            );
             report.violation(Invariant::X3, [id], why);
         }
         // A higher ballot may have been proposed before this one was chosen.

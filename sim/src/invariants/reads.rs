@@ -86,7 +86,8 @@ pub(super) fn check_at_end<'a>(calls: impl Iterator<Item = &'a Call>, report: &m
         let newest = stat.czxid.max(stat.mzxid).max(stat.pzxid);
         if newest > zxid {
             let why = format!(
-                "call {} returned a stat of {path} with zxid {newest:?}, which is later than the reply's zxid {zxid:?}",
+                "call {} returned a stat of {path} with zxid {newest:?}, which is later than the \
+                 reply's zxid {zxid:?}",
                 call.0
             );
             report.violation(Invariant::K3, [], why);
@@ -94,8 +95,8 @@ pub(super) fn check_at_end<'a>(calls: impl Iterator<Item = &'a Call>, report: &m
         let written = values.by_path.get(path).and_then(|values| values.range(..=zxid).next_back());
         if let Some((last, value)) = written.filter(|(last, _)| **last > stat.mzxid) {
             let why = format!(
-                "stale read: call {} read {path} at {zxid:?} with mzxid {:?}, but call {} observed a newer \
-                 value written at {last:?}",
+                "stale read: call {} read {path} at {zxid:?} with mzxid {:?}, but call {} observed \
+                 a newer value written at {last:?}",
                 call.0, stat.mzxid, value.call.0
             );
             report.violation(Invariant::K3, [], why);

@@ -228,9 +228,9 @@ impl ShadowState {
     /// their own. While files differ, the configurations of stopped servers count too, because the
     /// last leader may have used one of them.
     pub(super) fn can_lead(&self, up: impl Iterator<Item = ServerId> + Clone) -> bool {
-        let suits = |id: ServerId| self.is_quorum_of(id, up.clone());
+        let is_match = |id: ServerId| self.is_quorum_of(id, up.clone());
         let others = self.servers.keys().copied().filter(|_| self.files_differ);
-        self.is_quorum(up.clone()) && up.clone().chain(others).all(suits)
+        self.is_quorum(up.clone()) && up.clone().chain(others).all(is_match)
     }
 
     /// Records the configurations that a server starts with. `may_change` is true if
@@ -328,8 +328,8 @@ impl ShadowState {
     /// Returns the prefix of a server's log that ends with `zxid`. Observers may apply transactions
     /// without logging them, so this falls back to the first log that contained `zxid`.
     pub(super) fn logged(&self, server: ServerId, zxid: Zxid) -> Option<History> {
-        let own = self.histories.up_to(self.server(server).issued().history, zxid);
-        own.or_else(|| self.histories.first_with(zxid))
+        let own = self.histories.prefix_through(self.server(server).issued().history, zxid);
+        own.or_else(|| self.histories.first_ending_at(zxid))
     }
 
     /// Returns the predecessor of `zxid` in a server's history, or `None` if it is unknown.
@@ -359,7 +359,7 @@ impl ShadowState {
         let server = self.servers.entry(id).or_default();
         let last = recovered.database.last_zxid;
         let possible = server.pending.iter().map(|(_, disk)| *disk).rev();
-        let found = possible.chain([server.durable]).map(epoch_repair(last)).find(|disk| {
+        let found = possible.chain([server.durable]).map(epoch_repair_fn(last)).find(|disk| {
             disk.epochs == recovered.epochs
                 && histories.last(disk.history) == last
                 && histories.ends_with(disk.history, &recovered.recent)
@@ -382,7 +382,7 @@ impl ShadowState {
         let server = self.servers.entry(id).or_default();
         let disk = server.durable;
         server.tree = disk.history;
-        epoch_repair(recovered.database.last_zxid)(disk).epochs == recovered.epochs
+        epoch_repair_fn(recovered.database.last_zxid)(disk).epochs == recovered.epochs
             && self.histories.last(disk.history) == recovered.database.last_zxid
             && self.histories.ends_with(disk.history, &recovered.recent)
     }
@@ -409,7 +409,7 @@ impl ShadowState {
             Write::SetAcceptedEpoch(epoch) => disk.epochs.accepted = *epoch,
             Write::SetCurrentEpoch(epoch, _) => disk.epochs.current = *epoch,
             Write::InstallSnapshot { state } if server.leading.is_some() => {
-                disk.history = self.histories.jump(disk.history, state.last_zxid);
+                disk.history = self.histories.extend_with_snapshot(disk.history, state.last_zxid);
             }
             Write::InstallSnapshot { state } => {
                 disk.history = self.histories.for_snapshot(state.last_zxid);
@@ -427,7 +427,7 @@ impl ShadowState {
     }
 
     /// Marks the next pending write up to `through` as durable. Returns `None` if there is none.
-    pub(super) fn next_durable(
+    pub(super) fn mark_next_durable(
         &mut self,
         id: ServerId,
         through: WriteSeq,
@@ -623,7 +623,7 @@ impl ShadowState {
 
 /// Returns a function that applies recovery's epoch repair. A crash between adopting a history and
 /// writing currentEpoch leaves currentEpoch too low, and recovery raises it to the history's epoch.
-fn epoch_repair(last: Zxid) -> impl Fn(DurableState) -> DurableState {
+fn epoch_repair_fn(last: Zxid) -> impl Fn(DurableState) -> DurableState {
     move |mut disk| {
         disk.epochs.current = disk.epochs.current.max(last.epoch().min(disk.epochs.accepted));
         disk

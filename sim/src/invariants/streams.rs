@@ -29,7 +29,7 @@ impl StreamChecker {
     /// Checks an event against the shadow state before the event.
     pub(super) fn on_event(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         event: &Event,
         report: &mut ViolationLog,
@@ -41,16 +41,16 @@ impl StreamChecker {
                     .insert((id, *learner), LearnerStream { proposed: from, committed: from });
             }
             Event::PacketSent { to, kind, zxid } => {
-                self.check_packet(facts, id, *to, *kind, *zxid, report)
+                self.check_packet(shadow_state, id, *to, *kind, *zxid, report)
             }
-            Event::Proposed { zxid, .. } => check_proposal_epoch(facts, id, *zxid, report),
+            Event::Proposed { zxid, .. } => check_proposal_epoch(shadow_state, id, *zxid, report),
             _ => {}
         }
     }
 
     fn check_packet(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         to: ServerId,
         kind: PacketKind,
@@ -63,7 +63,7 @@ impl StreamChecker {
         let Some(stream) = self.by_pair.get_mut(&(id, to)).filter(|_| proposes || commits) else {
             return;
         };
-        let before = facts.predecessor(id, zxid);
+        let before = shadow_state.predecessor(id, zxid);
         let has_hole = |last: Zxid| before.is_some_and(|before| before != last);
         if proposes {
             let last = std::mem::replace(&mut stream.proposed, zxid);
@@ -91,8 +91,13 @@ impl StreamChecker {
 }
 
 /// Checks Z8: a leader proposes only zxids of its own epoch (ZOOKEEPER-1277).
-fn check_proposal_epoch(facts: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
-    let epoch = facts.server(id).leading.as_ref().and_then(|leading| leading.epoch);
+fn check_proposal_epoch(
+    shadow_state: &ShadowState,
+    id: ServerId,
+    zxid: Zxid,
+    report: &mut ViolationLog,
+) {
+    let epoch = shadow_state.server(id).leading.as_ref().and_then(|leading| leading.epoch);
     if let Some(epoch) = epoch.filter(|epoch| *epoch != zxid.epoch()) {
         let why = format!("leader {id} of epoch {epoch} proposed {zxid:?}");
         report.violation(Invariant::Z8, [id], why);

@@ -40,14 +40,15 @@ impl TreeChecker {
     /// Checks a server's state after it has applied a transaction or started serving.
     pub(super) fn check_state(
         &mut self,
-        facts: &ShadowState,
+        shadow_state: &ShadowState,
         id: ServerId,
         database: &Database,
         report: &mut ViolationLog,
     ) {
-        let (server, zxid) = (facts.server(id), database.last_zxid);
+        let (server, zxid) = (shadow_state.server(id), database.last_zxid);
         // A server with a diverged history is reported by the other invariants.
-        let is_known = facts.histories.last(server.tree) == zxid && facts.is_committed(server.tree);
+        let is_known = shadow_state.histories.last(server.tree) == zxid
+            && shadow_state.is_committed(server.tree);
         if !server.serving || !is_known {
             return;
         }

@@ -138,7 +138,7 @@ impl WatchChecker {
         };
         let says = stat.is_some() || !is_there;
         if says {
-            seen.check_revealed_state(client, call, &look.path, stat, report);
+            seen.check_reply_after_notification(client, call, &look.path, stat, report);
         }
         if let Some(kind) = look.watch.filter(|_| is_there || look.exists) {
             let initial_state = says.then(|| stat.and_then(|stat| state_of(stat, kind)));
@@ -165,7 +165,8 @@ impl WatchChecker {
         {
             let call = call.0;
             let why = format!(
-                "client {client} received the watch event for {path} at {zxid:?} late: call {call} had already returned zxid {last:?}"
+                "client {client} received the watch event for {path} at {zxid:?} late: call {call} \
+                 had already returned zxid {last:?}"
             );
             report.violation(Invariant::W1, [], why);
         }
@@ -173,7 +174,8 @@ impl WatchChecker {
             && zxid < last
         {
             let why = format!(
-                "client {client} received the watch event for {path} at {zxid:?} out of order, after {last:?}"
+                "client {client} received the watch event for {path} at {zxid:?} out of order, \
+                 after {last:?}"
             );
             report.violation(Invariant::W2, [], why);
         }
@@ -182,7 +184,8 @@ impl WatchChecker {
             let number = call.0;
             let Some(set) = seen.set.remove(call) else {
                 let why = format!(
-                    "client {client} received a watch event for {path}, but the watch set by call {number} is not active"
+                    "client {client} received a watch event for {path}, but the watch set by call \
+                     {number} is not active"
                 );
                 report.violation(Invariant::W3, [], why);
                 continue;
@@ -192,7 +195,8 @@ impl WatchChecker {
                 && zxid <= last
             {
                 let why = format!(
-                    "client {client} received a watch event for {path} at {zxid:?}, but call {number}, which set the watch, had already seen {last:?}"
+                    "client {client} received a watch event for {path} at {zxid:?}, but call \
+                     {number}, which set the watch, had already seen {last:?}"
                 );
                 report.violation(Invariant::W3, [], why);
             }
@@ -207,7 +211,8 @@ impl WatchChecker {
                 let (client, call, revealed_by, path) =
                     (client.0, call.0, revealed_by.0, &set.path);
                 let why = format!(
-                    "client {client} missed a watch event for {path}: call {call} set the watch, and call {revealed_by} saw the change"
+                    "client {client} missed a watch event for {path}: call {call} set the watch, \
+                     and call {revealed_by} saw the change"
                 );
                 report.violation(Invariant::W4, [], why);
             }
@@ -217,7 +222,7 @@ impl WatchChecker {
 
 impl ClientWatches {
     /// Checks W1 for a reply that reveals a znode's state or absence.
-    fn check_revealed_state(
+    fn check_reply_after_notification(
         &mut self,
         client: ClientId,
         call: CallId,
@@ -237,7 +242,8 @@ impl ClientWatches {
             set.revealed_by.get_or_insert(call);
             let (client, watch, call) = (client.0, watch.0, call.0);
             let why = format!(
-                "client {client} saw a change to {path} in call {call} before receiving the event of the watch set by call {watch}"
+                "client {client} saw a change to {path} in call {call} before receiving the event \
+                 of the watch set by call {watch}"
             );
             report.violation(Invariant::W1, [], why);
         }

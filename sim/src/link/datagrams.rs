@@ -64,7 +64,7 @@ pub(super) struct DatagramChannels {
 impl Net {
     /// Sends a datagram.
     pub fn send_datagram(&mut self, now: MonoTime, from: Host, to: Host, bytes: Bytes) {
-        let lane = self.datagram_lane(from, to);
+        let lane = self.datagram_half_connection(from, to);
         if self.datagrams.duplicating_links.contains(&(from, to)) {
             self.enqueue_datagram(now, lane, bytes.clone());
         }
@@ -102,16 +102,16 @@ impl Net {
 
     /// Returns a datagram's entry in the event queue.
     pub fn scheduled_datagram(&self, lane: HalfConnectionId, seq: u64) -> Option<QueueEntry> {
-        self.link(lane.link)?.lane(lane.to).datagram_slots.get(&seq)?.entry
+        self.link(lane.link)?.half_connection(lane.to).datagram_slots.get(&seq)?.entry
     }
 
     /// Removes a datagram from the network and returns it for delivery.
     pub fn take_datagram(&mut self, lane: HalfConnectionId, seq: u64) -> Option<Datagram> {
         let link = self.links.get_mut(&lane.link).filter(|link| link.datagrams)?;
         let (from, to) = (link.end(lane.to.other()).host, link.end(lane.to).host);
-        let way = link.lane_mut(lane.to);
-        let place = way.items.iter().position(|item| item.seq == seq)?;
-        let item = way.items.remove(place)?;
+        let half = link.half_connection_mut(lane.to);
+        let place = half.items.iter().position(|item| item.seq == seq)?;
+        let item = half.items.remove(place)?;
         self.datagrams.touched.push((lane, seq));
         match item.cargo {
             Segment::Message(parts) => {
@@ -142,7 +142,7 @@ impl Net {
     /// Holds an in-flight datagram until it is released.
     pub(super) fn hold_datagram(&mut self, lane: HalfConnectionId, seq: u64) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
-        if let Some(place) = link.lane_mut(lane.to).datagram_slots.get_mut(&seq) {
+        if let Some(place) = link.half_connection_mut(lane.to).datagram_slots.get_mut(&seq) {
             place.held = true;
             self.datagrams.touched.push((lane, seq));
         }
@@ -161,7 +161,7 @@ impl Net {
     /// Releases the held datagrams of one half-connection.
     pub(super) fn release_datagrams(&mut self, lane: HalfConnectionId) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
-        for (seq, place) in &mut link.lane_mut(lane.to).datagram_slots {
+        for (seq, place) in &mut link.half_connection_mut(lane.to).datagram_slots {
             place.held = false;
             self.datagrams.touched.push((lane, *seq));
         }
@@ -193,13 +193,13 @@ impl Net {
     }
 
     /// Updates the event queue for all changed datagrams.
-    pub(super) fn reschedule_datagrams(&mut self, agenda: &mut EventQueue) {
+    pub(super) fn reschedule_datagrams(&mut self, event_queue: &mut EventQueue) {
         while let Some((lane, seq)) = self.datagrams.touched.pop() {
             let Some(link) = self.links.get_mut(&lane.link) else { continue };
             let (from, to) = (link.end(lane.to.other()).host, link.end(lane.to).host);
-            let way = link.lane_mut(lane.to);
-            let due = way.items.iter().find(|item| item.seq == seq).map(|item| item.due);
-            let Some(place) = way.datagram_slots.get_mut(&seq) else { continue };
+            let half = link.half_connection_mut(lane.to);
+            let due = half.items.iter().find(|item| item.seq == seq).map(|item| item.due);
+            let Some(place) = half.datagram_slots.get_mut(&seq) else { continue };
             let what = ScheduledStep::Deliver { lane, seq };
             let waits = place.held || self.paused_hosts.contains(&to);
             let entry = due.filter(|_| !waits).map(|due| QueueEntry {
@@ -209,15 +209,15 @@ impl Net {
                 to,
                 what,
             });
-            agenda.replace(&mut place.entry, entry);
+            event_queue.replace(&mut place.entry, entry);
             if due.is_none() {
-                way.datagram_slots.remove(&seq);
+                half.datagram_slots.remove(&seq);
             }
         }
     }
 
     /// Returns the datagram half-connection from one host to another, creating its link if needed.
-    fn datagram_lane(&mut self, from: Host, to: Host) -> HalfConnectionId {
+    fn datagram_half_connection(&mut self, from: Host, to: Host) -> HalfConnectionId {
         let pair = (from.min(to), from.max(to));
         let link = *self.datagrams.links.entry(pair).or_insert_with(|| {
             let id = LinkId(self.next_link);
@@ -243,12 +243,12 @@ impl Net {
     fn enqueue_datagram(&mut self, now: MonoTime, lane: HalfConnectionId, bytes: Bytes) {
         let (delay_us, is_lost) = (self.sample_delay(lane), self.sample_loss(lane));
         let Some(link) = self.links.get_mut(&lane.link) else { return };
-        let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
-        let target = link.lane_mut(lane.to);
+        let half = (link.end(lane.to.other()).host, link.end(lane.to).host);
+        let target = link.half_connection_mut(lane.to);
         let seq = target.next_seq;
         target.next_seq += 1;
         let due = MonoTime(now.0 + delay_us);
-        let ((from, to), len) = (way, bytes.len() as u64);
+        let ((from, to), len) = (half, bytes.len() as u64);
         let cargo = Segment::Message(vec![bytes.clone()]);
         target.items.push_back(InFlightSegment { seq, sent: now, due, cargo });
         target.datagram_slots.insert(seq, DatagramSlot::default());
@@ -265,14 +265,17 @@ impl Link {
     /// Returns true if a message in the direction `to` is held, or is queued after a held message.
     pub fn is_held(&self, to: Side, seq: u64) -> bool {
         match self.datagrams {
-            true => self.lane(to).datagram_slots.get(&seq).is_some_and(|place| place.held),
+            true => {
+                self.half_connection(to).datagram_slots.get(&seq).is_some_and(|place| place.held)
+            }
             false => self.held(to).is_some_and(|first| seq >= first),
         }
     }
 
     /// Returns true if any message in the direction `to` is held.
     pub fn has_held_messages(&self, to: Side) -> bool {
-        self.held(to).is_some() || self.lane(to).datagram_slots.values().any(|place| place.held)
+        self.held(to).is_some()
+            || self.half_connection(to).datagram_slots.values().any(|place| place.held)
     }
 }
 

@@ -19,7 +19,7 @@ impl Net {
             let Some(link) = self.links.get_mut(&own.link) else { continue };
             link.end_mut(own.to).conn = None;
             link.end_mut(own.to).state = EndState::Open;
-            link.lane_mut(own.to).paused = false;
+            link.half_connection_mut(own.to).paused = false;
             let other = own.to.other();
             let (is_closed, is_forgotten) = (link.is_closed(other), link.is_orphaned(other));
             if is_closed || is_forgotten {

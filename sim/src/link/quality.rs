@@ -37,8 +37,8 @@ impl Net {
 
     fn quality(&self, lane: HalfConnectionId) -> LinkQuality {
         let Some(link) = self.links.get(&lane.link) else { return self.default_quality };
-        let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
-        self.quality_overrides.get(&way).copied().unwrap_or(self.default_quality)
+        let half = (link.end(lane.to.other()).host, link.end(lane.to).host);
+        self.quality_overrides.get(&half).copied().unwrap_or(self.default_quality)
     }
 
     /// Samples the delay of the next packet on a half-connection, in µs.
@@ -68,7 +68,7 @@ impl Net {
     pub(super) fn retime(&mut self, lane: HalfConnectionId, seq: u64, due: MonoTime) {
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let in_order = !link.datagrams;
-        let target = link.lane_mut(lane.to);
+        let target = link.half_connection_mut(lane.to);
         if !target.items.iter().any(|item| item.seq == seq) {
             return;
         }

@@ -12,14 +12,14 @@ const B_CONN: ConnId = ConnId(1);
 /// A network with its event queue. `next` delivers the earliest segment.
 struct TestNetwork {
     net: Net,
-    agenda: EventQueue,
+    event_queue: EventQueue,
     now: MonoTime,
 }
 
 impl TestNetwork {
     fn new() -> TestNetwork {
         let net = Net::new(&Timing { give_up_ms: 1000, ..Timing::default() }, 1);
-        TestNetwork { net, agenda: EventQueue::default(), now: MonoTime(0) }
+        TestNetwork { net, event_queue: EventQueue::default(), now: MonoTime(0) }
     }
 
     /// Creates a network with an established connection from A to B.
@@ -33,8 +33,8 @@ impl TestNetwork {
     }
 
     fn next(&mut self) -> Option<Arrival> {
-        self.net.reschedule(&mut self.agenda);
-        let entry = *self.agenda.first()?;
+        self.net.reschedule(&mut self.event_queue);
+        let entry = *self.event_queue.first()?;
         self.now = self.now.max(entry.due);
         match entry.what {
             ScheduledStep::Deliver { lane, .. } => self.net.arrive(lane)?.1,
@@ -176,8 +176,8 @@ fn socket_buffer_drains_as_bytes_arrive() {
 fn drain(bench: &mut TestNetwork) -> Vec<String> {
     let mut texts = Vec::new();
     loop {
-        bench.net.reschedule(&mut bench.agenda);
-        let Some(entry) = bench.agenda.first().copied() else { return texts };
+        bench.net.reschedule(&mut bench.event_queue);
+        let Some(entry) = bench.event_queue.first().copied() else { return texts };
         bench.now = bench.now.max(entry.due);
         let ScheduledStep::Deliver { lane, seq } = entry.what else { panic!("{entry:?}") };
         let datagram =

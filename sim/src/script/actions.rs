@@ -20,7 +20,7 @@ use super::client_action::ClientAction;
 use super::client_requests;
 use super::error::ParseError;
 use super::lexer::Tokens;
-use super::parse_args::{Arg, is_way};
+use super::parse_args::{Arg, is_direction_next};
 use super::random_args::RandomArgs;
 use crate::fault::{CorruptionTarget, CrashOutcome, Fault, ServerSet};
 use crate::ids::{ClientId, Host};
@@ -94,7 +94,7 @@ pub(super) enum MessageOp {
 /// * the effect;
 /// * optionally `is`: a fault pattern and the arguments that the fault is printed with.
 macro_rules! acts {
-    ($lot:ident $names:ident $(
+    ($random:ident $names:ident $(
         $(#[doc = $doc:literal])+
         $word:literal $([$guard:path])? $variant:ident
         ($($($key:literal)? $arg:ident: $type:ty $(= $usual:expr)?),*)
@@ -191,7 +191,10 @@ macro_rules! acts {
             }
 
             /// Generates the [`DRAWN`] action `name` with random arguments, if it is applicable.
-            pub(crate) fn draw(name: &str, $lot: &mut RandomArgs<'_>) -> Option<Action> {
+            pub(crate) fn generate_random(
+                name: &str,
+                $random: &mut RandomArgs<'_>,
+            ) -> Option<Action> {
                 match name {
                     $($($name => Some(Action::$variant $draw),)?)*
                     _ => None,
@@ -199,7 +202,7 @@ macro_rules! acts {
             }
 
             /// Returns the action that injects exactly this fault, if there is one.
-            pub(crate) fn of_fault(fault: Fault, $names: &ClientNames) -> Option<Action> {
+            pub(crate) fn from_fault(fault: Fault, $names: &ClientNames) -> Option<Action> {
                 let client =
                     |client, op| Action::Client { client: client_name(client, $names), op };
                 match fault {
@@ -216,7 +219,7 @@ macro_rules! acts {
     };
 }
 
-acts! { lot names
+acts! { random names
     /// Starts servers from the state on their disks.
     "start" Start(at: ServerSelector)
         { ActionEffect::Each(at, Box::new(|server| Fault::Start { server })) }
@@ -228,7 +231,7 @@ acts! { lot names
         is Fault::Crash { server, keep } => (ServerSelector::one(server), keep);
     /// Crashes servers in the middle of a write, so that only half of it reaches the disk.
     "torn-write" Tear(at: ServerSelector)
-        drawn "tear" 6 (ServerSelector::one(lot.server))
+        drawn "tear" 6 (ServerSelector::one(random.server))
         { ActionEffect::Tear(at) };
     /// Powers machines off. The machines' connections stall instead of closing.
     "power-off" PowerOff(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
@@ -246,10 +249,10 @@ acts! { lot names
         { ActionEffect::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
         is Fault::WipeDisk { server } => (ServerSelector::one(server));
     /// Blocks traffic in one direction.
-    "partition" [is_way] CutOneWay(way: Direction)
-        drawn "cut-one-way" 4 (lot.direction()?)
+    "partition" [is_direction_next] CutOneWay(way: Direction)
+        drawn "cut-one-way" 4 (random.direction()?)
         { ActionEffect::Way(way, Box::new(|from, to| Fault::CutOneWay { from, to })) }
-        is Fault::CutOneWay { from, to } => (way(from, to, names));
+        is Fault::CutOneWay { from, to } => (direction_between(from, to, names));
     /// Partitions two groups of servers from each other.
     "partition" Cut(these: ServerSelector, "from" those: ServerSelector)
         { ActionEffect::Pairs(these, those, |a, b| Fault::Cut { a, b }) }
@@ -266,21 +269,24 @@ acts! { lot names
             => (ServerSelector::one(a), ServerSelector::one(b));
     /// Sets the message delay in one direction.
     "delay" Delay(way: Direction, by: Duration)
-        drawn "slow-way" 3 (lot.direction()?, lot.delay())
+        drawn "slow-way" 3 (random.direction()?, random.delay())
         { ActionEffect::Way(way, Box::new(|from, to| Fault::Delay { from, to, delay_us: by.0 })) }
-        is Fault::Delay { from, to, delay_us } => (way(from, to, names), Duration(delay_us));
+        is Fault::Delay { from, to, delay_us } =>
+            (direction_between(from, to, names), Duration(delay_us));
     /// Sets the maximum random delay added to each message in one direction.
     "jitter" Jitter(way: Direction, most: Duration)
-        drawn "jitter" 2 (lot.direction()?, lot.delay())
+        drawn "jitter" 2 (random.direction()?, random.delay())
         { ActionEffect::Way(way,
             Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
-        is Fault::Jitter { from, to, jitter_us } => (way(from, to, names), Duration(jitter_us));
+        is Fault::Jitter { from, to, jitter_us } =>
+            (direction_between(from, to, names), Duration(jitter_us));
     /// Sets the packet loss in one direction, in percent.
     "packet-loss" Lossy(way: Direction, lost: Percent)
-        drawn "lossy" 2 (lot.direction()?, lot.loss())
+        drawn "lossy" 2 (random.direction()?, random.loss())
         { ActionEffect::Way(way,
             Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
-        is Fault::Lossy { from, to, percent } => (way(from, to, names), Bounded(percent as i32));
+        is Fault::Lossy { from, to, percent } =>
+            (direction_between(from, to, names), Bounded(percent as i32));
     /// Holds matching messages until they are released.
     "hold" Hold(way: Direction, kind: MessageKind)
         { ActionEffect::Messages(MessageOp::Hold, way, kind) };
@@ -298,9 +304,9 @@ acts! { lot names
         { ActionEffect::Messages(MessageOp::Duplicate, way, kind) };
     /// Duplicates every datagram in one direction until the network is healed.
     "duplicate-all" Double(way: Direction)
-        drawn "double" 3 (lot.direction()?)
+        drawn "double" 3 (random.direction()?)
         { ActionEffect::Way(way, Box::new(|from, to| Fault::Double { from, to })) }
-        is Fault::Double { from, to } => (way(from, to, names));
+        is Fault::Double { from, to } => (direction_between(from, to, names));
     /// Delivers a vote with a spoofed sender address. The arguments are the proposed leader and its
     /// last zxid, the election round, the tag and the echoed challenge.
     "forge" Forge(
@@ -337,7 +343,7 @@ acts! { lot names
         is Fault::SlowDisk { server, sync_us } => (ServerSelector::one(server), Duration(sync_us));
     /// Stalls reads of the transaction log until all faults are healed.
     "hold-reads" HoldReads(at: ServerSelector)
-        drawn "hold-reads" 2 (ServerSelector::one(lot.server))
+        drawn "hold-reads" 2 (ServerSelector::one(random.server))
         { ActionEffect::Each(at, Box::new(|server| Fault::HoldReads { server })) }
         is Fault::HoldReads { server } => (ServerSelector::one(server));
     /// Makes the next fsync fail.
@@ -385,19 +391,19 @@ acts! { lot names
                 ServerSelector::List(named.iter().map(|sid| (sid, sid)).collect()));
     /// Steps wall clocks forward or backward.
     "jump-clock" JumpClock(at: ServerSelector, by: ClockJump)
-        drawn "jump-clock" 1 (ServerSelector::one(lot.server), lot.jump())
+        drawn "jump-clock" 1 (ServerSelector::one(random.server), random.jump())
         { ActionEffect::Each(at,
             Box::new(|server| Fault::JumpWallClock { server, by_ms: by.ms() })) }
         is Fault::JumpWallClock { server, by_ms }
             => (ServerSelector::one(server), ClockJump::from_ms(by_ms));
     /// Sets the drift of monotonic clocks, in parts per million.
     "drift-clock" DriftClock(at: ServerSelector, fast: Ppm)
-        drawn "drift-clock" 1 (ServerSelector::one(lot.server), lot.drift())
+        drawn "drift-clock" 1 (ServerSelector::one(random.server), random.drift())
         { ActionEffect::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
         is Fault::DriftClock { server, ppm } => (ServerSelector::one(server), Bounded(ppm));
     /// Pauses a client for longer than its session timeout, then resumes it.
     "pause-until-expired" Oversleep(who: ClientName)
-        drawn "oversleep" 1 (lot.client()?)
+        drawn "oversleep" 1 (random.client()?)
         { ActionEffect::Client(who, |client| Fault::Oversleep { client }) }
         is Fault::Oversleep { client }
             => (ClientName(HostName::Client(client_name(client, names))));
@@ -472,7 +478,7 @@ impl Action {
                     (client_name(*client, names), client_requests::op_to_action(op)?);
                 Some(Action::Client { client, op })
             }
-            Step::Fault(fault) => Action::of_fault(*fault, names),
+            Step::Fault(fault) => Action::from_fault(*fault, names),
             Step::Wait { us } => Some(Action::Wait(Duration(*us))),
             Step::Ask { server, ask } => Some(Action::Paxos { at: *server, ask: (**ask).clone() }),
             _ => None,
@@ -506,7 +512,7 @@ impl Display for Action {
     }
 }
 
-fn way(from: Host, to: Host, names: &ClientNames) -> Direction {
+fn direction_between(from: Host, to: Host, names: &ClientNames) -> Direction {
     let name = |host| match host {
         Host::Server(sid) => HostName::Server(sid),
         Host::Client(id) => HostName::Client(client_name(id, names)),

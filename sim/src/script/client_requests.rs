@@ -18,8 +18,8 @@ const FILL_BYTE: u8 = b'x';
 
 /// Returns the client operation for an action and its repeat count. Returns `None` for faults and
 /// for `connect`, which needs the server set resolved.
-pub(super) fn action_to_op(act: &ClientAction) -> Option<(ClientOp, u32)> {
-    Some(match act {
+pub(super) fn action_to_op(action: &ClientAction) -> Option<(ClientOp, u32)> {
+    Some(match action {
         ClientAction::Connect { .. }
         | ClientAction::Crash
         | ClientAction::Pause
@@ -30,7 +30,7 @@ pub(super) fn action_to_op(act: &ClientAction) -> Option<(ClientOp, u32)> {
         ClientAction::Close => (ClientOp::Close, 1),
         ClientAction::Write { write, times } => (ClientOp::Request(request(write)), *times),
         ClientAction::Multi(parts) => {
-            let parts = parts.iter().map(part).collect();
+            let parts = parts.iter().map(part_to_multi_op).collect();
             (ClientOp::Request(Request::Multi(parts)), 1)
         }
         ClientAction::Read { what, path, watch, times } => {
@@ -78,7 +78,7 @@ fn request(write: &Write) -> Request {
     multi_op(write).into()
 }
 
-fn part(part: &MultiPart) -> MultiOp {
+fn part_to_multi_op(part: &MultiPart) -> MultiOp {
     match part {
         MultiPart::Write(write) => multi_op(write),
         MultiPart::Check(path, version) => {

@@ -1,7 +1,7 @@
 //! Flattens trace events into named fields, for event patterns and script output.
 //!
-//! The field names are those of the JSON trace ([`crate::formats::trace_json`]), so scripts, traces and
-//! the source code use the same names.
+//! The field names are those of the JSON trace ([`crate::formats::trace_json`]), so scripts, traces
+//! and the source code use the same names.
 
 use serde_json::Value as Json;
 use zablab_core::paxos::{Ballot, Proposal};

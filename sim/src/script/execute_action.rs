@@ -35,18 +35,21 @@ pub(crate) trait ActionTarget {
     fn apply(&mut self, step: &Step);
 }
 
-/// Executes an action on `actor`.
-pub(crate) fn execute_action(actor: &mut dyn ActionTarget, act: &Action) -> Result<(), Failure> {
-    Executor { actor }.execute(act)
+/// Executes an action on `target`.
+pub(crate) fn execute_action(
+    target: &mut dyn ActionTarget,
+    action: &Action,
+) -> Result<(), Failure> {
+    Executor { target }.execute(action)
 }
 
 /// Returns the faults that an action would inject, without injecting them. Clients are named by id,
 /// as in `c1`.
-pub(crate) fn faults_of(act: &Action, world: &World) -> Result<Vec<Fault>, Failure> {
+pub(crate) fn faults_of(action: &Action, world: &World) -> Result<Vec<Fault>, Failure> {
     let clients = world.clients().map(|(id, _)| (Host::Client(id).to_string(), id)).collect();
     let rules = MessageRules::default();
     let mut plan = FaultRecorder { world, clients, rules, faults: Vec::new() };
-    execute_action(&mut plan, act)?;
+    execute_action(&mut plan, action)?;
     Ok(plan.faults)
 }
 
@@ -79,28 +82,28 @@ impl ActionTarget for FaultRecorder<'_> {
 }
 
 struct Executor<'a> {
-    actor: &'a mut dyn ActionTarget,
+    target: &'a mut dyn ActionTarget,
 }
 
 impl Executor<'_> {
-    fn execute(&mut self, execute: &Action) -> Result<(), Failure> {
-        match (execute, execute.effect()) {
-            (_, Some(apply_effect)) => self.apply_effect(apply_effect),
+    fn execute(&mut self, action: &Action) -> Result<(), Failure> {
+        match (action, action.effect()) {
+            (_, Some(effect)) => self.apply_effect(effect),
             (Action::Client { client, op }, None) => self.execute_client_action(client, op),
             (Action::Paxos { at, ask }, None) => {
                 self.check_servers(&[*at])?;
-                self.actor.apply(&Step::Ask { server: *at, ask: Arc::new(ask.clone()) });
+                self.target.apply(&Step::Ask { server: *at, ask: Arc::new(ask.clone()) });
                 Ok(())
             }
             (_, None) => Ok(()),
         }
     }
 
-    fn apply_effect(&mut self, apply_effect: ActionEffect) -> Result<(), Failure> {
-        match apply_effect {
+    fn apply_effect(&mut self, effect: ActionEffect) -> Result<(), Failure> {
+        match effect {
             ActionEffect::Each(at, inject) => {
                 for sid in self.servers(at)? {
-                    check_run_limits(self.actor.world())?;
+                    check_run_limits(self.target.world())?;
                     self.inject(inject(sid));
                 }
             }
@@ -119,30 +122,30 @@ impl Executor<'_> {
                     }
                 }
             }
-            ActionEffect::Way(way, inject) => {
-                let (from, to) = self.endpoints(way)?;
+            ActionEffect::Way(direction, inject) => {
+                let (from, to) = self.endpoints(direction)?;
                 self.inject(inject(from, to));
             }
             ActionEffect::One(inject, servers) => {
                 self.check_servers(&servers)?;
                 self.inject(inject);
             }
-            ActionEffect::Wait(us) => self.actor.apply(&Step::Wait { us }),
+            ActionEffect::Wait(us) => self.target.apply(&Step::Wait { us }),
             ActionEffect::HealAll => {
-                *self.actor.rules() = MessageRules::default();
+                *self.target.rules() = MessageRules::default();
                 self.inject(Fault::HealAll);
             }
-            ActionEffect::Messages(handling, way, kind) => {
-                let (from, to) = self.endpoints(way)?;
+            ActionEffect::Messages(handling, direction, kind) => {
+                let (from, to) = self.endpoints(direction)?;
                 return self.handle_messages(handling, Rule { from, to, kind: kind.clone() });
             }
             ActionEffect::Release(None) => {
-                self.actor.rules().hold.clear();
+                self.target.rules().hold.clear();
                 self.release(|_, _| true);
             }
-            ActionEffect::Release(Some(way)) => {
-                let endpoints = self.endpoints(way)?;
-                self.actor.rules().hold.retain(|rule| (rule.from, rule.to) != endpoints);
+            ActionEffect::Release(Some(direction)) => {
+                let endpoints = self.endpoints(direction)?;
+                self.target.rules().hold.retain(|rule| (rule.from, rule.to) != endpoints);
                 self.release(|from, to| (from, to) == endpoints);
             }
             ActionEffect::Reset(one, other) => {
@@ -153,7 +156,7 @@ impl Executor<'_> {
                 });
             }
             ActionEffect::ResetQuorum => self.reset(&|link| link.port == PortKind::Quorum),
-            ActionEffect::Tear(at) => return self.tear_write(at),
+            ActionEffect::Tear(at) => return self.inject_torn_write(at),
             ActionEffect::Client(who, inject) => {
                 self.inject(inject(self.client(&who.to_string())?))
             }
@@ -162,32 +165,32 @@ impl Executor<'_> {
     }
 
     fn reset(&mut self, those: &dyn Fn(&Link) -> bool) {
-        let links = self.actor.world().net().links().filter(|(_, link)| those(link));
+        let links = self.target.world().net().links().filter(|(_, link)| those(link));
         let links: Vec<_> = links.map(|(id, _)| id).collect();
         links.into_iter().for_each(|link| self.inject(Fault::Reset { link }));
     }
 
-    fn tear_write(&mut self, at: &ServerSelector) -> Result<(), Failure> {
+    fn inject_torn_write(&mut self, at: &ServerSelector) -> Result<(), Failure> {
         for server in self.servers(at)? {
             let keep =
-                self.actor.world().node(server).and_then(|node| node.disk().torn_write_outcome());
+                self.target.world().node(server).and_then(|node| node.disk().torn_write_outcome());
             self.inject(Fault::Crash { server, keep: keep.ok_or(Failure::NoWrite)? });
         }
         Ok(())
     }
 
-    fn inject(&mut self, inject: Fault) {
-        self.actor.apply(&Step::Fault(inject));
+    fn inject(&mut self, fault: Fault) {
+        self.target.apply(&Step::Fault(fault));
     }
 
     fn servers(&self, at: &ServerSelector) -> Result<Vec<ServerId>, Failure> {
-        let servers = resolve_server_set(self.actor.world(), at);
+        let servers = resolve_server_set(self.target.world(), at);
         self.check_servers(&servers).map(|()| servers)
     }
 
     /// Checks that all of `servers` exist.
     fn check_servers(&self, servers: &[ServerId]) -> Result<(), Failure> {
-        match servers.iter().find(|sid| self.actor.world().node(**sid).is_none()) {
+        match servers.iter().find(|sid| self.target.world().node(**sid).is_none()) {
             Some(sid) => Err(Failure::Unknown { name: format!("server {sid}") }),
             None => Ok(()),
         }
@@ -202,11 +205,11 @@ impl Executor<'_> {
 
     fn client(&self, name: &str) -> Result<ClientId, Failure> {
         let unknown = || Failure::Unknown { name: format!("client {name}") };
-        self.actor.clients().get(name).copied().ok_or_else(unknown)
+        self.target.clients().get(name).copied().ok_or_else(unknown)
     }
 
-    fn endpoints(&self, way: &Direction) -> Result<(Host, Host), Failure> {
-        Ok((self.host(&way.from)?, self.host(&way.to)?))
+    fn endpoints(&self, direction: &Direction) -> Result<(Host, Host), Failure> {
+        Ok((self.host(&direction.from)?, self.host(&direction.to)?))
     }
 
     fn handle_messages(&mut self, handling: MessageOp, rule: Rule) -> Result<(), Failure> {
@@ -214,7 +217,7 @@ impl Executor<'_> {
             MessageOp::Hold => self.hold(rule),
             MessageOp::Lose => self.drop_message(rule),
             MessageOp::Duplicate => {
-                let oldest = rule.first_in_flight(self.actor.world()).next();
+                let oldest = rule.first_in_flight(self.target.world()).next();
                 let (lane, seq) = oldest.ok_or(Failure::NoMessage)?;
                 self.inject(Fault::Duplicate { lane, seq });
             }
@@ -224,17 +227,17 @@ impl Executor<'_> {
     }
 
     fn hold(&mut self, rule: Rule) {
-        let in_flight = rule.all_in_flight(self.actor.world());
-        self.actor.rules().hold.push(rule);
+        let in_flight = rule.all_in_flight(self.target.world());
+        self.target.rules().hold.push(rule);
         for (lane, seq) in in_flight {
             self.inject(Fault::Hold { lane, seq });
         }
     }
 
     fn release(&mut self, those: impl Fn(Host, Host) -> bool) {
-        let held = half_connections(self.actor.world()).filter(|(lane, link)| {
-            let way = (link.end(lane.to.other()).host, link.end(lane.to).host);
-            link.has_held_messages(lane.to) && those(way.0, way.1)
+        let held = half_connections(self.target.world()).filter(|(lane, link)| {
+            let direction = (link.end(lane.to.other()).host, link.end(lane.to).host);
+            link.has_held_messages(lane.to) && those(direction.0, direction.1)
         });
         let held: Vec<HalfConnectionId> = held.map(|(lane, _)| lane).collect();
         for lane in held {
@@ -243,10 +246,10 @@ impl Executor<'_> {
     }
 
     fn drop_message(&mut self, rule: Rule) {
-        let oldest = rule.first_in_flight(self.actor.world()).next();
+        let oldest = rule.first_in_flight(self.target.world()).next();
         match oldest {
-            None => self.actor.rules().lose.push(rule),
-            Some((lane, seq)) if self.actor.world().net().carries_datagrams(lane) => {
+            None => self.target.rules().lose.push(rule),
+            Some((lane, seq)) if self.target.world().net().carries_datagrams(lane) => {
                 self.inject(Fault::Lose { lane, seq });
             }
             Some((lane, seq)) => {
@@ -259,7 +262,7 @@ impl Executor<'_> {
     }
 
     fn deliver(&mut self, rule: &Rule) -> Result<(), Failure> {
-        let world = self.actor.world();
+        let world = self.target.world();
         let ready = world.event_queue().iter().map(|entry| entry.step()).find(|step| {
             let Step::Deliver { lane, seq } = step else { return false };
             let Some(link) = world.net().link(lane.link) else { return false };
@@ -268,13 +271,13 @@ impl Executor<'_> {
             ready.is_some_and(|item| rule.matches(link, lane.to, item))
         });
         let step = ready.ok_or(Failure::NoMessage)?;
-        self.actor.apply(&step);
+        self.target.apply(&step);
         Ok(())
     }
 
-    fn execute_client_action(&mut self, name: &str, execute: &ClientAction) -> Result<(), Failure> {
+    fn execute_client_action(&mut self, name: &str, action: &ClientAction) -> Result<(), Failure> {
         let client = self.client(name)?;
-        match execute {
+        match action {
             ClientAction::Crash => self.inject(Fault::DropClient { client }),
             ClientAction::Pause => self.inject(Fault::Pause { host: Host::Client(client) }),
             ClientAction::Resume => self.inject(Fault::Resume { host: Host::Client(client) }),
@@ -282,16 +285,16 @@ impl Executor<'_> {
                 let timeout_ms = timeout_us.map_or(SESSION_TIMEOUT_MS, |us| (us / 1000) as u32);
                 let (servers, read_only) = (self.servers(to)?, *read_only);
                 let op = Arc::new(ClientOp::Connect { servers, timeout_ms, read_only });
-                self.actor.apply(&Step::Act { client, op });
+                self.target.apply(&Step::Act { client, op });
             }
-            execute => {
-                let Some((op, times)) = client_requests::action_to_op(execute) else {
+            action => {
+                let Some((op, times)) = client_requests::action_to_op(action) else {
                     return Ok(());
                 };
                 let op = Arc::new(op);
                 for _ in 0..times {
-                    check_run_limits(self.actor.world())?;
-                    self.actor.apply(&Step::Act { client, op: Arc::clone(&op) });
+                    check_run_limits(self.target.world())?;
+                    self.target.apply(&Step::Act { client, op: Arc::clone(&op) });
                 }
             }
         }

@@ -132,7 +132,7 @@ fn assign_client_ids(script: &Script) -> SortedMap<String, ClientId> {
         match &line.command {
             Command::Given(Given::Clients(all)) => all.iter().for_each(|name| see(name)),
             Command::Given(Given::Log { txn: Some(GivenTxn::Session(name, _)), .. }) => see(name),
-            Command::Act(act) => act.clients().into_iter().for_each(&mut see),
+            Command::Act(action) => action.clients().into_iter().for_each(&mut see),
             _ => {}
         }
     }

@@ -18,9 +18,7 @@ use super::ast::{
 };
 use super::error::ParseError;
 use super::lexer::{Token, Tokens};
-use super::parse_args::{
-    optional_string, repeat_count, server_set, server_set_and_colon, sid, zxid,
-};
+use super::parse_args::{optional_string, repeat_count, server_set, server_set_prefix, sid, zxid};
 use super::parse_client::client_action;
 use super::parse_predicate::{literal, pattern, predicate, term};
 use super::request_budget::{BudgetExceeded, RequestBudget};
@@ -51,7 +49,7 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
     }
     let mut script = Script::default();
     let mut marks = SortedSet::from(["start".to_string()]);
-    let mut demand = RequestBudget::default();
+    let mut budget = RequestBudget::default();
     let mut at = 1;
     while let Some(text) = lines.get(at) {
         let number = line_number(at);
@@ -68,10 +66,10 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
             return Err(ParseError::new(number, *column, "an earlier mark", format!("\"{name}\"")));
         }
         check_line_order(number, &command, &script, &mut marks)?;
-        if let Command::Act(act) = &command {
+        if let Command::Act(action) = &command {
             let more =
                 |excess: BudgetExceeded| ParseError::new(number, 1, excess.to_string(), "more");
-            demand.add(act).map_err(more)?;
+            budget.add(action).map_err(more)?;
         }
         let expected = output_block(&lines, &mut at);
         script.lines.push(Line { number, command, expected });
@@ -86,7 +84,7 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
 pub fn parse_action(text: &str) -> Result<Action, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     match command(&mut tokens)? {
-        Command::Act(act) => Ok(act),
+        Command::Act(action) => Ok(action),
         _ => Err(ParseError::new(1, 1, "an action", format!("\"{text}\""))),
     }
 }
@@ -178,7 +176,7 @@ fn command(tokens: &mut Tokens) -> Result<Command, ParseError> {
         "expect-violation" => Command::ExpectBroken(tokens.word("an invariant's id, such as Z10")?),
         "predict" => Command::Predict(predict(tokens)?),
         "goal" => Command::Goal { name: tokens.word("a name")?, predicate: predicate(tokens)? },
-        _ => Command::Act(act(word, tokens)?),
+        _ => Command::Act(action(word, tokens)?),
     };
     tokens.expect_end()?;
     Ok(command)
@@ -192,14 +190,14 @@ fn run(tokens: &mut Tokens) -> Result<Command, ParseError> {
     if tokens.take_word("event") {
         let pattern = pattern(tokens)?;
         let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
-        let within_us = within(tokens)?;
+        let within_us = optional_timeout(tokens)?;
         return Ok(Command::RunUntilEvent { pattern, times, within_us });
     }
     let predicate = predicate(tokens)?;
-    Ok(Command::RunUntil { predicate, within_us: within(tokens)? })
+    Ok(Command::RunUntil { predicate, within_us: optional_timeout(tokens)? })
 }
 
-fn within(tokens: &mut Tokens) -> Result<u64, ParseError> {
+fn optional_timeout(tokens: &mut Tokens) -> Result<u64, ParseError> {
     tokens.keyword("within")?;
     tokens.duration_us()
 }
@@ -209,7 +207,7 @@ fn predict(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
     let (term, _) = term(tokens)?;
     tokens.keyword("after")?;
     let after = predicate(tokens)?;
-    let within_us = within(tokens)?;
+    let within_us = optional_timeout(tokens)?;
     let mut map = Vec::new();
     if tokens.take_word("as") {
         while map.is_empty() || !tokens.is_done() {
@@ -297,53 +295,53 @@ fn on_off(tokens: &mut Tokens) -> Result<bool, ParseError> {
 fn given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
     match what {
         "group" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             let group = tokens.number_u32("a group id", 0)?;
             Ok(Given::Group(at, GroupId(i64::from(group))))
         }
         "weight" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             Ok(Given::Weight(at, tokens.number_u32("a weight", 0)?))
         }
         "clock-ppm" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             let ppm = tokens.number("a drift in ppm", (-PPM_MAX).into(), PPM_MAX.into())?;
             Ok(Given::ClockPpm(at, i32::try_from(ppm).expect("the range was checked")))
         }
         "accepted-epoch" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             Ok(Given::AcceptedEpoch(at, epoch(tokens)?))
         }
         "current-epoch" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             Ok(Given::CurrentEpoch(at, epoch(tokens)?))
         }
         "log" => given_log(tokens),
         "snapshot" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             Ok(Given::Snapshot(at, zxid(tokens)?))
         }
         "round" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             let round = tokens.number("a round", 0, i128::from(i64::MAX))?;
             Ok(Given::Round(at, u64::try_from(round).expect("the range was checked")))
         }
         "counter" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             Ok(Given::Counter(at, tokens.number_u32("a counter", 0)?))
         }
         "commit-log" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             let first = zxid(tokens)?;
             tokens.sign("..")?;
             Ok(Given::CommitLog(at, first, zxid(tokens)?))
         }
         "promised" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             Ok(Given::Promised(at, ballot(tokens)?))
         }
         "accepted" => {
-            let at = server_set_and_colon(tokens)?;
+            let at = server_set_prefix(tokens)?;
             let ballot = ballot(tokens)?;
             let value = tokens.string()?.as_str().into();
             Ok(Given::Accepted(at, Proposal { ballot, value }))
@@ -400,7 +398,7 @@ fn epoch(tokens: &mut Tokens) -> Result<Epoch, ParseError> {
 }
 
 fn given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
-    let at = server_set_and_colon(tokens)?;
+    let at = server_set_prefix(tokens)?;
     let first = zxid(tokens)?;
     if tokens.take_punct("..") {
         let at_last = tokens.clone();
@@ -434,7 +432,7 @@ fn given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
     }
 }
 
-fn act(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
+fn action(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
     Action::read(word, tokens)?.map_or_else(
         || {
             tokens.error_at_previous(format!(

@@ -161,7 +161,7 @@ pub(super) fn repeat_count(tokens: &mut Tokens) -> Result<u32, ParseError> {
     Ok(u32::try_from(n).expect("the range was checked"))
 }
 
-pub(super) fn is_way(tokens: &Tokens) -> bool {
+pub(super) fn is_direction_next(tokens: &Tokens) -> bool {
     matches!(tokens.peek_second(), Some(Token::Sign("->")))
 }
 
@@ -200,7 +200,7 @@ pub(super) fn optional_string(tokens: &mut Tokens) -> Result<String, ParseError>
     }
 }
 
-pub(super) fn server_set_and_colon(tokens: &mut Tokens) -> Result<ServerSelector, ParseError> {
+pub(super) fn server_set_prefix(tokens: &mut Tokens) -> Result<ServerSelector, ParseError> {
     let at = server_set(tokens)?;
     tokens.sign(":")?;
     Ok(at)

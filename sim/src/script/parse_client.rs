@@ -54,7 +54,7 @@ pub(super) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseEr
             let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
             Ok(ClientAction::Write { write, times })
         }
-        _ if verb(&word).is_some() => recipe(&word, tokens),
+        _ if recipe_verb(&word).is_some() => recipe(&word, tokens),
         _ => tokens.error_at_previous(
             "a recipe operation or one of connect disconnect crash pause resume close create set \
              delete multi get exists children sync auth get-acl set-acl add-watch remove-watches \
@@ -63,12 +63,14 @@ pub(super) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseEr
     }
 }
 
-fn verb(word: &str) -> Option<Verb> {
+fn recipe_verb(word: &str) -> Option<Verb> {
     Verb::ALL.iter().copied().find(|verb| verb.name() == word)
 }
 
 fn recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
-    let Some(verb) = verb(word) else { return tokens.error_at_previous("a recipe operation") };
+    let Some(verb) = recipe_verb(word) else {
+        return tokens.error_at_previous("a recipe operation");
+    };
     let path = tokens.path()?.as_str().into();
     let mut ask = RecipeCommand {
         verb,

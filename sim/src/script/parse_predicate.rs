@@ -25,7 +25,7 @@ pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>), Par
     match (tokens.peek(), tokens.peek_second()) {
         (Some(Token::Word(_)), Some(Token::Sign("("))) => {
             let call = call(tokens)?;
-            let kind = kind_of(&call);
+            let kind = type_of(&call);
             Ok((Term::Call(call), Some(kind)))
         }
         (Some(Token::Word(word)), _) if word == "none" => {
@@ -281,7 +281,7 @@ fn literal_has_type(literal: &Term, kind: ValueType) -> bool {
     }
 }
 
-fn kind_of(call: &Call) -> ValueType {
+fn type_of(call: &Call) -> ValueType {
     match call {
         Call::Server(function, _) => function.kind(),
         Call::Node(function, _, _) => function.kind(),

@@ -36,7 +36,7 @@ impl Display for Command {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Command::Given(given) => write!(f, "given {given}"),
-            Command::Act(act) => write!(f, "{act}"),
+            Command::Act(action) => write!(f, "{action}"),
             Command::Step(n) => write!(f, "step {n}"),
             Command::RunUntil { predicate, within_us } => {
                 write!(f, "run until {predicate} within {}", Duration(*within_us))

@@ -54,20 +54,20 @@ pub fn open(run: &RecordedRun) -> Result<Replay, Failure> {
     let given = run.given.iter().cloned().map(Command::Given);
     // Client ids are assigned in order of appearance, so the initial state needs the actions.
     let acts = moves.iter().filter_map(|step| match step {
-        Move::Act(act) => Some(Command::Act(act.clone())),
+        Move::Act(action) => Some(Command::Act(action.clone())),
         Move::Auto(_) | Move::Step(_) => None,
     });
     let script = Script { lines: given.chain(acts).map(command).collect() };
     let start = InitialState::from_script(&script).map_err(|(_, error)| Failure::from(error))?;
-    let mut player = ScriptRunner::new(start)?;
+    let mut runner = ScriptRunner::new(start)?;
     for step in &moves {
         match step {
-            Move::Auto(steps) => (0..*steps).try_for_each(|_| player.take_scheduled_step())?,
-            Move::Act(act) => execute_action(&mut player, act)?,
-            Move::Step(exact) => player.apply(&exact.step()),
+            Move::Auto(steps) => (0..*steps).try_for_each(|_| runner.take_scheduled_step())?,
+            Move::Act(action) => execute_action(&mut runner, action)?,
+            Move::Step(exact) => runner.apply(&exact.step()),
         }
     }
-    let mut played = player.finish();
+    let mut played = runner.finish();
     played.moves = moves;
     let same = hash(&played.events) == run.hash;
     Ok(Replay { played, same })

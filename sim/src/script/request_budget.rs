@@ -24,8 +24,8 @@ pub(crate) enum BudgetExceeded {
 
 impl RequestBudget {
     /// Adds an action's requests to the totals and checks the limits.
-    pub(crate) fn add(&mut self, act: &Action) -> Result<(), BudgetExceeded> {
-        let Action::Client { op, .. } = act else { return Ok(()) };
+    pub(crate) fn add(&mut self, action: &Action) -> Result<(), BudgetExceeded> {
+        let Action::Client { op, .. } = action else { return Ok(()) };
         let (times, len) = match op {
             ClientAction::Write { write, times } => (*times, size(write)),
             ClientAction::Read { path, times, .. } => (*times, path.len()),

@@ -95,21 +95,21 @@ fn play_with(
     let at = |line, failure, events| Box::new(RunError { line, failure, events });
     let start = InitialState::from_script(script)
         .map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
-    let mut player = ScriptRunner::new(start).map_err(|failure| at(1, failure, Vec::new()))?;
-    player.fingerprint = fingerprint;
-    player.record_fingerprint();
+    let mut runner = ScriptRunner::new(start).map_err(|failure| at(1, failure, Vec::new()))?;
+    runner.fingerprint = fingerprint;
+    runner.record_fingerprint();
     let mut last = 1;
     for line in &script.lines {
         last = line.number;
         let expected = line.expected.as_ref().filter(|_| check_output);
-        if let Err(failure) = player.run_line(last, &line.command, expected) {
-            return Err(at(last, failure, player.events));
+        if let Err(failure) = runner.run_line(last, &line.command, expected) {
+            return Err(at(last, failure, runner.events));
         }
     }
-    if let Err(failure) = player.check_end_state() {
-        return Err(at(last, failure, player.events));
+    if let Err(failure) = runner.check_end_state() {
+        return Err(at(last, failure, runner.events));
     }
-    Ok(player.finish())
+    Ok(runner.finish())
 }
 
 /// Runs a script without checking its expectations and returns its moves, so that the lab can show
@@ -119,11 +119,11 @@ fn play_with(
 /// Returns the line number and error of the first command that cannot be executed.
 pub(crate) fn record_moves(script: &Script) -> Result<Vec<Move>, (u32, Failure)> {
     let start = InitialState::from_script(script).map_err(|(line, error)| (line, error.into()))?;
-    let mut player = ScriptRunner::new(start).map_err(|failure| (1, failure))?;
+    let mut runner = ScriptRunner::new(start).map_err(|failure| (1, failure))?;
     for line in &script.lines {
-        player.apply_command(&line.command).map_err(|failure| (line.number, failure))?;
+        runner.apply_command(&line.command).map_err(|failure| (line.number, failure))?;
     }
-    Ok(player.moves)
+    Ok(runner.moves)
 }
 
 /// Runs a script with the random scheduler and `seed`, overriding its `given` lines, and returns
@@ -137,14 +137,14 @@ pub fn trace_hash(script: &Script, seed: u64) -> Result<u64, Box<RunError>> {
         .map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
     Arc::make_mut(&mut start.given).seed = seed;
     start.chooser = SchedulerKind::Random;
-    let mut player = ScriptRunner::new(start).map_err(|failure| at(1, failure, Vec::new()))?;
+    let mut runner = ScriptRunner::new(start).map_err(|failure| at(1, failure, Vec::new()))?;
     for line in &script.lines {
-        if let Err(failure) = player.run_line(line.number, &line.command, None) {
-            return Err(at(line.number, failure, player.events));
+        if let Err(failure) = runner.run_line(line.number, &line.command, None) {
+            return Err(at(line.number, failure, runner.events));
         }
     }
     let mut hash = TraceHash::default();
-    player.events.iter().for_each(|event| hash.add(event));
+    runner.events.iter().for_each(|event| hash.add(event));
     Ok(hash.value())
 }
 
@@ -190,10 +190,10 @@ impl ScriptScheduler {
     }
 
     /// Picks the next step from the event queue.
-    pub(crate) fn choose(&mut self, agenda: &EventQueue) -> Option<Step> {
+    pub(crate) fn choose(&mut self, event_queue: &EventQueue) -> Option<Step> {
         match self {
-            ScriptScheduler::Fifo(fifo) => fifo.choose(agenda),
-            ScriptScheduler::Random(random) => random.choose(agenda),
+            ScriptScheduler::Fifo(fifo) => fifo.choose(event_queue),
+            ScriptScheduler::Random(random) => random.choose(event_queue),
         }
     }
 }
@@ -347,10 +347,10 @@ impl ScriptRunner {
     fn run_line(
         &mut self,
         number: u32,
-        run_command: &Command,
+        command: &Command,
         expected: Option<&OutputBlock>,
     ) -> Result<(), Failure> {
-        let output = self.run_command(run_command)?;
+        let output = self.run_command(command)?;
         self.check_invariants()?;
         if let Some(block) = expected.filter(|block| !is_same_output(&block.lines, &output)) {
             return Err(Failure::Output { expected: block.lines.clone(), found: output });
@@ -360,11 +360,11 @@ impl ScriptRunner {
     }
 
     /// Applies a command's effect on the run, ignoring expectations, goals and predictions.
-    fn apply_command(&mut self, run_command: &Command) -> Result<(), Failure> {
-        match run_command {
-            Command::Act(act) => {
-                execute_action(self, act)?;
-                self.moves.push(Move::Act(act.clone()));
+    fn apply_command(&mut self, command: &Command) -> Result<(), Failure> {
+        match command {
+            Command::Act(action) => {
+                execute_action(self, action)?;
+                self.moves.push(Move::Act(action.clone()));
             }
             Command::Step(n) => (0..*n).try_for_each(|_| self.take_scheduled_step())?,
             Command::RunUntil { predicate, within_us } => self.run_until(predicate, *within_us)?,
@@ -385,21 +385,21 @@ impl ScriptRunner {
     }
 
     /// Executes a command and returns its output.
-    fn run_command(&mut self, run_command: &Command) -> Result<Vec<String>, Failure> {
+    fn run_command(&mut self, command: &Command) -> Result<Vec<String>, Failure> {
         let before = self.flat_events.len();
-        if let Some((name, what)) = ForReader::from_command(run_command) {
+        if let Some((name, what)) = ForReader::from_command(command) {
             let position = self.timeline.position();
             self.milestones.push(Milestone { position, name: name.to_owned(), what });
         }
-        match run_command {
+        match command {
             Command::Mark(_) => {
-                self.close_goal()?;
-                self.apply_command(run_command)?;
+                self.check_pending_goal()?;
+                self.apply_command(command)?;
             }
             Command::Expect(predicate) => self.expect(predicate)?,
             Command::Predict(predict) => return Ok(vec![self.predict(predict)?]),
             Command::Goal { name, predicate } => {
-                self.close_goal()?;
+                self.check_pending_goal()?;
                 let goal =
                     Goal { name: name.clone(), predicate: predicate.clone(), reached: false };
                 if self.eval_context().holds(predicate) {
@@ -410,7 +410,7 @@ impl ScriptRunner {
             Command::ExpectBroken(id) => {
                 self.expected_violations.insert(id.clone());
             }
-            _ => self.apply_command(run_command)?,
+            _ => self.apply_command(command)?,
         }
         let name_of = |host| self.host_name(host);
         Ok(self.flat_events[before..].iter().filter_map(|row| row.output_line(&name_of)).collect())
@@ -483,7 +483,7 @@ impl ScriptRunner {
     fn run_until(&mut self, predicate: &Predicate, within_us: u64) -> Result<(), Failure> {
         let until = MonoTime(self.now().0 + within_us);
         while !self.eval_context().holds(predicate) {
-            let values = |player: &ScriptRunner| player.eval_context().explain(predicate);
+            let values = |runner: &ScriptRunner| runner.eval_context().explain(predicate);
             match self.advance(until) {
                 Ok(true) => {}
                 Ok(false) => return Err(Failure::NotReached { values: values(self) }),
@@ -557,7 +557,7 @@ impl ScriptRunner {
         Ok(answer)
     }
 
-    fn close_goal(&mut self) -> Result<(), Failure> {
+    fn check_pending_goal(&mut self) -> Result<(), Failure> {
         match self.goal.take() {
             Some(Goal { name, reached: false, .. }) => Err(Failure::GoalMissed { name }),
             Some(_) | None => Ok(()),
@@ -572,7 +572,7 @@ impl ScriptRunner {
     }
 
     fn check_end_state(&mut self) -> Result<(), Failure> {
-        self.close_goal()?;
+        self.check_pending_goal()?;
         let mut world = self.timeline.world().clone();
         let broken: Vec<Violation> = world.finish().to_vec();
         for violation in &broken {

@@ -173,7 +173,7 @@ fn canonical_lines_round_trip() {
 
 #[test]
 fn abbreviations_print_in_canonical_form() {
-    let read = |line: &str| parse_action(line).map(|act| act.to_string());
+    let read = |line: &str| parse_action(line).map(|action| action.to_string());
     assert_eq!(read("c: create /a"), Ok("c: create \"/a\" \"\"".into()));
     assert_eq!(read("crash 1 keep nothing  # it is gone"), Ok("crash 1".into()));
     assert_eq!(read("deliver 5->4 *"), Ok("deliver 5->4".into()));

@@ -123,10 +123,10 @@ pub const READINGS: &[&str] = &["IDLE", "ASKING", "FOUND", "FAILED"];
 
 /// Compares two words, ignoring case, `_` and `-`.
 pub fn eq_ignoring_separators(left: &str, right: &str) -> bool {
-    letters(left).eq(letters(right))
+    normalized_chars(left).eq(normalized_chars(right))
 }
 
-fn letters(word: &str) -> impl Iterator<Item = char> + '_ {
+fn normalized_chars(word: &str) -> impl Iterator<Item = char> + '_ {
     word.chars().filter(|c| *c != '_' && *c != '-').map(|c| c.to_ascii_lowercase())
 }
 

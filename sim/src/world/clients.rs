@@ -30,7 +30,7 @@ impl World {
                 {
                     client.record_recipe_request(ask);
                 }
-                self.with_recipes(id, |recipes| recipes.ask(now, ask));
+                self.with_recipes(id, |recipes| recipes.execute(now, ask));
             }
             ClientOp::Connect { servers, timeout_ms, read_only } => {
                 self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });

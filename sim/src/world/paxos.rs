@@ -43,7 +43,7 @@ impl World {
     }
 
     /// Sends a command to a Paxos process.
-    pub(super) fn ask(&mut self, sid: ServerId, ask: &Arc<PaxosCommand>) {
+    pub(super) fn send_paxos_command(&mut self, sid: ServerId, ask: &Arc<PaxosCommand>) {
         let (name, asked_round, value) = match &**ask {
             PaxosCommand::Propose { value } => ("Propose", None, Some(value)),
             PaxosCommand::Prepare { round, value } => ("Prepare", *round, Some(value)),

@@ -343,10 +343,10 @@ impl World {
 
     fn reschedule_server(&mut self, sid: ServerId) {
         let host = Host::Server(sid);
-        let asleep = self.net.is_paused(host);
+        let is_paused = self.net.is_paused(host);
         let Some(node) = self.nodes.get_mut(&sid) else { return };
-        let running = node.running.server().filter(|_| !asleep);
-        let paxos = node.running.paxos().filter(|_| !asleep);
+        let running = node.running.server().filter(|_| !is_paused);
+        let paxos = node.running.paxos().filter(|_| !is_paused);
         let deadline = match paxos {
             Some(paxos) => paxos.process.deadline(),
             None => running.and_then(|running| running.process.deadline()),

@@ -28,7 +28,7 @@ impl NarrationChecker {
             self.clients.retain(|known| known.host != client.host);
             self.clients.push(client.clone());
         }
-        for narration in &frame.told {
+        for narration in super::narration_of(frame) {
             let Narration::Beat(beat) = narration else { continue };
             let Some(is_true) = self.is_true(beat) else { continue };
             self.compared += 1;
@@ -42,7 +42,7 @@ impl NarrationChecker {
     /// Returns whether `beat` matches the state, or `None` if it cannot be checked or its server is
     /// down.
     fn is_true(&self, beat: &NarrationItem) -> Option<bool> {
-        let code = beat.tells.as_str();
+        let code = super::key_of(beat);
         let sid = match beat.host {
             Host::Server(sid) => sid,
             Host::Client(_) => return self.check_client_item(beat),
@@ -80,7 +80,7 @@ impl NarrationChecker {
             let server = server(beat, "server")?;
             Some(client.state == ClientState::Connected && client.server == Some(server))
         };
-        (beat.tells == "client.connected").then(connected).flatten()
+        (super::key_of(beat) == "client.connected").then(connected).flatten()
     }
 
     /// Counts the servers that have `zxid` on disk.

@@ -43,7 +43,7 @@ pub fn up(arguments: &[String]) -> Result {
     }
     let skips_lab = |word: &String| word.starts_with("--page") || word == "--help" || word == "-h";
     if arguments.iter().any(skips_lab) {
-        return exec_up(&binary::user_build("zablab")?, arguments, None);
+        return exec_up(&binary::build_package("zablab")?, arguments, None);
     }
     let (server, progress) = start(arguments)?;
     let page = match build(&server, &progress) {
@@ -55,7 +55,7 @@ pub fn up(arguments: &[String]) -> Result {
         // page.
         None => status::write(&progress, &root().join("target/lab/failed"))?,
     };
-    let executable = binary::user_build("zablab").map_err(|error| {
+    let executable = binary::build_package("zablab").map_err(|error| {
         format!("cannot build the server: {error}\n`cargo xtask lab` runs the lab without it")
     })?;
     // The listener is closed on exec, which frees the port.

@@ -31,16 +31,16 @@ fn render(progress: &Progress) -> String {
     let statuses = progress.statuses();
     let steps: String = statuses.iter().map(|(step, status)| render_step(*step, status)).collect();
     if let Some((_, failed)) = statuses.iter().find(|(_, status)| status.state == State::Failed) {
-        let title = bilingual("The build failed", "构建失败");
-        let advice = bilingual(
+        let title = bilingual_html("The build failed", "构建失败");
+        let advice = bilingual_html(
             "Fix the error below, press Ctrl-C in the terminal and run the command again.",
             "请修复下面的错误，在终端按 Ctrl-C，然后重新运行命令。",
         );
         let log = escape(failed.log.trim());
         return format!("<h1>{title}</h1><p>{advice}</p><ol>{steps}</ol><pre>{log}</pre>");
     }
-    let title = bilingual("Building the lab", "正在构建实验室");
-    let advice = bilingual(
+    let title = bilingual_html("Building the lab", "正在构建实验室");
+    let advice = bilingual_html(
         "The first build takes about two minutes. The lab then opens here automatically.",
         "首次构建大约需要两分钟，完成后会自动打开。",
     );
@@ -51,25 +51,25 @@ fn render(progress: &Progress) -> String {
 
 fn render_step(step: Step, status: &Status) -> String {
     let name = match step {
-        Step::Packages => bilingual("Install npm packages", "安装 npm 依赖"),
-        Step::Bindgen => bilingual("Compile wasm-bindgen", "编译 wasm-bindgen"),
-        Step::Module => bilingual("Compile the simulator", "编译模拟器"),
-        Step::Bundle => bilingual("Bundle the page", "打包页面"),
+        Step::Packages => bilingual_html("Install npm packages", "安装 npm 依赖"),
+        Step::Bindgen => bilingual_html("Compile wasm-bindgen", "编译 wasm-bindgen"),
+        Step::Module => bilingual_html("Compile the simulator", "编译模拟器"),
+        Step::Bundle => bilingual_html("Bundle the page", "打包页面"),
     };
     let (class, detail) = match status.state {
-        State::Waiting => ("waiting", bilingual("waiting", "等待中")),
+        State::Waiting => ("waiting", bilingual_html("waiting", "等待中")),
         State::Running => match status.activity.strip_prefix("Compiling ") {
             Some(package) => ("running", format!("<code>{}</code>", escape(package))),
-            None => ("running", bilingual("running", "进行中")),
+            None => ("running", bilingual_html("running", "进行中")),
         },
-        State::Done => ("done", bilingual("done", "完成")),
-        State::Failed => ("failed", bilingual("failed", "失败")),
+        State::Done => ("done", bilingual_html("done", "完成")),
+        State::Failed => ("failed", bilingual_html("failed", "失败")),
     };
     format!("<li class=\"{class}\">{name}<small>{detail}</small></li>")
 }
 
 /// Both translations. The style sheet shows only the user's language.
-fn bilingual(english: &str, chinese: &str) -> String {
+fn bilingual_html(english: &str, chinese: &str) -> String {
     format!("<span lang=\"en\">{english}</span><span lang=\"zh-CN\">{chinese}</span>")
 }
 

@@ -41,7 +41,7 @@ fn install_script(url: &str) -> Result<String> {
     if !url.ends_with(&format!("/v{VERSION}")) {
         return Err(format!("invalid URL '{url}': expected it to end with the tag v{VERSION}"));
     }
-    let template = packaging(INSTALL_SCRIPT);
+    let template = packaging_dir(INSTALL_SCRIPT);
     let template = fs::read_to_string(&template).map_err(at(&template))?;
     Ok(template.replace("@URL@", url).replace("@VERSION@", VERSION))
 }
@@ -82,7 +82,7 @@ fn archive_stem() -> String {
     format!("zablab-{VERSION}-{ARCH}-{OS}")
 }
 
-fn packaging(name: &str) -> PathBuf {
+fn packaging_dir(name: &str) -> PathBuf {
     root().join("native/packaging").join(name)
 }
 

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{VERSION, archive_stem, packaging};
+use super::{VERSION, archive_stem, packaging_dir};
 use crate::shell::{Result, at, output, root, run, succeeds};
 use crate::{binary, os, page};
 
@@ -57,11 +57,11 @@ fn tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
     let name = archive_stem();
     let prefix = stage.join(&name);
     install_common(&prefix, binary)?;
-    install(&packaging("zoo.cfg"), &prefix.join("share/zablab/zoo.cfg"), PLAIN)?;
+    install(&packaging_dir("zoo.cfg"), &prefix.join("share/zablab/zoo.cfg"), PLAIN)?;
     let mut tar = Command::new("tar");
     if OS == "linux" {
         let sysusers = prefix.join("lib/sysusers.d/zablab.conf");
-        install(&packaging("systemd/sysusers.conf"), &sysusers, PLAIN)?;
+        install(&packaging_dir("systemd/sysusers.conf"), &sysusers, PLAIN)?;
         tar.args(["--owner=0", "--group=0", "--sort=name"]);
     } else {
         // BSD tar. This environment variable keeps macOS metadata files out of the archive.
@@ -75,11 +75,11 @@ fn tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
 fn debian(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
     let tree = stage.join("debian/zablab");
     install_common(&tree.join("usr"), binary)?;
-    install(&packaging("zoo.cfg"), &tree.join("etc/zablab/zoo.cfg"), PLAIN)?;
+    install(&packaging_dir("zoo.cfg"), &tree.join("etc/zablab/zoo.cfg"), PLAIN)?;
     install(&root().join("LICENSE"), &tree.join("usr").join(DOC).join("copyright"), PLAIN)?;
     let scripts = ["postinst", "prerm", "postrm"].map(|name| (name, EXECUTABLE));
     for (name, mode) in scripts.into_iter().chain([("conffiles", PLAIN), ("control", PLAIN)]) {
-        install(&packaging("debian").join(name), &tree.join("DEBIAN").join(name), mode)?;
+        install(&packaging_dir("debian").join(name), &tree.join("DEBIAN").join(name), mode)?;
     }
     let architecture = output(Command::new("dpkg").arg("--print-architecture"))?;
     let size = output(Command::new("du").arg("-sk").arg(&tree))?;
@@ -103,7 +103,9 @@ fn libraries(stage: &Path, binary: &Path) -> Result<String> {
     fs::write(&control, "").map_err(at(&control))?;
     let printed = output(Command::new("dpkg-shlibdeps").arg("-O").arg(binary).current_dir(stage))?;
     let list = printed.trim().strip_prefix("shlibs:Depends=").map(String::from);
-    list.ok_or_else(|| format!("dpkg-shlibdeps found no shared library dependencies for {}", binary.display()))
+    list.ok_or_else(|| {
+        format!("dpkg-shlibdeps found no shared library dependencies for {}", binary.display())
+    })
 }
 
 /// Installs the binary, the systemd units and the manual.
@@ -114,7 +116,7 @@ fn install_common(prefix: &Path, binary: &Path) -> Result {
     let units: &[&str] = if OS == "linux" { &["zablab.service", "zablab@.service"] } else { &[] };
     for unit in units {
         let to = prefix.join("lib/systemd/system").join(unit);
-        install(&packaging("systemd").join(unit), &to, PLAIN)?;
+        install(&packaging_dir("systemd").join(unit), &to, PLAIN)?;
     }
     let mut find = Command::new("find");
     find.args(MANUAL.into_iter().filter(|path| root().join(path).exists())).args(["-type", "f"]);

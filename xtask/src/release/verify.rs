@@ -28,9 +28,9 @@ pub fn verify(arguments: &[String]) -> Result {
         [flag, root] if flag == "--debian-root" => Some(debian_root(Path::new(root))?),
         _ => return Err(USAGE.into()),
     };
-    let machine = Machine::new(root)?;
+    let machine = TargetSystem::new(root)?;
     let result = check_install(&machine).and_then(|()| check_ensemble(&machine));
-    let work = machine.outside(&machine.work);
+    let work = machine.host_path(&machine.work);
     match result {
         Ok(()) => fs::remove_dir_all(&work).map_err(at(&work)),
         Err(error) => Err(format!("{error}\nthe logs are in {}", work.display())),
@@ -46,10 +46,10 @@ fn debian_root(root: &Path) -> Result<PathBuf> {
     fs::canonicalize(root).map_err(at(root))
 }
 
-fn check_install(machine: &Machine) -> Result {
+fn check_install(machine: &TargetSystem) -> Result {
     let (release, archive) = (directory(), format!("{}.tar.gz", archive_stem()));
     let download = machine.work.join("download");
-    let mirror = machine.outside(&download);
+    let mirror = machine.host_path(&download);
     let copy = |name: &str| {
         let file = release.join(name);
         fs::copy(&file, mirror.join(name)).map(drop).map_err(at(&file))
@@ -63,9 +63,9 @@ fn check_install(machine: &Machine) -> Result {
     let mut damaged = fs::read(mirror.join(&archive)).map_err(at(&mirror))?;
     *damaged.get_mut(4).ok_or("the archive is empty")? ^= 1;
     fs::write(mirror.join(&archive), damaged).map_err(at(&mirror))?;
-    let is_refused = error_of(&mut install)?.contains("checksum");
+    let is_refused = failure_stderr(&mut install)?.contains("checksum");
     let is_empty = |name| {
-        let entries = fs::read_dir(machine.outside(&machine.work.join(name)));
+        let entries = fs::read_dir(machine.host_path(&machine.work.join(name)));
         entries.is_ok_and(|mut entries| entries.next().is_none())
     };
     let is_clean = is_empty(HOME) && is_empty("tmp");
@@ -75,7 +75,7 @@ fn check_install(machine: &Machine) -> Result {
     check("the script installs the binary", run(&mut install).is_ok() && is_empty("tmp"))
 }
 
-fn check_ensemble(machine: &Machine) -> Result {
+fn check_ensemble(machine: &TargetSystem) -> Result {
     let (up, servers) = machine.up()?;
     let has_page = machine.get("")?.starts_with(b"<!doctype html>");
     // The service worker lists every file of the page.
@@ -85,35 +85,41 @@ fn check_ensemble(machine: &Machine) -> Result {
     check("`up` serves the page and its module", has_page && module.starts_with(b"\0asm"))?;
 
     let leader = servers.iter().find(|server| server.is_leader).ok_or("no server is the leader")?;
-    let follower = servers.iter().find(|server| !server.is_leader).ok_or("no server is a follower")?;
-    let refusal = error_of(machine.zablab().arg("serve").arg(leader.config()))?;
+    let follower =
+        servers.iter().find(|server| !server.is_leader).ok_or("no server is a follower")?;
+    let refusal = failure_stderr(machine.zablab().arg("serve").arg(leader.config()))?;
     let names_holder = refusal.contains(&format!("process {}", leader.pid));
     check("a data directory in use is refused, with the holder's pid", names_holder)?;
 
     output(machine.cli(leader).args(["create", ZNODE, DATA]))?;
     signal("KILL", &leader.pid)?;
-    eventually("a znode survives the leader", || leader.is_gone() && machine.reads(follower))?;
+    eventually("a znode survives the leader", || {
+        leader.has_exited() && machine.has_znode_data(follower)
+    })?;
     let mut serve = machine.zablab();
     let restarted = Process::start(serve.arg("serve").arg(leader.config()).stderr(Stdio::null()))?;
-    eventually("the killed server rejoins", || machine.reads(leader))?;
+    eventually("the killed server rejoins", || machine.has_znode_data(leader))?;
     drop(restarted);
 
     signal("INT", &up.0.id().to_string())?;
-    eventually("Ctrl-C leaves no server", || servers.iter().all(Server::is_gone))?;
+    eventually("Ctrl-C leaves no server", || servers.iter().all(Server::has_exited))?;
     drop(up);
     for previous_end in ["Ctrl-C", "a kill"] {
         let (up, servers) = machine.up()?;
-        let has_data = || servers.iter().all(|server| machine.reads(server));
-        eventually(&format!("the data is intact when `up` restarts after {previous_end}"), has_data)?;
+        let has_data = || servers.iter().all(|server| machine.has_znode_data(server));
+        eventually(
+            &format!("the data is intact when `up` restarts after {previous_end}"),
+            has_data,
+        )?;
         drop(up);
-        eventually("a kill of `up` leaves no server", || servers.iter().all(Server::is_gone))?;
+        eventually("a kill of `up` leaves no server", || servers.iter().all(Server::has_exited))?;
     }
-    let data = machine.outside(&machine.work).join(HOME).join("zablab-data");
+    let data = machine.host_path(&machine.work).join(HOME).join("zablab-data");
     check("a directory with spaces and Chinese characters holds the data", data.is_dir())
 }
 
 /// The system that the commands run on: this one, or a Debian root.
-struct Machine {
+struct TargetSystem {
     root: Option<PathBuf>,
     /// The path of a temporary directory on the target system.
     work: PathBuf,
@@ -121,14 +127,14 @@ struct Machine {
     port: u16,
 }
 
-impl Machine {
-    fn new(root: Option<PathBuf>) -> Result<Machine> {
+impl TargetSystem {
+    fn new(root: Option<PathBuf>) -> Result<TargetSystem> {
         let is_free = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
         let offsets = [0, 1, 2, 3, 1000, 1001, 1002, 2000, 2001, 2002];
         let port = (24_000..25_000).find(|port| offsets.iter().all(|add| is_free(port + add)));
         let work = Path::new("/tmp").join(format!("zablab-verify-{}", std::process::id()));
-        let machine = Machine { root, work, port: port.ok_or("no free ports")? };
-        let work = machine.outside(&machine.work);
+        let machine = TargetSystem { root, work, port: port.ok_or("no free ports")? };
+        let work = machine.host_path(&machine.work);
         fs::create_dir(&work).map_err(at(&work))?;
         for name in [HOME, "download", "tmp"] {
             fs::create_dir(work.join(name)).map_err(at(&work))?;
@@ -137,7 +143,7 @@ impl Machine {
     }
 
     /// Converts a path on the target system to a path on the host.
-    fn outside(&self, path: &Path) -> PathBuf {
+    fn host_path(&self, path: &Path) -> PathBuf {
         match (&self.root, path.strip_prefix("/")) {
             (Some(root), Ok(relative)) => root.join(relative),
             _ => path.to_owned(),
@@ -157,7 +163,7 @@ impl Machine {
             }
             None => Command::new(program),
         };
-        command.current_dir(self.outside(&home)).stdin(Stdio::null()).env_clear();
+        command.current_dir(self.host_path(&home)).stdin(Stdio::null()).env_clear();
         command.env("PATH", "/usr/bin:/bin").env("HOME", home).env("TMPDIR", self.work.join("tmp"));
         command
     }
@@ -172,7 +178,7 @@ impl Machine {
         cli
     }
 
-    fn reads(&self, server: &Server) -> bool {
+    fn has_znode_data(&self, server: &Server) -> bool {
         let result = self.cli(server).args(["get", ZNODE]).output();
         result.is_ok_and(|result| result.stdout.trim_ascii() == DATA.as_bytes())
     }
@@ -227,7 +233,7 @@ impl Server {
         format!("zablab-data/server-{}/zoo.cfg", self.id)
     }
 
-    fn is_gone(&self) -> bool {
+    fn has_exited(&self) -> bool {
         !succeeds(Command::new("kill").args(["-0", &self.pid]))
     }
 }
@@ -253,7 +259,7 @@ fn signal(name: &str, pid: &str) -> Result {
 }
 
 /// The standard error of a command that is expected to fail. Empty if it succeeds.
-fn error_of(command: &mut Command) -> Result<String> {
+fn failure_stderr(command: &mut Command) -> Result<String> {
     let result = command.output().map_err(|error| format!("cannot run {command:?}: {error}"))?;
     let stderr = if result.status.success() { &[] } else { &result.stderr[..] };
     Ok(String::from_utf8_lossy(stderr).into_owned())

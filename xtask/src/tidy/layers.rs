@@ -11,9 +11,9 @@ use crate::shell::Result;
 const LAYERS: [(&str, &str); 3] = [
     (
         "core/src",
-        "limits sorted prng types json policy txn quorum config wire committed_log tree conn_map \
-         storage paxos::proposal trace process client election view request server standalone zab \
-         peer streams endpoint quorum_auth paxos recipes",
+        "limits sorted prng types json injected_bugs txn quorum config wire committed_log tree \
+         conn_map storage paxos::proposal trace process client election view request server \
+         standalone zab peer streams endpoint quorum_auth paxos recipes",
     ),
     (
         "sim/src",

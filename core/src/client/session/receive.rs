@@ -17,13 +17,13 @@ use crate::wire::frame::FrameBuffer;
 
 impl Session {
     pub(super) fn read(&mut self, now: MonoTime, chunk: Bytes, out: &mut Output<Effect>) {
-        if let Some(frames) = self.frames() {
+        if let Some(frames) = self.process_frames() {
             frames.push(chunk);
         }
         // Terminates because each iteration consumes a frame or drops the connection.
-        while let Some(frames) = self.frames() {
+        while let Some(frames) = self.process_frames() {
             let done = match frames.next_frame(JUTE_MAX_BUFFER_PEER) {
-                Ok(Some(frame)) => self.frame(now, frame, out),
+                Ok(Some(frame)) => self.process_frame(now, frame, out),
                 Ok(None) => return,
                 Err(_) => Err(ProtocolError),
             };
@@ -34,7 +34,7 @@ impl Session {
         }
     }
 
-    fn frames(&mut self) -> Option<&mut FrameBuffer> {
+    fn process_frames(&mut self) -> Option<&mut FrameBuffer> {
         match &mut self.phase {
             Phase::Handshaking { frames, .. } => Some(frames),
             Phase::Connected(connected) => Some(&mut connected.frames),
@@ -47,7 +47,7 @@ impl Session {
         }
     }
 
-    fn frame(
+    fn process_frame(
         &mut self,
         now: MonoTime,
         frame: Bytes,
@@ -55,7 +55,7 @@ impl Session {
     ) -> Result<(), ProtocolError> {
         if let Phase::Handshaking { .. } = self.phase {
             let response = ConnectResponse::decode(frame).map_err(|_| ProtocolError)?;
-            self.handshake_done(now, response, out);
+            self.on_connect_response(now, response, out);
             return Ok(());
         }
         let (header, body) = ReplyHeader::decode(frame).map_err(|_| ProtocolError)?;
@@ -64,13 +64,13 @@ impl Session {
         }
         match header.xid {
             XID_PING | XID_SET_WATCHES => Ok(()),
-            XID_EVENT => self.event(header, body, out),
+            XID_EVENT => self.on_watch_event(header, body, out),
             XID_AUTH => self.on_auth_reply(header, out),
-            _ => self.reply(header, body, out),
+            _ => self.on_reply(header, body, out),
         }
     }
 
-    fn handshake_done(
+    fn on_connect_response(
         &mut self,
         now: MonoTime,
         response: ConnectResponse,
@@ -83,7 +83,7 @@ impl Session {
         let timeout_ms = u32::try_from(response.timeout_ms).unwrap_or(0);
         if timeout_ms == 0 || response.session == SessionId(0) {
             out.push(Effect::Disconnect { conn: link.conn });
-            self.end(Phase::Expired, CallError::SessionExpired, out);
+            self.terminate(Phase::Expired, CallError::SessionExpired, out);
             return;
         }
         let password = response.password.unwrap_or_default();
@@ -115,7 +115,7 @@ impl Session {
         self.phase = Phase::Connected(connected);
     }
 
-    fn event(
+    fn on_watch_event(
         &mut self,
         header: ReplyHeader,
         body: Bytes,
@@ -125,7 +125,7 @@ impl Session {
         let kind = EventType::from_wire(event.kind).ok_or(ProtocolError)?;
         let watchers = self.watches.fire(kind, &event.path);
         if !watchers.is_empty() {
-            let (mut path, zxid) = (event.path, known_zxid(header.zxid));
+            let (mut path, zxid) = (event.path, reply_zxid(header.zxid));
             self.chroot.strip(&mut path);
             out.push(Effect::WatchEvent { kind, path, zxid, watchers });
         }
@@ -154,12 +154,12 @@ impl Session {
                 out.push(Effect::Returned { call, zxid: None, result });
             }
             out.push(Effect::Disconnect { conn });
-            self.end(Phase::AuthFailed, CallError::AuthFailed, out);
+            self.terminate(Phase::AuthFailed, CallError::AuthFailed, out);
         }
         Ok(())
     }
 
-    fn reply(
+    fn on_reply(
         &mut self,
         header: ReplyHeader,
         body: Bytes,
@@ -184,11 +184,11 @@ impl Session {
         else {
             unreachable!("the queue is not empty");
         };
-        let zxid = known_zxid(header.zxid);
+        let zxid = reply_zxid(header.zxid);
         self.last_zxid_seen = self.last_zxid_seen.max(zxid.unwrap_or(Zxid::ZERO));
         let Some(call) = call else {
             out.push(Effect::Disconnect { conn: link.conn });
-            self.end(Phase::Closed, CallError::Closed, out);
+            self.terminate(Phase::Closed, CallError::Closed, out);
             return Ok(());
         };
         if let Some(change) = watch {
@@ -200,6 +200,6 @@ impl Session {
 }
 
 /// Returns the header's zxid, or `None` for the placeholder values -1 and 0.
-fn known_zxid(zxid: Zxid) -> Option<Zxid> {
+fn reply_zxid(zxid: Zxid) -> Option<Zxid> {
     (zxid.to_wire() > 0).then_some(zxid)
 }

@@ -166,7 +166,7 @@ impl Clients {
 
     /// Returns the first `count` identities of the connection. Auth requests bypass the queue, but
     /// new identities must not apply to requests that were queued earlier.
-    pub(super) fn earlier_identities(&self, conn: ConnId, count: usize) -> Cow<'_, [Id]> {
+    pub(super) fn identities_at_enqueue(&self, conn: ConnId, count: usize) -> Cow<'_, [Id]> {
         match self.acl_checker(conn).auth {
             [added @ .., address] if added.len() >= count => {
                 added.iter().take(count.saturating_sub(1)).chain([address]).cloned().collect()

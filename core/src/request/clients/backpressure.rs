@@ -42,7 +42,7 @@ impl Backpressure {
         self.work_since_drain = self.work_since_drain.saturating_add(work);
     }
 
-    fn unread(&self) -> u64 {
+    fn unread_bytes(&self) -> u64 {
         self.sent - self.drained
     }
 }
@@ -50,7 +50,7 @@ impl Backpressure {
 /// Hashes only the pending amounts, because the cumulative totals do not affect behavior.
 impl Hash for Backpressure {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.paused, self.pending_bytes, self.unread(), self.work_since_drain).hash(state);
+        (self.paused, self.pending_bytes, self.unread_bytes(), self.work_since_drain).hash(state);
     }
 }
 
@@ -64,7 +64,7 @@ impl Connection {
     fn exceeds_limits(&self, divisor: u64) -> bool {
         self.waiting.len() as u64 >= CLIENT_OUTSTANDING_MAX as u64 / divisor
             || self.backpressure.pending_bytes >= CLIENT_WAITING_BYTES_MAX / divisor
-            || self.backpressure.unread() >= CLIENT_UNREAD_MAX / divisor
+            || self.backpressure.unread_bytes() >= CLIENT_UNREAD_MAX / divisor
             || self.backpressure.work_since_drain >= CLIENT_WORK_BUDGET
     }
 }

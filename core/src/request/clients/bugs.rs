@@ -1,6 +1,6 @@
 //! Injected bugs in the replies to clients.
 //!
-//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use super::{ClientContext, Clients};
 use crate::tree::apply::Applied;

@@ -25,120 +25,134 @@ impl Clients {
     /// If the client connected more than once, only the last reply counts. Its requests must reach
     /// the leader after the last REVALIDATE. Otherwise that REVALIDATE could take session ownership
     /// back from the client's next server and let a stale request through.
-    pub fn on_revalidated(&mut self, scene: &mut ClientContext, reply: &RevalidateReply) {
+    pub fn on_revalidated(&mut self, ctx: &mut ClientContext, reply: &RevalidateReply) {
         let Some(left) = self.revalidating.get_mut(&reply.session) else { return };
         *left -= 1;
         if *left > 0 {
             return;
         }
         self.revalidating.remove(&reply.session);
-        let Some((conn, offer)) = self.take_attaching(reply.session) else { return };
+        let Some((conn, params)) = self.take_pending_handshake(reply.session) else { return };
         if reply.valid {
-            self.attach(scene, conn, offer, true);
+            self.attach(ctx, conn, params, true);
         } else {
-            self.reject_expired(scene, conn, offer.supports_read_only, "the session has expired or was closed");
+            self.reject_expired(
+                ctx,
+                conn,
+                params.supports_read_only,
+                "the session has expired or was closed",
+            );
         }
     }
 
     pub(super) fn on_connect(
         &mut self,
-        scene: &mut ClientContext,
+        ctx: &mut ClientContext,
         conn: ConnId,
         frame: Bytes,
     ) -> Vec<UpstreamAction> {
         let request = match ConnectRequest::decode(frame) {
             Ok(_) if self.service == ServiceLevel::None => {
-                return self.reject_connection(conn, "not serving", scene.out);
+                return self.reject_connection(conn, "not serving", ctx.out);
             }
             Ok(request) => request,
-            Err(_) => return self.reject_connection(conn, "malformed connect request", scene.out),
+            Err(_) => return self.reject_connection(conn, "malformed connect request", ctx.out),
         };
         if self.service == ServiceLevel::ReadOnly && request.read_only != Some(true) {
             return self.reject_connection(
                 conn,
                 "the server is read-only and the client does not allow that mode",
-                scene.out,
+                ctx.out,
             );
         }
-        if request.last_zxid_seen > scene.last_processed {
+        if request.last_zxid_seen > ctx.last_processed {
             // The client has seen a later zxid, so reads from this server would go back in time.
-            return self.reject_connection(conn, "the client has seen a later zxid", scene.out);
+            return self.reject_connection(conn, "the client has seen a later zxid", ctx.out);
         }
         let timeout_ms = request.timeout_ms.clamp(self.min_timeout_ms, self.max_timeout_ms);
         let knows_read_only = request.read_only.is_some();
         if request.session == SessionId(0) {
-            let session = self.allocate_session_id(scene.now, scene.database);
+            let session = self.allocate_session_id(ctx.now, ctx.database);
             return self.start_session(
-                scene,
+                ctx,
                 conn,
                 SessionParams { session, timeout_ms, supports_read_only: knows_read_only },
             );
         }
-        let offer = SessionParams {
+        let params = SessionParams {
             session: request.session,
             timeout_ms,
             supports_read_only: knows_read_only,
         };
         let password = request.password.unwrap_or_default();
-        if password[..] != session_password(offer.session) {
-            let what = format!("resuming session {}", offer.session);
-            self.record_failure(conn, &what, "wrong password", scene.out);
-            self.send_expired(scene, conn, knows_read_only);
-            self.disconnect(conn, scene.out);
+        if password[..] != session_password(params.session) {
+            let what = format!("resuming session {}", params.session);
+            self.record_failure(conn, &what, "wrong password", ctx.out);
+            self.send_expired(ctx, conn, knows_read_only);
+            self.disconnect(conn, ctx.out);
             return Vec::new();
         }
-        self.resume_session(scene, conn, offer)
+        self.resume_session(ctx, conn, params)
     }
 
     /// Starts a new session. A global session needs a transaction; a local session does not.
     fn start_session(
         &mut self,
-        scene: &mut ClientContext,
+        ctx: &mut ClientContext,
         conn: ConnId,
-        offer: SessionParams,
+        params: SessionParams,
     ) -> Vec<UpstreamAction> {
-        let SessionParams { session, timeout_ms, .. } = offer;
+        let SessionParams { session, timeout_ms, .. } = params;
         if self.creates_local_sessions() {
-            self.local.add(session, timeout_ms, scene.now.mono);
-            scene.out.event(|| Event::LocalSessionBegun { session, timeout_ms });
-            self.attach(scene, conn, offer, false);
+            self.local.add(session, timeout_ms, ctx.now.mono);
+            ctx.out.event(|| Event::LocalSessionBegun { session, timeout_ms });
+            self.attach(ctx, conn, params, false);
             return Vec::new();
         }
         self.attaching.insert(session, conn);
         let Some(connection) = self.connections.get_mut(&conn) else { return Vec::new() };
-        connection.session_state = SessionState::Creating(offer);
+        connection.session_state = SessionState::Creating(params);
         vec![self.create_session(session, timeout_ms)]
     }
 
     /// Resumes an existing session, which may have been created on another server.
     fn resume_session(
         &mut self,
-        scene: &mut ClientContext,
+        ctx: &mut ClientContext,
         conn: ConnId,
-        offer: SessionParams,
+        params: SessionParams,
     ) -> Vec<UpstreamAction> {
-        let SessionParams { session, timeout_ms, supports_read_only: knows_read_only } = offer;
+        let SessionParams { session, timeout_ms, supports_read_only: knows_read_only } = params;
         if self.local.is_alive(session) {
-            self.local.touch(session, timeout_ms, scene.now.mono);
-            self.attach(scene, conn, offer, true);
+            self.local.touch(session, timeout_ms, ctx.now.mono);
+            self.attach(ctx, conn, params, true);
             return Vec::new();
         }
         if self.service == ServiceLevel::ReadOnly {
-            if self.is_known_expired(session, scene.database) {
-                self.reject_expired(scene, conn, knows_read_only, "the session has expired or was closed");
+            if self.is_known_expired(session, ctx.database) {
+                self.reject_expired(
+                    ctx,
+                    conn,
+                    knows_read_only,
+                    "the session has expired or was closed",
+                );
                 return Vec::new();
             }
-            return self.reject_connection(conn, "cannot validate the session without a leader", scene.out);
+            return self.reject_connection(
+                conn,
+                "cannot validate the session without a leader",
+                ctx.out,
+            );
         }
         // Close the session's older connections. A delayed request on one of them must not follow
         // the REVALIDATE, or the leader would treat it as the client's next request.
         let opened = self.by_session.get(&session).copied();
         for older in self.attaching.remove(&session).into_iter().chain(opened) {
-            self.disconnect(older, scene.out);
+            self.disconnect(older, ctx.out);
         }
         self.attaching.insert(session, conn);
         if let Some(connection) = self.connections.get_mut(&conn) {
-            connection.session_state = SessionState::Revalidating(offer);
+            connection.session_state = SessionState::Revalidating(params);
         }
         *self.revalidating.entry(session).or_default() += 1;
         vec![UpstreamAction::Revalidate(RevalidateRequest { session, timeout_ms })]
@@ -156,17 +170,17 @@ impl Clients {
         })
     }
 
-    pub(super) fn on_session_created(&mut self, scene: &mut ClientContext, session: SessionId) {
-        if let Some((conn, offer)) = self.take_attaching(session) {
-            self.attach(scene, conn, offer, false);
+    pub(super) fn on_session_created(&mut self, ctx: &mut ClientContext, session: SessionId) {
+        if let Some((conn, params)) = self.take_pending_handshake(session) {
+            self.attach(ctx, conn, params, false);
         }
     }
 
-    fn take_attaching(&mut self, session: SessionId) -> Option<(ConnId, SessionParams)> {
+    fn take_pending_handshake(&mut self, session: SessionId) -> Option<(ConnId, SessionParams)> {
         let conn = self.attaching.remove(&session)?;
         match self.connections.get(&conn)?.session_state {
-            SessionState::Creating(offer) | SessionState::Revalidating(offer) => {
-                Some((conn, offer))
+            SessionState::Creating(params) | SessionState::Revalidating(params) => {
+                Some((conn, params))
             }
             SessionState::New | SessionState::Open(_) => None,
         }
@@ -174,24 +188,24 @@ impl Clients {
 
     fn attach(
         &mut self,
-        scene: &mut ClientContext,
+        ctx: &mut ClientContext,
         conn: ConnId,
-        offer: SessionParams,
+        params: SessionParams,
         renewed: bool,
     ) {
-        let SessionParams { session, timeout_ms, supports_read_only: knows_read_only } = offer;
+        let SessionParams { session, timeout_ms, supports_read_only: knows_read_only } = params;
         if let Some(older) = self.by_session.get(&session).copied() {
-            self.disconnect(older, scene.out);
+            self.disconnect(older, ctx.out);
         }
         if let Some(connection) = self.connections.get_mut(&conn) {
-            connection.session_state = SessionState::Open(offer);
-            connection.times.established = scene.now.wall;
+            connection.session_state = SessionState::Open(params);
+            connection.times.established = ctx.now.wall;
             connection.times.last_op = Some(OpCode::CreateSession.to_wire());
             connection.times.last_cxid = Some(Xid(0));
-            connection.times.last_reply_ms = scene.now.mono.as_ms();
+            connection.times.last_reply_ms = ctx.now.mono.as_ms();
         }
         self.by_session.insert(session, conn);
-        scene.out.event(|| Event::SessionAttached { session, conn, timeout_ms, renewed });
+        ctx.out.event(|| Event::SessionAttached { session, conn, timeout_ms, renewed });
         let response = ConnectResponse {
             protocol_version: 0,
             timeout_ms,
@@ -199,23 +213,23 @@ impl Clients {
             password: Some(Bytes::copy_from_slice(&session_password(session))),
             read_only: knows_read_only.then_some(self.service == ServiceLevel::ReadOnly),
         };
-        self.send(scene, conn, response.encode());
-        self.resume(conn, scene.out);
+        self.send(ctx, conn, response.encode());
+        self.resume(conn, ctx.out);
     }
 
     /// Sends a session-expired response and closes the connection.
     fn reject_expired(
         &mut self,
-        scene: &mut ClientContext,
+        ctx: &mut ClientContext,
         conn: ConnId,
         knows_read_only: bool,
         why: &str,
     ) {
-        self.send_expired(scene, conn, knows_read_only);
-        self.reject_connection(conn, why, scene.out);
+        self.send_expired(ctx, conn, knows_read_only);
+        self.reject_connection(conn, why, ctx.out);
     }
 
-    fn send_expired(&mut self, scene: &mut ClientContext, conn: ConnId, knows_read_only: bool) {
+    fn send_expired(&mut self, ctx: &mut ClientContext, conn: ConnId, knows_read_only: bool) {
         let response = ConnectResponse {
             protocol_version: 0,
             timeout_ms: 0,
@@ -223,7 +237,7 @@ impl Clients {
             password: Some(Bytes::from_static(&[0; 16])),
             read_only: knows_read_only.then_some(false),
         };
-        self.send(scene, conn, response.encode());
+        self.send(ctx, conn, response.encode());
     }
 
     fn reject_connection(

@@ -85,21 +85,21 @@ impl Clients {
     /// Upgrades a local session to a global session.
     pub(super) fn upgrade(
         &mut self,
-        scene: &mut ClientContext,
-        offer: SessionParams,
+        ctx: &mut ClientContext,
+        params: SessionParams,
     ) -> UpstreamAction {
-        let SessionParams { session, timeout_ms, .. } = offer;
+        let SessionParams { session, timeout_ms, .. } = params;
         self.local.remove(session);
-        scene.out.event(|| Event::LocalSessionUpgraded { session });
+        ctx.out.event(|| Event::LocalSessionUpgraded { session });
         self.create_session(session, timeout_ms)
     }
 
     /// Removes a local session after its closeSession request has been answered.
-    pub(super) fn close_local_session(&mut self, scene: &mut ClientContext, conn: ConnId) {
+    pub(super) fn close_local_session(&mut self, ctx: &mut ClientContext, conn: ConnId) {
         let session = self.session_of(conn);
         self.local.remove(session);
-        scene.out.event(|| Event::LocalSessionEnded { session, expired: false });
-        self.disconnect(conn, scene.out);
+        ctx.out.event(|| Event::LocalSessionEnded { session, expired: false });
+        self.disconnect(conn, ctx.out);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Injected bugs in the write pipeline.
 //!
-//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use alloc::format;
 

@@ -222,7 +222,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
         let offset = self.offset;
         let start = self.file.read_at(offset, RECORD_HEADER_LEN)?;
         let Some(head) = start.first_chunk::<RECORD_HEADER_LEN>() else { return Ok(None) };
-        let Some(txn_len) = txn_len(split_head(*head).1) else { return Ok(None) };
+        let Some(txn_len) = txn_len(split_record_header(*head).1) else { return Ok(None) };
         let end = offset + (RECORD_HEADER_LEN + txn_len) as u64;
         if self.file.byte(end)? != Some(TERMINATOR) {
             return Ok(None);
@@ -283,7 +283,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
                 have: start.len() as u64,
             }));
         };
-        let (written, length) = split_head(*head);
+        let (written, length) = split_record_header(*head);
         let Some(txn_len) = txn_len(length) else { return Ok(Err(Damage::Length { length })) };
         let end = at + (RECORD_HEADER_LEN + txn_len) as u64;
         let Some(byte) = self.file.byte(end)? else {
@@ -353,7 +353,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
         let Some((head, txn)) = start.split_first_chunk::<RECORD_HEADER_LEN>() else {
             return Ok(false);
         };
-        let (written, length) = split_head(*head);
+        let (written, length) = split_record_header(*head);
         let Some(txn_len) = txn_len(length) else { return Ok(false) };
         if zxid_of(txn) <= self.last {
             return Ok(false);
@@ -369,7 +369,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
 }
 
 /// Splits a record header into its checksum and length.
-fn split_head(head: [u8; RECORD_HEADER_LEN]) -> (u64, i32) {
+fn split_record_header(head: [u8; RECORD_HEADER_LEN]) -> (u64, i32) {
     let [c0, c1, c2, c3, c4, c5, c6, c7, l0, l1, l2, l3] = head;
     let written = u64::from_be_bytes([c0, c1, c2, c3, c4, c5, c6, c7]);
     (written, i32::from_be_bytes([l0, l1, l2, l3]))

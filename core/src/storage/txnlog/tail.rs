@@ -8,7 +8,7 @@ use bytes::Bytes;
 
 use super::{
     BATCH_BYTES_MAX, BATCH_MAX, Damage, LogCorruption, LogScanner, RECORD_HEADER_LEN, SECTOR_LEN,
-    ScanError, ScanResult, split_head, txn_len,
+    ScanError, ScanResult, split_record_header, txn_len,
 };
 use crate::storage::read::{ReadError, is_zero};
 use crate::types::Zxid;
@@ -78,7 +78,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
             return Ok(true);
         }
         let start = self.file.read_at(offset, RECORD_HEADER_LEN)?;
-        let len = start.first_chunk().and_then(|head| txn_len(split_head(*head).1));
+        let len = start.first_chunk().and_then(|head| txn_len(split_record_header(*head).1));
         let Some(len) = len else { return Ok(false) };
         let end = txn_at + len as u64;
         match damage {
@@ -88,7 +88,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
             // A znode's data can contain a sector of zeros that was never lost.
             Damage::Checksum { written, computed } => Ok(self
                 .has_zeroed_sector(offset, txn_at, end)?
-                && !self.is_one_changed_byte(offset, len as u64, written, computed)?),
+                && !self.is_single_byte_corruption(offset, len as u64, written, computed)?),
             Damage::Header | Damage::CutOff { .. } | Damage::Length { .. } => Ok(false),
         }
     }
@@ -113,7 +113,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
     ///
     /// A lost sector of random data occasionally changes the checksum in the same way. The two
     /// cases cannot be distinguished, so the server then refuses to start rather than guess.
-    fn is_one_changed_byte(
+    fn is_single_byte_corruption(
         &mut self,
         record: u64,
         len: u64,

@@ -38,18 +38,18 @@ pub(super) struct AdmittedLearner {
 
 impl AdmittedLearner {
     /// Sends LEADERINFO with the new epoch.
-    pub(super) fn send_leader_info(&self, turn: &mut Context, epoch: Epoch) {
-        turn.send(self.conn, self.sid, &packet::leader_info(epoch));
+    pub(super) fn send_leader_info(&self, ctx: &mut Context, epoch: Epoch) {
+        ctx.send(self.conn, self.sid, &packet::leader_info(epoch));
     }
 }
 
 impl EpochAck {
     /// Rejects a learner whose history is more recent than the leader's, because it may contain
     /// committed transactions that the leader lacks.
-    pub(super) fn check_history(&self, turn: &Context) -> Result<(), LearnerRejection> {
-        let own = (turn.store.epochs().current, turn.store.last_logged());
+    pub(super) fn check_history(&self, ctx: &Context) -> Result<(), LearnerRejection> {
+        let own = (ctx.store.epochs().current, ctx.store.last_logged());
         let is_more_recent = self.current.is_some_and(|current| (current, self.last) > own);
-        match is_more_recent && turn.policy.refuses_more_recent {
+        match is_more_recent && ctx.policy.refuses_more_recent {
             true => Err(LearnerRejection::MoreRecent),
             false => Ok(()),
         }
@@ -61,7 +61,7 @@ impl Learners {
     /// Handles FOLLOWERINFO or OBSERVERINFO. Returns the learner if it is admitted immediately.
     pub(super) fn on_learner_info(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
         packet: &QuorumPacket,
     ) -> Result<Option<AdmittedLearner>, LearnerRejection> {
@@ -73,8 +73,8 @@ impl Learners {
         }
         handler.sid = info.sid;
         let (kind, zxid) = (packet.kind, packet.zxid);
-        turn.event(|| Event::PacketReceived { from: info.sid, kind, zxid });
-        let members = &turn.members;
+        ctx.event(|| Event::PacketReceived { from: info.sid, kind, zxid });
+        let members = &ctx.members;
         let configured_role = members.ensemble().servers.get(&info.sid).map(|entry| entry.role);
         if info.sid == members.me()
             || (configured_role.is_none() && !members.accepts_unknown_peers())
@@ -89,7 +89,7 @@ impl Learners {
         // ACKs count.
         handler.role = match (kind, configured_role) {
             (PacketKind::ObserverInfo, _) => PeerRole::Observer,
-            (_, Some(role)) if !turn.config.rules.reconfig => role,
+            (_, Some(role)) if !ctx.config.rules.reconfig => role,
             (_, Some(_) | None) => PeerRole::Participant,
         };
         handler.zookeeper_role = packet::is_from_zookeeper(packet).then_some(match kind {
@@ -97,8 +97,8 @@ impl Learners {
             _ => PeerRole::Participant,
         });
         handler.progress =
-            LearnerState::AwaitingAdmission { accepted: zxid.epoch(), since: turn.now.mono };
-        Ok(if self.may_admit(turn, conn, info.sid) { self.admit(conn) } else { None })
+            LearnerState::AwaitingAdmission { accepted: zxid.epoch(), since: ctx.now.mono };
+        Ok(if self.may_admit(ctx, conn, info.sid) { self.admit(conn) } else { None })
     }
 
     /// Handles ACKEPOCH.
@@ -119,16 +119,16 @@ impl Learners {
     }
 
     /// Admits the next learner that no longer has to wait.
-    pub(super) fn admit_next(&mut self, turn: &Context) -> Option<AdmittedLearner> {
+    pub(super) fn admit_next(&mut self, ctx: &Context) -> Option<AdmittedLearner> {
         let next =
-            self.awaiting_admission().find(|(conn, sid, _)| self.may_admit(turn, *conn, *sid));
+            self.awaiting_admission().find(|(conn, sid, _)| self.may_admit(ctx, *conn, *sid));
         self.admit(next?.0)
     }
 
     /// Returns whether server `sid` has neither another connection nor an active backoff.
-    fn may_admit(&self, turn: &Context, conn: ConnId, sid: ServerId) -> bool {
+    fn may_admit(&self, ctx: &Context, conn: ConnId, sid: ServerId) -> bool {
         self.other_connection(conn, sid).is_none()
-            && turn.handover.backoff.until(sid, turn.now.mono).is_none()
+            && ctx.handover.backoff.until(sid, ctx.now.mono).is_none()
     }
 
     fn admit(&mut self, conn: ConnId) -> Option<AdmittedLearner> {
@@ -160,7 +160,7 @@ impl Learners {
 
     /// Rejects all other connections that claim to be server `sid`. Called when a packet on `conn`
     /// shows that the server's existing connection is alive.
-    pub(super) fn reject_duplicates(&mut self, turn: &mut Context, sid: ServerId, conn: ConnId) {
+    pub(super) fn reject_duplicates(&mut self, ctx: &mut Context, sid: ServerId, conn: ConnId) {
         let claims = |(claimant, claimed, _): &(ConnId, ServerId, MonoTime)| {
             *claimed == sid
                 && *claimant != conn
@@ -169,20 +169,20 @@ impl Learners {
         let claimants: Vec<ConnId> =
             self.awaiting_admission().filter(claims).map(|(it, ..)| it).collect();
         for claimant in claimants {
-            self.refuse(turn, claimant, LearnerRejection::Unknown);
+            self.refuse(ctx, claimant, LearnerRejection::Unknown);
         }
     }
 
     /// Closes a server's old connection if it has been silent for a tick since the server
     /// reconnected.
-    pub(super) fn close_superseded_connections(&mut self, turn: &mut Context) {
-        let timeout_ms = u64::from(turn.config.tick_time_ms);
+    pub(super) fn close_superseded_connections(&mut self, ctx: &mut Context) {
+        let timeout_ms = u64::from(ctx.config.tick_time_ms);
         for (conn, sid, since) in self.awaiting_admission().collect::<Vec<_>>() {
-            if turn.now.mono >= since.plus_ms(timeout_ms)
+            if ctx.now.mono >= since.plus_ms(timeout_ms)
                 && let Some(older) = self.other_connection(conn, sid)
             {
                 self.on_disconnected(older);
-                turn.push(Effect::Disconnect { conn: older });
+                ctx.push(Effect::Disconnect { conn: older });
             }
         }
     }

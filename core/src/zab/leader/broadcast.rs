@@ -59,43 +59,43 @@ struct LeadershipTransfer {
 
 impl Broadcast {
     /// Establishes the epoch: commits the initial history, sends UPTODATE and starts serving.
-    pub(super) fn begin(turn: &mut Context, learners: &Learners, epoch: Epoch) -> Broadcast {
-        let own = turn.members.ensemble().clone();
-        turn.on_epoch_established(epoch, Some(own));
-        turn.milestone(Event::Established { epoch });
-        turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
+    pub(super) fn begin(ctx: &mut Context, learners: &Learners, epoch: Epoch) -> Broadcast {
+        let own = ctx.members.ensemble().clone();
+        ctx.on_epoch_established(epoch, Some(own));
+        ctx.milestone(Event::Established { epoch });
+        ctx.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
         let mut transfer = None;
-        if let Some(config) = turn.members.next().cloned() {
+        if let Some(config) = ctx.members.next().cloned() {
             // Complete a reconfiguration that an earlier leader started (ZOOKEEPER-1324).
-            if !can_keep_leading(turn, &config) {
+            if !can_keep_leading(ctx, &config) {
                 transfer = Some(LeadershipTransfer { after: Zxid::new(epoch, 0), to: None });
             }
-            turn.activate(config);
+            ctx.activate(config);
         }
-        turn.enter_epoch(epoch);
-        turn.update_config_znode();
+        ctx.enter_epoch(epoch);
+        ctx.update_config_znode();
         for (conn, handler) in learners.handlers.iter().filter(|(_, handler)| handler.is_ready()) {
-            turn.send(*conn, handler.sid, &packet::up_to_date());
+            ctx.send(*conn, handler.sid, &packet::up_to_date());
         }
         // This must come last: once the pipeline has copied the tree, only transactions may modify
         // it.
-        Broadcast::new(turn, epoch, transfer)
+        Broadcast::new(ctx, epoch, transfer)
     }
 
-    fn new(turn: &Context, epoch: Epoch, transfer: Option<LeadershipTransfer>) -> Broadcast {
-        let (database, config) = (turn.store.database(), turn.config);
-        let known = database.sessions.iter().map(|(sid, ms)| (*sid, turn.inject_zero_timeout(*ms)));
-        let (tick_ms, lag_ms, now) = (config.tick_time_ms, config.touch_delay_ms(), turn.now.mono);
-        let sessions = SessionTracker::with_grace(tick_ms, lag_ms, known, now);
+    fn new(ctx: &Context, epoch: Epoch, transfer: Option<LeadershipTransfer>) -> Broadcast {
+        let (database, config) = (ctx.store.database(), ctx.config);
+        let known = database.sessions.iter().map(|(sid, ms)| (*sid, ctx.inject_zero_timeout(*ms)));
+        let (tick_ms, lag_ms, now) = (config.tick_time_ms, config.touch_delay_ms(), ctx.now.mono);
+        let sessions = SessionTracker::with_grace_period(tick_ms, lag_ms, known, now);
         let first = Zxid::new(epoch, 0).max(database.last_zxid);
         let reaper = Reaper::new(config.reaping, now);
         let mut pipeline = Pipeline::new(database.clone(), first, sessions, config.rules, reaper)
-            .with_policy(turn.policy);
-        if !turn.has_injected_bug() {
+            .with_policy(ctx.policy);
+        if !ctx.has_injected_bug() {
             pipeline = pipeline.with_jute_max_buffer(config.jute_max_buffer);
         }
         if config.sessions.local {
-            pipeline = pipeline.with_local_sessions(turn.members.me());
+            pipeline = pipeline.with_local_sessions(ctx.members.me());
         }
         Broadcast {
             epoch,
@@ -133,10 +133,10 @@ impl Broadcast {
     ///
     /// # Errors
     /// `Reconfigured`, once all committed transactions are applied locally.
-    pub(super) fn step_down_if_replaced(&self, turn: &mut Context) -> Result<(), RoleExitReason> {
+    pub(super) fn step_down_if_replaced(&self, ctx: &mut Context) -> Result<(), RoleExitReason> {
         match self.transfer {
-            Some(LeadershipTransfer { after, to }) if turn.store.last_processed() >= after => {
-                turn.handover.appointed = to;
+            Some(LeadershipTransfer { after, to }) if ctx.store.last_processed() >= after => {
+                ctx.handover.appointed = to;
                 Err(RoleExitReason::Reconfigured)
             }
             Some(_) | None => Ok(()),
@@ -152,45 +152,45 @@ impl Broadcast {
     /// `CounterUsedUp` if the zxid counter would overflow into the epoch.
     pub(super) fn submit(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         request: &Request,
         from: Option<ConnId>,
     ) -> Result<(), RoleExitReason> {
         let is_sync = request.op == OpCode::Sync;
-        let proposes = !is_sync || turn.config.sync_quorum;
-        if proposes && self.pipeline.is_zxid_exhausted() && turn.policy.steps_down_at_rollover {
+        let proposes = !is_sync || ctx.config.sync_quorum;
+        if proposes && self.pipeline.is_zxid_exhausted() && ctx.policy.steps_down_at_rollover {
             return Err(RoleExitReason::CounterUsedUp);
         }
         if is_sync {
-            let noop_txn = turn.config.sync_quorum.then(|| self.pipeline.prepare_noop(turn.now));
+            let noop_txn = ctx.config.sync_quorum.then(|| self.pipeline.prepare_noop(ctx.now));
             let after_zxid = self.pipeline.last_proposed();
             match from {
                 Some(conn) => self.learner_syncs.push_back((after_zxid, conn)),
                 None => self.own_syncs.push(after_zxid, request.session, request.cxid),
             }
             if let Some(record) = noop_txn {
-                self.propose(turn, learners, record);
+                self.propose(ctx, learners, record);
             }
-            self.release_syncs(turn, learners);
+            self.release_syncs(ctx, learners);
             return Ok(());
         }
         let synced: Vec<ServerId> = match request.op {
-            OpCode::Reconfig => learners.connected().chain([turn.members.me()]).collect(),
+            OpCode::Reconfig => learners.connected().chain([ctx.members.me()]).collect(),
             _ => Vec::new(),
         };
-        let (current, next) = (turn.members.ensemble(), turn.members.next());
+        let (current, next) = (ctx.members.ensemble(), ctx.members.next());
         let members = Some(EnsembleState { current, next, synced: &synced });
-        let applied = turn.store.database();
-        let record = self.pipeline.prepare(turn.now, request, applied, members, turn.out);
-        self.propose(turn, learners, record);
+        let applied = ctx.store.database();
+        let record = self.pipeline.prepare(ctx.now, request, applied, members, ctx.out);
+        self.propose(ctx, learners, record);
         Ok(())
     }
 
     /// Handles REQUEST, a client request forwarded by a learner.
     pub(super) fn on_request(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
@@ -198,14 +198,14 @@ impl Broadcast {
         let learner = learners.get(conn)?;
         let request = Request::from_packet(packet, learner.sid).filter(|_| learner.is_ready());
         let mut request = request.ok_or(LearnerRejection::ProtocolError)?;
-        turn.inject_follower_expiry(&mut request);
-        Ok(self.submit(turn, learners, &request, Some(conn))?)
+        ctx.inject_follower_expiry(&mut request);
+        Ok(self.submit(ctx, learners, &request, Some(conn))?)
     }
 
     /// Handles REVALIDATE, which a learner sends when a client reconnects with an existing session.
     pub(super) fn on_revalidate(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
@@ -213,22 +213,22 @@ impl Broadcast {
         let request = packet.require_data().and_then(RevalidateRequest::decode);
         let request = request.map_err(|_| LearnerRejection::ProtocolError)?;
         let sid = learners.get(conn)?.sid;
-        let valid = self.pipeline.sessions.revalidate(&request, sid, turn.now.mono);
+        let valid = self.pipeline.sessions.revalidate(&request, sid, ctx.now.mono);
         let reply = RevalidateReply { session: request.session, valid };
-        turn.send(conn, sid, &packet::revalidate_reply(&reply));
+        ctx.send(conn, sid, &packet::revalidate_reply(&reply));
         Ok(())
     }
 
     /// Handles a ping reply by touching the sessions that were active since the previous ping.
     pub(super) fn on_ping(
         &mut self,
-        turn: &Context,
+        ctx: &Context,
         packet: &QuorumPacket,
     ) -> Result<(), LearnerRejection> {
         let ping_data = PingData::decode(packet.data.clone().unwrap_or_default());
         for (session, timeout_ms) in ping_data.map_err(|_| LearnerRejection::ProtocolError)?.touched
         {
-            self.pipeline.sessions.touch(session, timeout_ms, turn.now.mono);
+            self.pipeline.sessions.touch(session, timeout_ms, ctx.now.mono);
         }
         Ok(())
     }
@@ -239,15 +239,15 @@ impl Broadcast {
     /// `CounterUsedUp` if the zxid counter is exhausted.
     pub(super) fn expire_sessions_and_nodes(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
     ) -> Result<(), RoleExitReason> {
-        for session in self.pipeline.sessions.expire(turn.now.mono) {
-            turn.milestone(Event::SessionExpired { session });
-            self.submit(turn, learners, &Request::expire_session(session), None)?;
+        for session in self.pipeline.sessions.expire(ctx.now.mono) {
+            ctx.milestone(Event::SessionExpired { session });
+            self.submit(ctx, learners, &Request::expire_session(session), None)?;
         }
-        while let Some(request) = self.pipeline.next_reap_request(turn.now, turn.store.database()) {
-            self.submit(turn, learners, &request, None)?;
+        while let Some(request) = self.pipeline.next_reap_request(ctx.now, ctx.store.database()) {
+            self.submit(ctx, learners, &request, None)?;
         }
         Ok(())
     }
@@ -255,54 +255,54 @@ impl Broadcast {
 
 /// Proposals and their ACKs.
 impl Broadcast {
-    fn propose(&mut self, turn: &mut Context, learners: &mut Learners, record: LogRecord) {
+    fn propose(&mut self, ctx: &mut Context, learners: &mut Learners, record: LogRecord) {
         let zxid = record.zxid();
         let (op, header) = (record.txn.op().to_wire(), record.header);
         let (session, cxid) = (header.session, header.cxid);
-        turn.event(|| Event::Proposed { zxid, op, session, cxid });
-        turn.count_proposal(record.encoded.len());
+        ctx.event(|| Event::Proposed { zxid, op, session, cxid });
+        ctx.count_proposal(record.encoded.len());
         let packet = packet::proposal(&record);
-        turn.record_proposed_config(&record);
-        let ticket = turn.append(record);
+        ctx.record_proposed_config(&record);
+        let ticket = ctx.append(record);
         let message = packet.to_message();
         for (conn, handler) in &mut learners.handlers {
-            if !handler.is_forwarded() || !handler.gets_proposals() {
+            if !handler.is_forwarded() || !handler.receives_proposals() {
                 continue;
             }
-            if handler.inject_missed_proposal(turn) {
+            if handler.inject_missed_proposal(ctx) {
                 continue;
             }
             let to = handler.sid;
-            handler.unacked.get_or_insert((zxid, turn.now.mono));
-            turn.event(|| Event::PacketSent { to, kind: packet.kind, zxid });
-            let adapted = handler.adapt(&packet);
+            handler.unacked.get_or_insert((zxid, ctx.now.mono));
+            ctx.event(|| Event::PacketSent { to, kind: packet.kind, zxid });
+            let adapted = handler.adapt_packet(&packet);
             let message = adapted.map_or_else(|| message.clone(), |packet| packet.to_message());
-            turn.push(Effect::Send { conn: *conn, message });
+            ctx.push(Effect::Send { conn: *conn, message });
         }
-        if !self.inject_early_own_ack(turn, learners, zxid) {
+        if !self.inject_early_own_ack(ctx, learners, zxid) {
             self.own_acks.push_back((ticket, zxid));
         }
     }
 
     /// Counts the leader's own ACKs for the proposals that are now durable.
-    pub(super) fn on_persisted(&mut self, turn: &mut Context, learners: &mut Learners) {
-        if self.inject_reversed_own_acks(turn, learners) {
+    pub(super) fn on_persisted(&mut self, ctx: &mut Context, learners: &mut Learners) {
+        if self.inject_reversed_own_acks(ctx, learners) {
             return;
         }
         while let Some((_, zxid)) =
-            self.own_acks.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))
+            self.own_acks.pop_front_if(|(ticket, _)| ctx.store.is_durable(*ticket))
         {
-            turn.store.check_durable(zxid);
-            self.count_ack(turn, learners, turn.members.me(), zxid);
+            ctx.store.check_durable(zxid);
+            self.count_ack(ctx, learners, ctx.members.me(), zxid);
         }
-        self.apply_committed(turn, learners);
+        self.apply_committed(ctx, learners);
     }
 
     /// Handles an ACK. An ACK with the zxid `(e,0)` is for NEWLEADER or UPTODATE; any other ACK is
     /// for a proposal.
     pub(super) fn on_ack(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
@@ -316,21 +316,22 @@ impl Broadcast {
                 return Ok(());
             }
             learner.progress = LearnerState::Ready;
-            turn.send(conn, learner.sid, &packet::up_to_date());
+            ctx.send(conn, learner.sid, &packet::up_to_date());
             for commit in learner.deferred_commits.take().into_iter().flatten() {
-                turn.send(conn, learner.sid, &commit);
+                ctx.send(conn, learner.sid, &commit);
             }
             // Start the syncLimit timeout now, because the synchronization may have taken longer
             // than syncLimit.
             if let Some((_, since)) = &mut learner.unacked {
-                *since = turn.now.mono;
+                *since = ctx.now.mono;
             }
             if learner.last_acked == Zxid::ZERO {
                 return Ok(());
             }
         } else {
-            let is_new = zxid > learner.last_acked && !learner.acks_earlier_epoch(zxid, self.epoch);
-            if turn.has_injected_bug() && !(is_new && learner.is_ready()) {
+            let is_new =
+                zxid > learner.last_acked && !learner.is_ack_for_earlier_epoch(zxid, self.epoch);
+            if ctx.has_injected_bug() && !(is_new && learner.is_ready()) {
                 return Err(LearnerRejection::ProtocolError);
             }
             if !is_new {
@@ -346,11 +347,11 @@ impl Broadcast {
         let zxid = learner.last_acked;
         if learner.unacked.is_some_and(|(oldest, _)| zxid >= oldest) {
             let more = zxid < self.last_proposed();
-            learner.unacked = more.then(|| (Zxid(zxid.0 + 1), turn.now.mono));
+            learner.unacked = more.then(|| (Zxid(zxid.0 + 1), ctx.now.mono));
         }
         if learner.votes() {
             let sid = learner.sid;
-            self.count_ack(turn, learners, sid, zxid);
+            self.count_ack(ctx, learners, sid, zxid);
         }
         Ok(())
     }
@@ -358,16 +359,16 @@ impl Broadcast {
     /// Records that voter `by` has persisted all proposals up to `zxid`, and commits if possible.
     pub(super) fn count_ack(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         by: ServerId,
         zxid: Zxid,
     ) {
-        turn.event(|| Event::Acked { zxid, by });
+        ctx.event(|| Event::Acked { zxid, by });
         let acked = learners.acked.entry(by).or_insert(zxid);
         *acked = (*acked).max(zxid);
         // A reconfiguration changes the quorum, so later proposals must be counted again.
-        while self.try_commit(turn, learners, zxid) {}
+        while self.try_commit(ctx, learners, zxid) {}
     }
 }
 
@@ -375,35 +376,37 @@ impl Broadcast {
 impl Broadcast {
     /// Commits the proposals that a quorum has acknowledged, stopping after a reconfiguration.
     /// Returns whether it committed a reconfiguration.
-    fn try_commit(&mut self, turn: &mut Context, learners: &mut Learners, zxid: Zxid) -> bool {
+    fn try_commit(&mut self, ctx: &mut Context, learners: &mut Learners, zxid: Zxid) -> bool {
         if self.transfer.is_some() {
             return false;
         }
         let before = self.last_committed;
         let (mut is_any, mut is_config) = (false, false);
-        let mut next = turn.store.history().count_through(before);
-        while !is_config && let Some(record) = turn.store.pending().get(next) {
+        let mut next = ctx.store.history().count_through(before);
+        while !is_config && let Some(record) = ctx.store.pending().get(next) {
             next += 1;
-            if turn.inject_out_of_order_commit(record.zxid(), zxid) {
+            if ctx.inject_out_of_order_commit(record.zxid(), zxid) {
                 continue;
             }
             let zxid = record.zxid();
             let acks = learners.acked.iter().filter(|(_, acked)| **acked >= zxid);
-            if !turn.members.is_quorum(acks.map(|(sid, _)| *sid)) {
+            if !ctx.members.is_quorum(acks.map(|(sid, _)| *sid)) {
                 break;
             }
             self.last_committed = zxid;
             let encoded = record.encoded.clone();
-            let config = reconfig_of(record).filter(|_| turn.config.rules.reconfig);
+            let config = reconfig_of(record).filter(|_| ctx.config.rules.reconfig);
             (is_any, is_config) = (true, config.is_some());
-            turn.check_invariant(zxid > before, || format!("transaction {zxid} was committed out of order, after {before}"));
+            ctx.check_invariant(zxid > before, || {
+                format!("transaction {zxid} was committed out of order, after {before}")
+            });
             match config {
-                Some(config) => self.activate_config(turn, learners, zxid, encoded, config),
-                None => announce_commit(turn, learners, zxid, encoded, None),
+                Some(config) => self.activate_config(ctx, learners, zxid, encoded, config),
+                None => announce_commit(ctx, learners, zxid, encoded, None),
             }
         }
         if is_any {
-            self.apply_committed(turn, learners);
+            self.apply_committed(ctx, learners);
         }
         is_config
     }
@@ -412,18 +415,18 @@ impl Broadcast {
     /// acknowledged, and announces the designated leader.
     fn activate_config(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         zxid: Zxid,
         encoded: Bytes,
         config: Ensemble,
     ) {
-        let designated = designated_leader(turn, learners, &config, zxid);
-        if designated != turn.members.me() {
+        let designated = designated_leader(ctx, learners, &config, zxid);
+        if designated != ctx.members.me() {
             self.transfer = Some(LeadershipTransfer { after: zxid, to: Some(designated) });
         }
-        announce_commit(turn, learners, zxid, encoded, Some(designated));
-        turn.activate(config);
+        announce_commit(ctx, learners, zxid, encoded, Some(designated));
+        ctx.activate(config);
     }
 
     /// Returns the number of pending sync requests from learners.
@@ -433,36 +436,36 @@ impl Broadcast {
 
     /// Applies committed transactions that are durable locally, and answers the sync requests that
     /// waited for them.
-    pub(super) fn apply_committed(&mut self, turn: &mut Context, learners: &Learners) {
-        learners.resize_committed_log(turn.store);
+    pub(super) fn apply_committed(&mut self, ctx: &mut Context, learners: &Learners) {
+        learners.resize_committed_log(ctx.store);
         let tracker = Some(&mut self.pipeline.sessions);
-        turn.apply_through(self.last_committed, tracker, &mut self.own_syncs);
-        self.release_syncs(turn, learners);
-        turn.maybe_snapshot();
+        ctx.apply_through(self.last_committed, tracker, &mut self.own_syncs);
+        self.release_syncs(ctx, learners);
+        ctx.maybe_snapshot();
     }
 
-    fn release_syncs(&mut self, turn: &mut Context, learners: &Learners) {
+    fn release_syncs(&mut self, ctx: &mut Context, learners: &Learners) {
         let committed = self.last_committed;
         while let Some((_, conn)) =
             self.learner_syncs.pop_front_if(|(after_zxid, _)| *after_zxid <= committed)
         {
             if let Some(handler) = learners.handlers.get(&conn) {
-                turn.send(conn, handler.sid, &packet::sync());
+                ctx.send(conn, handler.sid, &packet::sync());
             }
         }
-        turn.answer_syncs(&mut self.own_syncs);
+        ctx.answer_syncs(&mut self.own_syncs);
     }
 }
 
 fn announce_commit(
-    turn: &mut Context,
+    ctx: &mut Context,
     learners: &mut Learners,
     zxid: Zxid,
     encoded: Bytes,
     designated: Option<ServerId>,
 ) {
-    turn.event(|| Event::Committed { zxid });
-    turn.stats.commits += 1;
+    ctx.event(|| Event::Committed { zxid });
+    ctx.stats.commits += 1;
     let (to_voters, to_observers) = match designated {
         Some(sid) => {
             let inform = packet::inform_and_activate(zxid, &encoded, sid);
@@ -471,11 +474,11 @@ fn announce_commit(
         None => (packet::commit(zxid), packet::inform(zxid, encoded)),
     };
     for (conn, handler) in &mut learners.handlers {
-        if handler.is_forwarded() && !handler.inject_missed_commit(turn) {
-            let packet = if handler.gets_proposals() { &to_voters } else { &to_observers };
+        if handler.is_forwarded() && !handler.inject_missed_commit(ctx) {
+            let packet = if handler.receives_proposals() { &to_voters } else { &to_observers };
             match &mut handler.deferred_commits {
                 Some(deferred) => deferred.push(packet.clone()),
-                None => _ = handler.send(turn, *conn, packet),
+                None => _ = handler.send(ctx, *conn, packet),
             }
         }
     }
@@ -483,22 +486,22 @@ fn announce_commit(
 
 /// Returns whether this server can keep leading under `config`: it must be a voter with an
 /// unchanged quorum address.
-fn can_keep_leading(turn: &Context, config: &Ensemble) -> bool {
-    let me = turn.members.me();
+fn can_keep_leading(ctx: &Context, config: &Ensemble) -> bool {
+    let me = ctx.members.me();
     let named = config.servers.get(&me);
-    config.is_voter(me) && named.is_some_and(|entry| entry.quorum == turn.members.my_entry().quorum)
+    config.is_voter(me) && named.is_some_and(|entry| entry.quorum == ctx.members.my_entry().quorum)
 }
 
 /// Returns the leader for a newly committed configuration: this server if possible, otherwise the
 /// voter with the highest acknowledged zxid.
 fn designated_leader(
-    turn: &Context,
+    ctx: &Context,
     learners: &Learners,
     config: &Ensemble,
     zxid: Zxid,
 ) -> ServerId {
-    let me = turn.members.me();
-    if can_keep_leading(turn, config) {
+    let me = ctx.members.me();
+    if can_keep_leading(ctx, config) {
         return me;
     }
     let voters = learners

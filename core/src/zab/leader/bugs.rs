@@ -1,6 +1,6 @@
 //! Injected bugs in the leader.
 //!
-//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use alloc::collections::VecDeque;
 
@@ -19,14 +19,14 @@ impl Broadcast {
     /// took effect.
     pub(super) fn inject_early_own_ack(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         zxid: Zxid,
     ) -> bool {
-        if turn.policy.own_ack_waits_for_sync {
+        if ctx.policy.own_ack_waits_for_sync {
             return false;
         }
-        self.count_ack(turn, learners, turn.members.me(), zxid);
+        self.count_ack(ctx, learners, ctx.members.me(), zxid);
         true
     }
 
@@ -34,19 +34,19 @@ impl Broadcast {
     /// [`Broadcast::on_persisted`].
     pub(super) fn inject_reversed_own_acks(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
     ) -> bool {
-        if turn.policy.commits_in_order {
+        if ctx.policy.commits_in_order {
             return false;
         }
         while let Some((_, zxid)) =
-            self.own_acks.pop_back_if(|(ticket, _)| turn.store.is_durable(*ticket))
+            self.own_acks.pop_back_if(|(ticket, _)| ctx.store.is_durable(*ticket))
         {
-            turn.store.check_durable(zxid);
-            self.count_ack(turn, learners, turn.members.me(), zxid);
+            ctx.store.check_durable(zxid);
+            self.count_ack(ctx, learners, ctx.members.me(), zxid);
         }
-        self.apply_committed(turn, learners);
+        self.apply_committed(ctx, learners);
         true
     }
 }
@@ -100,30 +100,30 @@ impl Context<'_> {
 
 impl LearnerHandler {
     /// M18: returns whether to withhold a proposal because NEWLEADER is not acknowledged yet.
-    pub(super) fn inject_missed_proposal(&self, turn: &Context) -> bool {
-        !turn.policy.proposes_to_all_asked && !self.is_ready()
+    pub(super) fn inject_missed_proposal(&self, ctx: &Context) -> bool {
+        !ctx.policy.proposes_to_all_asked && !self.is_ready()
     }
 
     /// M18c: returns whether to withhold a commit because NEWLEADER is not acknowledged yet.
-    pub(super) fn inject_missed_commit(&self, turn: &Context) -> bool {
-        !turn.policy.commits_to_all_asked && !self.is_ready()
+    pub(super) fn inject_missed_commit(&self, ctx: &Context) -> bool {
+        !ctx.policy.commits_to_all_asked && !self.is_ready()
     }
 }
 
 impl Learners {
     /// M43: stops accepting learners when an unidentified connection closes.
-    pub(super) fn inject_stop_accepting(&self, turn: &mut Context, conn: ConnId) {
-        if self.is_unidentified(conn) && !turn.policy.keeps_accepting {
-            turn.push(Effect::Unlisten { port: PortKind::Quorum });
+    pub(super) fn inject_stop_accepting(&self, ctx: &mut Context, conn: ConnId) {
+        if self.is_unidentified(conn) && !ctx.policy.keeps_accepting {
+            ctx.push(Effect::Unlisten { port: PortKind::Quorum });
         }
     }
 
     /// M21: registers the learners that [`Context::inject_late_registration`] deferred.
-    pub(super) fn register_late(&mut self, turn: &mut Context, target: &SyncTarget) {
+    pub(super) fn register_late(&mut self, ctx: &mut Context, target: &SyncTarget) {
         while let Some((_, conn)) =
-            self.deferred_registrations.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))
+            self.deferred_registrations.pop_front_if(|(ticket, _)| ctx.store.is_durable(*ticket))
         {
-            self.register(turn, target, conn);
+            self.register(ctx, target, conn);
         }
     }
 }
@@ -132,10 +132,10 @@ impl Leader {
     /// M21: completes deferred registrations on a tick, in case no further write is persisted.
     pub(super) fn inject_registration_on_tick(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
     ) -> Result<(), RoleExitReason> {
-        if !turn.policy.registers_with_reading {
-            self.on_persisted(turn)?;
+        if !ctx.policy.registers_with_reading {
+            self.on_persisted(ctx)?;
         }
         Ok(())
     }

@@ -20,7 +20,7 @@ impl Learners {
     /// learner's last transaction.
     pub(super) fn start_catch_up(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         part: &LogChunk,
@@ -29,7 +29,7 @@ impl Learners {
         let last = part.records.first().map_or(Zxid::ZERO, LogRecord::zxid);
         let catch_up = CatchUp { last, log_position: None, sent: before, awaits: WaitingFor::Log };
         self.set_catch_up(conn, catch_up);
-        self.send_chunk(turn, target, conn, Some(part));
+        self.send_chunk(ctx, target, conn, Some(part));
     }
 
     /// Waits for a snapshot up to `last` to be flushed before sending the remaining transactions.
@@ -42,7 +42,7 @@ impl Learners {
     /// as alive even if it sends nothing.
     pub(super) fn on_drained(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         through: u64,
@@ -50,12 +50,12 @@ impl Learners {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
         match handler.progress {
             LearnerState::CatchingUp(catch_up) => {
-                handler.last_heard = turn.now.mono;
+                handler.last_heard = ctx.now.mono;
                 if catch_up.awaits == WaitingFor::Sent && through >= catch_up.sent {
-                    self.continue_catch_up(turn, target, conn, catch_up);
+                    self.continue_catch_up(ctx, target, conn, catch_up);
                 }
             }
-            LearnerState::Synchronizing => handler.last_heard = turn.now.mono,
+            LearnerState::Synchronizing => handler.last_heard = ctx.now.mono,
             LearnerState::Connected
             | LearnerState::AwaitingAdmission { .. }
             | LearnerState::Admitted
@@ -68,18 +68,18 @@ impl Learners {
     /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
     pub(super) fn on_snapshot_sent(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         whole: bool,
     ) {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
-        handler.last_heard = turn.now.mono;
+        handler.last_heard = ctx.now.mono;
         if let LearnerState::CatchingUp(catch_up) = handler.progress
             && catch_up.awaits == WaitingFor::Snapshot
             && whole
         {
-            self.continue_catch_up(turn, target, conn, catch_up);
+            self.continue_catch_up(ctx, target, conn, catch_up);
         }
     }
 
@@ -87,7 +87,7 @@ impl Learners {
     /// chunk and the leader starts forwarding proposals.
     fn continue_catch_up(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         catch_up: CatchUp,
@@ -96,23 +96,23 @@ impl Learners {
         // The predecessor of an epoch's first transaction cannot be derived from its zxid.
         let is_next = |first: Zxid| first.epoch() == last.epoch() && first.follows(last);
         let reaches_back = |first: &LogRecord| first.zxid() <= last || is_next(first.zxid());
-        if last >= turn.store.database().last_zxid
-            || turn.store.history().applied().front().is_some_and(reaches_back)
+        if last >= ctx.store.database().last_zxid
+            || ctx.store.history().applied().front().is_some_and(reaches_back)
         {
-            let records = committed_records(turn, target);
+            let records = committed_records(ctx, target);
             let next = records.partition_point(|record| record.zxid() <= last);
-            return self.finish_sync(turn, target, conn, &records[next..]);
+            return self.finish_sync(ctx, target, conn, &records[next..]);
         }
         self.set_catch_up(conn, CatchUp { awaits: WaitingFor::Log, ..catch_up });
-        let len = turn.config.history_part;
+        let len = ctx.config.history_part;
         let wanted = LogRequest { from: last, place, len, limit: None };
-        turn.push(Effect::ReadLog { conn, wanted });
+        ctx.push(Effect::ReadLog { conn, wanted });
     }
 
     /// Sends the committed records of a log chunk, except the first, which the learner already has.
     pub(super) fn send_chunk(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         part: Option<&LogChunk>,
@@ -124,11 +124,11 @@ impl Learners {
         let (Some(last), Some(part)) = (new.last(), part) else {
             // The next transactions are no longer in the log: a snapshot replaced them or the file
             // was deleted. The learner reconnects and receives a snapshot.
-            return self.refuse(turn, conn, LearnerRejection::TooSlow);
+            return self.refuse(ctx, conn, LearnerRejection::TooSlow);
         };
         for record in new {
             for packet in [packet::proposal(record), packet::commit(record.zxid())] {
-                catch_up.sent += handler.send(turn, conn, &packet);
+                catch_up.sent += handler.send(ctx, conn, &packet);
             }
         }
         catch_up.last = last.zxid();

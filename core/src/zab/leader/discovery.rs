@@ -41,16 +41,16 @@ enum Step {
 
 impl Discovery {
     /// Starts discovery with this server's own acceptedEpoch.
-    pub(super) fn begin(turn: &mut Context) -> Discovery {
-        turn.milestone(Event::PhaseEntered { phase: Phase::Discovery });
-        let accepted_epochs = SortedMap::from([(turn.members.me(), turn.store.epochs().accepted)]);
-        let until = turn.now.mono.plus_ms(turn.config.init_limit_ms());
+    pub(super) fn begin(ctx: &mut Context) -> Discovery {
+        ctx.milestone(Event::PhaseEntered { phase: Phase::Discovery });
+        let accepted_epochs = SortedMap::from([(ctx.members.me(), ctx.store.epochs().accepted)]);
+        let until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
         Discovery { step: Step::CollectingEpochs(accepted_epochs), until }
     }
 
     /// Records a new learner's acceptedEpoch, or sends it LEADERINFO if the epoch is already
     /// chosen.
-    pub(super) fn on_learner_admitted(&mut self, turn: &mut Context, learner: &AdmittedLearner) {
+    pub(super) fn on_learner_admitted(&mut self, ctx: &mut Context, learner: &AdmittedLearner) {
         match &mut self.step {
             Step::CollectingEpochs(accepted_epochs) => {
                 if let Some(accepted) = learner.accepted.filter(|_| learner.votes) {
@@ -59,7 +59,7 @@ impl Discovery {
             }
             Step::PersistingAcceptedEpoch { .. } => {}
             Step::AwaitingEpochAcks { epoch, .. } | Step::PersistingCurrentEpoch { epoch, .. } => {
-                learner.send_leader_info(turn, *epoch);
+                learner.send_leader_info(ctx, *epoch);
             }
         }
     }
@@ -67,7 +67,7 @@ impl Discovery {
     /// Counts a learner's ACKEPOCH.
     pub(super) fn on_epoch_ack(
         &mut self,
-        turn: &Context,
+        ctx: &Context,
         promise: &EpochAck,
     ) -> Result<(), LearnerRejection> {
         match &mut self.step {
@@ -78,7 +78,7 @@ impl Discovery {
                 if promise.current.is_none() {
                     return Ok(());
                 }
-                promise.check_history(turn)?;
+                promise.check_history(ctx)?;
                 if promise.votes {
                     promised.insert(promise.sid);
                 }
@@ -90,19 +90,19 @@ impl Discovery {
 
     /// Advances as far as the received packets and durable writes allow. Returns the epoch once it
     /// is this server's currentEpoch.
-    pub(super) fn advance(&mut self, turn: &mut Context, learners: &Learners) -> Option<Epoch> {
+    pub(super) fn advance(&mut self, ctx: &mut Context, learners: &Learners) -> Option<Epoch> {
         loop {
             self.step = match &self.step {
-                Step::CollectingEpochs(accepted_epochs) => choose_epoch(turn, accepted_epochs)?,
+                Step::CollectingEpochs(accepted_epochs) => choose_epoch(ctx, accepted_epochs)?,
                 Step::PersistingAcceptedEpoch { epoch, ticket } => {
-                    can_announce(turn, *ticket).then(|| announce_epoch(turn, learners, *epoch))?
+                    can_announce(ctx, *ticket).then(|| announce_epoch(ctx, learners, *epoch))?
                 }
                 Step::AwaitingEpochAcks { epoch, promised } => {
-                    let is_quorum = turn.members.is_quorum(promised.iter().copied());
-                    is_quorum.then(|| persist_current_epoch(turn, *epoch))?
+                    let is_quorum = ctx.members.is_quorum(promised.iter().copied());
+                    is_quorum.then(|| persist_current_epoch(ctx, *epoch))?
                 }
                 Step::PersistingCurrentEpoch { epoch, ticket } => {
-                    return can_announce(turn, *ticket).then_some(*epoch);
+                    return can_announce(ctx, *ticket).then_some(*epoch);
                 }
             };
         }
@@ -128,49 +128,49 @@ impl Discovery {
 }
 
 /// Returns whether an epoch write may be announced, which requires it to be durable.
-fn can_announce(turn: &Context, ticket: WriteSeq) -> bool {
-    turn.store.is_durable(ticket) || !turn.policy.promise_waits_for_sync
+fn can_announce(ctx: &Context, ticket: WriteSeq) -> bool {
+    ctx.store.is_durable(ticket) || !ctx.policy.promise_waits_for_sync
 }
 
 /// Chooses the new epoch once a quorum has reported its acceptedEpoch.
-fn choose_epoch(turn: &mut Context, accepted_epochs: &SortedMap<ServerId, Epoch>) -> Option<Step> {
-    if !turn.members.is_quorum(accepted_epochs.keys().copied()) {
+fn choose_epoch(ctx: &mut Context, accepted_epochs: &SortedMap<ServerId, Epoch>) -> Option<Step> {
+    if !ctx.members.is_quorum(accepted_epochs.keys().copied()) {
         return None;
     }
     let greatest = accepted_epochs.values().copied().max().unwrap_or_default();
     // If epochs are exhausted, no server can lead again: this and every later attempt times out
     // after initLimit.
     let epoch = greatest.next()?;
-    turn.milestone(Event::EpochProposed { epoch });
-    let ticket = turn.persist(Write::SetAcceptedEpoch(epoch));
+    ctx.milestone(Event::EpochProposed { epoch });
+    let ticket = ctx.persist(Write::SetAcceptedEpoch(epoch));
     Some(Step::PersistingAcceptedEpoch { epoch, ticket })
 }
 
 /// Sends LEADERINFO to all admitted learners, now that acceptedEpoch is durable.
-fn announce_epoch(turn: &mut Context, learners: &Learners, epoch: Epoch) -> Step {
-    turn.milestone(Event::AcceptedEpochSet { epoch });
-    turn.inject_early_epoch_zxid(epoch);
+fn announce_epoch(ctx: &mut Context, learners: &Learners, epoch: Epoch) -> Step {
+    ctx.milestone(Event::AcceptedEpochSet { epoch });
+    ctx.inject_early_epoch_zxid(epoch);
     let informed = |progress| progress == LearnerState::Admitted;
     for (conn, handler) in learners.handlers.iter().filter(|(_, it)| informed(it.progress)) {
-        turn.send(*conn, handler.sid, &packet::leader_info(epoch));
+        ctx.send(*conn, handler.sid, &packet::leader_info(epoch));
     }
-    Step::AwaitingEpochAcks { epoch, promised: SortedSet::from([turn.members.me()]) }
+    Step::AwaitingEpochAcks { epoch, promised: SortedSet::from([ctx.members.me()]) }
 }
 
 /// Persists currentEpoch after a quorum of ACKEPOCHs. The leader's history becomes the initial
 /// history of the epoch.
-fn persist_current_epoch(turn: &mut Context, epoch: Epoch) -> Step {
-    if let Some(counter) = turn.handover.first_counter.take() {
+fn persist_current_epoch(ctx: &mut Context, epoch: Epoch) -> Step {
+    if let Some(counter) = ctx.handover.first_counter.take() {
         let last_zxid = Zxid::new(epoch, counter);
-        turn.install_snapshot(Database { last_zxid, ..turn.store.database().clone() });
+        ctx.install_snapshot(Database { last_zxid, ..ctx.store.database().clone() });
     }
-    let current = turn.members.ensemble().clone();
-    if current.version == 0 && turn.members.next().is_none() {
+    let current = ctx.members.ensemble().clone();
+    if current.version == 0 && ctx.members.next().is_none() {
         // Give the initial configuration a version, so that it supersedes that of a server that has
         // never joined an epoch (ZOOKEEPER-1783).
-        turn.set_last_seen_config(Ensemble { version: Zxid::new(epoch, 0).0, ..current });
+        ctx.set_last_seen_config(Ensemble { version: Zxid::new(epoch, 0).0, ..current });
     }
-    let own = turn.members.ensemble().clone();
-    let ticket = turn.adopt_epoch(epoch, Some(own));
+    let own = ctx.members.ensemble().clone();
+    let ticket = ctx.adopt_epoch(epoch, Some(own));
     Step::PersistingCurrentEpoch { epoch, ticket }
 }

@@ -27,16 +27,16 @@ impl Learners {
     /// `peer_last`.
     pub(super) fn synchronize(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         peer_last: Zxid,
     ) {
-        let records = committed_records(turn, target);
-        let database = turn.store.database();
+        let records = committed_records(ctx, target);
+        let database = ctx.store.database();
         let first = records.first().map_or(database.last_zxid, LogRecord::zxid);
-        let chosen = plan(peer_last, database.last_zxid, &records, sync_rules(turn));
-        let percent = u64::from(turn.config.log_diff_percent);
+        let chosen = plan(peer_last, database.last_zxid, &records, sync_rules(ctx));
+        let percent = u64::from(ctx.config.log_diff_percent);
         let limit = database.tree.data_size() * percent / 100;
         // The zxid `(e,0)` belongs to no transaction, so it is never found in a log.
         let may_be_older = peer_last < first && peer_last.counter() != 0;
@@ -46,43 +46,43 @@ impl Learners {
             && let Some(handler) = self.handlers.get_mut(&conn)
         {
             handler.progress = LearnerState::ReadingLog { last: peer_last };
-            let (len, limit) = (turn.config.history_part, Some(limit));
+            let (len, limit) = (ctx.config.history_part, Some(limit));
             let wanted = LogRequest { from: peer_last, place: None, len, limit };
-            return turn.push(Effect::ReadLog { conn, wanted });
+            return ctx.push(Effect::ReadLog { conn, wanted });
         }
-        self.send_history(turn, target, conn, peer_last, &records);
+        self.send_history(ctx, target, conn, peer_last, &records);
     }
 
     /// Handles a chunk of the transaction log that was read for a learner.
     pub(super) fn on_log_read(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         part: Option<LogChunk>,
     ) {
         let Some(handler) = self.handlers.get(&conn) else { return };
         let LearnerState::ReadingLog { last } = handler.progress else {
-            return self.send_chunk(turn, target, conn, part.as_ref());
+            return self.send_chunk(ctx, target, conn, part.as_ref());
         };
         let learner = handler.sid;
         let found = part.as_ref().map_or(0, |part| part.records.len());
         let records = u32::try_from(found).unwrap_or(u32::MAX);
-        turn.milestone(Event::LogRead { learner, peer_last: last, records });
-        let window = committed_records(turn, target);
+        ctx.milestone(Event::LogRead { learner, peer_last: last, records });
+        let window = committed_records(ctx, target);
         if let Some(part) = part.as_ref().filter(|part| !part.ends || has_gap(part, &window)) {
-            return self.start_chunked_diff(turn, target, conn, part);
+            return self.start_chunked_diff(ctx, target, conn, part);
         }
         let older = part.map(|part| part.records).unwrap_or_default();
-        let records = prepend_older(older, window, turn.store.database().last_zxid);
-        self.send_history(turn, target, conn, last, &records);
+        let records = prepend_older(older, window, ctx.store.database().last_zxid);
+        self.send_history(ctx, target, conn, last, &records);
     }
 
     /// Starts a chunked DIFF. Used when the log has all missing transactions but they are too large
     /// to send at once.
     fn start_chunked_diff(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         part: &LogChunk,
@@ -91,9 +91,9 @@ impl Learners {
         let (learner, peer_last) = (handler.sid, part.records[0].zxid());
         let (mode, to, entries) = (SyncMode::Diff, target.committed, part.records.len() - 1);
         let entries = u32::try_from(entries).unwrap_or(u32::MAX);
-        turn.milestone(Event::SyncChosen { learner, peer_last, mode, to, entries });
-        let sent = self.send_header(turn, conn, mode, to);
-        self.start_catch_up(turn, target, conn, part, sent);
+        ctx.milestone(Event::SyncChosen { learner, peer_last, mode, to, entries });
+        let sent = self.send_header(ctx, conn, mode, to);
+        self.start_catch_up(ctx, target, conn, part, sent);
     }
 
     /// Sends a learner the missing transactions and starts forwarding new ones. Reading the history
@@ -101,48 +101,48 @@ impl Learners {
     /// snapshot (ZOOKEEPER-3104).
     fn send_history(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         peer_last: Zxid,
         records: &[LogRecord],
     ) {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
-        let (sid, applied) = (handler.sid, turn.store.database().last_zxid);
-        let mut plan = plan(peer_last, applied, records, sync_rules(turn));
+        let (sid, applied) = (handler.sid, ctx.store.database().last_zxid);
+        let mut plan = plan(peer_last, applied, records, sync_rules(ctx));
         if plan.mode == SyncMode::Trunc
-            && turn.handover.told_to_cut.insert(sid, peer_last) == Some(peer_last)
+            && ctx.handover.told_to_cut.insert(sid, peer_last) == Some(peer_last)
         {
             // The learner reconnected with the same last zxid, so the truncation failed.
             plan = snapshot_plan(applied, records);
         }
         let overflows = |record: &LogRecord| record.zxid().counter() == 0;
-        if records[plan.from..].iter().any(overflows) && !turn.has_injected_bug() {
+        if records[plan.from..].iter().any(overflows) && !ctx.has_injected_bug() {
             // Only a standalone server logs a zxid with counter 0. ZooKeeper's followers cannot
             // commit such a proposal.
             plan = snapshot_plan(applied, records);
         }
         let entries = u32::try_from(records.len() - plan.from).unwrap_or(u32::MAX);
         let (mode, to) = (plan.mode, plan.to);
-        turn.milestone(Event::SyncChosen { learner: sid, peer_last, mode, to, entries });
-        let sent = self.send_header(turn, conn, mode, to);
+        ctx.milestone(Event::SyncChosen { learner: sid, peer_last, mode, to, entries });
+        let sent = self.send_header(ctx, conn, mode, to);
         if mode == SyncMode::Snap {
-            let state = Box::new(database_with(turn, records));
-            let is_large = state.tree.data_size() > turn.config.history_part;
-            turn.push(Effect::SendSnapshot { conn, state });
+            let state = Box::new(database_after_applying(ctx, records));
+            let is_large = state.tree.data_size() > ctx.config.history_part;
+            ctx.push(Effect::SendSnapshot { conn, state });
             if is_large {
                 return self.await_snapshot(conn, to, sent);
             }
         }
-        self.finish_sync(turn, target, conn, &records[plan.from..]);
+        self.finish_sync(ctx, target, conn, &records[plan.from..]);
     }
 
     /// Sends DIFF, TRUNC or SNAP. Returns the number of bytes sent on this connection so far.
-    fn send_header(&mut self, turn: &mut Context, conn: ConnId, mode: SyncMode, to: Zxid) -> u64 {
+    fn send_header(&mut self, ctx: &mut Context, conn: ConnId, mode: SyncMode, to: Zxid) -> u64 {
         match mode {
-            SyncMode::Diff => turn.stats.syncs_diff += 1,
-            SyncMode::Trunc => turn.stats.syncs_trunc += 1,
-            SyncMode::Snap => turn.stats.syncs_snap += 1,
+            SyncMode::Diff => ctx.stats.syncs_diff += 1,
+            SyncMode::Trunc => ctx.stats.syncs_trunc += 1,
+            SyncMode::Snap => ctx.stats.syncs_snap += 1,
         }
         let Some(handler) = self.handlers.get(&conn) else { return 0 };
         // Synchronization may truncate the learner's outstanding proposals, so ACKs from its
@@ -150,31 +150,31 @@ impl Learners {
         self.acked.remove(&handler.sid);
         // LEADERINFO is the only packet sent earlier on this connection.
         let before = packet::leader_info(to.epoch()).encode().len() as u64;
-        before + turn.send(conn, handler.sid, &packet::sync_header(mode, to))
+        before + ctx.send(conn, handler.sid, &packet::sync_header(mode, to))
     }
 
     /// Sends the remaining committed transactions and the outstanding proposals, then registers the
     /// learner for broadcast.
     pub(super) fn finish_sync(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         target: &SyncTarget,
         conn: ConnId,
         records: &[LogRecord],
     ) {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
         for record in records {
-            handler.send(turn, conn, &packet::proposal(record));
-            handler.send(turn, conn, &packet::commit(record.zxid()));
+            handler.send(ctx, conn, &packet::proposal(record));
+            handler.send(ctx, conn, &packet::commit(record.zxid()));
         }
-        if turn.inject_late_registration(&mut self.deferred_registrations, conn) {
+        if ctx.inject_late_registration(&mut self.deferred_registrations, conn) {
             return;
         }
         let mut after_new_leader = Vec::new();
-        if target.established && handler.gets_proposals() {
+        if target.established && handler.receives_proposals() {
             // Outstanding proposals follow the committed history. The learner acknowledges them
             // even if it did so on an earlier connection.
-            let open = turn.store.pending().iter().filter(|it| it.zxid() > target.committed);
+            let open = ctx.store.pending().iter().filter(|it| it.zxid() > target.committed);
             let reconfig = open.clone().position(|it| it.txn.op() == OpCode::Reconfig);
             let mut open: Vec<_> = open.map(packet::proposal).collect();
             if !open.is_empty() && handler.zookeeper_role.is_some() {
@@ -184,33 +184,33 @@ impl Learners {
                 after_new_leader = open.split_off(reconfig.unwrap_or(open.len()));
             }
             for proposal in open {
-                handler.send(turn, conn, &proposal);
+                handler.send(ctx, conn, &proposal);
             }
         }
-        self.register(turn, target, conn);
+        self.register(ctx, target, conn);
         let Some(handler) = self.handlers.get(&conn) else { return };
         for proposal in after_new_leader {
-            handler.send(turn, conn, &proposal);
+            handler.send(ctx, conn, &proposal);
         }
     }
 
     /// Sends NEWLEADER and starts forwarding new proposals and commits to the learner.
-    pub(super) fn register(&mut self, turn: &mut Context, target: &SyncTarget, conn: ConnId) {
+    pub(super) fn register(&mut self, ctx: &mut Context, target: &SyncTarget, conn: ConnId) {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
         handler.progress = LearnerState::Synchronizing;
         // An uncommitted configuration is sent only as a proposal. In ZooKeeper, UPTODATE would
         // activate it before it is committed.
-        let members = &turn.members;
+        let members = &ctx.members;
         let config = if target.established { members.ensemble() } else { members.last_seen() };
         let new_leader = packet::new_leader(target.epoch, config);
-        turn.send(conn, handler.sid, &new_leader);
+        ctx.send(conn, handler.sid, &new_leader);
     }
 }
 
 /// Returns the recent committed transactions, including those not yet applied locally.
-pub(super) fn committed_records(turn: &Context, target: &SyncTarget) -> Vec<LogRecord> {
-    let unapplied = turn.store.pending().iter().take_while(|it| it.zxid() <= target.committed);
-    turn.store.history().applied().iter().chain(unapplied).cloned().collect()
+pub(super) fn committed_records(ctx: &Context, target: &SyncTarget) -> Vec<LogRecord> {
+    let unapplied = ctx.store.pending().iter().take_while(|it| it.zxid() <= target.committed);
+    ctx.store.history().applied().iter().chain(unapplied).cloned().collect()
 }
 
 /// Returns whether `committedLog` has advanced so far since the log was read that there is a gap
@@ -222,9 +222,9 @@ fn has_gap(part: &LogChunk, window: &[LogRecord]) -> bool {
 }
 
 /// Returns the database with `records` applied, including those not yet durable locally.
-fn database_with(turn: &Context, records: &[LogRecord]) -> Database {
-    let mut state = turn.store.database().clone();
-    if turn.inject_stale_snap() {
+fn database_after_applying(ctx: &Context, records: &[LogRecord]) -> Database {
+    let mut state = ctx.store.database().clone();
+    if ctx.inject_stale_snap() {
         return state;
     }
     let applied = state.last_zxid;
@@ -234,9 +234,6 @@ fn database_with(turn: &Context, records: &[LogRecord]) -> Database {
     state
 }
 
-fn sync_rules(turn: &Context) -> SyncRules {
-    SyncRules {
-        cross_epoch: turn.config.cross_epoch,
-        by_membership: turn.policy.syncs_by_membership,
-    }
+fn sync_rules(ctx: &Context) -> SyncRules {
+    SyncRules { cross_epoch: ctx.config.cross_epoch, by_membership: ctx.policy.syncs_by_membership }
 }

@@ -124,23 +124,23 @@ impl LearnerHandler {
 
     /// Returns whether the learner receives PROPOSAL and COMMIT instead of INFORM. A ZooKeeper
     /// follower needs them even if the local configuration lists it as an observer.
-    pub(super) fn gets_proposals(&self) -> bool {
+    pub(super) fn receives_proposals(&self) -> bool {
         self.votes() || self.zookeeper_role == Some(PeerRole::Participant)
     }
 
     /// Returns a replacement for `packet` if this learner needs a different encoding.
-    pub(super) fn adapt(&self, packet: &QuorumPacket) -> Option<QuorumPacket> {
-        self.zookeeper_role.and_then(|_| packet::for_zookeeper(packet))
+    pub(super) fn adapt_packet(&self, packet: &QuorumPacket) -> Option<QuorumPacket> {
+        self.zookeeper_role.and_then(|_| packet::encode_for_zookeeper(packet))
     }
 
     /// Sends a packet that may carry a transaction. Returns its size in bytes.
-    pub(super) fn send(&self, turn: &mut Context, conn: ConnId, packet: &QuorumPacket) -> u64 {
-        turn.send(conn, self.sid, self.adapt(packet).as_ref().unwrap_or(packet))
+    pub(super) fn send(&self, ctx: &mut Context, conn: ConnId, packet: &QuorumPacket) -> u64 {
+        ctx.send(conn, self.sid, self.adapt_packet(packet).as_ref().unwrap_or(packet))
     }
 
     /// Returns whether an ACK is for a transaction from before `epoch`. ZooKeeper up to 3.8.6 and
     /// 3.9.2 acknowledges every transaction of a DIFF, before or after its ACK of NEWLEADER.
-    pub(super) fn acks_earlier_epoch(&self, zxid: Zxid, epoch: Epoch) -> bool {
+    pub(super) fn is_ack_for_earlier_epoch(&self, zxid: Zxid, epoch: Epoch) -> bool {
         self.is_forwarded() && zxid.epoch() < epoch
     }
 
@@ -178,29 +178,29 @@ impl Learners {
     }
 
     /// Closes a learner's connection and logs the reason.
-    pub(super) fn refuse(&mut self, turn: &mut Context, conn: ConnId, why: LearnerRejection) {
+    pub(super) fn refuse(&mut self, ctx: &mut Context, conn: ConnId, why: LearnerRejection) {
         if let Some(handler) = self.handlers.get(&conn) {
-            turn.milestone(Event::LearnerRefused { learner: handler.sid, why });
+            ctx.milestone(Event::LearnerRefused { learner: handler.sid, why });
             self.on_disconnected(conn);
-            turn.push(Effect::Disconnect { conn });
+            ctx.push(Effect::Disconnect { conn });
         }
     }
 
     /// Records the arrival of a packet. Returns false if the connection is unknown.
     pub(super) fn record_packet(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
         packet: &QuorumPacket,
     ) -> bool {
         let Some(handler) = self.handlers.get_mut(&conn) else { return false };
-        handler.last_heard = turn.now.mono;
-        handler.last_packet_at = turn.now.mono;
+        handler.last_heard = ctx.now.mono;
+        handler.last_packet_at = ctx.now.mono;
         let from = handler.sid;
         if from.is_valid() {
-            self.reject_duplicates(turn, from, conn);
+            self.reject_duplicates(ctx, from, conn);
             let (kind, zxid) = (packet.kind, packet.zxid);
-            turn.event(|| Event::PacketReceived { from, kind, zxid });
+            ctx.event(|| Event::PacketReceived { from, kind, zxid });
         }
         true
     }
@@ -230,17 +230,17 @@ impl Learners {
 /// Liveness and quorum tracking.
 impl Learners {
     /// Sends PING to every synchronized learner.
-    pub(super) fn ping(&self, turn: &mut Context, last_proposed: Zxid) {
+    pub(super) fn ping(&self, ctx: &mut Context, last_proposed: Zxid) {
         for (conn, handler) in self.handlers.iter().filter(|(_, handler)| handler.is_ready()) {
-            turn.send(*conn, handler.sid, &packet::ping(last_proposed));
+            ctx.send(*conn, handler.sid, &packet::ping(last_proposed));
         }
     }
 
     /// Disconnects learners that have timed out, or that answer pings but do not acknowledge
     /// proposals.
-    pub(super) fn disconnect_timed_out(&mut self, turn: &mut Context) {
-        let now = turn.now.mono;
-        let (init_ms, sync_ms) = (turn.config.init_limit_ms(), turn.config.sync_limit_ms());
+    pub(super) fn disconnect_timed_out(&mut self, ctx: &mut Context) {
+        let now = ctx.now.mono;
+        let (init_ms, sync_ms) = (ctx.config.init_limit_ms(), ctx.config.sync_limit_ms());
         let is_late = |handler: &LearnerHandler| {
             let limit_ms = if handler.is_ready() { sync_ms } else { init_ms };
             let is_silent = now >= handler.last_heard.plus_ms(limit_ms);
@@ -249,19 +249,19 @@ impl Learners {
         };
         let timed_out = self.handlers.iter().filter(|(_, handler)| is_late(handler));
         for conn in timed_out.map(|(conn, _)| *conn).collect::<Vec<_>>() {
-            self.refuse(turn, conn, LearnerRejection::TooSlow);
+            self.refuse(ctx, conn, LearnerRejection::TooSlow);
         }
     }
 
     /// Returns whether a quorum is still connected. As in ZooKeeper, a synchronizing learner counts
     /// for up to initLimit, so a quick reconnect does not trigger an election.
-    pub(super) fn has_quorum(&self, turn: &Context) -> bool {
-        let init_ms = turn.config.init_limit_ms();
+    pub(super) fn has_quorum(&self, ctx: &Context) -> bool {
+        let init_ms = ctx.config.init_limit_ms();
         let counts = |handler: &&LearnerHandler| {
-            turn.now.mono < handler.last_packet_at.plus_ms(init_ms) && handler.is_admitted()
+            ctx.now.mono < handler.last_packet_at.plus_ms(init_ms) && handler.is_admitted()
         };
         let voters = self.handlers.values().filter(counts).filter(|handler| handler.votes());
-        turn.members.is_quorum(voters.map(|handler| handler.sid).chain([turn.members.me()]))
+        ctx.members.is_quorum(voters.map(|handler| handler.sid).chain([ctx.members.me()]))
     }
 
     /// Returns the learners that acknowledge proposals, whether or not they are voters.

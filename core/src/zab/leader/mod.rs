@@ -79,35 +79,35 @@ impl From<RoleExitReason> for PacketError {
 
 impl Leader {
     /// Starts leading after an election: opens the quorum port and begins discovery.
-    pub fn start(turn: &mut Context) -> Leader {
-        let discovery = Discovery::begin(turn);
+    pub fn start(ctx: &mut Context) -> Leader {
+        let discovery = Discovery::begin(ctx);
         // A new leader gives every session its full timeout, so pending touches can be dropped.
-        turn.handover.untold = UnsentTouches::default();
-        let addr = turn.members.my_entry().quorum.clone();
-        turn.push(Effect::Listen { port: PortKind::Quorum, addr });
+        ctx.handover.untold = UnsentTouches::default();
+        let addr = ctx.members.my_entry().quorum.clone();
+        ctx.push(Effect::Listen { port: PortKind::Quorum, addr });
         let mut leader = Leader {
             phase: LeaderPhase::Discovery(discovery),
             learners: Learners::default(),
-            next_half_tick: turn.now.mono.plus_ms(turn.config.half_tick_ms()),
+            next_half_tick: ctx.now.mono.plus_ms(ctx.config.half_tick_ms()),
             half_ticks: 0,
-            no_expiry_before: turn.now.mono,
+            no_expiry_before: ctx.now.mono,
         };
-        leader.advance(turn);
+        leader.advance(ctx);
         leader
     }
 
     /// Stops leading: disconnects all learners and closes the quorum port.
-    pub fn stop(&mut self, turn: &mut Context) {
+    pub fn stop(&mut self, ctx: &mut Context) {
         for conn in self.learners.take_all() {
-            turn.push(Effect::Disconnect { conn });
+            ctx.push(Effect::Disconnect { conn });
         }
-        turn.push(Effect::Unlisten { port: PortKind::Quorum });
+        ctx.push(Effect::Unlisten { port: PortKind::Quorum });
     }
 
     /// Dispatches a learner's packet according to the current phase.
     fn dispatch(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
         packet: &QuorumPacket,
     ) -> Result<(), PacketError> {
@@ -116,24 +116,24 @@ impl Leader {
         let learners = &mut self.learners;
         match (&mut self.phase, packet.kind) {
             (_, Kind::FollowerInfo | Kind::ObserverInfo) => {
-                if let Some(learner) = learners.on_learner_info(turn, conn, packet)? {
-                    self.on_learner_admitted(turn, &learner);
+                if let Some(learner) = learners.on_learner_info(ctx, conn, packet)? {
+                    self.on_learner_admitted(ctx, &learner);
                 }
             }
             (Discovery(discovery), Kind::AckEpoch) => {
-                discovery.on_epoch_ack(turn, &learners.on_ack_epoch(conn, packet)?)?;
+                discovery.on_epoch_ack(ctx, &learners.on_ack_epoch(conn, packet)?)?;
             }
             (Synchronization(_) | Broadcast(_), Kind::AckEpoch) => {
                 learners.on_ack_epoch(conn, packet)?;
-                self.sync_learner(turn, conn, packet);
+                self.sync_learner(ctx, conn, packet);
             }
-            (Synchronization(phase), Kind::Ack) => phase.on_ack(turn, learners, conn, packet)?,
-            (Broadcast(phase), Kind::Ack) => phase.on_ack(turn, learners, conn, packet)?,
-            (Broadcast(phase), Kind::Request) => phase.on_request(turn, learners, conn, packet)?,
+            (Synchronization(phase), Kind::Ack) => phase.on_ack(ctx, learners, conn, packet)?,
+            (Broadcast(phase), Kind::Ack) => phase.on_ack(ctx, learners, conn, packet)?,
+            (Broadcast(phase), Kind::Request) => phase.on_request(ctx, learners, conn, packet)?,
             (Broadcast(phase), Kind::Revalidate) => {
-                phase.on_revalidate(turn, learners, conn, packet)?;
+                phase.on_revalidate(ctx, learners, conn, packet)?;
             }
-            (Broadcast(phase), Kind::Ping) => phase.on_ping(turn, packet)?,
+            (Broadcast(phase), Kind::Ping) => phase.on_ping(ctx, packet)?,
             // Sessions are not tracked before the broadcast phase.
             (Discovery(_) | Synchronization(_), Kind::Ping) => {}
             (Discovery(_), Kind::Ack)
@@ -154,23 +154,23 @@ impl Leader {
                 | Kind::InformAndActivate,
             ) => return Err(LearnerRejection::ProtocolError.into()),
         }
-        self.advance(turn);
+        self.advance(ctx);
         Ok(())
     }
 
     /// Advances through the phases as far as the received packets and durable writes allow.
-    fn advance(&mut self, turn: &mut Context) {
+    fn advance(&mut self, ctx: &mut Context) {
         let learners = &mut self.learners;
         if let LeaderPhase::Discovery(discovery) = &mut self.phase
-            && let Some(epoch) = discovery.advance(turn, learners)
+            && let Some(epoch) = discovery.advance(ctx, learners)
         {
-            let next = Synchronization::begin(turn, learners, epoch);
+            let next = Synchronization::begin(ctx, learners, epoch);
             self.phase = LeaderPhase::Synchronization(next);
         }
         if let LeaderPhase::Synchronization(synchronization) = &self.phase
-            && synchronization.is_complete(turn)
+            && synchronization.is_complete(ctx)
         {
-            let next = Broadcast::begin(turn, learners, synchronization.epoch);
+            let next = Broadcast::begin(ctx, learners, synchronization.epoch);
             self.phase = LeaderPhase::Broadcast(Box::new(next));
         }
     }
@@ -179,15 +179,15 @@ impl Leader {
 /// Learner connections.
 impl Leader {
     /// Handles a new learner connection.
-    pub fn on_connected(&mut self, turn: &Context, conn: ConnId) {
-        self.learners.on_connected(conn, turn.now.mono);
+    pub fn on_connected(&mut self, ctx: &Context, conn: ConnId) {
+        self.learners.on_connected(conn, ctx.now.mono);
     }
 
     /// Handles the loss of a learner connection.
-    pub fn on_disconnected(&mut self, turn: &mut Context, conn: ConnId) {
-        self.learners.inject_stop_accepting(turn, conn);
+    pub fn on_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
+        self.learners.inject_stop_accepting(ctx, conn);
         self.learners.on_disconnected(conn);
-        self.admit_waiting_learners(turn);
+        self.admit_waiting_learners(ctx);
     }
 
     /// Handles a packet from a learner.
@@ -196,30 +196,30 @@ impl Leader {
     /// Returns the reason if the leader must step down.
     pub fn on_packet(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         conn: ConnId,
         packet: &QuorumPacket,
     ) -> Result<(), RoleExitReason> {
-        if !self.learners.record_packet(turn, conn, packet) {
+        if !self.learners.record_packet(ctx, conn, packet) {
             return Ok(());
         }
-        match self.dispatch(turn, conn, packet) {
+        match self.dispatch(ctx, conn, packet) {
             Ok(()) => {}
             Err(PacketError::Connection(LearnerRejection::ProtocolError)) => {
-                self.report_protocol_error(turn, conn, &packet::describe(packet));
-                self.learners.refuse(turn, conn, LearnerRejection::ProtocolError);
+                self.report_protocol_error(ctx, conn, &packet::describe(packet));
+                self.learners.refuse(ctx, conn, LearnerRejection::ProtocolError);
             }
-            Err(PacketError::Connection(why)) => self.learners.refuse(turn, conn, why),
+            Err(PacketError::Connection(why)) => self.learners.refuse(ctx, conn, why),
             Err(PacketError::Leadership(why)) => return Err(why),
         }
-        self.step_down_if_replaced(turn)
+        self.step_down_if_replaced(ctx)
     }
 
     /// Reports a learner's protocol violation. The backoff applies only after NEWLEADER was sent,
     /// so that one forged packet cannot lock a server out.
-    pub fn report_protocol_error(&self, turn: &mut Context, conn: ConnId, what: &str) {
+    pub fn report_protocol_error(&self, ctx: &mut Context, conn: ConnId, what: &str) {
         if let Some(handler) = self.learners.handlers.get(&conn) {
-            turn.report_protocol_error(handler.sid, self.phase(), what, handler.is_forwarded());
+            ctx.report_protocol_error(handler.sid, self.phase(), what, handler.is_forwarded());
         }
     }
 
@@ -234,56 +234,56 @@ impl Leader {
     }
 
     /// Handles a flush of the first `through` bytes to a learner.
-    pub fn on_drained(&mut self, turn: &mut Context, conn: ConnId, through: u64) {
-        if let Some(target) = self.target(turn) {
-            self.learners.on_drained(turn, &target, conn, through);
+    pub fn on_drained(&mut self, ctx: &mut Context, conn: ConnId, through: u64) {
+        if let Some(target) = self.target(ctx) {
+            self.learners.on_drained(ctx, &target, conn, through);
         }
     }
 
     /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
-    pub fn on_snapshot_sent(&mut self, turn: &mut Context, conn: ConnId, whole: bool) {
-        if let Some(target) = self.target(turn) {
-            self.learners.on_snapshot_sent(turn, &target, conn, whole);
+    pub fn on_snapshot_sent(&mut self, ctx: &mut Context, conn: ConnId, whole: bool) {
+        if let Some(target) = self.target(ctx) {
+            self.learners.on_snapshot_sent(ctx, &target, conn, whole);
         }
     }
 
     /// Handles a chunk of the transaction log that was read for a learner.
-    pub fn on_log_read(&mut self, turn: &mut Context, conn: ConnId, part: Option<LogChunk>) {
-        if let Some(target) = self.target(turn) {
-            self.learners.on_log_read(turn, &target, conn, part);
+    pub fn on_log_read(&mut self, ctx: &mut Context, conn: ConnId, part: Option<LogChunk>) {
+        if let Some(target) = self.target(ctx) {
+            self.learners.on_log_read(ctx, &target, conn, part);
         }
     }
 
     /// Returns the zxid and epoch that learners are synchronized to, or `None` during discovery.
-    fn target(&self, turn: &Context) -> Option<SyncTarget> {
+    fn target(&self, ctx: &Context) -> Option<SyncTarget> {
         match &self.phase {
             LeaderPhase::Discovery(_) => None,
-            LeaderPhase::Synchronization(phase) => Some(phase.target(turn)),
+            LeaderPhase::Synchronization(phase) => Some(phase.target(ctx)),
             LeaderPhase::Broadcast(phase) => Some(phase.target()),
         }
     }
 
-    fn sync_learner(&mut self, turn: &mut Context, conn: ConnId, ack_epoch: &QuorumPacket) {
-        if let Some(target) = self.target(turn) {
-            self.learners.synchronize(turn, &target, conn, ack_epoch.zxid);
+    fn sync_learner(&mut self, ctx: &mut Context, conn: ConnId, ack_epoch: &QuorumPacket) {
+        if let Some(target) = self.target(ctx) {
+            self.learners.synchronize(ctx, &target, conn, ack_epoch.zxid);
         }
     }
 
     /// Sends LEADERINFO to an admitted learner, or counts its acceptedEpoch if no epoch is chosen
     /// yet.
-    fn on_learner_admitted(&mut self, turn: &mut Context, learner: &AdmittedLearner) {
+    fn on_learner_admitted(&mut self, ctx: &mut Context, learner: &AdmittedLearner) {
         match &mut self.phase {
-            LeaderPhase::Discovery(discovery) => discovery.on_learner_admitted(turn, learner),
-            LeaderPhase::Synchronization(phase) => learner.send_leader_info(turn, phase.epoch),
-            LeaderPhase::Broadcast(phase) => learner.send_leader_info(turn, phase.epoch),
+            LeaderPhase::Discovery(discovery) => discovery.on_learner_admitted(ctx, learner),
+            LeaderPhase::Synchronization(phase) => learner.send_leader_info(ctx, phase.epoch),
+            LeaderPhase::Broadcast(phase) => learner.send_leader_info(ctx, phase.epoch),
         }
-        self.advance(turn);
+        self.advance(ctx);
     }
 
     /// Admits waiting learners whose previous connection or backoff has ended.
-    fn admit_waiting_learners(&mut self, turn: &mut Context) {
-        while let Some(learner) = self.learners.admit_next(turn) {
-            self.on_learner_admitted(turn, &learner);
+    fn admit_waiting_learners(&mut self, ctx: &mut Context) {
+        while let Some(learner) = self.learners.admit_next(ctx) {
+            self.on_learner_admitted(ctx, &learner);
         }
     }
 }
@@ -294,18 +294,18 @@ impl Leader {
     ///
     /// # Errors
     /// Returns the reason if the leader must step down.
-    pub fn on_persisted(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
-        if let Some(target) = self.target(turn) {
-            self.learners.register_late(turn, &target);
+    pub fn on_persisted(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+        if let Some(target) = self.target(ctx) {
+            self.learners.register_late(ctx, &target);
         }
-        self.advance(turn);
+        self.advance(ctx);
         match &mut self.phase {
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => {
-                self.learners.resize_committed_log(turn.store);
+                self.learners.resize_committed_log(ctx.store);
             }
-            LeaderPhase::Broadcast(broadcast) => broadcast.on_persisted(turn, &mut self.learners),
+            LeaderPhase::Broadcast(broadcast) => broadcast.on_persisted(ctx, &mut self.learners),
         }
-        self.step_down_if_replaced(turn)
+        self.step_down_if_replaced(ctx)
     }
 
     /// Returns when [`Leader::on_timer`] must be called next.
@@ -327,8 +327,8 @@ impl Leader {
     ///
     /// # Errors
     /// Returns the reason if the leader must step down.
-    pub fn on_timer(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
-        let (now, half_tick_ms) = (turn.now.mono, turn.config.half_tick_ms());
+    pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+        let (now, half_tick_ms) = (ctx.now.mono, ctx.config.half_tick_ms());
         if now >= self.next_half_tick.plus_ms(half_tick_ms) {
             // The process was paused. Delay expiry so that queued session touches are read first.
             self.no_expiry_before = now.plus_ms(half_tick_ms);
@@ -336,25 +336,25 @@ impl Leader {
         if now >= self.no_expiry_before
             && let LeaderPhase::Broadcast(broadcast) = &mut self.phase
         {
-            broadcast.expire_sessions_and_nodes(turn, &mut self.learners)?;
+            broadcast.expire_sessions_and_nodes(ctx, &mut self.learners)?;
         }
         if now < self.next_half_tick {
             return Ok(());
         }
         self.half_ticks += 1;
         self.next_half_tick = now.plus_ms(half_tick_ms);
-        self.learners.disconnect_timed_out(turn);
-        self.learners.close_superseded_connections(turn);
-        self.admit_waiting_learners(turn);
-        self.inject_registration_on_tick(turn)?;
+        self.learners.disconnect_timed_out(ctx);
+        self.learners.close_superseded_connections(ctx);
+        self.admit_waiting_learners(ctx);
+        self.inject_registration_on_tick(ctx)?;
         let until = match &self.phase {
             LeaderPhase::Discovery(discovery) => discovery.until,
             LeaderPhase::Synchronization(synchronization) => synchronization.until,
             LeaderPhase::Broadcast(broadcast) => {
-                self.learners.ping(turn, broadcast.last_proposed());
-                let stays = !turn.policy.steps_down_without_quorum;
+                self.learners.ping(ctx, broadcast.last_proposed());
+                let stays = !ctx.policy.steps_down_without_quorum;
                 let should_check = self.half_ticks.is_multiple_of(2) && !stays;
-                let is_lost = should_check && !self.learners.has_quorum(turn);
+                let is_lost = should_check && !self.learners.has_quorum(ctx);
                 return if is_lost { Err(RoleExitReason::QuorumLost) } else { Ok(()) };
             }
         };
@@ -362,8 +362,8 @@ impl Leader {
     }
 
     /// Steps down if the active configuration requires a different leader.
-    fn step_down_if_replaced(&self, turn: &mut Context) -> Result<(), RoleExitReason> {
-        self.broadcast().map_or(Ok(()), |broadcast| broadcast.step_down_if_replaced(turn))
+    fn step_down_if_replaced(&self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+        self.broadcast().map_or(Ok(()), |broadcast| broadcast.step_down_if_replaced(ctx))
     }
 }
 
@@ -373,12 +373,12 @@ impl Leader {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxid counter is exhausted.
-    pub fn submit(&mut self, turn: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
+    pub fn submit(&mut self, ctx: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
         match &mut self.phase {
             // Clients are not served before the broadcast phase.
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => Ok(()),
             LeaderPhase::Broadcast(broadcast) => {
-                broadcast.submit(turn, &mut self.learners, request, None)
+                broadcast.submit(ctx, &mut self.learners, request, None)
             }
         }
     }

@@ -75,23 +75,24 @@ pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) 
     }
 }
 
-/// Prepends the log records `older` to the in-memory records `window`. Returns `window` alone if
-/// there is a gap between them. `applied` is the leader's last applied zxid.
+/// Prepends the log records `older` to the in-memory records `committed_log`. Returns
+/// `committed_log` alone if there is a gap between them. `applied` is the leader's last applied
+/// zxid.
 pub fn prepend_older(
     mut older: Vec<LogRecord>,
-    window: Vec<LogRecord>,
+    committed_log: Vec<LogRecord>,
     applied: Zxid,
 ) -> Vec<LogRecord> {
-    let first = window.first().map(LogRecord::zxid);
+    let first = committed_log.first().map(LogRecord::zxid);
     older.retain(|record| first.map_or(record.zxid() <= applied, |first| record.zxid() < first));
     let reaches = older.last().is_some_and(|last| match first {
         Some(first) => first.follows(last.zxid()),
         None => last.zxid() == applied,
     });
     if !reaches {
-        return window;
+        return committed_log;
     }
-    older.extend(window);
+    older.extend(committed_log);
     older
 }
 
@@ -113,7 +114,7 @@ mod tests {
         Zxid::new(Epoch(epoch), counter)
     }
 
-    fn window(zxids: &[Zxid]) -> Vec<LogRecord> {
+    fn committed_log(zxids: &[Zxid]) -> Vec<LogRecord> {
         let record = |zxid: &Zxid| LogRecord {
             header: TxnHeader { session: SessionId(1), cxid: Xid(1), zxid: *zxid, time: WallMs(0) },
             txn: Txn::Error(-1),
@@ -135,63 +136,63 @@ mod tests {
 
     #[test]
     fn trunc_diff_truncates_to_last_common_zxid() {
-        let window = window(&[z(7, 3), z(8, 1), z(8, 2)]);
-        let chosen = plan_with_trunc_diff(z(7, 4), z(8, 2), &window);
+        let committed_log = committed_log(&[z(7, 3), z(8, 1), z(8, 2)]);
+        let chosen = plan_with_trunc_diff(z(7, 4), z(8, 2), &committed_log);
         assert_eq!(chosen, SyncPlan { mode: SyncMode::Trunc, to: z(7, 3), from: 1 });
         // Without a common transaction, or with the zxid (e,0), the leader falls back to SNAP.
-        assert_eq!(plan_with_trunc_diff(z(7, 2), z(8, 2), &window).mode, SyncMode::Snap);
-        assert_eq!(plan_with_trunc_diff(z(8, 0), z(8, 2), &window).mode, SyncMode::Snap);
+        assert_eq!(plan_with_trunc_diff(z(7, 2), z(8, 2), &committed_log).mode, SyncMode::Snap);
+        assert_eq!(plan_with_trunc_diff(z(8, 0), z(8, 2), &committed_log).mode, SyncMode::Snap);
     }
 
     #[test]
     fn lagging_learner_gets_diff() {
-        let window = window(&[z(5, 1), z(5, 2), z(5, 3)]);
-        let chosen = plan(z(5, 2), z(5, 3), &window);
+        let committed_log = committed_log(&[z(5, 1), z(5, 2), z(5, 3)]);
+        let chosen = plan(z(5, 2), z(5, 3), &committed_log);
         assert_eq!(chosen, SyncPlan { mode: SyncMode::Diff, to: z(5, 3), from: 2 });
-        let equal = plan(z(5, 3), z(5, 3), &window);
+        let equal = plan(z(5, 3), z(5, 3), &committed_log);
         assert_eq!(equal, SyncPlan { mode: SyncMode::Diff, to: z(5, 3), from: 3 });
     }
 
     #[test]
     fn learner_ahead_of_leader_gets_trunc() {
-        let window = window(&[z(5, 1), z(5, 2), z(5, 3)]);
-        let chosen = plan(z(5, 5), z(5, 3), &window);
+        let committed_log = committed_log(&[z(5, 1), z(5, 2), z(5, 3)]);
+        let chosen = plan(z(5, 5), z(5, 3), &committed_log);
         assert_eq!(chosen, SyncPlan { mode: SyncMode::Trunc, to: z(5, 3), from: 3 });
     }
 
     #[test]
     fn diverged_zxid_within_range_gets_snap() {
         // ZOOKEEPER-1154: (7,4) lies numerically between (7,3) and (8,1).
-        let window = window(&[z(7, 3), z(8, 1)]);
-        assert_eq!(plan(z(7, 4), z(8, 1), &window).mode, SyncMode::Snap);
+        let committed_log = committed_log(&[z(7, 3), z(8, 1)]);
+        assert_eq!(plan(z(7, 4), z(8, 1), &committed_log).mode, SyncMode::Snap);
     }
 
     #[test]
     fn unknown_zxid_gets_snap() {
-        assert_eq!(plan(z(0, 0), z(5, 3), &window(&[z(5, 3)])).mode, SyncMode::Snap);
-        assert_eq!(plan(z(5, 2), z(5, 3), &window(&[])).mode, SyncMode::Snap);
-        assert_eq!(plan(z(6, 0), z(5, 3), &window(&[z(5, 3)])).mode, SyncMode::Snap);
+        assert_eq!(plan(z(0, 0), z(5, 3), &committed_log(&[z(5, 3)])).mode, SyncMode::Snap);
+        assert_eq!(plan(z(5, 2), z(5, 3), &committed_log(&[])).mode, SyncMode::Snap);
+        assert_eq!(plan(z(6, 0), z(5, 3), &committed_log(&[z(5, 3)])).mode, SyncMode::Snap);
     }
 
     #[test]
     fn prepends_log_records_only_without_gap() {
         let zxids = |records: &[LogRecord]| records.iter().map(LogRecord::zxid).collect::<Vec<_>>();
-        let recent = || window(&[z(5, 4), z(5, 5)]);
-        let whole = prepend_older(window(&[z(5, 2), z(5, 3), z(5, 4)]), recent(), z(5, 5));
+        let recent = || committed_log(&[z(5, 4), z(5, 5)]);
+        let whole = prepend_older(committed_log(&[z(5, 2), z(5, 3), z(5, 4)]), recent(), z(5, 5));
         assert_eq!(zxids(&whole), [z(5, 2), z(5, 3), z(5, 4), z(5, 5)]);
         assert_eq!(plan(z(5, 2), z(5, 5), &whole).mode, SyncMode::Diff);
-        let gap = prepend_older(window(&[z(5, 1), z(5, 2)]), recent(), z(5, 5));
+        let gap = prepend_older(committed_log(&[z(5, 1), z(5, 2)]), recent(), z(5, 5));
         assert_eq!(zxids(&gap), [z(5, 4), z(5, 5)]);
         // Right after a snapshot committedLog is empty, and unapplied log records are uncommitted.
-        let alone = prepend_older(window(&[z(5, 4), z(5, 5), z(5, 6)]), Vec::new(), z(5, 5));
+        let alone = prepend_older(committed_log(&[z(5, 4), z(5, 5), z(5, 6)]), Vec::new(), z(5, 5));
         assert_eq!(zxids(&alone), [z(5, 4), z(5, 5)]);
-        assert!(prepend_older(window(&[z(5, 3), z(5, 4)]), Vec::new(), z(5, 5)).is_empty());
+        assert!(prepend_older(committed_log(&[z(5, 3), z(5, 4)]), Vec::new(), z(5, 5)).is_empty());
         assert!(prepend_older(Vec::new(), Vec::new(), z(5, 5)).is_empty());
     }
 
     #[test]
     fn never_truncates_committed_unapplied_records() {
-        let records = window(&[z(5, 1), z(5, 2), z(5, 3)]);
+        let records = committed_log(&[z(5, 1), z(5, 2), z(5, 3)]);
         let held = plan(z(5, 3), z(5, 1), &records);
         assert_eq!(held, SyncPlan { mode: SyncMode::Diff, to: z(5, 3), from: 3 });
         let ahead = plan(z(5, 4), z(5, 1), &records);

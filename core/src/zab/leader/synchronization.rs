@@ -26,61 +26,61 @@ pub(super) struct Synchronization {
 impl Synchronization {
     /// Starts synchronizing every learner that has acknowledged the epoch.
     pub(super) fn begin(
-        turn: &mut Context,
+        ctx: &mut Context,
         learners: &mut Learners,
         epoch: Epoch,
     ) -> Synchronization {
-        turn.milestone(Event::CurrentEpochSet { epoch });
-        let last = turn.store.last_logged();
-        turn.milestone(Event::HistoryAdopted { epoch, last });
-        turn.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
-        let until = turn.now.mono.plus_ms(turn.config.init_limit_ms());
-        let acked = SortedSet::from([turn.members.me()]);
+        ctx.milestone(Event::CurrentEpochSet { epoch });
+        let last = ctx.store.last_logged();
+        ctx.milestone(Event::HistoryAdopted { epoch, last });
+        ctx.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
+        let until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
+        let acked = SortedSet::from([ctx.members.me()]);
         let phase = Synchronization { epoch, acked, until };
         let promised =
             learners.handlers.iter().filter_map(|(conn, handler)| match handler.progress {
                 LearnerState::EpochAcked { last } => Some((*conn, last)),
                 _ => None,
             });
-        let target = phase.target(turn);
+        let target = phase.target(ctx);
         for (conn, last) in promised.collect::<Vec<_>>() {
-            learners.synchronize(turn, &target, conn, last);
+            learners.synchronize(ctx, &target, conn, last);
         }
         phase
     }
 
     /// Returns the sync target. The whole history counts as committed, which it will be once the
     /// epoch is established.
-    pub(super) fn target(&self, turn: &Context) -> SyncTarget {
-        let committed = turn.store.database().last_zxid;
+    pub(super) fn target(&self, ctx: &Context) -> SyncTarget {
+        let committed = ctx.store.database().last_zxid;
         SyncTarget { epoch: self.epoch, committed, established: false }
     }
 
     /// Handles an ACK of NEWLEADER, which means that the learner has persisted the initial history.
     pub(super) fn on_ack(
         &mut self,
-        turn: &Context,
+        ctx: &Context,
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
     ) -> Result<(), PacketError> {
         let learner = learners.get(conn)?;
-        if learner.acks_earlier_epoch(packet.zxid, self.epoch) && !turn.has_injected_bug() {
+        if learner.is_ack_for_earlier_epoch(packet.zxid, self.epoch) && !ctx.has_injected_bug() {
             return Ok(());
         }
         if packet.zxid != Zxid::new(self.epoch, 0) || !learner.is_forwarded() {
             return Err(LearnerRejection::ProtocolError.into());
         }
         learner.progress = LearnerState::Ready;
-        if learner.votes() || !turn.policy.only_voters_count {
+        if learner.votes() || !ctx.policy.only_voters_count {
             self.acked.insert(learner.sid);
         }
         Ok(())
     }
 
     /// Returns whether a quorum has acknowledged NEWLEADER, which commits the initial history.
-    pub(super) fn is_complete(&self, turn: &Context) -> bool {
-        turn.members.is_quorum(self.acked.iter().copied())
+    pub(super) fn is_complete(&self, ctx: &Context) -> bool {
+        ctx.members.is_quorum(self.acked.iter().copied())
     }
 
     /// Returns the quorum that this phase is waiting for and the servers counted so far.

@@ -52,13 +52,13 @@ impl AwaitingUpToDate {
     }
 
     /// Acknowledges NEWLEADER if the history and currentEpoch are durable.
-    pub(super) fn acknowledge(&mut self, turn: &mut Context, leader: LeaderConnection) {
-        let waits = turn.policy.newleader_ack_waits_for_sync;
-        let is_ready = |ticket: &mut WriteSeq| !waits || turn.store.is_durable(*ticket);
+    pub(super) fn acknowledge(&mut self, ctx: &mut Context, leader: LeaderConnection) {
+        let waits = ctx.policy.newleader_ack_waits_for_sync;
+        let is_ready = |ticket: &mut WriteSeq| !waits || ctx.store.is_durable(*ticket);
         if self.ack_waits_for.take_if(is_ready).is_some() {
             let epoch = self.epoch;
-            turn.milestone(Event::CurrentEpochSet { epoch });
-            leader.send(turn, &packet::ack(Zxid::new(epoch, 0)));
+            ctx.milestone(Event::CurrentEpochSet { epoch });
+            leader.send(ctx, &packet::ack(Zxid::new(epoch, 0)));
         }
     }
 
@@ -76,7 +76,7 @@ impl AwaitingUpToDate {
     /// broadcast phase.
     pub(super) fn finish(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         role: PeerRole,
         acks: &mut AckQueue,
@@ -86,25 +86,25 @@ impl AwaitingUpToDate {
             return Err(RoleExitReason::ProtocolError);
         }
         let epoch = self.epoch;
-        self.activate_config(turn, leader, role)?;
-        leader.send(turn, &packet::ack(Zxid::new(epoch, 0)));
-        turn.inject_epoch_at_up_to_date(epoch);
-        turn.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
-        touches.send_pending(turn, leader);
+        self.activate_config(ctx, leader, role)?;
+        leader.send(ctx, &packet::ack(Zxid::new(epoch, 0)));
+        ctx.inject_epoch_at_up_to_date(epoch);
+        ctx.milestone(Event::PhaseEntered { phase: Phase::Broadcast });
+        touches.send_pending(ctx, leader);
         // Every transaction logged so far was committed before NEWLEADER.
-        let committed = turn.store.last_logged().max(Zxid::new(epoch, 0));
-        let mut broadcast = Broadcast::begin(turn, epoch, committed);
+        let committed = ctx.store.last_logged().max(Zxid::new(epoch, 0));
+        let mut broadcast = Broadcast::begin(ctx, epoch, committed);
         // The history just applied may contain an older reconfig, which overwrites
         // `/zookeeper/config`.
-        turn.update_config_znode();
+        ctx.update_config_znode();
         for record in core::mem::take(&mut self.proposed) {
             match role {
-                PeerRole::Participant => acks.log(turn, leader, record)?,
-                PeerRole::Observer => _ = log(turn, record)?,
+                PeerRole::Participant => acks.log(ctx, leader, record)?,
+                PeerRole::Observer => _ = log(ctx, record)?,
             }
         }
         for commit in core::mem::take(&mut self.commits) {
-            broadcast.commit(turn, leader, role, commit)?;
+            broadcast.commit(ctx, leader, role, commit)?;
         }
         Ok(broadcast)
     }
@@ -112,29 +112,29 @@ impl AwaitingUpToDate {
     /// Activates the configuration received with NEWLEADER.
     fn activate_config(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         role: PeerRole,
     ) -> Result<(), RoleExitReason> {
-        let (acts_as, entry) = (turn.effective_role(), turn.members.entry_of(leader.sid).cloned());
+        let (acts_as, entry) = (ctx.effective_role(), ctx.members.entry_of(leader.sid).cloned());
         let config = self.config.take();
-        turn.on_epoch_established(self.epoch, config.clone());
+        ctx.on_epoch_established(self.epoch, config.clone());
         if let Some(config) = config
-            && turn.activate(config)
+            && ctx.activate(config)
         {
             // No leader was designated, so a change of leader or role requires an election.
             let address = |entry: &ServerEntry| entry.quorum.clone();
-            let ensemble = turn.members.ensemble();
+            let ensemble = ctx.members.ensemble();
             let named = ensemble.servers.get(&leader.sid).map(address);
             let leads = ensemble.is_voter(leader.sid) && named == entry.as_ref().map(address);
-            if !leads || turn.effective_role() != acts_as {
+            if !leads || ctx.effective_role() != acts_as {
                 return Err(RoleExitReason::Reconfigured);
             }
         }
-        if role != turn.effective_role() {
+        if role != ctx.effective_role() {
             return Err(RoleExitReason::Synced);
         }
-        turn.update_config_znode();
+        ctx.update_config_znode();
         Ok(())
     }
 }

@@ -34,18 +34,18 @@ pub(super) struct Broadcast {
 
 impl Broadcast {
     /// Applies the synchronized transactions and starts serving in `epoch`.
-    pub(super) fn begin(turn: &mut Context, epoch: Epoch, committed: Zxid) -> Broadcast {
+    pub(super) fn begin(ctx: &mut Context, epoch: Epoch, committed: Zxid) -> Broadcast {
         let mut broadcast = Broadcast {
             committed,
             syncs: VecDeque::new(),
             answered_syncs: PendingSyncs::default(),
             sessions: None,
         };
-        let before = turn.store.database().last_zxid;
-        broadcast.apply_committed(turn);
-        turn.inject_committed_log_gap(before);
-        turn.enter_epoch(epoch);
-        broadcast.inject_local_expiry(turn);
+        let before = ctx.store.database().last_zxid;
+        broadcast.apply_committed(ctx);
+        ctx.inject_committed_log_gap(before);
+        ctx.enter_epoch(epoch);
+        broadcast.inject_local_expiry(ctx);
         broadcast
     }
 
@@ -58,19 +58,19 @@ impl Broadcast {
     /// committed transactions.
     pub(super) fn on_update(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         role: PeerRole,
         acks: &mut AckQueue,
         update: TxnUpdate,
     ) -> Result<(), RoleExitReason> {
         match (update.proposed, update.committed) {
-            (Some(record), None) => acks.log(turn, leader, record),
+            (Some(record), None) => acks.log(ctx, leader, record),
             (record, Some(commit)) => {
                 if let Some(record) = record {
-                    log(turn, record)?;
+                    log(ctx, record)?;
                 }
-                self.commit(turn, leader, role, commit)
+                self.commit(ctx, leader, role, commit)
             }
             (None, None) => Ok(()),
         }
@@ -80,27 +80,29 @@ impl Broadcast {
     /// immediately; its commit names the designated leader, which avoids an election.
     pub(super) fn commit(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         role: PeerRole,
         Commit { zxid, designated }: Commit,
     ) -> Result<(), RoleExitReason> {
-        let next = turn.store.history().count_through(self.committed);
-        let record = turn.store.pending().get(next).filter(|record| record.zxid() == zxid);
+        let next = ctx.store.history().count_through(self.committed);
+        let record = ctx.store.pending().get(next).filter(|record| record.zxid() == zxid);
         let record = record.ok_or(RoleExitReason::ProtocolError)?;
         let config = designated.map(|_| reconfig_of(record).ok_or(RoleExitReason::ProtocolError));
         let config = config.transpose()?;
         let before = core::mem::replace(&mut self.committed, zxid);
-        turn.check_invariant(zxid > before, || format!("transaction {zxid} was committed out of order, after {before}"));
-        turn.event(|| Event::Committed { zxid });
-        turn.stats.commits += 1;
-        self.apply_committed(turn);
+        ctx.check_invariant(zxid > before, || {
+            format!("transaction {zxid} was committed out of order, after {before}")
+        });
+        ctx.event(|| Event::Committed { zxid });
+        ctx.stats.commits += 1;
+        self.apply_committed(ctx);
         if let Some(config) = config
-            && turn.activate(config)
-            && (designated != Some(leader.sid) || turn.effective_role() != role)
+            && ctx.activate(config)
+            && (designated != Some(leader.sid) || ctx.effective_role() != role)
         {
-            let is_known = |sid: &_| turn.members.entry_of(*sid).is_some();
-            turn.handover.appointed = designated.filter(is_known);
+            let is_known = |sid: &_| ctx.members.entry_of(*sid).is_some();
+            ctx.handover.appointed = designated.filter(is_known);
             return Err(RoleExitReason::Reconfigured);
         }
         Ok(())
@@ -108,10 +110,10 @@ impl Broadcast {
 
     /// Applies committed transactions that are durable locally, and answers the sync requests that
     /// waited for them.
-    pub(super) fn apply_committed(&mut self, turn: &mut Context) {
+    pub(super) fn apply_committed(&mut self, ctx: &mut Context) {
         let tracker = self.sessions.as_deref_mut();
-        turn.apply_through(self.committed, tracker, &mut self.answered_syncs);
-        turn.maybe_snapshot();
+        ctx.apply_through(self.committed, tracker, &mut self.answered_syncs);
+        ctx.maybe_snapshot();
     }
 }
 
@@ -120,14 +122,14 @@ impl Broadcast {
     /// Forwards a client request to the leader.
     pub(super) fn submit(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         request: &Request,
     ) {
         if request.op == OpCode::Sync {
             self.syncs.push_back((request.session, request.cxid));
         }
-        leader.send(turn, &request.to_packet());
+        leader.send(ctx, &request.to_packet());
     }
 
     /// Returns whether a sync request is waiting for the leader's reply.
@@ -136,10 +138,10 @@ impl Broadcast {
     }
 
     /// Handles SYNC, the leader's reply to the oldest sync request.
-    pub(super) fn on_sync_reply(&mut self, turn: &mut Context) {
+    pub(super) fn on_sync_reply(&mut self, ctx: &mut Context) {
         if let Some((session, cxid)) = self.syncs.pop_front() {
             self.answered_syncs.push(self.committed, session, cxid);
-            self.apply_committed(turn);
+            self.apply_committed(ctx);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Injected bugs in followers and observers.
 //!
-//! This code is wrong on purpose and has no effect in a real server, see [`crate::policy`].
+//! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -106,11 +106,11 @@ impl Context<'_> {
 
 impl Broadcast {
     /// M36: gives the learner its own session tracker, so that it also expires sessions.
-    pub(super) fn inject_local_expiry(&mut self, turn: &Context) {
-        if !turn.policy.only_the_leader_expires {
-            let sessions = &turn.store.database().sessions;
+    pub(super) fn inject_local_expiry(&mut self, ctx: &Context) {
+        if !ctx.policy.only_the_leader_expires {
+            let sessions = &ctx.store.database().sessions;
             let known = sessions.iter().map(|(sid, timeout)| (*sid, *timeout));
-            let tracker = SessionTracker::new(turn.config.tick_time_ms, known, turn.now.mono);
+            let tracker = SessionTracker::new(ctx.config.tick_time_ms, known, ctx.now.mono);
             self.sessions = Some(Box::new(tracker));
         }
     }
@@ -128,11 +128,11 @@ impl Broadcast {
     }
 
     /// M36: expires the locally tracked sessions that have timed out.
-    pub(super) fn expire_sessions(&mut self, turn: &mut Context, leader: LeaderConnection) {
-        let expired = self.sessions.as_mut().map(|sessions| sessions.expire(turn.now.mono));
+    pub(super) fn expire_sessions(&mut self, ctx: &mut Context, leader: LeaderConnection) {
+        let expired = self.sessions.as_mut().map(|sessions| sessions.expire(ctx.now.mono));
         for session in expired.into_iter().flatten() {
-            turn.milestone(Event::SessionExpired { session });
-            leader.send(turn, &Request::expire_session(session).to_packet());
+            ctx.milestone(Event::SessionExpired { session });
+            leader.send(ctx, &Request::expire_session(session).to_packet());
         }
     }
 }

@@ -27,23 +27,18 @@ pub(super) enum Discovery {
 
 impl Discovery {
     /// Connects to the leader, after a delay if it violated the protocol recently.
-    pub(super) fn begin(turn: &mut Context, leader: &mut LeaderConnection) -> Discovery {
-        if let Some(retry_at) = turn.handover.backoff.until(leader.sid, turn.now.mono) {
-            let until = retry_at.plus_ms(turn.config.init_limit_ms());
+    pub(super) fn begin(ctx: &mut Context, leader: &mut LeaderConnection) -> Discovery {
+        if let Some(retry_at) = ctx.handover.backoff.until(leader.sid, ctx.now.mono) {
+            let until = retry_at.plus_ms(ctx.config.init_limit_ms());
             return Discovery::Connecting { tries: 0, retry_at: Some(retry_at), until };
         }
-        let until = turn.now.mono.plus_ms(turn.config.init_limit_ms());
-        let retry_at = connect(turn, leader, 1);
+        let until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
+        let retry_at = connect(ctx, leader, 1);
         Discovery::Connecting { tries: 1, retry_at, until }
     }
 
     /// Sends FOLLOWERINFO or OBSERVERINFO with this server's id and acceptedEpoch.
-    pub(super) fn register(
-        &mut self,
-        turn: &mut Context,
-        leader: LeaderConnection,
-        role: PeerRole,
-    ) {
+    pub(super) fn register(&mut self, ctx: &mut Context, leader: LeaderConnection, role: PeerRole) {
         if let Discovery::Connecting { tries, until, .. } = *self {
             *self = Discovery::Registered { tries, until };
         }
@@ -52,17 +47,17 @@ impl Discovery {
             PeerRole::Observer => PacketKind::ObserverInfo,
         };
         let info = LearnerInfo {
-            sid: turn.members.me(),
+            sid: ctx.members.me(),
             protocol_version: PROTOCOL_VERSION,
-            config_version: turn.members.ensemble().version.cast_signed(),
+            config_version: ctx.members.ensemble().version.cast_signed(),
         };
-        let accepted = turn.store.epochs().accepted;
-        leader.send(turn, &packet::learner_info(kind, accepted, &info));
+        let accepted = ctx.store.epochs().accepted;
+        leader.send(ctx, &packet::learner_info(kind, accepted, &info));
     }
 
     /// Handles a failed or closed connection by scheduling a retry, if any are left.
-    pub(super) fn on_disconnected(&mut self, turn: &Context) -> Result<(), RoleExitReason> {
-        let now = turn.now.mono;
+    pub(super) fn on_disconnected(&mut self, ctx: &Context) -> Result<(), RoleExitReason> {
+        let now = ctx.now.mono;
         // A newly elected leader may not be listening yet. The connection is then refused, or a
         // proxy accepts and closes it. A proxy also does that if the leader has crashed, so both
         // cases share one retry limit.
@@ -100,16 +95,16 @@ impl Discovery {
     /// Retries the connection, or fails if the leader has timed out.
     pub(super) fn on_timer(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: &mut LeaderConnection,
     ) -> Result<(), RoleExitReason> {
         match self {
             Discovery::Connecting { tries, retry_at, until } => {
-                if turn.now.mono >= *until {
+                if ctx.now.mono >= *until {
                     return Err(RoleExitReason::LeaderUnreachable);
                 }
                 *tries += 1;
-                *retry_at = connect(turn, leader, *tries);
+                *retry_at = connect(ctx, leader, *tries);
                 Ok(())
             }
             Discovery::Registered { .. } | Discovery::PersistingEpoch { .. } => {
@@ -121,57 +116,57 @@ impl Discovery {
     /// Handles LEADERINFO. The new acceptedEpoch is persisted before ACKEPOCH is sent.
     pub(super) fn on_leader_info(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         packet: &QuorumPacket,
     ) -> Result<Option<Synchronization>, RoleExitReason> {
         let Discovery::Registered { .. } = self else { return Err(RoleExitReason::ProtocolError) };
-        let (epoch, accepted) = (packet.zxid.epoch(), turn.store.epochs().accepted);
+        let (epoch, accepted) = (packet.zxid.epoch(), ctx.store.epochs().accepted);
         if epoch > Epoch::MAX {
             return Err(RoleExitReason::ProtocolError);
         }
-        if epoch < accepted && turn.policy.keeps_promises {
+        if epoch < accepted && ctx.policy.keeps_promises {
             return Err(RoleExitReason::OldEpoch);
         }
         if epoch <= accepted {
             // The epoch was already accepted: synchronize, but do not count toward the quorum
             // again.
-            return Ok(Some(Synchronization::begin(turn, leader, epoch, None)));
+            return Ok(Some(Synchronization::begin(ctx, leader, epoch, None)));
         }
-        let ticket = turn.persist(Write::SetAcceptedEpoch(epoch));
+        let ticket = ctx.persist(Write::SetAcceptedEpoch(epoch));
         *self = Discovery::PersistingEpoch { epoch, ticket };
-        Ok(self.on_persisted(turn, leader))
+        Ok(self.on_persisted(ctx, leader))
     }
 
     /// Sends ACKEPOCH and starts synchronization once acceptedEpoch is durable.
     pub(super) fn on_persisted(
         &self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
     ) -> Option<Synchronization> {
         let Discovery::PersistingEpoch { epoch, ticket } = *self else { return None };
-        if !turn.store.is_durable(ticket) && turn.policy.promise_waits_for_sync {
+        if !ctx.store.is_durable(ticket) && ctx.policy.promise_waits_for_sync {
             return None;
         }
-        turn.milestone(Event::AcceptedEpochSet { epoch });
-        let current = turn.store.epochs().current;
-        Some(Synchronization::begin(turn, leader, epoch, Some(current)))
+        ctx.milestone(Event::AcceptedEpochSet { epoch });
+        let current = ctx.store.epochs().current;
+        Some(Synchronization::begin(ctx, leader, epoch, Some(current)))
     }
 }
 
 /// Connects to the leader. Returns the time of the next attempt if its address is unknown.
-fn connect(turn: &mut Context, leader: &mut LeaderConnection, tries: u32) -> Option<MonoTime> {
-    let members = &turn.members;
+fn connect(ctx: &mut Context, leader: &mut LeaderConnection, tries: u32) -> Option<MonoTime> {
+    let members = &ctx.members;
     // Every second attempt uses the address that the leader advertises, in case it has moved.
     let advertised =
         members.peer_configs().advertised_entry(leader.sid).filter(|_| tries.is_multiple_of(2));
     let advertised = advertised.filter(|entry| !entry.quorum.is_wildcard());
     let Some(entry) = advertised.or_else(|| members.entry_of(leader.sid)) else {
         // The only peers that knew the leader's address have disconnected.
-        return Some(turn.now.mono.plus_ms(LEARNER_RETRY_MS));
+        return Some(ctx.now.mono.plus_ms(LEARNER_RETRY_MS));
     };
     let addr = entry.quorum.clone();
-    leader.conn = turn.next_conn_id();
-    turn.push(Effect::Connect { conn: leader.conn, port: PortKind::Quorum, addr });
+    leader.conn = ctx.next_conn_id();
+    ctx.push(Effect::Connect { conn: leader.conn, port: PortKind::Quorum, addr });
     None
 }

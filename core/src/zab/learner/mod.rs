@@ -68,80 +68,75 @@ struct LeaderConnection {
 }
 
 impl LeaderConnection {
-    fn send(self, turn: &mut Context, packet: &QuorumPacket) {
-        turn.send(self.conn, self.sid, packet);
+    fn send(self, ctx: &mut Context, packet: &QuorumPacket) {
+        ctx.send(self.conn, self.sid, packet);
     }
 }
 
 impl Learner {
     /// Starts following or observing `leader` after an election.
-    pub fn start(turn: &mut Context, leader: ServerId) -> Learner {
-        turn.milestone(Event::PhaseEntered { phase: Phase::Discovery });
-        let role = turn.effective_role();
-        let touches = SessionTouches::begin(turn);
+    pub fn start(ctx: &mut Context, leader: ServerId) -> Learner {
+        ctx.milestone(Event::PhaseEntered { phase: Phase::Discovery });
+        let role = ctx.effective_role();
+        let touches = SessionTouches::begin(ctx);
         let mut leader = LeaderConnection { sid: leader, conn: ConnId(0) };
-        let phase = LearnerPhase::Discovery(Discovery::begin(turn, &mut leader));
+        let phase = LearnerPhase::Discovery(Discovery::begin(ctx, &mut leader));
         let (acks, duplicates) = (AckQueue::default(), DuplicateFilter::default());
-        Learner { phase, leader, role, last_heard: turn.now.mono, acks, touches, duplicates }
+        Learner { phase, leader, role, last_heard: ctx.now.mono, acks, touches, duplicates }
     }
 
     /// Stops the learner and disconnects from the leader.
-    pub fn stop(&mut self, turn: &mut Context) {
-        self.touches.save_unconfirmed(turn);
-        turn.push(Effect::Disconnect { conn: self.leader.conn });
+    pub fn stop(&mut self, ctx: &mut Context) {
+        self.touches.save_unconfirmed(ctx);
+        ctx.push(Effect::Disconnect { conn: self.leader.conn });
     }
 
     /// Dispatches a packet from the leader according to the current phase.
-    fn dispatch(
-        &mut self,
-        turn: &mut Context,
-        packet: &QuorumPacket,
-    ) -> Result<(), RoleExitReason> {
+    fn dispatch(&mut self, ctx: &mut Context, packet: &QuorumPacket) -> Result<(), RoleExitReason> {
         use LearnerPhase::{AwaitingUpToDate, Broadcast, Discovery, Synchronization};
         use PacketKind as Kind;
         let (leader, role, acks) = (self.leader, self.role, &mut self.acks);
         match (&mut self.phase, packet.kind) {
             (Discovery(phase), Kind::LeaderInfo) => {
-                if let Some(next) = phase.on_leader_info(turn, leader, packet)? {
+                if let Some(next) = phase.on_leader_info(ctx, leader, packet)? {
                     self.phase = Synchronization(next);
                 }
             }
             (Synchronization(phase), Kind::Diff | Kind::Trunc | Kind::Snap) => {
-                phase.on_header(turn, packet)?;
-                if !turn.has_injected_bug() {
+                phase.on_header(ctx, packet)?;
+                if !ctx.has_injected_bug() {
                     self.duplicates.start_from(phase.last(), packet.kind == Kind::Snap);
                 }
             }
             (Synchronization(phase), Kind::NewLeader) => {
-                self.phase = AwaitingUpToDate(phase.on_new_leader(turn, leader, acks, packet)?);
+                self.phase = AwaitingUpToDate(phase.on_new_leader(ctx, leader, acks, packet)?);
             }
             (AwaitingUpToDate(phase), Kind::UpToDate) => {
-                self.phase =
-                    Broadcast(phase.finish(turn, leader, role, acks, &mut self.touches)?);
-                turn.handover.failed_syncs = Default::default();
+                self.phase = Broadcast(phase.finish(ctx, leader, role, acks, &mut self.touches)?);
+                ctx.handover.failed_syncs = Default::default();
             }
-            (Synchronization(phase), kind) if TxnUpdate::is_carried_by(kind) => {
-                phase.on_update(turn, leader, TxnUpdate::decode(packet)?)?;
+            (Synchronization(phase), kind) if TxnUpdate::is_txn_packet(kind) => {
+                phase.on_update(ctx, leader, TxnUpdate::decode(packet)?)?;
             }
-            (AwaitingUpToDate(phase), kind) if TxnUpdate::is_carried_by(kind) => {
+            (AwaitingUpToDate(phase), kind) if TxnUpdate::is_txn_packet(kind) => {
                 phase.on_update(TxnUpdate::decode(packet)?)?
             }
-            (Broadcast(phase), kind) if TxnUpdate::is_carried_by(kind) => {
-                phase.on_update(turn, leader, role, acks, TxnUpdate::decode(packet)?)?;
+            (Broadcast(phase), kind) if TxnUpdate::is_txn_packet(kind) => {
+                phase.on_update(ctx, leader, role, acks, TxnUpdate::decode(packet)?)?;
             }
             (Synchronization(_) | AwaitingUpToDate(_), Kind::Ping) => {}
             (Broadcast(_), Kind::Ping) => {
-                leader.send(turn, &packet::pong(packet.zxid, self.touches.take_pending()));
+                leader.send(ctx, &packet::ping_reply(packet.zxid, self.touches.take_pending()));
             }
             (Broadcast(_), Kind::Revalidate) => {
                 let reply = packet.require_data().and_then(RevalidateReply::decode);
-                turn.on_revalidated(&reply.map_err(|_| RoleExitReason::ProtocolError)?);
+                ctx.on_revalidated(&reply.map_err(|_| RoleExitReason::ProtocolError)?);
             }
-            (Broadcast(phase), Kind::Sync) if phase.awaits_sync() => phase.on_sync_reply(turn),
+            (Broadcast(phase), Kind::Sync) if phase.awaits_sync() => phase.on_sync_reply(ctx),
             // These packets carry no transactions, and ZooKeeper's learners ignore them too.
             (Synchronization(_) | AwaitingUpToDate(_), Kind::Revalidate | Kind::Sync)
             | (Broadcast(_), Kind::Sync | Kind::UpToDate) => {
-                turn.report_ignored(leader.sid, self.phase(), &packet::describe(packet));
+                ctx.report_ignored(leader.sid, self.phase(), &packet::describe(packet));
             }
             _ => return Err(RoleExitReason::ProtocolError),
         }
@@ -157,10 +152,10 @@ impl Learner {
     }
 
     /// Registers with the leader once the connection is established.
-    pub fn on_connected(&mut self, turn: &mut Context) {
-        self.last_heard = turn.now.mono;
+    pub fn on_connected(&mut self, ctx: &mut Context) {
+        self.last_heard = ctx.now.mono;
         if let LearnerPhase::Discovery(discovery) = &mut self.phase {
-            discovery.register(turn, self.leader, self.role);
+            discovery.register(ctx, self.leader, self.role);
         }
     }
 
@@ -168,9 +163,9 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_disconnected(&mut self, turn: &Context) -> Result<(), RoleExitReason> {
+    pub fn on_disconnected(&mut self, ctx: &Context) -> Result<(), RoleExitReason> {
         match &mut self.phase {
-            LearnerPhase::Discovery(discovery) => discovery.on_disconnected(turn),
+            LearnerPhase::Discovery(discovery) => discovery.on_disconnected(ctx),
             LearnerPhase::Synchronization(_)
             | LearnerPhase::AwaitingUpToDate(_)
             | LearnerPhase::Broadcast(_) => Err(RoleExitReason::LeaderLost),
@@ -183,8 +178,8 @@ impl Learner {
     }
 
     /// Returns whether the leader, which pings twice per tick, has been silent for a full tick.
-    pub fn is_leader_silent(&self, turn: &Context) -> bool {
-        turn.now.mono >= self.last_heard.plus_ms(u64::from(turn.config.tick_time_ms))
+    pub fn is_leader_silent(&self, ctx: &Context) -> bool {
+        ctx.now.mono >= self.last_heard.plus_ms(u64::from(ctx.config.tick_time_ms))
     }
 
     /// Handles a packet from the leader.
@@ -193,32 +188,32 @@ impl Learner {
     /// Returns the reason if the learner must stop.
     pub fn on_packet(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         packet: &QuorumPacket,
     ) -> Result<(), RoleExitReason> {
         let (from, kind, zxid) = (self.leader.sid, packet.kind, packet.zxid);
-        turn.event(|| Event::PacketReceived { from, kind, zxid });
+        ctx.event(|| Event::PacketReceived { from, kind, zxid });
         if let LearnerPhase::Synchronization(synchronization) = &mut self.phase
             && synchronization.defer_if_truncating(packet)
         {
             return Ok(());
         }
-        self.process(turn, packet)
+        self.process(ctx, packet)
     }
 
     /// Dispatches a packet unless it is a duplicate, and reports protocol errors.
-    fn process(&mut self, turn: &mut Context, packet: &QuorumPacket) -> Result<(), RoleExitReason> {
-        let last_held = self.last_received(turn);
+    fn process(&mut self, ctx: &mut Context, packet: &QuorumPacket) -> Result<(), RoleExitReason> {
+        let last_held = self.last_received(ctx);
         if self.duplicates.should_skip(packet, last_held) {
             if let (PacketKind::Proposal, LearnerPhase::Broadcast(_)) = (packet.kind, &self.phase)
                 && packet.zxid <= last_held
             {
                 // ZooKeeper's leader expects an ACK for every proposal.
-                self.acks.enqueue(turn, self.leader, turn.store.last_issued(), packet.zxid);
+                self.acks.enqueue(ctx, self.leader, ctx.store.last_issued(), packet.zxid);
             }
             return Ok(());
         }
-        match self.dispatch(turn, packet) {
+        match self.dispatch(ctx, packet) {
             Err(RoleExitReason::ProtocolError) => {
                 let mut what = packet::describe(packet);
                 if packet.kind == PacketKind::NewLeader
@@ -226,10 +221,10 @@ impl Learner {
                 {
                     what = format!("{what} (unsupported configuration: {error})");
                 }
-                Err(self.reject(turn, &format!("{what}, local history ends at {last_held}")))
+                Err(self.reject(ctx, &format!("{what}, local history ends at {last_held}")))
             }
             Err(RoleExitReason::CannotCut) => {
-                count_failed_sync(turn);
+                count_failed_sync(ctx);
                 Err(RoleExitReason::CannotCut)
             }
             outcome => outcome,
@@ -237,18 +232,18 @@ impl Learner {
     }
 
     /// Reports the leader's protocol violation and returns the exit reason.
-    pub fn reject(&self, turn: &mut Context, what: &str) -> RoleExitReason {
-        turn.report_protocol_error(self.leader.sid, self.phase(), what, true);
-        count_failed_sync(turn);
+    pub fn reject(&self, ctx: &mut Context, what: &str) -> RoleExitReason {
+        ctx.report_protocol_error(self.leader.sid, self.phase(), what, true);
+        count_failed_sync(ctx);
         RoleExitReason::ProtocolError
     }
 
     /// Returns the last received zxid, logged or buffered.
-    fn last_received(&self, turn: &Context) -> Zxid {
+    fn last_received(&self, ctx: &Context) -> Zxid {
         match &self.phase {
             LearnerPhase::Synchronization(synchronization) => synchronization.last(),
-            LearnerPhase::AwaitingUpToDate(adoption) => adoption.last(),
-            LearnerPhase::Discovery(_) | LearnerPhase::Broadcast(_) => turn.store.last_logged(),
+            LearnerPhase::AwaitingUpToDate(awaiting) => awaiting.last(),
+            LearnerPhase::Discovery(_) | LearnerPhase::Broadcast(_) => ctx.store.last_logged(),
         }
     }
 
@@ -258,27 +253,27 @@ impl Learner {
     /// `ProtocolError` if no snapshot was expected.
     pub fn on_snapshot(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         database: Database,
     ) -> Result<(), RoleExitReason> {
         let outcome = match &mut self.phase {
-            LearnerPhase::Synchronization(phase) => phase.on_snapshot(turn, database),
+            LearnerPhase::Synchronization(phase) => phase.on_snapshot(ctx, database),
             LearnerPhase::Discovery(_)
             | LearnerPhase::AwaitingUpToDate(_)
             | LearnerPhase::Broadcast(_) => Err(RoleExitReason::ProtocolError),
         };
-        outcome.map_err(|_| self.reject(turn, "a snapshot"))
+        outcome.map_err(|_| self.reject(ctx, "a snapshot"))
     }
 }
 
 /// Counts a failed attempt to follow the leader of the accepted epoch.
-fn count_failed_sync(turn: &mut Context) {
-    if turn.has_injected_bug() {
+fn count_failed_sync(ctx: &mut Context) {
+    if ctx.has_injected_bug() {
         return;
     }
-    let (epoch, (counted, count)) = (turn.store.epochs().accepted, turn.handover.failed_syncs);
+    let (epoch, (counted, count)) = (ctx.store.epochs().accepted, ctx.handover.failed_syncs);
     let count = if counted == epoch { count.saturating_add(1) } else { 1 };
-    turn.handover.failed_syncs = (epoch, count);
+    ctx.handover.failed_syncs = (epoch, count);
 }
 
 /// Timers and disk completions.
@@ -315,15 +310,15 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_timer(&mut self, turn: &mut Context) -> Result<(), RoleExitReason> {
+    pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
-            broadcast.expire_sessions(turn, self.leader);
+            broadcast.expire_sessions(ctx, self.leader);
         }
-        if turn.now.mono < self.deadline(turn.config) {
+        if ctx.now.mono < self.deadline(ctx.config) {
             return Ok(());
         }
         match &mut self.phase {
-            LearnerPhase::Discovery(discovery) => discovery.on_timer(turn, &mut self.leader),
+            LearnerPhase::Discovery(discovery) => discovery.on_timer(ctx, &mut self.leader),
             LearnerPhase::Synchronization(_)
             | LearnerPhase::AwaitingUpToDate(_)
             | LearnerPhase::Broadcast(_) => Err(RoleExitReason::LeaderSilent),
@@ -331,23 +326,23 @@ impl Learner {
     }
 
     /// Handles completed disk writes and sends the ACKs that waited for them.
-    pub fn on_persisted(&mut self, turn: &mut Context) {
-        self.acks.release(turn, self.leader);
+    pub fn on_persisted(&mut self, ctx: &mut Context) {
+        self.acks.release(ctx, self.leader);
         match &mut self.phase {
             LearnerPhase::Discovery(discovery) => {
-                if let Some(next) = discovery.on_persisted(turn, self.leader) {
+                if let Some(next) = discovery.on_persisted(ctx, self.leader) {
                     self.phase = LearnerPhase::Synchronization(next);
                 }
             }
             LearnerPhase::Synchronization(synchronization) => {
-                if synchronization.apply_durable_chunks(turn, self.leader) {
+                if synchronization.apply_durable_chunks(ctx, self.leader) {
                     // Reset the leader timeout, because this server had paused reading from the
                     // connection.
-                    self.last_heard = turn.now.mono;
+                    self.last_heard = ctx.now.mono;
                 }
             }
-            LearnerPhase::AwaitingUpToDate(adoption) => adoption.acknowledge(turn, self.leader),
-            LearnerPhase::Broadcast(broadcast) => broadcast.apply_committed(turn),
+            LearnerPhase::AwaitingUpToDate(awaiting) => awaiting.acknowledge(ctx, self.leader),
+            LearnerPhase::Broadcast(broadcast) => broadcast.apply_committed(ctx),
         }
     }
 
@@ -357,13 +352,13 @@ impl Learner {
     /// Returns the reason if the learner must stop.
     pub fn on_reloaded(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         ticket: WriteSeq,
     ) -> Result<(), RoleExitReason> {
         if let LearnerPhase::Synchronization(synchronization) = &mut self.phase {
-            let deferred = synchronization.on_reloaded(turn, ticket);
-            for packet in deferred.inspect_err(|_| count_failed_sync(turn))? {
-                self.process(turn, &packet)?;
+            let deferred = synchronization.on_reloaded(ctx, ticket);
+            for packet in deferred.inspect_err(|_| count_failed_sync(ctx))? {
+                self.process(ctx, &packet)?;
             }
         }
         Ok(())
@@ -373,22 +368,22 @@ impl Learner {
 /// Local clients.
 impl Learner {
     /// Forwards a client request to the leader.
-    pub fn submit(&mut self, turn: &mut Context, request: &Request) {
+    pub fn submit(&mut self, ctx: &mut Context, request: &Request) {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
-            broadcast.submit(turn, self.leader, request);
+            broadcast.submit(ctx, self.leader, request);
         }
     }
 
     /// Asks the leader to revalidate the session of a reconnecting client.
-    pub fn revalidate(&mut self, turn: &mut Context, request: &RevalidateRequest) {
-        self.leader.send(turn, &packet::revalidate(request));
+    pub fn revalidate(&mut self, ctx: &mut Context, request: &RevalidateRequest) {
+        self.leader.send(ctx, &packet::revalidate(request));
     }
 
     /// Records client activity on a session, to be reported to the leader.
-    pub fn on_touch(&mut self, turn: &mut Context, session: SessionId, timeout_ms: i32) {
-        self.touches.add(turn, self.leader, session, timeout_ms);
+    pub fn on_touch(&mut self, ctx: &mut Context, session: SessionId, timeout_ms: i32) {
+        self.touches.add(ctx, self.leader, session, timeout_ms);
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
-            broadcast.touch(session, timeout_ms, turn.now.mono);
+            broadcast.touch(session, timeout_ms, ctx.now.mono);
         }
     }
 }

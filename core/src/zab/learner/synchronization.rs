@@ -56,18 +56,18 @@ impl Synchronization {
     /// failures the learner reports the zxid -1 to force a snapshot; such an ACKEPOCH does not
     /// count toward a quorum.
     pub(super) fn begin(
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         epoch: Epoch,
         current: Option<Epoch>,
     ) -> Synchronization {
-        let last = turn.store.last_logged();
-        let (failed_in, failures) = turn.handover.failed_syncs;
+        let last = ctx.store.last_logged();
+        let (failed_in, failures) = ctx.handover.failed_syncs;
         let wants_snapshot =
             current.is_none() && failed_in == epoch && failures >= FAILED_SYNCS_MAX;
         let reported = if wants_snapshot { QuorumPacket::NO_ZXID } else { last };
-        leader.send(turn, &packet::ack_epoch(current, reported));
-        turn.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
+        leader.send(ctx, &packet::ack_epoch(current, reported));
+        ctx.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
         Synchronization {
             epoch,
             mode: None,
@@ -100,7 +100,7 @@ impl Synchronization {
     /// Handles DIFF, TRUNC or SNAP, which selects the synchronization mode.
     pub(super) fn on_header(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         packet: &QuorumPacket,
     ) -> Result<(), RoleExitReason> {
         let mode = match packet.kind {
@@ -108,12 +108,12 @@ impl Synchronization {
             PacketKind::Trunc => SyncMode::Trunc,
             _ => SyncMode::Snap,
         };
-        turn.inject_early_diff_zxid(mode, packet.zxid);
+        ctx.inject_early_diff_zxid(mode, packet.zxid);
         let is_possible = match mode {
             SyncMode::Snap => packet.zxid.epoch() <= self.epoch,
             SyncMode::Diff => !self.wants_snapshot,
             SyncMode::Trunc => {
-                !self.wants_snapshot && (packet.zxid <= self.last || turn.has_injected_bug())
+                !self.wants_snapshot && (packet.zxid <= self.last || ctx.has_injected_bug())
             }
         };
         if self.mode.replace(mode).is_some() || !is_possible {
@@ -128,12 +128,12 @@ impl Synchronization {
             SyncMode::Trunc => {
                 // The oldest snapshot contains uncommitted transactions, so truncation is
                 // impossible. The disk is unchanged, and the leader sends a snapshot on reconnect.
-                if packet.zxid < turn.store.oldest_snapshot() {
+                if packet.zxid < ctx.store.oldest_snapshot() {
                     return Err(RoleExitReason::CannotCut);
                 }
                 self.last = packet.zxid;
-                turn.persist(Write::Truncate { after: packet.zxid });
-                self.reloading = Some(turn.store.reload(turn.out));
+                ctx.persist(Write::Truncate { after: packet.zxid });
+                self.reloading = Some(ctx.store.reload(ctx.out));
             }
         }
         Ok(())
@@ -142,39 +142,39 @@ impl Synchronization {
     /// Completes a truncation after the database was reloaded. Returns the deferred packets.
     pub(super) fn on_reloaded(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         ticket: WriteSeq,
     ) -> Result<Vec<QuorumPacket>, RoleExitReason> {
         if self.reloading != Some(ticket) {
             return Ok(Vec::new());
         }
         self.reloading = None;
-        if self.last < turn.store.oldest_snapshot() {
+        if self.last < ctx.store.oldest_snapshot() {
             // The required snapshots were purged after the check in `on_header`.
             return Err(RoleExitReason::CannotCut);
         }
-        let after = turn.store.database().last_zxid;
+        let after = ctx.store.database().last_zxid;
         // A ZooKeeper leader uses `(e,0)` for the last transaction before its epoch. Any other zxid
         // that is not in the log means that this server would miss a transaction.
         if after < self.last && self.last.counter() != 0 {
             return Err(RoleExitReason::CannotCut);
         }
-        turn.milestone(Event::Truncated { after });
+        ctx.milestone(Event::Truncated { after });
         Ok(core::mem::take(&mut self.deferred))
     }
 
     /// Buffers the snapshot that follows SNAP.
     pub(super) fn on_snapshot(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         mut database: Database,
     ) -> Result<(), RoleExitReason> {
         if self.mode != Some(SyncMode::Snap) || self.incoming.is_some() {
             return Err(RoleExitReason::ProtocolError);
         }
         database.last_zxid = self.snapshot_zxid;
-        turn.inject_wrong_acl_ref_counts(&mut database);
-        turn.inject_early_snapshot_install(&database);
+        ctx.inject_wrong_acl_ref_counts(&mut database);
+        ctx.inject_early_snapshot_install(&database);
         self.incoming = Some(database);
         Ok(())
     }
@@ -183,7 +183,7 @@ impl Synchronization {
     /// here, because NEWLEADER carries the resulting configuration.
     pub(super) fn on_update(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         update: TxnUpdate,
     ) -> Result<(), RoleExitReason> {
@@ -199,7 +199,7 @@ impl Synchronization {
             let record = record.ok_or(RoleExitReason::ProtocolError)?;
             self.buffered_bytes += record.encoded.len() as u64;
             self.committed.push(record);
-            self.flush_chunk(turn, leader);
+            self.flush_chunk(ctx, leader);
         }
         Ok(())
     }
@@ -208,8 +208,8 @@ impl Synchronization {
     /// are applied to the received snapshot, otherwise appended to the log. Logging a prefix of the
     /// committed history early is safe under any future leader, because only currentEpoch asserts
     /// that the history is complete, and it is written last.
-    fn flush_chunk(&mut self, turn: &mut Context, leader: LeaderConnection) {
-        if self.buffered_bytes < turn.config.history_part {
+    fn flush_chunk(&mut self, ctx: &mut Context, leader: LeaderConnection) {
+        if self.buffered_bytes < ctx.config.history_part {
             return;
         }
         self.buffered_bytes = 0;
@@ -223,11 +223,11 @@ impl Synchronization {
             return;
         }
         for record in records {
-            turn.append(record);
+            ctx.append(record);
         }
-        self.pending_chunks.push_back(turn.store.last_issued());
+        self.pending_chunks.push_back(ctx.store.last_issued());
         if self.pending_chunks.len() == HISTORY_CHUNKS_MAX {
-            turn.push(Effect::PauseReads { conn: leader.conn });
+            ctx.push(Effect::PauseReads { conn: leader.conn });
         }
     }
 
@@ -235,17 +235,17 @@ impl Synchronization {
     /// Returns whether reads from the leader were paused.
     pub(super) fn apply_durable_chunks(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
     ) -> bool {
         if self.pending_chunks.is_empty() || self.reloading.is_some() {
             return false;
         }
         let is_full = self.pending_chunks.len() >= HISTORY_CHUNKS_MAX;
-        self.pending_chunks.retain(|ticket| !turn.store.is_durable(*ticket));
-        turn.store.apply_durable();
+        self.pending_chunks.retain(|ticket| !ctx.store.is_durable(*ticket));
+        ctx.store.apply_durable();
         if is_full && self.pending_chunks.len() < HISTORY_CHUNKS_MAX {
-            turn.push(Effect::ResumeReads { conn: leader.conn });
+            ctx.push(Effect::ResumeReads { conn: leader.conn });
         }
         is_full
     }
@@ -254,13 +254,13 @@ impl Synchronization {
     /// The ACK is sent when all are durable.
     pub(super) fn on_new_leader(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         acks: &mut AckQueue,
         packet: &QuorumPacket,
     ) -> Result<AwaitingUpToDate, RoleExitReason> {
         if self.pending_chunks.len() >= HISTORY_CHUNKS_MAX {
-            turn.push(Effect::ResumeReads { conn: leader.conn });
+            ctx.push(Effect::ResumeReads { conn: leader.conn });
         }
         let epoch = self.epoch;
         let is_complete = match self.mode {
@@ -275,38 +275,38 @@ impl Synchronization {
             Ok(config) => config,
             // The configuration from NEWLEADER is required, or this server would compute quorums
             // from a stale one.
-            Err(_) if turn.config.rules.reconfig => return Err(RoleExitReason::ProtocolError),
+            Err(_) if ctx.config.rules.reconfig => return Err(RoleExitReason::ProtocolError),
             Err(_) => None,
         };
         if let Some(config) = &config {
             // A previously seen configuration that is not in this history will never be activated.
-            turn.set_last_seen_config(config.clone());
+            ctx.set_last_seen_config(config.clone());
         }
-        turn.inject_epoch_before_history(epoch, config.as_ref());
+        ctx.inject_epoch_before_history(epoch, config.as_ref());
         if let Some(mut state) = self.incoming.take() {
-            if let Some(exact) = complete_if_fuzzy(&state, &self.committed) {
+            if let Some(exact) = roll_forward_fuzzy_snapshot(&state, &self.committed) {
                 state = exact;
                 self.committed.clear();
             }
             let zxid = state.last_zxid;
-            turn.install_snapshot(state);
-            turn.milestone(Event::SnapshotInstalled { zxid });
+            ctx.install_snapshot(state);
+            ctx.milestone(Event::SnapshotInstalled { zxid });
         }
         let mut proposed = core::mem::take(&mut self.proposed);
-        turn.inject_premature_commits(&mut proposed, &mut self.committed);
+        ctx.inject_premature_commits(&mut proposed, &mut self.committed);
         for record in core::mem::take(&mut self.committed) {
-            turn.append(record);
+            ctx.append(record);
         }
-        let last = turn.store.last_logged();
-        turn.inject_acks_before_new_leader(leader, acks, &mut proposed)?;
-        turn.milestone(Event::HistoryAdopted { epoch, last });
-        if !turn.inject_misplaced_epoch() {
-            turn.adopt_epoch(epoch, config.clone());
+        let last = ctx.store.last_logged();
+        ctx.inject_acks_before_new_leader(leader, acks, &mut proposed)?;
+        ctx.milestone(Event::HistoryAdopted { epoch, last });
+        if !ctx.inject_misplaced_epoch() {
+            ctx.adopt_epoch(epoch, config.clone());
         }
-        let mut adoption =
-            AwaitingUpToDate::new(epoch, turn.store.last_issued(), self.last, proposed, config);
-        adoption.acknowledge(turn, leader);
-        Ok(adoption)
+        let mut awaiting =
+            AwaitingUpToDate::new(epoch, ctx.store.last_issued(), self.last, proposed, config);
+        awaiting.acknowledge(ctx, leader);
+        Ok(awaiting)
     }
 }
 
@@ -316,7 +316,7 @@ impl Synchronization {
 /// A ZooKeeper leader keeps committing while it serializes its tree, and sends all those commits
 /// before NEWLEADER. If stored unchanged, the snapshot would be mistaken for the exact state at its
 /// zxid.
-fn complete_if_fuzzy(snapshot: &Database, committed: &[LogRecord]) -> Option<Database> {
+fn roll_forward_fuzzy_snapshot(snapshot: &Database, committed: &[LogRecord]) -> Option<Database> {
     let (mut state, mut is_fuzzy) = (snapshot.clone(), false);
     for record in committed {
         state.apply(&record.header, &record.txn);

@@ -23,25 +23,25 @@ pub(super) struct SessionTouches {
 
 impl SessionTouches {
     /// Creates the tracker with the touches that the previous leader may have missed.
-    pub(super) fn begin(turn: &mut Context) -> SessionTouches {
-        let untold = core::mem::take(&mut turn.handover.untold);
+    pub(super) fn begin(ctx: &mut Context) -> SessionTouches {
+        let untold = core::mem::take(&mut ctx.handover.untold);
         SessionTouches {
-            pending: untold.into_recent(turn.now.mono, turn.config.tick_time_ms),
+            pending: untold.into_unexpired(ctx.now.mono, ctx.config.tick_time_ms),
             sent: TouchedSessions::new(),
-            sent_since: turn.now.mono,
+            sent_since: ctx.now.mono,
             sent_before: TouchedSessions::new(),
         }
     }
 
     /// Saves the touches that may have been lost with the connection, to send them to the next
     /// leader.
-    pub(super) fn save_unconfirmed(&mut self, turn: &mut Context) {
-        if turn.policy.tells_signs_of_life_at_once {
+    pub(super) fn save_unconfirmed(&mut self, ctx: &mut Context) {
+        if ctx.policy.tells_signs_of_life_at_once {
             let mut signs = core::mem::take(&mut self.sent_before);
             for (session, timeout_ms) in self.sent.iter().chain(self.pending.iter()) {
                 signs.insert(*session, *timeout_ms);
             }
-            turn.handover.untold = UnsentTouches { since: self.sent_since, signs };
+            ctx.handover.untold = UnsentTouches { since: self.sent_since, signs };
         }
     }
 
@@ -50,28 +50,28 @@ impl SessionTouches {
     /// this server crashes right after replying.
     pub(super) fn add(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         session: SessionId,
         timeout_ms: i32,
     ) {
-        if turn.now.mono >= self.sent_since.plus_ms(turn.config.touch_delay_ms()) {
+        if ctx.now.mono >= self.sent_since.plus_ms(ctx.config.touch_delay_ms()) {
             self.sent_before = core::mem::take(&mut self.sent);
-            self.sent_since = turn.now.mono;
+            self.sent_since = ctx.now.mono;
         }
         let is_first = self.sent.insert(session, timeout_ms).is_none();
-        if is_first && turn.policy.tells_signs_of_life_at_once {
+        if is_first && ctx.policy.tells_signs_of_life_at_once {
             let touched = Vec::from([(session, timeout_ms)]);
-            leader.send(turn, &packet::pong(Zxid::ZERO, PingData { touched }));
+            leader.send(ctx, &packet::ping_reply(Zxid::ZERO, PingData { touched }));
         } else {
             self.pending.insert(session, timeout_ms);
         }
     }
 
     /// Sends the pending touches without waiting for a ping.
-    pub(super) fn send_pending(&mut self, turn: &mut Context, leader: LeaderConnection) {
+    pub(super) fn send_pending(&mut self, ctx: &mut Context, leader: LeaderConnection) {
         if !self.pending.is_empty() {
-            leader.send(turn, &packet::pong(Zxid::ZERO, self.take_pending()));
+            leader.send(ctx, &packet::ping_reply(Zxid::ZERO, self.take_pending()));
         }
     }
 

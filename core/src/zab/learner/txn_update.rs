@@ -29,7 +29,7 @@ pub(super) struct Commit {
 
 impl TxnUpdate {
     /// Returns whether packets of this kind carry a proposal or a commit.
-    pub(super) fn is_carried_by(kind: PacketKind) -> bool {
+    pub(super) fn is_txn_packet(kind: PacketKind) -> bool {
         matches!(
             kind,
             PacketKind::Proposal
@@ -84,13 +84,13 @@ pub(super) fn check_next(last: &mut Zxid, record: &LogRecord) -> Result<(), Role
 }
 
 /// Appends the next transaction to the log without acknowledging it.
-pub(super) fn log(turn: &mut Context, record: LogRecord) -> Result<WriteSeq, RoleExitReason> {
+pub(super) fn log(ctx: &mut Context, record: LogRecord) -> Result<WriteSeq, RoleExitReason> {
     // Only a standalone server overflows the counter; a leader never does.
-    if !record.zxid().follows(turn.store.last_logged()) || record.zxid().counter() == 0 {
+    if !record.zxid().follows(ctx.store.last_logged()) || record.zxid().counter() == 0 {
         return Err(RoleExitReason::ProtocolError);
     }
-    turn.count_proposal(record.encoded.len());
-    Ok(turn.append(record))
+    ctx.count_proposal(record.encoded.len());
+    Ok(ctx.append(record))
 }
 
 /// A FIFO queue of ACKs that wait for their proposals to become durable.
@@ -104,20 +104,20 @@ impl AckQueue {
     /// also waits for that write.
     pub(super) fn log(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         record: LogRecord,
     ) -> Result<(), RoleExitReason> {
         // An ACK promises that this server also honors the proposed configuration's quorum.
         let is_reconfig = matches!(record.txn, Txn::SetData { reconfig: true, .. });
-        if is_reconfig && turn.config.rules.reconfig && reconfig_of(&record).is_none() {
+        if is_reconfig && ctx.config.rules.reconfig && reconfig_of(&record).is_none() {
             return Err(RoleExitReason::ProtocolError);
         }
-        turn.record_proposed_config(&record);
+        ctx.record_proposed_config(&record);
         let zxid = record.zxid();
-        let ticket = log(turn, record)?;
-        if !turn.inject_early_ack(leader, zxid) {
-            self.enqueue(turn, leader, ticket, zxid);
+        let ticket = log(ctx, record)?;
+        if !ctx.inject_early_ack(leader, zxid) {
+            self.enqueue(ctx, leader, ticket, zxid);
         }
         Ok(())
     }
@@ -125,22 +125,22 @@ impl AckQueue {
     /// Acknowledges `zxid` as soon as the write `ticket` is durable.
     pub(super) fn enqueue(
         &mut self,
-        turn: &mut Context,
+        ctx: &mut Context,
         leader: LeaderConnection,
         ticket: WriteSeq,
         zxid: Zxid,
     ) {
         self.waiting.push_back((ticket, zxid));
-        self.release(turn, leader);
+        self.release(ctx, leader);
     }
 
     /// Sends the ACKs whose writes are now durable.
-    pub(super) fn release(&mut self, turn: &mut Context, leader: LeaderConnection) {
+    pub(super) fn release(&mut self, ctx: &mut Context, leader: LeaderConnection) {
         while let Some((_, zxid)) =
-            self.waiting.pop_front_if(|(ticket, _)| turn.store.is_durable(*ticket))
+            self.waiting.pop_front_if(|(ticket, _)| ctx.store.is_durable(*ticket))
         {
-            turn.store.check_durable(zxid);
-            leader.send(turn, &packet::ack(zxid));
+            ctx.store.check_durable(zxid);
+            leader.send(ctx, &packet::ack(zxid));
         }
     }
 }

@@ -169,7 +169,7 @@ fn authenticate_header(
 /// Builds a response that streams the snapshot. The snapshot is encoded twice, first to compute its
 /// size, so that it is never held in memory in full.
 fn stream_snapshot(database: Database) -> Response {
-    let size: usize = encode_file(&database).map(|piece| piece.len()).sum();
+    let size: usize = encode_file(&database).map(|chunk| chunk.len()).sum();
     let headers = [
         ("content-type", "application/octet-stream".to_owned()),
         ("content-length", size.to_string()),
@@ -178,7 +178,7 @@ fn stream_snapshot(database: Database) -> Response {
     ];
     let (sender, mut pieces) = mpsc::channel::<Result<Bytes, Infallible>>(1);
     tokio::task::spawn_blocking(move || {
-        encode_file(&database).try_for_each(|piece| sender.blocking_send(Ok(piece)))
+        encode_file(&database).try_for_each(|chunk| sender.blocking_send(Ok(chunk)))
     });
     let body = Body::from_stream(stream::poll_fn(move |context| pieces.poll_recv(context)));
     (headers, body).into_response()

@@ -99,7 +99,7 @@ impl<'a> Certificate<'a> {
     }
 
     /// Creates an error for a certificate that Java also rejects.
-    pub fn refusal(&self, reason: impl Into<String>) -> CertificateError {
+    pub fn invalid_error(&self, reason: impl Into<String>) -> CertificateError {
         self.error(reason.into(), false)
     }
 
@@ -162,8 +162,9 @@ impl<'a> Certificate<'a> {
     pub fn check_issuer_validity(&self, time: UnixTime) -> Result<(), CertificateError> {
         let [from, to] =
             [self.validity().not_before, self.validity().not_after].map(|at| date(at.timestamp()));
-        let reason = format!("the issuer certificate has expired or is not yet valid ({from} to {to})");
-        self.check_validity(time).map_err(|_| self.refusal(reason))
+        let reason =
+            format!("the issuer certificate has expired or is not yet valid ({from} to {to})");
+        self.check_validity(time).map_err(|_| self.invalid_error(reason))
     }
 
     /// Rejects certificates that Java cannot parse, and unknown critical extensions.
@@ -174,39 +175,39 @@ impl<'a> Certificate<'a> {
             let oid = extension.oid.as_bytes();
             let is_interpreted = matches!(oid, [0x55, 29, last] if KNOWN_EXTENSIONS.contains(last));
             if extension.critical && !is_interpreted {
-                return Err(self.refusal(format!("unsupported critical extension {id}")));
+                return Err(self.invalid_error(format!("unsupported critical extension {id}")));
             }
             let is_malformed = extension.parsed_extension().error().is_some();
             if is_malformed && (is_interpreted || id == NETSCAPE_CERT_TYPE) {
-                return Err(self.refusal(format!("malformed extension {id}")));
+                return Err(self.invalid_error(format!("malformed extension {id}")));
             }
             if !seen.insert(extension.oid.as_bytes()) {
-                return Err(self.refusal(format!("duplicate extension {id}")));
+                return Err(self.invalid_error(format!("duplicate extension {id}")));
             }
         }
         if !seen.is_empty() && self.version() != X509Version::V3 {
-            return Err(self.refusal("extensions require an X.509 v3 certificate"));
+            return Err(self.invalid_error("extensions require an X.509 v3 certificate"));
         }
         let names = self.subject_alternative_name().ok().flatten();
         let has_critical_names =
             names.is_some_and(|it| it.critical && !it.value.general_names.is_empty());
         if self.subject().iter().next().is_none() && !has_critical_names {
-            return Err(self.refusal("an empty subject requires a critical subjectAltName"));
+            return Err(self.invalid_error("an empty subject requires a critical subjectAltName"));
         }
         if self.issuer().iter().next().is_none() {
-            return Err(self.refusal("its issuer is empty"));
+            return Err(self.invalid_error("its issuer is empty"));
         }
         if self.signature_algorithm != self.tbs_certificate.signature {
-            return Err(self.refusal("mismatched signature algorithm fields"));
+            return Err(self.invalid_error("mismatched signature algorithm fields"));
         }
         Ok(())
     }
 
     /// Checks that the key usage, if there is one, allows signing certificates.
-    pub fn check_may_sign(&self) -> Result<(), CertificateError> {
+    pub fn check_cert_sign_usage(&self) -> Result<(), CertificateError> {
         match self.key_usage() {
             Ok(usage) if usage.as_ref().is_none_or(|it| it.value.key_cert_sign()) => Ok(()),
-            _ => Err(self.refusal("the key usage of this issuer lacks keyCertSign")),
+            _ => Err(self.invalid_error("the key usage of this issuer lacks keyCertSign")),
         }
     }
 
@@ -235,7 +236,7 @@ impl<'a> Certificate<'a> {
                 _ => continue,
             };
             if !is_allowed {
-                return Err(self.refusal(format!("its {what} lacks {needed}")));
+                return Err(self.invalid_error(format!("its {what} lacks {needed}")));
             }
         }
         Ok(())

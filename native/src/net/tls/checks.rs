@@ -86,15 +86,16 @@ pub fn log_warnings(tls: &TlsContext) {
 pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
     let mut warnings = context::suite_warnings(tls);
     warnings.extend(date_problems(tls, now).into_iter().map(|problem| problem.message));
-    if let (Ok(trust), Some(store)) = (context::trust(tls), &tls.trust_store) {
-        let unusable = trust.unusable().iter();
+    if let (Ok(trust), Some(store)) = (context::load_trust_store(tls), &tls.trust_store) {
+        let unusable = trust.unsupported_key_errors().iter();
         warnings.extend(unusable.map(|reason| store_error(tls, "trustStore", store, reason)));
     }
     // Client certificates are probably issued like the server's, so they would be rejected too.
     if tls.side == TlsSide::Client
         && let Some((reason, true)) = own_certificate_error(tls, Role::Server, now)
     {
-        warnings.push(format!("{reason}; client certificates with the same defect will be rejected"));
+        warnings
+            .push(format!("{reason}; client certificates with the same defect will be rejected"));
     }
     warnings
 }
@@ -119,7 +120,7 @@ pub fn check_own_certificate(tls: &TlsContext) -> Result<(), String> {
 /// Returns why the local trust store rejects the local certificate, and whether Java might accept
 /// it.
 fn own_certificate_error(tls: &TlsContext, role: Role, now: UnixTime) -> Option<(String, bool)> {
-    let (identity, trust) = (context::identity(tls).ok()?, context::trust(tls).ok()?);
+    let (identity, trust) = (context::identity(tls).ok()?, context::load_trust_store(tls).ok()?);
     let (leaf, intermediates) = identity.cert.split_first()?;
     let error = trust.validate(leaf, intermediates, now, role).err()?;
     let reason = describe_certificate_error(&error);

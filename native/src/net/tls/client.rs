@@ -53,7 +53,7 @@ impl Connector {
             (Some(both), None) => Some(read_store(both, store::identity)?),
             (Some(cert), Some(key)) => {
                 let chain = read_store(cert, store::certificates)?;
-                Some(read_store(key, |key| store::identity_with(chain, key))?)
+                Some(read_store(key, |key| store::identity_with_chain(chain, key))?)
             }
         };
         let config = Reloadable::fixed(client_config(builder, trust, identity));
@@ -67,7 +67,7 @@ impl Connector {
     pub fn from_properties(tls: &ClientTls) -> Result<Connector, String> {
         let identity = tls.has_key_store.then(|| context::identity(&tls.context)).transpose()?;
         let builder = context::builder(&tls.context, ClientConfig::builder_with_provider)?;
-        let config = client_config(builder, context::trust(&tls.context)?, identity);
+        let config = client_config(builder, context::load_trust_store(&tls.context)?, identity);
         let host_check = if tls.is_fips_mode && tls.context.checks_servers {
             HostCheck::Https
         } else {
@@ -84,7 +84,11 @@ impl Connector {
         let config = Reloadable::load(tls, |tls| {
             let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
             checks::check_own_certificate(tls)?;
-            Ok(client_config(builder, context::trust(tls)?, Some(context::identity(tls)?)))
+            Ok(client_config(
+                builder,
+                context::load_trust_store(tls)?,
+                Some(context::identity(tls)?),
+            ))
         })?;
         Ok(Connector { config, host_check: HostCheck::for_servers(tls) })
     }

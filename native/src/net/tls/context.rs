@@ -42,16 +42,16 @@ pub fn cert_resolver(identity: CertifiedKey) -> Arc<SingleCertAndKey> {
 }
 
 /// Loads the trust store.
-pub fn trust(tls: &TlsContext) -> Result<TrustVerifier, String> {
+pub fn load_trust_store(tls: &TlsContext) -> Result<TrustVerifier, String> {
     let store = tls.require_trust_store().map_err(|error| error.to_string())?;
     let trust = store::certificates(store).and_then(TrustVerifier::new);
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
 /// Loads the trust store, returning `None` if it is readable but has no usable certificate.
-pub fn trust_or_none(tls: &TlsContext) -> Result<Option<TrustVerifier>, String> {
+pub fn load_optional_trust_store(tls: &TlsContext) -> Result<Option<TrustVerifier>, String> {
     let store = tls.require_trust_store().map_err(|error| error.to_string())?;
-    let trust = store::certificates_or_none(store).map(|it| TrustVerifier::new(it).ok());
+    let trust = store::optional_certificates(store).map(|it| TrustVerifier::new(it).ok());
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 
@@ -124,7 +124,7 @@ pub fn suite_warnings(tls: &TlsContext) -> Vec<String> {
     let lost = identity(tls).map(|it| versions_without_suite(tls, &it)).unwrap_or_default();
     warnings.extend(lost.into_iter().map(|version| {
         let name = if version == TlsVersion::V1_2 { "TLSv1.2" } else { "TLSv1.3" };
-        format!("{key}: no enabled {name} cipher suite is compatible with the private key, so that version cannot be used")
+        format!("{key}: {name} is unusable: no enabled cipher suite matches the key")
     }));
     warnings
 }

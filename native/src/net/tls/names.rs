@@ -80,7 +80,7 @@ pub fn check_name_constraints(
         if let Some(name) = all.find(|name| !is_allowed(name, constraints, as_java)) {
             let (name, issuer) = (describe(name), issuer.name());
             let reason = format!("{name} violates the name constraints of {issuer}");
-            return Err(certificate.refusal(reason));
+            return Err(certificate.invalid_error(reason));
         }
     }
     Ok(())
@@ -101,7 +101,7 @@ fn constraints_of<'c, 'a>(
             return Ok(Some(parsed));
         }
     }
-    Err(issuer.refusal("its name constraints are malformed or have a minimum or maximum"))
+    Err(issuer.invalid_error("its name constraints are malformed or have a minimum or maximum"))
 }
 
 fn count_subtree_fields(extension: &[u8]) -> Option<usize> {

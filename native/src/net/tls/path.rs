@@ -28,7 +28,9 @@ pub fn validate<'a>(
     role: Role,
 ) -> Result<(), CertificateError> {
     if intermediates.len() >= CHAIN_LENGTH_MAX {
-        return Err(leaf.refusal(format!("its chain has over {CHAIN_LENGTH_MAX} certificates")));
+        return Err(
+            leaf.invalid_error(format!("its chain has over {CHAIN_LENGTH_MAX} certificates"))
+        );
     }
     let mut search = Search {
         intermediates,
@@ -58,7 +60,7 @@ impl<'s, 'a> Search<'s, 'a> {
     fn extend(&mut self, path: &[&'s Certificate<'a>]) -> bool {
         let Some(&last) = path.last() else { return false };
         for anchor in self.anchors {
-            if self.has_signed(anchor, last) {
+            if self.verify_issuer_signature(anchor, last) {
                 match check_anchor(anchor, last).and_then(|()| check_path(path, anchor, self.now)) {
                     Ok(()) => return true,
                     Err(error) => self.record_error(error),
@@ -67,12 +69,16 @@ impl<'s, 'a> Search<'s, 'a> {
         }
         self.intermediates.iter().any(|issuer| {
             !path.iter().any(|used| std::ptr::eq(*used, issuer))
-                && self.has_signed(issuer, last)
+                && self.verify_issuer_signature(issuer, last)
                 && self.extend(&[path, &[issuer]].concat())
         })
     }
 
-    fn has_signed(&mut self, issuer: &Certificate<'_>, issued: &Certificate<'_>) -> bool {
+    fn verify_issuer_signature(
+        &mut self,
+        issuer: &Certificate<'_>,
+        issued: &Certificate<'_>,
+    ) -> bool {
         if self.checks_left == 0 || !is_same_name(issuer.subject(), issued.issuer()) {
             return false;
         }
@@ -94,7 +100,7 @@ fn check_anchor(
     anchor: &Certificate<'_>,
     issued: &Certificate<'_>,
 ) -> Result<(), CertificateError> {
-    anchor.check_may_sign()?;
+    anchor.check_cert_sign_usage()?;
     let key_id = anchor.parsed_extensions().find_map(|extension| match extension {
         ParsedExtension::SubjectKeyIdentifier(id) => Some(id),
         _ => None,
@@ -106,7 +112,7 @@ fn check_anchor(
             && named.authority_cert_serial.is_some_and(|serial| serial != anchor.raw_serial());
         if is_other_key || is_other_serial {
             let reason = format!("its authority key identifier does not match {}", anchor.name());
-            return Err(issued.refusal(reason));
+            return Err(issued.invalid_error(reason));
         }
     }
     Ok(())
@@ -124,11 +130,14 @@ fn check_path(
     for (index, issuer) in path.iter().enumerate().skip(1).rev() {
         issuer.check_issuer_validity(now)?;
         let constraints = issuer.basic_constraints().ok().flatten().filter(|it| it.value.ca);
-        let constraints = constraints.ok_or_else(|| issuer.refusal("this issuer lacks CA:TRUE"))?;
-        issuer.check_may_sign()?;
+        let constraints =
+            constraints.ok_or_else(|| issuer.invalid_error("this issuer lacks CA:TRUE"))?;
+        issuer.check_cert_sign_usage()?;
         let below = path[1..index].iter().filter(|it| !it.is_self_issued()).count();
         if constraints.value.path_len_constraint.is_some_and(|max| below > max as usize) {
-            return Err(issuer.refusal("the chain exceeds the path length that this issuer allows"));
+            return Err(
+                issuer.invalid_error("the chain exceeds the path length that this issuer allows")
+            );
         }
         check_name_constraints(issuer, &path[..index], true)?;
     }
@@ -150,7 +159,7 @@ fn check_policies(path: &[&Certificate<'_>]) -> Result<(), CertificateError> {
                     if extension.critical
                         && policies.iter().any(|it| it.policy_qualifiers.is_some()) =>
                 {
-                    return Err(certificate.refusal("its critical policies have qualifiers"));
+                    return Err(certificate.invalid_error("its critical policies have qualifiers"));
                 }
                 ParsedExtension::PolicyMappings(list) if depth > 0 => {
                     has_mappings = true;
@@ -158,7 +167,7 @@ fn check_policies(path: &[&Certificate<'_>]) -> Result<(), CertificateError> {
                     let mut ids =
                         pairs.flat_map(|it| [&it.issuer_domain_policy, &it.subject_domain_policy]);
                     if ids.any(|id| id.as_bytes() == ANY_POLICY) {
-                        return Err(certificate.refusal("anyPolicy must not be mapped"));
+                        return Err(certificate.invalid_error("anyPolicy must not be mapped"));
                     }
                 }
                 ParsedExtension::PolicyConstraints(constraints)

@@ -66,8 +66,9 @@ impl Acceptor {
         let config = Reloadable::load(tls, server_config)?;
         let is_watched =
             tls.side == TlsSide::Client && !tls.reloads && tls.client_auth != ClientAuth::None;
-        let latest_trust =
-            is_watched.then(|| Reloadable::watch(tls, context::trust_or_none)).transpose()?;
+        let latest_trust = is_watched
+            .then(|| Reloadable::watch(tls, context::load_optional_trust_store))
+            .transpose()?;
         Ok(Acceptor { config, latest_trust, host_check: HostCheck::for_clients(tls) })
     }
 
@@ -93,8 +94,9 @@ impl Acceptor {
                 None => Err("the store has no usable certificate".into()),
             };
             outcome.map_err(|reason| {
-                let reason =
-                    format!("the client certificate is not trusted by the current ssl.trustStore: {reason}");
+                let reason = format!(
+                    "the client certificate is not trusted by the current ssl.trustStore: {reason}"
+                );
                 io::Error::new(io::ErrorKind::PermissionDenied, reason)
             })?;
         }
@@ -123,9 +125,12 @@ fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
     let builder = context::builder(tls, ServerConfig::builder_with_provider)?;
     let builder = match tls.client_auth {
         ClientAuth::None => builder.with_no_client_auth(),
-        ClientAuth::Want => builder
-            .with_client_cert_verifier(Arc::new(context::trust(tls)?.allow_unauthenticated())),
-        ClientAuth::Need => builder.with_client_cert_verifier(Arc::new(context::trust(tls)?)),
+        ClientAuth::Want => builder.with_client_cert_verifier(Arc::new(
+            context::load_trust_store(tls)?.allow_unauthenticated(),
+        )),
+        ClientAuth::Need => {
+            builder.with_client_cert_verifier(Arc::new(context::load_trust_store(tls)?))
+        }
     };
     let identity = context::identity(tls)?;
     context::check_suites(tls, &identity)?;

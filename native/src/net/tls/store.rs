@@ -64,7 +64,7 @@ pub fn certificates(store: &Store) -> Result<Chain, String> {
 }
 
 /// Reads a trust store that may have no certificates.
-pub fn certificates_or_none(store: &Store) -> Result<Chain, String> {
+pub fn optional_certificates(store: &Store) -> Result<Chain, String> {
     read(store).map(|entries| entries.trusted)
 }
 
@@ -74,7 +74,7 @@ pub fn identity(store: &Store) -> Result<CertifiedKey, String> {
 }
 
 /// Reads the private key of a key store and pairs it with `chain`.
-pub fn identity_with(chain: Chain, store: &Store) -> Result<CertifiedKey, String> {
+pub fn identity_with_chain(chain: Chain, store: &Store) -> Result<CertifiedKey, String> {
     certified_key(KeyEntry { chain, ..first_key(store)? })
 }
 

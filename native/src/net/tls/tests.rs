@@ -103,14 +103,14 @@ fn with_stores(key_store: Store, trust_store: Store) -> TlsContext {
 
 /// Accepts one connection from a client that runs `call` on its own thread.
 async fn accept_one<T: Send + 'static>(
-    door: &AcceptMode,
+    accept_mode: &AcceptMode,
     call: impl FnOnce(StdStream) -> T + Send + 'static,
 ) -> (io::Result<Stream>, thread::JoinHandle<T>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let addr = listener.local_addr().expect("no local address");
     let client = thread::spawn(move || call(StdStream::connect(addr).expect("connect failed")));
     let (socket, remote) = listener.accept().await.expect("accept failed");
-    (door.accept(socket, remote.ip()).await, client)
+    (accept_mode.accept(socket, remote.ip()).await, client)
 }
 
 fn tls_client(config: ClientConfig, socket: StdStream) -> StreamOwned<ClientConnection, StdStream> {
@@ -144,10 +144,10 @@ async fn received(mut events: EventReceiver, count: usize) -> (Vec<u8>, EventRec
 async fn transfers_large_payloads_with_both_versions() {
     const PAYLOAD_SIZE: usize = 8 << 20;
     let authority = Authority::new();
-    let door = tls_mode(&authority.server());
+    let accept_mode = tls_mode(&authority.server());
     for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
         let config = authority.client(Some(&authority.identity("bob", "10.0.0.1")), version);
-        let (stream, client) = accept_one(&door, move |socket| {
+        let (stream, client) = accept_one(&accept_mode, move |socket| {
             let mut stream = tls_client(config, socket);
             stream.write_all(&vec![b'c'; PAYLOAD_SIZE]).expect("write failed");
             stream.flush().expect("write failed");
@@ -217,7 +217,11 @@ async fn accepts_only_trusted_clients() {
         (&want, Some(&foreign), Err("invalid peer certificate: ")),
         (&none, Some(&foreign), Ok(None)),
         (&address, Some(&here), Ok(bob)),
-        (&address, Some(&elsewhere), Err("ssl.clientHostnameVerification: certificate does not match")),
+        (
+            &address,
+            Some(&elsewhere),
+            Err("ssl.clientHostnameVerification: certificate does not match"),
+        ),
     ];
     for (tls, identity, expected) in cases {
         let config = authority.client(identity.map(String::as_str), TlsVersion::V1_3);
@@ -310,8 +314,9 @@ async fn connect_peers(from: &TlsContext, to: &TlsContext, host: &str) -> Result
     let addr = listener.local_addr().expect("no local address");
     let calling = TcpStream::connect(addr).await.expect("connect failed");
     let (called, remote) = listener.accept().await.expect("accept failed");
-    let (connector, door) = (Connector::for_peers(from).expect("invalid stores"), tls_mode(to));
-    match tokio::join!(connector.connect(calling, host), door.accept(called, remote.ip())) {
+    let (connector, accept_mode) =
+        (Connector::for_peers(from).expect("invalid stores"), tls_mode(to));
+    match tokio::join!(connector.connect(calling, host), accept_mode.accept(called, remote.ip())) {
         (Ok(_), Ok(stream)) => Ok(stream.subject().expect("no client certificate").to_owned()),
         (calling, called) => Err(format!("{:?} {:?}", calling.err(), called.err())),
     }
@@ -424,13 +429,13 @@ async fn an_address_does_not_match_a_dns_name() {
 #[tokio::test]
 async fn sessions_are_not_resumed() {
     let authority = Authority::new();
-    let door = tls_mode(&authority.server());
+    let accept_mode = tls_mode(&authority.server());
     for version in [TlsVersion::V1_2, TlsVersion::V1_3] {
         let config = authority.client(Some(&authority.identity("bob", "10.0.0.1")), version);
         for _ in 0..2 {
             // Clones share the session cache.
             let config = config.clone();
-            let (stream, client) = accept_one(&door, move |socket| {
+            let (stream, client) = accept_one(&accept_mode, move |socket| {
                 let mut stream = tls_client(config, socket);
                 stream.read_exact(&mut [0]).expect("the server sends a byte");
                 stream.conn.handshake_kind()
@@ -511,10 +516,10 @@ async fn without_reloading_only_removals_from_the_trust_store_apply() {
     let [kept, removed, added] = [(); 3].map(|()| Authority::new());
     let tls = kept.server();
     kept.file("roots.pem", &format!("{}{}", kept.pem, removed.pem));
-    let door = tls_mode(&tls);
+    let accept_mode = tls_mode(&tls);
     let is_accepted = async |issuer: &Authority| {
         let config = kept.client(Some(&issuer.identity("bob", "10.0.0.1")), TlsVersion::V1_3);
-        accept_one(&door, probe_client(config)).await.0.is_ok()
+        accept_one(&accept_mode, probe_client(config)).await.0.is_ok()
     };
     assert!(is_accepted(&removed).await);
     kept.file("roots.pem", &format!("{}{}", kept.pem, added.pem));
@@ -555,7 +560,7 @@ async fn a_client_verifies_the_host_according_to_fips_mode() {
         let key = KeyPair::generate().expect("a key");
         let pem = params.signed_by(&key, &authority.issuer).expect("signing failed").pem();
         let key_store = authority.file("named.pem", &(pem + &key.serialize_pem()));
-        let door = tls_mode(&TlsContext {
+        let accept_mode = tls_mode(&TlsContext {
             key_store,
             client_auth: ClientAuth::None,
             ..authority.server()
@@ -572,8 +577,10 @@ async fn a_client_verifies_the_host_according_to_fips_mode() {
             let address = listener.local_addr().expect("no local address");
             let client = TcpStream::connect(address).await.expect("connect failed");
             let (server, remote) = listener.accept().await.expect("a connection");
-            let (outcome, _) =
-                tokio::join!(connector.connect(client, host), door.accept(server, remote.ip()));
+            let (outcome, _) = tokio::join!(
+                connector.connect(client, host),
+                accept_mode.accept(server, remote.ip())
+            );
             assert_eq!(outcome.is_ok(), expected, "{common} {alternative:?} for {host} {mode}");
         }
     }

@@ -63,7 +63,7 @@ impl TrustVerifier {
     }
 
     /// Returns an error message for each certificate in the store whose key is not supported.
-    pub fn unusable(&self) -> &[String] {
+    pub fn unsupported_key_errors(&self) -> &[String] {
         &self.unusable
     }
 

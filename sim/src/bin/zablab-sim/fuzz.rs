@@ -97,7 +97,7 @@ fn parse_lab_url(url: &str) -> Result<String, String> {
 }
 
 impl Options {
-    fn plan(&self, seed: u64) -> FuzzParams {
+    fn fuzz_params(&self, seed: u64) -> FuzzParams {
         let bugs = bug_set(&self.bugs);
         FuzzParams { servers: self.servers, seed, bugs, faults: self.faults }
     }
@@ -239,7 +239,7 @@ fn run_worker(
         }
         let seed = options.seed.wrapping_add(run);
         SEED.set(seed);
-        let mut report = fuzz::run(options.plan(seed));
+        let mut report = fuzz::run(options.fuzz_params(seed));
         let hash = if options.hash { report.schedule.trace_hash() } else { 0 };
         if report.failure.is_none() {
             // Drop the configuration to save memory while the report is queued; only the step count

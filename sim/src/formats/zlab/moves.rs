@@ -177,7 +177,7 @@ impl fmt::Display for Move {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Move::Auto(steps) => write!(f, "auto {steps}"),
-            Move::Act(act) => f.write_str(&to_legacy(act)),
+            Move::Act(action) => f.write_str(&to_legacy(action)),
             Move::Step(exact) => write!(f, "step {}", to_legacy(exact)),
         }
     }

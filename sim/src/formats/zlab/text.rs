@@ -12,7 +12,7 @@ const CONTENT_HEADER: &str = "zablab run 1";
 
 /// Formats a run as text. Line breaks in strings from the page become spaces.
 pub(super) fn write(run: &RecordedRun) -> String {
-    let mut text = format!("{CONTENT_HEADER}\ncore {}\n", one_line(&run.core));
+    let mut text = format!("{CONTENT_HEADER}\ncore {}\n", replace_line_breaks(&run.core));
     let mut line = |what: std::fmt::Arguments<'_>| {
         // Writing to a string cannot fail.
         let _ = text.write_fmt(what);
@@ -35,14 +35,14 @@ pub(super) fn write(run: &RecordedRun) -> String {
     line(format_args!("cursor {} {}", run.cursor.branch, run.cursor.position));
     for (name, value) in [("select", &run.select), ("tab", &run.tab), ("lesson", &run.lesson)] {
         if let Some(value) = value {
-            line(format_args!("{name} {}", one_line(value)));
+            line(format_args!("{name} {}", replace_line_breaks(value)));
         }
     }
     line(format_args!("hash {:016x}", run.hash));
     text
 }
 
-fn one_line(text: &str) -> String {
+fn replace_line_breaks(text: &str) -> String {
     text.replace(['\n', '\r'], " ").trim().to_owned()
 }
 
@@ -107,7 +107,9 @@ impl<'a> Lines<'a> {
         self.at += 1;
         match value.strip_prefix(' ') {
             Some(value)
-                if !value.is_empty() && value.len() <= LINE_LEN_MAX && one_line(value) == value =>
+                if !value.is_empty()
+                    && value.len() <= LINE_LEN_MAX
+                    && replace_line_breaks(value) == value =>
             {
                 Ok(Some(value.to_owned()))
             }
@@ -143,7 +145,7 @@ impl<'a> Lines<'a> {
 
     fn branches(&mut self) -> Result<Vec<Branch>, ParseError> {
         let mut branches: Vec<Branch> = Vec::new();
-        let (mut moves, mut auto, mut demand) = (0, 0, RequestBudget::default());
+        let (mut moves, mut auto, mut budget) = (0, 0, RequestBudget::default());
         while let Some(line) = self.peek().filter(|line| !line.starts_with("cursor ")) {
             self.at += 1;
             if line == "branch" || line.starts_with("branch ") {
@@ -167,8 +169,8 @@ impl<'a> Lines<'a> {
                     "at most {MOVES_MAX} moves and {AUTO_STEPS_MAX} steps"
                 ));
             }
-            if let Move::Act(act) = &step
-                && let Err(excess) = demand.add(act)
+            if let Move::Act(action) = &step
+                && let Err(excess) = budget.add(action)
             {
                 return self.error_at_previous(&excess.to_string());
             }

@@ -322,5 +322,7 @@ fn keeps_first_violation_of_each_invariant() {
     run.accept(2, 1);
     let broken: Vec<_> = run.checker.violations().iter().map(|v| (v.invariant, v.step)).collect();
     assert_eq!(broken, [(Invariant::L6, 5)]);
-    assert!(Invariant::ALL.iter().all(|one| one.id().len() >= 2 && one.sentence().ends_with('.')));
+    assert!(
+        Invariant::ALL.iter().all(|one| one.id().len() >= 2 && one.description().ends_with('.'))
+    );
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use zablab_core::config::ElectionAlg;
-use zablab_core::policy::InjectedBugs;
+use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::quorum::Quorums;
 use zablab_core::types::ServerId;
 

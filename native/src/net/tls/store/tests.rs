@@ -85,7 +85,8 @@ fn reports_reason_for_unusable_key() {
     assert_eq!(why("java8-keypass.jks"), "the key \"zk\" does not use the store's password");
     assert!(why("pbe-sha1-rc4.pem").contains("openssl pkcs8 -topk8"));
     let other = certificates(&vector("root.pem", "")).expect("invalid PEM");
-    identity_with(other, &vector("java8.p12", "secret")).expect_err("the key should not match");
+    identity_with_chain(other, &vector("java8.p12", "secret"))
+        .expect_err("the key should not match");
 }
 
 #[test]

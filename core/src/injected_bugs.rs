@@ -11,7 +11,7 @@
 use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 
 #[doc(hidden)]
-pub use crate::compat::policy::*;
+pub use crate::compat::injected_bugs::*;
 
 /// The protocol decisions that a simulation can change to inject a bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]

@@ -263,7 +263,7 @@ mod tests {
     use super::*;
 
     /// The templates of the messages that can appear in a trace, as hashed. Never edit a line.
-    const LEGACY_MESSAGES: &str = include_str!("legacy_messages.txt");
+    const LEGACY_MESSAGES: &str = include_str!("../../../tests/fixtures/hashed-messages.txt");
 
     /// Returns the quoted text in the Rust files under `dir`, with each placeholder as `{}`.
     fn string_literals(dir: &Path) -> Vec<String> {
@@ -272,8 +272,7 @@ mod tests {
             let path = entry.expect("a directory entry").path();
             if path.is_dir() {
                 literals.extend(string_literals(&path));
-            } else if path.extension() == Some("rs".as_ref()) && !path.ends_with("legacy_wording.rs")
-            {
+            } else if path.extension() == Some("rs".as_ref()) && !path.ends_with("compat.rs") {
                 let source = fs::read_to_string(&path).expect("a source file");
                 let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
                 let joined: String = code.split("\\\n").map(str::trim_start).collect();
