@@ -18,7 +18,7 @@ export type Host = string;
 export type Micros = number;
 
 /**
- * A session id. Its top byte is the id of the server that created it.
+ * A session id. The top byte of a session id is the id of the server that created the session.
  */
 export type Hex = string;
 
@@ -1143,7 +1143,7 @@ line: string,
  */
 answers: Array<string>, 
 /**
- * The position at which the answer is known if the learner does not intervene.
+ * The position at which the answer is known if the student does not intervene.
  */
 known: number, } | { "is": "task", 
 /**
@@ -1152,7 +1152,7 @@ known: number, } | { "is": "task",
 predicate: string, });
 
 /**
- * The kind of a lesson milestone.
+ * The kind of a milestone in a lesson script.
  */
 export type ForReader = { "is": "mark" } | { "is": "question", 
 /**
@@ -1164,7 +1164,7 @@ line: string,
  */
 answers: Array<string>, 
 /**
- * The position at which the answer is known if the learner does not intervene.
+ * The position at which the answer is known if the student does not intervene.
  */
 known: number, } | { "is": "task", 
 /**

@@ -88,8 +88,8 @@ fn z3_detects_diverging_commits() {
     run.commit(1, z(2, 1));
     run.apply(1, z(2, 1));
     run.assert_violations(expect![[r#"
-        Z11 violated at step 46: leader 1 of epoch 2 has the committed transactions only
-            up to (0,0), but (1,1) was already committed
+        Z11 violated at step 46: leader 1 of epoch 2 is missing committed transactions:
+            it has them up to (0,0), but (1,1) was already committed
         L5 violated at step 48: leader 1 committed (2,1) before a quorum of 3 voters
             acknowledged it (only [1] did)
         Z3 violated at step 48: leader 1 committed (2,1) in a history that diverges
@@ -154,8 +154,8 @@ fn z11_detects_leader_missing_committed_transaction() {
     run.adopt(1, 2);
     run.establish(1, 2);
     run.assert_violations(expect![[r#"
-        Z11 violated at step 44: leader 1 of epoch 2 has the committed transactions only
-            up to (0,0), but (1,1) was already committed
+        Z11 violated at step 44: leader 1 of epoch 2 is missing committed transactions:
+            it has them up to (0,0), but (1,1) was already committed
     "#]]);
 }
 

@@ -32,8 +32,8 @@ fn k6_detects_lost_acknowledged_write() {
     run.assert_violations(expect![[r#"
         Z10 violated at step 39: (1,1) was committed, but is durable only on servers [3]
             of 3 voters
-        Z11 violated at step 47: leader 2 of epoch 2 has the committed transactions only
-            up to (0,0), but (1,1) was already committed
+        Z11 violated at step 47: leader 2 of epoch 2 is missing committed transactions:
+            it has them up to (0,0), but (1,1) was already committed
         K6 violated at step 47: write (1,1) of call 7 was acknowledged, but leader 2 of
             epoch 2 does not have it (its history ends with (0,0))
     "#]]);
@@ -54,8 +54,8 @@ fn k1_detects_non_linearizable_writes() {
     run.start_write(2, 8);
     run.finish_write(8, z(1, 1));
     run.assert_violations(expect![[r#"
-        K1 violated at step 50: call 8 began after call 7 succeeded at (1,2), but was
-            committed as (1,1)
+        K1 violated at step 50: write order violated: call 8 began after call 7
+            succeeded at (1,2), but was committed with the earlier zxid (1,1)
     "#]]);
 }
 
@@ -152,8 +152,8 @@ fn k5_detects_stale_sync() {
     run.checker.on_client_call(ClientId(2), CallId(8), &Request::Sync { path: "/".into() });
     run.finish_call(2, 8, z(1, 1), Response::Sync { path: "/".into() });
     run.assert_violations(expect![[r#"
-        K5 violated at step 50: sync call 8 returned at (1,1), but began after call 7
-            succeeded at (1,2)
+        K5 violated at step 50: stale sync: call 8 returned zxid (1,1), but began after
+            call 7 succeeded at (1,2)
     "#]]);
 }
 
@@ -172,8 +172,8 @@ fn k5_allows_deposed_leader_only_without_sync_quorum() {
         match sync_quorum {
             false => run.assert_violations(expect![[""]]),
             true => run.assert_violations(expect![[r#"
-                K5 violated at step 71: sync call 8 returned at (1,1), but began after call 7
-                    succeeded at (2,1)
+                K5 violated at step 71: stale sync: call 8 returned zxid (1,1), but began after
+                    call 7 succeeded at (2,1)
             "#]]),
         }
     }

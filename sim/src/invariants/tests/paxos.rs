@@ -182,8 +182,8 @@ fn x3_detects_second_or_unproposed_chosen_value() {
     run.assert_violations(expect![[r#"
         X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
             ballot (2,11)
-        X3 violated at step 9: "v" was chosen in ballot (1,12), and then "w" in ballot
-            (2,11)
+        X3 violated at step 9: two values were chosen: "v" in ballot (1,12) and "w" in
+            ballot (2,11)
     "#]]);
 
     let mut run = PaxosRun::new();

@@ -73,8 +73,8 @@ fn k3_detects_value_never_written() {
 fn k3_detects_overwritten_value() {
     let calls = [set(1, z(1, 1), "x"), set(2, z(1, 2), "y"), get(3, z(1, 2), z(1, 1), "x")];
     check_calls(&calls).assert_violations(expect![[r#"
-        K3 violated at step 4: call 3 read /a at (1,2) with mzxid (1,1), but call 2
-            observed a newer value written at (1,2)
+        K3 violated at step 4: stale read: call 3 read /a at (1,2) with mzxid (1,1), but
+            call 2 observed a newer value written at (1,2)
     "#]]);
 }
 
@@ -82,8 +82,8 @@ fn k3_detects_overwritten_value() {
 fn k3_detects_value_newer_than_reply() {
     let calls = [get(1, z(1, 1), z(1, 2), "y")];
     check_calls(&calls).assert_violations(expect![[r#"
-        K3 violated at step 4: call 1 read /a as modified at (1,2), but the reply zxid
-            is (1,1)
+        K3 violated at step 4: call 1 returned a stat of /a with zxid (1,2), which is
+            later than the reply's zxid (1,1)
     "#]]);
 }
 

@@ -55,8 +55,8 @@ fn w1_detects_notification_after_reply() {
     run.finish_call(1, 2, z(1, 2), Response::Sync { path: "/a".into() });
     run.notify(z(1, 2), &[1]);
     run.assert_violations(expect![[r#"
-        W1 violated at step 7: client 1 was notified of (1,2) on /a after call 2
-            returned at (1,2)
+        W1 violated at step 7: client 1 received the watch event for /a at (1,2) late:
+            call 2 had already returned zxid (1,2)
     "#]]);
 }
 
@@ -68,10 +68,10 @@ fn w1_w4_detect_missing_notification() {
     run.connected();
     run.read(2, false, z(1, 2));
     run.assert_violations(expect![[r#"
-        W1 violated at step 7: call 2 showed client 1 a change to /a before the watch of
-            call 1 fired
-        W4 violated at step 8: client 1 was never notified of a change to /a that call 1
-            watched and call 2 observed
+        W1 violated at step 7: client 1 saw a change to /a in call 2 before receiving
+            the event of the watch set by call 1
+        W4 violated at step 8: client 1 missed a watch event for /a: call 1 set the
+            watch, and call 2 saw the change
     "#]]);
 }
 
@@ -83,8 +83,8 @@ fn w2_detects_reordered_notifications() {
     run.notify(z(1, 3), &[1]);
     run.notify(z(1, 2), &[]);
     run.assert_violations(expect![[r#"
-        W2 violated at step 7: client 1 was notified of (1,2) on /a out of order, after
-            (1,3)
+        W2 violated at step 7: client 1 received the watch event for /a at (1,2) out of
+            order, after (1,3)
     "#]]);
 }
 
@@ -96,8 +96,8 @@ fn w3_detects_notification_for_seen_change() {
     run.connected();
     run.notify(z(1, 2), &[1]);
     run.assert_violations(expect![[r#"
-        W3 violated at step 7: client 1 was notified of (1,2) on /a by the watch of call
-            1, which had already seen (1,2)
+        W3 violated at step 7: client 1 received a watch event for /a at (1,2), but call
+            1, which set the watch, had already seen (1,2)
     "#]]);
 }
 
@@ -109,8 +109,8 @@ fn w3_detects_watch_firing_twice() {
     run.notify(z(1, 2), &[1]);
     run.notify(z(1, 3), &[1]);
     run.assert_violations(expect![[r#"
-        W3 violated at step 7: client 1 was notified of /a by the watch of call 1, which
-            is not active
+        W3 violated at step 7: client 1 received a watch event for /a, but the watch set
+            by call 1 is not active
     "#]]);
 }
 
