@@ -325,7 +325,7 @@ mod tests {
             (empty(0), "malformed response body"),
             (empty(-102), "failed: NoAuth"),
             (empty(-999), "failed: error -999"),
-            (Bytes::from_static(b"HTTP"), "frame of"),
+            (Bytes::from_static(b"HTTP"), "invalid frame length"),
             (Bytes::new(), "closed by the server"),
         ] {
             let error = second_reply_error(reply).await;

@@ -113,7 +113,7 @@ fn nonstandard_sasl_requirement_cannot_override_schemes() {
     assert!(read(enforce, &[("zookeeper.sessionRequireClientSASLAuth", Some("true"))]).is_ok());
     for line in [format!("zookeeper.{line}"), format!("{line} # x")] {
         let error = read(&format!("{enforce}{line}"), &[]).expect_err(&line);
-        assert!(error.contains("would replace enforce.auth.schemes"), "{error}");
+        assert!(error.contains("conflicts with enforce.auth.schemes"), "{error}");
     }
 }
 
