@@ -109,15 +109,26 @@ fn shrinks_failure_that_appears_after_healing() {
     assert_eq!((again.name(), at), ("E6", after));
 }
 
-/// In this schedule a follower's DIFF contains a reconfig that is older than the configuration in
-/// NEWLEADER. `/zookeeper/config` must end up with the newer one, as on the other servers.
-#[test]
-fn older_reconfig_in_diff_does_not_overwrite_config_znode() {
+/// Runs one schedule with every fault except `zoo-cfg`.
+fn run_without_zoo_cfg(servers: u32, seed: u64) -> Option<Failure> {
     let faults = "crash,partition,reset,drop,hold,slow-disk,fail-disk,fill-disk,flip-byte,pause,\
         wipe-disk,skew-clock,crash-client,power-off,lose-sectors,torn-write,\
         partition-one-way,delay,jitter,packet-loss,duplicate-all,hold-reads,jump-clock,\
         drift-clock,pause-until-expired,force-election";
     let faults = faults.parse().expect("the fault names are valid");
-    let params = FuzzParams { servers: 5, seed: 2_000_616, bugs: BugSet::default(), faults };
-    assert_eq!(fuzz::run(params).failure, None);
+    fuzz::run(FuzzParams { servers, seed, bugs: BugSet::default(), faults }).failure
+}
+
+/// In this schedule a follower's DIFF contains a reconfig that is older than the configuration in
+/// NEWLEADER. `/zookeeper/config` must end up with the newer one, as on the other servers.
+#[test]
+fn older_reconfig_in_diff_does_not_overwrite_config_znode() {
+    assert_eq!(run_without_zoo_cfg(5, 2_000_616), None);
+}
+
+/// In this schedule both followers lose power and elect a new leader. The old leader then proposes
+/// to expire a session that has moved to them, and the session must survive.
+#[test]
+fn deposed_leader_cannot_expire_session() {
+    assert_eq!(run_without_zoo_cfg(3, 4_016_896), None);
 }

@@ -8,7 +8,7 @@
 use zablab_core::limits::NOTIFICATION_INTERVAL_MAX_MS;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::{Event, LearnerRejection, RoleExitReason};
-use zablab_core::types::{MonoTime, ServerId, SessionId, Xid};
+use zablab_core::types::{Epoch, MonoTime, ServerId, SessionId, Xid};
 
 use super::pending_map::PendingMap;
 use super::shadow::ShadowState;
@@ -75,8 +75,8 @@ pub(super) struct LivenessChecker {
     touched: SortedMap<(ServerId, SessionId), MonoTime>,
     /// The arrival time of each pending request, by server and session.
     pending_requests: SortedMap<(ServerId, SessionId), PendingMap<Xid, MonoTime>>,
-    /// The arrival time and the server of each session's last answered request.
-    answered: SortedMap<SessionId, (MonoTime, ServerId)>,
+    /// The arrival time and the server of each session's last answered request in each epoch.
+    answered: SortedMap<(SessionId, Epoch), (MonoTime, ServerId)>,
     /// The last time at which communication between servers was disrupted.
     last_disruption: MonoTime,
 }
@@ -151,7 +151,8 @@ impl LivenessChecker {
                 if let Some(at) =
                     pending_requests.and_then(|pending_requests| pending_requests.remove(xid))
                 {
-                    let last = self.answered.entry(*session).or_insert((at, id));
+                    let epoch = facts.server(id).durable.epochs.current;
+                    let last = self.answered.entry((*session, epoch)).or_insert((at, id));
                     *last = (*last).max((at, id));
                 }
             }
@@ -176,6 +177,8 @@ impl LivenessChecker {
                 self.touched.insert((id, *session), self.now);
             }
             Event::SessionExpired { session } if facts.server(id).decides_commits() => {
+                let epoch = facts.server(id).durable.epochs.current;
+                self.check_timeout_since_last_reply(id, epoch, *session, report);
                 self.check_expiry(id, *session, report);
             }
             Event::SessionExpired { session } => {
@@ -277,15 +280,21 @@ impl LivenessChecker {
         }
     }
 
-    /// Checks K9: a session lasts for its timeout after the last request that any server answered,
-    /// even if that server has crashed since. Requests to a partitioned server do not count.
+    /// Checks K9: a session lasts for its timeout after the last request that any server of the
+    /// leader's epoch answered, even if that server has crashed since.
+    ///
+    /// Requests that cannot be reported to the leader do not count: those to a partitioned server,
+    /// and those to a server of another epoch. After a power failure of its followers, a deposed
+    /// leader keeps running next to its successor without any partition. It may then propose to
+    /// expire a live session, but can never commit that proposal.
     fn check_timeout_since_last_reply(
         &self,
         id: ServerId,
+        epoch: Epoch,
         session: SessionId,
         report: &mut ViolationLog,
     ) {
-        let answered = self.answered.get(&session).copied();
+        let answered = self.answered.get(&(session, epoch)).copied();
         let (Some((at, by)), Some(timeout_ms)) = (answered, self.timeouts.get(&session)) else {
             return;
         };
@@ -304,7 +313,6 @@ impl LivenessChecker {
     /// Checks K9: a session lasts for its timeout after the current leader was established, and
     /// after that leader last received a request of the session.
     fn check_expiry(&mut self, id: ServerId, session: SessionId, report: &mut ViolationLog) {
-        self.check_timeout_since_last_reply(id, session, report);
         let touched = self.touched.remove(&(id, session));
         let (Some(since), Some(timeout_ms)) =
             (self.established.get(&id), self.timeouts.get(&session))

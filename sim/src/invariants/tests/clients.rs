@@ -220,6 +220,39 @@ fn k9_detects_early_expiry() {
     "#]]);
 }
 
+/// Lets server 2 answer a request, and leader 3 expire the session after half its timeout.
+fn expire_soon_after_reply(run: &mut TestRun) {
+    let (session, xid) = (SessionId(5), Xid(1));
+    run.event(
+        2,
+        Event::SessionAttached { session, conn: ConnId(1), timeout_ms: 10_000, renewed: false },
+    );
+    run.next().on_time(MonoTime(20_000_000), MonoTime(0));
+    run.event(2, Event::Requested { session, xid, op: CREATE, path: None });
+    run.event(2, Event::Replied { session, xid, op: CREATE, zxid: z(1, 1), error: 0 });
+    run.next().on_time(MonoTime(25_000_000), MonoTime(0));
+    run.event(3, Event::SessionExpired { session });
+}
+
+#[test]
+fn k9_detects_expiry_soon_after_reply_of_follower() {
+    let mut run = after_one_write();
+    expire_soon_after_reply(&mut run);
+    run.assert_violations(expect![[r#"
+        K9 violated at step 42: leader 3 expired session 0x5 less than its timeout of
+            10000 ms after a request that server 2 answered
+    "#]]);
+}
+
+#[test]
+fn k9_allows_deposed_leader_to_propose_expiry() {
+    let mut run = after_one_write();
+    run.append(1, z(1, 1));
+    run.elect(2, 1, 2, z(1, 1));
+    expire_soon_after_reply(&mut run);
+    run.assert_violations(expect![""]);
+}
+
 #[test]
 fn k9_detects_reply_in_closed_session() {
     let mut run = after_one_write();
