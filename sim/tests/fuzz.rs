@@ -132,3 +132,10 @@ fn older_reconfig_in_diff_does_not_overwrite_config_znode() {
 fn deposed_leader_cannot_expire_session() {
     assert_eq!(run_without_zoo_cfg(3, 4_016_896), None);
 }
+
+/// In this schedule a follower answers a ping just before the session's timeout, and its report
+/// reaches the leader too late.
+#[test]
+fn expiry_may_race_with_report_of_follower() {
+    assert_eq!(run_without_zoo_cfg(3, 4_057_269), None);
+}

@@ -8,7 +8,8 @@
 use zablab_core::limits::NOTIFICATION_INTERVAL_MAX_MS;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::{Event, LearnerRejection, RoleExitReason};
-use zablab_core::types::{Epoch, MonoTime, ServerId, SessionId, Xid};
+use zablab_core::types::{Epoch, MonoTime, ServerId, SessionId, Xid, Zxid};
+use zablab_core::wire::quorum::PacketKind;
 
 use super::pending_map::PendingMap;
 use super::shadow::ShadowState;
@@ -77,6 +78,9 @@ pub(super) struct LivenessChecker {
     pending_requests: SortedMap<(ServerId, SessionId), PendingMap<Xid, MonoTime>>,
     /// The arrival time and the server of each session's last answered request in each epoch.
     answered: SortedMap<(SessionId, Epoch), (MonoTime, ServerId)>,
+    /// The number of session activity reports that a learner sent in an epoch, and that the leader
+    /// has not received. A report is an unsolicited PING, which has zxid 0.
+    unreceived_reports: SortedMap<(ServerId, Epoch), u32>,
     /// The last time at which communication between servers was disrupted.
     last_disruption: MonoTime,
 }
@@ -96,6 +100,7 @@ impl LivenessChecker {
             touched: SortedMap::new(),
             pending_requests: SortedMap::new(),
             answered: SortedMap::new(),
+            unreceived_reports: SortedMap::new(),
             last_disruption: MonoTime(0),
         }
     }
@@ -142,7 +147,15 @@ impl LivenessChecker {
         report: &mut ViolationLog,
     ) {
         self.check_local_session(id, event, report);
+        let epoch = || facts.server(id).durable.epochs.current;
         match event {
+            Event::PacketSent { kind: PacketKind::Ping, zxid: Zxid::ZERO, .. } => {
+                *self.unreceived_reports.entry((id, epoch())).or_default() += 1;
+            }
+            Event::PacketReceived { from, kind: PacketKind::Ping, zxid: Zxid::ZERO } => {
+                let reports = self.unreceived_reports.entry((*from, epoch())).or_default();
+                *reports = reports.saturating_sub(1);
+            }
             Event::Requested { session, xid, .. } => {
                 self.pending_requests.entry((id, *session)).or_default().insert(*xid, self.now);
             }
@@ -151,8 +164,7 @@ impl LivenessChecker {
                 if let Some(at) =
                     pending_requests.and_then(|pending_requests| pending_requests.remove(xid))
                 {
-                    let epoch = facts.server(id).durable.epochs.current;
-                    let last = self.answered.entry((*session, epoch)).or_insert((at, id));
+                    let last = self.answered.entry((*session, epoch())).or_insert((at, id));
                     *last = (*last).max((at, id));
                 }
             }
@@ -177,8 +189,7 @@ impl LivenessChecker {
                 self.touched.insert((id, *session), self.now);
             }
             Event::SessionExpired { session } if facts.server(id).decides_commits() => {
-                let epoch = facts.server(id).durable.epochs.current;
-                self.check_timeout_since_last_reply(id, epoch, *session, report);
+                self.check_timeout_since_last_reply(id, epoch(), *session, report);
                 self.check_expiry(id, *session, report);
             }
             Event::SessionExpired { session } => {
@@ -283,10 +294,14 @@ impl LivenessChecker {
     /// Checks K9: a session lasts for its timeout after the last request that any server of the
     /// leader's epoch answered, even if that server has crashed since.
     ///
-    /// Requests that cannot be reported to the leader do not count: those to a partitioned server,
-    /// and those to a server of another epoch. After a power failure of its followers, a deposed
-    /// leader keeps running next to its successor without any partition. It may then propose to
-    /// expire a live session, but can never commit that proposal.
+    /// A request does not count if the leader cannot know of it:
+    ///
+    /// - The server was partitioned.
+    /// - The server's report is still in flight. A learner answers reads and pings without waiting
+    ///   for the leader, so a request at the very end of the timeout races with the expiry.
+    /// - The server is in another epoch. After a power failure of its followers, a deposed leader
+    ///   keeps running without any partition. It may then propose to expire a live session, but can
+    ///   never commit that proposal.
     fn check_timeout_since_last_reply(
         &self,
         id: ServerId,
@@ -298,6 +313,9 @@ impl LivenessChecker {
         let (Some((at, by)), Some(timeout_ms)) = (answered, self.timeouts.get(&session)) else {
             return;
         };
+        if self.unreceived_reports.get(&(by, epoch)).is_some_and(|reports| *reports > 0) {
+            return;
+        }
         // The world checks for partitions only once per tick.
         let last_disruption = self.last_disruption.max(self.on_time_since);
         let was_heard = last_disruption.plus_ms(2 * self.limits.tick_ms) < at;

@@ -6,6 +6,7 @@ use zablab_core::trace::Event;
 use zablab_core::tree::{AclKey, Database, Znode};
 use zablab_core::types::{ConnId, MonoTime, ServerId, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::client::{CreateMode, CreateRequest, OpCode, Request, Response};
+use zablab_core::wire::quorum::PacketKind;
 
 use super::{CREATE, TestRun, after_one_write, recovered, z};
 use crate::ids::ClientId;
@@ -237,11 +238,21 @@ fn expire_soon_after_reply(run: &mut TestRun) {
 #[test]
 fn k9_detects_expiry_soon_after_reply_of_follower() {
     let mut run = after_one_write();
+    run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
+    run.received(3, 2, PacketKind::Ping, Zxid::ZERO);
     expire_soon_after_reply(&mut run);
     run.assert_violations(expect![[r#"
-        K9 violated at step 42: leader 3 expired session 0x5 less than its timeout of
+        K9 violated at step 44: leader 3 expired session 0x5 less than its timeout of
             10000 ms after a request that server 2 answered
     "#]]);
+}
+
+#[test]
+fn k9_allows_expiry_while_report_is_in_flight() {
+    let mut run = after_one_write();
+    run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
+    expire_soon_after_reply(&mut run);
+    run.assert_violations(expect![""]);
 }
 
 #[test]
