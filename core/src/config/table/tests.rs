@@ -91,10 +91,10 @@ fn table_header(answer: Support) -> &'static str {
     match answer {
         Support::Served(_) => "| Key | Meaning | Default | `-D` |\n| --- | --- | --- | --- |",
         Support::Harmless => {
-            "These are accepted without a warning.\n\n| Key | Why |\n| --- | --- |"
+            "These keys are accepted without a warning.\n\n| Key | Why |\n| --- | --- |"
         }
         Support::Ignored(_) => {
-            "The server starts and logs a warning that says what it does instead.\n\n\
+            "These keys have no effect; a startup warning explains Zablab's behavior.\n\n\
              | Key | Instead | No warning with |\n| --- | --- | --- |"
         }
         Support::Refused(_) => {
