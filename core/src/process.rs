@@ -257,7 +257,7 @@ pub enum Effect {
     },
     /// Read a chunk of the transaction log in the background, and respond with `LogRead`.
     ReadLog {
-        /// The connection of the learner for which to read.
+        /// The connection of the learner that needs the transactions.
         conn: ConnId,
         /// The range to read.
         wanted: LogRequest,

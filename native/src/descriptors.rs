@@ -21,7 +21,7 @@ const ASSUMED_OPEN: usize = 32;
 const FIXED_RESERVE: usize = 9;
 /// The minimum reserve for files: transaction log rollover, a snapshot, syncing or listing
 /// directories, a purge, server log rotation, a key store reload, and
-/// [`monitoring_descriptor_lock`].
+/// [`lock_monitoring_fd`].
 const MIN_FILE_RESERVE: usize = 11;
 /// The reserve leaves room for servers that a reconfiguration adds.
 ///
@@ -139,7 +139,7 @@ fn http_connections_for_limit(limit: usize) -> usize {
 
 /// Returns the lock that a monitoring command holds while it has a file or directory open, so that
 /// all concurrent commands share one descriptor.
-pub fn monitoring_descriptor_lock() -> MutexGuard<'static, ()> {
+pub fn lock_monitoring_fd() -> MutexGuard<'static, ()> {
     static INSPECTION: Mutex<()> = Mutex::new(());
     INSPECTION.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -83,7 +83,7 @@ fn log_event(event: &Event) {
     match event {
         Event::ElectionStarted { round } => info!("looking for a leader, round {round}"),
         Event::Elected { vote } => {
-            info!("server {} is elected leader with last zxid {}", vote.leader, vote.zxid);
+            info!("elected server {} as leader, with last zxid {}", vote.leader, vote.zxid);
         }
         Event::RoleChanged { role, leader: Some(leader) } => {
             info!("role: {role:?}, the leader is server {leader}");
@@ -91,11 +91,11 @@ fn log_event(event: &Event) {
         Event::RoleChanged { role, leader: None } => info!("role: {role:?}"),
         Event::PhaseEntered { phase } => info!("phase: {phase:?}"),
         Event::RoleLeft { role, why } => warn!("no longer {role:?}: {why:?}"),
-        Event::EpochProposed { epoch } => info!("the new epoch is {epoch}"),
-        Event::Established { epoch } => info!("leadership of epoch {epoch} is established"),
+        Event::EpochProposed { epoch } => info!("proposed new epoch {epoch}"),
+        Event::Established { epoch } => info!("established leadership in epoch {epoch}"),
         Event::LearnerRefused { learner, why } => warn!("refused learner {learner}: {why:?}"),
         Event::SyncChosen { learner, peer_last, mode, to, entries } => info!(
-            "syncing server {learner} from {peer_last} to {to} by {mode:?}, {entries} entries"
+            "syncing server {learner} from {peer_last} to {to} using {mode:?} ({entries} entries)"
         ),
         Event::HistoryAdopted { epoch, last } => {
             info!("synchronized with the leader of epoch {epoch}, last zxid {last}");
@@ -104,13 +104,15 @@ fn log_event(event: &Event) {
         Event::SnapshotInstalled { zxid } => info!("installed the leader's snapshot at {zxid}"),
         Event::ConfigSeen { version } => info!("configuration {version} was proposed"),
         Event::ConfigActivated { version } => info!("configuration {version} is now active"),
-        Event::LeaderDesignated { leader } => info!("server {leader} is the designated leader"),
+        Event::LeaderDesignated { leader } => {
+            info!("designated server {leader} as the next leader")
+        }
         // A separate call site has its own rate limit, so other refusals cannot suppress these
         // lines.
         Event::ClientRefused { conn, why } if event.is_failed_login() => {
-            warn!("client connection {conn} is refused: {why}");
+            warn!("refused client connection {conn}: {why}");
         }
-        Event::ClientRefused { conn, why } => info!("client connection {conn} is refused: {why}"),
+        Event::ClientRefused { conn, why } => info!("refused client connection {conn}: {why}"),
         Event::ReadOnlyBegan => warn!("no leader: serving reads to read-only clients"),
         Event::ReadOnlyEnded => info!("leaving read-only mode and disconnecting its clients"),
         Event::LocalSessionEnded { session, expired: true } => {

@@ -161,7 +161,7 @@ impl Status {
     /// Returns the total size in bytes of the snapshot directory and of the log directory.
     /// Unreadable files are skipped.
     pub fn data_dir_sizes(&self) -> [u64; 2] {
-        let _inspection = crate::descriptors::monitoring_descriptor_lock();
+        let _inspection = crate::descriptors::lock_monitoring_fd();
         self.data_dirs().map(|folder| {
             let entries = fs::read_dir(folder).into_iter().flatten().flatten();
             entries.filter_map(|entry| entry.metadata().ok()).map(|file| file.len()).sum()

@@ -81,7 +81,8 @@ pub(crate) enum ActiveIo {
     ReadLog(LogReadRequest),
 }
 
-/// The kind of a write batch. A mixed batch has the highest kind among its writes.
+/// Classifies a batch of disk writes. If the batch contains several kinds of writes, the variant
+/// declared last takes precedence.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub(crate) enum BatchKind {
     /// Writes only epoch files.

@@ -51,7 +51,7 @@ fn count(word: &str) -> Result {
     let names = list.lines().filter_map(|line| line.strip_suffix(": benchmark"));
     let names: Vec<&str> = names.filter(|name| name.contains(word)).collect();
     if names.is_empty() {
-        return Err(format!("no benchmark has {word:?} in its name"));
+        return Err(format!("no benchmark name matches {word:?}"));
     }
     for name in names {
         println!("{name:<20}{:>8} instructions", instructions(&executable, name)? / BATCH);

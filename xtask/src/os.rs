@@ -18,7 +18,7 @@ pub fn require_server_support() -> Result {
     if cfg!(unix) {
         return Ok(());
     }
-    Err("the server does not run on Windows itself; run this command in WSL 2: \
+    Err("the server does not run natively on Windows; run this command in WSL 2: \
          https://learn.microsoft.com/windows/wsl/install"
         .into())
 }

@@ -19,7 +19,8 @@ pub(super) const SASL_PROVIDER: &str = "SASLAuthenticationProvider";
 pub(super) const X509_PROVIDER: &str = "X509AuthenticationProvider";
 /// The class of an `authProvider.N` that adds the scheme `ensemble`.
 const ENSEMBLE_PROVIDER: &str = "EnsembleAuthenticationProvider";
-/// The package suffix of ZooKeeper's built-in providers. Shading may change the prefix.
+/// Identifies ZooKeeper's built-in authentication providers by their Java package name. The
+/// `org.apache` prefix is omitted because shaded jars relocate it.
 const PROVIDER_PACKAGE: &str = ".zookeeper.server.auth.";
 /// The schemes of ZooKeeper's own providers.
 const SCHEMES: [&str; 5] = ["digest", "ensemble", "ip", "sasl", "x509"];

@@ -249,7 +249,7 @@ impl RecipeKey {
 pub enum Action {
     /// Submit the request to the session, then report its call id with [`Recipes::sent`].
     Send(RecipeKey, Request),
-    /// Deliver the notice to the owner.
+    /// Report the recipe's progress to the application that started it.
     Tell(RecipeKey, Notice),
 }
 

@@ -206,7 +206,7 @@ impl Context<'_> {
         let mut why = format!("{what}; closing the connection");
         if backs_off {
             let ms = self.handover.backoff.record(from, self.now.mono, self.config);
-            why = format!("{why} and backing off for {ms} ms");
+            why = format!("{why}; delaying the next synchronization by {ms} ms");
         }
         self.milestone(Event::UnexpectedPacket { from, phase, why });
     }

@@ -230,7 +230,7 @@ fn read(op: i32, input: &mut Reader) -> Result<Txn, TxnError> {
     let code = OpCode::from_wire(op).ok_or(TxnError::UnknownType { op })?;
     let txn = match code {
         OpCode::CreateSession => Txn::CreateSession { timeout_ms: input.int()? },
-        OpCode::CloseSession => Txn::CloseSession { paths: read_closed_paths(input)? },
+        OpCode::CloseSession => Txn::CloseSession { paths: read_ephemeral_paths(input)? },
         OpCode::Error => Txn::Error(input.int()?),
         OpCode::Create => Txn::Create(read_create(CreateKind::Create, input)?),
         OpCode::Create2 => Txn::Create(read_create(CreateKind::Create2, input)?),
@@ -297,7 +297,7 @@ fn read_create(kind: CreateKind, input: &mut Reader) -> Result<CreateTxn, JuteEr
 /// `closeSessionTxn.enabled=false`, the list is absent and only a digest may follow. A digest
 /// cannot be mistaken for a list: its version 2 would be the count, and two nonempty paths need
 /// more than its 8 bytes.
-fn read_closed_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> {
+fn read_ephemeral_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> {
     if input.remaining() == 0 {
         return Ok(None);
     }

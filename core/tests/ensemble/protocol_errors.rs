@@ -34,7 +34,7 @@ fn a_learner_backs_off_and_then_asks_for_a_snapshot() {
     let (mut server, conn) = Server::synchronizing();
     assert_eq!(closed_connections(&server.packet(conn, PacketKind::Commit, OLD_2, None)), [conn]);
     let report = "3 Synchronization COMMIT with zxid 0x2 and 0 bytes of data, local history ends \
-                  at 0x0; closing the connection and backing off for 250 ms";
+                  at 0x0; closing the connection; delaying the next synchronization by 250 ms";
     assert_eq!(reports(&server), [report]);
 
     let (conn, reported) = rejoin(&mut server, 250);

@@ -11,7 +11,7 @@ const UNKNOWN: &str = "<NA>";
 /// Returns the environment as key-value pairs, in ZooKeeper's order.
 pub fn list() -> Vec<(&'static str, String)> {
     let folder = env::current_dir().map(|folder| folder.display().to_string());
-    let _inspection = crate::descriptors::monitoring_descriptor_lock();
+    let _inspection = crate::descriptors::lock_monitoring_fd();
     let memory = fs::read_to_string("/proc/meminfo").unwrap_or_default();
     vec![
         ("zookeeper.version", full_version()),

@@ -126,7 +126,7 @@ fn tree_metrics(status: &Status) -> MetricList {
 
 fn process_metrics(status: &Status) -> MetricList {
     let mut named = vec![gauge("uptime", status.uptime_ms)];
-    let _inspection = crate::descriptors::monitoring_descriptor_lock();
+    let _inspection = crate::descriptors::lock_monitoring_fd();
     let open = fs::read_dir("/proc/self/fd").ok().map(Iterator::count);
     named.extend(open.map(|open| gauge("open_file_descriptor_count", open)));
     let max = getrlimit(Resource::Nofile).current;

@@ -165,7 +165,7 @@ impl Servers {
                 let log_path = self.processes[usize::from(id) - 1].member.log_path();
                 let reason = last_line(&log_path);
                 return Err(Failure::general(format!(
-                    "server {id} ended ({status}): {reason} (see {})",
+                    "server {id} exited ({status}): {reason} (see {})",
                     log_path.display()
                 )));
             }

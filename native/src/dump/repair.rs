@@ -390,7 +390,7 @@ impl HistoryCopier {
                 );
             }
             return output.print(
-                || format!("no transaction was left out; the last one is {last}"),
+                || format!("repair complete up to zxid {last}: no transaction was left out"),
                 || json!({ "leftOut": 0, "last": last.to_string() }),
             );
         };

@@ -109,7 +109,7 @@ impl<K: Eq + Hash> CallSites<K> {
             |call_site: &&mut CallSite| call_site.suppressed > 0 && now >= call_site.since + WINDOW;
         let summarize = |call_site: &mut CallSite| {
             let suppressed = std::mem::take(&mut call_site.suppressed);
-            format!("{} [and {suppressed} more lines like it]", call_site.last.trim_end())
+            format!("{} [{suppressed} similar lines suppressed]", call_site.last.trim_end())
         };
         self.0.values_mut().filter(is_due).map(summarize).collect()
     }
@@ -133,7 +133,7 @@ mod tests {
         assert!(call_sites.admit("b", start).is_some(), "each call site has its own limit");
         assert!(call_sites.take_summaries(start + WINDOW / 2).is_empty());
         let later = start + WINDOW;
-        assert_eq!(call_sites.take_summaries(later), ["line 49 [and 7 more lines like it]"]);
+        assert_eq!(call_sites.take_summaries(later), ["line 49 [7 similar lines suppressed]"]);
         assert!(call_sites.take_summaries(later).is_empty(), "the summary is logged only once");
         assert!(call_sites.admit("a", later).is_some(), "a new window has begun");
     }

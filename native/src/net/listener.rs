@@ -114,7 +114,7 @@ impl Listener {
                     self.limiter.wait_for_evictions(self.port).await;
                     match self.admit(&socket, remote) {
                         Ok(place) => self.handle_connection(socket, remote, place, &inbox),
-                        Err(error) => info!("connection from {remote} is refused: {error}"),
+                        Err(error) => info!("refused connection from {remote}: {error}"),
                     }
                 }
                 Err(error) => {
@@ -161,8 +161,7 @@ impl Listener {
                 }
                 Err(error) => {
                     let port = listener.port;
-                    let line =
-                        format!("connection from {remote} is refused: {error} ({port:?} port)");
+                    let line = format!("refused connection from {remote}: {error} ({port:?} port)");
                     if error.kind() == io::ErrorKind::PermissionDenied {
                         warn!("{line}");
                     } else {

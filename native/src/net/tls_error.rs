@@ -43,7 +43,9 @@ fn describe(error: &Error) -> String {
         Error::PeerIncompatible(what) => {
             format!("the peer is incompatible: {}", variant_name(what))
         }
-        Error::PeerMisbehaved(what) => format!("the peer violated TLS: {}", variant_name(what)),
+        Error::PeerMisbehaved(what) => {
+            format!("the peer violated the TLS protocol: {}", variant_name(what))
+        }
         Error::InappropriateMessage { .. } | Error::InappropriateHandshakeMessage { .. } => {
             "the peer sent an unexpected TLS message".into()
         }

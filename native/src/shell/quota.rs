@@ -176,7 +176,7 @@ impl Subtree<'_> {
         let path = child_path(&self.quota_path(), name);
         match self.connection.data(Root::Server, &path, false).await {
             Ok((data, _)) => {
-                let strange = || CliError::Failed(format!("{path} does not hold a quota"));
+                let strange = || CliError::Failed(format!("invalid quota data in {path}"));
                 QuotaStats::parse(&data.unwrap_or_default()).map(Some).ok_or_else(strange)
             }
             Err(error) if is_no_node(&error) => Ok(None),

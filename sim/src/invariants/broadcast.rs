@@ -232,8 +232,8 @@ impl BroadcastChecker {
         if first != leading.term {
             let other = first.server;
             let why = format!(
-                "leader {id} collected a quorum of promises for epoch {epoch}, but leader \
-                 {other} already had one in another term"
+                "a quorum accepted epoch {epoch} twice: first from leader {other}, then from \
+                 leader {id}"
             );
             report.violation(Invariant::Z2, [id, other], why);
         }
@@ -258,8 +258,8 @@ fn check_leader_completeness(
         let (shared, all) =
             (shadow_state.histories.last(shared), shadow_state.histories.last(earlier));
         let why = format!(
-            "leader {id} of epoch {epoch} is missing committed transactions: it has them up to \
-             {shared:?}, but {all:?} was already committed"
+            "leader {id} of epoch {epoch} is missing committed transactions: its history matches \
+             up to {shared:?}, but {all:?} was already committed"
         );
         report.violation_at(Invariant::Z11, &[id], all, why);
     }

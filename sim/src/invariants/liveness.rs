@@ -200,7 +200,7 @@ impl LivenessChecker {
                 self.last_rollover = self.now
             }
             Event::RoleLeft { why: RoleExitReason::ProtocolError, .. } => {
-                let why = format!("server {id} left its leader because of a protocol error");
+                let why = format!("server {id} stopped following after a protocol error");
                 report.violation(Invariant::E6, [id], why);
             }
             Event::LearnerRefused { learner, why: LearnerRejection::ProtocolError } => {
@@ -233,7 +233,7 @@ impl LivenessChecker {
             }
             Event::LocalSessionEnded { session, expired } => {
                 let Some((last_contact, timeout_ms)) = self.local.remove(&(id, *session)) else {
-                    let why = format!("server {id} ended unknown local session {session}");
+                    let why = format!("server {id} closed unknown local session {session}");
                     return report.violation(Invariant::K9, [id], why);
                 };
                 if *expired && self.now < last_contact.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {

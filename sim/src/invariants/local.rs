@@ -236,7 +236,7 @@ fn check_commit_sent(
         return;
     }
     if !shadow_state.logged(id, zxid).is_some_and(|history| shadow_state.is_committed(history)) {
-        let why = format!("leader {id} sent COMMIT of {zxid:?} to {to} before it committed it");
+        let why = format!("leader {id} sent COMMIT of {zxid:?} to {to} before committing locally");
         report.violation(Invariant::L5, [id, to], why);
     }
 }
@@ -257,7 +257,7 @@ fn check_promise_kept(
         let (leader, epoch) = (following.leader, following.epoch);
         let why = format!(
             "server {id} sent {packet} to leader {leader} of epoch {epoch} \
-             after it had promised epoch {promised}"
+             after accepting epoch {promised}"
         );
         report.violation(Invariant::L7, [id, leader], why);
     }

@@ -339,8 +339,8 @@ impl InteractiveRun {
         let (owner, place) =
             self.owner(branch, self.timeline.position()).expect("a step was taken");
         if let Some(known) = self.step_infos[owner.0].get(place) {
-            // This step was taken before. Restore the scheduler state saved then, which is the
-            // state that a share link reproduces.
+            // This step is being replayed. Restore the scheduler state recorded after its first
+            // execution, so that the run matches its share link.
             Arc::make_mut(&mut self.driver).scheduler = known.after.scheduler.clone();
             if owner == branch {
                 self.save_scheduling();

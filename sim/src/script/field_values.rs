@@ -52,7 +52,7 @@ fn variants<T: DeserializeOwned>() -> Symbols {
 struct VariantProbe;
 
 #[derive(Debug, thiserror::Error)]
-#[error("the variant probe cannot deserialize values")]
+#[error("deserialization stopped after reading the variant names")]
 struct VariantNames(Symbols);
 
 impl de::Error for VariantNames {

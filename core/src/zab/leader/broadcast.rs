@@ -125,7 +125,7 @@ impl Broadcast {
     }
 
     /// Returns the zxid and epoch that learners are synchronized to.
-    pub(super) fn target(&self) -> SyncTarget {
+    pub(super) fn sync_target(&self) -> SyncTarget {
         SyncTarget { epoch: self.epoch, committed: self.last_committed, established: true }
     }
 

@@ -235,36 +235,36 @@ impl Leader {
 
     /// Handles a flush of the first `through` bytes to a learner.
     pub fn on_drained(&mut self, ctx: &mut Context, conn: ConnId, through: u64) {
-        if let Some(target) = self.target(ctx) {
+        if let Some(target) = self.sync_target(ctx) {
             self.learners.on_drained(ctx, &target, conn, through);
         }
     }
 
     /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
     pub fn on_snapshot_sent(&mut self, ctx: &mut Context, conn: ConnId, whole: bool) {
-        if let Some(target) = self.target(ctx) {
+        if let Some(target) = self.sync_target(ctx) {
             self.learners.on_snapshot_sent(ctx, &target, conn, whole);
         }
     }
 
     /// Handles a chunk of the transaction log that was read for a learner.
     pub fn on_log_read(&mut self, ctx: &mut Context, conn: ConnId, part: Option<LogChunk>) {
-        if let Some(target) = self.target(ctx) {
+        if let Some(target) = self.sync_target(ctx) {
             self.learners.on_log_read(ctx, &target, conn, part);
         }
     }
 
     /// Returns the zxid and epoch that learners are synchronized to, or `None` during discovery.
-    fn target(&self, ctx: &Context) -> Option<SyncTarget> {
+    fn sync_target(&self, ctx: &Context) -> Option<SyncTarget> {
         match &self.phase {
             LeaderPhase::Discovery(_) => None,
-            LeaderPhase::Synchronization(phase) => Some(phase.target(ctx)),
-            LeaderPhase::Broadcast(phase) => Some(phase.target()),
+            LeaderPhase::Synchronization(phase) => Some(phase.sync_target(ctx)),
+            LeaderPhase::Broadcast(phase) => Some(phase.sync_target()),
         }
     }
 
     fn sync_learner(&mut self, ctx: &mut Context, conn: ConnId, ack_epoch: &QuorumPacket) {
-        if let Some(target) = self.target(ctx) {
+        if let Some(target) = self.sync_target(ctx) {
             self.learners.synchronize(ctx, &target, conn, ack_epoch.zxid);
         }
     }
@@ -295,7 +295,7 @@ impl Leader {
     /// # Errors
     /// Returns the reason if the leader must step down.
     pub fn on_persisted(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
-        if let Some(target) = self.target(ctx) {
+        if let Some(target) = self.sync_target(ctx) {
             self.learners.register_late(ctx, &target);
         }
         self.advance(ctx);

@@ -42,7 +42,7 @@ impl Synchronization {
                 LearnerState::EpochAcked { last } => Some((*conn, last)),
                 _ => None,
             });
-        let target = phase.target(ctx);
+        let target = phase.sync_target(ctx);
         for (conn, last) in promised.collect::<Vec<_>>() {
             learners.synchronize(ctx, &target, conn, last);
         }
@@ -51,7 +51,7 @@ impl Synchronization {
 
     /// Returns the sync target. The whole history counts as committed, which it will be once the
     /// epoch is established.
-    pub(super) fn target(&self, ctx: &Context) -> SyncTarget {
+    pub(super) fn sync_target(&self, ctx: &Context) -> SyncTarget {
         let committed = ctx.store.database().last_zxid;
         SyncTarget { epoch: self.epoch, committed, established: false }
     }

@@ -58,7 +58,7 @@ pub fn last_snapshot(status: &Status) -> Value {
         Some((file.snapshot_end()?.to_wire(), entry.metadata().ok()?.mtime()))
     };
     let [data_dir, _] = status.data_dirs();
-    let _inspection = crate::descriptors::monitoring_descriptor_lock();
+    let _inspection = crate::descriptors::lock_monitoring_fd();
     let entries = fs::read_dir(data_dir).into_iter().flatten().flatten();
     let (zxid, seconds) = entries.filter_map(snapshot).max().unwrap_or((-1, -1));
     json!({ "zxid": format!("{zxid:x}"), "timestamp": seconds })

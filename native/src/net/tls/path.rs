@@ -29,7 +29,7 @@ pub fn validate<'a>(
 ) -> Result<(), CertificateError> {
     if intermediates.len() >= CHAIN_LENGTH_MAX {
         return Err(
-            leaf.invalid_error(format!("its chain has over {CHAIN_LENGTH_MAX} certificates"))
+            leaf.invalid_error(format!("its chain exceeds {CHAIN_LENGTH_MAX} certificates"))
         );
     }
     let mut search = Search {

@@ -43,7 +43,9 @@ impl<T: Send + Sync + 'static> Reloadable<T> {
             }
         };
         let spawned = thread::Builder::new().name("stores".into()).spawn(watch);
-        spawned.map(|_| current).map_err(|error| format!("cannot watch the stores: {error}"))
+        spawned
+            .map(|_| current)
+            .map_err(|error| format!("cannot watch the TLS stores for changes: {error}"))
     }
 
     /// Returns the current value.
@@ -85,7 +87,10 @@ impl<T> Watcher<T> {
                 } else {
                     "; without client.certReload, only removals from the trust store apply"
                 };
-                info!("the stores of {} have changed{effect}", self.tls.side.key("*"));
+                info!(
+                    "the TLS stores configured by {} have changed{effect}",
+                    self.tls.side.key("*")
+                );
             }
             Err(error) => warn!("{error}; keeping the previous certificates"),
         }

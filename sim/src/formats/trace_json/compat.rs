@@ -40,6 +40,8 @@ const REWORDED: &[(&str, &str)] = &[
         "transaction {} is acknowledged, and the disk has only ",
     ),
     ("transaction {} was committed out of order, after ", "{} is committed behind "),
+    // Protocol errors.
+    ("; delaying the next synchronization by ", " and backing off for "),
     // Refused clients.
     ("the session has expired or was closed", "the session is over"),
     ("malformed connect request", "no connect request"),

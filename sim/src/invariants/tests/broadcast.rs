@@ -41,8 +41,8 @@ fn z2_one_epoch_promised_to_two_leaders() {
         run.start(3, Zxid::ZERO, 0, 0);
     }
     run.assert_violations(expect![[r#"
-        Z2 violated at step 23: leader 3 collected a quorum of promises for epoch 1, but
-            leader 3 already had one in another term
+        Z2 violated at step 23: a quorum accepted epoch 1 twice: first from leader 3,
+            then from leader 3
     "#]]);
 }
 
@@ -89,7 +89,7 @@ fn z3_detects_diverging_commits() {
     run.apply(1, z(2, 1));
     run.assert_violations(expect![[r#"
         Z11 violated at step 46: leader 1 of epoch 2 is missing committed transactions:
-            it has them up to (0,0), but (1,1) was already committed
+            its history matches up to (0,0), but (1,1) was already committed
         L5 violated at step 48: leader 1 committed (2,1) before a quorum of 3 voters
             acknowledged it (only [1] did)
         Z3 violated at step 48: leader 1 committed (2,1) in a history that diverges
@@ -155,7 +155,7 @@ fn z11_detects_leader_missing_committed_transaction() {
     run.establish(1, 2);
     run.assert_violations(expect![[r#"
         Z11 violated at step 44: leader 1 of epoch 2 is missing committed transactions:
-            it has them up to (0,0), but (1,1) was already committed
+            its history matches up to (0,0), but (1,1) was already committed
     "#]]);
 }
 

@@ -34,7 +34,7 @@ fn k6_detects_lost_acknowledged_write() {
         Z10 violated at step 39: (1,1) was committed, but is durable only on servers [3]
             of 3 voters
         Z11 violated at step 47: leader 2 of epoch 2 is missing committed transactions:
-            it has them up to (0,0), but (1,1) was already committed
+            its history matches up to (0,0), but (1,1) was already committed
         K6 violated at step 47: write (1,1) of call 7 was acknowledged, but leader 2 of
             epoch 2 does not have it (its history ends with (0,0))
     "#]]);

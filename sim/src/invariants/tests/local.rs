@@ -147,8 +147,8 @@ fn l5_commit_sent_before_quorum() {
     run.append(3, z(1, 2));
     run.sent(3, 2, PacketKind::Commit, z(1, 2));
     run.assert_violations(expect![[r#"
-        L5 violated at step 39: leader 3 sent COMMIT of (1,2) to 2 before it committed
-            it
+        L5 violated at step 39: leader 3 sent COMMIT of (1,2) to 2 before committing
+            locally
     "#]]);
 }
 
@@ -190,8 +190,8 @@ fn l7_ack_to_stale_leader() {
     run.received(2, 3, PacketKind::LeaderInfo, z(4, 0));
     run.sent(2, 3, PacketKind::AckEpoch, Zxid::ZERO);
     run.assert_violations(expect![[r#"
-        L7 violated at step 12: server 2 sent ACKEPOCH to leader 3 of epoch 4 after it
-            had promised epoch 5
+        L7 violated at step 12: server 2 sent ACKEPOCH to leader 3 of epoch 4 after
+            accepting epoch 5
     "#]]);
 }
 
