@@ -6,7 +6,7 @@
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::config::{
     Config, CrossEpochSync, ElectionAlg, Ensemble, FeatureFlags, Hierarchy, HostPort, Membership,
-    PeerRole, ServerEntry, SessionConfig,
+    PeerRole, Revision, ServerEntry, SessionConfig,
 };
 use zablab_core::process::PortKind;
 use zablab_core::quorum::{GroupId, Quorums};
@@ -132,8 +132,8 @@ pub struct Timing {
     pub cross_epoch: CrossEpochSync,
     /// Whether a `sync` request requires a quorum.
     pub sync_quorum: bool,
-    /// See [`Config::recover_dropped_votes`].
-    pub recover_dropped_votes: bool,
+    /// The protocol fixes that the servers apply.
+    pub revision: Revision,
     /// The settings for local and read-only sessions.
     pub sessions: SessionConfig,
     /// The leader election algorithm.
@@ -164,7 +164,7 @@ impl Default for Timing {
             history_part: zablab_core::limits::HISTORY_CHUNK_BYTES,
             cross_epoch: CrossEpochSync::Snap,
             sync_quorum: false,
-            recover_dropped_votes: false,
+            revision: Revision::FIRST,
             sessions: SessionConfig::default(),
             election: ElectionAlg::Fast,
             reconfig: false,
@@ -245,7 +245,7 @@ impl SimConfig {
             history_part: timing.history_part,
             cross_epoch: timing.cross_epoch,
             sync_quorum: timing.sync_quorum,
-            recover_dropped_votes: timing.recover_dropped_votes,
+            revision: timing.revision,
             election: timing.election,
             rules: FeatureFlags { reconfig, skip_acl, ..FeatureFlags::default() },
             sessions: timing.sessions,

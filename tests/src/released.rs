@@ -64,3 +64,13 @@ fn an_exported_script_runs() {
     let script = script::parse(&text("paxos.txt")).expect("script parses");
     script::play(&script, true).expect("script passes");
 }
+
+/// Later fixes would change both runs: one delays a learner's timeout, and one logs a failed login.
+#[test]
+fn runs_keep_their_trace_hashes() {
+    let read = |file| fs::read(folder("3e6f5fc").join(file)).expect("fixture exists");
+    let link = String::from_utf8(read("failed-login.txt")).expect("link is text");
+    for run in [zlab::decode(&read("slow-learner.zlab")), zlab::from_link(link.trim())] {
+        assert!(script::open(&run.expect("run decodes")).expect("run opens").same);
+    }
+}

@@ -21,6 +21,7 @@ mod lints;
 mod membership;
 mod properties;
 mod quorum_auth;
+mod revision;
 mod security;
 mod sockets;
 mod sources;
@@ -40,6 +41,7 @@ pub use ensemble::EntryError;
 pub use jaas::{JaasSettings, Login, Password};
 pub use membership::Membership;
 pub use quorum_auth::QuorumAuth;
+pub use revision::Revision;
 pub use sockets::{BIND_RETRY_S, LISTEN_BACKLOG, SocketConfig};
 pub use sources::{ConfigLoadError, JavaOption, Sources};
 pub use storage::{Compression, FilesConfig};
@@ -152,10 +154,8 @@ pub struct Config {
     /// (`sync.quorum`, a Zablab extension). Otherwise a deposed leader may still answer, as in
     /// ZooKeeper (ZOOKEEPER-1675).
     pub sync_quorum: bool,
-    /// Whether an election immediately recovers the votes that a server dropped while it was still
-    /// leading or following. ZooKeeper waits for the sender's exponential backoff. Always on in the
-    /// real server; off by default in simulations, so that recorded runs replay unchanged.
-    pub recover_dropped_votes: bool,
+    /// The protocol fixes to apply. Only simulations use an earlier revision than the latest.
+    pub revision: Revision,
     /// The leader election algorithm.
     pub election: ElectionAlg,
     /// The feature flags for request processing.
@@ -307,7 +307,7 @@ impl Default for Config {
             history_part: limits::HISTORY_CHUNK_BYTES,
             cross_epoch: CrossEpochSync::default(),
             sync_quorum: false,
-            recover_dropped_votes: true,
+            revision: Revision::LATEST,
             election: ElectionAlg::default(),
             rules: FeatureFlags::default(),
             sessions: SessionConfig::default(),

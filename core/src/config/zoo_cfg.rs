@@ -17,7 +17,7 @@ use super::sockets::check_addresses;
 use super::table::JAAS_FILE;
 use super::{
     Config, ConfigError, ConfigLoadError, CrossEpochSync, DynamicConfig, ElectionAlg, Ensemble,
-    FeatureFlags, HostPort, Membership, PeerRole, PlainPort, ReaperConfig, ServerConfig,
+    FeatureFlags, HostPort, Membership, PeerRole, PlainPort, ReaperConfig, Revision, ServerConfig,
     ServerEntry, SessionConfig, Sources, dynamic,
 };
 use crate::limits;
@@ -323,7 +323,7 @@ impl ConfigReader {
             history_part: limits::HISTORY_CHUNK_BYTES,
             cross_epoch,
             sync_quorum,
-            recover_dropped_votes: true,
+            revision: Revision::LATEST,
             election: ElectionAlg::Fast,
             rules,
             sessions: self.session_rules()?,

@@ -273,7 +273,7 @@ impl Peer {
                 election.set_previous_quorums(
                     ctx.members.epoch_configs().iter().map(Ensemble::quorums).collect(),
                 );
-                election.set_recover_dropped_votes(ctx.config.recover_dropped_votes);
+                election.set_recover_dropped_votes(ctx.config.revision.recovers_dropped_votes());
                 Election::Fast(election)
             }
             ElectionAlg::Polling => {
@@ -328,7 +328,7 @@ impl Peer {
                     if is_answered { VoteOutcome::Answered } else { VoteOutcome::Ignored };
                 ctx.event(|| Event::NotificationReceived { from, state, vote, verdict });
                 let is_voter = ctx.members.quorums().is_voter(from);
-                if is_answered && is_voter && ctx.config.recover_dropped_votes {
+                if is_answered && is_voter && ctx.config.revision.recovers_dropped_votes() {
                     self.dropped_round = self.dropped_round.max(vote.election_epoch);
                 }
                 if is_answered && let Some(vote) = *ctx.vote {

@@ -3,7 +3,7 @@
 //! Each seed disables a random subset of the faults and randomizes the rates of the rest, because a
 //! run with every fault enabled rarely exercises any of them deeply.
 
-use zablab_core::config::CrossEpochSync;
+use zablab_core::config::{CrossEpochSync, Revision};
 use zablab_core::prng::Prng;
 use zablab_core::storage::FileId;
 use zablab_core::trace::{Phase, Role};
@@ -223,10 +223,9 @@ impl Swarm {
                 initial_config.push(Given::Joining(ServerSelector::one(ServerId(1))));
             }
         }
-        // Usually enable vote recovery, as in the real server. Runs with injected bugs use
-        // ZooKeeper's original election behavior.
+        // Usually test the real server's revision. The bug scenarios use the first one.
         if plan.bugs.iter().next().is_none() && prng.below(4) > 0 {
-            initial_config.push(Given::RecoverDroppedVotes(true));
+            initial_config.push(Given::Revision(Revision::LATEST));
         }
         initial_config.extend(plan.bugs.iter().map(|bug| Given::Bug(bug.name().to_owned())));
         initial_config

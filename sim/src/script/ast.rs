@@ -2,7 +2,7 @@
 //!
 //! Comments and blank lines are not kept, so expected output is rewritten in the source text.
 
-use zablab_core::config::{CrossEpochSync, ElectionAlg};
+use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::types::{Epoch, ServerId, Zxid};
@@ -132,8 +132,8 @@ pub enum Given {
     CrossEpoch(CrossEpochSync),
     /// Whether a client's `sync` requires a quorum.
     SyncQuorum(bool),
-    /// Whether an election recovers the votes that a server dropped while it still had a role.
-    RecoverDroppedVotes(bool),
+    /// The protocol fixes that the servers apply.
+    Revision(Revision),
     /// Whether reads are served without a leader.
     ReadOnlyMode(bool),
     /// Whether new sessions are local to their server.

@@ -257,7 +257,7 @@ impl Builder {
             Given::LocalSessions(on) => timing.sessions.local = *on,
             Given::LocalSessionsUpgrading(on) => timing.sessions.upgrades = *on,
             Given::SyncQuorum(on) => timing.sync_quorum = *on,
-            Given::RecoverDroppedVotes(on) => timing.recover_dropped_votes = *on,
+            Given::Revision(revision) => timing.revision = *revision,
             Given::ElectionAlg(algorithm) => timing.election = *algorithm,
             Given::CommitLog(at, first, last) => {
                 self.update_servers(at, |server| server.preset.commit_log = Some((*first, *last)))?;

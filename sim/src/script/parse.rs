@@ -2,7 +2,7 @@
 //!
 //! The parser does not check that servers exist; that happens when the script runs.
 
-use zablab_core::config::{CrossEpochSync, ElectionAlg};
+use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
 use zablab_core::paxos::{Ballot, PaxosCommand, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::sorted::SortedSet;
@@ -268,7 +268,10 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "skip-acl" => Ok(Given::SkipAcl(on_off(tokens)?)),
         "joining" => Ok(Given::Joining(server_set(tokens)?)),
         "sync-quorum" => Ok(Given::SyncQuorum(on_off(tokens)?)),
-        "recover-dropped-votes" => Ok(Given::RecoverDroppedVotes(on_off(tokens)?)),
+        "revision" => match Revision::from_number(tokens.number_u32("a revision", 1)?) {
+            Some(revision) => Ok(Given::Revision(revision)),
+            None => tokens.error_at_previous(&format!("1 to {}", Revision::LATEST.number())),
+        },
         "election-alg" => {
             let number = tokens.number_u32("an algorithm", 0)?;
             match ElectionAlg::from_number(number) {

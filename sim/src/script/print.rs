@@ -103,7 +103,7 @@ impl Display for Given {
                 write!(f, "local-sessions-upgrading {}", on_off(*on))
             }
             Given::SyncQuorum(on) => write!(f, "sync-quorum {}", on_off(*on)),
-            Given::RecoverDroppedVotes(on) => write!(f, "recover-dropped-votes {}", on_off(*on)),
+            Given::Revision(revision) => write!(f, "revision {}", revision.number()),
             Given::Reconfig(on) => write!(f, "reconfig {}", on_off(*on)),
             Given::SkipAcl(on) => write!(f, "skip-acl {}", on_off(*on)),
             Given::Joining(at) => write!(f, "joining {at}"),

@@ -20,7 +20,7 @@ const GIVEN: &[&str] = &[
     "given log-diff 500",
     "given sync-chunk-size 300",
     "given sync-quorum on",
-    "given recover-dropped-votes on",
+    "given revision 2",
     "given local-sessions on",
     "given local-sessions-upgrading on",
     "given read-only-mode on",

@@ -322,7 +322,9 @@ impl Broadcast {
             }
             // Start the syncLimit timeout now, because the synchronization may have taken longer
             // than syncLimit.
-            if let Some((_, since)) = &mut learner.unacked {
+            if let Some((_, since)) = &mut learner.unacked
+                && ctx.config.revision.starts_sync_limit_after_newleader()
+            {
                 *since = ctx.now.mono;
             }
             if learner.last_acked == Zxid::ZERO {

@@ -1,0 +1,38 @@
+//! Versions the protocol fixes that change the course of a simulated run.
+
+/// A set of protocol fixes.
+///
+/// A real server always runs [`Revision::LATEST`]. A stored simulation is a list of steps, which
+/// replays only with the behavior that recorded it. Scripts therefore default to revision 1, and
+/// select a later one with `given revision`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
+pub struct Revision(u32);
+
+impl Revision {
+    /// The behavior of the first release.
+    pub const FIRST: Revision = Revision(1);
+    /// The behavior of the real server.
+    pub const LATEST: Revision = Revision(2);
+
+    /// Returns the revision with this number, if it exists.
+    pub fn from_number(number: u32) -> Option<Revision> {
+        (Revision::FIRST.0..=Revision::LATEST.0).contains(&number).then_some(Revision(number))
+    }
+
+    /// Returns the revision's number.
+    pub fn number(self) -> u32 {
+        self.0
+    }
+
+    /// Returns whether an election immediately recovers the votes that a server dropped while it
+    /// was still leading or following. ZooKeeper waits for the sender's exponential backoff.
+    pub(crate) fn recovers_dropped_votes(self) -> bool {
+        self.0 >= 2
+    }
+
+    /// Returns whether a learner gets a full syncLimit after its ACK of NEWLEADER to acknowledge
+    /// the proposals that were sent during its synchronization.
+    pub(crate) fn starts_sync_limit_after_newleader(self) -> bool {
+        self.0 >= 2
+    }
+}
