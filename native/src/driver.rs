@@ -304,8 +304,8 @@ impl Driver {
                 {
                     connection.send_snapshot(move |pieces| {
                         // A failed send means that the connection has been closed.
-                        for piece in encode_snap_stream(&state) {
-                            if pieces.blocking_send(piece).is_err() {
+                        for chunk in encode_snap_stream(&state) {
+                            if pieces.blocking_send(chunk).is_err() {
                                 return;
                             }
                         }
@@ -400,8 +400,8 @@ impl Driver {
         };
         let status = self.status(word.query(argument));
         spawn_blocking(move || {
-            let asker = connection.remote().to_string();
-            connection.send(Bytes::from(four_letter::render(word, &status, &asker)));
+            let requester = connection.remote().to_string();
+            connection.send(Bytes::from(four_letter::render(word, &status, &requester)));
             connection.close();
         });
     }
@@ -476,8 +476,8 @@ impl Clock {
     fn now(&self) -> Now {
         let mono = u64::try_from(self.started.elapsed().as_micros()).unwrap_or(u64::MAX);
         // A time before 1970 is clamped to 1970; it is used only for znode timestamps.
-        let wall = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        let wall = i64::try_from(wall.as_millis()).unwrap_or(i64::MAX);
-        Now { mono: MonoTime(mono), wall: WallMs(wall) }
+        let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        let wall_ms = i64::try_from(since_epoch.as_millis()).unwrap_or(i64::MAX);
+        Now { mono: MonoTime(mono), wall: WallMs(wall_ms) }
     }
 }

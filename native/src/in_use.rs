@@ -54,14 +54,14 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
     let locks = dirs.iter().map(|dir| lock_path(dir));
     let files = entries.flatten().map(|entry| entry.path()).chain(locks);
     let files: Vec<_> = files.flat_map(fs::canonicalize).collect();
-    // A wrapper script that started us may carry ZooKeeper's command line.
+    // Skip ancestor processes, because a wrapper script's command line may look like ZooKeeper's.
     let ancestors: Vec<_> =
         successors(Some(Process(std::process::id())), |process| process.parent()).collect();
     let user = |process: Process| {
         let written = process.find_open_for_writing(&files).ok().flatten().cloned();
         let path = written.or_else(|| {
             let theirs = zookeeper_dirs(process).filter(|_| !ancestors.contains(&process))?;
-            let is_shared = |ours: &Path| theirs.iter().any(|dir| is_same_data(dir, ours));
+            let is_shared = |ours: &Path| theirs.iter().any(|dir| uses_same_data_dir(dir, ours));
             dirs.iter().find(|dir| is_shared(dir)).map(PathBuf::from)
         })?;
         Some(DataUser { process, path })
@@ -76,21 +76,22 @@ pub fn data_users(dirs: &[&Path]) -> Vec<DataUser> {
 pub fn require_unused(dirs: &[&Path]) -> Result<(), Failure> {
     retry(Some(BIND_RETRY_S), || match data_users(dirs).first() {
         Some(user) => Err(Failure::data(format!("{user}; stop that process first"))),
-        None => dirs.iter().try_for_each(|dir| require_no_zookeeper_of_owner(dir)),
+        None => dirs.iter().try_for_each(|dir| check_owner_runs_no_zookeeper(dir)),
     })
 }
 
 /// Fails if the data belongs to another user who runs a ZooKeeper server with unknown directories.
 /// That process's open files and working directory are hidden, and its configuration may be
 /// unreadable.
-fn require_no_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
+fn check_owner_runs_no_zookeeper(dir: &Path) -> Result<(), Failure> {
     let owner = dir.join(VERSION_DIR).metadata().ok().map(|found| found.uid());
     let Some(owner) = owner.filter(|owner| *owner != geteuid().as_raw()) else { return Ok(()) };
-    let is_suspect = |process: &Process| is_unidentified(*process) && process.user() == Some(owner);
+    let is_suspect =
+        |process: &Process| has_unknown_data_dirs(*process) && process.user() == Some(owner);
     match Process::all().find(is_suspect) {
         Some(process) => Err(Failure::data(format!(
-            "{} belongs to the user of ZooKeeper {process}, whose configuration cannot be read; \
-             stop that process, or run this command as that user",
+            "{} may be in use: its owner is running ZooKeeper as {process}, whose configuration \
+             cannot be read; stop that process, or run this command as that user",
             dir.display()
         ))),
         None => Ok(()),
@@ -98,7 +99,7 @@ fn require_no_zookeeper_of_owner(dir: &Path) -> Result<(), Failure> {
 }
 
 /// Returns whether the process is a ZooKeeper server whose directories cannot be determined.
-fn is_unidentified(process: Process) -> bool {
+fn has_unknown_data_dirs(process: Process) -> bool {
     zookeeper_arguments(process).is_some() && zookeeper_dirs(process).is_none()
 }
 
@@ -108,18 +109,18 @@ fn is_unidentified(process: Process) -> bool {
 /// The error names the other process.
 pub fn require_no_other_server(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     require_unused(&[&config.data_dir, &config.data_log_dir].map(Path::new))?;
-    require_no_unidentified_zookeeper(pid_file)
+    check_pid_file_process(pid_file)
 }
 
 /// Fails if the pid file names a running ZooKeeper whose directories cannot be determined.
 ///
 /// # Errors
 /// The error names the process and the pid file.
-pub fn require_no_unidentified_zookeeper(pid_file: &Path) -> Result<(), Failure> {
+pub fn check_pid_file_process(pid_file: &Path) -> Result<(), Failure> {
     match read_pid_file(pid_file) {
-        Ok(Some(process)) if is_unidentified(process) => Err(Failure::data(format!(
-            "{} names ZooKeeper {process}, whose configuration cannot be read; stop that \
-                 process, or remove the file if the process uses other data",
+        Ok(Some(process)) if has_unknown_data_dirs(process) => Err(Failure::data(format!(
+            "the pid file {} refers to ZooKeeper {process}, whose configuration cannot be read; \
+             stop that process, or remove the file if the process uses other data",
             pid_file.display()
         ))),
         Ok(_) | Err(_) => Ok(()),
@@ -147,7 +148,7 @@ pub fn is_other_zookeeper(port: u16, dirs: &[&Path]) -> bool {
     Process::all().find(listens).is_some_and(|process| !uses_dirs(process))
 }
 
-fn is_same_data(a: &Path, b: &Path) -> bool {
+fn uses_same_data_dir(a: &Path, b: &Path) -> bool {
     is_same_file(a, b) || is_same_file(&a.join(VERSION_DIR), &b.join(VERSION_DIR))
 }
 
@@ -201,7 +202,8 @@ impl Port {
             false => addr.clone(),
         };
         let retry_s = config.sockets.election_bind_retry_s;
-        // Longer retries allow for a host name that resolves only after a readiness probe succeeds.
+        // A longer retry time supports host names that resolve only after a readiness probe
+        // succeeds.
         let is_required = retry_s == usual && own.election_addrs().count() == 1;
         for addr in own.election_addrs().map(bound) {
             ports.push(Port { kind: PortKind::Election, addr, retry_s, is_required });

@@ -80,7 +80,7 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
         check_destinations(&config, &variables, purpose)?;
     }
     if purpose == Purpose::Start {
-        Disk::at(data_dir, log_dir).list_before_start().map_err(Failure::data)?;
+        Disk::at(data_dir, log_dir).list_without_creating().map_err(Failure::data)?;
     }
     Ok(Preflight { config, network, variables })
 }
@@ -181,7 +181,7 @@ fn check_file(path: &Path) -> io::Result<()> {
 /// Checks that files can be created in the directory, which may itself have to be created.
 fn check_dir(path: &Path) -> io::Result<()> {
     let path = path::absolute(path)?;
-    // A dangling link counts as existing: nothing can be created in its place.
+    // A dangling symlink counts as existing, because no file can be created at its path.
     let existing = path.ancestors().find(|dir| dir.symlink_metadata().is_ok()).unwrap_or(&path);
     if !existing.metadata()?.is_dir() {
         return Err(ErrorKind::NotADirectory.into());

@@ -57,7 +57,7 @@ pub struct Status {
     /// Milliseconds since this server became leader, or `None` if it is not the leader.
     pub leader_uptime_ms: Option<u64>,
     /// The wall-clock time.
-    pub wall: WallMs,
+    pub wall_time: WallMs,
     /// The trace mask set by `stmk`.
     pub trace_mask: i64,
     /// Whether the initial ports have been opened.
@@ -161,7 +161,7 @@ impl Status {
     /// Returns the total size in bytes of the snapshot directory and of the log directory.
     /// Unreadable files are skipped.
     pub fn data_dir_sizes(&self) -> [u64; 2] {
-        let _inspection = crate::descriptors::lock_inspection();
+        let _inspection = crate::descriptors::lock_monitoring_fd();
         self.data_dirs().map(|folder| {
             let entries = fs::read_dir(folder).into_iter().flatten().flatten();
             entries.filter_map(|entry| entry.metadata().ok()).map(|file| file.len()).sum()

@@ -6,7 +6,7 @@
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::config::{
     Config, CrossEpochSync, ElectionAlg, Ensemble, FeatureFlags, Hierarchy, HostPort, Membership,
-    PeerRole, ServerEntry, SessionConfig,
+    PeerRole, Revision, ServerEntry, SessionConfig,
 };
 use zablab_core::process::PortKind;
 use zablab_core::quorum::{GroupId, Quorums};
@@ -70,7 +70,7 @@ pub struct InitialServer {
 /// A client with an existing session, which it resumes on its first connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub struct InitialClient {
-    /// The session id. The initial disks contain its createSession transaction.
+    /// The session id. The initial disks contain the session's createSession transaction.
     pub session: SessionId,
     /// The session timeout in milliseconds.
     pub timeout_ms: i32,
@@ -132,8 +132,8 @@ pub struct Timing {
     pub cross_epoch: CrossEpochSync,
     /// Whether a `sync` request requires a quorum.
     pub sync_quorum: bool,
-    /// See [`Config::recover_dropped_votes`].
-    pub recover_dropped_votes: bool,
+    /// The protocol fixes that the servers apply.
+    pub revision: Revision,
     /// The settings for local and read-only sessions.
     pub sessions: SessionConfig,
     /// The leader election algorithm.
@@ -164,7 +164,7 @@ impl Default for Timing {
             history_part: zablab_core::limits::HISTORY_CHUNK_BYTES,
             cross_epoch: CrossEpochSync::Snap,
             sync_quorum: false,
-            recover_dropped_votes: false,
+            revision: Revision::FIRST,
             sessions: SessionConfig::default(),
             election: ElectionAlg::Fast,
             reconfig: false,
@@ -245,7 +245,7 @@ impl SimConfig {
             history_part: timing.history_part,
             cross_epoch: timing.cross_epoch,
             sync_quorum: timing.sync_quorum,
-            recover_dropped_votes: timing.recover_dropped_votes,
+            revision: timing.revision,
             election: timing.election,
             rules: FeatureFlags { reconfig, skip_acl, ..FeatureFlags::default() },
             sessions: timing.sessions,
@@ -294,10 +294,13 @@ impl SimConfig {
 impl SimConfig {
     /// Iterates over the Paxos acceptors.
     pub fn acceptors(&self) -> impl Iterator<Item = ServerId> {
-        self.paxos_with(|roles| roles.acceptor)
+        self.paxos_processes_with_role(|roles| roles.acceptor)
     }
 
-    fn paxos_with(&self, has: impl Fn(Roles) -> bool) -> impl Iterator<Item = ServerId> {
+    fn paxos_processes_with_role(
+        &self,
+        has: impl Fn(Roles) -> bool,
+    ) -> impl Iterator<Item = ServerId> {
         self.servers
             .iter()
             .filter(move |(_, server)| server.paxos.as_ref().is_some_and(|given| has(given.roles)))
@@ -311,7 +314,7 @@ impl SimConfig {
             me,
             roles: given.roles,
             acceptors: self.acceptors().collect(),
-            learners: self.paxos_with(|roles| roles.learner).collect(),
+            learners: self.paxos_processes_with_role(|roles| roles.learner).collect(),
         })
     }
 }

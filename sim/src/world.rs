@@ -70,7 +70,7 @@ pub struct World {
     out: Output<Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
     dirty_hosts: Vec<Host>,
-    /// The connections whose SNAP the sender's operating system has accepted.
+    /// The connections on which a snapshot has been fully written to the socket buffer.
     snapshots_sent: Vec<(ServerId, ConnId)>,
     /// The hosts whose visible state may have changed in the last step.
     changed_hosts: Vec<Host>,
@@ -247,7 +247,7 @@ impl World {
     /// Takes the trace events recorded since the last call of this method or [`World::apply`],
     /// including those of the initial state.
     pub fn take_events(&mut self) -> Vec<TraceEvent> {
-        // Events are large, so swap in a new list that is big enough for most steps.
+        // Events are large, so preallocate a list with enough capacity for most steps.
         std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS_CAPACITY))
     }
 
@@ -258,7 +258,7 @@ impl World {
         self.dropped_datagrams.clear();
         match step {
             Step::Act { .. } | Step::Fault(_) | Step::Ask { .. } => {}
-            Step::Wait { us } => self.now = self.wait_target(*us),
+            Step::Wait { us } => self.now = self.wait_end_time(*us),
             Step::Deliver { .. }
             | Step::GiveUp { .. }
             | Step::Tick { .. }
@@ -289,14 +289,14 @@ impl World {
             Step::Act { client, op } => self.run_client_op(*client, op),
             Step::Wait { .. } => {}
             Step::Fault(fault) => self.inject(*fault),
-            Step::Ask { server, ask } => self.ask(*server, ask),
+            Step::Ask { server, ask } => self.send_paxos_command(*server, ask),
         }
         self.finish_step();
         self.take_events()
     }
 
     /// Returns the time `us` from now, capped at the next due step.
-    fn wait_target(&self, us: u64) -> MonoTime {
+    fn wait_end_time(&self, us: u64) -> MonoTime {
         let then = MonoTime(self.now.0.saturating_add(us));
         let due = self.event_queue.first().map_or(then, |entry| entry.due);
         then.min(due).max(self.now)
@@ -535,13 +535,13 @@ impl World {
     }
 
     /// Pauses or resumes a host. Only a running process can be paused.
-    fn set_paused(&mut self, host: Host, asleep: bool) {
+    fn set_paused(&mut self, host: Host, is_paused: bool) {
         let runs = match host {
             Host::Server(sid) => self.nodes.get(&sid).is_some_and(Node::is_up),
             Host::Client(id) => self.clients.contains_key(&id),
         };
-        if !asleep || runs {
-            self.net.set_paused(host, asleep);
+        if !is_paused || runs {
+            self.net.set_paused(host, is_paused);
             self.mark_dirty(host);
         }
     }

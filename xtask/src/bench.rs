@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use crate::apt::apt;
-use crate::binary::built_by;
+use crate::binary::build_executable;
 use crate::shell::{Result, cargo, output, run, succeeds};
 
 /// Operations per iteration, as in `tests/bench/benches/hot/main.rs`.
@@ -46,12 +46,12 @@ fn count(word: &str) -> Result {
     }
     let mut build = benches("bench");
     build.arg("--no-run");
-    let executable = built_by(build, "hot")?;
+    let executable = build_executable(build, "hot")?;
     let list = output(Command::new(&executable).arg("--list"))?;
     let names = list.lines().filter_map(|line| line.strip_suffix(": benchmark"));
     let names: Vec<&str> = names.filter(|name| name.contains(word)).collect();
     if names.is_empty() {
-        return Err(format!("no benchmark has {word:?} in its name"));
+        return Err(format!("no benchmark name matches {word:?}"));
     }
     for name in names {
         println!("{name:<20}{:>8} instructions", instructions(&executable, name)? / BATCH);
@@ -69,5 +69,5 @@ fn instructions(executable: &str, name: &str) -> Result<u64> {
     )?;
     let profile = fs::read_to_string(&file).map_err(|error| format!("{file}: {error}"))?;
     let total = profile.lines().find_map(|line| line.strip_prefix("totals: ")?.parse().ok());
-    total.filter(|total| *total > 0).ok_or_else(|| format!("{file} counts no instructions"))
+    total.filter(|total| *total > 0).ok_or_else(|| format!("no instruction count found in {file}"))
 }

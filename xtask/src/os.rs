@@ -10,7 +10,7 @@ pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 /// The interpreter of a Python virtual environment, relative to the environment.
 pub const VENV_PYTHON: &str = if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" };
 
-/// Exists only where [`require_server_support`] succeeds.
+/// Available only on platforms where [`require_server_support`] succeeds.
 pub const POSIX_SHELL: &str = "sh";
 
 /// Fails on platforms that the server does not build on.
@@ -18,7 +18,7 @@ pub fn require_server_support() -> Result {
     if cfg!(unix) {
         return Ok(());
     }
-    Err("the server does not run on Windows itself; run this command in WSL 2: \
+    Err("the server does not run natively on Windows; run this command in WSL 2: \
          https://learn.microsoft.com/windows/wsl/install"
         .into())
 }

@@ -18,7 +18,8 @@ pub fn at(path: &Path) -> impl Fn(io::Error) -> String {
     move |error| format!("{}: {error}", path.display())
 }
 
-/// The cargo that started this process, set to run in the workspace.
+/// Returns a `cargo` command that runs in the workspace root, using the toolchain that started
+/// xtask.
 pub fn cargo() -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or("cargo".into()));
     command.current_dir(root());
@@ -35,7 +36,7 @@ pub fn cargo() -> Command {
 
 /// Runs a command with inherited output, and fails unless it succeeds.
 pub fn run(command: &mut Command) -> Result {
-    let child = command.spawn().map_err(cannot_run(command))?;
+    let child = command.spawn().map_err(spawn_error(command))?;
     wait(child, command)
 }
 
@@ -48,7 +49,7 @@ pub fn succeeds(command: &mut Command) -> bool {
 /// Runs a command and returns its standard output.
 pub fn output(command: &mut Command) -> Result<String> {
     command.stdin(Stdio::null()).stderr(Stdio::inherit());
-    let output = command.output().map_err(cannot_run(command))?;
+    let output = command.output().map_err(spawn_error(command))?;
     if !output.status.success() {
         return Err(format!("{}: {}", describe(command), output.status));
     }
@@ -58,18 +59,20 @@ pub fn output(command: &mut Command) -> Result<String> {
 
 /// Runs a command and passes each line of its standard output to `each` as it arrives.
 pub fn run_lines(command: &mut Command, each: impl FnMut(&str)) -> Result {
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(cannot_run(command))?;
-    read_lines(child.stdout.take().expect("stdout is piped"), each).map_err(cannot_run(command))?;
+    let mut child = command.stdout(Stdio::piped()).spawn().map_err(spawn_error(command))?;
+    read_lines(child.stdout.take().expect("stdout is piped"), each)
+        .map_err(spawn_error(command))?;
     wait(child, command)
 }
 
 /// Like [`run_lines`], with standard error merged into standard output.
 pub fn run_merged(command: &mut Command, each: impl FnMut(&str)) -> Result {
-    let failed = cannot_run(command);
+    let failed = spawn_error(command);
     let (reader, writer) = io::pipe().map_err(&failed)?;
     command.stdin(Stdio::null()).stdout(writer.try_clone().map_err(&failed)?).stderr(writer);
     let child = command.spawn().map_err(&failed)?;
-    // Drops this process's write ends, without which the reader would never see end of file.
+    // Close this process's copies of the pipe's write end, or the reader would never see end of
+    // file.
     command.stdout(Stdio::null()).stderr(Stdio::null());
     read_lines(reader, each).map_err(&failed)?;
     wait(child, command)
@@ -83,11 +86,11 @@ fn read_lines(reader: impl Read, mut each: impl FnMut(&str)) -> io::Result<()> {
 }
 
 fn wait(mut child: Child, command: &Command) -> Result {
-    let status = child.wait().map_err(cannot_run(command))?;
+    let status = child.wait().map_err(spawn_error(command))?;
     if status.success() { Ok(()) } else { Err(format!("{}: {status}", describe(command))) }
 }
 
-fn cannot_run(command: &Command) -> impl Fn(io::Error) -> String + use<> {
+fn spawn_error(command: &Command) -> impl Fn(io::Error) -> String + use<> {
     let line = describe(command);
     move |error| format!("cannot run {line}: {error}")
 }

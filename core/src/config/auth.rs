@@ -19,7 +19,8 @@ pub(super) const SASL_PROVIDER: &str = "SASLAuthenticationProvider";
 pub(super) const X509_PROVIDER: &str = "X509AuthenticationProvider";
 /// The class of an `authProvider.N` that adds the scheme `ensemble`.
 const ENSEMBLE_PROVIDER: &str = "EnsembleAuthenticationProvider";
-/// The package suffix of ZooKeeper's built-in providers. Shading may change the prefix.
+/// Identifies ZooKeeper's built-in authentication providers by their Java package name. The
+/// `org.apache` prefix is omitted because shaded jars relocate it.
 const PROVIDER_PACKAGE: &str = ".zookeeper.server.auth.";
 /// The schemes of ZooKeeper's own providers.
 const SCHEMES: [&str; 5] = ["digest", "ensemble", "ip", "sasl", "x509"];
@@ -85,7 +86,10 @@ impl ConfigReader {
     /// Reads `skipACL`. As in ZooKeeper, only the value `yes` disables ACL checks.
     pub(super) fn skips_acl(&mut self) -> bool {
         let Some(property) = self.take("skipACL") else { return false };
-        if property.value != "yes" && !property.value_is("no") && !property.value_is("false") {
+        if property.value != "yes"
+            && !property.value_equals("no")
+            && !property.value_equals("false")
+        {
             self.warn_about(&property, "has no effect: only \"yes\" disables ACL checks");
         }
         property.value == "yes"
@@ -111,12 +115,12 @@ impl ConfigReader {
                 None => properties.remove(name),
             };
         }
-        // In ZooKeeper a line can override the option with this prefix. Lines are not expanded
-        // here, so such a name counts as undefined.
+        // In ZooKeeper, a `zoo.cfg` line can override a system property with this prefix. This
+        // server does not expand such lines, so it treats the property as undefined.
         for line in properties::parse(sources.zoo_cfg)? {
             properties.remove(&format!("{PREFIX}{}", line.key));
         }
-        // Ignoring an unusable value would leave the old password valid.
+        // Reject an unusable override, because ignoring it would leave the old password valid.
         let is_set = sources.options.iter().any(|it| it.name == [PREFIX, SUPER_PASSWORD].concat());
         let super_password = self.take(SUPER_PASSWORD).map(|it| Password::new(&it.value));
         if super_password.as_ref().map_or(is_set, |password| password.reveal().is_empty()) {
@@ -165,7 +169,7 @@ impl ConfigReader {
         let required_schemes = self.required_schemes()?;
         Ok(AuthConfig {
             sasl_users: None,
-            sasl_supers: self.sasl_supers(),
+            sasl_supers: self.sasl_super_users(),
             x509_super: self
                 .take("X509AuthenticationProvider.superUser")
                 .map(|property| property.value),
@@ -174,7 +178,7 @@ impl ConfigReader {
         })
     }
 
-    fn sasl_supers(&mut self) -> SortedSet<String> {
+    fn sasl_super_users(&mut self) -> SortedSet<String> {
         let mut supers = SortedSet::new();
         self.properties.retain(|key, property| {
             let is_one = key == "superUser" || key.starts_with("superUser.");

@@ -15,7 +15,7 @@ use self::syntax::{Module, Sections, Value};
 use super::ConfigError;
 use crate::sorted::SortedMap;
 
-/// The only module whose users ZooKeeper accepts between servers.
+/// The only login module that ZooKeeper accepts for server-to-server authentication.
 const DIGEST_MODULE: &str = "org.apache.zookeeper.server.auth.DigestLoginModule";
 /// Modules that only hold credentials. The package is not compared, because it may be shaded.
 const PASSWORD_MODULES: [&str; 3] = ["DigestLoginModule", "PlainLoginModule", "ScramLoginModule"];
@@ -96,7 +96,7 @@ impl<'a> JaasFile<'a> {
         Ok(users)
     }
 
-    /// Returns the users that other servers can log in as.
+    /// Returns the accounts that are accepted for server-to-server authentication.
     pub(super) fn quorum_users(
         &self,
         section: &str,
@@ -113,7 +113,7 @@ impl<'a> JaasFile<'a> {
         let modules = self.modules(section)?;
         let module = modules.iter().find(|module| module.option("username").is_some());
         let get = |option: &'static str| match module.and_then(|module| module.option(option)) {
-            Some(value) => self.credential(value),
+            Some(value) => self.credential_value(value),
             None => Err(ConfigError::NoOption { section: String::from(section), option }),
         };
         Ok(Login { username: get("username")?, password: Password(get("password")?) })
@@ -136,15 +136,15 @@ impl<'a> JaasFile<'a> {
         let mut users = SortedMap::new();
         for (name, value) in modules.iter().flat_map(|module| &module.options) {
             if let Some(user) = name.strip_prefix(USER) {
-                users.insert(String::from(user), Password(self.credential(value)?));
+                users.insert(String::from(user), Password(self.credential_value(value)?));
             }
         }
         Ok(users)
     }
 
-    fn credential(&self, value: &Value) -> Result<String, ConfigError> {
+    fn credential_value(&self, value: &Value) -> Result<String, ConfigError> {
         let text = expand(value, |name| self.settings.property(name))?;
-        // Decoding replaces invalid bytes with this character, which would weaken a password.
+        // Reject U+FFFD: decoding substitutes it for invalid bytes, which would weaken a password.
         if text.contains(char::REPLACEMENT_CHARACTER) {
             return Err(ConfigError::Jaas { line: value.line, expected: "a value in UTF-8" });
         }

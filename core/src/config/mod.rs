@@ -21,6 +21,7 @@ mod lints;
 mod membership;
 mod properties;
 mod quorum_auth;
+mod revision;
 mod security;
 mod sockets;
 mod sources;
@@ -40,6 +41,7 @@ pub use ensemble::EntryError;
 pub use jaas::{JaasSettings, Login, Password};
 pub use membership::Membership;
 pub use quorum_auth::QuorumAuth;
+pub use revision::Revision;
 pub use sockets::{BIND_RETRY_S, LISTEN_BACKLOG, SocketConfig};
 pub use sources::{ConfigLoadError, JavaOption, Sources};
 pub use storage::{Compression, FilesConfig};
@@ -152,10 +154,8 @@ pub struct Config {
     /// (`sync.quorum`, a Zablab extension). Otherwise a deposed leader may still answer, as in
     /// ZooKeeper (ZOOKEEPER-1675).
     pub sync_quorum: bool,
-    /// Whether an election makes up at once for votes that a server dropped while it was still
-    /// leading or following. ZooKeeper waits for the sender's exponential backoff. Always on in the
-    /// real server; off in simulations that do not ask for it, so that stored runs replay.
-    pub recover_dropped_votes: bool,
+    /// The protocol fixes to apply. Only simulations use an earlier revision than the latest.
+    pub revision: Revision,
     /// The leader election algorithm.
     pub election: ElectionAlg,
     /// The feature flags for request processing.
@@ -307,7 +307,7 @@ impl Default for Config {
             history_part: limits::HISTORY_CHUNK_BYTES,
             cross_epoch: CrossEpochSync::default(),
             sync_quorum: false,
-            recover_dropped_votes: true,
+            revision: Revision::LATEST,
             election: ElectionAlg::default(),
             rules: FeatureFlags::default(),
             sessions: SessionConfig::default(),
@@ -422,7 +422,7 @@ impl Whitelist {
 #[non_exhaustive]
 pub enum ConfigError {
     /// A `\u` without four hexadecimal digits, or half of a surrogate pair.
-    #[error("line {line}: \\u needs four hexadecimal digits that name a character")]
+    #[error("line {line}: invalid \\u escape: expected four hexadecimal digits")]
     BadEscape {
         /// The 1-based line number.
         line: u32,
@@ -495,7 +495,7 @@ pub enum ConfigError {
         section: String,
     },
     /// A section of the JAAS file lacks the required credentials.
-    #[error("the section {section} of the JAAS file has no {option}")]
+    #[error("section {section} of the JAAS file is missing the option {option}")]
     NoOption {
         /// The section.
         section: String,
@@ -523,7 +523,7 @@ pub enum ConfigError {
         max: usize,
     },
     /// A dynamic configuration file contains a key other than a server, group or weight.
-    #[error("line {line}: {key} does not belong into a dynamic configuration file")]
+    #[error("line {line}: {key} is not allowed in a dynamic configuration file")]
     NotDynamic {
         /// The key as written.
         key: String,
@@ -539,7 +539,7 @@ pub enum ConfigError {
         line: u32,
     },
     /// A voter belongs to no group in a hierarchical quorum.
-    #[error("server.{sid} votes and is in no group")]
+    #[error("server.{sid} is a voter but is not assigned to any group")]
     NotInGroup {
         /// The server.
         sid: ServerId,
@@ -548,7 +548,7 @@ pub enum ConfigError {
     #[error("every voter has weight 0")]
     NoWeight,
     /// A group contains a server that is not a voter and has no weight.
-    #[error("group names {sid}, which is not a voter of this ensemble")]
+    #[error("a quorum group lists server {sid}, which is not a voter")]
     NoVoter {
         /// The server.
         sid: ServerId,
@@ -568,7 +568,7 @@ pub enum ConfigError {
         max_ms: i32,
     },
     /// An ensemble member has no `myid` file.
-    #[error("the file myid is missing in {data_dir}")]
+    #[error("myid file not found in {data_dir}")]
     MyIdMissing {
         /// The directory in which the file was expected.
         data_dir: String,
@@ -594,7 +594,7 @@ pub enum ConfigError {
         max: i64,
     },
     /// Two different client addresses for this server.
-    #[error("clientPort says {fixed}, but the line server.{me} says {entry}")]
+    #[error("conflicting client addresses: {fixed} in clientPort and {entry} in server.{me}")]
     TwoClientAddresses {
         /// This server.
         me: ServerId,

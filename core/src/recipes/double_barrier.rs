@@ -37,20 +37,21 @@ enum State {
     Joining,
     /// Checking whether `ready` exists.
     Watching,
-    /// Counting the members. `is_stale` is set if `ready` changed in the meantime.
+    /// Counting the members. `is_stale` is set if the `ready` znode changed while the request was
+    /// in flight.
     Counting {
         is_stale: bool,
     },
     /// Waiting for another member to create `ready`.
     Waiting,
-    /// Creating `ready`, as the last member to enter.
+    /// The last member to enter is creating the `ready` znode.
     Opening,
     Inside,
     /// Listing the remaining members.
     Listing,
     /// Deleting this member's znode before waiting for the lowest member.
     Leaving(Path),
-    /// Deleting this member's znode, as the last member.
+    /// The last remaining member is deleting its znode.
     LeavingLast,
     /// Deleting `ready` after the last member has left.
     Closing,
@@ -106,11 +107,11 @@ impl DoubleBarrier {
                 } else if names.len() < self.size {
                     self.state = State::Waiting;
                 } else {
-                    self.open(out);
+                    self.create_ready_znode(out);
                 }
             }
             (State::Opening, Ok(_) | Err(NODE_EXISTS)) => self.enter(out),
-            (State::Opening, Err(CONNECTION_LOSS)) => self.open(out),
+            (State::Opening, Err(CONNECTION_LOSS)) => self.create_ready_znode(out),
             (State::Listing, Ok(response)) => self.on_members_listed(child_names(response), out),
             (State::Leaving(lowest), Ok(_) | Err(NO_NODE)) => {
                 self.state = State::WatchingOther;
@@ -119,10 +120,10 @@ impl DoubleBarrier {
             (State::Leaving(lowest), Err(CONNECTION_LOSS)) => {
                 self.delete_own_znode(Some(lowest), out)
             }
-            (State::LeavingLast, Ok(_) | Err(NO_NODE)) => self.close(out),
+            (State::LeavingLast, Ok(_) | Err(NO_NODE)) => self.delete_ready_znode(out),
             (State::LeavingLast, Err(CONNECTION_LOSS)) => self.delete_own_znode(None, out),
             (State::Closing, Ok(_) | Err(NO_NODE)) => out.notify(Notice::Left),
-            (State::Closing, Err(CONNECTION_LOSS)) => self.close(out),
+            (State::Closing, Err(CONNECTION_LOSS)) => self.delete_ready_znode(out),
             (State::WatchingOther, Ok(_)) => self.state = State::WaitingForOther,
             (State::WatchingOther, Err(NO_NODE)) => self.list_members(out),
             (
@@ -153,12 +154,12 @@ impl DoubleBarrier {
         out.send(exists_request(&self.ready_path()));
     }
 
-    fn open(&mut self, out: &mut RecipeOutput) {
+    fn create_ready_znode(&mut self, out: &mut RecipeOutput) {
         self.state = State::Opening;
         out.send(create_request(&self.ready_path(), CreateMode::Persistent, ""));
     }
 
-    fn close(&mut self, out: &mut RecipeOutput) {
+    fn delete_ready_znode(&mut self, out: &mut RecipeOutput) {
         self.state = State::Closing;
         out.send(delete_request(&self.ready_path()));
     }

@@ -51,22 +51,22 @@ pub enum SaslError {
     #[error("no nonce key is set; call Endpoint::set_nonce_key with random bytes")]
     NoNonceKey,
     /// The exchange does not begin with an empty token.
-    #[error("the exchange does not begin with an empty token")]
+    #[error("the initial SASL token must be empty")]
     InitialResponse,
     /// The token is not a list of directives.
-    #[error("the response is not a list of directives")]
+    #[error("malformed DIGEST-MD5 response")]
     Syntax,
     /// A directive is missing, duplicated or has an invalid value.
-    #[error("{directive} is missing or wrong")]
+    #[error("{directive} is missing or invalid in the DIGEST-MD5 response")]
     Directive {
         /// The directive.
         directive: &'static str,
     },
     /// The user is unknown or the password is wrong.
-    #[error("the user or the password is wrong")]
+    #[error("incorrect username or password")]
     Refused,
     /// The exchange has already finished.
-    #[error("the exchange is over")]
+    #[error("the SASL exchange is already complete")]
     Over,
 }
 
@@ -174,7 +174,7 @@ fn verify_response(
     directives.check("realm", |realm| realm == service.realm)?;
     directives.check("nonce", |echoed| echoed == nonce)?;
     directives.check("nc", |count| count == "00000001")?; // each challenge is answered once
-    // Java reads the nonce count from this directive.
+    // Java's SASL server reads the nonce count from this directive.
     directives.check_optional("nonce-count", |count| i32::from_str_radix(count, 16) == Ok(1))?;
     directives.check_optional("qop", |qop| qop == "auth")?;
     directives.check_optional("maxbuf", |size| size.parse::<i32>().is_ok())?;

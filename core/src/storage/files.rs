@@ -35,7 +35,7 @@ const PREALLOCATE_MARGIN: u64 = 4096;
 #[non_exhaustive]
 pub enum WriteError {
     /// A record's zxid is not greater than the last logged zxid.
-    #[error("transaction {zxid} does not come after {last}")]
+    #[error("cannot append transaction {zxid}: its zxid does not come after {last}")]
     OutOfOrder {
         /// The last zxid in the log.
         last: Zxid,
@@ -43,7 +43,7 @@ pub enum WriteError {
         zxid: Zxid,
     },
     /// A record is too long for the length field of the log.
-    #[error("transaction {zxid} is {length} bytes long")]
+    #[error("transaction {zxid} is too large for the log: {length} bytes")]
     RecordTooLong {
         /// The transaction.
         zxid: Zxid,
@@ -51,7 +51,7 @@ pub enum WriteError {
         length: usize,
     },
     /// An epoch would decrease, or `currentEpoch` would exceed `acceptedEpoch`.
-    #[error("accepted epoch {} and current epoch {} may not become {} and {}",
+    #[error("invalid epoch update: from acceptedEpoch {} and currentEpoch {} to {} and {}",
         have.accepted, have.current, want.accepted, want.current)]
     EpochOrder {
         /// The stored epochs.
@@ -270,10 +270,11 @@ impl StorageWriter {
         // Load the remaining history first, to verify that recovery will succeed.
         let loaded = load(&self.listing, ReplayLimit::AtMost(after), None, read)
             .map_err(|why| WriteError::Truncate { after, why })?;
-        // Name the marker after an existing transaction, so that recovery can require it.
+        // Put an existing zxid in the marker file's name, so that recovery can verify that the log
+        // reaches it.
         let after = loaded.database.last_zxid;
         self.sync(ops);
-        ops.push(FileOp::Create(FileId::truncating(after)));
+        ops.push(FileOp::Create(FileId::truncation_marker(after)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
         self.listing.finish_truncate(after, &loaded.truncations, ops);
         self.writer = None;
@@ -288,7 +289,7 @@ impl StorageWriter {
         // Create the marker only after the temporary snapshot is complete and durable. From then
         // on, recovery finishes the installation.
         ops.push(FileOp::SyncFolder(StorageDir::Data));
-        ops.push(FileOp::Create(FileId::syncing(zxid)));
+        ops.push(FileOp::Create(FileId::install_marker(zxid)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
         ops.push(rename_tmp(zxid, compression));
         self.listing.finish_install(zxid, FileId::snapshot(zxid, compression), ops);

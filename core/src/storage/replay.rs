@@ -87,7 +87,7 @@ pub(super) struct Replay {
     limit: ReplayLimit,
     synced_before: Option<Epoch>,
     digests: DigestCheck,
-    /// The log that the last applied record came from, and the last zxid before that log.
+    /// The log file of the last applied record, and the zxid that precedes that file.
     current_log: Option<(FileId, Zxid)>,
     /// Corrupt snapshots newer than `base` whose zxid the replay has not reached yet.
     corrupt_snapshots: Vec<(Zxid, FileId, SnapshotError)>,
@@ -146,7 +146,7 @@ impl Replay {
                     return Ok(replay);
                 }
                 Err(error) => {
-                    notes.push(format!("{file} is damaged and was passed over: {error}"));
+                    notes.push(format!("{file} is damaged and was skipped: {error}"));
                     corrupt_snapshots.push((*base, file.clone(), error));
                 }
             }
@@ -178,20 +178,24 @@ impl Replay {
             candidates.iter().rposition(|(first, _)| first.0 <= self.base.0.saturating_add(1));
         for (at, (first, file)) in candidates.iter().enumerate().skip(from.unwrap_or(0)) {
             let next = candidates.get(at + 1).map(|(next, _)| *next);
-            self.log(LogFile { file, first: *first, next }, read)?;
+            self.replay_log(LogFile { file, first: *first, next }, read)?;
         }
         Ok(())
     }
 
-    fn log(&mut self, log: LogFile<'_>, read: &mut ReadFile<'_>) -> Result<(), RecoverError> {
+    fn replay_log(
+        &mut self,
+        log: LogFile<'_>,
+        read: &mut ReadFile<'_>,
+    ) -> Result<(), RecoverError> {
         let file = log.file;
         let failed = |error| RecoverError::from_scan_error(file, error);
         let opened = LogScanner::open(|at, len| read(file, at, len));
         let mut scan = match opened {
             Ok(Some(scan)) => scan,
-            Ok(None) => return self.log_without_header(log, None, read),
+            Ok(None) => return self.handle_headerless_log(log, None, read),
             Err(ScanError::Corrupt(corrupt)) => {
-                return self.log_without_header(log, Some(corrupt), read);
+                return self.handle_headerless_log(log, Some(corrupt), read);
             }
             Err(error) => return Err(failed(error)),
         };
@@ -242,8 +246,8 @@ impl Replay {
         Ok(())
     }
 
-    /// Handles a log without a valid header, which a crash can explain only for the newest log.
-    fn log_without_header(
+    /// Handles a log without a valid header. A crash can cause this only in the newest log.
+    fn handle_headerless_log(
         &mut self,
         log: LogFile<'_>,
         corrupt: Option<LogCorruption>,
@@ -299,7 +303,7 @@ impl Replay {
     ) -> Result<(), RecoverError> {
         let (file, last) = (log.file, self.loaded.database.last_zxid);
         let in_snapshot = last_read.map_or(log.first <= self.base, |zxid| zxid < self.base);
-        // ZooKeeper leaves such a tail in place, and its next log repeats the lost zxids.
+        // ZooKeeper does not truncate a torn tail; its next log file reuses the lost zxids.
         let is_end = log.next.is_none_or(|next| next.0 == last.0.wrapping_add(1));
         let is_synced = |(first, _): (Zxid, Zxid)| Some(first.epoch()) < self.synced_before;
         let tail = tail.filter(|tail| !tail.zxids.is_some_and(is_synced));
@@ -323,7 +327,8 @@ impl Replay {
     }
 
     fn note_torn_tail(&mut self, file: &FileId, end: u64, damage: Damage) {
-        let note = format!("{file} was not written to its end ({damage}); cut at byte {end}");
+        let note =
+            format!("{file} ends with an incomplete record ({damage}); truncated at byte {end}");
         self.loaded.notes.push(note);
     }
 
@@ -358,14 +363,15 @@ impl Replay {
         }
         self.loaded.database.apply(&record.header, &record.txn);
         assert_eq!(self.loaded.database.last_zxid, zxid);
-        // A NEWLEADER zxid never appears in a log, so a later digest must verify that state.
+        // A NEWLEADER zxid never appears in a log, so the next transaction's digest verifies the
+        // state at that zxid.
         let is_checked = |corrupt_snapshots: Zxid| {
             corrupt_snapshots.counter() == 0 && corrupt_snapshots < zxid && record.digest.is_some()
         };
         self.corrupt_snapshots.retain(|(corrupt_snapshots, _, _)| {
             *corrupt_snapshots != zxid && !is_checked(*corrupt_snapshots)
         });
-        if self.digests.reveals_gap(&self.loaded.database, &record)
+        if self.digests.detects_missing_transactions(&self.loaded.database, &record)
             && let Some((file, last)) = self.current_log.clone()
         {
             self.set_verification_error(RecoverError::DigestGap { file, last, zxid });
@@ -399,8 +405,10 @@ impl Replay {
             }
         }
         // As in ZooKeeper, a mismatch does not prevent startup, because the digest may be wrong.
-        if let Some(since) = digests.differs_since() {
-            loaded.notes.push(format!("the tree's digest at {last} is not that of the log"));
+        if let Some(since) = digests.first_mismatch() {
+            loaded
+                .notes
+                .push(format!("the tree digest at {last} does not match the digest in the log"));
             loaded.warnings.push(format!(
                 "the digests have not matched the tree since {since}: a transaction is missing, or \
                  this server has diverged from its leader"

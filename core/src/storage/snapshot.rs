@@ -32,12 +32,12 @@ const CHUNK_LEN: usize = 64 << 10;
 const SESSION_LEN: usize = 12;
 /// The encoded size of the fields after a znode's data: ACL id and `StatPersisted`.
 const ZNODE_TAIL_LEN: usize = 8 + 60;
-/// The encoded size of a seal: a checksum followed by [`END`].
+/// The encoded size of a section trailer (seal): a checksum followed by [`END`].
 pub(super) const SEAL_LEN: usize = 8 + 5;
 
 /// Encodes the snapshot body in chunks: sessions, ACLs, znodes and the `/` terminator.
 pub fn encode_body(state: &Database) -> impl Iterator<Item = Bytes> + '_ {
-    let mut head = Some(encode_head(state));
+    let mut head = Some(encode_sessions_and_acls(state));
     let mut znodes = Some(state.tree.entries());
     core::iter::from_fn(move || {
         let mut out = head.take().unwrap_or_else(|| Writer::with_capacity(2 * CHUNK_LEN));
@@ -96,16 +96,16 @@ pub struct Snapshot {
 #[non_exhaustive]
 pub enum SnapshotError {
     /// The header is not that of a version 2 snapshot.
-    #[error("not the header of a snapshot")]
+    #[error("invalid snapshot header")]
     Header,
     /// The snapshot is truncated.
-    #[error("it ends at byte {offset}, too early")]
+    #[error("the snapshot ends unexpectedly after {offset} bytes")]
     CutOff {
         /// The length in bytes.
         offset: u64,
     },
     /// A count or length is out of range.
-    #[error("unreasonable length {length} at byte {offset}")]
+    #[error("invalid length {length} in the snapshot at byte {offset}")]
     Length {
         /// The offset of the item that contains the length.
         offset: u64,
@@ -113,7 +113,7 @@ pub enum SnapshotError {
         length: i32,
     },
     /// A field cannot be decoded.
-    #[error("item at byte {offset}: {error}")]
+    #[error("invalid snapshot entry at byte {offset}: {error}")]
     Field {
         /// The offset of the item, to which the inner error's offset is relative.
         offset: u64,
@@ -121,7 +121,7 @@ pub enum SnapshotError {
         error: JuteError,
     },
     /// The znodes and ACLs do not form a valid tree.
-    #[error("item at byte {offset}: {error}")]
+    #[error("invalid snapshot entry at byte {offset}: {error}")]
     Tree {
         /// The offset of the item.
         offset: u64,
@@ -129,13 +129,13 @@ pub enum SnapshotError {
         error: LoadError,
     },
     /// A SNAP transfer does not end with `BenWasHere`.
-    #[error("no signature at byte {offset}")]
+    #[error("missing snapshot signature at byte {offset}")]
     Signature {
         /// The expected offset of the signature.
         offset: u64,
     },
     /// A checksum does not match the data.
-    #[error("checksum at byte {offset} is 0x{written:x}, the bytes give 0x{computed:x}")]
+    #[error("checksum mismatch at byte {offset}: stored 0x{written:x}, computed 0x{computed:x}")]
     Checksum {
         /// The offset of the checksum.
         offset: u64,
@@ -145,7 +145,7 @@ pub enum SnapshotError {
         computed: u64,
     },
     /// A checksum is not followed by `/`, or there is data after the last one.
-    #[error("broken seal at byte {offset}")]
+    #[error("invalid snapshot trailer at byte {offset}")]
     Seal {
         /// The offset of the invalid data.
         offset: u64,
@@ -266,7 +266,7 @@ impl ItemBuffer {
     ) -> Result<Option<Bytes>, SnapshotError> {
         if self.pending.is_empty() {
             let mut need_len = need(chunk)?;
-            // Each call sees a longer prefix, until the length is stable.
+            // Call `min_len` with ever longer prefixes until it returns the item's final length.
             while need_len <= chunk.len() {
                 let again = need(&chunk[..need_len])?;
                 if again == need_len {
@@ -397,7 +397,7 @@ impl BodyParser {
     fn decode_znode(&mut self, input: &mut Reader) -> Result<bool, SnapshotError> {
         let offset = self.offset;
         let field = |error| SnapshotError::Field { offset, error };
-        let path = input.java_text().map_err(field)?;
+        let path = input.non_null_java_string().map_err(field)?;
         if &*path == END {
             return Ok(true);
         }
@@ -419,7 +419,7 @@ fn next_acl_section(left: u32) -> Section {
 impl Section {
     /// Returns a lower bound on the next item's length, given its prefix; see [`ItemBuffer::next`].
     fn min_len(self, have: &[u8], offset: u64) -> Result<usize, SnapshotError> {
-        // Returns the end of the length-prefixed buffer at `at`, as far as it is known.
+        // Returns a lower bound on the end offset of the length-prefixed buffer at `at`.
         let after_buffer = |at: usize| match read_length(have, at) {
             None => Ok(at + 4),
             Some(length) => Ok(at + 4 + buffer_len(length, offset)?),
@@ -498,7 +498,7 @@ impl TrailerReader {
             return Err(SnapshotError::Checksum { offset, written, computed });
         }
         let seal = self.trailer.get(end..end + SEAL_LEN).ok_or(cut_off)?;
-        if seal != encode_seal(computed) {
+        if seal != encode_section_checksum(computed) {
             return Err(SnapshotError::Seal { offset });
         }
         self.sum.write(seal);
@@ -526,7 +526,7 @@ impl TrailerReader {
     }
 }
 
-fn encode_head(state: &Database) -> Writer {
+fn encode_sessions_and_acls(state: &Database) -> Writer {
     let mut out = Writer::with_capacity(CHUNK_LEN);
     let as_count = |len: usize| i32::try_from(len).expect("session and ACL counts fit in i32");
     out.int(as_count(state.sessions.len()));
@@ -586,7 +586,8 @@ fn read_znode(input: &mut Reader) -> Result<Znode, JuteError> {
     })
 }
 
-/// Encodes the trailer: seal, digest, seal, last zxid, seal. `sum` covers all preceding bytes.
+/// Encodes the trailer: the digest and the last zxid, with a checksum before, between and after
+/// them. `sum` covers all preceding bytes.
 fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     let zxid = state.last_zxid;
     let mut digest = Writer::default();
@@ -600,7 +601,7 @@ fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     for part in [Writer::default(), digest, last_zxid] {
         let part = part.finish();
         sum.write(&part);
-        let seal = encode_seal(sum.finish());
+        let seal = encode_section_checksum(sum.finish());
         sum.write(&seal);
         out.raw(&part);
         out.raw(&seal);
@@ -608,7 +609,7 @@ fn encode_trailer(state: &Database, mut sum: Adler32) -> Bytes {
     out.finish()
 }
 
-pub(super) fn encode_seal(checksum: u32) -> [u8; SEAL_LEN] {
+pub(super) fn encode_section_checksum(checksum: u32) -> [u8; SEAL_LEN] {
     let mut seal = [0; SEAL_LEN];
     seal[..8].copy_from_slice(&u64::from(checksum).to_be_bytes());
     seal[8..].copy_from_slice(b"\0\0\0\x01/");

@@ -15,8 +15,8 @@ use core::{mem, slice};
 /// The maximum number of entries per page. A page of znodes is about 8 KiB and copies in
 /// microseconds.
 const PAGE_MAX: usize = 64;
-/// A page with fewer entries is merged with a neighbor. The limit is a quarter rather than half, so
-/// that the next removal does not undo a split.
+/// A page with fewer entries is merged with a neighbor. The threshold is a quarter of a page rather
+/// than half, so that a removal right after a split causes no merge.
 const PAGE_MIN: usize = PAGE_MAX / 4;
 /// The maximum step by which a leaf's capacity grows. Doubling would waste up to half of it.
 const LEAF_GROWTH: usize = 8;
@@ -258,17 +258,18 @@ impl<K: Clone, V: Clone> Page<K, V> {
         };
         // Split unevenly on appends, so that ascending keys such as sequential znodes fill pages.
         let appended = at + 1 == self.len();
-        (None, self.split_if_over(if appended { PAGE_MAX - PAGE_MIN } else { PAGE_MAX / 2 }))
+        (None, self.split_if_overfull(if appended { PAGE_MAX - PAGE_MIN } else { PAGE_MAX / 2 }))
     }
 
     /// Splits an overfull page after its first `split_at` entries and returns the right half.
-    fn split_if_over(&mut self, split_at: usize) -> Option<Arc<Self>> {
+    fn split_if_overfull(&mut self, split_at: usize) -> Option<Arc<Self>> {
         if self.len() <= PAGE_MAX {
             return None;
         }
         Some(Arc::new(match self {
             Page::Leaf(entries) => {
-                // Reallocate the left half too, because shrinking a block may not free memory.
+                // Reallocate the left half too, because shrinking an allocation in place may not
+                // free memory.
                 let left = entries.drain(..split_at).collect();
                 Page::Leaf(mem::replace(entries, left))
             }
@@ -318,7 +319,7 @@ fn merge_with_neighbor<K: Clone, V: Clone>(children: &mut Vec<Child<K, V>>, at: 
     let (bound, right) = children.remove(left + 1);
     let page = Arc::make_mut(&mut children[left].1);
     page.append(Arc::unwrap_or_clone(right), bound);
-    if let Some(right) = page.split_if_over(PAGE_MAX / 2) {
+    if let Some(right) = page.split_if_overfull(PAGE_MAX / 2) {
         children.insert(left + 1, (right.first_key().clone(), right));
     }
 }

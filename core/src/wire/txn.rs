@@ -26,19 +26,19 @@ const DIGEST_LEN: usize = 12;
 #[non_exhaustive]
 pub enum TxnError {
     /// The transaction is malformed.
-    #[error("transaction does not parse: {0}")]
+    #[error("malformed transaction: {0}")]
     Malformed(#[from] JuteError),
     /// The transaction type is unknown.
-    #[error("transaction of type {op}")]
+    #[error("unknown transaction type {op}")]
     UnknownType {
         /// The unknown type.
         op: i32,
     },
     /// A closeSession transaction lists an empty path.
-    #[error("an empty path in the end of a session")]
+    #[error("closeSession transaction contains an empty path")]
     EmptyPath,
     /// A multi contains a transaction type that is not allowed there.
-    #[error("transaction of type {op} in a multi")]
+    #[error("transaction type {op} is not allowed in a multi")]
     BadPart {
         /// The invalid type.
         op: i32,
@@ -129,7 +129,7 @@ pub fn record(header: TxnHeader, txn: Txn, digest: Option<u64>) -> LogRecord {
     LogRecord { header, txn, digest, encoded }
 }
 
-/// Decodes a transaction. Its buffers share the memory of `bytes`.
+/// Decodes a transaction. The decoded buffers share the memory of `bytes`.
 ///
 /// # Errors
 /// [`TxnError`] if the transaction is malformed or has an unknown type.
@@ -230,7 +230,7 @@ fn read(op: i32, input: &mut Reader) -> Result<Txn, TxnError> {
     let code = OpCode::from_wire(op).ok_or(TxnError::UnknownType { op })?;
     let txn = match code {
         OpCode::CreateSession => Txn::CreateSession { timeout_ms: input.int()? },
-        OpCode::CloseSession => Txn::CloseSession { paths: read_closed_paths(input)? },
+        OpCode::CloseSession => Txn::CloseSession { paths: read_ephemeral_paths(input)? },
         OpCode::Error => Txn::Error(input.int()?),
         OpCode::Create => Txn::Create(read_create(CreateKind::Create, input)?),
         OpCode::Create2 => Txn::Create(read_create(CreateKind::Create2, input)?),
@@ -240,21 +240,22 @@ fn read(op: i32, input: &mut Reader) -> Result<Txn, TxnError> {
             let create = read_create(CreateKind::Ttl(0), input)?;
             Txn::Create(CreateTxn { kind: CreateKind::Ttl(input.long()?), ..create })
         }
-        OpCode::Delete | OpCode::DeleteContainer => {
-            Txn::Delete { path: input.java_text()?, container: code == OpCode::DeleteContainer }
-        }
+        OpCode::Delete | OpCode::DeleteContainer => Txn::Delete {
+            path: input.non_null_java_string()?,
+            container: code == OpCode::DeleteContainer,
+        },
         OpCode::SetData | OpCode::Reconfig => Txn::SetData {
-            path: input.java_text()?,
+            path: input.non_null_java_string()?,
             data: input.buffer()?,
             version: input.int()?,
             reconfig: code == OpCode::Reconfig,
         },
         OpCode::SetAcl => Txn::SetAcl {
-            path: input.java_text()?,
+            path: input.non_null_java_string()?,
             acl: Acl::read_list(input)?,
             version: input.int()?,
         },
-        OpCode::Check => Txn::Check { path: input.java_text()?, version: input.int()? },
+        OpCode::Check => Txn::Check { path: input.non_null_java_string()?, version: input.int()? },
         OpCode::Multi => Txn::Multi(read_multi(input)?),
         OpCode::Exists
         | OpCode::GetData
@@ -279,7 +280,7 @@ fn read(op: i32, input: &mut Reader) -> Result<Txn, TxnError> {
 }
 
 fn read_create(kind: CreateKind, input: &mut Reader) -> Result<CreateTxn, JuteError> {
-    let path = input.java_text()?;
+    let path = input.non_null_java_string()?;
     let data = input.buffer()?;
     let acl = Acl::read_list(input)?;
     let ephemeral = match kind {
@@ -296,7 +297,7 @@ fn read_create(kind: CreateKind, input: &mut Reader) -> Result<CreateTxn, JuteEr
 /// `closeSessionTxn.enabled=false`, the list is absent and only a digest may follow. A digest
 /// cannot be mistaken for a list: its version 2 would be the count, and two nonempty paths need
 /// more than its 8 bytes.
-fn read_closed_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> {
+fn read_ephemeral_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> {
     if input.remaining() == 0 {
         return Ok(None);
     }
@@ -304,7 +305,7 @@ fn read_closed_paths(input: &mut Reader) -> Result<Option<Vec<Path>>, TxnError> 
     if is_digest {
         return Ok(None);
     }
-    let paths = input.vector(4, Reader::java_text)?.unwrap_or_default();
+    let paths = input.vector(4, Reader::non_null_java_string)?.unwrap_or_default();
     match paths.iter().any(|path| path.is_empty()) {
         true => Err(TxnError::EmptyPath),
         false => Ok(Some(paths)),

@@ -17,23 +17,23 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use flate2::read::GzDecoder;
 
-/// The page's own content security policy, plus a restriction on framing.
+/// The web UI's content security policy, extended with a `frame-ancestors` directive.
 const POLICY: &str = concat!(include_str!("../../../www/csp.txt"), "; frame-ancestors 'self'");
-/// Any site may frame an embed, including slides in a local file, which `frame-ancestors` cannot
-/// express. An embed shows a simulation and has no access to the real servers.
+/// The embedded view may be framed by any origin, including `file:` URLs, which `frame-ancestors`
+/// cannot express. It shows only a simulation and has no access to the real servers.
 const EMBED_POLICY: &str = include_str!("../../../www/csp.txt");
-/// The directory of an installed page, relative to the binary's directory.
+/// The directory of an installed web UI, relative to the binary's directory.
 const INSTALLED: &str = "../share/zablab/page";
 /// File names under this prefix contain a hash of the content.
 const HASHED_ASSETS: &str = "assets/";
 const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 const REVALIDATE: &str = "no-cache";
 
-/// The suffixes and content codings of the compressed copies, smallest first.
+/// The file suffix and `Content-Encoding` of each precompressed variant, smallest first.
 const CODINGS: [(&str, &str); 2] = [(".br", "br"), (GZIP, "gzip")];
 const GZIP: &str = ".gz";
 
-/// The source of the page's files.
+/// The location of the web UI's static files.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Page {
     /// A directory on disk.
@@ -44,11 +44,12 @@ pub enum Page {
 
 /// The files that `build.rs` selected. Empty if the binary has no page.
 static EMBEDDED: include_dir::Dir<'_> = include_dir::include_dir!("$PAGE");
-/// Why the binary has no page.
+/// The reason why the web UI is not embedded in the binary.
 pub const MISSING_REASON: &str = env!("NO_PAGE");
 
 impl Page {
-    /// Returns the requested page, or else the installed one, or else the embedded one.
+    /// Locates the web UI: the requested directory, else the installed one, else the embedded
+    /// files.
     ///
     /// # Errors
     /// The requested path is not a directory.
@@ -82,16 +83,20 @@ impl Page {
     }
 
     /// Reads the smallest representation of a file that the client accepts.
-    async fn read_smallest(&self, name: &Path, client: &HeaderMap) -> io::Result<Representation> {
+    async fn read_best_encoding(
+        &self,
+        name: &Path,
+        client: &HeaderMap,
+    ) -> io::Result<Representation> {
         for (suffix, coding) in CODINGS {
-            if accepts(client, coding)
+            if accepts_encoding(client, coding)
                 && let Ok(bytes) = self.read(&with_suffix(name, suffix)).await
             {
                 return Ok((bytes, Some(coding)));
             }
         }
         match self.read(name).await {
-            // Compressed files are embedded without their plain copies.
+            // Only the compressed version of a compressible file is embedded.
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
                 let compressed = self.read(&with_suffix(name, GZIP)).await.map_err(|_| error)?;
                 let mut plain = Vec::new();
@@ -103,19 +108,20 @@ impl Page {
     }
 }
 
-/// Marks a response as a file of the page. Without a page, `/` lists the real servers instead.
+/// Marks a response as a static file of the web UI. Without the web UI, `/` lists the servers
+/// instead.
 #[derive(Clone)]
 struct PageFile;
 
-/// The bytes of a file, and their content coding.
+/// A file's contents and their `Content-Encoding`.
 type Representation = (Cow<'static, [u8]>, Option<&'static str>);
 
-/// Responds with the file at `url_path`, in a coding that the client accepts.
-pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response {
+/// Responds with the file at `url_path`, in an encoding that the client accepts.
+pub async fn serve_file(page: &Page, url_path: &str, client: &HeaderMap) -> Response {
     let Some(name) = file_name(url_path) else {
         return StatusCode::NOT_FOUND.into_response();
     };
-    let (bytes, coding) = match page.read_smallest(&name, client).await {
+    let (bytes, coding) = match page.read_best_encoding(&name, client).await {
         Ok((Cow::Borrowed(bytes), coding)) => (Body::from(bytes), coding),
         Ok((Cow::Owned(bytes), coding)) => (Body::from(bytes), coding),
         Err(error) => return error_status(&error).into_response(),
@@ -127,8 +133,8 @@ pub async fn answer(page: &Page, url_path: &str, client: &HeaderMap) -> Response
     (headers, coding, Extension(PageFile), bytes).into_response()
 }
 
-/// Whether `Accept-Encoding` allows a coding. The order of preference is ignored.
-fn accepts(client: &HeaderMap, coding: &str) -> bool {
+/// Returns whether `Accept-Encoding` allows an encoding. The order of preference is ignored.
+fn accepts_encoding(client: &HeaderMap, coding: &str) -> bool {
     let named = client.get_all(ACCEPT_ENCODING).iter().filter_map(|value| value.to_str().ok());
     named.flat_map(|value| value.split(',')).any(|one| {
         let (name, weight) = one.split_once(';').unwrap_or((one, "q=1"));
@@ -144,8 +150,8 @@ fn with_suffix(name: &Path, suffix: &str) -> PathBuf {
 }
 
 /// Adds the security headers that every response of this server carries.
-pub async fn guard(uri: Uri, mut response: Response) -> Response {
-    let may_be_framed = is_embed(&uri) && response.extensions().get::<PageFile>().is_some();
+pub async fn add_security_headers(uri: Uri, mut response: Response) -> Response {
+    let may_be_framed = is_embed_request(&uri) && response.extensions().get::<PageFile>().is_some();
     let guards: [(HeaderName, &'static str); 3] = [
         (CONTENT_SECURITY_POLICY, if may_be_framed { EMBED_POLICY } else { POLICY }),
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -157,8 +163,8 @@ pub async fn guard(uri: Uri, mut response: Response) -> Response {
     response
 }
 
-/// Whether the URI names the page with the query parameter `embed`.
-fn is_embed(uri: &Uri) -> bool {
+/// Returns whether the URI requests the index page with the `embed` query parameter.
+fn is_embed_request(uri: &Uri) -> bool {
     let mut parameters = uri.query().unwrap_or_default().split('&');
     matches!(uri.path(), "/" | "/index.html")
         && parameters.any(|one| one == "embed" || one.starts_with("embed="))
@@ -174,8 +180,8 @@ fn error_status(error: &io::Error) -> StatusCode {
     }
 }
 
-/// The relative path that a URL path names, or `None` if it could leave the page's directory.
-/// No file of the page needs percent-encoding, so none is decoded.
+/// Converts a URL path to a relative file path, or returns `None` if it could escape the root
+/// directory. Percent-encoding is not decoded, because no static file needs it.
 fn file_name(url_path: &str) -> Option<PathBuf> {
     let name = Path::new(url_path.trim_start_matches('/'));
     let inside = name.components().all(|part| matches!(part, Component::Normal(_)));
@@ -216,7 +222,7 @@ mod tests {
 
     /// The status, content type, cache policy and body for a client that accepts no compression.
     async fn get(page: &Page, url_path: &str) -> (u16, String, String, Vec<u8>) {
-        let response = answer(page, url_path, &HeaderMap::new()).await;
+        let response = serve_file(page, url_path, &HeaderMap::new()).await;
         let header = |name| {
             let value = response.headers().get(name).map(|value| value.to_str());
             value.map_or(String::new(), |value| value.expect("the header is ASCII").to_owned())
@@ -263,7 +269,7 @@ mod tests {
         url_path: &str,
         encodings: &'static str,
     ) -> (String, Vec<u8>) {
-        let response = answer(page, url_path, &client(encodings)).await;
+        let response = serve_file(page, url_path, &client(encodings)).await;
         assert_eq!(response.headers()[VARY], "accept-encoding", "{url_path} {encodings}");
         let coding = response.headers().get(CONTENT_ENCODING);
         let coding =
@@ -307,7 +313,7 @@ mod tests {
         let wasm = get_encoded(&page, "/assets/core-1a.wasm", "gzip, br").await;
         assert_eq!(wasm, (String::new(), b"\0asm".to_vec()));
         // The coding does not change the content type.
-        let response = answer(&page, "/", &client("br")).await;
+        let response = serve_file(&page, "/", &client("br")).await;
         assert_eq!(response.headers()[CONTENT_TYPE], "text/html; charset=utf-8");
     }
 
@@ -354,7 +360,9 @@ mod tests {
 
     #[tokio::test]
     async fn every_response_has_the_security_headers() {
-        let response = guard(Uri::from_static("/"), StatusCode::NOT_FOUND.into_response()).await;
+        let response =
+            add_security_headers(Uri::from_static("/"), StatusCode::NOT_FOUND.into_response())
+                .await;
         let policy =
             response.headers()[CONTENT_SECURITY_POLICY].to_str().expect("the header is ASCII");
         let rules: Vec<&str> = policy.split("; ").collect();
@@ -382,11 +390,12 @@ mod tests {
             ("/?lang=embed", POLICY),
             ("/servers?embed", POLICY),
         ] {
-            let file = answer(&page, "/", &HeaderMap::new()).await;
-            let response = guard(Uri::from_static(url), file).await;
+            let file = serve_file(&page, "/", &HeaderMap::new()).await;
+            let response = add_security_headers(Uri::from_static(url), file).await;
             assert_eq!(response.headers()[CONTENT_SECURITY_POLICY], policy, "{url}");
         }
-        let list = guard(Uri::from_static("/?embed"), StatusCode::OK.into_response()).await;
+        let list =
+            add_security_headers(Uri::from_static("/?embed"), StatusCode::OK.into_response()).await;
         assert_eq!(list.headers()[CONTENT_SECURITY_POLICY], POLICY);
         assert!(!EMBED_POLICY.contains("frame-ancestors"));
     }

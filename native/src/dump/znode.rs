@@ -15,8 +15,13 @@ use crate::data_dir::DataDir;
 use crate::failure::Failure;
 
 /// Prints a znode as of the last transaction up to `at`.
-pub fn state(dir: &DataDir, path: &str, at: Zxid, output: &mut Output) -> Result<(), Failure> {
-    let state = past(dir, at, output)?;
+pub fn print_znode_at(
+    dir: &DataDir,
+    path: &str,
+    at: Zxid,
+    output: &mut Output,
+) -> Result<(), Failure> {
+    let state = load_state_at(dir, at, output)?;
     let last = state.last_zxid;
     let Some(znode) = state.tree.get(path) else {
         let json = || json!({ "path": path, "at": last.to_string(), "exists": false });
@@ -37,7 +42,7 @@ pub fn state(dir: &DataDir, path: &str, at: Zxid, output: &mut Output) -> Result
 
 /// Prints every session and znode as of the last transaction up to `at`.
 pub fn print_tree(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<(), Failure> {
-    let state = past(dir, at, output)?;
+    let state = load_state_at(dir, at, output)?;
     let (last, znodes) = (state.last_zxid, state.tree.node_count());
     output.print(
         || format!("after {last}: {znodes} znodes, {} sessions", state.sessions.len()),
@@ -46,7 +51,7 @@ pub fn print_tree(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<(), Fa
     dump_database(&state, output)
 }
 
-fn past(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<Database, Failure> {
+fn load_state_at(dir: &DataDir, at: Zxid, output: &mut Output) -> Result<Database, Failure> {
     let disk = dir.disk();
     let files = disk.list().map_err(Failure::data)?;
     let mut reader = disk.reader();
@@ -116,12 +121,15 @@ pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(
         printed?;
         reached = Some(past.database.last_zxid);
         if let Err(error) = ended {
-            // The cause is corruption, or a leader's snapshot that replaced ZooKeeper's history.
+            // The logs have a gap, either from corruption or because ZooKeeper installed a leader's
+            // snapshot.
             let last = past.database.last_zxid;
             output.report_corruption(
                 &dir.data.display().to_string(),
                 None,
-                &format_args!("after {last} the history is available only from snapshots: {error}"),
+                &format_args!(
+                    "cannot replay the logs after {last}, continuing from a later snapshot: {error}"
+                ),
             )?;
         }
     }
@@ -131,7 +139,7 @@ pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(
     }
 }
 
-/// Identifies a state of a znode by its last change of each kind.
+/// Identifies a version of a znode by the zxids and counters of its latest changes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct ZnodeVersion {
     created: Zxid,
@@ -156,7 +164,7 @@ fn describe_change(before: Option<&ZnodeVersion>, now: Option<&ZnodeVersion>) ->
         (None, Some(_)) => "created",
         (Some(before), Some(now)) if before.created != now.created => "created again",
         (Some(before), Some(now)) if before.data_set != now.data_set => "data set",
-        (Some(_), Some(_)) => "access list set",
+        (Some(_), Some(_)) => "ACL set",
     }
 }
 

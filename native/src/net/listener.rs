@@ -27,7 +27,8 @@ use crate::inbox::{Event, Inbox};
 #[derive(Debug)]
 pub struct Listener {
     pub(super) port: PortKind,
-    /// The addresses to bind. One is sufficient, because another's network may be down.
+    /// The addresses to bind. Binding one of them is sufficient, because the other networks may be
+    /// down.
     pub(super) addrs: Vec<HostPort>,
     /// The bind retry time in seconds, or `None` to retry forever.
     pub(super) retry_s: Option<u32>,
@@ -113,7 +114,7 @@ impl Listener {
                     self.limiter.wait_for_evictions(self.port).await;
                     match self.admit(&socket, remote) {
                         Ok(place) => self.handle_connection(socket, remote, place, &inbox),
-                        Err(error) => info!("connection from {remote} is refused: {error}"),
+                        Err(error) => info!("refused connection from {remote}: {error}"),
                     }
                 }
                 Err(error) => {
@@ -160,8 +161,7 @@ impl Listener {
                 }
                 Err(error) => {
                     let port = listener.port;
-                    let line =
-                        format!("connection from {remote} is refused: {error} ({port:?} port)");
+                    let line = format!("refused connection from {remote}: {error} ({port:?} port)");
                     if error.kind() == io::ErrorKind::PermissionDenied {
                         warn!("{line}");
                     } else {

@@ -2,6 +2,7 @@
 //!
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 
+mod compat;
 mod decimal;
 mod writer;
 
@@ -13,6 +14,7 @@ use zablab_core::types::{MonoTime, ServerId};
 use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 use crate::trace::{EventKind, TraceEvent};
+pub(crate) use compat::{legacy_event, legacy_text};
 use decimal::Decimal;
 pub(crate) use writer::to_text;
 
@@ -116,13 +118,15 @@ pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
 }
 
 /// A hash over the JSON lines of a trace, including each line's newline.
+///
+/// Messages are hashed in their original wording, so that stored hashes stay valid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TraceHash(Fnv);
 
 impl TraceHash {
     /// Feeds one event into the hash.
     pub fn add(&mut self, event: &TraceEvent) {
-        writer::to_hash(&event_line(event), &mut self.0);
+        writer::to_hash(&event_line(&legacy_event(event)), &mut self.0);
         self.0.write(b"\n");
     }
 
@@ -168,7 +172,7 @@ impl TryFrom<String> for Host {
     }
 }
 
-fn lane_name(lane: HalfConnectionId) -> Decimal {
+fn half_connection_name(lane: HalfConnectionId) -> Decimal {
     let end = match lane.to {
         Side::Acceptor => b'a',
         Side::Opener => b'o',
@@ -180,13 +184,13 @@ fn lane_name(lane: HalfConnectionId) -> Decimal {
 
 impl Serialize for HalfConnectionId {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        out.serialize_str(lane_name(*self).as_str())
+        out.serialize_str(half_connection_name(*self).as_str())
     }
 }
 
 impl From<HalfConnectionId> for String {
     fn from(lane: HalfConnectionId) -> String {
-        lane_name(lane).as_str().to_owned()
+        half_connection_name(lane).as_str().to_owned()
     }
 }
 

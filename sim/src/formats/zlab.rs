@@ -35,7 +35,8 @@ pub const AUTO_STEPS_MAX: u64 = 2_000_000;
 
 /// Length of the header: magic, version and content length.
 const HEADER_LEN: usize = 9;
-/// The deflate level. Level 9 shortens links by a few percent and costs only milliseconds.
+/// The deflate level. Compression level 9 shortens share links by a few percent and costs only
+/// milliseconds.
 const DEFLATE_LEVEL: u8 = 9;
 
 /// A recorded run that can be replayed.
@@ -45,7 +46,7 @@ pub struct RecordedRun {
     pub core: String,
     /// The `given` lines that define the initial state.
     pub given: Vec<Given>,
-    /// The recorded branches. The first one starts at the initial state.
+    /// The recorded branches. The first branch starts at the initial state.
     pub branches: Vec<Branch>,
     /// The position that was displayed when the run was saved.
     pub cursor: BranchPosition,
@@ -69,8 +70,8 @@ pub struct Branch {
 }
 
 impl Branch {
-    /// Returns the length in units. Each step of an `auto` move is one unit, as is every other
-    /// move.
+    /// Returns the number of positions in the branch: one for each step of an `auto` move, and one
+    /// for every other move.
     pub fn units(&self) -> u64 {
         self.moves.iter().map(Move::units).sum()
     }
@@ -81,7 +82,7 @@ impl Branch {
 pub struct BranchPosition {
     /// The branch index.
     pub branch: usize,
-    /// The number of units since the branch's fork point.
+    /// The number of positions after the branch's fork point.
     pub position: u64,
 }
 
@@ -177,7 +178,7 @@ mod tests {
             _ => None,
         });
         let lane = HalfConnectionId { link: LinkId(12), to: Side::Opener };
-        let act = |line| Move::Act(parse_action(line).expect("valid script text"));
+        let action = |line| Move::Act(parse_action(line).expect("valid script text"));
         let steps = [
             ExactStep::Deliver { lane, seq: 3 },
             ExactStep::GiveUp { lane },
@@ -190,11 +191,12 @@ mod tests {
             ExactStep::Release { lane },
             ExactStep::Reset { link: LinkId(12) },
         ];
-        let mut moves = vec![act("start 1..5"), Move::Auto(153), act("crash 3"), Move::Auto(2)];
+        let mut moves =
+            vec![action("start 1..5"), Move::Auto(153), action("crash 3"), Move::Auto(2)];
         moves.extend(steps.into_iter().map(Move::Step));
         let first = Branch { from: None, moves };
         let from = Some(BranchPosition { branch: 0, position: 17 });
-        let second = Branch { from, moves: vec![act("c: create \"/猫 #\" \"\\n\"")] };
+        let second = Branch { from, moves: vec![action("c: create \"/猫 #\" \"\\n\"")] };
         RecordedRun {
             core: "0.1.0".into(),
             given: given.collect(),

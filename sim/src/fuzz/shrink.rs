@@ -68,8 +68,9 @@ pub fn shrink(report: &FuzzReport) -> Option<ShrinkResult> {
     Some(ShrinkResult { schedule: Schedule { given, steps }, failure: shrinker.failure, healing })
 }
 
-/// Returns true if the schedule is only safe with timely delivery, because servers run with
-/// different configuration files. Removing a step would delay others.
+/// Returns true if the invariants hold only when messages are not delayed, which is the case while
+/// servers have different configuration files. Removing a step from such a schedule would delay
+/// other messages.
 fn requires_timely_delivery(schedule: &Schedule) -> bool {
     schedule.steps.iter().any(|step| matches!(step, Step::Fault(Fault::ZooCfg { .. })))
 }
@@ -238,7 +239,7 @@ struct Shrinker {
     healing_steps: Vec<Step>,
     /// The total number of steps, including the healing phase.
     total_steps: usize,
-    /// The current failure. Its name never changes during shrinking.
+    /// The current failure. The kind of failure stays the same during shrinking.
     failure: Failure,
     replays: u64,
     steps_replayed: u64,
@@ -249,7 +250,7 @@ impl Shrinker {
     fn new(report: &FuzzReport, failure: &Failure) -> Option<Shrinker> {
         let schedule = &report.schedule;
         let needs_healing = match failure {
-            Failure::Broken(violation) => violation.invariant.is_about_time(),
+            Failure::Broken(violation) => violation.invariant.is_liveness(),
             Failure::Gone { .. } => false,
             Failure::Stuck { .. } | Failure::Lost { .. } => true,
         };
@@ -325,11 +326,12 @@ impl Shrinker {
             (None, None) => world.finish().first().cloned().map(Failure::Broken),
             (None, Some(healing)) => {
                 let coverage = Coverage::new(world.config());
-                let mut play = Execution { world, steps: Vec::new(), coverage };
+                let mut execution = Execution { world, steps: Vec::new(), coverage };
                 // Some bugs keep servers so busy that healing would take millions of steps.
-                let failure =
-                    healing.play(&mut play, self.total_steps.saturating_sub(steps.len())).err();
-                healing_steps = play.steps;
+                let failure = healing
+                    .run_healing(&mut execution, self.total_steps.saturating_sub(steps.len()))
+                    .err();
+                healing_steps = execution.steps;
                 self.steps_replayed += healing_steps.len() as u64;
                 failure
             }
@@ -363,18 +365,18 @@ impl Shrinker {
     /// earlier ones. Returns true if any chunk was removed.
     fn remove_chunks(&mut self, size: usize) -> bool {
         self.take_checkpoints();
-        let mut helped = false;
+        let mut has_shrunk = false;
         let mut end = self.portable_steps.len();
         while end > 0 && !self.is_budget_exhausted() {
             let begin = end.saturating_sub(size);
             let mut portable_steps = self.portable_steps.clone();
             portable_steps.drain(begin..end);
             if self.try_candidate(&portable_steps, begin) {
-                helped = true;
+                has_shrunk = true;
             }
             end = begin.min(self.portable_steps.len());
         }
-        helped
+        has_shrunk
     }
 
     /// Tries to remove the steps of all clients together, and then those of each host.

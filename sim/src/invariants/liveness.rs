@@ -8,7 +8,8 @@
 use zablab_core::limits::NOTIFICATION_INTERVAL_MAX_MS;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::{Event, LearnerRejection, RoleExitReason};
-use zablab_core::types::{MonoTime, ServerId, SessionId, Xid};
+use zablab_core::types::{Epoch, MonoTime, ServerId, SessionId, Xid, Zxid};
+use zablab_core::wire::quorum::PacketKind;
 
 use super::pending_map::PendingMap;
 use super::shadow::ShadowState;
@@ -75,8 +76,11 @@ pub(super) struct LivenessChecker {
     touched: SortedMap<(ServerId, SessionId), MonoTime>,
     /// The arrival time of each pending request, by server and session.
     pending_requests: SortedMap<(ServerId, SessionId), PendingMap<Xid, MonoTime>>,
-    /// The arrival time and the server of each session's last answered request.
-    answered: SortedMap<SessionId, (MonoTime, ServerId)>,
+    /// The arrival time and the server of each session's last answered request in each epoch.
+    answered: SortedMap<(SessionId, Epoch), (MonoTime, ServerId)>,
+    /// The number of session activity reports that a learner sent in an epoch, and that the leader
+    /// has not received. A report is an unsolicited PING, which has zxid 0.
+    unreceived_reports: SortedMap<(ServerId, Epoch), u32>,
     /// The last time at which communication between servers was disrupted.
     last_disruption: MonoTime,
 }
@@ -96,6 +100,7 @@ impl LivenessChecker {
             touched: SortedMap::new(),
             pending_requests: SortedMap::new(),
             answered: SortedMap::new(),
+            unreceived_reports: SortedMap::new(),
             last_disruption: MonoTime(0),
         }
     }
@@ -142,7 +147,15 @@ impl LivenessChecker {
         report: &mut ViolationLog,
     ) {
         self.check_local_session(id, event, report);
+        let epoch = || facts.server(id).durable.epochs.current;
         match event {
+            Event::PacketSent { kind: PacketKind::Ping, zxid: Zxid::ZERO, .. } => {
+                *self.unreceived_reports.entry((id, epoch())).or_default() += 1;
+            }
+            Event::PacketReceived { from, kind: PacketKind::Ping, zxid: Zxid::ZERO } => {
+                let reports = self.unreceived_reports.entry((*from, epoch())).or_default();
+                *reports = reports.saturating_sub(1);
+            }
             Event::Requested { session, xid, .. } => {
                 self.pending_requests.entry((id, *session)).or_default().insert(*xid, self.now);
             }
@@ -151,7 +164,7 @@ impl LivenessChecker {
                 if let Some(at) =
                     pending_requests.and_then(|pending_requests| pending_requests.remove(xid))
                 {
-                    let last = self.answered.entry(*session).or_insert((at, id));
+                    let last = self.answered.entry((*session, epoch())).or_insert((at, id));
                     *last = (*last).max((at, id));
                 }
             }
@@ -176,6 +189,7 @@ impl LivenessChecker {
                 self.touched.insert((id, *session), self.now);
             }
             Event::SessionExpired { session } if facts.server(id).decides_commits() => {
+                self.check_timeout_since_last_reply(id, epoch(), *session, report);
                 self.check_expiry(id, *session, report);
             }
             Event::SessionExpired { session } => {
@@ -186,7 +200,7 @@ impl LivenessChecker {
                 self.last_rollover = self.now
             }
             Event::RoleLeft { why: RoleExitReason::ProtocolError, .. } => {
-                let why = format!("server {id} left its leader because of a protocol error");
+                let why = format!("server {id} stopped following after a protocol error");
                 report.violation(Invariant::E6, [id], why);
             }
             Event::LearnerRefused { learner, why: LearnerRejection::ProtocolError } => {
@@ -219,7 +233,7 @@ impl LivenessChecker {
             }
             Event::LocalSessionEnded { session, expired } => {
                 let Some((last_contact, timeout_ms)) = self.local.remove(&(id, *session)) else {
-                    let why = format!("server {id} ended unknown local session {session}");
+                    let why = format!("server {id} closed unknown local session {session}");
                     return report.violation(Invariant::K9, [id], why);
                 };
                 if *expired && self.now < last_contact.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
@@ -277,18 +291,31 @@ impl LivenessChecker {
         }
     }
 
-    /// Checks K9: a session lasts for its timeout after the last request that any server answered,
-    /// even if that server has crashed since. Requests to a partitioned server do not count.
+    /// Checks K9: a session lasts for its timeout after the last request that any server of the
+    /// leader's epoch answered, even if that server has crashed since.
+    ///
+    /// A request does not count if the leader cannot know of it:
+    ///
+    /// - The server was partitioned.
+    /// - The server's report is still in flight. A learner answers reads and pings without waiting
+    ///   for the leader, so a request at the very end of the timeout races with the expiry.
+    /// - The server is in another epoch. After a power failure of its followers, a deposed leader
+    ///   keeps running without any partition. It may then propose to expire a live session, but can
+    ///   never commit that proposal.
     fn check_timeout_since_last_reply(
         &self,
         id: ServerId,
+        epoch: Epoch,
         session: SessionId,
         report: &mut ViolationLog,
     ) {
-        let answered = self.answered.get(&session).copied();
+        let answered = self.answered.get(&(session, epoch)).copied();
         let (Some((at, by)), Some(timeout_ms)) = (answered, self.timeouts.get(&session)) else {
             return;
         };
+        if self.unreceived_reports.get(&(by, epoch)).is_some_and(|reports| *reports > 0) {
+            return;
+        }
         // The world checks for partitions only once per tick.
         let last_disruption = self.last_disruption.max(self.on_time_since);
         let was_heard = last_disruption.plus_ms(2 * self.limits.tick_ms) < at;
@@ -304,7 +331,6 @@ impl LivenessChecker {
     /// Checks K9: a session lasts for its timeout after the current leader was established, and
     /// after that leader last received a request of the session.
     fn check_expiry(&mut self, id: ServerId, session: SessionId, report: &mut ViolationLog) {
-        self.check_timeout_since_last_reply(id, session, report);
         let touched = self.touched.remove(&(id, session));
         let (Some(since), Some(timeout_ms)) =
             (self.established.get(&id), self.timeouts.get(&session))

@@ -1,6 +1,6 @@
 //! Builds a run's initial state from the `given` lines of a script.
 //!
-//! The result is a simulator configuration; see [`crate::given`].
+//! The result is a simulator configuration; see [`crate::sim_config`].
 
 use std::sync::Arc;
 
@@ -73,7 +73,7 @@ pub enum InitialStateError {
         why: &'static str,
     },
     /// The `given` lines request more than [`GIVEN_RECORDS_MAX`] records.
-    #[error("more than {GIVEN_RECORDS_MAX} records in the logs and snapshots of all given lines")]
+    #[error("the initial logs and snapshots exceed the limit of {GIVEN_RECORDS_MAX} records")]
     TooManyRecords,
 }
 
@@ -132,7 +132,7 @@ fn assign_client_ids(script: &Script) -> SortedMap<String, ClientId> {
         match &line.command {
             Command::Given(Given::Clients(all)) => all.iter().for_each(|name| see(name)),
             Command::Given(Given::Log { txn: Some(GivenTxn::Session(name, _)), .. }) => see(name),
-            Command::Act(act) => act.clients().into_iter().for_each(&mut see),
+            Command::Act(action) => action.clients().into_iter().for_each(&mut see),
             _ => {}
         }
     }
@@ -257,7 +257,7 @@ impl Builder {
             Given::LocalSessions(on) => timing.sessions.local = *on,
             Given::LocalSessionsUpgrading(on) => timing.sessions.upgrades = *on,
             Given::SyncQuorum(on) => timing.sync_quorum = *on,
-            Given::RecoverDroppedVotes(on) => timing.recover_dropped_votes = *on,
+            Given::Revision(revision) => timing.revision = *revision,
             Given::ElectionAlg(algorithm) => timing.election = *algorithm,
             Given::CommitLog(at, first, last) => {
                 self.update_servers(at, |server| server.preset.commit_log = Some((*first, *last)))?;
@@ -360,7 +360,7 @@ impl Builder {
         zxid: Zxid,
         txn: Option<&GivenTxn>,
     ) -> Result<(), InitialStateError> {
-        let wall = self.given.timing.wall;
+        let wall_time = self.given.timing.wall;
         let session = self.session(txn);
         let history = self.history(sid);
         let refused = |why| Err(InitialStateError::Record { server: sid, zxid, why });
@@ -370,7 +370,7 @@ impl Builder {
         let Some(txn) = build_txn(&history.state, zxid, txn) else {
             return refused("the znode or its parent is missing, or the znode exists");
         };
-        let header = TxnHeader { session, cxid: Xid(0), zxid, time: WallMs(wall.0) };
+        let header = TxnHeader { session, cxid: Xid(0), zxid, time: WallMs(wall_time.0) };
         if history.state.apply(&header, &txn).error != 0 {
             return refused("the transaction cannot be applied");
         }

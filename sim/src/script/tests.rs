@@ -20,7 +20,7 @@ const GIVEN: &[&str] = &[
     "given log-diff 500",
     "given sync-chunk-size 300",
     "given sync-quorum on",
-    "given recover-dropped-votes on",
+    "given revision 2",
     "given local-sessions on",
     "given local-sessions-upgrading on",
     "given read-only-mode on",
@@ -173,7 +173,7 @@ fn canonical_lines_round_trip() {
 
 #[test]
 fn abbreviations_print_in_canonical_form() {
-    let read = |line: &str| parse_action(line).map(|act| act.to_string());
+    let read = |line: &str| parse_action(line).map(|action| action.to_string());
     assert_eq!(read("c: create /a"), Ok("c: create \"/a\" \"\"".into()));
     assert_eq!(read("crash 1 keep nothing  # it is gone"), Ok("crash 1".into()));
     assert_eq!(read("deliver 5->4 *"), Ok("deliver 5->4".into()));

@@ -1,6 +1,6 @@
 //! `cargo xtask lab` and `cargo xtask up`.
 //!
-//! Both open the HTTP port first, show the build's progress there, and replace it with the lab.
+//! Both commands open the HTTP port first and serve a progress page until the lab is built.
 //! `up` then builds the server and hands the port over to `zablab up`.
 
 mod server;
@@ -43,7 +43,7 @@ pub fn up(arguments: &[String]) -> Result {
     }
     let skips_lab = |word: &String| word.starts_with("--page") || word == "--help" || word == "-h";
     if arguments.iter().any(skips_lab) {
-        return exec_up(&binary::user_build("zablab")?, arguments, None);
+        return exec_up(&binary::build_package("zablab")?, arguments, None);
     }
     let (server, progress) = start(arguments)?;
     let page = match build(&server, &progress) {
@@ -51,10 +51,11 @@ pub fn up(arguments: &[String]) -> Result {
             println!("the lab is ready at {}; building the server", server.url());
             page
         }
-        // The servers do not need the lab. `zablab up` continues to show the error.
+        // Start the servers even if the lab failed to build. `zablab up` then serves the error
+        // page.
         None => status::write(&progress, &root().join("target/lab/failed"))?,
     };
-    let executable = binary::user_build("zablab").map_err(|error| {
+    let executable = binary::build_package("zablab").map_err(|error| {
         format!("cannot build the server: {error}\n`cargo xtask lab` runs the lab without it")
     })?;
     // The listener is closed on exec, which frees the port.

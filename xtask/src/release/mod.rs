@@ -34,14 +34,14 @@ pub fn release(arguments: &[String]) -> Result {
 }
 
 fn install_script(url: &str) -> Result<String> {
-    // The URL is pasted into a shell script.
+    // Restrict the URL's characters, because it is interpolated into a shell script.
     if !url.chars().all(|c| c.is_ascii_alphanumeric() || ":/.-_".contains(c)) {
         return Err(format!("invalid URL '{url}': expected only letters, digits and :/.-_"));
     }
     if !url.ends_with(&format!("/v{VERSION}")) {
         return Err(format!("invalid URL '{url}': expected it to end with the tag v{VERSION}"));
     }
-    let template = packaging(INSTALL_SCRIPT);
+    let template = packaging_dir(INSTALL_SCRIPT);
     let template = fs::read_to_string(&template).map_err(at(&template))?;
     Ok(template.replace("@URL@", url).replace("@VERSION@", VERSION))
 }
@@ -62,9 +62,9 @@ fn packages(directory: &Path) -> Result<Vec<String>> {
 fn zip_page(zip: &Path) -> Result {
     let page = root().join("www/dist");
     if !page.join("index.html").exists() {
-        return Err("no page in www/dist: run `cargo xtask page`".into());
+        return Err("the web UI is not built in www/dist: run `cargo xtask page`".into());
     }
-    // zip would add to an existing file.
+    // Remove any old archive first, because `zip` would append to it.
     if zip.exists() {
         fs::remove_file(zip).map_err(at(zip))?;
     }
@@ -82,7 +82,7 @@ fn archive_stem() -> String {
     format!("zablab-{VERSION}-{ARCH}-{OS}")
 }
 
-fn packaging(name: &str) -> PathBuf {
+fn packaging_dir(name: &str) -> PathBuf {
     root().join("native/packaging").join(name)
 }
 

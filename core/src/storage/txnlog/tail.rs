@@ -8,7 +8,7 @@ use bytes::Bytes;
 
 use super::{
     BATCH_BYTES_MAX, BATCH_MAX, Damage, LogCorruption, LogScanner, RECORD_HEADER_LEN, SECTOR_LEN,
-    ScanError, ScanResult, split_head, txn_len,
+    ScanError, ScanResult, split_record_header, txn_len,
 };
 use crate::storage::read::{ReadError, is_zero};
 use crate::types::Zxid;
@@ -28,9 +28,9 @@ pub struct UnsyncedTail {
 }
 
 impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
-    /// Checks whether sectors lost from the last batch explain `corrupt`, which the scan has just
-    /// reported. They do if the record overlaps a zeroed sector and the rest of the log fits into
-    /// one batch. Consumes the scan.
+    /// Checks whether the corruption that the scan just reported can be due to sectors lost from
+    /// the last batch. That is the case if the record overlaps a zeroed sector and the rest of the
+    /// log fits into one batch. Consumes the scan.
     ///
     /// # Errors
     /// Fails if the file cannot be read.
@@ -53,7 +53,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
                 tail.records += 1;
                 let first = tail.zxids.map_or(record.zxid, |(first, _)| first);
                 tail.zxids = Some((first, record.zxid));
-                // The zxid distance also counts the records that were lost.
+                // Count records by the difference of their zxids, which includes the lost ones.
                 let same_epoch = before != Zxid::ZERO && record.zxid.epoch() == before.epoch();
                 let distance = if same_epoch { record.zxid.0.saturating_sub(before.0) } else { 0 };
                 // A batch ends with the record that reaches the size limit.
@@ -78,7 +78,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
             return Ok(true);
         }
         let start = self.file.read_at(offset, RECORD_HEADER_LEN)?;
-        let len = start.first_chunk().and_then(|head| txn_len(split_head(*head).1));
+        let len = start.first_chunk().and_then(|head| txn_len(split_record_header(*head).1));
         let Some(len) = len else { return Ok(false) };
         let end = txn_at + len as u64;
         match damage {
@@ -88,7 +88,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
             // A znode's data can contain a sector of zeros that was never lost.
             Damage::Checksum { written, computed } => Ok(self
                 .has_zeroed_sector(offset, txn_at, end)?
-                && !self.is_one_changed_byte(offset, len as u64, written, computed)?),
+                && !self.is_single_byte_corruption(offset, len as u64, written, computed)?),
             Damage::Header | Damage::CutOff { .. } | Damage::Length { .. } => Ok(false),
         }
     }
@@ -113,7 +113,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
     ///
     /// A lost sector of random data occasionally changes the checksum in the same way. The two
     /// cases cannot be distinguished, so the server then refuses to start rather than guess.
-    fn is_one_changed_byte(
+    fn is_single_byte_corruption(
         &mut self,
         record: u64,
         len: u64,

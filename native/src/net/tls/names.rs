@@ -21,7 +21,7 @@ type Attribute = (Vec<u8>, Option<u32>, Vec<u8>);
 /// Returns whether two distinguished names are equal. For common attributes, case, repeated spaces
 /// and the choice between `PrintableString` and `UTF8String` are ignored.
 pub fn is_same_name(a: &X509Name<'_>, b: &X509Name<'_>) -> bool {
-    // Counting is much cheaper than normalizing, and the peer chooses the length of its names.
+    // Compare attribute counts first, because normalizing a long, peer-supplied name is expensive.
     a.as_raw() == b.as_raw()
         || (a.iter_attributes().count() == b.iter_attributes().count()
             && canonical(a, false) == canonical(b, false))
@@ -80,7 +80,7 @@ pub fn check_name_constraints(
         if let Some(name) = all.find(|name| !is_allowed(name, constraints, as_java)) {
             let (name, issuer) = (describe(name), issuer.name());
             let reason = format!("{name} violates the name constraints of {issuer}");
-            return Err(certificate.refusal(reason));
+            return Err(certificate.invalid_error(reason));
         }
     }
     Ok(())
@@ -101,7 +101,7 @@ fn constraints_of<'c, 'a>(
             return Ok(Some(parsed));
         }
     }
-    Err(issuer.refusal("its name constraints are malformed or have a minimum or maximum"))
+    Err(issuer.invalid_error("its name constraints are malformed or have a minimum or maximum"))
 }
 
 fn count_subtree_fields(extension: &[u8]) -> Option<usize> {

@@ -14,7 +14,7 @@ use crate::net::tls_error::describe_certificate_error;
 #[derive(Debug)]
 pub struct TrustVerifier {
     certificates: Vec<CertificateDer<'static>>,
-    /// The certificates that may sign others.
+    /// The trust anchors, which are allowed to issue certificates.
     anchors: Vec<CertificateDer<'static>>,
     /// The issuers advertised to clients. Java presents a certificate only if its issuer is listed.
     issuers: Vec<DistinguishedName>,
@@ -63,7 +63,7 @@ impl TrustVerifier {
     }
 
     /// Returns an error message for each certificate in the store whose key is not supported.
-    pub fn unusable(&self) -> &[String] {
+    pub fn unsupported_key_errors(&self) -> &[String] {
         &self.unusable
     }
 

@@ -6,6 +6,7 @@ use zablab_core::trace::Event;
 use zablab_core::tree::{AclKey, Database, Znode};
 use zablab_core::types::{ConnId, MonoTime, ServerId, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::client::{CreateMode, CreateRequest, OpCode, Request, Response};
+use zablab_core::wire::quorum::PacketKind;
 
 use super::{CREATE, TestRun, after_one_write, recovered, z};
 use crate::ids::ClientId;
@@ -32,8 +33,8 @@ fn k6_detects_lost_acknowledged_write() {
     run.assert_violations(expect![[r#"
         Z10 violated at step 39: (1,1) was committed, but is durable only on servers [3]
             of 3 voters
-        Z11 violated at step 47: leader 2 of epoch 2 has the committed transactions only
-            up to (0,0), but (1,1) was already committed
+        Z11 violated at step 47: leader 2 of epoch 2 is missing committed transactions:
+            its history matches up to (0,0), but (1,1) was already committed
         K6 violated at step 47: write (1,1) of call 7 was acknowledged, but leader 2 of
             epoch 2 does not have it (its history ends with (0,0))
     "#]]);
@@ -54,8 +55,8 @@ fn k1_detects_non_linearizable_writes() {
     run.start_write(2, 8);
     run.finish_write(8, z(1, 1));
     run.assert_violations(expect![[r#"
-        K1 violated at step 50: call 8 began after call 7 succeeded at (1,2), but was
-            committed as (1,1)
+        K1 violated at step 50: write order violated: call 8 began after call 7
+            succeeded at (1,2), but was committed with the earlier zxid (1,1)
     "#]]);
 }
 
@@ -152,8 +153,8 @@ fn k5_detects_stale_sync() {
     run.checker.on_client_call(ClientId(2), CallId(8), &Request::Sync { path: "/".into() });
     run.finish_call(2, 8, z(1, 1), Response::Sync { path: "/".into() });
     run.assert_violations(expect![[r#"
-        K5 violated at step 50: sync call 8 returned at (1,1), but began after call 7
-            succeeded at (1,2)
+        K5 violated at step 50: stale sync: call 8 returned zxid (1,1), but began after
+            call 7 succeeded at (1,2)
     "#]]);
 }
 
@@ -172,8 +173,8 @@ fn k5_allows_deposed_leader_only_without_sync_quorum() {
         match sync_quorum {
             false => run.assert_violations(expect![[""]]),
             true => run.assert_violations(expect![[r#"
-                K5 violated at step 71: sync call 8 returned at (1,1), but began after call 7
-                    succeeded at (2,1)
+                K5 violated at step 71: stale sync: call 8 returned zxid (1,1), but began after
+                    call 7 succeeded at (2,1)
             "#]]),
         }
     }
@@ -218,6 +219,49 @@ fn k9_detects_early_expiry() {
         K9 violated at step 41: leader 3 expired session 0x5 less than its timeout of
             10000 ms after its last request
     "#]]);
+}
+
+/// Lets server 2 answer a request, and leader 3 expire the session after half its timeout.
+fn expire_soon_after_reply(run: &mut TestRun) {
+    let (session, xid) = (SessionId(5), Xid(1));
+    run.event(
+        2,
+        Event::SessionAttached { session, conn: ConnId(1), timeout_ms: 10_000, renewed: false },
+    );
+    run.next().on_time(MonoTime(20_000_000), MonoTime(0));
+    run.event(2, Event::Requested { session, xid, op: CREATE, path: None });
+    run.event(2, Event::Replied { session, xid, op: CREATE, zxid: z(1, 1), error: 0 });
+    run.next().on_time(MonoTime(25_000_000), MonoTime(0));
+    run.event(3, Event::SessionExpired { session });
+}
+
+#[test]
+fn k9_detects_expiry_soon_after_reply_of_follower() {
+    let mut run = after_one_write();
+    run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
+    run.received(3, 2, PacketKind::Ping, Zxid::ZERO);
+    expire_soon_after_reply(&mut run);
+    run.assert_violations(expect![[r#"
+        K9 violated at step 44: leader 3 expired session 0x5 less than its timeout of
+            10000 ms after a request that server 2 answered
+    "#]]);
+}
+
+#[test]
+fn k9_allows_expiry_while_report_is_in_flight() {
+    let mut run = after_one_write();
+    run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
+    expire_soon_after_reply(&mut run);
+    run.assert_violations(expect![""]);
+}
+
+#[test]
+fn k9_allows_deposed_leader_to_propose_expiry() {
+    let mut run = after_one_write();
+    run.append(1, z(1, 1));
+    run.elect(2, 1, 2, z(1, 1));
+    expire_soon_after_reply(&mut run);
+    run.assert_violations(expect![""]);
 }
 
 #[test]
