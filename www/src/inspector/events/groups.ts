@@ -19,16 +19,13 @@ export function groupsAt(
   cursor: { position: number; at_us: number },
 ): EventGroup[] {
   const begun = phases.filter(({ from }) => from.position <= cursor.position);
-  // The instant before the first servers have started is not a phase worth listing.
-  const start = begun[0]?.from.position ?? 0;
-  if (begun[1]?.from.at_us === 0) begun.shift();
   return begun.map(({ phase, leader, epoch, from }, index) => {
     const next = begun[index + 1]?.from;
     return {
       phase,
       leader,
       epoch: phase === "broadcast" ? epoch : null,
-      first: index === 0 ? start : from.position,
+      first: index === 0 ? 0 : from.position,
       last: next ? next.position - 1 : cursor.position,
       duration_us: (next ?? cursor).at_us - from.at_us,
     };

@@ -25,28 +25,28 @@ export function eventRow(record: BranchRecord, moment: Moment): EventRow {
   const cached = cache.get(moment);
   if (cached?.language === language) return cached.row;
 
-  const { position, at_us, told } = moment;
+  const { position, at_us, told: items } = moment;
   const scene = sceneAt(record, moment);
-  const caption = mostImportant(told);
+  const caption = mostImportant(items);
   const textOf = (items: readonly Narration[]): string[] =>
     sentencesFor(scene, items).map(({ text }) => text);
-  const all = textOf(told);
-  const captionText = told.length > 1 ? captionFor(scene, told).text : all[0];
-  const major = told.filter((item) => item === caption || importanceOf(item) >= Importance.Major);
+  const all = textOf(items);
+  const captionText = items.length > 1 ? captionFor(scene, items).text : all[0];
+  const major = items.filter((item) => item === caption || importanceOf(item) >= Importance.Major);
   const row = {
     position,
     at_us,
-    brief: (major.length === told.length ? all : textOf(major)).join(" "),
+    brief: (major.length === items.length ? all : textOf(major)).join(" "),
     full: all.join(" "),
     rest: all.filter((text) => text !== captionText).join(" "),
-    routine: told.every((item) => importanceOf(item) < Importance.Normal),
+    routine: items.every((item) => importanceOf(item) < Importance.Normal),
   };
   cache.set(moment, { language, row });
   return row;
 }
 
 /** Returns the hosts and messages as they were at the step, so that its text never changes. */
-function sceneAt(record: BranchRecord, { position, told }: Moment): Scene {
+function sceneAt(record: BranchRecord, { position, told: items }: Moment): Scene {
   // Only an action names a message that is still in flight, and there can be thousands of those.
   const inFlight = record.frame(position)?.action
     ? record.around(position).map(({ flight }) => flight)
@@ -54,7 +54,7 @@ function sceneAt(record: BranchRecord, { position, told }: Moment): Scene {
   return {
     servers: record.sids.flatMap((sid) => record.server(sid, position) ?? []),
     clients: record.clientHosts.flatMap((host) => record.client(host, position) ?? []),
-    flights: [...messagesOf(told), ...inFlight].map((flight) => ({
+    flights: [...messagesOf(items), ...inFlight].map((flight) => ({
       flight,
       progress: 0,
       held: false,
