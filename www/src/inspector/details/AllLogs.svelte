@@ -7,9 +7,10 @@
   import { serverName } from "../names";
   import EntrySummary from "./EntrySummary.svelte";
   import LogGrid, { type Cell } from "./LogGrid.svelte";
-  import { corruptAction, logTable, syncsAt, uncommittedInTree } from "./logs";
+  import { corruptAction, logTable, syncsAt } from "./logs";
   import SyncReason from "./SyncReason.svelte";
   import { truncatedAt } from "./truncated";
+  import UncommittedNote from "./UncommittedNote.svelte";
 
   let { lab }: { lab: LabApi } = $props();
 
@@ -78,17 +79,7 @@
     </div>
   {/if}
   {#each syncs as sync (sync.learner)}<SyncReason {lab} {sync} />{/each}
-  {#each servers as server (server.sid)}
-    {@const uncommitted = uncommittedInTree(server)}
-    {#if uncommitted}
-      <p class="inspector-note">
-        {t("inspector.log.uncommitted", {
-          server: serverName(server.sid),
-          zxid: formatZxid(uncommitted.zxid),
-        })}
-      </p>
-    {/if}
-  {/each}
+  <UncommittedNote {servers} />
   <button
     type="button"
     class="inspector-link"

@@ -4,13 +4,13 @@
 </script>
 
 <script lang="ts">
-  import type { LogEntry, ServerFrame } from "../../core/types";
+  import type { LogEntry, ServerFrame, Zxid } from "../../core/types";
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
   import Piece from "../../pieces/Piece.svelte";
   import ServerPiece from "../../pieces/ServerPiece.svelte";
-  import { logTile, tileWidth } from "../../pieces/tile";
+  import { logTile, type TileState, tileWidth } from "../../pieces/tile";
   import { remInPixels } from "../../ui/viewport.svelte";
   import { formatOperation, serverName } from "../names";
   import { hasModifier } from "../navigation";
@@ -46,11 +46,11 @@
     if (newest !== undefined) region.scrollLeft = region.scrollWidth;
   });
 
-  function tileOf(server: ServerFrame, entry: LogEntry): ReturnType<typeof logTile> {
+  function tileOf(zxid: Zxid, state: TileState): ReturnType<typeof logTile> {
     const options = compact
-      ? { size: 12, height: 26, width: Math.max(37, tileWidth(entry.zxid, 12)) }
+      ? { size: 12, height: 26, width: Math.max(37, tileWidth(zxid, 12)) }
       : {};
-    return logTile(entry.zxid, isDamaged(server, entry) ? "damaged" : entry.state, options);
+    return logTile(zxid, state, options);
   }
 
   function labelOf(server: ServerFrame, entry: LogEntry): string {
@@ -132,6 +132,10 @@
             {@const entry = entries[index]}
             <td class:committed={index === table.committed}>
               {#if entry}
+                <!-- Each step brings new entry objects. Deriving from their values redraws only changed tiles. -->
+                {@const epoch = entry.zxid.epoch}
+                {@const counter = entry.zxid.counter}
+                {@const state = isDamaged(server, entry) ? "damaged" : entry.state}
                 <button
                   type="button"
                   class="entry"
@@ -141,7 +145,7 @@
                   aria-pressed={picked?.sid === sid && picked.column === column}
                   onclick={() => (picked = { sid, column })}
                 >
-                  <Piece piece={tileOf(server, entry)} />
+                  <Piece piece={tileOf({ epoch, counter }, state)} />
                 </button>
               {:else if arriving.has(cellKey(sid, column))}
                 <span class="arriving" title={t("inspector.message.inFlight")}>

@@ -4,10 +4,10 @@
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
-  import { serverName } from "../names";
   import EntrySummary from "./EntrySummary.svelte";
-  import { logTable, uncommittedInTree } from "./logs";
+  import { logTable } from "./logs";
   import { truncatedAt } from "./truncated";
+  import UncommittedNote from "./UncommittedNote.svelte";
 
   let { lab, server }: { lab: LabApi; server: ServerFrame } = $props();
 
@@ -18,7 +18,6 @@
   const row = $derived(logTable([server], truncatedAt(lab, position)).rows[0]);
   const entries = $derived(row?.entries.filter((entry) => entry !== null).reverse() ?? []);
   const shown = $derived(showAll ? entries : entries.slice(0, NEWEST));
-  const uncommitted = $derived(uncommittedInTree(server));
 </script>
 
 {#if entries.length === 0}
@@ -40,14 +39,7 @@
       : t("inspector.showMore", { count: entries.length - NEWEST })}
   </button>
 {/if}
-{#if uncommitted}
-  <p class="inspector-note">
-    {t("inspector.log.uncommitted", {
-      server: serverName(server.sid),
-      zxid: formatZxid(uncommitted.zxid),
-    })}
-  </p>
-{/if}
+<UncommittedNote servers={[server]} />
 
 <style>
   ol {
