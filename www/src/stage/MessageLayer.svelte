@@ -13,9 +13,10 @@
     /** Pixels per layout unit. */
     scale: number;
     selected: string | null;
-    animated: boolean;
+    /** Whether changes of position are eased. During playback that would only cost time. */
+    eased: boolean;
   };
-  let { messages, boxes, scale, selected, animated }: Props = $props();
+  let { messages, boxes, scale, selected, eased }: Props = $props();
 
   function transformOf(index: number): string {
     const { x = 0, y = 0 } = boxes[index]?.box ?? {};
@@ -26,7 +27,7 @@
 {#each messages as { message, piece, form }, index (message.id)}
   {@const { x, y, width, height } = piece.box}
   <div
-    class:animated
+    class:eased
     data-message={message.id}
     data-kind={message.kind}
     data-form={form}
@@ -49,11 +50,11 @@
     top: 0;
     left: 0;
     cursor: pointer;
+    will-change: transform;
   }
 
-  .animated {
-    transition: transform 90ms linear;
-    will-change: transform;
+  .eased {
+    transition: transform 120ms ease-out;
   }
 
   svg {

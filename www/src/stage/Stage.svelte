@@ -70,7 +70,7 @@
   let clientHeight = $state(0);
   /** The width of an element that is sized in rem. It changes whenever the root font size does. */
   let remProbe = $state(0);
-  let settled = $state(0);
+  let moving = $state(false);
   let Tooltips = $state.raw<Awaited<ReturnType<typeof loadTooltips>>>(null);
 
   $effect(() => {
@@ -111,7 +111,7 @@
   // so that their forms do not flicker.
   const fraction = $derived(picture.cursor.fraction);
   const messages = $derived.by(() => {
-    void [settled, reduced && fraction];
+    void [moving, reduced && fraction];
     const options = { selected: selectedId, focus: highlighted };
     return scene
       ? placeMessages(
@@ -122,8 +122,8 @@
       : [];
   });
   $effect(() => {
-    void fraction;
-    const timer = setTimeout(() => (settled += 1), SETTLE_MS);
+    if (fraction > 0) moving = true;
+    const timer = setTimeout(() => (moving = false), SETTLE_MS);
     return () => clearTimeout(timer);
   });
   const messageBoxes = $derived.by(() => {
@@ -293,7 +293,7 @@
       boxes={messageBoxes}
       {scale}
       selected={selectedId}
-      animated={!reduced}
+      eased={!reduced && !moving}
     />
     <p class="visually-hidden" data-spoiler data-export="skip">
       {statusText(step)}. {progressText(step)}
@@ -348,6 +348,8 @@
     width: 100%;
     height: 100%;
     pointer-events: none;
+    /* Its own layer, so that moving messages do not repaint the cards. */
+    will-change: transform;
   }
 
   .ring {

@@ -87,7 +87,15 @@ function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
   return [...lanes.values()];
 }
 
-type Request = { now: FlightNow; lane: Lane; share: number; last: number; priority: number };
+/** `share` is the true position, `end` the one on arrival, and `last` the furthest allowed. */
+type Request = {
+  end: number;
+  now: FlightNow;
+  lane: Lane;
+  share: number;
+  last: number;
+  priority: number;
+};
 
 /** Votes pile up behind a partition, where they no longer matter. */
 const isStranded = ({ cut, flight }: FlightNow): boolean => cut && flight.family === "election";
@@ -116,8 +124,9 @@ function requestsOf(
       const priority =
         id === selected ? 3 : (now.held && index === 0) || now === featured ? 2 : inFocus ? 1 : 0;
       // Starting some way out separates the messages that a host sends to several others.
-      const share = lane.first + (last - lane.first) * (now.cut ? progress : 0.25 + 0.6 * progress);
-      return { now, lane, last, priority, share };
+      const shareAt = (part: number): number =>
+        lane.first + (last - lane.first) * (now.cut ? part : 0.25 + 0.6 * part);
+      return { now, lane, last, priority, share: shareAt(progress), end: shareAt(1) };
     }),
   );
   const rank = ({ now, priority }: Request): number => priority - (isStranded(now) ? 2 : 0);
@@ -197,7 +206,7 @@ export function placeMessages(
     const box = moved(found.piece.box, found.point);
     taken.push(box);
     const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
-    const lastShare = Math.max(found.share, request.last - overhang);
+    const lastShare = Math.max(found.share, Math.min(request.end, request.last - overhang));
     placed.push({
       ...found,
       message: now.flight,

@@ -136,6 +136,14 @@ function cardItems(layout: Layout, picture: Picture, { path, truncated }: SceneO
   const cardOf = (server: ServerFrame, slot: Box): Piece => {
     const flags = serverFlags(server, picture);
     const { sid, paxos } = server;
+    // New entries often replace the truncated ones in the same step.
+    const [removed, ...more] = truncated?.get(sid) ?? [];
+    const { mark, servers: changed } = picture.frame;
+    if (removed && mark === "truncated" && changed.some((one) => one.sid === sid)) {
+      const zxid = formatZxid(removed.zxid) + (more.length > 0 ? ` +${more.length}` : "");
+      const text = t("stage.flag.truncated", { zxid });
+      flags.unshift({ topic: "tile.truncated", text, tone: "stale", icon: "cross" });
+    }
     if (paxos) return paxosCard({ ...server, paxos }, servers, flags, style.size, slot.height);
     const field = picture.voteSwitches.get(sid)?.field;
     const content = {
