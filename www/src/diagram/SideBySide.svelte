@@ -179,6 +179,7 @@
   .drawing {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
+    background: var(--board);
     box-shadow: 0 -1px 0 var(--hair);
   }
 </style>
