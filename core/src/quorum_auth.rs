@@ -88,7 +88,7 @@ impl<'a> AuthLearner<'a> {
         out: &mut Vec<Bytes>,
     ) -> AuthLearner<'a> {
         out.extend(initial_message.map(InitialMessage::encode));
-        out.push(packet(AuthStatus::InProgress, String::new()));
+        out.push(encode_auth_packet(AuthStatus::InProgress, String::new()));
         AuthLearner { login, cnonce, buffer: FrameBuffer::default(), response: None }
     }
 }
@@ -105,7 +105,7 @@ impl Handshake for AuthLearner<'_> {
                         self.login,
                         &self.cnonce,
                     )?;
-                    out.push(packet(AuthStatus::InProgress, response.token.clone()));
+                    out.push(encode_auth_packet(AuthStatus::InProgress, response.token.clone()));
                     self.response = Some(response);
                 }
                 (AuthStatus::Success, Some(response)) => {
@@ -174,11 +174,11 @@ impl<'a> AuthServer<'a> {
         let step = self.exchange.evaluate_for(&SERVICE, self.users, token, || self.nonce.clone());
         let step = step.inspect_err(|_| {
             self.refused_user = describe_user(self.users, token);
-            out.push(packet(AuthStatus::Error, String::new()));
+            out.push(encode_auth_packet(AuthStatus::Error, String::new()));
         })?;
         let is_authenticated = step.user.is_some();
         let status = if is_authenticated { AuthStatus::Success } else { AuthStatus::InProgress };
-        out.push(packet(status, step.token));
+        out.push(encode_auth_packet(status, step.token));
         Ok(is_authenticated)
     }
 }
@@ -214,7 +214,7 @@ impl Handshake for AuthServer<'_> {
     }
 }
 
-fn packet(status: AuthStatus, token: String) -> Bytes {
+fn encode_auth_packet(status: AuthStatus, token: String) -> Bytes {
     QuorumAuthPacket { status, token: token.into() }.encode()
 }
 

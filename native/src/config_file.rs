@@ -83,14 +83,14 @@ fn check_encoding(zoo_cfg: &str, bytes: &[u8]) -> Result<Vec<String>, String> {
 fn parse_with_host_lookup(mut sources: Sources) -> Result<ServerConfig, ConfigLoadError> {
     ServerConfig::read(&sources).or_else(|refusal| match &*refusal.error {
         ConfigError::TwoClientAddresses { fixed, entry, .. } if fixed.port == entry.port => {
-            sources.addresses = addresses(fixed).chain(addresses(entry)).collect();
+            sources.addresses = resolve_addresses(fixed).chain(resolve_addresses(entry)).collect();
             ServerConfig::read(&sources)
         }
         _ => Err(refusal),
     })
 }
 
-fn addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
+fn resolve_addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
     let found = (of.host.as_str(), of.port).to_socket_addrs().into_iter().flatten();
     found.map(|address| (of.host.clone(), address.ip()))
 }

@@ -162,7 +162,7 @@ impl Summary {
 
 impl Mean {
     /// Returns `sum / count`, rounded half up, or 0 if `count` is 0.
-    pub fn of(sum: u64, count: u64) -> Mean {
+    pub fn from_sum_and_count(sum: u64, count: u64) -> Mean {
         let (sum, count) = (u128::from(sum), u128::from(count));
         let ten_thousandths = (sum * 10_000 + count / 2).checked_div(count).unwrap_or(0);
         Mean(ten_thousandths as f64 / 10_000.0)

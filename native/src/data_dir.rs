@@ -63,7 +63,7 @@ impl DataDir {
     /// The error names the process or the port that is in use.
     pub fn require_unused(&self) -> Result<(), Failure> {
         for dir in [&self.data, &self.logs] {
-            if let Some(pid) = storage::holder(dir) {
+            if let Some(pid) = storage::holder_pid(dir) {
                 let dir = dir.display();
                 let message = format!("{dir} is in use by process {pid}; stop that process first");
                 return Err(Failure::data(message));

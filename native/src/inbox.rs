@@ -85,7 +85,7 @@ impl Inbox {
     }
 
     /// Queues data from a connection, waiting until the queue has capacity.
-    pub async fn chunk(&self, conn: ConnId, chunk: Bytes) {
+    pub async fn send_chunk(&self, conn: ConnId, chunk: Bytes) {
         // The semaphore is never closed while the core thread is running.
         if let Ok(permit) = self.capacity.acquire().await {
             permit.forget();
@@ -133,9 +133,9 @@ mod tests {
         let (inbox, mut events) = inbox();
         runtime.block_on(async {
             for _ in 0..CHUNKS_MAX {
-                inbox.chunk(ConnId(1), Bytes::from_static(b"x")).await;
+                inbox.send_chunk(ConnId(1), Bytes::from_static(b"x")).await;
             }
-            let mut one_more = Box::pin(inbox.chunk(ConnId(1), Bytes::from_static(b"y")));
+            let mut one_more = Box::pin(inbox.send_chunk(ConnId(1), Bytes::from_static(b"y")));
             tokio::select! {
                 biased;
                 () = &mut one_more => panic!("the queue exceeded its capacity"),

@@ -171,7 +171,7 @@ fn check_destinations(
 /// Checks that the file can be written, or created together with its directories.
 fn check_file(path: &Path) -> io::Result<()> {
     let path = path::absolute(path)?;
-    match (access(&path, Access::WRITE_OK), path.parent()) {
+    match (check_access(&path, Access::WRITE_OK), path.parent()) {
         (Err(error), Some(parent)) if error.kind() == ErrorKind::NotFound => check_dir(parent),
         (Ok(()), _) if path.is_dir() => Err(ErrorKind::IsADirectory.into()),
         (outcome, _) => outcome,
@@ -186,9 +186,9 @@ fn check_dir(path: &Path) -> io::Result<()> {
     if !existing.metadata()?.is_dir() {
         return Err(ErrorKind::NotADirectory.into());
     }
-    access(existing, Access::WRITE_OK | Access::EXEC_OK)
+    check_access(existing, Access::WRITE_OK | Access::EXEC_OK)
 }
 
-fn access(path: &Path, access: Access) -> io::Result<()> {
+fn check_access(path: &Path, access: Access) -> io::Result<()> {
     Ok(accessat(CWD, path, access, AtFlags::EACCESS)?)
 }

@@ -129,7 +129,8 @@ impl Status {
     /// Returns the minimum, average and maximum request latency in milliseconds.
     pub fn latency(&self) -> (u64, Mean, u64) {
         let stats = &self.view.stats;
-        let mean = Mean::of(stats.latency_total_us, stats.requests.saturating_mul(1000));
+        let mean =
+            Mean::from_sum_and_count(stats.latency_total_us, stats.requests.saturating_mul(1000));
         (stats.latency_min_us / 1000, mean, stats.latency_max_us / 1000)
     }
 

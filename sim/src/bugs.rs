@@ -214,7 +214,7 @@ impl BugSet {
     }
 
     /// Returns the server behavior flags that inject these bugs.
-    pub fn policy(self) -> InjectedBugs {
+    pub fn to_injected_bugs(self) -> InjectedBugs {
         let contains = |bug| self.contains(bug);
         InjectedBugs {
             ack_waits_for_sync: !contains(Bug::M32),

@@ -29,6 +29,7 @@ use crate::trace::TraceEvent;
 use crate::world::World;
 use bytes::Bytes;
 use std::sync::Arc;
+use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::paxos::PaxosRules;
 use zablab_core::storage::{FileId, FileOp};
 use zablab_core::types::{ConnId, MonoTime, ServerId, Zxid};
@@ -312,6 +313,7 @@ impl BugSet {
     methods! {
         contains = fn has(self: Self, bug: Bug) -> bool;
         paxos_rules = fn paxos(self: Self) -> PaxosRules;
+        to_injected_bugs = fn policy(self: Self) -> InjectedBugs;
     }
 }
 

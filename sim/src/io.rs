@@ -98,7 +98,7 @@ pub(crate) enum BatchKind {
 }
 
 impl BatchKind {
-    fn of(write: &Write) -> BatchKind {
+    fn from_write(write: &Write) -> BatchKind {
         match write {
             Write::SetAcceptedEpoch(_) | Write::SetCurrentEpoch(..) => BatchKind::Epochs,
             Write::Append { .. } => BatchKind::Records,
@@ -293,8 +293,9 @@ impl IoQueue {
                 }
                 IoJob::Reload(_) | IoJob::ReadLog(_) => break,
             };
-            let change = BatchKind::of(write);
-            // This write reads files, so all earlier writes must complete first.
+            let change = BatchKind::from_write(write);
+            // Writes other than appends and epoch updates start a new batch, because planning
+            // them may read files that earlier writes change.
             if change > BatchKind::Records && batch.is_some() {
                 break;
             }

@@ -556,7 +556,7 @@ impl World {
                     self.on_drained(sid, drained);
                 }
             } else if let Some((sid, conn)) = self.snapshots_sent.pop() {
-                self.input(sid, Input::SnapshotSent { conn, whole: true });
+                self.handle_server_input(sid, Input::SnapshotSent { conn, whole: true });
             } else if let Some(host) = self.dirty_hosts.pop() {
                 match host {
                     Host::Server(sid) => self.finish_server_step(sid),

@@ -331,7 +331,7 @@ fn every_step_has_description() {
 
 /// Checks the fixture that the web UI's tests use. `REWRITE=1` regenerates it.
 #[test]
-fn fixture_of_the_page_is_up_to_date() {
+fn frame_fixture_is_up_to_date() {
     let frames: Vec<String> = record_run(ELECTION).frames.iter().map(json_of).collect();
     check_fixture("election.json", &format!("{{\"frames\":[\n{}\n]}}\n", frames.join(",\n")));
 }

@@ -14,7 +14,9 @@ const BATCH: u64 = 1000;
 /// Arguments after `--time` are passed to Criterion.
 pub fn bench(arguments: &[String]) -> Result {
     match arguments {
-        [time, rest @ ..] if time == "--time" => run(benches("bench").arg("--").args(rest)),
+        [time, rest @ ..] if time == "--time" => {
+            run(cargo_benches_command("bench").arg("--").args(rest))
+        }
         [word] if !word.starts_with('-') => count(word),
         [] => count(""),
         _ => Err("usage: cargo xtask bench [NAME] | --time [CRITERION_ARGUMENT...]".into()),
@@ -23,7 +25,7 @@ pub fn bench(arguments: &[String]) -> Result {
 
 /// Lints the benchmarks without generating code.
 pub fn lint() -> Result {
-    run(benches("clippy").args([
+    run(cargo_benches_command("clippy").args([
         "--quiet",
         "--profile",
         "ci",
@@ -33,7 +35,7 @@ pub fn lint() -> Result {
     ]))
 }
 
-fn benches(command: &str) -> Command {
+fn cargo_benches_command(command: &str) -> Command {
     let mut cargo = cargo();
     cargo.args([command, "--locked", "--package", "zablab-bench", "--bench", "hot"]);
     cargo.args(["--features", "criterion"]);
@@ -44,7 +46,7 @@ fn count(word: &str) -> Result {
     if !succeeds(Command::new("valgrind").arg("--version")) {
         apt(&["valgrind"], "Valgrind")?;
     }
-    let mut build = benches("bench");
+    let mut build = cargo_benches_command("bench");
     build.arg("--no-run");
     let executable = build_executable(build, "hot")?;
     let list = output(Command::new(&executable).arg("--list"))?;
@@ -54,13 +56,13 @@ fn count(word: &str) -> Result {
         return Err(format!("no benchmark name matches {word:?}"));
     }
     for name in names {
-        println!("{name:<20}{:>8} instructions", instructions(&executable, name)? / BATCH);
+        println!("{name:<20}{:>8} instructions", count_instructions(&executable, name)? / BATCH);
     }
     Ok(())
 }
 
 /// Counts one iteration: without `--bench`, Criterion runs a benchmark once.
-fn instructions(executable: &str, name: &str) -> Result<u64> {
+fn count_instructions(executable: &str, name: &str) -> Result<u64> {
     let file = format!("{executable}.{}.callgrind", name.replace('/', "-"));
     let mut valgrind = Command::new("valgrind");
     valgrind.args(["--quiet", "--tool=callgrind", "--toggle-collect=hot::measured*"]);

@@ -23,22 +23,26 @@ pub fn rust_components() -> Result {
     Ok(())
 }
 
-/// Installs Ruff for [`python`].
-pub fn ruff() -> Result {
-    pip(&RUFF)
+/// Installs Ruff for [`python_command`].
+pub fn install_ruff() -> Result {
+    pip_install(&RUFF)
 }
 
 /// Installs curl, the HTTP client of the process tests.
-pub fn curl() -> Result {
-    if succeeds(Command::new("curl").arg("--version")) { Ok(()) } else { apt(&["curl"], "curl") }
+pub fn install_curl() -> Result {
+    if succeeds(Command::new("curl").arg("--version")) {
+        Ok(())
+    } else {
+        apt_install(&["curl"], "curl")
+    }
 }
 
 /// Installs Chromium and a Chinese font, unless `CHROMIUM` names another browser.
-pub fn chromium() -> Result {
+pub fn install_chromium() -> Result {
     if std::env::var_os("CHROMIUM").is_some() || all_exist(&[page::CHROMIUM, CJK_FONT]) {
         return Ok(());
     }
-    apt(&["chromium-headless-shell", "fonts-noto-cjk"], "Chromium with a Chinese font")
+    apt_install(&["chromium-headless-shell", "fonts-noto-cjk"], "Chromium with a Chinese font")
 }
 
 /// Installs ZooKeeper, Curator, kazoo, the C client and the Rust client.
@@ -52,40 +56,40 @@ pub fn interop_clients() -> Result {
     if !all_exist(&files) {
         let packages =
             ["default-jdk-headless", "zookeeper", "libcurator-recipes-java", "zookeeper-bin"];
-        apt(&packages, "Java with ZooKeeper, Curator and the C client")?;
+        apt_install(&packages, "Java with ZooKeeper, Curator and the C client")?;
     }
-    pip(&KAZOO)?;
+    pip_install(&KAZOO)?;
     let mut build = cargo();
     build.args(["build", "--quiet", "--locked", "--target-dir", "target/tokio_client"]);
     run(build.args(["--manifest-path", "tests/process/tokio_client/Cargo.toml"]))
 }
 
 /// Returns the Python interpreter of the workspace's virtual environment.
-pub fn python() -> Command {
-    Command::new(venv().join(crate::os::VENV_PYTHON))
+pub fn python_command() -> Command {
+    Command::new(venv_dir().join(crate::os::VENV_PYTHON))
 }
 
-fn venv() -> PathBuf {
+fn venv_dir() -> PathBuf {
     root().join("target/venv")
 }
 
 /// Installs pinned packages into the virtual environment. pip stays offline if they are present.
-fn pip(packages: &[&str]) -> Result {
+fn pip_install(packages: &[&str]) -> Result {
     static VENV: Mutex<()> = Mutex::new(());
     let _guard = VENV.lock().unwrap_or_else(PoisonError::into_inner);
-    let has_pip = || succeeds(python().args(["-m", "pip", "--version"]));
+    let has_pip = || succeeds(python_command().args(["-m", "pip", "--version"]));
     let mut create = Command::new("python3");
-    create.args(["-m", "venv", "--clear"]).arg(venv());
+    create.args(["-m", "venv", "--clear"]).arg(venv_dir());
     if !has_pip() && !succeeds(&mut create) {
-        apt(&["python3-venv"], "Python with venv")?;
+        apt_install(&["python3-venv"], "Python with venv")?;
         run(&mut create)?;
     }
     let install = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check"];
-    run(python().args(install).args(packages))
+    run(python_command().args(install).args(packages))
 }
 
 /// Installs Debian packages for one task at a time: `apt-get update` does not wait for its lock.
-fn apt(packages: &[&str], description: &str) -> Result {
+fn apt_install(packages: &[&str], description: &str) -> Result {
     static APT: Mutex<()> = Mutex::new(());
     let _guard = APT.lock().unwrap_or_else(PoisonError::into_inner);
     crate::apt::apt(packages, description)

@@ -62,7 +62,7 @@ fn main() -> ExitCode {
         (Some("fuzz"), _) => fuzz::fuzz(&rest),
         (Some("portable"), true) => portable::portable(),
         (Some("page"), true) => page::page(),
-        (Some("size"), true) => page::size(),
+        (Some("size"), true) => page::check_size(),
         (Some("limits"), true) => limits::limits(),
         (Some("test"), _) => test::test(&rest),
         (Some("tidy"), true) => tidy::tidy(),

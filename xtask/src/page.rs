@@ -20,7 +20,7 @@ pub fn page() -> Result {
 }
 
 /// `cargo xtask size`: prints the sizes of the built page, and fails if one exceeds its budget.
-pub fn size() -> Result {
+pub fn check_size() -> Result {
     run(Command::new("node").arg("tools/size.js").current_dir(www_dir()))
 }
 
@@ -42,7 +42,7 @@ pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
 
 fn build_with(progress: &Progress, profile: Profile, mut bundler: Command) -> Result {
     // Check that Node.js is installed before compiling anything.
-    progress.step(Step::Packages, tools)?;
+    progress.step(Step::Packages, require_node_and_npm)?;
     progress.with_heartbeat(|| {
         let module = std::thread::scope(|scope| {
             let installing = scope.spawn(|| install_packages(progress, "--omit=dev"));
@@ -68,7 +68,7 @@ fn bundler_command() -> Command {
 }
 
 /// Installs the npm packages, unless those of the lock file are already installed.
-pub fn packages() -> Result {
+pub fn ensure_npm_packages() -> Result {
     install_packages(&Progress::new(), "--include=dev")
 }
 
@@ -97,7 +97,7 @@ fn www_dir() -> PathBuf {
 }
 
 /// Checks for Node and npm. They are not installed automatically: Debian's Node is too old.
-pub fn tools() -> Result {
+pub fn require_node_and_npm() -> Result {
     let (major, minor) = NODE_MIN;
     let found = output(Command::new("node").arg("--version")).unwrap_or_default();
     let problem = match parse_version(&found) {

@@ -451,7 +451,7 @@ impl Session {
                 } else if connected.next_ping_time(timeout_ms) <= now {
                     connected.send(now, XID_PING, &Request::Ping, out);
                 }
-                self.tick_search(now, out);
+                self.poll_rw_server_search(now, out);
             }
         }
     }

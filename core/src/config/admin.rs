@@ -1,7 +1,7 @@
 //! Configuration of the two HTTP endpoints: the AdminServer and Prometheus metrics.
 //!
 //! Clients need neither endpoint, so errors in these keys never prevent startup. A misconfigured
-//! port stays closed with a warning; it is never opened with weaker security than requested.
+//! port is disabled with a warning; it is never opened with weaker security than requested.
 //! Source: ZooKeeper's `AdminServerFactory`, `JettyAdminServer` and `PrometheusMetricsProvider`.
 
 use alloc::format;
@@ -116,7 +116,7 @@ impl ConfigReader {
             Ok(port) => format!("port {} is already used by this server", addr(&port).port),
             Err(error) => error.to_string(),
         };
-        self.warn(format!("the {what} port stays closed: {why}"));
+        self.warn(format!("the {what} port is disabled: {why}"));
         None
     }
 
@@ -137,11 +137,11 @@ impl ConfigReader {
         }
         let url = self.take("admin.commandURL").map_or("commands".into(), |given| given.value);
         let parts = url.split('/').filter(|part| !part.is_empty());
-        let idle_timeout_ms = match self.integer("admin.idleTimeout", 0..=MS_MAX.into())? {
+        let idle_timeout_ms = match self.read_integer("admin.idleTimeout", 0..=MS_MAX.into())? {
             Some(0) => MS_MAX.into(),
             given => given.map_or(IDLE_TIMEOUT_MS, i64::unsigned_abs),
         };
-        let pause = self.integer("admin.rateLimiterIntervalInMS", 0..=MS_MAX.into())?;
+        let pause = self.read_integer("admin.rateLimiterIntervalInMS", 0..=MS_MAX.into())?;
         Ok(Some(AdminServer {
             addr: HostPort {
                 host: self.http_host("admin.serverAddress", host)?,
@@ -149,7 +149,7 @@ impl ConfigReader {
             },
             command_url: parts.flat_map(|part| ["/", part]).collect(),
             idle_timeout_ms,
-            gives_snapshots: self.boolean("admin.snapshot.enabled", false)?,
+            gives_snapshots: self.read_boolean("admin.snapshot.enabled", false)?,
             snapshot_pause_ms: pause.map_or(SNAPSHOT_PAUSE_MS, i64::unsigned_abs),
             https: self.https_config(x509_trust_store)?,
         }))
@@ -159,10 +159,10 @@ impl ConfigReader {
         &mut self,
         x509_trust_store: Option<Store>,
     ) -> Result<Option<Https>, ConfigError> {
-        let needs_certificate = self.boolean("admin.needClientAuth", false)?;
+        let needs_certificate = self.read_boolean("admin.needClientAuth", false)?;
         // Plain HTTP would bypass the client certificate check.
-        let is_forced = self.boolean("admin.forceHttps", false)? || needs_certificate;
-        if !self.boolean("admin.portUnification", false)? && !is_forced {
+        let is_forced = self.read_boolean("admin.forceHttps", false)? || needs_certificate;
+        if !self.read_boolean("admin.portUnification", false)? && !is_forced {
             return Ok(None);
         }
         // Read from a copy of the properties, because quorum TLS consumes the same keys.
@@ -198,7 +198,7 @@ impl ConfigReader {
     }
 
     fn http_port(&mut self, key: &str, default: u16) -> Result<u16, ConfigError> {
-        let given = self.integer(key, 0..=u16::MAX.into())?;
+        let given = self.read_integer(key, 0..=u16::MAX.into())?;
         Ok(given.and_then(|port| port.try_into().ok()).unwrap_or(default))
     }
 }
@@ -252,7 +252,7 @@ mod tests {
             let ServerConfig { monitoring, warnings, .. } = parse(lines);
             assert_eq!(monitoring, Monitoring::default(), "{lines}");
             let mentions_cause =
-                |text: &String| text.contains("stays closed") && text.contains(cause);
+                |text: &String| text.contains("is disabled") && text.contains(cause);
             assert!(warnings.iter().any(mentions_cause), "{warnings:?}");
         }
     }

@@ -143,8 +143,8 @@ impl ConfigReader {
     fn required_schemes(&mut self) -> Result<SortedSet<String>, ConfigError> {
         let has_custom_providers = self.custom_providers();
         let schemes = self.take("enforce.auth.schemes");
-        let is_enforced = self.boolean("enforce.auth.enabled", false)?;
-        if self.boolean("sessionRequireClientSASLAuth", false)? {
+        let is_enforced = self.read_boolean("enforce.auth.enabled", false)?;
+        if self.read_boolean("sessionRequireClientSASLAuth", false)? {
             if let Some(schemes) = schemes.filter(|it| is_enforced && it.value != "sasl") {
                 self.warn_about(
                     &schemes,
@@ -173,7 +173,7 @@ impl ConfigReader {
             x509_super: self
                 .take("X509AuthenticationProvider.superUser")
                 .map(|property| property.value),
-            allows_failed_sasl: self.boolean("allowSaslFailedClients", false)?,
+            allows_failed_sasl: self.read_boolean("allowSaslFailedClients", false)?,
             required_schemes,
         })
     }

@@ -22,12 +22,12 @@ impl ConfigReader {
     /// it.
     pub(super) fn purge_config(&mut self) -> Result<PurgeConfig, ConfigError> {
         let all = i64::from(i32::MIN)..=i64::from(i32::MAX);
-        let given = self.integer("autopurge.snapRetainCount", all.clone())?;
+        let given = self.read_integer("autopurge.snapRetainCount", all.clone())?;
         let keep = given.map_or(SNAPSHOTS_KEPT_MIN, |count| usize::try_from(count).unwrap_or(0));
         if keep < SNAPSHOTS_KEPT_MIN {
             self.warn(format!("autopurge.snapRetainCount was raised to {SNAPSHOTS_KEPT_MIN}"));
         }
-        let hours = self.integer("autopurge.purgeInterval", all)?.unwrap_or(0);
+        let hours = self.read_integer("autopurge.purgeInterval", all)?.unwrap_or(0);
         Ok(PurgeConfig {
             keep: keep.max(SNAPSHOTS_KEPT_MIN),
             interval_hours: u32::try_from(hours).ok().filter(|hours| *hours > 0),
@@ -43,7 +43,7 @@ impl ConfigReader {
     }
 
     pub(super) fn autocreate_dirs(&mut self) -> Result<bool, ConfigError> {
-        self.boolean("datadir.autocreate", true)
+        self.read_boolean("datadir.autocreate", true)
     }
 }
 

@@ -24,13 +24,13 @@ pub struct Comparison {
     /// A warning for each line that differs.
     pub warnings: Vec<String>,
     /// `dataDir` and `dataLogDir`, if they are set.
-    pub directories: Vec<Directory>,
+    pub directories: Vec<DecodedDataPath>,
 }
 
 /// A data directory path as decoded by this server and by ZooKeeper.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Directory {
+pub struct DecodedDataPath {
     /// `dataDir` or `dataLogDir`.
     pub key: String,
     /// The path that this server uses.
@@ -69,7 +69,7 @@ pub fn compare(text: &str, bytes: &[u8]) -> Result<Comparison, ConfigError> {
         }
         if key == "dataDir" || key == "dataLogDir" {
             let java_path = other.value.clone();
-            comparison.directories.push(Directory {
+            comparison.directories.push(DecodedDataPath {
                 key: property.key,
                 path: property.value,
                 java_path,

@@ -479,7 +479,8 @@ pub enum ConfigError {
     },
     /// A `${name}` in a JAAS file whose value is not known.
     #[error(
-        "JAAS file, line {line}: cannot expand ${{{}}}: define it with a -D option only",
+        "JAAS file, line {line}: cannot expand ${{{}}}: set this property with a -D option, \
+         not in zoo.cfg",
         name.escape_debug()
     )]
     JaasProperty {

@@ -51,9 +51,9 @@ impl ConfigReader {
         has_ensemble: bool,
         has_jaas: bool,
     ) -> Result<Option<QuorumAuth>, ConfigError> {
-        let is_enabled = self.boolean(ENABLED, false)?;
-        let learner_requires = self.boolean(LEARNER_REQUIRES, false)?;
-        let is_required = self.boolean(SERVER_REQUIRES, false)?;
+        let is_enabled = self.read_boolean(ENABLED, false)?;
+        let learner_requires = self.read_boolean(LEARNER_REQUIRES, false)?;
+        let is_required = self.read_boolean(SERVER_REQUIRES, false)?;
         let mut section = |key, usual: &str| self.take(key).map_or(usual.into(), |it| it.value);
         let server_section = section("quorum.auth.server.saslLoginContext", "QuorumServer");
         let learner_section = section("quorum.auth.learner.saslLoginContext", "QuorumLearner");

@@ -36,23 +36,23 @@ pub struct SocketConfig {
 
 impl ConfigReader {
     pub(super) fn sockets(&mut self) -> Result<SocketConfig, ConfigError> {
-        let retries = self.non_negative("electionPortBindRetry")?.unwrap_or(BIND_RETRY_S);
-        let head_start = self.non_negative("multiAddress.reachabilityCheckTimeoutMs")?;
-        let backlog = self.non_negative("clientPortListenBacklog")?.filter(|count| *count > 0);
+        let retries = self.read_non_negative("electionPortBindRetry")?.unwrap_or(BIND_RETRY_S);
+        let head_start = self.read_non_negative("multiAddress.reachabilityCheckTimeoutMs")?;
+        let backlog = self.read_non_negative("clientPortListenBacklog")?.filter(|count| *count > 0);
         Ok(SocketConfig {
-            listens_on_all: self.boolean("quorumListenOnAllIPs", false)?,
+            listens_on_all: self.read_boolean("quorumListenOnAllIPs", false)?,
             election_bind_retry_s: (retries > 0).then_some(retries),
             head_start_ms: head_start.unwrap_or(HEAD_START_MS),
-            max_cnxns: self.non_negative("maxCnxns")?.filter(|count| *count > 0),
+            max_cnxns: self.read_non_negative("maxCnxns")?.filter(|count| *count > 0),
             client_backlog: backlog.map_or(LISTEN_BACKLOG, u32::cast_signed),
-            server_keep_alive: self.boolean("tcpKeepAlive", false)?,
-            client_keep_alive: self.boolean("clientTcpKeepAlive", false)?,
+            server_keep_alive: self.read_boolean("tcpKeepAlive", false)?,
+            client_keep_alive: self.read_boolean("clientTcpKeepAlive", false)?,
         })
     }
 
     /// Reads a non-negative integer. As in ZooKeeper, a negative value selects the default.
-    fn non_negative(&mut self, key: &str) -> Result<Option<u32>, ConfigError> {
-        let given = self.integer(key, i64::MIN..=i64::from(i32::MAX))?;
+    fn read_non_negative(&mut self, key: &str) -> Result<Option<u32>, ConfigError> {
+        let given = self.read_integer(key, i64::MIN..=i64::from(i32::MAX))?;
         Ok(given.and_then(|number| u32::try_from(number).ok()))
     }
 }

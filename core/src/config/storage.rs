@@ -54,12 +54,12 @@ impl Compression {
 
 impl ConfigReader {
     pub(super) fn files(&mut self) -> Result<FilesConfig, ConfigError> {
-        let preallocate = self.integer("preAllocSize", i64::MIN..=PREALLOCATE_KIB_MAX)?;
+        let preallocate = self.read_integer("preAllocSize", i64::MIN..=PREALLOCATE_KIB_MAX)?;
         Ok(FilesConfig {
             preallocate: preallocate
                 .map_or(limits::LOG_PREALLOCATE, |kib| kib.max(0).unsigned_abs() << 10),
             packing: self.compression(),
-            trusts_logs: self.boolean("snapshot.trust.empty", false)?,
+            trusts_logs: self.read_boolean("snapshot.trust.empty", false)?,
         })
     }
 
@@ -81,7 +81,7 @@ impl ConfigReader {
     /// Reads `snapCount`. As in ZooKeeper, the minimum is 2, because the random offset is drawn
     /// from half of the value.
     pub(super) fn snap_count(&mut self) -> Result<u64, ConfigError> {
-        let given = self.integer("snapCount", i64::MIN..=i64::MAX)?;
+        let given = self.read_integer("snapCount", i64::MIN..=i64::MAX)?;
         if given.is_some_and(|count| count < 2) {
             self.warn("snapCount was raised to 2".into());
         }
@@ -91,7 +91,7 @@ impl ConfigReader {
     /// Reads `snapSizeLimitInKb` as bytes. As in ZooKeeper, zero or a negative value means no
     /// limit.
     pub(super) fn snap_bytes(&mut self) -> Result<Option<u64>, ConfigError> {
-        let limit = self.integer("snapSizeLimitInKb", i64::MIN..=SNAP_KIB_MAX)?;
+        let limit = self.read_integer("snapSizeLimitInKb", i64::MIN..=SNAP_KIB_MAX)?;
         Ok(match limit {
             Some(kib) if kib > 0 => Some(kib.unsigned_abs() << 10),
             Some(_) => None,

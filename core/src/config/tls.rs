@@ -138,7 +138,7 @@ impl TlsSide {
         self.select("client.certReload", "sslQuorumReloadCertFiles")
     }
 
-    fn owns(self, key: &str) -> bool {
+    fn owns_key(self, key: &str) -> bool {
         let side = if key.starts_with("ssl.quorum.") { TlsSide::Quorum } else { TlsSide::Client };
         key == self.reload_key() || (key.starts_with("ssl.") && side == self)
     }
@@ -166,7 +166,7 @@ impl ConfigReader {
     /// Reads the client TLS settings. `plain` is whether there is also a plaintext client port.
     pub(super) fn tls(&mut self, plain: bool) -> Result<Option<Tls>, ConfigError> {
         let addr = self.port_and_address("secureClientPort", "secureClientPortAddress")?;
-        let unified = self.boolean("client.portUnification", false)?;
+        let unified = self.read_boolean("client.portUnification", false)?;
         if addr.is_none() && !unified {
             self.discard_tls_keys(TlsSide::Client);
             return Ok(None);
@@ -193,7 +193,7 @@ impl ConfigReader {
     pub(super) fn x509_trust_store(&self) -> Option<Store> {
         let mut keys = self.clone();
         keys.reject_unsupported_checks(TlsSide::Client).ok()?;
-        keys.store("ssl.trustStore").ok()?
+        keys.read_store_settings("ssl.trustStore").ok()?
     }
 
     /// Reads the quorum TLS settings. Returns `None` on a standalone server.
@@ -201,8 +201,8 @@ impl ConfigReader {
         &mut self,
         has_ensemble: bool,
     ) -> Result<Option<QuorumTls>, ConfigError> {
-        let calls = self.boolean("sslQuorum", false)?;
-        let is_unified = self.boolean("portUnification", false)?;
+        let calls = self.read_boolean("sslQuorum", false)?;
+        let is_unified = self.read_boolean("portUnification", false)?;
         if !(has_ensemble && (calls || is_unified)) {
             self.discard_tls_keys(TlsSide::Quorum);
             return Ok(None);
@@ -218,29 +218,32 @@ impl ConfigReader {
     /// Silently discards one side's TLS keys when TLS is disabled, since they may be meant for
     /// tools.
     fn discard_tls_keys(&mut self, side: TlsSide) {
-        self.properties.retain(|key, _| !side.owns(key));
+        self.properties.retain(|key, _| !side.owns_key(key));
     }
 
     /// Reads the TLS context of one side.
     pub(super) fn tls_context(&mut self, side: TlsSide) -> Result<TlsContext, ConfigError> {
         self.reject_unsupported_checks(side)?;
         let is_quorum = side == TlsSide::Quorum;
-        let checks_servers = self.boolean(&side.key("hostnameVerification"), true)?;
-        let checks_clients = self.boolean(&side.key("clientHostnameVerification"), is_quorum)?;
+        let checks_servers = self.read_boolean(&side.key("hostnameVerification"), true)?;
+        let checks_clients =
+            self.read_boolean(&side.key("clientHostnameVerification"), is_quorum)?;
         let key = side.select("ssl.keyStore.location", "ssl.quorum.keyStore.location");
         let suites = self.take_non_empty(&side.key("ciphersuites"));
         Ok(TlsContext {
             side,
-            key_store: self.store(&side.key("keyStore"))?.ok_or(ConfigError::Missing { key })?,
-            trust_store: self.store(&side.key("trustStore"))?,
+            key_store: self
+                .read_store_settings(&side.key("keyStore"))?
+                .ok_or(ConfigError::Missing { key })?,
+            trust_store: self.read_store_settings(&side.key("trustStore"))?,
             client_auth: self.client_auth(side)?,
             checks_servers,
             checks_clients: checks_servers && checks_clients,
-            reverse_lookup: self.boolean(&side.key("allowReverseDnsLookup"), is_quorum)?,
+            reverse_lookup: self.read_boolean(&side.key("allowReverseDnsLookup"), is_quorum)?,
             versions: self.tls_versions(side)?,
             cipher_suites: suites
                 .map(|given| given.value.split(',').map(|name| name.trim().to_owned()).collect()),
-            reloads: self.boolean(side.reload_key(), false)?,
+            reloads: self.read_boolean(side.reload_key(), false)?,
         })
     }
 
@@ -277,7 +280,7 @@ impl ConfigReader {
 
     /// Reads a store's settings. The type is only validated: keytool writes PKCS12 into `.jks`
     /// files, and Java accepts either format under either type.
-    fn store(&mut self, name: &str) -> Result<Option<Store>, ConfigError> {
+    fn read_store_settings(&mut self, name: &str) -> Result<Option<Store>, ConfigError> {
         let [location, kind, password, path] = ["location", "type", "password", "passwordPath"]
             .map(|what| self.take_non_empty(&format!("{name}.{what}")));
         let Some(location) = location else { return Ok(None) };

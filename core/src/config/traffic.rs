@@ -12,7 +12,7 @@ const SESSIONLESS_TIMEOUT_MS_MAX: i64 = 24 * 3_600_000;
 impl ConfigReader {
     /// Reads `jute.maxbuffer`, capping it at the supported maximum.
     pub(super) fn jute_max_buffer(&mut self) -> Result<usize, ConfigError> {
-        let given = self.integer("jute.maxbuffer", 1..=i64::from(i32::MAX))?;
+        let given = self.read_integer("jute.maxbuffer", 1..=i64::from(i32::MAX))?;
         let bytes = given.map_or(JUTE_MAX_BUFFER, |bytes| bytes.unsigned_abs() as usize);
         if bytes > JUTE_MAX_BUFFER_MAX {
             self.warn(format!("jute.maxbuffer was capped at {JUTE_MAX_BUFFER_MAX}"));
@@ -21,7 +21,8 @@ impl ConfigReader {
     }
 
     pub(super) fn sessionless_timeout_ms(&mut self) -> Result<u64, ConfigError> {
-        let given = self.integer("nio.sessionlessCnxnTimeout", 1..=SESSIONLESS_TIMEOUT_MS_MAX)?;
+        let given =
+            self.read_integer("nio.sessionlessCnxnTimeout", 1..=SESSIONLESS_TIMEOUT_MS_MAX)?;
         Ok(given.map_or(SESSIONLESS_TIMEOUT_MS, i64::unsigned_abs))
     }
 }

@@ -24,7 +24,7 @@ const LONG: [&str; 3] =
     ["preAllocSize", "snapSizeLimitInKb", "znode.container.maxNeverUsedIntervalMs"];
 
 impl ConfigReader {
-    pub(super) fn integer(
+    pub(super) fn read_integer(
         &mut self,
         key: &str,
         range: RangeInclusive<i64>,
@@ -56,7 +56,7 @@ impl ConfigReader {
         self.warn_or_reject_invalid(&property, expected).map(|()| None)
     }
 
-    pub(super) fn boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
+    pub(super) fn read_boolean(&mut self, key: &str, default: bool) -> Result<bool, ConfigError> {
         let Some(property) = self.take(key) else { return Ok(default) };
         if property.value_equals("true") || property.value_equals("false") {
             return Ok(property.value_equals("true"));

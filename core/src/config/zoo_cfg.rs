@@ -124,7 +124,7 @@ impl ServerConfig {
             quorum_tls,
             sockets: keys.sockets()?,
             four_letter_whitelist,
-            audits: keys.boolean("audit.enable", false)?,
+            audits: keys.read_boolean("audit.enable", false)?,
             warnings: Vec::new(),
         })
     }
@@ -283,7 +283,8 @@ impl ConfigReader {
 
     /// Reads the core settings. `quorum` is whether the server is part of an ensemble.
     fn core_config(&mut self, rules: FeatureFlags, quorum: bool) -> Result<Config, ConfigError> {
-        let tick_time_ms = self.integer("tickTime", 1..=TICK_TIME_MS_MAX)?.unwrap_or(TICK_TIME_MS);
+        let tick_time_ms =
+            self.read_integer("tickTime", 1..=TICK_TIME_MS_MAX)?.unwrap_or(TICK_TIME_MS);
         let init_limit = self.tick_limit("initLimit", quorum)?;
         let sync_limit = self.tick_limit("syncLimit", quorum)?;
         let min = self.session_timeout("minSessionTimeout", tick_time_ms * 2)?;
@@ -291,8 +292,9 @@ impl ConfigReader {
         if min > max {
             return Err(ConfigError::SessionTimeouts { min_ms: min, max_ms: max });
         }
-        let max_client_cnxns = self.integer("maxClientCnxns", i64::MIN..=i64::from(u32::MAX))?;
-        let commit_log_count = self.integer("commitLogCount", 1..=COMMIT_LOG_COUNT_MAX)?;
+        let max_client_cnxns =
+            self.read_integer("maxClientCnxns", i64::MIN..=i64::from(u32::MAX))?;
+        let commit_log_count = self.read_integer("commitLogCount", 1..=COMMIT_LOG_COUNT_MAX)?;
         if commit_log_count
             .is_some_and(|count| narrow_integer::<usize>(count) < limits::COMMITTED_LOG_LEN)
         {
@@ -301,9 +303,9 @@ impl ConfigReader {
                 "commitLogCount is below {least}; ZooKeeper would raise it to {least}"
             ));
         }
-        let autocreate = self.boolean("db.autocreate", true)?;
+        let autocreate = self.read_boolean("db.autocreate", true)?;
         let log_diff_percent = self.log_diff_percent()?;
-        let cross_epoch = self.cross_epoch()?;
+        let cross_epoch = self.read_cross_epoch_sync()?;
         let sync_quorum = self.sync_quorum()?;
         Ok(Config {
             tick_time_ms: narrow_integer(tick_time_ms),
@@ -354,32 +356,33 @@ impl ConfigReader {
 
     fn feature_flags(&mut self) -> Result<FeatureFlags, ConfigError> {
         Ok(FeatureFlags {
-            without_digest: !self.boolean("DigestAuthenticationProvider.enabled", true)?,
+            without_digest: !self.read_boolean("DigestAuthenticationProvider.enabled", true)?,
             digest_alg: self.digest_alg()?,
             names_sasl: self.take_provider(SASL_PROVIDER),
             names_x509: self.take_provider(X509_PROVIDER),
-            extended_types: self.boolean("extendedTypesEnabled", false)?,
+            extended_types: self.read_boolean("extendedTypesEnabled", false)?,
             skip_acl: self.skips_acl(),
-            enforce_quota: self.boolean("enforceQuota", false)?,
-            reconfig: self.boolean("reconfigEnabled", false)?,
-            lone_voter: !self.boolean("standaloneEnabled", true)?,
-            multi_address: self.boolean("multiAddress.enabled", false)?,
+            enforce_quota: self.read_boolean("enforceQuota", false)?,
+            reconfig: self.read_boolean("reconfigEnabled", false)?,
+            lone_voter: !self.read_boolean("standaloneEnabled", true)?,
+            multi_address: self.read_boolean("multiAddress.enabled", false)?,
         })
     }
 
     fn session_rules(&mut self) -> Result<SessionConfig, ConfigError> {
         Ok(SessionConfig {
-            read_only_mode: self.boolean("readonlymode.enabled", false)?,
-            local: self.boolean("localSessionsEnabled", false)?,
-            upgrades: self.boolean("localSessionsUpgradingEnabled", false)?,
+            read_only_mode: self.read_boolean("readonlymode.enabled", false)?,
+            local: self.read_boolean("localSessionsEnabled", false)?,
+            upgrades: self.read_boolean("localSessionsUpgradingEnabled", false)?,
         })
     }
 
     fn reaper_config(&mut self) -> Result<ReaperConfig, ConfigError> {
         let usual = ReaperConfig::default();
-        let interval = self.integer("znode.container.checkIntervalMs", 1..=REAPING_MS_MAX)?;
-        let rate = self.integer("znode.container.maxPerMinute", 1..=i64::from(u32::MAX))?;
-        let unused = self.integer("znode.container.maxNeverUsedIntervalMs", 0..=REAPING_MS_MAX)?;
+        let interval = self.read_integer("znode.container.checkIntervalMs", 1..=REAPING_MS_MAX)?;
+        let rate = self.read_integer("znode.container.maxPerMinute", 1..=i64::from(u32::MAX))?;
+        let unused =
+            self.read_integer("znode.container.maxNeverUsedIntervalMs", 0..=REAPING_MS_MAX)?;
         Ok(ReaperConfig {
             check_interval_ms: interval.map_or(usual.check_interval_ms, i64::unsigned_abs),
             max_per_minute: rate.map_or(usual.max_per_minute, narrow_integer),
@@ -388,7 +391,7 @@ impl ConfigReader {
     }
 
     /// Reads `sync.cross_epoch`, a Zablab extension.
-    fn cross_epoch(&mut self) -> Result<CrossEpochSync, ConfigError> {
+    fn read_cross_epoch_sync(&mut self) -> Result<CrossEpochSync, ConfigError> {
         let Some(property) = self.take("sync.cross_epoch") else { return Ok(CrossEpochSync::Snap) };
         match property.value.as_str() {
             "snap" => Ok(CrossEpochSync::Snap),
@@ -410,7 +413,7 @@ impl ConfigReader {
     /// Reads a tick limit that is required only in an ensemble. Defaults to 0 when standalone.
     fn tick_limit(&mut self, key: &'static str, needed: bool) -> Result<u32, ConfigError> {
         let least = if needed { 1 } else { i64::MIN };
-        match self.integer(key, least..=TICKS_MAX)? {
+        match self.read_integer(key, least..=TICKS_MAX)? {
             Some(ticks) => Ok(narrow_integer(ticks.max(0))),
             None if needed => Err(ConfigError::Missing { key }),
             None => Ok(0),
@@ -419,7 +422,7 @@ impl ConfigReader {
 
     /// Reads a session timeout in milliseconds. As in ZooKeeper, -1 selects the default.
     fn session_timeout(&mut self, key: &str, default_ms: i64) -> Result<i32, ConfigError> {
-        let given = self.integer(key, -1..=i64::from(i32::MAX))?.filter(|&ms| ms != -1);
+        let given = self.read_integer(key, -1..=i64::from(i32::MAX))?.filter(|&ms| ms != -1);
         Ok(narrow_integer(given.unwrap_or(default_ms)))
     }
 }

@@ -68,7 +68,12 @@ impl ElectionConnections {
         let others = peer_addresses(me, current, next).into_iter();
         let links = others.map(|(sid, address)| (sid, PeerLink::new(address.clone()))).collect();
         let initial_message = InitialMessage::of(me, own).encode();
-        ElectionConnections { me, initial_message, links, config_versions: versions(current, next) }
+        ElectionConnections {
+            me,
+            initial_message,
+            links,
+            config_versions: version_pair(current, next),
+        }
     }
 
     /// Returns the versions of the active and the proposed configuration.
@@ -86,7 +91,7 @@ impl ElectionConnections {
         next_conn: &mut u64,
         out: &mut Output<Effect>,
     ) {
-        self.config_versions = versions(current, next);
+        self.config_versions = version_pair(current, next);
         self.initial_message = InitialMessage::of(self.me, own).encode();
         let addresses = peer_addresses(self.me, current, next);
         self.links.retain(|sid, link| {
@@ -239,7 +244,7 @@ fn peer_addresses<'a>(
     members.map(|(sid, entry)| (*sid, &entry.election)).collect()
 }
 
-fn versions(current: &Ensemble, next: Option<&Ensemble>) -> (u64, Option<u64>) {
+fn version_pair(current: &Ensemble, next: Option<&Ensemble>) -> (u64, Option<u64>) {
     (current.version, next.map(|next| next.version))
 }
 

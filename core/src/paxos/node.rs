@@ -453,7 +453,7 @@ impl Process for Paxos {
             counted: attempt.map(|own| own.responders()).unwrap_or_default(),
             learned: self.learner.learned().cloned(),
             reading: self.reader.reading.clone(),
-            answered: self.reader.answered(),
+            answered: self.reader.responders(),
             need: u32::try_from(self.quorum_size()).unwrap_or(u32::MAX),
         }
     }

@@ -48,7 +48,7 @@ impl Reader {
     }
 
     /// Returns the acceptors that have replied.
-    pub(super) fn answered(&self) -> Vec<ServerId> {
+    pub(super) fn responders(&self) -> Vec<ServerId> {
         self.answers.keys().copied().collect()
     }
 

@@ -71,7 +71,7 @@ fn admits_unauthenticated_peer_only_if_auth_is_optional() {
 #[test]
 fn learner_verifies_server_response() {
     let (users, login, mut wire) = (users(), login(USER, "größe"), Vec::new());
-    let welcome = || vec![packet(AuthStatus::Success, format!("rspauth={:032}", 0))];
+    let welcome = || vec![encode_auth_packet(AuthStatus::Success, format!("rspauth={:032}", 0))];
     let mut hasty = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());
     assert_eq!(deliver(&mut hasty, &mut welcome()), Err(AuthError::OutOfTurn));
     let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut wire);
@@ -99,8 +99,10 @@ fn a_learner_refuses_a_challenge_that_requires_a_security_layer() {
     let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());
     let challenge =
         "realm=zk-quorum-sasl-md5,nonce=n,charset=utf-8,algorithm=md5-sess,qop=auth-conf";
-    let outcome =
-        deliver(&mut learner, &mut vec![packet(AuthStatus::InProgress, challenge.into())]);
+    let outcome = deliver(
+        &mut learner,
+        &mut vec![encode_auth_packet(AuthStatus::InProgress, challenge.into())],
+    );
     assert_eq!(outcome, Err(SaslError::Directive { directive: "qop" }.into()));
 }
 
@@ -108,7 +110,7 @@ fn a_learner_refuses_a_challenge_that_requires_a_security_layer() {
 fn rejects_oversized_token_early() {
     let users = users();
     let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
-    let head = packet(AuthStatus::InProgress, "x".repeat(4097)).slice(..16);
+    let head = encode_auth_packet(AuthStatus::InProgress, "x".repeat(4097)).slice(..16);
     assert_eq!(
         server.on_bytes(head, &mut Vec::new()),
         Err(AuthPacketError::BadLength(4097).into())
@@ -119,7 +121,7 @@ proptest! {
     #[test]
     fn random_bytes_never_authenticate(kept in 0..=32usize, noise: Vec<u8>) {
         let (users, login) = (users(), login(USER, "größe"));
-        let begun = packet(AuthStatus::InProgress, String::new()).repeat(2);
+        let begun = encode_auth_packet(AuthStatus::InProgress, String::new()).repeat(2);
         let bytes = Bytes::from([&begun[..kept], &noise].concat());
         let mut server = AuthServer::new(&users, true, PortKind::Quorum, "n".into());
         let mut learner = AuthLearner::begin(&login, None, "c".into(), &mut Vec::new());

@@ -130,7 +130,7 @@ impl SequentialLock {
                 self.create_znode(out);
             }
             (false, State::Held(name)) => {
-                let fence = self.number(name);
+                let fence = self.sequence_number_of(name);
                 self.count += 1;
                 out.notify(Notice::Held { fence });
             }
@@ -289,7 +289,7 @@ impl SequentialLock {
     fn on_acquired(&mut self, now: MonoTime, name: Path, out: &mut RecipeOutput) {
         self.timeout_at = (self.hold_ms > 0).then(|| now.plus_ms(u64::from(self.hold_ms)));
         self.count = 1;
-        let fence = self.number(&name);
+        let fence = self.sequence_number_of(&name);
         self.state = State::Held(name);
         out.notify(Notice::Held { fence });
     }
@@ -314,7 +314,7 @@ impl SequentialLock {
         out.notify(Notice::Failed { code: reply.err().unwrap_or(NO_NODE) });
     }
 
-    fn number(&self, name: &str) -> i64 {
+    fn sequence_number_of(&self, name: &str) -> i64 {
         sequence_number(name, self.kind.name_prefix()).map_or(0, i64::from)
     }
 }

@@ -66,7 +66,7 @@ impl SessionTracker {
     /// Starts tracking a new session.
     pub fn add(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
         self.remove(session);
-        let bucket = self.bucket(timeout_ms, now);
+        let bucket = self.expiry_bucket(timeout_ms, now);
         let tracked = TrackedSession { timeout_ms, bucket, owner: None, closing: false };
         self.sessions.insert(session, tracked);
         self.buckets.entry(bucket).or_default().insert(session, ());
@@ -74,7 +74,7 @@ impl SessionTracker {
 
     /// Extends a session's expiry time and sets its timeout to `timeout_ms`.
     pub fn touch(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
-        let bucket = self.bucket(timeout_ms, now);
+        let bucket = self.expiry_bucket(timeout_ms, now);
         let Some(tracked) = self.sessions.get_mut(&session) else { return };
         if tracked.closing {
             return;
@@ -196,7 +196,7 @@ impl SessionTracker {
         self.sessions.get(&session).filter(|tracked| !tracked.closing).map(|t| t.bucket)
     }
 
-    fn bucket(&self, timeout_ms: i32, now: MonoTime) -> u64 {
+    fn expiry_bucket(&self, timeout_ms: i32, now: MonoTime) -> u64 {
         let timeout_ms = u64::try_from(timeout_ms).unwrap_or(0) + self.grace_ms;
         ((now.as_ms() + timeout_ms) / self.tick_ms + 1) * self.tick_ms
     }

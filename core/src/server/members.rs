@@ -68,7 +68,7 @@ impl Members {
             was_member,
             policy,
         };
-        if members.uses_former_configs() {
+        if members.tracks_previous_configs() {
             members.epoch_configs = led_by;
         }
         members.update_quorums();
@@ -160,7 +160,7 @@ impl Members {
         &self.epoch_configs
     }
 
-    fn uses_former_configs(&self) -> bool {
+    fn tracks_previous_configs(&self) -> bool {
         !self.reconfig_enabled && self.policy.hears_strangers
     }
 
@@ -185,7 +185,7 @@ impl Members {
     /// Records the configuration that a peer reported, and returns whether anything changed.
     /// Ignored with dynamic reconfiguration, where the higher version wins.
     pub fn record_peer_config(&mut self, from: ServerId, reported: Option<Ensemble>) -> bool {
-        if !self.uses_former_configs() {
+        if !self.tracks_previous_configs() {
             return false;
         }
         let Some(own) = &self.membership.ensemble else { return false };
@@ -225,7 +225,7 @@ impl Context<'_> {
     pub fn adopt_epoch(&mut self, epoch: Epoch, led_by: Option<Ensemble>) -> WriteSeq {
         let members = &mut *self.members;
         let new = led_by
-            .filter(|by| members.uses_former_configs() && !members.epoch_configs.contains(by));
+            .filter(|by| members.tracks_previous_configs() && !members.epoch_configs.contains(by));
         members.epoch_configs.extend(new);
         members.update_quorums();
         let led_by = members.epoch_configs.clone();

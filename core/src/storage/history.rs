@@ -148,15 +148,18 @@ pub fn final_name(name: &str) -> &str {
 
 /// Returns the snapshots in `files`, oldest first.
 pub fn snapshots(files: &[FileId]) -> Vec<(Zxid, FileId)> {
-    sorted(files, FileId::snapshot_end)
+    sort_files_by_zxid(files, FileId::snapshot_end)
 }
 
 /// Returns the logs in `files` with their first zxids, oldest first.
 pub fn logs(files: &[FileId]) -> Vec<(Zxid, FileId)> {
-    sorted(files, FileId::log_start)
+    sort_files_by_zxid(files, FileId::log_start)
 }
 
-fn sorted(files: &[FileId], zxid: impl Fn(&FileId) -> Option<Zxid>) -> Vec<(Zxid, FileId)> {
+fn sort_files_by_zxid(
+    files: &[FileId],
+    zxid: impl Fn(&FileId) -> Option<Zxid>,
+) -> Vec<(Zxid, FileId)> {
     let found = files.iter().filter_map(|file| Some((zxid(file)?, file.clone())));
     let mut found: Vec<_> = found.collect();
     found.sort_unstable();

@@ -174,7 +174,7 @@ impl Database {
             }
             return Err(ErrorCode::NodeExists.to_wire());
         }
-        let data = create.data.as_ref().map(compact);
+        let data = create.data.as_ref().map(copy_if_small);
         let znode = Znode::new(data, AclKey::OPEN, zxid, header.time, owner);
         let stat = znode.stat();
         let Some(acl) = self.tree.create(path, znode, &create.acl, on_parent) else {
@@ -213,7 +213,7 @@ impl Database {
         version: i32,
         changes: &mut Vec<Change>,
     ) -> Result<Response, i32> {
-        self.tree.set_data(path, data.map(compact), |znode| {
+        self.tree.set_data(path, data.map(copy_if_small), |znode| {
             znode.version = version;
             znode.mzxid = header.zxid;
             znode.mtime = header.time;
@@ -281,7 +281,7 @@ fn failed_multi_results(parts: &[Txn]) -> Vec<MultiResult> {
 }
 
 /// Copies a small value into its own allocation, so that it does not keep its frame alive.
-fn compact(data: &Bytes) -> Bytes {
+fn copy_if_small(data: &Bytes) -> Bytes {
     if data.len() <= COPY_OUT_MAX { Bytes::copy_from_slice(data) } else { data.clone() }
 }
 

@@ -471,13 +471,13 @@ mod tests {
     fn changes_since_lists_added_changed_and_removed_znodes() {
         let mut before = DataTree::initial();
         for number in 0..500 {
-            load(&mut before, &format!("/n{number}"), built_in(AclKey::OPEN))
+            load(&mut before, &format!("/n{number}"), built_in_znode(AclKey::OPEN))
                 .expect("has a parent");
         }
         let mut now = before.clone();
         assert_eq!(now.changes_since(&before).count(), 0);
         for path in ["/n250x", "/n7/child"] {
-            load(&mut now, path, built_in(AclKey::OPEN)).expect("has a parent");
+            load(&mut now, path, built_in_znode(AclKey::OPEN)).expect("has a parent");
         }
         let changes = |tree: &DataTree, since: &DataTree| -> Vec<String> {
             let sign = |znode: Option<&Znode>| if znode.is_some() { '+' } else { '-' };

@@ -68,7 +68,7 @@ impl<V: Clone> Overlay<V> {
 
     pub(super) fn get_mut(&mut self, key: PathKey<'_>) -> Option<&mut V> {
         match self.writer {
-            Some(writer) => self.change(key, writer)?.as_mut(),
+            Some(writer) => self.copy_on_write_slot(key, writer)?.as_mut(),
             None => self.base.get_mut(key),
         }
     }
@@ -85,7 +85,7 @@ impl<V: Clone> Overlay<V> {
 
     pub(super) fn remove(&mut self, key: PathKey<'_>) -> Option<V> {
         let removed = match self.writer {
-            Some(writer) => self.change(key, writer)?.take()?,
+            Some(writer) => self.copy_on_write_slot(key, writer)?.take()?,
             None => self.base.remove(key)?,
         };
         self.len -= 1;
@@ -121,7 +121,7 @@ impl<V: Clone> Overlay<V> {
     }
 
     /// Returns the overlay's slot for `key`, copying the value from the base on first use.
-    fn change(&mut self, key: PathKey<'_>, writer: Zxid) -> Option<&mut Option<V>> {
+    fn copy_on_write_slot(&mut self, key: PathKey<'_>, writer: Zxid) -> Option<&mut Option<V>> {
         if self.changes.get(key).is_none() {
             self.changes.insert(key, (writer, Some(self.base.get(key)?.clone())));
         }

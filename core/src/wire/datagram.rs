@@ -222,18 +222,18 @@ impl AuthFastMessage {
             AuthFastMessage::NOTIFICATION => Ok(AuthFastMessage::Notification {
                 tag,
                 state,
-                vote: vote(&mut input)?,
+                vote: read_vote(&mut input)?,
                 challenge: input.long()? as u64,
             }),
             AuthFastMessage::ACK => {
-                Ok(AuthFastMessage::Ack { tag, state, vote: vote(&mut input)? })
+                Ok(AuthFastMessage::Ack { tag, state, vote: read_vote(&mut input)? })
             }
             kind => Err(DatagramError::Kind { kind }),
         }
     }
 }
 
-fn vote(input: &mut Reader) -> Result<Vote, DatagramError> {
+fn read_vote(input: &mut Reader) -> Result<Vote, DatagramError> {
     Ok(Vote {
         leader: ServerId(input.long()?),
         zxid: Zxid::from_wire(input.long()?),

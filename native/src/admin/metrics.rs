@@ -61,7 +61,7 @@ pub fn collect_flat(status: &Status, extra_connections: usize) -> Vec<(String, V
                 pairs.extend(counts.into_iter().map(pair));
             }
             Metric::Summary(SummaryValues { count, sum_ms, min_ms, max_ms }) => {
-                pairs.push((format!("avg_{name}"), Mean::of(sum_ms, count).into()));
+                pairs.push((format!("avg_{name}"), Mean::from_sum_and_count(sum_ms, count).into()));
                 let parts = [("min", min_ms), ("max", max_ms), ("cnt", count), ("sum", sum_ms)];
                 pairs.extend(parts.map(|(part, number)| (format!("{part}_{name}"), number.into())));
             }

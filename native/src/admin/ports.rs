@@ -37,7 +37,7 @@ pub async fn open(monitoring: &Monitoring, inbox: &Inbox) {
 async fn open_admin_server(admin: &AdminServer, inbox: &Inbox) {
     let mode = match admin.https.as_ref().map_or(Ok(AcceptMode::Plain), accept_mode) {
         Ok(mode) => mode,
-        Err(error) => return warn!("the AdminServer port stays closed: {error}"),
+        Err(error) => return warn!("the AdminServer port is disabled: {error}"),
     };
     let commands = Box::new(Commands::new(admin, inbox.clone()));
     let idle = Duration::from_millis(admin.idle_timeout_ms);
@@ -57,7 +57,7 @@ async fn listen(name: &str, addr: &HostPort, server: Arc<WebServer>) {
             tokio::spawn(server.serve(listener));
         }
         Err(error) => {
-            warn!("the {name} port stays closed: cannot listen on {addr}: {error}");
+            warn!("the {name} port is disabled: cannot listen on {addr}: {error}");
         }
     }
 }

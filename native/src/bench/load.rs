@@ -33,7 +33,7 @@ impl Mix {
 }
 
 /// Runs a mix of `getData` and `setData` requests. `reads` is the percentage of reads.
-pub async fn access(run: &Arc<Run>, args: &Access, reads: u8, report: &mut Report) {
+pub async fn run_access_workload(run: &Arc<Run>, args: &Access, reads: u8, report: &mut Report) {
     report.add("znodes", args.znodes);
     report.add("reads_percent", reads);
     let (mut pool, znodes) = (Pool::open(run).await, args.znodes.into());
@@ -46,7 +46,7 @@ pub async fn create(run: &Arc<Run>, pace: &LoadArgs, report: &mut Report) {
     run_load(Pool::open(run).await, Mix::Creates, pace, report).await;
 }
 
-pub async fn tree(run: &Arc<Run>, args: &Tree, report: &mut Report) {
+pub async fn run_tree_workload(run: &Arc<Run>, args: &Tree, report: &mut Report) {
     report.add("znodes", args.znodes);
     report.add("children", if args.flat { args.znodes } else { args.children });
     report.add("depth", args.depth);
@@ -87,7 +87,7 @@ async fn send_for_duration(time: Duration, pool: &mut Pool, mix: Mix, pace: &Loa
     pool.for_each_client(|place, client| {
         let (run, mut turn) = (client.run.clone(), place as u64);
         let mut prng = Prng::new(turn);
-        client.drive(pace.depth, move |now| match schedule.map_or(now, |it| it.due(turn)) {
+        client.drive(pace.depth, move |now| match schedule.map_or(now, |it| it.due_time(turn)) {
             due if run.is_stopped() || due.min(now) >= end => NextAction::Done,
             due if due > now => NextAction::Wait,
             due => {
@@ -108,7 +108,7 @@ struct Schedule {
 }
 
 impl Schedule {
-    fn due(self, turn: u64) -> Instant {
+    fn due_time(self, turn: u64) -> Instant {
         self.start + Duration::from_secs(turn) / self.rate
     }
 
@@ -117,7 +117,7 @@ impl Schedule {
     /// latency.
     fn wake_clients(self, wakers: &[Arc<Notify>], run: &Run) {
         for (turn, alarm) in (0..).zip(wakers.iter().cycle()) {
-            let due = self.due(turn).min(self.end);
+            let due = self.due_time(turn).min(self.end);
             thread::sleep(due.saturating_duration_since(Instant::now()));
             if due == self.end || run.is_stopped() {
                 break;

@@ -22,7 +22,7 @@ impl Latencies {
     }
 
     /// Returns a percentile in milliseconds, or `None` if there are no samples.
-    pub fn ms(&self, percentile: f64) -> Option<f64> {
+    pub fn percentile_ms(&self, percentile: f64) -> Option<f64> {
         (!self.0.is_empty()).then(|| self.0.value_at_percentile(percentile) as f64 / 1e3)
     }
 }
@@ -58,7 +58,10 @@ impl Meter {
     /// Formats the progress line.
     pub fn progress(&self) -> String {
         let (seconds, done) = (self.start.elapsed().as_secs_f64(), self.latencies.count());
-        let p99 = self.latencies.ms(99.0).map_or(String::new(), |ms| format!(", p99 {ms:.2} ms"));
+        let p99 = self
+            .latencies
+            .percentile_ms(99.0)
+            .map_or(String::new(), |ms| format!(", p99 {ms:.2} ms"));
         let (phase, rate, errors) = (self.phase, self.per_second(), self.error_count());
         format!("{phase} {seconds:.0} s: {done} done, {rate:.0}/s{p99}, {errors} errors")
     }

@@ -84,7 +84,7 @@ async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), 
     let hosts = ConnectString::parse(&args.server);
     let hosts = hosts.map_err(|error| Failure::config(format!("--server: {error}")))?;
     let pids = Vec::from_iter(BTreeSet::from_iter(args.pids.iter().copied()));
-    if let Some(pid) = pids.iter().find(|pid| Usage::of(&[**pid]).is_none()) {
+    if let Some(pid) = pids.iter().find(|pid| Usage::for_processes(&[**pid]).is_none()) {
         return Err(Failure::config(format!("--pids: no running process {pid} in /proc")));
     }
     let servers = Servers { addresses: hosts.servers, timeout_ms: args.timeout };
@@ -92,7 +92,7 @@ async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), 
     let connection =
         found.map_err(|error| Failure { code: NO_SERVER, message: error.to_string() })?;
     // Before this point there is nothing to clean up, so the default signal handling is fine.
-    let signals = signals().map_err(Failure::general)?;
+    let signals = listen_for_signals().map_err(Failure::general)?;
     let parent = hosts.chroot.path();
     let root = create_root(connection, parent).await;
     let root =
@@ -105,7 +105,7 @@ async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), 
     Ok((Arc::new(Run::new(servers, znodes, args.connections as usize, pids)), signals))
 }
 
-fn signals() -> io::Result<UnboundedReceiver<()>> {
+fn listen_for_signals() -> io::Result<UnboundedReceiver<()>> {
     let (sender, signals) = unbounded_channel();
     for kind in [SignalKind::interrupt(), SignalKind::terminate()] {
         let (mut signal, sender) = (signal(kind)?, sender.clone());
@@ -165,12 +165,16 @@ async fn run_workload(run: &Arc<Run>, args: &BenchArgs, report: &mut Report) {
     report.add("connections", args.connections);
     report.add("size", args.size);
     match &args.workload {
-        Workload::Get(access) => load::access(run, access, 100, report).await,
-        Workload::Set(access) => load::access(run, access, 0, report).await,
-        Workload::Mixed { access, reads } => load::access(run, access, *reads, report).await,
+        Workload::Get(access) => load::run_access_workload(run, access, 100, report).await,
+        Workload::Set(access) => load::run_access_workload(run, access, 0, report).await,
+        Workload::Mixed { access, reads } => {
+            load::run_access_workload(run, access, *reads, report).await
+        }
         Workload::Create(pace) => load::create(run, pace, report).await,
-        Workload::Tree(tree) => load::tree(run, tree, report).await,
-        Workload::Sessions { count, hold } => sessions::sessions(run, *count, *hold, report).await,
+        Workload::Tree(tree) => load::run_tree_workload(run, tree, report).await,
+        Workload::Sessions { count, hold } => {
+            sessions::run_session_workload(run, *count, *hold, report).await
+        }
         Workload::Fanout { rounds } => {
             fanout::fanout(run, *rounds, report).await.unwrap_or_else(|error| run.fail(error));
         }

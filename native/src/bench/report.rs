@@ -28,7 +28,9 @@ impl Report {
 
     /// Adds the latency percentiles, unless there are no samples.
     pub fn add_percentiles(&mut self, name: &'static str, latencies: &Latencies) {
-        let all = PERCENTILES.iter().filter_map(|(name, at)| Some((*name, latencies.ms(*at)?)));
+        let all = PERCENTILES
+            .iter()
+            .filter_map(|(name, at)| Some((*name, latencies.percentile_ms(*at)?)));
         let texts: Vec<_> = all.clone().map(|(name, ms)| format!("{name} {ms:.3}")).collect();
         if !texts.is_empty() {
             self.0.push((name, all.collect(), texts.join("  ")));

@@ -70,7 +70,8 @@ impl Run {
 
     /// Runs `work` and adds its throughput, latency and resource usage to the report.
     pub async fn measure<T>(&self, report: &mut Report, work: impl Future<Output = T>) -> T {
-        let usage = || (Usage::of(&[std::process::id()]), Usage::of(&self.pids));
+        let usage =
+            || (Usage::for_processes(&[std::process::id()]), Usage::for_processes(&self.pids));
         let (own_before, servers_before) = usage();
         self.meter().begin_phase("measuring");
         let result = work.await;

@@ -8,7 +8,7 @@ use super::pool::Pool;
 use super::report::Report;
 use super::run::Run;
 
-pub async fn sessions(run: &Arc<Run>, count: u32, hold: bool, report: &mut Report) {
+pub async fn run_session_workload(run: &Arc<Run>, count: u32, hold: bool, report: &mut Report) {
     report.add("hold", hold);
     let share = |first| (first..count as usize).step_by(run.connections);
     let tasks = (0..run.connections).map(|first| open(run.clone(), share(first), hold));

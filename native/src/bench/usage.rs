@@ -17,7 +17,7 @@ pub struct Usage {
 impl Usage {
     /// Returns the total usage of `pids`, or `None` if any of them is not running, because a
     /// partial sum would be misleading.
-    pub fn of(pids: &[u32]) -> Option<Usage> {
+    pub fn for_processes(pids: &[u32]) -> Option<Usage> {
         pids.iter().try_fold(Usage::default(), |sum, pid| {
             let read = |name| fs::read(format!("/proc/{pid}/{name}")).ok();
             let text = |name| Some(String::from_utf8_lossy(&read(name)?).into_owned());

@@ -114,9 +114,9 @@ pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 pub fn status(config_path: &Path) -> Result<(), Failure> {
     eprintln!("Using config: {}", config_path.display());
     let dir = DataDir::from_config(config_path)?;
-    let runtime = runtime()?;
+    let runtime = build_runtime()?;
     let ask_holder = |pid| runtime.block_on(local::query_status(&dir.data, pid));
-    let Some(report) = storage::holder(&dir.data).and_then(ask_holder) else {
+    let Some(report) = storage::holder_pid(&dir.data).and_then(ask_holder) else {
         return status_by_port(config_path, &dir, &runtime);
     };
     println!("{report}");
@@ -156,7 +156,7 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
         println!("Mode: {mode}");
         return if is_zablab { Ok(()) } else { check().map_err(startup_check_error) };
     }
-    let holder = storage::holder(&dir.data);
+    let holder = storage::holder_pid(&dir.data);
     let user = match holder {
         Some(pid) => Some(format!("{} is locked by process {pid}", dir.data.display())),
         None => in_use::data_users(&[&dir.data, &dir.logs]).first().map(ToString::to_string),
@@ -219,7 +219,7 @@ impl Server {
     /// sufficient because it may come from a container's pid namespace.
     fn is_locked_by(&self, process: Process) -> bool {
         let lock: Vec<_> = storage::lock_path(&self.dir.data).canonicalize().into_iter().collect();
-        storage::holder(&self.dir.data) == Some(process.0)
+        storage::holder_pid(&self.dir.data) == Some(process.0)
             && process
                 .find_open_for_writing(&lock)
                 .map_or(!process.is_absent(), |file| file.is_some())
@@ -238,7 +238,7 @@ impl Server {
         if let Some(process) = running {
             self.terminate(process)?;
         }
-        if let Some(pid) = storage::holder(&self.dir.data) {
+        if let Some(pid) = storage::holder_pid(&self.dir.data) {
             let dir = self.dir.data.display();
             return Err(self.still_running_error(format!("{dir} is locked by process {pid}")));
         }
@@ -267,7 +267,7 @@ impl Server {
     /// Returns whether a Zablab server responds on the client port. If it does not hold the lock,
     /// it uses a different data directory.
     fn is_other_zablab(&self) -> bool {
-        let (Some(port), Ok(runtime)) = (self.ports.first(), runtime()) else { return false };
+        let (Some(port), Ok(runtime)) = (self.ports.first(), build_runtime()) else { return false };
         let answer =
             runtime.block_on(client::send_command(&client::connect_address(&port.addr), "srvr"));
         answer.is_ok_and(|answer| answer.contains(VERSION_MARKER))
@@ -303,7 +303,7 @@ impl Server {
     }
 }
 
-fn runtime() -> Result<Runtime, Failure> {
+fn build_runtime() -> Result<Runtime, Failure> {
     tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Failure::general)
 }
 

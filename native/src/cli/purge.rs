@@ -49,7 +49,7 @@ fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
         None => dir.keep.clone()?.unwrap_or(SNAPSHOTS_KEPT_MIN),
     };
     // Only Zablab takes the lock that prevents a purge from racing with a log truncation.
-    if !args.dry_run && storage::holder(&dir.data).is_none() {
+    if !args.dry_run && storage::holder_pid(&dir.data).is_none() {
         dir.require_unused()?;
     }
     let (mut disk, name) = (dir.disk(), dir.data.display());

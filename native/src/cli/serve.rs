@@ -44,7 +44,7 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     abort_on_panic();
     info!("starting zablab {VERSION} with {}", path.display());
     crate::descriptors::require_minimum().map_err(Failure::config)?;
-    let runtime = runtime()?;
+    let runtime = build_runtime()?;
     let Preflight { mut config, network, variables } =
         preflight::run(path, Purpose::Serve, runtime.handle().clone())?;
     let nonce_key = random_key()?;
@@ -149,7 +149,7 @@ fn lock_data_dirs(
     Ok(locks)
 }
 
-fn runtime() -> Result<Runtime, Failure> {
+fn build_runtime() -> Result<Runtime, Failure> {
     let mut builder = Builder::new_multi_thread();
     builder.worker_threads(AUXILIARY_THREADS).thread_name("side").enable_all();
     builder.build().map_err(Failure::general)

@@ -86,7 +86,7 @@ async fn supervise(
 ) -> Result<(), Failure> {
     let (port, has_page) = (listener.number(), page.is_some());
     // The lab does not depend on the servers, so it is served during the first election.
-    tokio::spawn(http::serve(listener, page, servers.links(members)));
+    tokio::spawn(http::serve(listener, page, servers.server_links(members)));
     servers.wait_until_serving().await?;
     if !has_page {
         print_line(format_args!(
@@ -192,7 +192,7 @@ impl Servers {
         Ok(())
     }
 
-    fn links(&self, members: &[Member]) -> Vec<ServerLink> {
+    fn server_links(&self, members: &[Member]) -> Vec<ServerLink> {
         let pids = self.processes.iter().map(|process| process.pid);
         let link = |(member, pid): (&Member, u32)| ServerLink {
             id: member.id,

@@ -8,13 +8,13 @@ use std::fs;
 use std::os::unix::ffi::OsStringExt;
 use std::path::{Path, PathBuf};
 
-use zablab_core::config::encoding::Directory;
+use zablab_core::config::encoding::DecodedDataPath;
 
 /// Returns a warning if both this server's directory and ZooKeeper's contain data.
 ///
 /// # Errors
 /// Fails if only ZooKeeper's directory contains data, because this server would start empty.
-pub fn check(directory: &Directory) -> Result<Option<String>, String> {
+pub fn check(directory: &DecodedDataPath) -> Result<Option<String>, String> {
     let (key, own) = (&directory.key, Path::new(&directory.path));
     let is_other = |path: &PathBuf| fs::canonicalize(path).ok() != fs::canonicalize(own).ok();
     let mut candidates = encoded_path_variants(&directory.java_path).into_iter();

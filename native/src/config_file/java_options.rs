@@ -316,7 +316,7 @@ fn option(word: &str) -> Option<JavaOption> {
 /// Returns a warning for a `-D` option outside an assignment, typically caused by missing quotes.
 fn stray_option_warning(word: &str) -> Option<String> {
     let name = word.split_whitespace().find_map(option)?.name;
-    Some(format!("-D{name} is not part of an assignment and is ignored"))
+    Some(format!("-D{name} is ignored: it is outside a variable assignment; check the quotes"))
 }
 
 /// Merges two possible values of a variable, marking words that occur in only one as unknown.
@@ -378,8 +378,8 @@ mod tests {
         let doubling = format!("JVMFLAGS=x\n{}", "JVMFLAGS+=$JVMFLAGS\n".repeat(99));
         let named = [
             (". /etc/default/zookeeper", "\".\" is not executed"),
-            ("JVMFLAGS=-Xmx1g -Da=1", "-Da is not part of an assignment"),
-            (": ${JVMFLAGS:=-Da=1}", "-Da is not part of an assignment"),
+            ("JVMFLAGS=-Xmx1g -Da=1", "-Da is ignored: it is outside a variable"),
+            (": ${JVMFLAGS:=-Da=1}", "-Da is ignored: it is outside a variable"),
             ("JVMFLAGS=$(cat flags)", "part of JVMFLAGS is ignored"),
             (&doubling, "part of JVMFLAGS is ignored"),
         ];

@@ -101,7 +101,7 @@ impl Tokenizer<'_> {
                     self.read_until('`');
                     word.push(UNKNOWN);
                 }
-                '$' => word += &self.expansion(lookup),
+                '$' => word += &self.parse_expansion(lookup),
                 _ => word.push(c),
             }
         }
@@ -109,7 +109,7 @@ impl Tokenizer<'_> {
     }
 
     /// Parses the expansion after a `$` and returns its value.
-    fn expansion(&mut self, lookup: Lookup) -> String {
+    fn parse_expansion(&mut self, lookup: Lookup) -> String {
         let value = match self.chars.next_if(|c| matches!(c, '(' | '{')) {
             Some('{') => {
                 let inner = self.read_enclosed('{', '}');

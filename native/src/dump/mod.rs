@@ -121,7 +121,7 @@ fn run_on_dir(dir: &DataDir, args: &DumpArgs, out: &mut Output) -> Result<(), Fa
     if args.repair_to.is_some() {
         dir.require_unused()?;
     }
-    if let Some(pid) = storage::holder(&dir.data) {
+    if let Some(pid) = storage::holder_pid(&dir.data) {
         eprintln!("in use by process {pid}: the newest log may end with a partial record");
     }
     match (&args.repair_to, args.path.as_deref(), args.at) {

@@ -93,7 +93,7 @@ impl Output {
     }
 
     /// Marks the command as failed.
-    pub fn fails(&mut self) {
+    pub fn mark_failed(&mut self) {
         self.fails = true;
     }
 

@@ -375,7 +375,7 @@ impl HistoryCopier {
         let last = self.last;
         let suspected_loss = self.suspected_loss.as_ref().or(self.damage.as_ref());
         if self.first_gap.is_some() || suspected_loss.is_some() {
-            output.fails();
+            output.mark_failed();
         }
         let Some((file, offset, why)) = &self.first_gap else {
             if let Some(why) = suspected_loss {

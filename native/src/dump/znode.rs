@@ -26,7 +26,7 @@ pub fn print_znode_at(
     let Some(znode) = state.tree.get(path) else {
         let json = || json!({ "path": path, "at": last.to_string(), "exists": false });
         output.print(|| format!("{path} did not exist at {last}"), json)?;
-        output.fails();
+        output.mark_failed();
         return Ok(());
     };
     output.print_lines(
@@ -89,7 +89,7 @@ pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(
                 continue;
             }
         };
-        let found = ZnodeVersion::of(&past.database, path);
+        let found = ZnodeVersion::from_database(&past.database, path);
         if found != before {
             let state = past.database.tree.get(path);
             let what = if found.is_some() { "holds it" } else { "does not hold it" };
@@ -106,7 +106,7 @@ pub fn print_history(dir: &DataDir, path: &str, output: &mut Output) -> Result<(
         before = found;
         let mut printed = Ok(());
         let mut each = |state: &Database, record: &LogRecord| {
-            let now = ZnodeVersion::of(state, path);
+            let now = ZnodeVersion::from_database(state, path);
             if now == before || printed.is_err() {
                 return;
             }
@@ -148,7 +148,7 @@ struct ZnodeVersion {
 }
 
 impl ZnodeVersion {
-    fn of(state: &Database, path: &str) -> Option<ZnodeVersion> {
+    fn from_database(state: &Database, path: &str) -> Option<ZnodeVersion> {
         let znode = state.tree.get(path)?;
         Some(ZnodeVersion {
             created: znode.czxid,

@@ -35,7 +35,7 @@ pub struct Reader {
 impl Reader {
     pub async fn run(mut self, received: Bytes, counters: Option<Arc<Counters>>) {
         if !received.is_empty() {
-            self.inbox.chunk(self.conn, received).await;
+            self.inbox.send_chunk(self.conn, received).await;
         }
         if let Err(error) = self.read_all(counters).await {
             debug!("connection {} ended: {error}", self.conn);
@@ -69,7 +69,7 @@ impl Reader {
                 counters.record_received(chunk.len());
             }
             let is_full = chunk.len() >= READ_CHUNK_MAX;
-            self.inbox.chunk(self.conn, chunk).await;
+            self.inbox.send_chunk(self.conn, chunk).await;
             if is_full && is_client {
                 // Yield so that the core can apply backpressure before the next read.
                 tokio::task::yield_now().await;

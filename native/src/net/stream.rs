@@ -255,7 +255,7 @@ impl Stream {
     /// Returns `WouldBlock` if nothing could be written, or a socket error.
     pub fn try_write(&self, buffers: &mut VecDeque<Bytes>) -> io::Result<u64> {
         let Some(mut session) = self.session() else {
-            let written = self.socket.try_write_vectored(&slices(buffers))?;
+            let written = self.socket.try_write_vectored(&io_slices(buffers))?;
             return advance_buffers(buffers, written);
         };
         let mut taken = 0;
@@ -269,7 +269,7 @@ impl Stream {
             if buffers.is_empty() {
                 return Ok(taken);
             }
-            let written = session.writer().write_vectored(&slices(buffers))?;
+            let written = session.writer().write_vectored(&io_slices(buffers))?;
             taken += advance_buffers(buffers, written)?;
         }
     }
@@ -345,7 +345,7 @@ fn flush(session: &mut Session, mut stream: &Stream) -> io::Result<()> {
 }
 
 /// Returns the first buffers of the queue as slices for a vectored write.
-fn slices(buffers: &VecDeque<Bytes>) -> Vec<IoSlice<'_>> {
+fn io_slices(buffers: &VecDeque<Bytes>) -> Vec<IoSlice<'_>> {
     buffers.iter().take(MAX_IO_SLICES).map(|piece| IoSlice::new(piece)).collect()
 }
 

@@ -27,14 +27,14 @@ const ESCAPED: &str = ",=+<>#;\"\\";
 /// Formats a subject, given the contents of its outermost DER sequence.
 ///
 /// Returns `None` if the input is not a valid DER-encoded name.
-pub fn rfc2253(mut subject: &[u8]) -> Option<String> {
+pub fn format_rfc2253(mut subject: &[u8]) -> Option<String> {
     let mut names = Vec::new();
     while !subject.is_empty() {
         let mut set = DerValue::take_tagged(&mut subject, SET)?.content;
         let mut parts = Vec::new();
         while !set.is_empty() {
             let pair = DerValue::take_tagged(&mut set, SEQUENCE)?.content;
-            parts.push(attribute(pair)?);
+            parts.push(format_attribute(pair)?);
         }
         names.push(parts.join("+"));
     }
@@ -43,24 +43,24 @@ pub fn rfc2253(mut subject: &[u8]) -> Option<String> {
 }
 
 /// Returns the keyword of an attribute type, given the DER contents of its OID.
-pub fn keyword(id: &[u8]) -> Option<&'static str> {
+pub fn attribute_keyword(id: &[u8]) -> Option<&'static str> {
     KEYWORDS.iter().find(|(known, _)| *known == id).map(|(_, word)| *word)
 }
 
 /// Formats an attribute as `type=value`.
-fn attribute(mut pair: &[u8]) -> Option<String> {
+fn format_attribute(mut pair: &[u8]) -> Option<String> {
     let id = DerValue::take_tagged(&mut pair, OBJECT_IDENTIFIER)?.content;
     let value = DerValue::take(&mut pair).filter(|_| pair.is_empty())?;
-    match keyword(id) {
+    match attribute_keyword(id) {
         Some(word) if STRING_TAGS.contains(&value.tag) => {
-            Some(format!("{word}={}", escaped(&String::from_utf8_lossy(value.content))))
+            Some(format!("{word}={}", escape_value(&String::from_utf8_lossy(value.content))))
         }
-        Some(word) => Some(format!("{word}={}", hex(value.whole))),
-        None => Some(format!("{}={}", dotted_oid(id)?, hex(value.whole))),
+        Some(word) => Some(format!("{word}={}", to_hex(value.whole))),
+        None => Some(format!("{}={}", dotted_oid(id)?, to_hex(value.whole))),
     }
 }
 
-fn escaped(text: &str) -> String {
+fn escape_value(text: &str) -> String {
     let is_blank = |c: char| c == ' ' || c == '\r';
     let after_lead = text.len() - text.trim_start_matches(is_blank).len();
     let before_trail = text.trim_end_matches(is_blank).len();
@@ -78,7 +78,7 @@ fn escaped(text: &str) -> String {
     escaped
 }
 
-fn hex(bytes: &[u8]) -> String {
+fn to_hex(bytes: &[u8]) -> String {
     let digits = bytes.iter().map(|byte| format!("{byte:02x}"));
     std::iter::once(String::from("#")).chain(digits).collect()
 }
@@ -185,7 +185,7 @@ mod tests {
             (&[0x55, 4, 5], 0x13, "v", "2.5.4.5=#130176"),
         ];
         for (id, tag, value, expected) in cases {
-            let name = rfc2253(&der(SET, &[&pair(id, tag, value)]));
+            let name = format_rfc2253(&der(SET, &[&pair(id, tag, value)]));
             assert_eq!(name.as_deref(), Some(expected), "{tag:x} {value:?}");
         }
     }
@@ -195,23 +195,23 @@ mod tests {
         let country = der(SET, &[&pair(&[0x55, 4, 6], 0x13, "DE")]);
         let both = der(SET, &[&pair(&[0x55, 4, 10], 0x0c, "b"), &pair(CN, 0x0c, "a")]);
         let subject = [country, both].concat();
-        assert_eq!(rfc2253(&subject).as_deref(), Some("O=b+CN=a,C=DE"));
-        assert_eq!(rfc2253(&[]).as_deref(), Some(""));
+        assert_eq!(format_rfc2253(&subject).as_deref(), Some("O=b+CN=a,C=DE"));
+        assert_eq!(format_rfc2253(&[]).as_deref(), Some(""));
     }
 
     #[test]
     fn rejects_truncated_name() {
         let whole = der(SET, &[&pair(CN, 0x0c, "bob")]);
         for end in 1..whole.len() {
-            assert_eq!(rfc2253(&whole[..end]), None, "{end} bytes");
+            assert_eq!(format_rfc2253(&whole[..end]), None, "{end} bytes");
         }
-        assert_eq!(rfc2253(&der(SEQUENCE, &[&pair(CN, 0x0c, "bob")])), None);
-        assert_eq!(rfc2253(&[SET, 0x84, 0, 0, 0, 0]), None);
+        assert_eq!(format_rfc2253(&der(SEQUENCE, &[&pair(CN, 0x0c, "bob")])), None);
+        assert_eq!(format_rfc2253(&[SET, 0x84, 0, 0, 0, 0]), None);
     }
 
     #[test]
     fn an_attribute_with_two_values_is_refused() {
         let (id, value) = (der(OBJECT_IDENTIFIER, &[CN]), der(0x0c, &[b"bob"]));
-        assert_eq!(rfc2253(&der(SET, &[&der(SEQUENCE, &[&id, &value, &value])])), None);
+        assert_eq!(format_rfc2253(&der(SET, &[&der(SEQUENCE, &[&id, &value, &value])])), None);
     }
 }

@@ -45,9 +45,9 @@ impl Completer for Completion {
     ) -> rustyline::Result<(usize, Vec<String>)> {
         let LastWord { start, text, is_first } = last_word(&line[..at]);
         let found = match () {
-            () if is_first => commands(&text),
-            () if text.starts_with('/') => self.paths(&text),
-            () if text.starts_with('-') => options(&line[..start], &text),
+            () if is_first => complete_command(&text),
+            () if text.starts_with('/') => self.complete_path(&text),
+            () if text.starts_with('-') => complete_option(&line[..start], &text),
             () => Vec::new(),
         };
         Ok((start, found))
@@ -55,7 +55,7 @@ impl Completer for Completion {
 }
 
 impl Completion {
-    fn paths(&self, text: &str) -> Vec<String> {
+    fn complete_path(&self, text: &str) -> Vec<String> {
         let connection = Arc::clone(&self.current.read());
         if !connection.is_connected() {
             return Vec::new();
@@ -66,25 +66,25 @@ impl Completion {
         let names = self.runtime.block_on(async { timeout(COMPLETION_TIMEOUT, children).await });
         let Ok(Ok((names, _))) = names else { return Vec::new() };
         let fitting = names.iter().filter(|name| name.starts_with(prefix));
-        fitting.map(|name| quoted(&child_path(parent, name))).collect()
+        fitting.map(|name| quote_if_needed(&child_path(parent, name))).collect()
     }
 }
 
 /// Quotes a path if it contains whitespace.
-fn quoted(path: &str) -> String {
+fn quote_if_needed(path: &str) -> String {
     match path.contains(char::is_whitespace) {
         true => format!("\"{path}\""),
         false => path.to_owned(),
     }
 }
 
-fn commands(prefix: &str) -> Vec<String> {
+fn complete_command(prefix: &str) -> Vec<String> {
     let names = all().into_iter().map(|spec| spec.name);
     names.filter(|name| name.starts_with(prefix)).map(|name| format!("{name} ")).collect()
 }
 
 /// Returns the matching options of the command at the start of the line.
-fn options(before: &str, prefix: &str) -> Vec<String> {
+fn complete_option(before: &str, prefix: &str) -> Vec<String> {
     let words = split(before).unwrap_or_default();
     let spec = all().into_iter().find(|spec| words.first().is_some_and(|word| word == spec.name));
     let flags = spec.map_or(&[][..], |spec| spec.flags);
@@ -98,10 +98,10 @@ mod tests {
 
     #[test]
     fn names_and_options_are_completed() {
-        assert_eq!(commands("del"), ["delete ", "deleteall ", "delquota "]);
-        assert_eq!(options("get ", "-"), ["-s ", "-w ", "-b ", "-x "]);
-        assert_eq!(options("removewatches /a ", "-l"), ["-l "]);
-        assert_eq!(options("frobnicate ", "-"), [] as [&str; 0]);
-        assert_eq!(quoted("/a b"), "\"/a b\"");
+        assert_eq!(complete_command("del"), ["delete ", "deleteall ", "delquota "]);
+        assert_eq!(complete_option("get ", "-"), ["-s ", "-w ", "-b ", "-x "]);
+        assert_eq!(complete_option("removewatches /a ", "-l"), ["-l "]);
+        assert_eq!(complete_option("frobnicate ", "-"), [] as [&str; 0]);
+        assert_eq!(quote_if_needed("/a b"), "\"/a b\"");
     }
 }

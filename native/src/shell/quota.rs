@@ -278,7 +278,7 @@ impl Subtree<'_> {
             }
         };
         let used = self.read_stats(STATS).await?.unwrap_or(ZERO_USAGE);
-        Ok(CommandOutput::Lines("warnings", warnings(&limits, &used)))
+        Ok(CommandOutput::Lines("warnings", exceeded_limit_warnings(&limits, &used)))
     }
 
     async fn list(&self) -> Result<CommandOutput, CliError> {
@@ -324,7 +324,7 @@ impl Subtree<'_> {
 }
 
 /// Returns a warning for each limit that is already exceeded.
-fn warnings(limits: &QuotaStats, used: &QuotaStats) -> Vec<String> {
+fn exceeded_limit_warnings(limits: &QuotaStats, used: &QuotaStats) -> Vec<String> {
     let exceeded = |limits: [i64; 2], used| limits.iter().any(|&limit| 0 <= limit && limit < used);
     let warn = |of: &str, used| {
         format!("[Warning]: the {of} quota you create is less than the existing {of}:{used}")
@@ -346,7 +346,7 @@ mod tests {
     #[test]
     fn warns_if_limit_is_already_exceeded() {
         let used = QuotaStats { count: 3, bytes: 7, ..UNLIMITED };
-        let message = |limits| warnings(&limits, &used);
+        let message = |limits| exceeded_limit_warnings(&limits, &used);
         assert_eq!(message(UNLIMITED), [] as [&str; 0]);
         assert_eq!(message(QuotaStats { count: 3, bytes_hard: 7, ..UNLIMITED }), [] as [&str; 0]);
         let count = "[Warning]: the count quota you create is less than the existing count:3";

@@ -96,7 +96,7 @@ impl Disk {
     /// # Errors
     /// Fails if a directory cannot be read or a data file is not a regular file.
     pub fn list(&self) -> Result<Vec<FileId>, DiskError> {
-        self.list_with(names)
+        self.list_with(list_file_names)
     }
 
     /// Lists the files that startup would find, without creating any directory.
@@ -105,7 +105,7 @@ impl Disk {
     /// Fails like [`Disk::list`], or if the log directory has disappeared.
     pub fn list_without_creating(&self) -> Result<Vec<FileId>, DiskError> {
         self.require_log_dir()?;
-        self.list_with(|dir| if dir.exists() { names(dir) } else { Ok(Vec::new()) })
+        self.list_with(|dir| if dir.exists() { list_file_names(dir) } else { Ok(Vec::new()) })
     }
 
     fn list_with(
@@ -270,8 +270,8 @@ impl Disk {
         locked.map_err(disk_error("lock", path))
     }
 
-    /// Returns the disk space used by `files`, in bytes. Preallocated logs use less than their
-    /// length.
+    /// Returns the disk space used by `files`, in bytes. A preallocated log is a sparse file,
+    /// so its disk usage can be smaller than its file size.
     pub fn disk_usage<'a>(&self, files: impl IntoIterator<Item = &'a FileId>) -> u64 {
         let found = files.into_iter().filter_map(|file| self.path(file).symlink_metadata().ok());
         found.map(|found| found.blocks() * 512).sum()
@@ -306,7 +306,7 @@ impl Disk {
     }
 }
 
-fn names(folder: &Path) -> Result<Vec<String>, DiskError> {
+fn list_file_names(folder: &Path) -> Result<Vec<String>, DiskError> {
     let unreadable = |error| disk_error("read", folder.to_path_buf())(error);
     let mut names = Vec::new();
     for entry in fs::read_dir(folder).map_err(unreadable)? {

@@ -72,7 +72,7 @@ fn open_or_create(data_dir: &Path) -> io::Result<File> {
 }
 
 /// Returns the pid of the process that holds a data directory's lock, if any.
-pub fn holder(data_dir: &Path) -> Option<u32> {
+pub fn holder_pid(data_dir: &Path) -> Option<u32> {
     let mut file = File::open(data_dir.join(LOCK_FILE)).ok()?;
     match file.try_lock_shared() {
         Err(TryLockError::WouldBlock) => {
@@ -92,13 +92,13 @@ pub fn is_free(data_dir: &Path) -> bool {
     }
 }
 
-/// Like [`holder`], but first waits a few seconds for the holder to exit. See [`DataLock::acquire`]
-/// for `is_served`.
+/// Like [`holder_pid`], but first waits a few seconds for the holder to exit. See
+/// [`DataLock::acquire`] for `is_served`.
 pub fn wait_for_release(data_dir: &Path, is_served: impl FnOnce() -> bool) -> Option<u32> {
-    let is_free = || holder(data_dir).is_none().then_some(());
+    let is_free = || holder_pid(data_dir).is_none().then_some(());
     match retry_until_released(data_dir, is_served, is_free) {
         Some(()) => None,
-        None => holder(data_dir),
+        None => holder_pid(data_dir),
     }
 }
 
@@ -126,7 +126,7 @@ fn retry_until_released<T>(
 }
 
 fn holder_label(data_dir: &Path) -> String {
-    holder(data_dir).map_or("unknown".into(), |pid| pid.to_string())
+    holder_pid(data_dir).map_or("unknown".into(), |pid| pid.to_string())
 }
 
 #[cfg(test)]
@@ -137,13 +137,13 @@ mod tests {
     #[test]
     fn only_one_server_at_a_time() {
         let dir = TempDir::new();
-        assert_eq!(holder(dir.path()), None);
+        assert_eq!(holder_pid(dir.path()), None);
         let lock = DataLock::acquire(dir.path(), || false).expect("the lock should be free");
-        assert_eq!(holder(dir.path()), Some(std::process::id()));
+        assert_eq!(holder_pid(dir.path()), Some(std::process::id()));
         let refused = DataLock::acquire(dir.path(), || true).expect_err("the lock should be held");
         assert!(refused.contains(&std::process::id().to_string()), "{refused}");
         drop(lock);
-        assert_eq!(holder(dir.path()), None);
+        assert_eq!(holder_pid(dir.path()), None);
         DataLock::acquire(dir.path(), || false).expect("the lock should be free again");
     }
 

@@ -20,7 +20,7 @@ pub use crate::version::VERSION_DIR;
 pub use access::create_with_same_permissions;
 pub use disk::{Disk, DiskError};
 pub use job::Job;
-pub use lock::{DataLock, holder, is_free, lock_path, wait_for_release};
+pub use lock::{DataLock, holder_pid, is_free, lock_path, wait_for_release};
 pub use log::LogThread;
 pub use owner::{copy_owner, create_dirs, create_new};
 pub use purge::{PlannedPurge, spawn_autopurge};

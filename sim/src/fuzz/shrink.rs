@@ -110,7 +110,7 @@ enum RouteOp {
 
 impl Route {
     /// Returns the current route of a half-connection.
-    fn of(world: &World, lane: HalfConnectionId) -> Option<Route> {
+    fn from_half_connection(world: &World, lane: HalfConnectionId) -> Option<Route> {
         let link = world.net().link(lane.link)?;
         let mut route = Route {
             opener: link.opener.host,
@@ -145,9 +145,9 @@ impl Route {
 
 impl PortableStep {
     /// Converts a step, given the state of the world before it.
-    fn of(world: &World, step: &Step) -> PortableStep {
+    fn from_step(world: &World, step: &Step) -> PortableStep {
         let on = |lane: HalfConnectionId, what: RouteOp| {
-            Some(PortableStep::RouteOp(Route::of(world, lane)?, what))
+            Some(PortableStep::RouteOp(Route::from_half_connection(world, lane)?, what))
         };
         let position = |lane: HalfConnectionId, seq: u64| {
             let items = world.net().link(lane.link)?.in_flight(lane.to);
@@ -270,7 +270,7 @@ impl Shrinker {
         };
         let mut world = schedule.world();
         for step in &schedule.steps[..from] {
-            shrinker.portable_steps.push(PortableStep::of(&world, step));
+            shrinker.portable_steps.push(PortableStep::from_step(&world, step));
             world.apply(step);
         }
         let (given, portable_steps) = (schedule.given.clone(), shrinker.portable_steps.clone());
@@ -410,12 +410,12 @@ impl Shrinker {
 
     /// Tries to remove all steps of each kind, one kind at a time.
     fn remove_step_kinds(&mut self) {
-        let kinds: SortedSet<String> = self.portable_steps.iter().map(kind).collect();
+        let kinds: SortedSet<String> = self.portable_steps.iter().map(step_variant_name).collect();
         for name in kinds {
             let portable_steps: Vec<PortableStep> = self
                 .portable_steps
                 .iter()
-                .filter(|portable| kind(portable) != name)
+                .filter(|portable| step_variant_name(portable) != name)
                 .cloned()
                 .collect();
             self.try_candidate(&portable_steps, 0);
@@ -440,7 +440,7 @@ impl Shrinker {
 }
 
 /// Returns the variant name of a step.
-fn kind(portable: &PortableStep) -> String {
+fn step_variant_name(portable: &PortableStep) -> String {
     let text = match portable {
         PortableStep::RouteOp(_, what) => format!("{what:?}"),
         PortableStep::Plain(Step::Fault(fault)) => format!("{fault:?}"),

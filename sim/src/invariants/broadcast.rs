@@ -126,7 +126,9 @@ impl BroadcastChecker {
         report: &mut ViolationLog,
     ) {
         let Write::Append { zxid, .. } = write else { return };
-        let last = shadow_state.histories.last(shadow_state.server(id).issued().history);
+        let last = shadow_state
+            .histories
+            .last(shadow_state.server(id).state_after_issued_writes().history);
         if !oracle::is_successor(*zxid, last) {
             let why = format!("server {id} has a gap in its log: {zxid:?} follows {last:?}");
             report.violation_at(Invariant::Z15, &[id], *zxid, why);
@@ -141,7 +143,7 @@ impl BroadcastChecker {
         conflict: LogConflict,
         report: &mut ViolationLog,
     ) {
-        let history = shadow_state.server(id).issued().history;
+        let history = shadow_state.server(id).state_after_issued_writes().history;
         let zxid = shadow_state.histories.last(history);
         match conflict {
             LogConflict::Content => {
@@ -272,7 +274,7 @@ fn check_commit_extends_order(
     zxid: Zxid,
     report: &mut ViolationLog,
 ) {
-    let Some(history) = shadow_state.logged(id, zxid) else {
+    let Some(history) = shadow_state.log_prefix_through(id, zxid) else {
         return;
     };
     let order = shadow_state.committed();
@@ -289,7 +291,7 @@ fn check_commit_extends_order(
 
 /// Checks Z3 and Z4 for the data tree: transactions are applied in log order, each once.
 fn check_applied(shadow_state: &ShadowState, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
-    let Some(history) = shadow_state.logged(id, zxid) else {
+    let Some(history) = shadow_state.log_prefix_through(id, zxid) else {
         let why = format!("server {id} applied {zxid:?}, which no server ever logged");
         report.violation(Invariant::Z4, [id], why);
         return;

@@ -25,7 +25,9 @@ pub(super) fn on_event(
     report: &mut ViolationLog,
 ) {
     match event {
-        Event::PacketSent { to, kind, zxid } => packet(shadow_state, id, *to, *kind, *zxid, report),
+        Event::PacketSent { to, kind, zxid } => {
+            check_sent_packet(shadow_state, id, *to, *kind, *zxid, report)
+        }
         // Check only the first vote of a round. Later the server may harmlessly adopt a peer's
         // stale vote that names it with a zxid from before a truncation.
         Event::VoteChanged { vote, reason: VoteReason::OwnVote } if vote.leader == id => {
@@ -57,7 +59,7 @@ pub(super) fn check_start(shadow_state: &ShadowState, id: ServerId, report: &mut
 /// Checks L9: no log write is pending when an election starts (ZOOKEEPER-4712, 4541).
 fn check_no_pending_writes(shadow_state: &ShadowState, id: ServerId, report: &mut ViolationLog) {
     let server = shadow_state.server(id);
-    let (durable, issued) = (server.durable.history, server.issued().history);
+    let (durable, issued) = (server.durable.history, server.state_after_issued_writes().history);
     if durable != issued {
         let last = shadow_state.histories.last(issued);
         let why = format!(
@@ -68,7 +70,7 @@ fn check_no_pending_writes(shadow_state: &ShadowState, id: ServerId, report: &mu
     }
 }
 
-fn packet(
+fn check_sent_packet(
     shadow_state: &ShadowState,
     id: ServerId,
     to: ServerId,
@@ -207,7 +209,7 @@ fn check_commit_has_quorum(
         );
         report.violation(Invariant::L5, [id], why);
     }
-    let Some(history) = shadow_state.logged(id, zxid) else {
+    let Some(history) = shadow_state.log_prefix_through(id, zxid) else {
         return;
     };
     let before = shadow_state.histories.parent(history);
@@ -235,7 +237,10 @@ fn check_commit_sent(
     if leading.epoch != Some(zxid.epoch()) {
         return;
     }
-    if !shadow_state.logged(id, zxid).is_some_and(|history| shadow_state.is_committed(history)) {
+    if !shadow_state
+        .log_prefix_through(id, zxid)
+        .is_some_and(|history| shadow_state.is_committed(history))
+    {
         let why = format!("leader {id} sent COMMIT of {zxid:?} to {to} before committing locally");
         report.violation(Invariant::L5, [id, to], why);
     }
@@ -270,7 +275,8 @@ fn check_reported_zxid(
     zxid: Zxid,
     report: &mut ViolationLog,
 ) {
-    let disk = shadow_state.histories.last(shadow_state.server(id).issued().history);
+    let disk =
+        shadow_state.histories.last(shadow_state.server(id).state_after_issued_writes().history);
     if zxid != disk {
         let why = format!(
             "server {id} reported {zxid:?} as its last transaction in ACKEPOCH, \
@@ -282,7 +288,7 @@ fn check_reported_zxid(
 
 /// Checks L8: a server's vote for itself matches its disk.
 fn check_own_vote(shadow_state: &ShadowState, id: ServerId, vote: Vote, report: &mut ViolationLog) {
-    let disk = shadow_state.server(id).issued();
+    let disk = shadow_state.server(id).state_after_issued_writes();
     let last = shadow_state.histories.last(disk.history);
     // The legacy algorithms do not include the epoch in a vote.
     let epoch_is_true =

@@ -329,7 +329,7 @@ impl Checker {
         let history = self
             .shadow_state
             .has_server(server)
-            .then(|| self.shadow_state.logged(server, zxid))
+            .then(|| self.shadow_state.log_prefix_through(server, zxid))
             .flatten();
         history.is_some_and(|history| self.shadow_state.is_committed(history))
     }
@@ -339,7 +339,7 @@ impl Checker {
         let history = self
             .shadow_state
             .has_server(server)
-            .then(|| self.shadow_state.logged(server, zxid))
+            .then(|| self.shadow_state.log_prefix_through(server, zxid))
             .flatten();
         history.map_or(0, |history| self.shadow_state.histories.len(history).saturating_sub(1))
     }

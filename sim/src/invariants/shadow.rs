@@ -102,7 +102,7 @@ pub(super) struct ServerShadow {
 impl ServerShadow {
     /// Returns the disk state once all issued writes are durable, which is what a reload would
     /// find.
-    pub(super) fn issued(&self) -> DurableState {
+    pub(super) fn state_after_issued_writes(&self) -> DurableState {
         self.pending.back().map_or(self.durable, |(_, disk)| *disk)
     }
 
@@ -327,14 +327,16 @@ impl ShadowState {
 
     /// Returns the prefix of a server's log that ends with `zxid`. Observers may apply transactions
     /// without logging them, so this falls back to the first log that contained `zxid`.
-    pub(super) fn logged(&self, server: ServerId, zxid: Zxid) -> Option<History> {
-        let own = self.histories.prefix_through(self.server(server).issued().history, zxid);
+    pub(super) fn log_prefix_through(&self, server: ServerId, zxid: Zxid) -> Option<History> {
+        let own = self
+            .histories
+            .prefix_through(self.server(server).state_after_issued_writes().history, zxid);
         own.or_else(|| self.histories.first_ending_at(zxid))
     }
 
     /// Returns the predecessor of `zxid` in a server's history, or `None` if it is unknown.
     pub(super) fn predecessor(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
-        let history = self.logged(server, zxid)?;
+        let history = self.log_prefix_through(server, zxid)?;
         let known = !self.histories.has_unknown_predecessor(history);
         known.then(|| self.histories.last(self.histories.parent(history)))
     }
@@ -396,7 +398,7 @@ impl ShadowState {
         write: &Write,
     ) -> Option<LogConflict> {
         let server = self.servers.entry(id).or_default();
-        let mut disk = server.issued();
+        let mut disk = server.state_after_issued_writes();
         let mut conflict = None;
         match write {
             Write::Append { zxid, record } => {
@@ -487,19 +489,19 @@ impl ShadowState {
             // Between roles the whole log is applied to the tree, even without an election.
             Event::LeaderDesignated { .. } => {
                 let server = self.server_mut(id);
-                server.tree = server.issued().history;
+                server.tree = server.state_after_issued_writes().history;
             }
             Event::ConfigSeen { version } => self.apply_config(id, version.0, false),
             Event::ConfigActivated { version } => self.apply_config(id, version.0, true),
             Event::EpochProposed { epoch } => {
-                let history = self.server(id).issued().history;
+                let history = self.server(id).state_after_issued_writes().history;
                 self.initial.insert((id, *epoch), history);
                 if let Some(leading) = &mut self.server_mut(id).leading {
                     leading.epoch = Some(*epoch);
                 }
             }
             Event::HistoryAdopted { epoch, .. } if self.server(id).leading.is_some() => {
-                let history = self.server(id).issued().history;
+                let history = self.server(id).state_after_issued_writes().history;
                 self.initial.insert((id, *epoch), history);
                 self.server_mut(id).tree = history;
             }
@@ -524,7 +526,7 @@ impl ShadowState {
             }
             Event::HistoryAdopted { .. } => self.server_mut(id).catching_up = false,
             Event::Synced { last_logged, .. } if self.server(id).catching_up => {
-                if let Some(history) = self.logged(id, *last_logged) {
+                if let Some(history) = self.log_prefix_through(id, *last_logged) {
                     self.server_mut(id).tree = history;
                 }
             }
@@ -537,7 +539,7 @@ impl ShadowState {
             }
             Event::Committed { zxid } => self.commit(id, *zxid),
             Event::Applied { zxid, .. } => {
-                if let Some(history) = self.logged(id, *zxid) {
+                if let Some(history) = self.log_prefix_through(id, *zxid) {
                     // A standalone server commits a transaction as soon as it is durable locally.
                     let ServerShadow { standalone, durable, .. } = self.server(id);
                     if *standalone && self.histories.is_prefix(history, durable.history) {
@@ -581,7 +583,7 @@ impl ShadowState {
                 self.start_serving(id);
             }
             // Between roles the whole log is applied to the tree (ZOOKEEPER-2845).
-            Role::Looking => server.tree = server.issued().history,
+            Role::Looking => server.tree = server.state_after_issued_writes().history,
             Role::Settling | Role::Following | Role::Observing | Role::Halted => {}
         }
     }
@@ -598,7 +600,7 @@ impl ShadowState {
         if !self.server(id).decides_commits() {
             return;
         }
-        let Some(history) = self.logged(id, zxid) else {
+        let Some(history) = self.log_prefix_through(id, zxid) else {
             return;
         };
         if self.histories.parent(history) == self.committed() && history != History::EMPTY {

@@ -29,7 +29,7 @@ struct StateDigest {
 }
 
 impl StateDigest {
-    fn of(database: &Database) -> StateDigest {
+    fn from_database(database: &Database) -> StateDigest {
         let mut sessions = Fnv::default();
         database.sessions.iter().for_each(|session| session.hash(&mut sessions));
         StateDigest { tree: database.tree.digest(), sessions: sessions.finish() }
@@ -52,7 +52,7 @@ impl TreeChecker {
         if !server.serving || !is_known {
             return;
         }
-        let state = StateDigest::of(database);
+        let state = StateDigest::from_database(database);
         let (first, other) = *self.first.entry(zxid).or_insert((state, id));
         if first != state {
             let what = if first.tree == state.tree { "sessions" } else { "trees" };

@@ -2,9 +2,9 @@
 //!
 //! The call that sets a watch also returns the znode's state. Any reply that reveals a later state,
 //! by its content or its zxid, must arrive after the notification. For `getChildren`, whose reply
-//! has no stat, only W3 is checked. Notifications for changes missed while disconnected carry no
-//! zxid, so their order is not checked. See the ZooKeeper Programmer's Guide, "What ZooKeeper
-//! Guarantees about Watches".
+//! has no stat, the only check is that the watch fires once, for a later change (invariant W3).
+//! Notifications for changes missed while disconnected carry no zxid, so their order is not
+//! checked. See the ZooKeeper Programmer's Guide, "What ZooKeeper Guarantees about Watches".
 
 use zablab_core::client::{CallError, CallId};
 use zablab_core::sorted::SortedMap;
@@ -76,7 +76,7 @@ fn state_of(stat: &Stat, kind: WatchKind) -> ZnodeState {
 }
 
 impl ZnodeAccess {
-    fn of(request: &Request) -> Option<ZnodeAccess> {
+    fn from_request(request: &Request) -> Option<ZnodeAccess> {
         let (path, watch, exists) = match request {
             Request::Exists { path, watch } => (path, watch.then_some(WatchKind::Data), true),
             Request::GetData { path, watch } => (path, watch.then_some(WatchKind::Data), false),
@@ -93,7 +93,7 @@ impl ZnodeAccess {
 impl WatchChecker {
     /// Records the start of a call.
     pub(super) fn on_call(&mut self, client: ClientId, call: CallId, request: &Request) {
-        if let Some(look) = ZnodeAccess::of(request) {
+        if let Some(look) = ZnodeAccess::from_request(request) {
             self.open.insert(call, (client, look));
         } else if matches!(request, Request::AddWatch { .. }) {
             self.clients.entry(client).or_default().persistent.push(call);

@@ -19,13 +19,13 @@ pub(super) fn share_link(run: &InteractiveRun) -> Result<String, Problem> {
     let mut branches = Vec::new();
     for (number, branch) in timeline.branches().iter().enumerate() {
         let notes = run.step_infos[number].iter().map(|note| note.auto);
-        let moves = moves(run, branch.steps.iter().zip(notes))?;
+        let moves = steps_to_moves(run, branch.steps.iter().zip(notes))?;
         let from = branch.parent.map(|(of, at)| branch_position(run, of, at));
         branches.push(Branch { from, moves });
     }
     let file = zlab::RecordedRun {
         core: env!("CARGO_PKG_VERSION").to_owned(),
-        given: given(run),
+        given: given_lines(run),
         cursor: branch_position(run, timeline.branch(), timeline.position()),
         branches,
         select: None,
@@ -37,13 +37,13 @@ pub(super) fn share_link(run: &InteractiveRun) -> Result<String, Problem> {
 }
 
 /// Returns a script that reproduces the run up to the current position.
-pub(super) fn script(run: &InteractiveRun) -> Result<String, Problem> {
+pub(super) fn export_script(run: &InteractiveRun) -> Result<String, Problem> {
     let timeline = &run.timeline;
     let (branch, position) = (timeline.branch(), timeline.position());
     let steps = timeline.steps(branch).take(position);
-    let moves = moves(run, steps.zip(run.scheduled_flags(branch)))?;
+    let moves = steps_to_moves(run, steps.zip(run.scheduled_flags(branch)))?;
     let mut text = format!("{HEADER}\n");
-    for given in given(run) {
+    for given in given_lines(run) {
         text += &format!("given {given}\n");
     }
     for step in moves {
@@ -66,15 +66,15 @@ pub(super) fn trace_lines(run: &InteractiveRun) -> String {
 
 /// Returns the `given` settings and the positions of the current branch's manual steps as JSON.
 /// The page uses them to repeat the branch with different settings.
-pub(super) fn schedule(run: &InteractiveRun) -> String {
-    let given: Vec<String> = given(run).iter().map(to_legacy).collect();
+pub(super) fn export_schedule(run: &InteractiveRun) -> String {
+    let given: Vec<String> = given_lines(run).iter().map(to_legacy).collect();
     let steps = (1..).zip(run.scheduled_flags(run.timeline.branch()));
     let chosen: Vec<u64> = steps.filter(|(_, auto)| !auto).map(|(position, _)| position).collect();
     serde_json::json!({ "given": given, "chosen": chosen }).to_string()
 }
 
 /// Returns the `given` lines, including one that names all clients in id order.
-fn given(run: &InteractiveRun) -> Vec<Given> {
+fn given_lines(run: &InteractiveRun) -> Vec<Given> {
     let names: Vec<String> = run.client_names().into_values().collect();
     let clients = (!names.is_empty()).then_some(Given::Clients(names));
     let others = run.given.iter().filter(|given| !matches!(given, Given::Clients(_)));
@@ -82,7 +82,7 @@ fn given(run: &InteractiveRun) -> Vec<Given> {
 }
 
 /// Converts steps to moves, one unit per step.
-fn moves<'a>(
+fn steps_to_moves<'a>(
     run: &InteractiveRun,
     steps: impl Iterator<Item = (&'a Step, bool)>,
 ) -> Result<Vec<Move>, Problem> {

@@ -150,7 +150,11 @@ impl InteractiveRun {
 
     /// Performs an action now, or at time `at` unless another step is due earlier. The action is
     /// tried on a copy first, so a failure leaves the run unchanged.
-    pub(super) fn act(&mut self, act: &Action, at: Option<MonoTime>) -> Result<Output, Problem> {
+    pub(super) fn perform_action(
+        &mut self,
+        act: &Action,
+        at: Option<MonoTime>,
+    ) -> Result<Output, Problem> {
         let fresh = self.new_clients(act)?;
         let mut request_budget = self.request_budget;
         request_budget.add(act).map_err(|excess| run_error(excess.to_string()))?;
@@ -254,7 +258,7 @@ impl InteractiveRun {
 
     /// Returns the trace hash at the current position.
     pub(super) fn hash(&self) -> TraceHash {
-        match self.owner(self.timeline.branch(), self.timeline.position()) {
+        match self.branch_owning_step(self.timeline.branch(), self.timeline.position()) {
             Some((owner, place)) => self.step_infos[owner.0][place].hash,
             None => TraceHash::default().with(&self.initial_events),
         }
@@ -301,7 +305,7 @@ impl InteractiveRun {
     /// it.
     pub(super) fn scheduled_flags(&self, branch: BranchId) -> impl Iterator<Item = bool> {
         (0..self.timeline.len(branch)).map(move |place| {
-            let owner = self.owner(branch, place + 1);
+            let owner = self.branch_owning_step(branch, place + 1);
             owner.is_some_and(|(owner, place)| self.step_infos[owner.0][place].auto)
         })
     }
@@ -337,7 +341,7 @@ impl InteractiveRun {
         }
         let branch = self.timeline.branch();
         let (owner, place) =
-            self.owner(branch, self.timeline.position()).expect("a step was taken");
+            self.branch_owning_step(branch, self.timeline.position()).expect("a step was taken");
         if let Some(known) = self.step_infos[owner.0].get(place) {
             // This step is being replayed. Restore the scheduler state recorded after its first
             // execution, so that the run matches its share link.
@@ -364,7 +368,7 @@ impl InteractiveRun {
     /// Saves the current scheduling state for the current position.
     fn save_scheduling(&mut self) {
         let (branch, position) = (self.timeline.branch(), self.timeline.position());
-        match self.owner(branch, position) {
+        match self.branch_owning_step(branch, position) {
             Some((owner, place)) => {
                 self.step_infos[owner.0][place].after = Arc::clone(&self.driver)
             }
@@ -374,7 +378,7 @@ impl InteractiveRun {
 
     fn restore_position_state(&mut self) {
         let (branch, position) = (self.timeline.branch(), self.timeline.position());
-        self.driver = match self.owner(branch, position) {
+        self.driver = match self.branch_owning_step(branch, position) {
             Some((owner, place)) => Arc::clone(&self.step_infos[owner.0][place].after),
             None => Arc::clone(&self.first),
         };
@@ -396,7 +400,7 @@ impl InteractiveRun {
     }
 
     /// Returns the branch that owns step number `position` of `branch`, and the step's index there.
-    fn owner(&self, branch: BranchId, position: usize) -> Option<(BranchId, usize)> {
+    fn branch_owning_step(&self, branch: BranchId, position: usize) -> Option<(BranchId, usize)> {
         let mut branch = branch;
         let last = position.checked_sub(1)?;
         while last < self.fork_position(branch) {

@@ -325,7 +325,7 @@ pub enum MessageError {
 impl RequestEnvelope {
     /// Encodes the request as JSON.
     pub fn encode(&self) -> String {
-        let form = Versioned { v: VERSION, id: self.id, body: &self.ask };
+        let form = VersionedMessage { v: VERSION, id: self.id, body: &self.ask };
         to_text(&form)
     }
 
@@ -378,7 +378,8 @@ impl Serialize for Response {
             Ok(done) => (true, Some(done.into()), None),
             Err(problem) => (false, None, Some(problem)),
         };
-        Versioned { v: VERSION, id: self.id, body: ResponseBody { ok, done, error } }.serialize(out)
+        VersionedMessage { v: VERSION, id: self.id, body: ResponseBody { ok, done, error } }
+            .serialize(out)
     }
 }
 
@@ -410,7 +411,7 @@ impl From<&ParseError> for Problem {
 }
 
 #[derive(Serialize)]
-struct Versioned<I, B> {
+struct VersionedMessage<I, B> {
     v: u64,
     id: I,
     #[serde(flatten)]

@@ -67,10 +67,10 @@ impl Lab {
         let mut made = match ask {
             Request::Open(source) => {
                 let (run, made) = match source {
-                    Source::Script(text) => open::script(&text)?,
+                    Source::Script(text) => open::open_script(&text)?,
                     Source::Played(text) => open::script_run_to_end(&text)?,
-                    Source::Zlab(link) => open::link(&link, true)?,
-                    Source::Link(link) => open::link(&link, false)?,
+                    Source::Zlab(link) => open::open_share_link(&link, true)?,
+                    Source::Link(link) => open::open_share_link(&link, false)?,
                 };
                 self.run = Some(run);
                 made
@@ -104,7 +104,10 @@ fn execute(run: &mut InteractiveRun, ask: Request) -> Result<Output, Problem> {
                 let exact = ExactStep::try_from(step.to_owned());
                 run.take_exact_step(exact.map_err(|error| run_error(error.to_string()))?, at_us)
             }
-            None => run.act(&parse_action(&line).map_err(|error| Problem::from(&error))?, at_us),
+            None => run.perform_action(
+                &parse_action(&line).map_err(|error| Problem::from(&error))?,
+                at_us,
+            ),
         },
         Request::Seek { branch, position, forget } => {
             let (branch, position) = resolve_position(run, branch, position)?;
@@ -132,9 +135,9 @@ fn execute(run: &mut InteractiveRun, ask: Request) -> Result<Output, Problem> {
         Request::Export { r#as: form } => {
             let data = match form {
                 ExportFormat::Zlab => export::share_link(run)?,
-                ExportFormat::Script => export::script(run)?,
+                ExportFormat::Script => export::export_script(run)?,
                 ExportFormat::Jsonl => export::trace_lines(run),
-                ExportFormat::Schedule => export::schedule(run),
+                ExportFormat::Schedule => export::export_schedule(run),
             };
             Ok(Output::without_frames(Payload::Data(data)))
         }

@@ -13,7 +13,7 @@ use crate::timeline::BranchId;
 use crate::world::World;
 
 /// Opens a run at the initial state of a script.
-pub(super) fn script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
+pub(super) fn open_script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
     let script = parse_script(text)?;
     let given = script.lines.iter().filter_map(|line| match &line.command {
         Command::Given(given) => Some(given.clone()),
@@ -59,7 +59,10 @@ type UnitEnd = usize;
 /// Opens a share link at its cursor, with all branches. If `whole` is set, returns every frame up
 /// to the cursor; otherwise only frame 0 and a full frame at the cursor, whose cost does not depend
 /// on the length of the run.
-pub(super) fn link(link: &str, whole: bool) -> Result<(InteractiveRun, Output), Problem> {
+pub(super) fn open_share_link(
+    link: &str,
+    whole: bool,
+) -> Result<(InteractiveRun, Output), Problem> {
     from_recording(&zlab::from_link(link)?, whole)
 }
 

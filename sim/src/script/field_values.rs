@@ -22,17 +22,17 @@ type Symbols = &'static [&'static str];
 pub(super) fn allowed_symbols(event: &str, field: &str) -> Option<Symbols> {
     Some(match (event, field) {
         ("PacketSent" | "PacketReceived", "kind") => PACKETS,
-        ("ClientNotified", "kind") => variants::<EventType>(),
-        ("ClientCalled", "op") => variants::<OpCode>(),
-        ("ClientActed", "op") => variants::<ClientOp>(),
-        ("RoleLeft", "why") => variants::<RoleExitReason>(),
-        ("LearnerRefused", "why") => variants::<LearnerRejection>(),
-        (_, "reason" | "verdict.Adopted" | "verdict.Kept") => variants::<VoteReason>(),
-        (_, "verdict") => variants::<VoteOutcome>(),
-        (_, "state") => variants::<PeerState>(),
-        (_, "mode") => variants::<SyncMode>(),
-        (_, "notice") => variants::<Notice>(),
-        (_, "of") => variants::<QuotaResource>(),
+        ("ClientNotified", "kind") => variant_names::<EventType>(),
+        ("ClientCalled", "op") => variant_names::<OpCode>(),
+        ("ClientActed", "op") => variant_names::<ClientOp>(),
+        ("RoleLeft", "why") => variant_names::<RoleExitReason>(),
+        ("LearnerRefused", "why") => variant_names::<LearnerRejection>(),
+        (_, "reason" | "verdict.Adopted" | "verdict.Kept") => variant_names::<VoteReason>(),
+        (_, "verdict") => variant_names::<VoteOutcome>(),
+        (_, "state") => variant_names::<PeerState>(),
+        (_, "mode") => variant_names::<SyncMode>(),
+        (_, "notice") => variant_names::<Notice>(),
+        (_, "of") => variant_names::<QuotaResource>(),
         (_, "role") => ROLES,
         (_, "phase") => PHASES,
         (_, "result") => RESULTS,
@@ -44,7 +44,7 @@ pub(super) fn allowed_symbols(event: &str, field: &str) -> Option<Symbols> {
     })
 }
 
-fn variants<T: DeserializeOwned>() -> Symbols {
+fn variant_names<T: DeserializeOwned>() -> Symbols {
     T::deserialize(VariantProbe).err().map_or(&[], |VariantNames(words)| words)
 }
 
@@ -95,10 +95,10 @@ mod tests {
     #[test]
     fn vocabulary_lists_every_variant() {
         let lists = [
-            (PACKETS, variants::<PacketKind>()),
-            (ROLES, variants::<Role>()),
-            (PHASES, variants::<Phase>()),
-            (RESULTS, variants::<ErrorCode>()),
+            (PACKETS, variant_names::<PacketKind>()),
+            (ROLES, variant_names::<Role>()),
+            (PHASES, variant_names::<Phase>()),
+            (RESULTS, variant_names::<ErrorCode>()),
         ];
         for (words, variants) in lists {
             let is_missing =

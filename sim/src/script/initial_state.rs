@@ -346,7 +346,7 @@ impl Builder {
         Ok(())
     }
 
-    fn history(&mut self, sid: ServerId) -> &mut History {
+    fn history_mut(&mut self, sid: ServerId) -> &mut History {
         self.disks.entry(sid).or_insert_with(|| History {
             records: Vec::new(),
             state: Database::initial(),
@@ -361,8 +361,8 @@ impl Builder {
         txn: Option<&GivenTxn>,
     ) -> Result<(), InitialStateError> {
         let wall_time = self.given.timing.wall;
-        let session = self.session(txn);
-        let history = self.history(sid);
+        let session = self.session_id_for_txn(txn);
+        let history = self.history_mut(sid);
         let refused = |why| Err(InitialStateError::Record { server: sid, zxid, why });
         if zxid <= history.state.last_zxid {
             return refused("zxids must increase");
@@ -379,7 +379,7 @@ impl Builder {
     }
 
     /// Returns the session id for a transaction, and assigns a newly created session to its client.
-    fn session(&mut self, txn: Option<&GivenTxn>) -> SessionId {
+    fn session_id_for_txn(&mut self, txn: Option<&GivenTxn>) -> SessionId {
         let Some(GivenTxn::Session(name, us)) = txn else { return SessionId(0) };
         let id = self.clients[name];
         let session = SessionId(FIRST_SESSION | i64::from(id.0));
@@ -389,9 +389,9 @@ impl Builder {
     }
 
     fn snapshot(&mut self, sid: ServerId, zxid: Zxid) -> Result<(), InitialStateError> {
-        let len = self.history(sid).records.len();
+        let len = self.history_mut(sid).records.len();
         self.count_records(len)?;
-        let history = self.history(sid);
+        let history = self.history_mut(sid);
         let mut state = Database::initial();
         for record in history.records.iter().filter(|record| record.zxid() <= zxid) {
             state.apply(&record.header, &record.txn);

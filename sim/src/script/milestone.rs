@@ -50,7 +50,7 @@ impl ForReader {
         match command {
             Command::Mark(name) => Some((name, ForReader::Mark)),
             Command::Predict(predict) => {
-                let (line, answers) = (command.to_string(), answers(predict));
+                let (line, answers) = (command.to_string(), answer_choices(predict));
                 Some((&predict.name, ForReader::Question { line, answers, known: 0 }))
             }
             Command::Goal { name, predicate } => {
@@ -61,7 +61,7 @@ impl ForReader {
     }
 }
 
-fn answers(predict: &Prediction) -> Vec<String> {
+fn answer_choices(predict: &Prediction) -> Vec<String> {
     let mut answers: Vec<String> = Vec::new();
     for (_, answer) in &predict.map {
         if !answers.contains(answer) {

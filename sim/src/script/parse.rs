@@ -20,7 +20,7 @@ use super::error::ParseError;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{optional_string, repeat_count, server_set, server_set_prefix, sid, zxid};
 use super::parse_client::client_action;
-use super::parse_predicate::{literal, pattern, predicate, term};
+use super::parse_predicate::{parse_literal, parse_pattern, parse_term, predicate};
 use super::request_budget::{BudgetExceeded, RequestBudget};
 use super::spelling::current_keyword;
 use super::{HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
@@ -61,7 +61,7 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
         if tokens.is_done() {
             continue;
         }
-        let command = command(&mut tokens)?;
+        let command = parse_command(&mut tokens)?;
         if let Some((column, name)) = tokens.since.iter().find(|(_, name)| !marks.contains(name)) {
             return Err(ParseError::new(number, *column, "an earlier mark", format!("\"{name}\"")));
         }
@@ -83,7 +83,7 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
 /// Fails if the text is not a valid action. The error's line number is 1.
 pub fn parse_action(text: &str) -> Result<Action, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
-    match command(&mut tokens)? {
+    match parse_command(&mut tokens)? {
         Command::Act(action) => Ok(action),
         _ => Err(ParseError::new(1, 1, "an action", format!("\"{text}\""))),
     }
@@ -106,7 +106,7 @@ pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
 /// Fails if the text is not a valid `predict` line. The error's line number is 1.
 pub fn parse_predict(text: &str) -> Result<Prediction, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
-    match command(&mut tokens)? {
+    match parse_command(&mut tokens)? {
         Command::Predict(predict) => Ok(predict),
         _ => Err(ParseError::new(1, 1, "a predict line", format!("\"{text}\""))),
     }
@@ -152,7 +152,7 @@ fn output_block(lines: &[&str], at: &mut usize) -> Option<OutputBlock> {
     Some(OutputBlock { number, lines: output })
 }
 
-fn command(tokens: &mut Tokens) -> Result<Command, ParseError> {
+fn parse_command(tokens: &mut Tokens) -> Result<Command, ParseError> {
     if matches!(tokens.peek_second(), Some(Token::Sign(":"))) {
         let client = tokens.word("a client's name")?;
         tokens.sign(":")?;
@@ -168,13 +168,13 @@ fn command(tokens: &mut Tokens) -> Result<Command, ParseError> {
     let word = tokens.word("a command")?;
     let word = current_keyword(&word);
     let command = match word {
-        "given" => Command::Given(given(tokens)?),
+        "given" => Command::Given(parse_given(tokens)?),
         "step" => Command::Step(tokens.number_u32("a number of steps", 1)?),
         "run" => run(tokens)?,
         "mark" => Command::Mark(tokens.word("a name")?),
         "expect" => Command::Expect(predicate(tokens)?),
         "expect-violation" => Command::ExpectBroken(tokens.word("an invariant's id, such as Z10")?),
-        "predict" => Command::Predict(predict(tokens)?),
+        "predict" => Command::Predict(parse_prediction(tokens)?),
         "goal" => Command::Goal { name: tokens.word("a name")?, predicate: predicate(tokens)? },
         _ => Command::Act(action(word, tokens)?),
     };
@@ -188,7 +188,7 @@ fn run(tokens: &mut Tokens) -> Result<Command, ParseError> {
     }
     tokens.keyword("until")?;
     if tokens.take_word("event") {
-        let pattern = pattern(tokens)?;
+        let pattern = parse_pattern(tokens)?;
         let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
         let within_us = optional_timeout(tokens)?;
         return Ok(Command::RunUntilEvent { pattern, times, within_us });
@@ -202,16 +202,16 @@ fn optional_timeout(tokens: &mut Tokens) -> Result<u64, ParseError> {
     tokens.duration_us()
 }
 
-fn predict(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
+fn parse_prediction(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
     let name = tokens.word("a name")?;
-    let (term, _) = term(tokens)?;
+    let (term, _) = parse_term(tokens)?;
     tokens.keyword("after")?;
     let after = predicate(tokens)?;
     let within_us = optional_timeout(tokens)?;
     let mut map = Vec::new();
     if tokens.take_word("as") {
         while map.is_empty() || !tokens.is_done() {
-            let value = if tokens.take_punct("*") { None } else { Some(literal(tokens)?) };
+            let value = if tokens.take_punct("*") { None } else { Some(parse_literal(tokens)?) };
             tokens.sign("=")?;
             map.push((value, tokens.word("an answer")?));
         }
@@ -219,7 +219,7 @@ fn predict(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
     Ok(Prediction { name, term, after, within_us, map })
 }
 
-fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn parse_given(tokens: &mut Tokens) -> Result<Given, ParseError> {
     let what = tokens.word("a setting name")?;
     match current_keyword(&what) {
         "servers" => {
@@ -280,9 +280,9 @@ fn given(tokens: &mut Tokens) -> Result<Given, ParseError> {
             }
         }
         "fsync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
-        "paxos" => given_paxos(tokens),
+        "paxos" => parse_given_paxos(tokens),
         "bug" => Ok(Given::Bug(tokens.word("a bug id, such as M32")?)),
-        _ => given_for_servers(&what, tokens),
+        _ => parse_given_for_servers(&what, tokens),
     }
 }
 
@@ -295,7 +295,7 @@ fn on_off(tokens: &mut Tokens) -> Result<bool, ParseError> {
 }
 
 /// Parses a `given` setting that applies to a set of servers.
-fn given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn parse_given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
     match what {
         "group" => {
             let at = server_set_prefix(tokens)?;
@@ -313,13 +313,13 @@ fn given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseErro
         }
         "accepted-epoch" => {
             let at = server_set_prefix(tokens)?;
-            Ok(Given::AcceptedEpoch(at, epoch(tokens)?))
+            Ok(Given::AcceptedEpoch(at, parse_epoch(tokens)?))
         }
         "current-epoch" => {
             let at = server_set_prefix(tokens)?;
-            Ok(Given::CurrentEpoch(at, epoch(tokens)?))
+            Ok(Given::CurrentEpoch(at, parse_epoch(tokens)?))
         }
-        "log" => given_log(tokens),
+        "log" => parse_given_log(tokens),
         "snapshot" => {
             let at = server_set_prefix(tokens)?;
             Ok(Given::Snapshot(at, zxid(tokens)?))
@@ -341,11 +341,11 @@ fn given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseErro
         }
         "promised" => {
             let at = server_set_prefix(tokens)?;
-            Ok(Given::Promised(at, ballot(tokens)?))
+            Ok(Given::Promised(at, parse_ballot(tokens)?))
         }
         "accepted" => {
             let at = server_set_prefix(tokens)?;
-            let ballot = ballot(tokens)?;
+            let ballot = parse_ballot(tokens)?;
             let value = tokens.string()?.as_str().into();
             Ok(Given::Accepted(at, Proposal { ballot, value }))
         }
@@ -360,7 +360,7 @@ fn given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseErro
     }
 }
 
-fn given_paxos(tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn parse_given_paxos(tokens: &mut Tokens) -> Result<Given, ParseError> {
     let kind = match tokens.word("acceptors, proposers, learners or peers")?.as_str() {
         "acceptors" => PaxosKind::Acceptors,
         "proposers" => PaxosKind::Proposers,
@@ -372,7 +372,7 @@ fn given_paxos(tokens: &mut Tokens) -> Result<Given, ParseError> {
     Ok(Given::Paxos(kind, u32::try_from(n).expect("the range was checked")))
 }
 
-fn ballot(tokens: &mut Tokens) -> Result<Ballot, ParseError> {
+fn parse_ballot(tokens: &mut Tokens) -> Result<Ballot, ParseError> {
     tokens.sign("(")?;
     let round = tokens.number_u32("a round", 1)?;
     tokens.sign(",")?;
@@ -395,12 +395,12 @@ fn paxos_request(tokens: &mut Tokens) -> Result<PaxosCommand, ParseError> {
     }
 }
 
-fn epoch(tokens: &mut Tokens) -> Result<Epoch, ParseError> {
+fn parse_epoch(tokens: &mut Tokens) -> Result<Epoch, ParseError> {
     let n = tokens.number("an epoch", 0, i128::from(Epoch::MAX.0))?;
     Ok(Epoch(u32::try_from(n).expect("the range was checked")))
 }
 
-fn given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn parse_given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
     let at = server_set_prefix(tokens)?;
     let first = zxid(tokens)?;
     if tokens.take_punct("..") {
@@ -415,11 +415,11 @@ fn given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
         }
         return Ok(Given::Log { at, first, last, txn: None });
     }
-    let txn = if tokens.is_done() { None } else { Some(given_txn(tokens)?) };
+    let txn = if tokens.is_done() { None } else { Some(parse_given_txn(tokens)?) };
     Ok(Given::Log { at, first, last: first, txn })
 }
 
-fn given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
+fn parse_given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
     let what = tokens.word("create, set, delete or session")?;
     match what.as_str() {
         "create" => {

@@ -37,7 +37,7 @@ pub(super) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseEr
             Ok(ClientAction::Read { what: Read::Acl, path, watch: false, times: 1 })
         }
         "set-acl" => {
-            let (path, acl) = (tokens.path()?, acl(tokens)?);
+            let (path, acl) = (tokens.path()?, parse_acl_arg(tokens)?);
             Ok(ClientAction::SetAcl { path, acl, version: optional_version(tokens)? })
         }
         "add-watch" => {
@@ -48,13 +48,13 @@ pub(super) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseEr
         "get" => read(Read::Get, tokens),
         "exists" => read(Read::Exists, tokens),
         "children" => read(Read::Children, tokens),
-        "multi" => multi(tokens),
+        "multi" => parse_multi(tokens),
         "create" | "set" | "delete" => {
             let write = write(&word, tokens)?;
             let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
             Ok(ClientAction::Write { write, times })
         }
-        _ if recipe_verb(&word).is_some() => recipe(&word, tokens),
+        _ if recipe_verb(&word).is_some() => parse_recipe(&word, tokens),
         _ => tokens.error_at_previous(
             "a recipe operation or one of connect disconnect crash pause resume close create set \
              delete multi get exists children sync auth get-acl set-acl add-watch remove-watches \
@@ -67,7 +67,7 @@ fn recipe_verb(word: &str) -> Option<Verb> {
     Verb::ALL.iter().copied().find(|verb| verb.name() == word)
 }
 
-fn recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+fn parse_recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     let Some(verb) = recipe_verb(word) else {
         return tokens.error_at_previous("a recipe operation");
     };
@@ -86,15 +86,15 @@ fn recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     if tokens.take_word("try") {
         ask.patience = WaitPolicy::Try;
     } else if tokens.take_word("within") {
-        ask.patience = WaitPolicy::Within(milliseconds(tokens)?);
+        ask.patience = WaitPolicy::Within(parse_milliseconds(tokens)?);
     }
     if tokens.take_word("for") {
-        ask.hold_ms = milliseconds(tokens)?;
+        ask.hold_ms = parse_milliseconds(tokens)?;
     }
     Ok(ClientAction::Recipe(ask))
 }
 
-fn milliseconds(tokens: &mut Tokens) -> Result<u32, ParseError> {
+fn parse_milliseconds(tokens: &mut Tokens) -> Result<u32, ParseError> {
     let ms = tokens.duration_us()? / 1000;
     Ok(u32::try_from(ms).expect("a duration is at most an hour"))
 }
@@ -105,7 +105,7 @@ fn read(what: Read, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     Ok(ClientAction::Read { what, path, watch, times })
 }
 
-fn multi(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+fn parse_multi(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     tokens.sign("{")?;
     let mut parts = Vec::new();
     loop {
@@ -113,7 +113,7 @@ fn multi(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
         if word == "check" {
             let path = tokens.path()?;
             tokens.keyword("version")?;
-            parts.push(MultiPart::Check(path, version(tokens)?));
+            parts.push(MultiPart::Check(path, parse_version(tokens)?));
         } else {
             parts.push(MultiPart::Write(write(&word, tokens)?));
         }
@@ -128,14 +128,14 @@ fn write(word: &str, tokens: &mut Tokens) -> Result<Write, ParseError> {
     match word {
         "create" => {
             let path = tokens.path()?;
-            let data = data(tokens)?;
+            let data = parse_data(tokens)?;
             let ephemeral = tokens.take_word("ephemeral");
             let sequential = tokens.take_word("sequential");
-            let acl = if tokens.take_word("acl") { Some(acl(tokens)?) } else { None };
+            let acl = if tokens.take_word("acl") { Some(parse_acl_arg(tokens)?) } else { None };
             Ok(Write::Create { path, data, ephemeral, sequential, acl })
         }
         "set" => {
-            let (path, data) = (tokens.path()?, value(tokens)?);
+            let (path, data) = (tokens.path()?, parse_value(tokens)?);
             Ok(Write::Set { path, data, version: optional_version(tokens)? })
         }
         "delete" => Ok(Write::Delete { path: tokens.path()?, version: optional_version(tokens)? }),
@@ -143,7 +143,7 @@ fn write(word: &str, tokens: &mut Tokens) -> Result<Write, ParseError> {
     }
 }
 
-fn value(tokens: &mut Tokens) -> Result<Data, ParseError> {
+fn parse_value(tokens: &mut Tokens) -> Result<Data, ParseError> {
     if tokens.take_word("bytes") {
         let size = tokens.number("a number of bytes", 0, i128::from(VALUE_LEN_MAX))?;
         return Ok(Data::Size(u32::try_from(size).expect("the range was checked")));
@@ -151,13 +151,13 @@ fn value(tokens: &mut Tokens) -> Result<Data, ParseError> {
     Ok(Data::Text(tokens.string()?))
 }
 
-fn data(tokens: &mut Tokens) -> Result<Data, ParseError> {
+fn parse_data(tokens: &mut Tokens) -> Result<Data, ParseError> {
     let has = matches!(tokens.peek(), Some(Token::Str(_)))
         || matches!(tokens.peek(), Some(Token::Word(word)) if word == "bytes");
-    if has { value(tokens) } else { Ok(Data::Text(String::new())) }
+    if has { parse_value(tokens) } else { Ok(Data::Text(String::new())) }
 }
 
-fn acl(tokens: &mut Tokens) -> Result<Vec<Acl>, ParseError> {
+fn parse_acl_arg(tokens: &mut Tokens) -> Result<Vec<Acl>, ParseError> {
     let text = tokens.string()?;
     match parse_acl(&text) {
         Some(acl) => Ok(acl),
@@ -167,10 +167,10 @@ fn acl(tokens: &mut Tokens) -> Result<Vec<Acl>, ParseError> {
 
 fn optional_version(tokens: &mut Tokens) -> Result<Option<i32>, ParseError> {
     let has = tokens.take_word("version");
-    if has { Ok(Some(version(tokens)?)) } else { Ok(None) }
+    if has { Ok(Some(parse_version(tokens)?)) } else { Ok(None) }
 }
 
-fn version(tokens: &mut Tokens) -> Result<i32, ParseError> {
+fn parse_version(tokens: &mut Tokens) -> Result<i32, ParseError> {
     let n = tokens.number("a version", i128::from(i32::MIN), i128::from(i32::MAX))?;
     Ok(i32::try_from(n).expect("the range was checked"))
 }

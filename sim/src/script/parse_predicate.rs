@@ -17,14 +17,14 @@ use crate::paxos::parse_process_name;
 
 /// Parses a predicate.
 pub(super) fn predicate(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
-    or(tokens, 0)
+    parse_or(tokens, 0)
 }
 
 /// Parses a term and returns its type, or `None` for a literal that fits several types.
-pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>), ParseError> {
+pub(super) fn parse_term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>), ParseError> {
     match (tokens.peek(), tokens.peek_second()) {
         (Some(Token::Word(_)), Some(Token::Sign("("))) => {
-            let call = call(tokens)?;
+            let call = parse_call(tokens)?;
             let kind = type_of(&call);
             Ok((Term::Call(call), Some(kind)))
         }
@@ -35,12 +35,12 @@ pub(super) fn term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>), Par
         (Some(Token::Word(word)), _) if tokens.scope.contains(word) => {
             Ok((Term::Variable(tokens.word("a variable")?), Some(ValueType::Int)))
         }
-        _ => Ok((literal(tokens)?, None)),
+        _ => Ok((parse_literal(tokens)?, None)),
     }
 }
 
 /// Parses a number, string, protocol constant, zxid or vote.
-pub(super) fn literal(tokens: &mut Tokens) -> Result<Term, ParseError> {
+pub(super) fn parse_literal(tokens: &mut Tokens) -> Result<Term, ParseError> {
     match tokens.peek() {
         Some(Token::Number(_, unit)) if unit.is_empty() => {
             Ok(Term::Int(tokens.number("a number", i128::MIN, i128::MAX)?))
@@ -54,12 +54,12 @@ pub(super) fn literal(tokens: &mut Tokens) -> Result<Term, ParseError> {
             }
             None => Ok(Term::Word(tokens.word("a word")?)),
         },
-        Some(Token::Sign("(")) => pair(tokens),
+        Some(Token::Sign("(")) => parse_pair(tokens),
         Some(Token::Number(..) | Token::Sign(_)) | None => tokens.error("a term"),
     }
 }
 
-fn pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
+fn parse_pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
     tokens.sign("(")?;
     let first = tokens.number("a number", i128::from(i64::MIN), i128::from(i64::MAX))?;
     tokens.sign(",")?;
@@ -81,7 +81,7 @@ fn pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
 }
 
 /// Parses an event name, its field conditions and an optional `since` clause.
-pub(super) fn pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> {
+pub(super) fn parse_pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> {
     let event = tokens.word("an event's name")?;
     let Some(known) = fields_of(&event) else {
         return tokens.error_at_previous("the name of an event in the trace");
@@ -135,10 +135,10 @@ fn field_value(
     if let Some(Token::Word(word)) = tokens.peek()
         && (word == "none" || tokens.scope.contains(word))
     {
-        return Ok(term(tokens)?.0);
+        return Ok(parse_term(tokens)?.0);
     }
     let at_value = tokens.clone();
-    let value = literal(tokens)?;
+    let value = parse_literal(tokens)?;
     match (&value, words) {
         (Term::Word(_), Some([])) => at_value.error("a number or a pair"),
         (_, None | Some([])) => Ok(value),
@@ -151,41 +151,41 @@ fn field_value(
     }
 }
 
-fn or(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
-    let mut parts = vec![and(tokens, depth)?];
+fn parse_or(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+    let mut parts = vec![parse_and(tokens, depth)?];
     while tokens.take_word("or") {
-        parts.push(and(tokens, depth)?);
+        parts.push(parse_and(tokens, depth)?);
     }
     Ok(if parts.len() == 1 { parts.remove(0) } else { Predicate::Or(parts) })
 }
 
-fn and(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
-    let mut parts = vec![not(tokens, depth)?];
+fn parse_and(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+    let mut parts = vec![parse_not(tokens, depth)?];
     while tokens.take_word("and") {
-        parts.push(not(tokens, depth)?);
+        parts.push(parse_not(tokens, depth)?);
     }
     Ok(if parts.len() == 1 { parts.remove(0) } else { Predicate::And(parts) })
 }
 
-fn not(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+fn parse_not(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     if depth >= DEPTH_MAX {
         return tokens.error(format!("at most {DEPTH_MAX} levels"));
     }
     if tokens.take_word("not") {
-        return Ok(Predicate::Not(Box::new(not(tokens, depth + 1)?)));
+        return Ok(Predicate::Not(Box::new(parse_not(tokens, depth + 1)?)));
     }
     if let (Some(Token::Word(word)), Some(Token::Sign("("))) = (tokens.peek(), tokens.peek_second())
         && matches!(word.as_str(), "all" | "any")
     {
-        return quantifier(tokens, depth);
+        return parse_quantifier(tokens, depth);
     }
     if matches!(tokens.peek(), Some(Token::Sign("("))) && !starts_pair(tokens) {
         tokens.sign("(")?;
-        let inner = or(tokens, depth + 1)?;
+        let inner = parse_or(tokens, depth + 1)?;
         tokens.sign(")")?;
         return Ok(inner);
     }
-    comparison(tokens)
+    parse_comparison(tokens)
 }
 
 /// Returns true if a pair such as `(1,4)` is next, rather than a parenthesized predicate.
@@ -196,7 +196,7 @@ fn starts_pair(tokens: &Tokens) -> bool {
     matches!(ahead.peek(), Some(Token::Sign(",")))
 }
 
-fn quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+fn parse_quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     let all = tokens.take_word("all");
     if !all {
         tokens.keyword("any")?;
@@ -211,14 +211,14 @@ fn quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> 
     let set = if tokens.take_word("up") { ServerSelector::Up } else { server_set(tokens)? };
     tokens.sign(":")?;
     tokens.scope.push(variable.clone());
-    let body = Box::new(or(tokens, depth + 1)?);
+    let body = Box::new(parse_or(tokens, depth + 1)?);
     tokens.scope.pop();
     tokens.sign(")")?;
     Ok(Predicate::Each { all, variable, set, body })
 }
 
-fn comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
-    let (left, left_kind) = term(tokens)?;
+fn parse_comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
+    let (left, left_kind) = parse_term(tokens)?;
     let at_sign = tokens.clone();
     let Some(comparison) = take_comparison(tokens) else {
         return match (left, left_kind) {
@@ -227,7 +227,7 @@ fn comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
         };
     };
     let at_right = tokens.clone();
-    let (right, right_kind) = term(tokens)?;
+    let (right, right_kind) = parse_term(tokens)?;
     let ordered = !matches!(comparison, Comparison::Equal | Comparison::NotEqual);
     let fits = match (left_kind, right_kind) {
         (Some(a), Some(b)) => (a == b).then_some(a),
@@ -293,27 +293,27 @@ fn type_of(call: &Call) -> ValueType {
     }
 }
 
-fn call(tokens: &mut Tokens) -> Result<Call, ParseError> {
+fn parse_call(tokens: &mut Tokens) -> Result<Call, ParseError> {
     let at_name = tokens.clone();
     let name = tokens.word("a function")?;
     let name = current_keyword(&name);
     tokens.sign("(")?;
     let call = if let Some(function) = ServerFn::named(name) {
-        Call::Server(function, server(tokens)?)
+        Call::Server(function, parse_server_arg(tokens)?)
     } else if let Some(function) = NodeFn::named(name) {
-        let server = server(tokens)?;
+        let server = parse_server_arg(tokens)?;
         tokens.sign(",")?;
         Call::Node(function, server, tokens.path()?)
     } else if let Some(function) = ClientFn::named(name) {
         Call::Client(function, tokens.word("a client's name")?)
     } else if name == "trees_equal" {
-        Call::TreesEqual(servers(tokens)?)
+        Call::TreesEqual(parse_server_args(tokens)?)
     } else if name == "count" {
-        Call::Count(pattern(tokens)?)
+        Call::Count(parse_pattern(tokens)?)
     } else if name == "time" {
         Call::Time
     } else if let Some(function) = PaxosFn::named(name) {
-        Call::Paxos(function, server(tokens)?)
+        Call::Paxos(function, parse_server_arg(tokens)?)
     } else if name == "chosen" {
         Call::Chosen
     } else if name == "violated" {
@@ -327,15 +327,15 @@ fn call(tokens: &mut Tokens) -> Result<Call, ParseError> {
     Ok(call)
 }
 
-fn servers(tokens: &mut Tokens) -> Result<Vec<ServerArg>, ParseError> {
-    let mut servers = vec![server(tokens)?];
+fn parse_server_args(tokens: &mut Tokens) -> Result<Vec<ServerArg>, ParseError> {
+    let mut servers = vec![parse_server_arg(tokens)?];
     while tokens.take_punct(",") {
-        servers.push(server(tokens)?);
+        servers.push(parse_server_arg(tokens)?);
     }
     Ok(servers)
 }
 
-fn server(tokens: &mut Tokens) -> Result<ServerArg, ParseError> {
+fn parse_server_arg(tokens: &mut Tokens) -> Result<ServerArg, ParseError> {
     match tokens.peek() {
         Some(Token::Word(word)) if tokens.scope.contains(word) => {
             Ok(ServerArg::Variable(tokens.word("a server")?))

@@ -48,7 +48,7 @@ impl World {
                 if self.is_paxos(sid) {
                     self.paxos_input(sid, paxos::Input::Datagram { from: sender, bytes });
                 } else {
-                    self.input(sid, Input::Datagram { from: sender, bytes });
+                    self.handle_server_input(sid, Input::Datagram { from: sender, bytes });
                 }
             }
             _ => self.record(None, EventKind::MessageLost { lane, seq }),

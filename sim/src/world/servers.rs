@@ -50,7 +50,7 @@ impl World {
         self.record(Some(host), EventKind::ConnectionOpened { lane, peer: from });
         if let Host::Server(sid) = host {
             let (remote, subject) = (opener_address(from, lane), None);
-            self.input(sid, Input::ConnUp { conn, port, remote, subject });
+            self.handle_server_input(sid, Input::ConnUp { conn, port, remote, subject });
         }
     }
 
@@ -59,31 +59,34 @@ impl World {
             Arrival::Knock { .. } => {}
             Arrival::Up { conn, port, from, .. } => {
                 let (remote, subject) = (acceptor_address(from, port), None);
-                self.input(sid, Input::ConnUp { conn, port, remote, subject });
+                self.handle_server_input(sid, Input::ConnUp { conn, port, remote, subject });
             }
             Arrival::Message { conn, parts, .. } => {
                 for chunk in parts {
-                    self.input(sid, Input::Bytes { conn, chunk });
+                    self.handle_server_input(sid, Input::Bytes { conn, chunk });
                 }
             }
-            Arrival::Down { conn, .. } => self.input(sid, Input::ConnDown { conn }),
+            Arrival::Down { conn, .. } => self.handle_server_input(sid, Input::ConnDown { conn }),
         }
     }
 
     pub(super) fn on_drained(&mut self, sid: ServerId, drained: Drained) {
-        self.input(sid, Input::Drained { conn: drained.conn, through: drained.through });
+        self.handle_server_input(
+            sid,
+            Input::Drained { conn: drained.conn, through: drained.through },
+        );
     }
 
     pub(super) fn tick_server(&mut self, sid: ServerId) {
         if self.is_paxos(sid) {
             self.paxos_input(sid, paxos::Input::Tick);
         } else {
-            self.input(sid, Input::Tick);
+            self.handle_server_input(sid, Input::Tick);
         }
     }
 
     /// Passes an input to a running server and executes its effects.
-    pub(super) fn input(&mut self, sid: ServerId, input: Input) {
+    pub(super) fn handle_server_input(&mut self, sid: ServerId, input: Input) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let Some(running) = node.running.server_mut() else { return };
         let mut out = std::mem::replace(&mut self.out, Output::new(true));
@@ -191,21 +194,21 @@ impl World {
                 let Some(error) = failed else {
                     self.checker.on_durable(sid, through);
                     self.record(Some(Host::Server(sid)), EventKind::DiskSynced { through });
-                    return self.input(sid, Input::Persisted { through });
+                    return self.handle_server_input(sid, Input::Persisted { through });
                 };
                 self.record(Some(Host::Server(sid)), EventKind::DiskFailed { ticket: first });
                 if self.reports_failure(what) {
-                    self.input(sid, Input::PersistFailed { ticket: first, error });
+                    self.handle_server_input(sid, Input::PersistFailed { ticket: first, error });
                 } else {
                     self.checker.on_failed(sid, through);
-                    self.input(sid, Input::Persisted { through });
+                    self.handle_server_input(sid, Input::Persisted { through });
                 }
             }
             Some(ActiveIo::Reload(ticket)) => match running.io.finish_reload(&mut node.disk) {
                 Ok(recovered) => {
                     self.checker.on_reload(sid, &recovered);
                     let recovered = Box::new(recovered);
-                    self.input(sid, Input::Reloaded { ticket, recovered });
+                    self.handle_server_input(sid, Input::Reloaded { ticket, recovered });
                 }
                 Err(why) => self.reject_disk_op(sid, ticket, why.to_string()),
             },
@@ -215,7 +218,7 @@ impl World {
                     running.io.held_reads.push_back((part.conn, found));
                     return self.mark_dirty(Host::Server(sid));
                 }
-                self.input(sid, Input::LogRead { conn: part.conn, part: found });
+                self.handle_server_input(sid, Input::LogRead { conn: part.conn, part: found });
             }
         }
     }
@@ -240,11 +243,11 @@ impl World {
         match written {
             Ok(()) => {
                 self.record(Some(Host::Server(sid)), EventKind::SnapshotWritten { zxid });
-                self.input(sid, Input::SnapshotDone { zxid });
+                self.handle_server_input(sid, Input::SnapshotDone { zxid });
             }
             Err(full) => {
                 let error = full.to_string();
-                self.input(sid, Input::SnapshotFailed { zxid, error });
+                self.handle_server_input(sid, Input::SnapshotFailed { zxid, error });
             }
         }
     }
@@ -315,7 +318,7 @@ impl World {
 
     fn reject_disk_op(&mut self, sid: ServerId, ticket: zablab_core::types::WriteSeq, why: String) {
         self.record(Some(Host::Server(sid)), EventKind::DiskRefused { ticket, why: why.clone() });
-        self.input(sid, Input::PersistFailed { ticket, error: why });
+        self.handle_server_input(sid, Input::PersistFailed { ticket, error: why });
     }
 
     /// Finishes a server's step: halts the process if requested, starts queued disk IO, and
@@ -337,7 +340,7 @@ impl World {
             if !node.holds_reads
                 && let Some((conn, part)) = running.io.held_reads.pop_front()
             {
-                return self.input(sid, Input::LogRead { conn, part });
+                return self.handle_server_input(sid, Input::LogRead { conn, part });
             }
             if let Err(refused) = running.io.start_next(&mut node.disk) {
                 self.reject_disk_op(sid, refused.ticket, refused.why.to_string());
@@ -427,7 +430,7 @@ impl World {
             node.config.clone(),
             recovered,
             seed,
-            self.bugs.policy(),
+            self.bugs.to_injected_bugs(),
         );
         if let Some(round) = preset.round {
             process.preset_round(round);
@@ -439,7 +442,7 @@ impl World {
         let running = RunningServer { process, io, listening, accepted: 0, halted: None };
         node.running = NodeProcess::Server(Box::new(running));
         self.record(Some(host), EventKind::Started { notes });
-        self.input(sid, Input::Start);
+        self.handle_server_input(sid, Input::Start);
     }
 
     /// Disconnects a machine from the network silently, whether or not its process is running.

@@ -114,7 +114,7 @@ impl Site {
         match self.page.get() {
             Some(page) => fs::read(page.join(name)).ok(),
             None => {
-                let mut files = status::files(&self.progress).into_iter();
+                let mut files = status::status_page_files(&self.progress).into_iter();
                 files.find(|(file, _)| *file == name).map(|(_, text)| text.into_bytes())
             }
         }

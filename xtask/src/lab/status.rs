@@ -10,7 +10,7 @@ use crate::progress::{Progress, State, Status, Step};
 use crate::shell::{Result, at};
 
 /// The names and contents of the page's files.
-pub fn files(progress: &Progress) -> [(&'static str, String); 3] {
+pub fn status_page_files(progress: &Progress) -> [(&'static str, String); 3] {
     [
         ("index.html", include_str!("status.html").replace("{main}", &render(progress))),
         ("status.css", include_str!("status.css").into()),
@@ -21,7 +21,7 @@ pub fn files(progress: &Progress) -> [(&'static str, String); 3] {
 /// Writes the page into `directory`, and returns that directory.
 pub fn write(progress: &Progress, directory: &Path) -> Result<PathBuf> {
     fs::create_dir_all(directory).map_err(at(directory))?;
-    for (name, text) in files(progress) {
+    for (name, text) in status_page_files(progress) {
         fs::write(directory.join(name), text).map_err(at(directory))?;
     }
     Ok(directory.to_owned())

@@ -23,8 +23,8 @@ pub fn release(arguments: &[String]) -> Result {
         return Err("usage: cargo xtask release DOWNLOAD_URL".into());
     };
     let script = install_script(url)?;
-    let directory = directory();
-    let mut names = packages(&directory)?;
+    let directory = release_dir();
+    let mut names = package_file_names(&directory)?;
     zip_page(&directory.join(PAGE_ZIP))?;
     fs::write(directory.join(INSTALL_SCRIPT), script).map_err(at(&directory))?;
     names.extend([PAGE_ZIP, INSTALL_SCRIPT].map(String::from));
@@ -47,7 +47,7 @@ fn install_script(url: &str) -> Result<String> {
 }
 
 /// The names of this version's archives and Debian packages, sorted.
-fn packages(directory: &Path) -> Result<Vec<String>> {
+fn package_file_names(directory: &Path) -> Result<Vec<String>> {
     let prefixes = [format!("zablab-{VERSION}-"), format!("zablab_{VERSION}_")];
     let entries = fs::read_dir(directory).into_iter().flatten().flatten();
     let mut names: Vec<String> = entries.flat_map(|it| it.file_name().into_string()).collect();
@@ -73,7 +73,7 @@ fn zip_page(zip: &Path) -> Result {
     run(command.current_dir(page))
 }
 
-fn directory() -> PathBuf {
+fn release_dir() -> PathBuf {
     root().join("target/package")
 }
 

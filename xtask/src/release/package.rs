@@ -20,19 +20,19 @@ const MANUAL: [&str; 6] =
 pub fn package(arguments: &[String]) -> Result {
     os::require_server_support()?;
     let binary = select_binary(arguments)?;
-    let directory = super::directory();
+    let directory = super::release_dir();
     let stage = directory.join("stage");
     if stage.exists() {
         fs::remove_dir_all(&stage).map_err(at(&stage))?;
     }
-    println!("{}", tarball(&binary, &stage, &directory)?.display());
+    println!("{}", build_tarball(&binary, &stage, &directory)?.display());
     if OS != "linux" {
         return Ok(());
     }
     if !succeeds(Command::new("dpkg-shlibdeps").arg("--version")) {
         return Err("the Debian package needs dpkg-dev: apt-get install dpkg-dev".into());
     }
-    println!("{}", debian(&binary, &stage, &directory)?.display());
+    println!("{}", build_debian_package(&binary, &stage, &directory)?.display());
     Ok(())
 }
 
@@ -53,7 +53,7 @@ fn select_binary(arguments: &[String]) -> Result<PathBuf> {
 }
 
 /// The archive's layout is that of `/usr/local`.
-fn tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
+fn build_tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
     let name = archive_stem();
     let prefix = stage.join(&name);
     install_common(&prefix, binary)?;
@@ -72,7 +72,7 @@ fn tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
     Ok(tarball)
 }
 
-fn debian(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
+fn build_debian_package(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
     let tree = stage.join("debian/zablab");
     install_common(&tree.join("usr"), binary)?;
     install(&packaging_dir("zoo.cfg"), &tree.join("etc/zablab/zoo.cfg"), PLAIN)?;
@@ -89,7 +89,7 @@ fn debian(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
         .replace("@VERSION@", VERSION)
         .replace("@ARCHITECTURE@", architecture.trim())
         .replace("@SIZE@", size.split('\t').next().unwrap_or_default())
-        .replace("@LIBRARIES@", &libraries(stage, &tree.join("usr/bin/zablab"))?);
+        .replace("@LIBRARIES@", &shared_library_dependencies(stage, &tree.join("usr/bin/zablab"))?);
     fs::write(&control, text).map_err(at(&control))?;
     let package = directory.join(format!("zablab_{VERSION}_{}.deb", architecture.trim()));
     output(Command::new("dpkg-deb").args(["--root-owner-group", "-b"]).args([&tree, &package]))?;
@@ -97,7 +97,7 @@ fn debian(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
 }
 
 /// The `Depends` entries for the binary's shared libraries.
-fn libraries(stage: &Path, binary: &Path) -> Result<String> {
+fn shared_library_dependencies(stage: &Path, binary: &Path) -> Result<String> {
     // dpkg-shlibdeps requires a control file, even an empty one.
     let control = stage.join("debian/control");
     fs::write(&control, "").map_err(at(&control))?;

@@ -10,7 +10,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
-use super::{CHECKSUMS, INSTALL_SCRIPT, archive_stem, directory};
+use super::{CHECKSUMS, INSTALL_SCRIPT, archive_stem, release_dir};
 use crate::os;
 use crate::shell::{Result, at, output, run, succeeds};
 
@@ -47,7 +47,7 @@ fn debian_root(root: &Path) -> Result<PathBuf> {
 }
 
 fn check_install(machine: &TargetSystem) -> Result {
-    let (release, archive) = (directory(), format!("{}.tar.gz", archive_stem()));
+    let (release, archive) = (release_dir(), format!("{}.tar.gz", archive_stem()));
     let download = machine.work.join("download");
     let mirror = machine.host_path(&download);
     let copy = |name: &str| {
@@ -76,7 +76,7 @@ fn check_install(machine: &TargetSystem) -> Result {
 }
 
 fn check_ensemble(machine: &TargetSystem) -> Result {
-    let (up, servers) = machine.up()?;
+    let (up, servers) = machine.start_ensemble()?;
     let has_page = machine.get("")?.starts_with(b"<!doctype html>");
     // The service worker lists every file of the page.
     let files = String::from_utf8_lossy(&machine.get("sw.js")?).into_owned();
@@ -91,28 +91,28 @@ fn check_ensemble(machine: &TargetSystem) -> Result {
     let names_holder = refusal.contains(&format!("process {}", leader.pid));
     check("a data directory in use is refused, with the holder's pid", names_holder)?;
 
-    output(machine.cli(leader).args(["create", ZNODE, DATA]))?;
+    output(machine.cli_command(leader).args(["create", ZNODE, DATA]))?;
     signal("KILL", &leader.pid)?;
-    eventually("a znode survives the leader", || {
+    wait_until("a znode survives the leader", || {
         leader.has_exited() && machine.has_znode_data(follower)
     })?;
     let mut serve = machine.zablab();
     let restarted = Process::start(serve.arg("serve").arg(leader.config()).stderr(Stdio::null()))?;
-    eventually("the killed server rejoins", || machine.has_znode_data(leader))?;
+    wait_until("the killed server rejoins", || machine.has_znode_data(leader))?;
     drop(restarted);
 
     signal("INT", &up.0.id().to_string())?;
-    eventually("Ctrl-C leaves no server", || servers.iter().all(Server::has_exited))?;
+    wait_until("Ctrl-C leaves no server", || servers.iter().all(Server::has_exited))?;
     drop(up);
     for previous_end in ["Ctrl-C", "a kill"] {
-        let (up, servers) = machine.up()?;
+        let (up, servers) = machine.start_ensemble()?;
         let has_data = || servers.iter().all(|server| machine.has_znode_data(server));
-        eventually(
+        wait_until(
             &format!("the data is intact when `up` restarts after {previous_end}"),
             has_data,
         )?;
         drop(up);
-        eventually("a kill of `up` leaves no server", || servers.iter().all(Server::has_exited))?;
+        wait_until("a kill of `up` leaves no server", || servers.iter().all(Server::has_exited))?;
     }
     let data = machine.host_path(&machine.work).join(HOME).join("zablab-data");
     check("a directory with spaces and Chinese characters holds the data", data.is_dir())
@@ -172,14 +172,14 @@ impl TargetSystem {
         self.command(self.work.join(HOME).join(".local/bin/zablab"))
     }
 
-    fn cli(&self, server: &Server) -> Command {
+    fn cli_command(&self, server: &Server) -> Command {
         let mut cli = self.zablab();
         cli.args(["cli", "--timeout", "5000", "--server", &server.address]);
         cli
     }
 
     fn has_znode_data(&self, server: &Server) -> bool {
-        let result = self.cli(server).args(["get", ZNODE]).output();
+        let result = self.cli_command(server).args(["get", ZNODE]).output();
         result.is_ok_and(|result| result.stdout.trim_ascii() == DATA.as_bytes())
     }
 
@@ -193,7 +193,7 @@ impl TargetSystem {
     }
 
     /// Starts `zablab up`, and waits for `ready`.
-    fn up(&self) -> Result<(Process, Vec<Server>)> {
+    fn start_ensemble(&self) -> Result<(Process, Vec<Server>)> {
         let (client, http) = (self.port.to_string(), (self.port + 3).to_string());
         let mut up = self.zablab();
         up.args(["up", "--client-port", &client, "--http", &http]).stdout(Stdio::piped());
@@ -265,7 +265,7 @@ fn failure_stderr(command: &mut Command) -> Result<String> {
     Ok(String::from_utf8_lossy(stderr).into_owned())
 }
 
-fn eventually(claim: &str, holds: impl Fn() -> bool) -> Result {
+fn wait_until(claim: &str, holds: impl Fn() -> bool) -> Result {
     let deadline = Instant::now() + TIMEOUT;
     while !holds() {
         if Instant::now() > deadline {

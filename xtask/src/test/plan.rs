@@ -24,10 +24,10 @@ pub const DEFAULT_LAYERS: usize = 7;
 /// Every task, after its prerequisites. Earlier tasks start first, so the longest ones lead.
 pub const TASKS: &[Task] = &[
     setup("rust-tools", &[], |_| install::rust_components()),
-    setup("npm", &[], |_| page::tools().and_then(|()| page::packages())),
-    setup("ruff", &[], |_| install::ruff()),
-    setup("curl", &[], |_| install::curl()),
-    setup("chromium", &[], |_| install::chromium()),
+    setup("npm", &[], |_| page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())),
+    setup("ruff", &[], |_| install::install_ruff()),
+    setup("curl", &[], |_| install::install_curl()),
+    setup("chromium", &[], |_| install::install_chromium()),
     setup("clients", &[], |_| install::interop_clients()),
     setup("module", &[], |_| wasm::build()),
     setup("bundle", &["npm", "module"], |_| page::bundle()),
@@ -84,5 +84,5 @@ fn npm(script: &str) -> Command {
 }
 
 fn ruff(context: &mut Context, arguments: &[&str]) -> Result {
-    context.run(install::python().args(["-m", "ruff"]).args(arguments).current_dir(root()))
+    context.run(install::python_command().args(["-m", "ruff"]).args(arguments).current_dir(root()))
 }

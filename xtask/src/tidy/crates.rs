@@ -20,7 +20,7 @@ const ALLOWED: &[(&str, &str, &[&str])] = &[
 /// Returns a problem for each dependency that [`ALLOWED`] does not list.
 pub fn check() -> Result<Vec<Problem>> {
     let mut problems = Vec::new();
-    for member in members()? {
+    for member in workspace_members()? {
         let Some((_, dir, allowed)) = ALLOWED.iter().find(|(name, ..)| *name == member) else {
             let message = format!("{member} is missing from xtask/src/tidy/crates.rs");
             problems.push(Problem { path: PathBuf::from("Cargo.toml"), line: 0, message });
@@ -38,19 +38,19 @@ pub fn check() -> Result<Vec<Problem>> {
     Ok(problems)
 }
 
-fn members() -> Result<Vec<String>> {
-    tree(&["--workspace", "--depth", "0"])
+fn workspace_members() -> Result<Vec<String>> {
+    run_cargo_tree(&["--workspace", "--depth", "0"])
 }
 
 /// Returns a crate's transitive dependencies of all kinds.
 fn dependencies(member: &str) -> Result<Vec<String>> {
-    let mut names = tree(&["--package", member, "--edges", "all", "--target", "all"])?;
+    let mut names = run_cargo_tree(&["--package", member, "--edges", "all", "--target", "all"])?;
     names.retain(|name| name != member);
     Ok(names)
 }
 
 /// Runs `cargo tree` and returns the package names.
-fn tree(arguments: &[&str]) -> Result<Vec<String>> {
+fn run_cargo_tree(arguments: &[&str]) -> Result<Vec<String>> {
     let mut command = cargo();
     command.args(["tree", "--quiet", "--locked", "--prefix", "none", "--format", "{p}"]);
     let text = output(command.args(arguments))?;

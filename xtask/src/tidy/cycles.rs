@@ -25,7 +25,7 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
     let mut unseen: BTreeSet<&str> = ALLOWED.iter().map(|(file, _)| *file).collect();
     for dir in CRATES {
         let graph = ModuleGraph::read(root, dir)?;
-        for cycle in cycles(&graph) {
+        for cycle in find_cycles(&graph) {
             let known = cycle.iter().find(|file| unseen.contains(file.to_str().unwrap_or("")));
             if let Some(known) = known {
                 unseen.remove(known.to_str().unwrap_or(""));
@@ -44,7 +44,7 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
 }
 
 /// Returns the files of each cycle.
-fn cycles(graph: &ModuleGraph) -> Vec<Vec<PathBuf>> {
+fn find_cycles(graph: &ModuleGraph) -> Vec<Vec<PathBuf>> {
     let edges: BTreeMap<&Module, BTreeSet<&Module>> = graph
         .imports
         .iter()
@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     fn cycles(files: &[(&str, &str)]) -> Vec<Vec<PathBuf>> {
-        super::cycles(&ModuleGraph::from_sources(files))
+        super::find_cycles(&ModuleGraph::from_sources(files))
     }
 
     #[test]

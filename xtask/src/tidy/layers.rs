@@ -34,12 +34,12 @@ const LAYERS: [(&str, &str); 3] = [
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
     let mut problems = Vec::new();
     for (dir, layers) in LAYERS {
-        problems.extend(violations(&ModuleGraph::read(root, dir)?, layers));
+        problems.extend(find_layer_violations(&ModuleGraph::read(root, dir)?, layers));
     }
     Ok(problems)
 }
 
-fn violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
+fn find_layer_violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
     let layers: Vec<Module> = layers.split_whitespace().map(parse_module).collect();
     let layer = |module: &Module| {
         let enclosing = layers.iter().enumerate().filter(|(_, entry)| module.starts_with(entry));
@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     fn problems(layers: &str, files: &[(&str, &str)]) -> Vec<String> {
-        violations(&ModuleGraph::from_sources(files), layers)
+        find_layer_violations(&ModuleGraph::from_sources(files), layers)
             .iter()
             .map(Problem::to_string)
             .collect()

@@ -44,7 +44,7 @@ pub fn tidy() -> Result {
     problems.extend(layers::check(&root())?);
     problems.extend(sources::check(&root())?);
     let page = root().join(limits::PAGE);
-    if fs::read_to_string(&page).unwrap_or_default() != limits::page(&root())? {
+    if fs::read_to_string(&page).unwrap_or_default() != limits::render_page(&root())? {
         let message = "out of date; run `cargo xtask limits`".to_owned();
         problems.push(Problem { path: limits::PAGE.into(), line: 0, message });
     }

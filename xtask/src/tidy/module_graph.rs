@@ -56,9 +56,9 @@ impl ModuleGraph {
         }
         let text = without_tests(text);
         let mut imports = BTreeSet::new();
-        for (is_public, tree) in uses(&text) {
+        for (is_public, tree) in use_declarations(&text) {
             for path in expand(&tree) {
-                let Some(path) = self.absolute(module, &path) else { continue };
+                let Some(path) = self.resolve_path(module, &path) else { continue };
                 if is_public && let Some(name) = path.last() {
                     let name = [&module[..], std::slice::from_ref(name)].concat();
                     self.re_exports.insert(name, path);
@@ -72,7 +72,7 @@ impl ModuleGraph {
     }
 
     /// Resolves a path used in `module`. Returns `None` if the path is outside the crate.
-    fn absolute(&self, module: &Module, path: &[String]) -> Option<Module> {
+    fn resolve_path(&self, module: &Module, path: &[String]) -> Option<Module> {
         let (first, rest) = path.split_first()?;
         match first.as_str() {
             "crate" => Some(rest.to_vec()),
@@ -157,7 +157,7 @@ fn without_tests(text: &str) -> String {
 }
 
 /// Returns each `use` declaration: whether it is a re-export, and its use tree.
-fn uses(text: &str) -> Vec<(bool, String)> {
+fn use_declarations(text: &str) -> Vec<(bool, String)> {
     let mut found = Vec::new();
     let mut rest = text;
     while let Some((line, after)) = rest.split_once('\n') {

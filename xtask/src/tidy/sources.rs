@@ -120,8 +120,8 @@ fn reachable_files(root: &Path, paths: &[PathBuf]) -> Result<BTreeSet<PathBuf>> 
     while let Some(path) = waiting.pop() {
         let text = read(root, &path)?;
         let dir = module_dir(&path);
-        let beside = modules(&text).map(|name| dir.join(format!("{name}.rs")));
-        let inside = modules(&text).map(|name| dir.join(name).join("mod.rs"));
+        let beside = declared_modules(&text).map(|name| dir.join(format!("{name}.rs")));
+        let inside = declared_modules(&text).map(|name| dir.join(name).join("mod.rs"));
         let given = path_attributes(&text).map(|given| path.with_file_name("").join(given));
         let found = beside.chain(inside).chain(given).filter(|file| paths.contains(file));
         waiting.extend(found.filter(|file| !reachable.contains(file)));
@@ -156,7 +156,7 @@ fn module_dir(path: &Path) -> PathBuf {
 }
 
 /// Returns the names in `mod name;` declarations.
-fn modules(text: &str) -> impl Iterator<Item = &str> {
+fn declared_modules(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter_map(|line| {
         let declaration = line.trim().strip_suffix(';')?;
         let (visibility, name) = match declaration.strip_prefix("mod ") {
@@ -238,7 +238,7 @@ mod tests {
     #[test]
     fn parses_module_declarations() {
         let text = "mod a;\npub mod b;\n    pub(crate) mod c;\nmod d {\n// mod e;\nuse f;\n";
-        assert_eq!(modules(text).collect::<Vec<_>>(), ["a", "b", "c"]);
+        assert_eq!(declared_modules(text).collect::<Vec<_>>(), ["a", "b", "c"]);
     }
 
     #[test]

@@ -60,11 +60,11 @@ impl RwServerSearch {
 
 impl Session {
     /// Starts the next probe or times out the current one, if the deadline has passed.
-    pub(super) fn tick_search(&mut self, now: MonoTime, out: &mut Output<Effect>) {
+    pub(super) fn poll_rw_server_search(&mut self, now: MonoTime, out: &mut Output<Effect>) {
         let Some(search) = self.search.as_mut().filter(|search| search.due <= now) else { return };
         if let Some(probe) = search.probe.take() {
             out.push(Effect::Disconnect { conn: probe.conn });
-            return self.pause_search(now);
+            return self.schedule_next_probe(now);
         }
         let (conn, server) = (ConnId::outgoing(self.next_conn), search.server);
         self.next_conn += 1;
@@ -90,13 +90,13 @@ impl Session {
                 }
                 let (server, writes) = (probe.server, probe.answer.starts_with(READ_WRITE_REPLY));
                 out.push(Effect::Disconnect { conn });
-                self.pause_search(now);
+                self.schedule_next_probe(now);
                 if writes && matches!(self.phase, Phase::Connected(_)) {
                     self.next_server = server;
                     self.reconnect(now, out);
                 }
             }
-            Input::ConnDown { .. } => self.pause_search(now),
+            Input::ConnDown { .. } => self.schedule_next_probe(now),
             Input::Start
             | Input::Tick
             | Input::Submit { .. }
@@ -106,7 +106,7 @@ impl Session {
         }
     }
 
-    fn pause_search(&mut self, now: MonoTime) {
+    fn schedule_next_probe(&mut self, now: MonoTime) {
         if let Some(search) = &mut self.search {
             search.probe = None;
             search.due = now.plus_ms(search.pause_ms);

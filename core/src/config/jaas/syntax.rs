@@ -40,14 +40,14 @@ pub(super) fn parse(text: &str) -> Result<Sections, ConfigError> {
     let mut parser = Parser { rest: text, line: 1 };
     let mut sections = Sections::new();
     while parser.peek()?.is_some() {
-        let name = parser.word("the name of a section")?;
+        let name = parser.parse_word("the name of a section")?;
         if sections.contains_key(&name) {
             return Err(parser.error("a section name that is not already defined"));
         }
         parser.expect("{")?;
         let mut modules = Vec::new();
         while !parser.accept("}")? {
-            modules.push(parser.module()?);
+            modules.push(parser.parse_module()?);
         }
         parser.expect(";")?;
         sections.insert(name, modules);
@@ -61,18 +61,18 @@ struct Parser<'a> {
 }
 
 impl Parser<'_> {
-    fn module(&mut self) -> Result<Module, ConfigError> {
-        let class = self.word("a login module or }")?;
+    fn parse_module(&mut self) -> Result<Module, ConfigError> {
+        let class = self.parse_word("a login module or }")?;
         let line = self.line;
         let expected = "required, requisite, sufficient or optional";
-        if !FLAGS.contains(&self.word(expected)?.to_ascii_lowercase().as_str()) {
+        if !FLAGS.contains(&self.parse_word(expected)?.to_ascii_lowercase().as_str()) {
             return Err(self.error(expected));
         }
         let mut options = Vec::new();
         while !self.accept(";")? {
-            let name = self.word("an option or ;")?;
+            let name = self.parse_word("an option or ;")?;
             self.expect("=")?;
-            let text = self.word("a value in double quotes")?;
+            let text = self.parse_word("a value in double quotes")?;
             options.push((name, Value { text, line: self.line }));
         }
         Ok(Module { class, line, options })
@@ -125,10 +125,10 @@ impl Parser<'_> {
     }
 
     /// Parses an unquoted word or a double-quoted string.
-    fn word(&mut self, expected: &'static str) -> Result<String, ConfigError> {
+    fn parse_word(&mut self, expected: &'static str) -> Result<String, ConfigError> {
         let is_letter = |c: char| c.is_ascii_alphabetic() || "$_*".contains(c) || c >= '\u{a0}';
         match self.peek()? {
-            Some('"') => return self.quoted(),
+            Some('"') => return self.parse_quoted_string(),
             Some(first) if is_letter(first) => {}
             Some(_) | None => return Err(self.error(expected)),
         }
@@ -141,7 +141,7 @@ impl Parser<'_> {
         Ok(String::from(word))
     }
 
-    fn quoted(&mut self) -> Result<String, ConfigError> {
+    fn parse_quoted_string(&mut self) -> Result<String, ConfigError> {
         let mut text = String::new();
         let mut rest = &self.rest[1..];
         while let Some(end) = rest.find(['"', '\\', '\r', '\n']) {

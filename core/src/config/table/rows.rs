@@ -361,7 +361,7 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "admin.restore.enabled" Ignored("false")
             "the restore command is not supported; restore from files instead";
         File Text "metricsProvider.httpsPort metricsProvider.ssl.*" Ignored("")
-            "TLS for metrics is not supported, so the metrics port stays closed";
+            "TLS for metrics is not supported, so the metrics port is disabled";
         Both Word "messageTracker.Enabled" Ignored("false")
             "recent quorum packets are not tracked; use --log debug to see them";
         Both Word "pathStats.enabled" Ignored("false")

@@ -119,7 +119,7 @@ fn line(row: &Row) -> String {
 }
 
 #[test]
-fn the_manual_has_the_table_of_keys() {
+fn config_reference_is_up_to_date() {
     let page = fs::read_to_string(PAGE).expect("the manual exists");
     let (prose, _) = page.split_once(MARKER).expect("the page contains the marker");
     let mut fresh = format!("{prose}{MARKER}");

@@ -45,7 +45,8 @@ impl Response {
             uri: uri.as_bytes(),
             authzid: None,
         };
-        let [username, nonce, cnonce] = [proof.username, proof.nonce, cnonce].map(escaped);
+        let [username, nonce, cnonce] =
+            [proof.username, proof.nonce, cnonce].map(escape_quoted_string);
         let token = format!(
             "charset=utf-8,username=\"{username}\",realm=\"{realm}\",nonce=\"{nonce}\",\
              nc=00000001,cnonce=\"{cnonce}\",digest-uri=\"{uri}\",response={},qop=auth",
@@ -66,6 +67,6 @@ impl Response {
     }
 }
 
-fn escaped(text: &str) -> String {
+fn escape_quoted_string(text: &str) -> String {
     text.replace('\\', "\\\\").replace('"', "\\\"")
 }

@@ -269,7 +269,7 @@ fn rejects_commands_not_in_whitelist() {
 
 #[test]
 fn formats_averages_like_zookeeper() {
-    let shown = |sum, count| Mean::of(sum, count).to_string();
+    let shown = |sum, count| Mean::from_sum_and_count(sum, count).to_string();
     assert_eq!(shown(0, 0), "0.0");
     assert_eq!(shown(293, 7), "41.8571");
     assert_eq!(shown(58, 5), "11.6");

@@ -20,7 +20,7 @@ use x509_parser::oid_registry::OID_X509_COMMON_NAME;
 use x509_parser::public_key::PublicKey;
 use x509_parser::x509::{AttributeTypeAndValue, X509Version};
 
-use crate::net::subject::rfc2253;
+use crate::net::subject::format_rfc2253;
 use crate::net::tls_error::date;
 
 /// The extensions that path validation interprets, and that may therefore be critical: key usage,
@@ -85,7 +85,7 @@ impl<'a> Certificate<'a> {
 
     /// Returns the subject in the form used in ACLs.
     pub fn subject_text(&self) -> Option<String> {
-        rfc2253(AnyRef::from_der(self.subject().as_raw()).ok()?.value())
+        format_rfc2253(AnyRef::from_der(self.subject().as_raw()).ok()?.value())
     }
 
     /// Returns the quoted subject with control characters escaped, for use in messages.

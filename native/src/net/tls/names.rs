@@ -13,7 +13,7 @@ use x509_parser::extensions::{GeneralName, GeneralSubtree, NameConstraints, Pars
 use x509_parser::x509::{AttributeTypeAndValue, X509Name};
 
 use super::certificate::{Certificate, attribute_text, escape_control_chars};
-use crate::net::subject::keyword;
+use crate::net::subject::attribute_keyword;
 
 /// An attribute's OID, its string type if significant, and its value.
 type Attribute = (Vec<u8>, Option<u32>, Vec<u8>);
@@ -24,17 +24,17 @@ pub fn is_same_name(a: &X509Name<'_>, b: &X509Name<'_>) -> bool {
     // Compare attribute counts first, because normalizing a long, peer-supplied name is expensive.
     a.as_raw() == b.as_raw()
         || (a.iter_attributes().count() == b.iter_attributes().count()
-            && canonical(a, false) == canonical(b, false))
+            && canonical_attributes(a, false) == canonical_attributes(b, false))
 }
 
 /// Returns the canonical attributes of each relative distinguished name. With `is_loose`, all
 /// strings are normalized.
-fn canonical(name: &X509Name<'_>, is_loose: bool) -> Vec<Vec<Attribute>> {
+fn canonical_attributes(name: &X509Name<'_>, is_loose: bool) -> Vec<Vec<Attribute>> {
     let attribute = |attribute: &AttributeTypeAndValue<'_>| {
         let (id, tag) = (attribute.attr_type().as_bytes(), attribute.attr_value().tag());
         let is_text = [Tag::PrintableString, Tag::Utf8String].contains(&tag);
         match attribute.as_str() {
-            Ok(text) if is_loose || (is_text && keyword(id).is_some()) => {
+            Ok(text) if is_loose || (is_text && attribute_keyword(id).is_some()) => {
                 let words: Vec<&str> = text.split(' ').filter(|word| !word.is_empty()).collect();
                 (id.to_vec(), None, words.join(" ").to_uppercase().to_lowercase().into_bytes())
             }
@@ -68,7 +68,7 @@ pub fn check_name_constraints(
         }
         let common = certificate.common_name();
         let common = common.as_deref().filter(|_| as_java);
-        let address = common.and_then(|name| name.parse().ok()).map(octets);
+        let address = common.and_then(|name| name.parse().ok()).map(address_octets);
         let host = match &address {
             Some(octets) => Some(GeneralName::IPAddress(octets)),
             None => common.filter(|name| is_host_name(name)).map(GeneralName::DNSName),
@@ -174,7 +174,7 @@ fn is_within(
             // Java also normalizes Unicode, so it may find a match where this comparison does not.
             let mut attributes = name.iter_attributes().chain(base.iter_attributes());
             let is_exact = attributes.all(|it| it.as_str().is_ok_and(str::is_ascii));
-            let [name, base] = [name, base].map(|it| canonical(it, is_exclusion));
+            let [name, base] = [name, base].map(|it| canonical_attributes(it, is_exclusion));
             (is_exact || !is_exclusion).then(|| name.starts_with(&base))
         }
         _ => None,
@@ -185,7 +185,7 @@ fn is_host_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-.*".contains(c))
 }
 
-fn octets(address: IpAddr) -> Vec<u8> {
+fn address_octets(address: IpAddr) -> Vec<u8> {
     match address {
         IpAddr::V4(address) => address.octets().into(),
         IpAddr::V6(address) => address.octets().into(),

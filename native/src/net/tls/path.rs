@@ -182,17 +182,18 @@ fn check_policies(path: &[&Certificate<'_>]) -> Result<(), CertificateError> {
     let Some(requiring) = requires_policy else { return Ok(()) };
     let is_common = |policy: &PolicyInformation<'_>| {
         let id = policy.policy_id.as_bytes();
-        let lists =
-            |it: &&Certificate<'_>| policies(it).iter().any(|p| p.policy_id.as_bytes() == id);
+        let lists = |it: &&Certificate<'_>| {
+            certificate_policies(it).iter().any(|p| p.policy_id.as_bytes() == id)
+        };
         id != ANY_POLICY && path.iter().all(lists)
     };
-    if !has_mappings && policies(requiring).iter().any(is_common) {
+    if !has_mappings && certificate_policies(requiring).iter().any(is_common) {
         return Ok(());
     }
     Err(requiring.unsupported("it requires a policy that every certificate of the chain lists"))
 }
 
-fn policies<'c, 'a>(certificate: &'c Certificate<'a>) -> &'c [PolicyInformation<'a>] {
+fn certificate_policies<'c, 'a>(certificate: &'c Certificate<'a>) -> &'c [PolicyInformation<'a>] {
     let listed = certificate.parsed_extensions().find_map(|extension| match extension {
         ParsedExtension::CertificatePolicies(policies) => Some(&policies[..]),
         _ => None,

@@ -66,7 +66,7 @@ impl<T> Watcher<T> {
     /// Performs the initial load.
     pub fn new(tls: &TlsContext, load: Load<T>) -> Result<(Watcher<T>, Reloadable<T>), String> {
         // Read the contents before loading, so that a change in between is not missed.
-        let seen = contents(tls);
+        let seen = read_store_files(tls);
         let (latest, current) = watch::channel(Arc::new(load(tls)?));
         Ok((Watcher { tls: tls.clone(), load, seen, latest }, Reloadable(current)))
     }
@@ -74,7 +74,7 @@ impl<T> Watcher<T> {
     /// Reloads the value if a file has changed. A partially written file is retried when it changes
     /// again.
     pub fn poll(&mut self) {
-        let now = contents(&self.tls);
+        let now = read_store_files(&self.tls);
         if now == self.seen {
             return;
         }
@@ -97,7 +97,7 @@ impl<T> Watcher<T> {
     }
 }
 
-fn contents(tls: &TlsContext) -> Contents {
+fn read_store_files(tls: &TlsContext) -> Contents {
     let stores = iter::once(&tls.key_store).chain(&tls.trust_store);
     let paths = stores.flat_map(|store| iter::once(&store.location).chain(&store.password_path));
     paths.map(|path| fs::read(path).ok()).collect()

@@ -70,13 +70,13 @@ impl Writer<'_> {
         }
     }
 
-    fn quoted(&mut self, plain: &[u8]) {
+    fn write_quoted(&mut self, plain: &[u8]) {
         self.put_byte(b'"');
         self.put(plain);
         self.put_byte(b'"');
     }
 
-    fn escaped(&mut self, byte: u8) {
+    fn write_escaped(&mut self, byte: u8) {
         match byte {
             b'"' | b'\\' => self.put(&[b'\\', byte]),
             0x08 => self.put(b"\\b"),
@@ -88,9 +88,9 @@ impl Writer<'_> {
         }
     }
 
-    fn literal(&mut self, plain: &[u8]) -> WriteResult {
+    fn write_literal(&mut self, plain: &[u8]) -> WriteResult {
         match self.is_key {
-            true => self.quoted(plain),
+            true => self.write_quoted(plain),
             false => self.put(plain),
         }
         Ok(())
@@ -102,7 +102,7 @@ impl Writer<'_> {
         self
     }
 
-    fn item(&mut self) -> &mut Self {
+    fn begin_item(&mut self) -> &mut Self {
         if !self.is_empty {
             self.put_byte(b',');
         }
@@ -112,7 +112,7 @@ impl Writer<'_> {
 
     /// Writes an object key. Field and variant names never need escaping.
     fn field(&mut self, name: &str) -> &mut Self {
-        self.item().quoted(name.as_bytes());
+        self.begin_item().write_quoted(name.as_bytes());
         self.put_byte(b':');
         self
     }
@@ -148,11 +148,11 @@ impl Serializer for &mut Writer<'_> {
     widened!(serialize_f64: serialize_f32(f32));
 
     fn serialize_i64(self, number: i64) -> WriteResult {
-        self.literal(Decimal::new().prepend_signed(number).as_bytes())
+        self.write_literal(Decimal::new().prepend_signed(number).as_bytes())
     }
 
     fn serialize_u64(self, number: u64) -> WriteResult {
-        self.literal(Decimal::new().prepend_unsigned(number).as_bytes())
+        self.write_literal(Decimal::new().prepend_unsigned(number).as_bytes())
     }
 
     fn serialize_f64(self, _: f64) -> WriteResult {
@@ -160,7 +160,7 @@ impl Serializer for &mut Writer<'_> {
     }
 
     fn serialize_bool(self, is: bool) -> WriteResult {
-        self.literal(if is { b"true" } else { b"false" })
+        self.write_literal(if is { b"true" } else { b"false" })
     }
 
     fn serialize_char(self, letter: char) -> WriteResult {
@@ -172,7 +172,7 @@ impl Serializer for &mut Writer<'_> {
         let mut rest = text.as_bytes();
         while let Some(at) = rest.iter().position(|byte| matches!(byte, ..b' ' | b'"' | b'\\')) {
             self.put(&rest[..at]);
-            self.escaped(rest[at]);
+            self.write_escaped(rest[at]);
             rest = &rest[at + 1..];
         }
         self.put(rest);
@@ -193,7 +193,7 @@ impl Serializer for &mut Writer<'_> {
     }
 
     fn serialize_unit(self) -> WriteResult {
-        self.literal(b"null")
+        self.write_literal(b"null")
     }
 
     fn serialize_unit_struct(self, _: &str) -> WriteResult {
@@ -201,7 +201,7 @@ impl Serializer for &mut Writer<'_> {
     }
 
     fn serialize_unit_variant(self, _: &str, _: u32, variant: &str) -> WriteResult {
-        self.quoted(variant.as_bytes());
+        self.write_quoted(variant.as_bytes());
         Ok(())
     }
 
@@ -279,10 +279,10 @@ macro_rules! compound {
     };
 }
 
-compound!(SerializeSeq::serialize_element, item(), b"]");
-compound!(SerializeTuple::serialize_element, item(), b"]");
-compound!(SerializeTupleStruct::serialize_field, item(), b"]");
-compound!(SerializeTupleVariant::serialize_field, item(), b"]}");
+compound!(SerializeSeq::serialize_element, begin_item(), b"]");
+compound!(SerializeTuple::serialize_element, begin_item(), b"]");
+compound!(SerializeTupleStruct::serialize_field, begin_item(), b"]");
+compound!(SerializeTupleVariant::serialize_field, begin_item(), b"]}");
 compound!(SerializeStruct::serialize_field, field(name), b"}");
 compound!(SerializeStructVariant::serialize_field, field(name), b"}}");
 
@@ -292,7 +292,7 @@ impl ser::SerializeMap for &mut Writer<'_> {
 
     fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> WriteResult {
         self.is_key = true;
-        key.serialize(self.item())?;
+        key.serialize(self.begin_item())?;
         self.is_key = false;
         self.put_byte(b':');
         Ok(())

@@ -81,8 +81,8 @@ impl ExactStep {
                 Some(ExactStep::Retime { lane, seq, in_us: in_us.parse().ok()? })
             }
             "planned" => (object == "fault").then_some(ExactStep::Planned),
-            "tcp-timeout" => lane(object).map(|lane| ExactStep::GiveUp { lane }),
-            "release" => lane(object).map(|lane| ExactStep::Release { lane }),
+            "tcp-timeout" => parse_half_connection(object).map(|lane| ExactStep::GiveUp { lane }),
+            "release" => parse_half_connection(object).map(|lane| ExactStep::Release { lane }),
             "tick" => Host::try_from(object.to_owned()).ok().map(|host| ExactStep::Tick { host }),
             "complete-io" => parse_server_id(object).map(|server| ExactStep::CompleteIo { server }),
             "complete-snapshot" => {
@@ -96,10 +96,10 @@ impl ExactStep {
 
 fn parse_message_id(text: &str) -> Option<(HalfConnectionId, u64)> {
     let (name, seq) = text.split_once('.')?;
-    Some((lane(name)?, seq.parse().ok()?))
+    Some((parse_half_connection(name)?, seq.parse().ok()?))
 }
 
-fn lane(text: &str) -> Option<HalfConnectionId> {
+fn parse_half_connection(text: &str) -> Option<HalfConnectionId> {
     HalfConnectionId::try_from(text.to_owned()).ok()
 }
 
@@ -111,16 +111,26 @@ impl fmt::Display for ExactStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let lane = |lane: &HalfConnectionId| String::from(*lane);
         match self {
-            ExactStep::Deliver { lane: on, seq } => write!(f, "deliver {}.{seq}", lane(on)),
-            ExactStep::GiveUp { lane: on } => write!(f, "tcp-timeout {}", lane(on)),
+            ExactStep::Deliver { lane: on, seq } => {
+                write!(f, "deliver {}.{seq}", lane(on))
+            }
+            ExactStep::GiveUp { lane: on } => {
+                write!(f, "tcp-timeout {}", lane(on))
+            }
             ExactStep::Tick { host } => write!(f, "tick {host}"),
             ExactStep::CompleteIo { server } => write!(f, "complete-io {server}"),
             ExactStep::CompleteSnapshot { server } => write!(f, "complete-snapshot {server}"),
-            ExactStep::Hold { lane: on, seq } => write!(f, "hold {}.{seq}", lane(on)),
-            ExactStep::Lose { lane: on, seq } => write!(f, "drop {}.{seq}", lane(on)),
+            ExactStep::Hold { lane: on, seq } => {
+                write!(f, "hold {}.{seq}", lane(on))
+            }
+            ExactStep::Lose { lane: on, seq } => {
+                write!(f, "drop {}.{seq}", lane(on))
+            }
             ExactStep::Release { lane: on } => write!(f, "release {}", lane(on)),
             ExactStep::Reset { link } => write!(f, "reset {}", link.0),
-            ExactStep::Duplicate { lane: on, seq } => write!(f, "duplicate {}.{seq}", lane(on)),
+            ExactStep::Duplicate { lane: on, seq } => {
+                write!(f, "duplicate {}.{seq}", lane(on))
+            }
             ExactStep::Retime { lane: on, seq, in_us } => {
                 write!(f, "retime {}.{seq} {in_us}", lane(on))
             }

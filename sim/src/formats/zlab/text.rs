@@ -53,16 +53,16 @@ pub(super) fn read(text: &str) -> Result<RecordedRun, ParseError> {
         return lines.error_at_previous(CONTENT_HEADER);
     }
     let core = lines.value("core")?;
-    let given = lines.given()?;
-    let branches = lines.branches()?;
+    let given = lines.parse_given_lines()?;
+    let branches = lines.parse_branches()?;
     let cursor = lines.value("cursor")?;
     let cursor = match cursor.split_once(' ').and_then(|(branch, at)| parse_position(branch, at)) {
         Some(cursor) if position_exists(&branches, cursor) => cursor,
         Some(_) | None => return lines.error_at_previous("an existing branch and position"),
     };
-    let select = lines.optional("select")?;
-    let tab = lines.optional("tab")?;
-    let lesson = lines.optional("lesson")?;
+    let select = lines.parse_optional_field("select")?;
+    let tab = lines.parse_optional_field("tab")?;
+    let lesson = lines.parse_optional_field("lesson")?;
     let hash = lines.value("hash")?;
     let hash = match u64::from_str_radix(&hash, 16) {
         Ok(number) if format!("{number:016x}") == hash => number,
@@ -100,7 +100,7 @@ impl<'a> Lines<'a> {
         Err(ParseError { line, column: 1, expected: expected.to_owned(), found })
     }
 
-    fn optional(&mut self, name: &str) -> Result<Option<String>, ParseError> {
+    fn parse_optional_field(&mut self, name: &str) -> Result<Option<String>, ParseError> {
         let Some(value) = self.peek().and_then(|line| line.strip_prefix(name)) else {
             return Ok(None);
         };
@@ -118,7 +118,7 @@ impl<'a> Lines<'a> {
     }
 
     fn value(&mut self, name: &str) -> Result<String, ParseError> {
-        match self.optional(name)? {
+        match self.parse_optional_field(name)? {
             Some(value) => Ok(value),
             None => {
                 self.at += 1;
@@ -128,7 +128,7 @@ impl<'a> Lines<'a> {
     }
 
     /// Parses the `given` lines with the script parser.
-    fn given(&mut self) -> Result<Vec<Given>, ParseError> {
+    fn parse_given_lines(&mut self) -> Result<Vec<Given>, ParseError> {
         let mut all = Vec::new();
         while let Some(line) = self.peek().filter(|line| line.starts_with("given ")) {
             self.at += 1;
@@ -143,7 +143,7 @@ impl<'a> Lines<'a> {
         Ok(all)
     }
 
-    fn branches(&mut self) -> Result<Vec<Branch>, ParseError> {
+    fn parse_branches(&mut self) -> Result<Vec<Branch>, ParseError> {
         let mut branches: Vec<Branch> = Vec::new();
         let (mut moves, mut auto, mut budget) = (0, 0, RequestBudget::default());
         while let Some(line) = self.peek().filter(|line| !line.starts_with("cursor ")) {

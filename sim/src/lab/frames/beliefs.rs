@@ -46,20 +46,21 @@ impl Beliefs {
     ) -> Beliefs {
         let up = servers.get(&sid).and_then(|frame| frame.up.as_ref());
         let leader = up.filter(|up| up.phase == Phase::Broadcast).and_then(|up| up.leader);
-        let is_deposed = |leader| leader != sid && successor(world, servers, leader).is_some();
+        let is_deposed =
+            |leader| leader != sid && newer_epoch_and_leader(world, servers, leader).is_some();
         Beliefs {
-            deposed: successor(world, servers, sid).map(|(epoch, by)| DeposedFrame {
+            deposed: newer_epoch_and_leader(world, servers, sid).map(|(epoch, by)| DeposedFrame {
                 by,
                 epoch,
                 steps_down_us: step_down_time(world, sid),
             }),
             follows_deposed: leader.is_some_and(is_deposed),
             behind: is_behind(world, sid),
-            vote_lead: votes::lead(world, servers, sid),
+            vote_lead: votes::compare_with_runner_up(world, servers, sid),
         }
     }
 
-    pub(super) fn of(frame: &ServerFrame) -> Beliefs {
+    pub(super) fn from_frame(frame: &ServerFrame) -> Beliefs {
         let ServerFrame { deposed, follows_deposed, behind, vote_lead, .. } = *frame;
         Beliefs { deposed, follows_deposed, behind, vote_lead }
     }
@@ -79,7 +80,7 @@ pub(super) fn is_behind(world: &World, sid: ServerId) -> bool {
 }
 
 /// Returns the later epoch and its leader, if `sid` still leads an earlier epoch.
-fn successor(
+fn newer_epoch_and_leader(
     world: &World,
     servers: &SortedMap<ServerId, ServerFrame>,
     sid: ServerId,

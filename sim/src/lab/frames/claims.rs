@@ -21,7 +21,7 @@ enum ClaimZnode {
 }
 
 impl ClaimZnode {
-    fn of(verb: Verb) -> Option<ClaimZnode> {
+    fn from_verb(verb: Verb) -> Option<ClaimZnode> {
         let sequential = |kind, blockers| Some(ClaimZnode::Sequential { kind, blockers });
         match verb {
             Verb::HerdLock | Verb::Run => Some(ClaimZnode::Single),
@@ -60,7 +60,7 @@ pub(super) fn claim_frame(
         waits_for: None,
         lost: false,
     };
-    let (Some(shape), Some(session)) = (ClaimZnode::of(verb), session) else { return frame };
+    let (Some(shape), Some(session)) = (ClaimZnode::from_verb(verb), session) else { return frame };
     let committed = world.committed();
     let tree = &committed.database.tree;
     let Some(own) = tree.ephemerals_of(session).find(|own| shape.matches(recipe, own)) else {

@@ -58,9 +58,9 @@ pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> 
             Some(SessionState::Closed | SessionState::AuthFailed) => ClientState::Closed,
         },
         read_only: matches!(client.state(), Some(SessionState::ConnectedReadOnly { .. })),
-        server: server(world, id),
+        server: current_server(world, id),
         session,
-        pending: client.pending_calls().map(call).collect(),
+        pending: client.pending_calls().map(call_frame).collect(),
         done: recent_calls(client),
         claims: client.claims().map(claim).collect(),
         watches: watches.map(watch).collect(),
@@ -71,7 +71,7 @@ pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> 
 }
 
 /// Returns the server that the client is connected or connecting to.
-fn server(world: &World, id: ClientId) -> Option<ServerId> {
+fn current_server(world: &World, id: ClientId) -> Option<ServerId> {
     let host = Host::Client(id);
     let newest = world.net().conns_of(host).into_iter().next_back()?;
     let lane = world.net().incoming_half(host, newest)?;
@@ -83,7 +83,7 @@ fn server(world: &World, id: ClientId) -> Option<ServerId> {
 
 /// Returns the znode whose data a step reads or writes. A create counts only if it has data and a
 /// fixed name, which excludes parents of locks and items of queues.
-pub(super) fn subject(step: &Step) -> Option<String> {
+pub(super) fn accessed_znode(step: &Step) -> Option<String> {
     let Step::Act { op, .. } = step else { return None };
     let path = match &**op {
         ClientOp::Request(Request::GetData { path, .. }) => path,
@@ -102,12 +102,12 @@ pub(super) fn subject(step: &Step) -> Option<String> {
 
 fn recent_calls(client: &Client) -> Vec<CallFrame> {
     let ended = client.history().iter().rev().filter(|call| call.returned.is_some());
-    let mut newest: Vec<CallFrame> = ended.take(COMPLETED_CALLS_MAX).map(call).collect();
+    let mut newest: Vec<CallFrame> = ended.take(COMPLETED_CALLS_MAX).map(call_frame).collect();
     newest.reverse();
     newest
 }
 
-fn call(call: &Call) -> CallFrame {
+fn call_frame(call: &Call) -> CallFrame {
     let outcome = call.returned.as_ref().map(|(_, outcome)| outcome);
     CallFrame {
         call: call.id.0.to_string(),

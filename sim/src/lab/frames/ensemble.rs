@@ -68,7 +68,7 @@ pub enum EnsemblePhase {
 type Servers = SortedMap<ServerId, ServerFrame>;
 
 /// A phase with its leader and epoch.
-type PhaseOf = (EnsemblePhase, Option<ServerId>, Option<Epoch>);
+type PhaseSummary = (EnsemblePhase, Option<ServerId>, Option<Epoch>);
 
 pub(super) fn ensemble_frame(
     world: &World,
@@ -99,7 +99,7 @@ pub(super) fn ensemble_frame(
     }
 }
 
-fn zab_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseOf {
+fn zab_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseSummary {
     let running = || {
         let unpaused = servers.values().filter(|frame| !frame.paused);
         unpaused.filter_map(|frame| Some((frame.sid, frame.up.as_ref()?)))
@@ -164,7 +164,7 @@ pub(super) fn can_commit(
     is_quorum(world, synced.filter(follows).chain([sid]).collect())
 }
 
-fn paxos_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseOf {
+fn paxos_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseSummary {
     if world.checker().chosen().is_some() {
         return (EnsemblePhase::Chosen, None, None);
     }

@@ -92,14 +92,14 @@ impl FrameBuilder {
     /// state.
     pub fn full_frame(&self, world: &World, events: &[TraceEvent]) -> Frame {
         let (told, noise) =
-            narration::narrate_step(&self.context(world, events, &SortedMap::new()));
+            narration::narrate_step(&self.step_context(world, events, &SortedMap::new()));
         Frame {
             position: self.position,
             at_us: world.now(),
             step: None,
             told,
             noise,
-            mark: timeline_marks::mark(events, self.committed > 0, self.violations > 0),
+            mark: timeline_marks::mark_for_step(events, self.committed > 0, self.violations > 0),
             servers: self.servers.values().cloned().collect(),
             trees: znodes::full_trees(world),
             clients: self.clients.values().cloned().collect(),
@@ -109,9 +109,9 @@ impl FrameBuilder {
             sent: in_flight_messages(world),
             ended: Vec::new(),
             held: Some(self.held_messages.clone()),
-            broken: violations(world, 0),
+            broken: new_violation_frames(world, 0),
             syncs: None,
-            chosen: chosen(world, 0),
+            chosen: chosen_ballots_if_changed(world, 0),
             ensemble: self.ensemble.clone(),
             committed: znodes::diff_committed(world, &mut DataTree::empty()),
             compared: None,
@@ -133,23 +133,23 @@ impl FrameBuilder {
         let committed = world.checker().committed_count();
         let grew = committed > std::mem::replace(&mut self.committed, committed);
         let faults = faults::update(world, step, &mut self.faults);
-        let broken = violations(world, self.violations);
+        let broken = new_violation_frames(world, self.violations);
         self.violations += broken.len();
-        let chosen = chosen(world, self.chosen);
+        let chosen = chosen_ballots_if_changed(world, self.chosen);
         self.chosen += chosen.as_ref().map_or(0, Vec::len);
         let (sent, ended) = message_changes(world, events);
         let before = self.previous_states(world);
-        let connected = step_context::connected(&self.clients);
+        let connected = step_context::connected_clients(&self.clients);
         let mut news = Vec::new();
-        let servers = self.servers(world, cuts.is_some(), grew, &mut news);
+        let servers = self.changed_server_frames(world, cuts.is_some(), grew, &mut news);
         let committed = znodes::diff_committed(world, &mut self.committed_tree);
-        let clients = self.clients(world, grew || committed.is_some(), &mut news);
+        let clients = self.changed_client_frames(world, grew || committed.is_some(), &mut news);
         let ensemble = Some(ensemble_frame(world, &self.servers, &self.faults));
         let ensemble = update_if_changed(&mut self.ensemble, ensemble).flatten();
         let filled = step_context::quorums_reached(events, &before, &self.servers);
-        let context = self.context(world, events, &before);
+        let context = self.step_context(world, events, &before);
         let context = StepContext { connected: &connected, quorums_reached: &filled, ..context };
-        let compared = votes::decisions(&context);
+        let compared = votes::vote_decisions(&context);
         let (mut told, mut noise) = narration::narrate_step(&context);
         if noise && !news.is_empty() {
             (told, noise) = (Vec::new(), false);
@@ -164,7 +164,7 @@ impl FrameBuilder {
             step: Some(text),
             told,
             noise,
-            mark: timeline_marks::mark(events, grew, !broken.is_empty()),
+            mark: timeline_marks::mark_for_step(events, grew, !broken.is_empty()),
             servers,
             trees: znodes::diff_changed(world, &mut self.trees),
             clients,
@@ -180,20 +180,20 @@ impl FrameBuilder {
             ensemble,
             committed,
             compared,
-            subject: client::subject(step),
+            subject: client::accessed_znode(step),
         }
     }
 
     /// Returns the previous state of the servers that the step may have changed.
     fn previous_states(&self, world: &World) -> SortedMap<ServerId, PreviousState> {
         let servers = world.changed_hosts().iter().filter_map(|host| match host {
-            Host::Server(sid) => Some((*sid, PreviousState::of(self.servers.get(sid)?))),
+            Host::Server(sid) => Some((*sid, PreviousState::from_frame(self.servers.get(sid)?))),
             Host::Client(_) => None,
         });
         servers.collect()
     }
 
-    fn context<'a>(
+    fn step_context<'a>(
         &'a self,
         world: &'a World,
         events: &'a [TraceEvent],
@@ -212,7 +212,7 @@ impl FrameBuilder {
     }
 
     /// Returns the servers that changed, and adds the narration of newly deposed leaders to `news`.
-    fn servers(
+    fn changed_server_frames(
         &mut self,
         world: &World,
         cut: bool,
@@ -259,7 +259,7 @@ impl FrameBuilder {
         for (sid, _) in world.nodes() {
             let now = Beliefs::compute(world, &self.servers, sid);
             let Some(frame) = self.servers.get_mut(&sid) else { continue };
-            if Beliefs::of(frame) == now {
+            if Beliefs::from_frame(frame) == now {
                 continue;
             }
             let was_deposed = frame.deposed.is_some();
@@ -272,7 +272,7 @@ impl FrameBuilder {
 
     /// Returns the clients that changed, and adds the narration of their lost locks to `news`.
     /// `committed` is true if the step changed the committed state.
-    fn clients(
+    fn changed_client_frames(
         &mut self,
         world: &World,
         committed: bool,
@@ -312,7 +312,7 @@ impl FrameBuilder {
         let read = self.disks.get(&sid).map_or(&[][..], Vec::as_slice);
         let mut now = server::server_frame(world, sid, node, read);
         if let Some(before) = self.servers.get(&sid) {
-            Beliefs::of(before).write_to(&mut now);
+            Beliefs::from_frame(before).write_to(&mut now);
         }
         if self.servers.get(&sid) == Some(&now) {
             return false;
@@ -357,11 +357,11 @@ pub(super) fn in_flight_messages(world: &World) -> Vec<MessageFrame> {
     items.collect()
 }
 
-fn violations(world: &World, known: usize) -> Vec<ViolationFrame> {
+fn new_violation_frames(world: &World, known: usize) -> Vec<ViolationFrame> {
     world.violations().iter().skip(known).map(violations::violation_frame).collect()
 }
 
-fn chosen(world: &World, known: usize) -> Option<Vec<Ballot>> {
+fn chosen_ballots_if_changed(world: &World, known: usize) -> Option<Vec<Ballot>> {
     let all = world.checker().chosen_ballots();
     (all.len() > known).then(|| all.skip(known).collect())
 }

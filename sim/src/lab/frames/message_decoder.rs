@@ -75,7 +75,7 @@ impl MessageInfo {
         self
     }
 
-    fn quiet(mut self) -> MessageInfo {
+    fn mark_quiet(mut self) -> MessageInfo {
         self.quiet = true;
         self
     }
@@ -94,29 +94,37 @@ impl MessageInfo {
 /// Decodes a message, given its port kind, direction and sequence number.
 pub(super) fn describe(port: PortKind, to: Side, seq: u64, parts: &[Bytes]) -> MessageInfo {
     let info = match (port, to) {
-        (PortKind::Election, Side::Acceptor) if seq == FIRST_MESSAGE_SEQ => initial_message(parts),
-        (PortKind::Election, _) => notification(parts),
-        (PortKind::Quorum, _) => packet(parts, to),
-        (PortKind::Client, Side::Acceptor) if seq == FIRST_MESSAGE_SEQ => connect_request(parts),
-        (PortKind::Client, Side::Acceptor) => request(parts),
-        (PortKind::Client, Side::Opener) if seq == FIRST_MESSAGE_SEQ => connect_response(parts),
-        (PortKind::Client, Side::Opener) => client_reply(parts),
+        (PortKind::Election, Side::Acceptor) if seq == FIRST_MESSAGE_SEQ => {
+            describe_initial_message(parts)
+        }
+        (PortKind::Election, _) => describe_notification(parts),
+        (PortKind::Quorum, _) => describe_quorum_packet(parts, to),
+        (PortKind::Client, Side::Acceptor) if seq == FIRST_MESSAGE_SEQ => {
+            describe_connect_request(parts)
+        }
+        (PortKind::Client, Side::Acceptor) => describe_request(parts),
+        (PortKind::Client, Side::Opener) if seq == FIRST_MESSAGE_SEQ => {
+            describe_connect_response(parts)
+        }
+        (PortKind::Client, Side::Opener) => describe_client_reply(parts),
     };
     // Only an injected bug can produce a message that fails to decode.
-    info.unwrap_or_else(|| MessageInfo::new(MessageCategory::Link, "?", "UNKNOWN").quiet())
+    info.unwrap_or_else(|| MessageInfo::new(MessageCategory::Link, "?", "UNKNOWN").mark_quiet())
 }
 
 /// Decodes a datagram.
 pub(super) fn describe_datagram(parts: &[Bytes]) -> MessageInfo {
     match parts.first().and_then(DatagramPayload::decode) {
-        Some(DatagramPayload::Paxos(message)) => paxos_message(&message),
-        Some(content @ DatagramPayload::Poll(poll)) => poll_message(content.name(), poll),
-        Some(content @ DatagramPayload::Push(push)) => push_message(content.name(), push),
-        None => MessageInfo::new(MessageCategory::Link, "?", "UNKNOWN").quiet(),
+        Some(DatagramPayload::Paxos(message)) => describe_paxos_message(&message),
+        Some(content @ DatagramPayload::Poll(poll)) => describe_poll_message(content.name(), poll),
+        Some(content @ DatagramPayload::Push(push)) => {
+            describe_auth_fast_message(content.name(), push)
+        }
+        None => MessageInfo::new(MessageCategory::Link, "?", "UNKNOWN").mark_quiet(),
     }
 }
 
-fn poll_message(name: &str, poll: PollMessage) -> MessageInfo {
+fn describe_poll_message(name: &str, poll: PollMessage) -> MessageInfo {
     let new = |letters| MessageInfo::new(MessageCategory::Election, letters, name);
     match poll {
         PollMessage::Ask { xid } => new("PL").with("xid", xid.to_string()),
@@ -128,7 +136,7 @@ fn poll_message(name: &str, poll: PollMessage) -> MessageInfo {
     }
 }
 
-fn push_message(name: &str, push: AuthFastMessage) -> MessageInfo {
+fn describe_auth_fast_message(name: &str, push: AuthFastMessage) -> MessageInfo {
     let new = |letters, tag: u64, state: PeerState| {
         let info = MessageInfo::new(MessageCategory::Election, letters, name);
         info.with("tag", tag.to_string()).with("state", format!("{state:?}").to_ascii_uppercase())
@@ -150,7 +158,7 @@ fn push_message(name: &str, push: AuthFastMessage) -> MessageInfo {
     }
 }
 
-fn paxos_message(message: &Message) -> MessageInfo {
+fn describe_paxos_message(message: &Message) -> MessageInfo {
     let number =
         |ballot: &Ballot| format!("({},{})", ballot.round, paxos::process_name(ballot.proposer));
     let accepted = |info: MessageInfo, accepted: &Option<Proposal>| match accepted {
@@ -191,7 +199,7 @@ fn format_zxid(zxid: Zxid) -> String {
     format!("({},{})", zxid.epoch(), zxid.counter())
 }
 
-fn buffer(parts: &[Bytes]) -> FrameBuffer {
+fn to_frame_buffer(parts: &[Bytes]) -> FrameBuffer {
     let mut buffer = FrameBuffer::default();
     parts.iter().for_each(|part| buffer.push(part.clone()));
     buffer
@@ -199,19 +207,19 @@ fn buffer(parts: &[Bytes]) -> FrameBuffer {
 
 /// Returns the body of a client protocol frame, without its length prefix.
 fn frame_body(parts: &[Bytes]) -> Option<Bytes> {
-    let mut buffer = buffer(parts);
+    let mut buffer = to_frame_buffer(parts);
     let all = buffer.take(buffer.len());
     (all.len() >= LENGTH_PREFIX_LEN).then(|| all.slice(LENGTH_PREFIX_LEN..))
 }
 
-fn initial_message(parts: &[Bytes]) -> Option<MessageInfo> {
-    let greeting = InitialMessage::decode(&mut buffer(parts)).ok()??;
-    let info = MessageInfo::new(MessageCategory::Election, "HI", "INITIAL").quiet();
+fn describe_initial_message(parts: &[Bytes]) -> Option<MessageInfo> {
+    let greeting = InitialMessage::decode(&mut to_frame_buffer(parts)).ok()??;
+    let info = MessageInfo::new(MessageCategory::Election, "HI", "INITIAL").mark_quiet();
     Some(info.with("sid", greeting.sid().to_string()))
 }
 
-fn notification(parts: &[Bytes]) -> Option<MessageInfo> {
-    let mut buffer = buffer(parts);
+fn describe_notification(parts: &[Bytes]) -> Option<MessageInfo> {
+    let mut buffer = to_frame_buffer(parts);
     let Notification { state, vote, version, config: _, next: _ } =
         Notification::decode(&mut buffer).ok()??;
     let info = MessageInfo::new(MessageCategory::Election, "N", "NOTIFICATION");
@@ -228,8 +236,8 @@ fn notification(parts: &[Bytes]) -> Option<MessageInfo> {
     Some(info.with("version", version.to_string()))
 }
 
-fn packet(parts: &[Bytes], to: Side) -> Option<MessageInfo> {
-    let mut buffer = buffer(parts);
+fn describe_quorum_packet(parts: &[Bytes], to: Side) -> Option<MessageInfo> {
+    let mut buffer = to_frame_buffer(parts);
     // A snapshot body either fails to decode as a packet or leaves trailing bytes.
     let packet = QuorumPacket::decode(&mut buffer).ok().flatten().filter(|_| buffer.is_empty());
     let Some(packet) = packet else {
@@ -374,7 +382,7 @@ fn record_fields(info: MessageInfo, record: &LogRecord) -> MessageInfo {
     }
 }
 
-fn connect_request(parts: &[Bytes]) -> Option<MessageInfo> {
+fn describe_connect_request(parts: &[Bytes]) -> Option<MessageInfo> {
     let asked = ConnectRequest::decode(frame_body(parts)?).ok()?;
     let info = MessageInfo::new(MessageCategory::Client, "CN", "connect")
         .with("sessionId", asked.session.to_string())
@@ -382,7 +390,7 @@ fn connect_request(parts: &[Bytes]) -> Option<MessageInfo> {
     Some(info.with("lastZxidSeen", format_zxid(asked.last_zxid_seen)))
 }
 
-fn connect_response(parts: &[Bytes]) -> Option<MessageInfo> {
+fn describe_connect_response(parts: &[Bytes]) -> Option<MessageInfo> {
     let response = ConnectResponse::decode(frame_body(parts)?).ok()?;
     // A timeout of 0 means that the session was rejected.
     let letters = if response.timeout_ms > 0 { "OK" } else { "ERR" };
@@ -391,10 +399,10 @@ fn connect_response(parts: &[Bytes]) -> Option<MessageInfo> {
     Some(info.with("timeOut", response.timeout_ms.to_string()))
 }
 
-fn request(parts: &[Bytes]) -> Option<MessageInfo> {
+fn describe_request(parts: &[Bytes]) -> Option<MessageInfo> {
     let (header, body) = RequestHeader::decode(frame_body(parts)?).ok()?;
     if header.xid == XID_PING {
-        return Some(MessageInfo::new(MessageCategory::Heartbeat, ".", "ping").quiet());
+        return Some(MessageInfo::new(MessageCategory::Heartbeat, ".", "ping").mark_quiet());
     }
     let kind = op_name(header.op);
     let family = MessageInfo::new(MessageCategory::Client, request_label(header.op), kind);
@@ -468,10 +476,12 @@ fn request_fields(info: MessageInfo, request: &Request) -> MessageInfo {
     }
 }
 
-fn client_reply(parts: &[Bytes]) -> Option<MessageInfo> {
+fn describe_client_reply(parts: &[Bytes]) -> Option<MessageInfo> {
     let (header, body) = ReplyHeader::decode(frame_body(parts)?).ok()?;
     if header.xid == XID_PING {
-        return Some(MessageInfo::new(MessageCategory::Heartbeat, ".", "ping").reply().quiet());
+        return Some(
+            MessageInfo::new(MessageCategory::Heartbeat, ".", "ping").reply().mark_quiet(),
+        );
     }
     if header.xid == XID_EVENT {
         let event = WatcherEvent::decode(body).ok()?;
@@ -578,7 +588,7 @@ pub(super) fn txn_value(txn: &Txn) -> Option<String> {
         Txn::SetData { data, .. } => data,
         _ => return None,
     };
-    data.as_deref().filter(|data| !data.is_empty()).map(preview)
+    data.as_deref().filter(|data| !data.is_empty()).map(preview_text)
 }
 
 /// Returns the client-facing name of an error code, or `OK` for success.
@@ -589,11 +599,11 @@ pub(super) fn error_name(code: i32) -> String {
 
 /// Formats znode data as quoted text, truncating long values.
 fn data_text(data: Option<&Bytes>) -> String {
-    data.map_or_else(|| "null".to_owned(), |data| format!("\"{}\"", preview(data)))
+    data.map_or_else(|| "null".to_owned(), |data| format!("\"{}\"", preview_text(data)))
 }
 
 /// Converts data to text. A long value is truncated and ends with an ellipsis.
-fn preview(data: &[u8]) -> String {
+fn preview_text(data: &[u8]) -> String {
     // This runs for every visible log entry, so avoid decoding a large value. A character has at
     // most four bytes.
     let text = String::from_utf8_lossy(&data[..data.len().min(4 * (DATA_PREVIEW_MAX + 1))]);

@@ -9,13 +9,13 @@ pub(crate) fn merge_partitions(frames: &mut [Frame]) {
     let mut rest = frames;
     while let Some((last, earlier)) = rest.split_last_mut() {
         rest = earlier;
-        let Some((these, those)) = sides(last) else { continue };
+        let Some((these, those)) = partition_sides(last) else { continue };
         let is_part = |frame: &Frame| {
             let is_within = |(some, others): (&[Host], &[Host])| {
                 some.iter().any(|host| these.contains(host))
                     && others.iter().all(|host| those.contains(host))
             };
-            frame.at_us == last.at_us && sides(frame).is_some_and(is_within)
+            frame.at_us == last.at_us && partition_sides(frame).is_some_and(is_within)
         };
         let parts = rest.iter().rev().take_while(|frame| is_part(frame)).count();
         if parts > 0 {
@@ -28,7 +28,7 @@ pub(crate) fn merge_partitions(frames: &mut [Frame]) {
 }
 
 /// Returns the two sides of the partition that a frame narrates.
-fn sides(frame: &Frame) -> Option<(&[Host], &[Host])> {
+fn partition_sides(frame: &Frame) -> Option<(&[Host], &[Host])> {
     let [Narration::Beat(item)] = frame.told.as_slice() else { return None };
     match item.args.as_slice() {
         [("these", NarrationArg::Hosts(these)), ("those", NarrationArg::Hosts(those))] => {

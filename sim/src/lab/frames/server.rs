@@ -43,8 +43,8 @@ pub(super) fn server_frame(
         DiskActivity::Failing => DiskFrame::Failed,
     };
     let observer = world.config().servers[&sid].role == PeerRole::Observer;
-    let up = view.map(|view| state(world, node, view));
-    let paxos = paxos(world, sid, node);
+    let up = view.map(|view| server_state(world, node, view));
+    let paxos = paxos_frame(world, sid, node);
     let current_epoch = match &up {
         Some(up) => Some(up.epochs.current),
         None => stored_epoch(node.disk()).filter(|_| paxos.is_none()),
@@ -77,7 +77,7 @@ fn stored_epoch(disk: &Disk) -> Option<Epoch> {
     }
 }
 
-fn paxos(world: &World, sid: ServerId, node: &Node) -> Option<PaxosFrame> {
+fn paxos_frame(world: &World, sid: ServerId, node: &Node) -> Option<PaxosFrame> {
     let roles = world.config().servers.get(&sid)?.paxos.as_ref()?.roles;
     // Show the durable state while a write is pending, because no reply has been sent yet.
     let running = node.running.paxos().filter(|running| running.io.busy().is_some());
@@ -99,7 +99,7 @@ fn paxos(world: &World, sid: ServerId, node: &Node) -> Option<PaxosFrame> {
     Some(PaxosFrame { name: process_name(sid), acceptor, proposer, learner, up })
 }
 
-fn members(world: &World, node: &Node) -> Option<MembersFrame> {
+fn members_frame(world: &World, node: &Node) -> Option<MembersFrame> {
     let ensemble = node.process()?.membership().ensemble.as_ref()?;
     world.config().timing.reconfig.then_some(())?;
     let all = ensemble.servers.keys().copied();
@@ -110,11 +110,11 @@ fn members(world: &World, node: &Node) -> Option<MembersFrame> {
     })
 }
 
-fn state(world: &World, node: &Node, view: ServerView) -> ServerState {
+fn server_state(world: &World, node: &Node, view: ServerView) -> ServerState {
     let counted = |counted| {
         move |TallyView { voter, state, vote }: TallyView| TallyVote { voter, state, vote, counted }
     };
-    let members = members(world, node);
+    let members = members_frame(world, node);
     let tray = quorum_progress::quorum_progress(world, &view, members.as_ref());
     let tally = view.tally.into_iter().map(counted(true));
     let tally = tally.chain(view.out_of_election.into_iter().map(counted(false)));

@@ -45,7 +45,7 @@ pub(super) struct PreviousState {
 }
 
 impl PreviousState {
-    pub(super) fn of(frame: &ServerFrame) -> PreviousState {
+    pub(super) fn from_frame(frame: &ServerFrame) -> PreviousState {
         let paxos = frame.paxos.as_ref().and_then(|paxos| paxos.up.as_ref());
         let stage = paxos.map(|up| up.stage);
         let Some(up) = &frame.up else {
@@ -210,7 +210,7 @@ fn responding_voter(event: &TraceEvent, sid: ServerId) -> Option<ServerId> {
 }
 
 /// Returns the ids of the connected clients.
-pub(super) fn connected(clients: &SortedMap<ClientId, ClientFrame>) -> Vec<ClientId> {
+pub(super) fn connected_clients(clients: &SortedMap<ClientId, ClientFrame>) -> Vec<ClientId> {
     let connected = clients.iter().filter(|(_, one)| one.state == ClientState::Connected);
     connected.map(|(id, _)| *id).collect()
 }

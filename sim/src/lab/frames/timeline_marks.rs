@@ -8,7 +8,11 @@ use crate::ids::Host;
 use crate::trace::{EventKind, TraceEvent};
 
 /// Returns a step's timeline marker. `grew` is true if the step committed a transaction.
-pub(super) fn mark(events: &[TraceEvent], grew: bool, violated: bool) -> Option<TimelineMark> {
+pub(super) fn mark_for_step(
+    events: &[TraceEvent],
+    grew: bool,
+    violated: bool,
+) -> Option<TimelineMark> {
     let of_events = events.iter().filter_map(event_mark);
     let all = of_events.chain(violated.then_some(TimelineMark::Broken));
     all.chain(grew.then_some(TimelineMark::Committed)).max_by_key(|mark| priority(*mark))

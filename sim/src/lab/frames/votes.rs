@@ -62,7 +62,7 @@ pub struct VoteDecision {
 
 /// Compares a LOOKING server's vote with the best candidate that it beats, among the server itself
 /// and the running servers that it has heard from.
-pub(super) fn lead(
+pub(super) fn compare_with_runner_up(
     world: &World,
     servers: &SortedMap<ServerId, ServerFrame>,
     sid: ServerId,
@@ -73,15 +73,15 @@ pub(super) fn lead(
     let loser = rivals
         .filter(|rival| *rival != winner.leader && world.checker().quorums().is_electable(*rival))
         .filter_map(|rival| {
-            Some(candidacy(world, rival, servers.get(&rival)?.up.as_ref()?, &winner))
+            Some(vote_for_self(world, rival, servers.get(&rival)?.up.as_ref()?, &winner))
         })
-        .filter(|rival| rank(rival) < rank(&winner))
-        .max_by_key(rank)?;
+        .filter(|rival| vote_sort_key(rival) < vote_sort_key(&winner))
+        .max_by_key(vote_sort_key)?;
     Some(VoteComparison { winner, loser, field: first_difference(&winner, &loser) })
 }
 
 /// Returns the comparisons of different votes that servers made in a step.
-pub(super) fn decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision>> {
+pub(super) fn vote_decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision>> {
     let mut decisions = Vec::new();
     // A server can handle several queued notifications in one step.
     let mut changed = None;
@@ -93,7 +93,8 @@ pub(super) fn decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision>> {
         match *core {
             Event::VoteChanged { vote, reason: VoteReason::OwnVote } => changed = Some(vote),
             Event::NotificationReceived { from, vote, verdict, .. } if from != sid => {
-                let decision = own.and_then(|own| decide(scene, (sid, own), (from, vote), verdict));
+                let decision = own
+                    .and_then(|own| build_vote_decision(scene, (sid, own), (from, vote), verdict));
                 changed = decision.map(|decision| decision.winner).or(changed);
                 decisions.extend(decision);
             }
@@ -103,7 +104,7 @@ pub(super) fn decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision>> {
     (!decisions.is_empty()).then_some(decisions)
 }
 
-fn decide(
+fn build_vote_decision(
     scene: &StepContext<'_>,
     (sid, own): (ServerId, Vote),
     (from, received): (ServerId, Vote),
@@ -114,13 +115,18 @@ fn decide(
         VoteOutcome::Kept(reason) => (false, own, Some(reason)),
         // In a new round, the received vote competes with the server's own candidacy.
         VoteOutcome::JoinedRound => {
-            let own = candidacy(scene.world, sid, scene.servers.get(&sid)?.up.as_ref()?, &received);
+            let own =
+                vote_for_self(scene.world, sid, scene.servers.get(&sid)?.up.as_ref()?, &received);
             let switched = scene.vote(sid)?.leader == received.leader;
-            (switched == (rank(&received) > rank(&own))).then_some((switched, own, None))?
+            (switched == (vote_sort_key(&received) > vote_sort_key(&own)))
+                .then_some((switched, own, None))?
         }
         _ => return None,
     };
-    if !own.leader.is_valid() || !received.leader.is_valid() || rank(&own) == rank(&received) {
+    if !own.leader.is_valid()
+        || !received.leader.is_valid()
+        || vote_sort_key(&own) == vote_sort_key(&received)
+    {
         return None;
     }
     let field = match reason {
@@ -137,14 +143,14 @@ fn decide(
 }
 
 /// Returns the vote that a server would cast for itself in the round of `rival`.
-fn candidacy(world: &World, sid: ServerId, up: &ServerState, rival: &Vote) -> Vote {
+fn vote_for_self(world: &World, sid: ServerId, up: &ServerState, rival: &Vote) -> Vote {
     // The older election algorithms do not compare epochs.
     let has_epoch = world.config().timing.election == ElectionAlg::Fast;
     let peer_epoch = if has_epoch { up.epochs.current } else { rival.peer_epoch };
     Vote { leader: sid, zxid: up.last_logged, peer_epoch, election_epoch: rival.election_epoch }
 }
 
-fn rank(vote: &Vote) -> (u32, u64, ServerId) {
+fn vote_sort_key(vote: &Vote) -> (u32, u64, ServerId) {
     (vote.peer_epoch.0, vote.zxid.0, vote.leader)
 }
 

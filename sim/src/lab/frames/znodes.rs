@@ -156,7 +156,7 @@ fn diff(world: &World, shown: &mut DataTree, now: &DataTree) -> Option<Committed
     for (key, znode) in now.changes_since(shown) {
         let path = key.to_path();
         match znode {
-            Some(znode) => znodes.push(frame(world, now, &path, znode)),
+            Some(znode) => znodes.push(znode_frame(world, now, &path, znode)),
             None => gone.push(path::to_external(&path).to_owned()),
         }
     }
@@ -171,7 +171,7 @@ fn acl_entry(acl: &Acl) -> AclEntry {
     AclEntry { id: id.to_owned(), perms: perms.to_owned() }
 }
 
-fn frame(world: &World, tree: &DataTree, path: &str, znode: &Znode) -> ZnodeFrame {
+fn znode_frame(world: &World, tree: &DataTree, path: &str, znode: &Znode) -> ZnodeFrame {
     let (stat, owner) = (znode.stat(), znode.owner());
     ZnodeFrame {
         path: path::to_external(path).to_owned(),

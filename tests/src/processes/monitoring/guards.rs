@@ -30,7 +30,7 @@ fn server_runs_if_admin_server_cannot_start() {
         server.expect("status", 0);
         assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "{lines}");
         let log = fs::read_to_string(server.folder.path().join("data/zablab.log"));
-        assert!(log.expect("log exists").contains("AdminServer port stays closed"), "{lines}");
+        assert!(log.expect("log exists").contains("AdminServer port is disabled"), "{lines}");
     }
 }
 

@@ -51,19 +51,23 @@ impl<'a> EncryptedKey<'a> {
         let key = |len| derive(Pkcs12KeyType::EncryptionKey, len);
         let iv = || derive(Pkcs12KeyType::Iv, 8);
         let plain = match self.scheme {
-            Scheme::Sha1TripleDes => self.cbc::<des::TdesEde3>(&key(24)?, &iv()?),
-            Scheme::Sha1Rc2(len) => self.cbc::<rc2::Rc2>(&key(len)?, &iv()?),
+            Scheme::Sha1TripleDes => self.decrypt_cbc::<des::TdesEde3>(&key(24)?, &iv()?),
+            Scheme::Sha1Rc2(len) => self.decrypt_cbc::<rc2::Rc2>(&key(len)?, &iv()?),
             Scheme::Md5Des => {
                 let first = Md5::digest([password.as_bytes(), salt].concat());
                 let derived = (1..rounds).fold(first, |hash, _| Md5::digest(hash));
-                self.cbc::<des::Des>(&derived[..8], &derived[8..])
+                self.decrypt_cbc::<des::Des>(&derived[..8], &derived[8..])
             }
         };
         // A wrong password yields valid padding once in 256 attempts, so also check the structure.
         plain.filter(|plain| PrivateKeyInfoRef::from_der(plain).is_ok())
     }
 
-    fn cbc<C: KeyInit + BlockCipherDecrypt>(&self, key: &[u8], iv: &[u8]) -> Option<Vec<u8>> {
+    fn decrypt_cbc<C: KeyInit + BlockCipherDecrypt>(
+        &self,
+        key: &[u8],
+        iv: &[u8],
+    ) -> Option<Vec<u8>> {
         let cipher = cbc::Decryptor::<C>::new_from_slices(key, iv).ok()?;
         cipher.decrypt_padded_vec::<Pkcs7>(self.ciphertext).ok()
     }

@@ -22,9 +22,11 @@ pub(super) fn read(bytes: &[u8], password: &str) -> Result<Entries, String> {
     let mut entries = Entries::default();
     for (alias, entry) in store.entries() {
         match entry {
-            KeyStoreEntry::Certificate(certificate) => entries.trusted.push(der(certificate)),
+            KeyStoreEntry::Certificate(certificate) => {
+                entries.trusted.push(to_certificate_der(certificate))
+            }
             KeyStoreEntry::PrivateKeyChain(entry) => {
-                let chain: Chain = entry.certs().iter().map(der).collect();
+                let chain: Chain = entry.certs().iter().map(to_certificate_der).collect();
                 let key = Ok(PrivateKeyDer::Pkcs8(entry.key().as_der().to_vec().into()));
                 entries.keys.push(KeyEntry { alias: alias.clone(), chain, key });
             }
@@ -34,6 +36,6 @@ pub(super) fn read(bytes: &[u8], password: &str) -> Result<Entries, String> {
     Ok(entries)
 }
 
-fn der(certificate: &Certificate) -> CertificateDer<'static> {
+fn to_certificate_der(certificate: &Certificate) -> CertificateDer<'static> {
     certificate.as_der().to_vec().into()
 }
