@@ -36,6 +36,13 @@ const versionOf = (page: Page): Promise<string> =>
 const cachedVersions = (page: Page): Promise<number> =>
   page.evaluate(async () => (await caches.keys()).length);
 
+/** Opens a page that does not start the simulator, which is faster. */
+const visitCourse = async (context: BrowserContext, url: string): Promise<Page> => {
+  const page = await context.newPage();
+  await page.goto(`${url}#/learn/answers`);
+  return page;
+};
+
 const visit = async (context: BrowserContext, url: string): Promise<Page> => {
   const page = await context.newPage();
   await page.goto(url);
@@ -77,7 +84,7 @@ test("the page works offline after one visit, and updates atomically", async () 
 
     await change(folder);
     const again = await serve(folder, PATH, port);
-    const fresh = await visit(context, lab.url);
+    const fresh = await visitCourse(context, lab.url);
     expect([await versionOf(offline), await versionOf(fresh)]).toEqual(["", "new"]);
     // The old version stays cached while a window uses it.
     const waits = () =>
@@ -91,7 +98,7 @@ test("the page works offline after one visit, and updates atomically", async () 
     await expect
       .poll(
         async () => {
-          const later = await visit(context, lab.url);
+          const later = await visitCourse(context, lab.url);
           const found = [await cachedVersions(later), await versionOf(later)];
           await later.close();
           return found;
