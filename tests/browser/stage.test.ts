@@ -16,8 +16,11 @@ afterAll(() => lab.close());
 const ELECTION = `zablab script 1
 given servers 5
 start 1..5
-run for 15ms
+run for 100ms
 `;
+
+/** A step of the election at which S1 switches its vote, with six votes in flight. */
+const VOTE_SWITCH = 62;
 
 /** S2 returns a stale value, because a COMMIT on its way is blocked. */
 const STALE_READ = `zablab script 1
@@ -36,14 +39,22 @@ c2: get /config
 run for 5ms
 `;
 
-async function showEnd(page: Page, script: string): Promise<void> {
+/** Shows a step of a script, by default the last one. */
+async function show(
+  page: Page,
+  script: string,
+  step = Number.MAX_SAFE_INTEGER,
+): Promise<void> {
   await opened(page);
-  await page.evaluate(async (text) => {
-    const { lab } = window.zablab;
-    await lab.openPlayed(text, Number.MAX_SAFE_INTEGER);
-    lab.pause();
-    await document.fonts.ready;
-  }, script);
+  await page.evaluate(
+    async ({ script, step }) => {
+      const { lab } = window.zablab;
+      await lab.openPlayed(script, step);
+      lab.pause();
+      await document.fonts.ready;
+    },
+    { script, step },
+  );
   await runFor(page, 600);
 }
 
@@ -113,8 +124,11 @@ test("rendered cards, labels and messages fit at every size", async () => {
     greeted: true,
     route: "#/lab",
   });
-  for (const script of [ELECTION, STALE_READ]) {
-    await showEnd(page, script);
+  for (const [script, step] of [
+    [ELECTION, VOTE_SWITCH],
+    [STALE_READ],
+  ] as const) {
+    await show(page, script, step);
     for (const size of [
       SIZES.phone,
       { width: 1280, height: 720 },
@@ -143,7 +157,7 @@ test("mouse and keyboard select and explain, and a drag partitions", async () =>
     greeted: true,
     route: "#/lab",
   });
-  await showEnd(page, STALE_READ);
+  await show(page, STALE_READ);
   const tooltip = page.getByRole("tooltip");
   const second = page.locator("button[data-host=s2]");
   expect(await second.getAttribute("aria-label")).toMatch(
@@ -214,7 +228,7 @@ test("a tap selects, and a long press only explains", async () => {
     route: "#/lab",
     size: SIZES.phone,
   });
-  await showEnd(page, STALE_READ);
+  await show(page, STALE_READ);
   const session = await page.context().newCDPSession(page);
   const [x, y] = await centerOf(
     page.locator("[data-item=s1] [data-topic=epoch]"),

@@ -48,6 +48,11 @@
 {@render list(marks)}
 
 <style>
+  /* Widths are computed without the spacing that browsers add around Han characters. */
+  text {
+    text-autospace: no-autospace;
+  }
+
   .mono {
     font-family: var(--mono);
     font-variant-ligatures: none;

@@ -29,8 +29,10 @@ export function backdrop(
   const [a = "", b = ""] = focus ?? [];
   for (const item of scene.hosts) {
     if (!focus?.has(item.key)) continue;
+    // A client's first box is its pawn, without the text below it.
+    const body = layout.clients.has(item.key) ? (item.boxes[0] ?? item.box) : item.box;
     marks.push({
-      d: outline(grown(item.box, mini ? 6 : 10), mini ? 17 : 24),
+      d: outline(grown(body, mini ? 6 : 10), mini ? 17 : 24),
       fill: "spot",
       fillAlpha: a === actor && item.key !== a ? 0.4 : 1,
     });
