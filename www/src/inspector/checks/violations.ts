@@ -40,7 +40,7 @@ const cache = new WeakMap<Frame, Violation[]>();
  * Returns the violations that the user has seen on this branch. Those after the cursor are
  * included, because following a witness moves the cursor to before its violation.
  */
-export function violationsOf(lab: Pick<LabApi, "course" | "marks">): Violation[] {
+export function violationsOf(lab: Pick<LabApi, "recording" | "marks">): Violation[] {
   const record = lab.recording?.record;
   if (!record) return [];
   return lab.marks.flatMap(({ mark, position }) => {
