@@ -19,21 +19,13 @@ const crowd = (tab: Tab, servers: number, messages: number): Promise<number> =>
         `zablab script 1\ngiven servers ${servers}\ngiven delay 150ms\ngiven jitter 40ms\n`,
         [
           "start all",
-          ...clients.map(
-            (client, index) => `${client}: connect ${index + 1} timeout 30s`,
-          ),
+          ...clients.map((client, index) => `${client}: connect ${index + 1} timeout 30s`),
         ],
       );
-      await until(() =>
-        lab.picture?.clients.every(({ state }) => state === "Connected"),
-      );
-      const writes = Math.ceil(
-        (1.1 * messages) / (servers - 1) / clients.length,
-      );
+      await until(() => lab.picture?.clients.every(({ state }) => state === "Connected"));
+      const writes = Math.ceil((1.1 * messages) / (servers - 1) / clients.length);
       for (const client of clients)
-        await lab.act(
-          `${client}: create /${client} sequential times ${writes}`,
-        );
+        await lab.act(`${client}: create /${client} sequential times ${writes}`);
       await until(() => (lab.picture?.flights.length ?? 0) >= messages);
       // Skip the pauses for captions, during which frames cost nothing.
       lab.setReading(() => 0);
@@ -46,10 +38,7 @@ const crowd = (tab: Tab, servers: number, messages: number): Promise<number> =>
 const election = (tab: Tab, servers: number): Promise<number> =>
   tab.page.evaluate(async (servers) => {
     const { lab } = window.zablab;
-    await lab.open(`zablab script 1\ngiven servers ${servers}\n`, [
-      "start all",
-      "c1: connect 1",
-    ]);
+    await lab.open(`zablab script 1\ngiven servers ${servers}\n`, ["start all", "c1: connect 1"]);
     lab.setReading(() => 0);
     return lab.cursor.position;
   }, servers);
@@ -68,15 +57,10 @@ async function watch(
         lab.seekPosition(from);
         lab.play();
         let count = 0;
-        for (
-          const end = performance.now() + ms;
-          performance.now() < end;
-          count += 1
-        ) {
+        for (const end = performance.now() + ms; performance.now() < end; count += 1) {
           await new Promise(requestAnimationFrame);
           if (!lab.playing) throw new Error("it does not play");
-          if ((lab.picture?.flights.length ?? 0) < messages)
-            lab.seekPosition(from);
+          if ((lab.picture?.flights.length ?? 0) < messages) lab.seekPosition(from);
         }
         lab.pause();
         return count;
@@ -93,9 +77,7 @@ async function measure(
   { slower = 1, deviceScaleFactor = 1 } = {},
 ): Promise<{ fps: number; ms: number }> {
   const tab = await pausedTab({ deviceScaleFactor });
-  const from = await (messages > 0
-    ? crowd(tab, servers, messages)
-    : election(tab, servers));
+  const from = await (messages > 0 ? crowd(tab, servers, messages) : election(tab, servers));
   // Warm-up.
   await watch(tab, from, messages);
   await tab.slowDown(slower);
