@@ -58,7 +58,7 @@ export function outageLabels({ from, to, open }: Outage): string[] {
 
 /** Returns the ticks of the part of the branch that has been played. */
 export function annotationsOf(
-  lab: Pick<LabApi, "course" | "actions" | "marks" | "outages">,
+  lab: Pick<LabApi, "recording" | "actions" | "marks" | "outages">,
   names: Pick<Picture, "servers">,
 ): Annotation[] {
   if (!lab.recording) return [];
