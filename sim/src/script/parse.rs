@@ -270,7 +270,7 @@ fn parse_given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "sync-quorum" => Ok(Given::SyncQuorum(on_off(tokens)?)),
         "revision" => match Revision::from_number(tokens.number_u32("a revision", 1)?) {
             Some(revision) => Ok(Given::Revision(revision)),
-            None => tokens.error_at_previous(&format!("1 to {}", Revision::LATEST.number())),
+            None => tokens.error_at_previous(format!("1 to {}", Revision::LATEST.number())),
         },
         "election-alg" => {
             let number = tokens.number_u32("an algorithm", 0)?;
