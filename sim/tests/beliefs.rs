@@ -313,3 +313,12 @@ fn tick_below_one_millisecond_is_rejected() {
     let problem = Lab::new().handle(Request::Open(Source::Played(script))).expect_err("rejected");
     assert_eq!(problem.line, Some(3));
 }
+
+#[test]
+fn long_pipeline_lists_only_its_oldest_and_newest_calls() {
+    let frames = Frames::after_election("c1: create /item- sequential times 100\n");
+    let id = |call: &str| call.parse::<u64>().expect("call ids are numbers");
+    let pending = &frames.client("c1").pending;
+    assert_eq!(pending.len(), 16);
+    assert_eq!(id(&pending[15].call) - id(&pending[0].call), 99);
+}

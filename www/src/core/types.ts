@@ -860,7 +860,7 @@ server: Sid | null,
  */
 session: Hex | null, 
 /**
- * The pending calls, oldest first.
+ * The pending calls, oldest first. Of more than 16, only the first 8 and the last 8.
  */
 pending: Array<CallFrame>, 
 /**

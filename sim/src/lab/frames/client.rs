@@ -17,6 +17,9 @@ use crate::script::actions::{ClientNames, client_name};
 use crate::step::Step;
 use crate::world::World;
 
+/// How many of the oldest pending calls a frame lists, and how many of the newest.
+const PENDING_CALLS_PER_END: usize = 8;
+
 /// Builds a client's frame. A client that has not performed any operation is shown as disconnected.
 pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> ClientFrame {
     let blank = ClientFrame {
@@ -60,7 +63,7 @@ pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> 
         read_only: matches!(client.state(), Some(SessionState::ConnectedReadOnly { .. })),
         server: current_server(world, id),
         session,
-        pending: client.pending_calls().map(call_frame).collect(),
+        pending: pending_calls(client),
         done: recent_calls(client),
         claims: client.claims().map(claim).collect(),
         watches: watches.map(watch).collect(),
@@ -98,6 +101,14 @@ pub(super) fn accessed_znode(step: &Step) -> Option<String> {
         _ => return None,
     };
     Some(path.to_string())
+}
+
+/// Returns the oldest and the newest pending calls. Listing all of them in every frame would make a
+/// long pipeline quadratic.
+fn pending_calls(client: &Client) -> Vec<CallFrame> {
+    let omitted = PENDING_CALLS_PER_END..client.pending().saturating_sub(PENDING_CALLS_PER_END);
+    let calls = client.pending_calls().enumerate().filter(|(index, _)| !omitted.contains(index));
+    calls.map(|(_, call)| call_frame(call)).collect()
 }
 
 fn recent_calls(client: &Client) -> Vec<CallFrame> {

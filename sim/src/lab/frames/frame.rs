@@ -509,7 +509,7 @@ pub struct ClientFrame {
     pub server: Option<ServerId>,
     /// The session id, once one is assigned.
     pub session: Option<SessionId>,
-    /// The pending calls, oldest first.
+    /// The pending calls, oldest first. Of more than 16, only the first 8 and the last 8.
     pub pending: Vec<CallFrame>,
     /// The most recent completed calls (at most 8), oldest first.
     pub done: Vec<CallFrame>,
