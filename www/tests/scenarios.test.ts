@@ -102,4 +102,6 @@ test.each(Object.entries(scripts))(
     expect(keyMomentDefects([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(await captionDefects(frames)).toEqual([]);
   },
+  // av-10 takes about ten seconds to simulate, and much longer on a busy machine.
+  120_000,
 );
