@@ -258,6 +258,7 @@ fn k9_allows_expiry_while_report_is_in_flight() {
 #[test]
 fn k9_allows_deposed_leader_to_propose_expiry() {
     let mut run = after_one_write();
+    run.accept(1, 1);
     run.append(1, z(1, 1));
     run.elect(2, 1, 2, z(1, 1));
     expire_soon_after_reply(&mut run);
