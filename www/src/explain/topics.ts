@@ -145,6 +145,7 @@ function explainClient(kind: string, frame: ClientFrame): Explanation | null {
   }
   const claim = claims.find(({ lost }) => lost) ?? claims.find(({ held }) => held) ?? claims[0];
   if (kind !== "claim" || !claim) return null;
-  const status = claim.lost ? "lost" : claim.held ? "held" : "waiting";
+  const held = claim.verb === "register" ? "registered" : "held";
+  const status = claim.lost ? "lost" : claim.held ? held : "waiting";
   return { name: `${claim.verb} ${claim.path}`, text: t(`explain.claim.${status}`, { client }) };
 }

@@ -19,20 +19,22 @@ const FLAG_TEXT: TextStyle = { size: 12, weight: 700, fill: "text" };
 export const mainClaim = ({ claims }: ClientFrame): ClaimFrame | undefined =>
   claims.find(({ lost }) => lost) ?? claims.find(({ held }) => held) ?? claims[0];
 
+function claimKind(verb: string): "master" | "lock" | "member" | "other" {
+  if (verb.includes("master")) return "master";
+  if (verb.includes("lock")) return "lock";
+  return verb === "register" ? "member" : "other";
+}
+
 /** The client's most important state as a flag, with a shorter text for small clients. */
 function stateFlag(
   client: ClientFrame,
   clients: readonly ClientFrame[],
 ): (Flag & { short: string }) | null {
   const claim = mainClaim(client);
-  const kind = claim?.verb.includes("master")
-    ? "master"
-    : claim?.verb.includes("lock")
-      ? "lock"
-      : "other";
+  const kind = claimKind(claim?.verb ?? "");
   if (claim?.lost) {
     const [text, short] = [t(`stage.claim.lost.${kind}`), t("stage.claim.lost.short")];
-    return { topic: "claim", text, short, tone: "stale", icon: "lock" };
+    return { topic: "claim", text, short, tone: "stale", icon: kind === "lock" ? "lock" : "alert" };
   }
   if (client.expired_unaware) {
     const [text, short] = [t("stage.client.Expired"), t("stage.client.expiredShort")];
@@ -40,8 +42,9 @@ function stateFlag(
   }
   if (!claim) return null;
   if (claim.held) {
-    const [text, short] = [t(`stage.claim.held.${kind}`), t("stage.claim.held.short")];
-    return { topic: "claim", text, short, tone: "ok", icon: "lock" };
+    const text = t(`stage.claim.held.${kind}`);
+    const short = kind === "member" ? text : t("stage.claim.held.short");
+    return { topic: "claim", text, short, tone: "ok", icon: kind === "lock" ? "lock" : "check" };
   }
   const ahead = clients.find(({ host }) => host === claim.waits_for)?.name.toUpperCase();
   const short = t("stage.claim.waiting");
@@ -60,8 +63,10 @@ function outcome(
   if (call.result === null)
     return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];
   if (call.result !== "OK") return [call.result, { ...FLAG_TEXT, fill: "danger" }];
-  if (call.found === null) return ["OK", { ...PLAIN, weight: 700, fill: "ok" }];
-  return [call.op === "get" ? `"${call.found}"` : call.found || "[]", { ...CODE, fill: "ok" }];
+  // A result may be outdated by now, so it must not look like a current value.
+  if (call.found === null) return ["OK", { ...PLAIN, weight: 700 }];
+  const found = call.op === "get" ? `"${call.found}"` : call.found || "[]";
+  return [found, { ...CODE, fill: "muted" }];
 }
 
 /** A line of text on the color of the stage, which hides the link behind it. */
@@ -77,7 +82,7 @@ function textLine(text: string, style: TextStyle, room: number, watch = false): 
 }
 
 function callText({ op, path, value }: CallFrame, room: number): string {
-  const rest = value ? ` ${ellipsize(value, room / 3, CODE)}` : "";
+  const rest = value ? ` "${ellipsize(value, room / 3, CODE)}"` : "";
   const pathRoom = Math.max(30, room - 4 - textWidth(`${op} ${rest}`, CODE));
   return path ? `${op} ${ellipsize(path, pathRoom, CODE, true)}${rest}` : op;
 }

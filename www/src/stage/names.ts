@@ -64,9 +64,10 @@ function clientParts(client: ClientFrame, { faults }: Picture): string[] {
       ? t("stage.name.connected", { sid: String(server) })
       : t(`stage.client.${state}`),
     client.expired_unaware ? t("stage.name.expired") : "",
-    ...claims.map(({ path, held, lost }) =>
-      t(`stage.name.${lost ? "lost" : held ? "holds" : "waits"}`, { path }),
-    ),
+    ...claims.map(({ verb, path, held, lost }) => {
+      const holds = verb === "register" ? "registered" : "holds";
+      return t(`stage.name.${lost ? "lost" : held ? holds : "waits"}`, { path });
+    }),
     ...faultFlags(client.host, faults).map(({ text }) => text),
   ];
 }
