@@ -30,6 +30,8 @@ export type LayoutInput = Size & {
 
 /** `anchor` is the point where the host's links end. */
 export type Slot = { box: Box; anchor: Point };
+/** `home` is the server that the client stands next to. */
+export type ClientSlot = Slot & { home: Host | null };
 
 /** All coordinates are in layout units: the input size divided by `zoom`. */
 export type Layout = Size & {
@@ -38,7 +40,7 @@ export type Layout = Size & {
   clientSize: ClientSize;
   present: boolean;
   servers: ReadonlyMap<Host, Slot>;
-  clients: ReadonlyMap<Host, Slot>;
+  clients: ReadonlyMap<Host, ClientSlot>;
   /** The space for the "3 of 3 up" line. */
   status: Box;
   /** The space that clients leave free for the vote comparison, if there is any. */
@@ -174,9 +176,9 @@ function tryLayout(input: LayoutInput, attempt: Attempt): Layout | null {
     if (!slots) continue;
     // A card is usually shorter than its slot, so its links end above the middle.
     const anchorOf = (box: Box): Point => ({ x: centerOf(box).x, y: box.y + box.height * 0.42 });
-    const clients = input.clients.map(({ host }, index): [Host, Slot] => {
+    const clients = input.clients.map(({ host, home }, index): [Host, ClientSlot] => {
       const box = slots[index] as Box;
-      return [host, { box, anchor: pawnOf(box, clientSize) }];
+      return [host, { box, anchor: pawnOf(box, clientSize), home }];
     });
     return {
       ...area,

@@ -5,6 +5,7 @@ import { cachePer } from "./cache";
 import {
   between,
   centered,
+  crosses,
   distance,
   distanceToBox,
   distanceToSegment,
@@ -13,8 +14,10 @@ import {
   linePath,
   segmentsOf,
   union,
+  type Segment,
 } from "./geometry";
 import { withOverhang, type Layout } from "./layout";
+import { trackBetween } from "./tracks";
 
 export type Partition = {
   /** Groups of servers between which every link is blocked in both directions. */
@@ -30,6 +33,12 @@ const REACH = 26;
 const SHORTEST = 50;
 /** How far a boundary may be straightened. It is less than a card, so none can change sides. */
 const SLACK = 60;
+/** Added to the distance from a link, so that it repels a boundary less than a card does. */
+const LINK_HANDICAP = 40;
+/** The smallest distance between a straightened boundary and a working link. */
+const LINK_CLEARANCE = 20;
+
+type SideLink = { segment: Segment; side: number };
 
 /** Returns the connected components of the servers. A one-way link still connects. */
 export function sidesOf(servers: readonly Host[], cuts: readonly LinkDirection[]): Host[][] {
@@ -61,9 +70,19 @@ export function partitionOf(layout: Layout, cuts: readonly LinkDirection[]): Par
     const obstacles = [...slots.map(({ box }) => withOverhang(box)), ...layout.reserved].map(
       (box) => grown(box, 12),
     );
-    const boundaries = chain(borderEdges(layout, sides))
+    const working = workingLinks(layout, sides);
+    const isFree = (a: Point, b: Point): boolean =>
+      obstacles.every((box) => lengthInside(a, b, box) === 0) &&
+      working.every(({ segment }) => gapBetween([a, b], segment) > LINK_CLEARANCE);
+    const lines = chain(borderEdges(layout, sides, working))
       .filter((points) => points.length > SHORTEST / CELL)
-      .map((points) => simplify(points, obstacles));
+      .map((points) => simplify(points, isFree));
+    const blocked = blockedSegments(layout, sides);
+    // A piece that crosses no blocked link would only confuse.
+    const crossing = lines.filter((points) =>
+      segmentsOf(points).some((part) => blocked.some((link) => crosses(...part, ...link))),
+    );
+    const boundaries = crossing.length > 0 ? crossing : lines;
     const boxes = boundaries.flatMap(segmentsOf).flatMap(([a, b]) => {
       const steps = Math.ceil(distance(a, b) / 16);
       return Array.from({ length: steps + 1 }, (_, step) =>
@@ -74,22 +93,70 @@ export function partitionOf(layout: Layout, cuts: readonly LinkDirection[]): Par
   });
 }
 
-/** Assigns each grid cell to the side of the nearest card, and returns the edges between sides. */
-function borderEdges(layout: Layout, sides: Host[][]): [Point, Point][] {
+function gapBetween([a, b]: Segment, [c, d]: Segment): number {
+  if (crosses(a, b, c, d)) return 0;
+  return Math.min(
+    ...[a, b].map((end) => distanceToSegment(end, c, d)),
+    ...[c, d].map((end) => distanceToSegment(end, a, b)),
+  );
+}
+
+const linkSegments = (layout: Layout, a: Host, b: Host): Segment[] =>
+  segmentsOf(trackBetween(layout, a, b)?.points ?? []);
+
+function blockedSegments(layout: Layout, sides: Host[][]): Segment[] {
+  return sides.flatMap((side, index) => {
+    const others = sides.slice(index + 1).flat();
+    return side.flatMap((a) => others.flatMap((b) => linkSegments(layout, a, b)));
+  });
+}
+
+/** The straight links within a side that a boundary can avoid, including those of clients. */
+function workingLinks(layout: Layout, sides: Host[][]): SideLink[] {
+  const links = sides.flatMap((servers, side) => {
+    const pairs = servers.flatMap((a, index) => [
+      ...servers.slice(index + 1).map((b) => linkSegments(layout, a, b)),
+      ...[...layout.clients].flatMap(([b, { home }]) =>
+        home === a ? [linkSegments(layout, a, b)] : [],
+      ),
+    ]);
+    return pairs.flatMap(([segment, bend]) => (segment && !bend ? [{ segment, side }] : []));
+  });
+  return links.filter(({ segment, side }) =>
+    links.every((other) => other.side === side || !crosses(...segment, ...other.segment)),
+  );
+}
+
+/**
+ * Assigns each grid cell to the side of the nearest host or working link, and returns the edges
+ * between sides. A client belongs to the side of its home server.
+ */
+function borderEdges(layout: Layout, sides: Host[][], working: SideLink[]): [Point, Point][] {
+  const sideOf = (host: Host): number => sides.findIndex((side) => side.includes(host));
   const cards = [...layout.servers].map(([host, { box }]) => ({
     box: withOverhang(box),
-    side: sides.findIndex((side) => side.includes(host)),
+    side: sideOf(host),
   }));
+  const clients = [...layout.clients.values()].map(({ box, home }) => ({
+    box,
+    side: sideOf(home ?? ""),
+  }));
+  const hosts = [...cards, ...clients.filter(({ side }) => side >= 0)];
   const sideAt = (point: Point): number => {
     let [nearest, least] = [0, Infinity];
-    for (const { box, side } of cards) {
+    for (const { box, side } of hosts) {
       const away = distanceToBox(point, box);
+      if (away < least) [nearest, least] = [side, away];
+    }
+    for (const { segment, side } of working) {
+      if (least <= LINK_HANDICAP) break;
+      const away = distanceToSegment(point, segment[0], segment[1]) + LINK_HANDICAP;
       if (away < least) [nearest, least] = [side, away];
     }
     return nearest;
   };
   // Boundaries do not block clients, so they leave a gap where one stands.
-  const openings = [...layout.reserved, ...[...layout.clients.values()].map(({ box }) => box)];
+  const openings = [...layout.reserved, ...clients.map(({ box }) => grown(box, -6))];
   const bounds = grown(union(cards.map(({ box }) => box)), REACH);
   const right = Math.min(layout.width - 14, bounds.x + bounds.width);
   const bottom = Math.min(layout.height - 14, bounds.y + bounds.height);
@@ -137,15 +204,14 @@ function chain(edges: [Point, Point][]): Point[][] {
 }
 
 /** Straightens a polyline as far as the obstacles allow (Douglas-Peucker). */
-function simplify(points: Point[], obstacles: readonly Box[]): Point[] {
+function simplify(points: Point[], isFree: (a: Point, b: Point) => boolean): Point[] {
   const [first, last] = [points[0] as Point, points.at(-1) as Point];
   const errors = points.map((point) => distanceToSegment(point, first, last));
   const worst = Math.max(...errors);
-  const isFree = obstacles.every((box) => lengthInside(first, last, box) === 0);
-  if (worst <= (isFree ? SLACK : CELL * 1.3)) return [first, last];
+  if (worst <= (isFree(first, last) ? SLACK : CELL * 1.3)) return [first, last];
   const split = errors.indexOf(worst);
   const [head, tail] = [points.slice(0, split + 1), points.slice(split)];
-  return [...simplify(head, obstacles), ...simplify(tail, obstacles).slice(1)];
+  return [...simplify(head, isFree), ...simplify(tail, isFree).slice(1)];
 }
 
 export function boundaryMarks(points: readonly Point[], width: number): Mark[] {
