@@ -7,6 +7,7 @@ import { called, serverHost } from "../model/hosts";
 import type { Picture } from "../model/picture";
 import { messageName } from "../pieces/message";
 import { roleOf } from "../pieces/server";
+import { shownState } from "../pieces/tile";
 import { explainMessage } from "./packets";
 
 export type Explanation = { name: string; text: string };
@@ -109,7 +110,7 @@ function explainServer(
         .filter(Boolean)
         .join(" ");
       const damaged = frame.damaged && formatZxid(frame.damaged) === arg;
-      return { name, text: t(damaged ? "pieces.damaged.is" : `pieces.tile.${entry.state}.is`) };
+      return { name, text: t(damaged ? "pieces.damaged.is" : `pieces.tile.${shownState(frame, entry.state)}.is`) };
     }
     case "vote": {
       if (up?.role !== "Looking" || !up.vote) return null;

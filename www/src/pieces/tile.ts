@@ -1,6 +1,6 @@
 // A log entry as a tile. The fill shows the epoch, the border shows how durable the entry is, and
 // a check mark shows that it is committed. The origin is the top left corner.
-import type { LogEntryState, Zxid } from "../core/types";
+import type { LogEntryState, ServerFrame, Zxid } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { epochLook } from "./epoch";
 import { icon } from "./icons";
@@ -8,9 +8,13 @@ import { at, sized, type Mark, type Piece } from "./marks";
 import { box } from "./outlines";
 import { fitZxid, label, textWidth } from "./text";
 
-/** `damaged`: the record can no longer be read from the disk. */
-export type TileState = LogEntryState | "damaged";
+/** `damaged`: the record can no longer be read from the disk. `stored`: the server is down. */
+export type TileState = LogEntryState | "damaged" | "stored";
 export type TileOptions = { width?: number | undefined; height?: number; size?: number };
+
+/** A server that is down is not waiting for a commit, so its entries get a neutral look. */
+export const shownState = ({ up }: ServerFrame, state: LogEntryState): LogEntryState | "stored" =>
+  !up && (state === "disk" || state === "acked") ? "stored" : state;
 
 const CHECK_WIDTH = 11;
 const PADDING = 6;
@@ -47,6 +51,8 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
         return [blank, { ...dotted, stroke: "line" }, ...content("text")];
       case "disk":
         return [...tinted, { ...border, stroke: "text", dash: "5 3" }, ...content("text")];
+      case "stored":
+        return [...tinted, { ...border, stroke: "line" }, ...content("text")];
       case "acked":
         return [
           { d: face, fill },

@@ -37,6 +37,7 @@ const ROLES: ServerLook[] = [
 const TILES = [
   "memory",
   "disk",
+  "stored",
   "acked",
   "committed",
   "applied",

@@ -10,7 +10,7 @@ import { at, explained, sized, type Mark, type Piece } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { pieceOf, roleOf } from "../pieces/server";
 import { ellipsize, label, textWidth } from "../pieces/text";
-import { logTile, tileWidth, type TileOptions } from "../pieces/tile";
+import { logTile, shownState, tileWidth, type TileOptions } from "../pieces/tile";
 import { voteBox, type VoteField } from "../pieces/vote";
 import { flagRow, type Flag } from "./flags";
 import { CARD_SLOTS, OVERHANG, type CardSize } from "./sizes";
@@ -156,7 +156,7 @@ function tileOf(
   options: TileOptions,
 ): Mark {
   const name = formatZxid(entry.zxid);
-  const state = server.damaged && formatZxid(server.damaged) === name ? "damaged" : entry.state;
+  const state = server.damaged && formatZxid(server.damaged) === name ? "damaged" : shownState(server, entry.state);
   return explained(`tile ${name}`, x, y, logTile(entry.zxid, state, options));
 }
 

@@ -11,7 +11,7 @@ import { label, textWidth } from "../pieces/text";
 import { formatDuration } from "./flags";
 import type { Layout } from "./layout";
 import type { Partition } from "./partition";
-import { angleAt, linkName, pointAt, trackBetween, trackPath, type Track } from "./tracks";
+import { angleAt, linkName, pointAt, pointBeside, trackBetween, trackPath, type Track } from "./tracks";
 
 export type Link = {
   name: string;
@@ -26,6 +26,8 @@ export type Link = {
   faults: [string[], string[]];
   /** Whether a partition boundary crosses the link. */
   partitioned: boolean;
+  /** Whether the server at either end is down. */
+  down: boolean;
 };
 
 function faultText(act: string, value: number): string | null {
@@ -41,6 +43,9 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
     partition?.sides.findIndex((side) => side.includes(host)) ?? -1;
   const isPartitioned = (a: Host, b: Host): boolean =>
     sideOf(a) >= 0 && sideOf(b) >= 0 && sideOf(a) !== sideOf(b);
+  const stopped = new Set(
+    picture.servers.flatMap(({ sid, up, paxos }) => (up || paxos?.up ? [] : [serverHost(sid)])),
+  );
   const add = (from: Host, to: Host, update?: (link: Link, direction: 0 | 1) => void): void => {
     const name = linkName(from, to);
     const [a, b] = from < to ? [from, to] : [to, from];
@@ -56,6 +61,7 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
       blocked: [partitioned, partitioned],
       faults: [[], []],
       partitioned,
+      down: stopped.has(a) || stopped.has(b),
     };
     links.set(name, link);
     update?.(link, from === a ? 0 : 1);
@@ -70,8 +76,8 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
     if (state === "Connected" && server !== null) add(host, serverHost(server));
   }
   for (const { from, to } of picture.ensemble?.links ?? []) add(from, to);
-  for (const { flight } of picture.flights) {
-    add(flight.from, flight.to, (link, direction) => (link.busy[direction] = true));
+  for (const { flight, cut } of picture.flights) {
+    add(flight.from, flight.to, (link, direction) => (link.busy[direction] ||= !cut));
   }
   for (const { from, to } of picture.cuts) {
     if (!isPartitioned(from, to))
@@ -99,11 +105,17 @@ function chevrons(track: Track, backward: boolean): string {
   return path;
 }
 
-export function linkMarks({ track, busy, blocked }: Link, width: number): Mark[] {
+export function linkMarks({ track, busy, blocked, down }: Link, width: number): Mark[] {
   const d = trackPath(track);
-  if (blocked[0] && blocked[1]) {
-    return [{ d, stroke: "peg", width: Math.min(7, width), dash: "2 13", cap: "round" }];
+  const dotted = { d, stroke: "peg", width: Math.min(7, width), dash: "2 13", cap: "round" } as const;
+  if (blocked[0] && blocked[1]) return [dotted];
+  const thin = { d, stroke: "peg", width: 2.5 };
+  if (blocked[0] || blocked[1]) {
+    // The direction that still works runs beside the blocked one.
+    const [middle, beside] = [pointAt(track, 0.5), pointBeside(track, 0.5, blocked[0] ? -8 : 8)];
+    return [dotted, { ...thin, dx: beside.x - middle.x, dy: beside.y - middle.y }];
   }
+  if (down) return [thin];
   const marks: Mark[] = [{ d, stroke: "peg", width }];
   if (busy[0] !== busy[1] && width >= 8) {
     marks.push({
