@@ -1,5 +1,6 @@
 // A message as a pill with its name and payload, centered on the origin.
 import type { MessageFrame } from "../core/types";
+import { t } from "../i18n/t.svelte";
 import { flag, numberChip, zxidChip } from "./chip";
 import { familyOf, fieldOf, proposalOf } from "./datagrams";
 import { icon } from "./icons";
@@ -49,6 +50,9 @@ function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
   if (message.vote) return [textPiece(voteText(message.vote), { size, weight: 600, fill })];
   const proposal = proposalOf(message);
   if (proposal) return [numberChip(proposal.number, proposal.round, size), ...code(proposal.value)];
+  // The ACKs of NEWLEADER and UPTODATE are identical, and their zxid names no transaction.
+  if (message.kind === "ACK" && message.family === "sync")
+    return [textPiece(t("stage.message.synced"), { size, weight: 600, fill })];
   if (message.family !== "client") return message.zxid ? [zxidChip(message.zxid, size)] : [];
   if (message.kind !== "reply") return code(message.path ?? "", true);
   if (message.letters === "ERR") return code(fieldOf(message, "err"));
@@ -58,7 +62,10 @@ function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
 export function messagePill(message: MessageFrame, options: MessageOptions = {}): Piece {
   const { form = "full", angle, state = "flight", stateText = "", small = false } = options;
   const family = familyOf(message);
-  const { letters, reply } = message;
+  const { kind, reply } = message;
+  // The short names of requests are easier to read than their initials.
+  const isSpelled = family === "client" && !reply && !small && kind.length <= 6;
+  const letters = isSpelled && message.letters ? kind : message.letters;
   if (form === "token") return token({ family, letters, reply, state });
 
   const ink = state === "dropped" ? "lost" : familyInk(family);

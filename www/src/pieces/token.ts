@@ -4,7 +4,7 @@ import type { MessageFrame } from "../core/types";
 import { icon } from "./icons";
 import { at, type Ink, type Mark, type PathMark, type Piece } from "./marks";
 import { box, disc, notched, square } from "./outlines";
-import { label } from "./text";
+import { label, textWidth } from "./text";
 
 export type Family = MessageFrame["family"] | "paxos1" | "paxos2";
 export type TokenState = "flight" | "held" | "dropped";
@@ -32,11 +32,18 @@ const INKS: Record<Family, string> = {
 /** The suffix of a family's color tokens: `m-…` (fill), `i-…` (text) and `lip-m-…`. */
 export const familyInk = (family: Family): string => INKS[family];
 
+/** The width of a client's token, which grows with its text. */
+const pillWidth = (letters: string, s: number): number =>
+  Math.max(2.1 * s, textWidth(letters, { size: (s * 12) / 14, weight: 700 }) + 0.6 * s);
+
 function outlineOf({ family, letters, s = 14 }: TokenOptions): Pick<PathMark, "d" | "turn"> {
   if (!letters) return { d: box(-3, -0.86 * s, 6, 1.72 * s, 3) };
   if (family === "sync") return { d: square(1.9 * s, 0.36 * s) };
   if (family === "broadcast") return { d: square(1.7 * s, 0.36 * s), turn: 45 };
-  if (family === "client") return { d: box(-1.05 * s, -0.8 * s, 2.1 * s, 1.6 * s, s) };
+  if (family === "client") {
+    const width = pillWidth(letters, s);
+    return { d: box(-width / 2, -0.8 * s, width, 1.6 * s, s) };
+  }
   return { d: family === "paxos1" || family === "paxos2" ? notched(s) : disc(s) };
 }
 
@@ -61,5 +68,6 @@ export function token(options: TokenOptions): Piece {
     marks.push(at(0.75 * s, -0.75 * s, badge, { scale: s / 17 }));
   }
   const reach = s + 2;
-  return { marks, box: { x: -reach, y: -reach, width: 2 * reach, height: 2 * reach } };
+  const width = Math.max(2 * reach, family === "client" ? pillWidth(letters, s) : 0);
+  return { marks, box: { x: -width / 2, y: -reach, width, height: 2 * reach } };
 }

@@ -1,4 +1,4 @@
-// The layer under the cards: highlights, links and partition boundarys.
+// The layer under the cards: highlights, links and partition boundaries.
 import type { Host } from "../core/types";
 import type { Selection } from "../model/picture";
 import type { Box, Mark } from "../pieces/marks";
@@ -31,8 +31,9 @@ export function backdrop(
     if (!focus?.has(item.key)) continue;
     // A client's first box is its pawn, without the text below it.
     const body = layout.clients.has(item.key) ? (item.boxes[0] ?? item.box) : item.box;
+    const margin = Math.min(mini ? 6 : 10, body.y - 2);
     marks.push({
-      d: outline(grown(body, mini ? 6 : 10), mini ? 17 : 24),
+      d: outline(grown(body, margin), mini ? 17 : 14 + margin),
       fill: "spot",
       fillAlpha: a === actor && item.key !== a ? 0.4 : 1,
     });

@@ -6,6 +6,7 @@ import type { FlightNow } from "../model/picture";
 import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
+import { disc } from "../pieces/outlines";
 import {
   distance,
   distanceToBox,
@@ -13,6 +14,7 @@ import {
   freeSpots,
   centerOf,
   isClear,
+  linePath,
   moved,
   union,
 } from "./geometry";
@@ -203,6 +205,7 @@ export function placeMessages(
       unplaced.push(request);
       continue;
     }
+    found.piece = withPointer(found.piece, found.point, pointAt(track, found.share));
     const box = moved(found.piece.box, found.point);
     taken.push(box);
     const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
@@ -221,6 +224,15 @@ export function placeMessages(
   stack(placed, unplaced, scene, taken);
   // Important messages are drawn last, on top of any that pass them.
   return placed.reverse();
+}
+
+/** Joins a message that found no room on its link to its true position with a thin line. */
+function withPointer(piece: Piece, point: Point, target: Point): Piece {
+  const end = { x: target.x - point.x, y: target.y - point.y };
+  if (distanceToBox(end, piece.box) < 8) return piece;
+  const line = { d: linePath([{ x: 0, y: 0 }, end]), stroke: "muted", width: 1.5 };
+  const dot = { d: disc(3), dx: end.x, dy: end.y, fill: "muted" };
+  return { ...piece, marks: [line, dot, ...piece.marks] };
 }
 
 /** Adds each message without room to the count of a message on its link, or of the nearest one. */
