@@ -5,7 +5,7 @@ import { pictureAt } from "../src/model/picture";
 import { BranchRecord, GapError } from "../src/model/record";
 import { delivered, ELECTION, flight, frame, lost, server, shown } from "./support/frames";
 
-const DRAWN = { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 };
+const DRAWN = { heartbeats: false, reducedMotion: false };
 
 /** Random frames in which messages are sent, held, released and ended, and servers change. */
 const runs = fc.array(

@@ -86,7 +86,6 @@ const untimed = ({ hash, picture }: Sight) => ({
   hash,
   ...picture,
   cursor: picture.cursor.position,
-  fresh: null,
   flights: picture.flights
     .filter(({ lost }) => !lost)
     .map((flight) => ({ ...flight, progress: null })),

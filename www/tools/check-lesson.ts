@@ -41,7 +41,7 @@ const pictureOf = (record: BranchRecord, position: number): Picture => {
   const picture = pictureAt(
     record,
     { branch: LESSON_BRANCH, position, fraction: 0 },
-    { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 },
+    { heartbeats: false, reducedMotion: false },
   );
   if (!picture) throw new Error(`the run has no step ${position}`);
   return picture;

@@ -14,7 +14,6 @@ import type {
 } from "../core/types";
 import type { Cursor } from "./cursor";
 import type { DataSnapshot } from "./data";
-import { FRESH_CUTS, freshLog, freshRole } from "./fresh";
 import type { BranchRecord, Hold, Life, Moment } from "./record";
 import { gapMs, type Story } from "./story";
 
@@ -57,15 +56,6 @@ export type Picture = {
   frame: Frame;
   /** All invariant violations so far. */
   broken: ViolationFrame[];
-  /**
-   * The progress of running transitions from 0 to 1, keyed as in fresh.ts. Empty with reduced
-   * motion.
-   */
-  fresh: Map<string, number>;
-  /** The previous state of the servers whose role is in transition, by host. */
-  before: Map<string, ServerFrame>;
-  /** The previously blocked links, while they are in transition. */
-  cutsBefore: LinkDirection[] | null;
 };
 
 /** The selected object. `flight` is a message, and `way` the link between two hosts. */
@@ -78,10 +68,7 @@ export type Selection =
   | { kind: "partition" }
   | null;
 
-/** The durations of transitions and of a lost message's display, in story ms. */
-export const ROLE_FRESH_MS = 240;
-export const LOG_FRESH_MS = 160;
-export const CUTS_FRESH_MS = 180;
+/** How long a lost message stays visible, in story ms. */
 export const LOST_MS = 400;
 /** The travel time assumed for a message whose end is not recorded. */
 const EXPECTED_MS = gapMs(10_000);
@@ -97,13 +84,6 @@ const AT_PARTITION = 0.5;
 export type Drawn = {
   heartbeats: boolean;
   reducedMotion: boolean;
-  /**
-   * The story time after which changes are animated. Null while paused, so that stepping and
-   * scrubbing show final states.
-   */
-  movesSince: number | null;
-  /** How long playback has lingered on this step, which also advances transitions. */
-  stood: number;
 };
 
 /** Returns the picture at a cursor, or null if that position is not recorded. */
@@ -113,27 +93,6 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
   if (!frame) return null;
   const story = record.story(drawn.heartbeats);
   const now = story.of(cursor);
-  const fresh = new Map<string, number>();
-  const before = new Map<string, ServerFrame>();
-  const { movesSince } = drawn;
-  const moved = (changed: number, length: number): number =>
-    movesSince === null || drawn.reducedMotion || story.at(changed) <= movesSince
-      ? 1
-      : freshness(story, now + drawn.stood, changed, length);
-  const cut = record.cutsChanged(position);
-  const cuts = moved(cut, CUTS_FRESH_MS);
-  if (cuts < 1) fresh.set(FRESH_CUTS, cuts);
-  for (const sid of drawn.reducedMotion ? [] : record.sids) {
-    const changed = record.roleChanged(sid, position);
-    const role = moved(changed, ROLE_FRESH_MS);
-    if (role < 1) {
-      fresh.set(freshRole(`s${sid}`), role);
-      const was = record.server(sid, changed - 1);
-      if (was) before.set(`s${sid}`, was);
-    }
-    const log = freshness(story, now + drawn.stood, record.logChanged(sid, position), LOG_FRESH_MS);
-    if (log < 1) fresh.set(freshLog(`s${sid}`), log);
-  }
   return {
     cursor,
     at_us: story.time(cursor),
@@ -142,9 +101,6 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
     moment: record.told(position, drawn.heartbeats),
     frame,
     broken: record.broken(position),
-    fresh,
-    before,
-    cutsBefore: cuts < 1 ? record.cuts(cut - 1) : null,
   };
 }
 
@@ -286,8 +242,4 @@ function snap(progress: number, drawn: Drawn): number {
   if (!drawn.reducedMotion) return progress;
   if (progress < 0.25) return FIXED.start;
   return progress < 0.75 ? FIXED.middle : FIXED.end;
-}
-
-function freshness(story: Story, now: number, changed: number, length: number): number {
-  return changed <= 0 ? 1 : Math.max(0, (now - story.at(changed)) / length);
 }

@@ -2,7 +2,7 @@
 import type { Wait } from "./api";
 import { type Cursor, START } from "./cursor";
 import { Frames } from "./frames";
-import { type Picture, pictureAt, ROLE_FRESH_MS } from "./picture";
+import { type Picture, pictureAt } from "./picture";
 import { advance, AHEAD_US, allSilent, CHUNK_STEPS, LEAP_MS, wantsMore } from "./player";
 import type { BranchRecord } from "./record";
 import type { Session } from "./session.svelte";
@@ -25,8 +25,6 @@ export class Playback {
   #resting = $state(false);
   #waits = $state.raw<readonly Wait[]>([]);
   #heartbeats = $state(false);
-  /** How long playback has lingered on the current step. It stops counting once transitions end. */
-  #lingered = $state(0);
   /** The remaining reading time of the current caption, in ms at speed 1. */
   #reading = 0;
   #readingTime: (picture: Picture) => number = () => 0;
@@ -35,8 +33,6 @@ export class Playback {
   #commands = 0;
   /** The number of stops when playback began. Only later silence ends it. */
   #stopsAtStart = 0;
-  /** The story time after which changes are animated. */
-  #animatesSince = 0;
 
   readonly #branch = $derived(this.#cursor.branch);
   readonly #picture = $derived.by(() => this.#draw());
@@ -108,7 +104,6 @@ export class Playback {
   play(): void {
     if (this.#playing || !this.#session.isOpen) return;
     this.#stopsAtStart = this.story?.stopCount ?? 0;
-    this.#animatesSince = this.now;
     this.#playing = true;
     this.#resting = false;
     this.#waits = [];
@@ -172,7 +167,6 @@ export class Playback {
 
   /** Holds the picture for the reading time of its caption, if the caption is new. */
   linger(isNew = this.#picture?.moment?.position === this.#cursor.position): void {
-    this.#lingered = 0;
     const picture = this.#picture;
     this.#reading = picture && isNew ? this.#readingTime(picture) : 0;
   }
@@ -196,8 +190,6 @@ export class Playback {
     const options = {
       heartbeats: this.#heartbeats,
       reducedMotion: this.reducedMotion,
-      movesSince: this.#playing ? this.#animatesSince : null,
-      stood: this.#lingered,
     };
     const { placeholder, record } = this;
     if (placeholder?.preview) return pictureAt(placeholder.preview, START, options);
@@ -212,9 +204,6 @@ export class Playback {
     if (this.#reading > 0) {
       const spent = Math.min(dt_ms, LEAP_MS) * this.speed;
       this.#reading -= spent;
-      if (this.#lingered < ROLE_FRESH_MS) this.#lingered += spent;
-      // This step's transitions have ended, and must not restart when the cursor moves on.
-      if (this.#reading <= 0) this.#animatesSince = this.now;
       this.#prefetch();
       return true;
     }

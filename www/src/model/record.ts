@@ -55,7 +55,6 @@ export const messagesOf = (told: readonly Narration[]): readonly MessageFrame[] 
 const createTracks = () => ({
   servers: new TrackMap<Sid, ServerFrame>(),
   roles: new TrackMap<Sid, string>(),
-  logChanges: new TrackMap<Sid, true>(),
   voteSwitches: new TrackMap<Sid, VoteDecision | null>(),
   clients: new TrackMap<Host, ClientFrame>(),
   firstServers: new TrackMap<Host, Sid>(),
@@ -132,19 +131,9 @@ export class BranchRecord {
     return this.#tracks.roles.get(sid)?.changed(position) ?? -1;
   }
 
-  /** The position of the last change to the end of the server's log, or -1. */
-  logChanged(sid: Sid, position: number): number {
-    return this.#tracks.logChanges.get(sid)?.changed(position) ?? -1;
-  }
-
   /** The blocked link directions. */
   cuts(position: number): LinkDirection[] {
     return this.#tracks.cuts.at(position) ?? NONE;
-  }
-
-  /** The position of the last change to the blocked links, or -1. */
-  cutsChanged(position: number): number {
-    return this.#tracks.cuts.changed(position);
   }
 
   faults(position: number): FaultsFrame | null {
@@ -366,18 +355,13 @@ export class BranchRecord {
   }
 
   #addServer(server: ServerFrame, position: number): void {
-    const { sid, up, log } = server;
+    const { sid, up } = server;
     const tracks = this.#tracks;
     const before = this.server(sid, position);
     tracks.servers.of(sid).push(position, server);
     if (!before || roleOf(before) !== roleOf(server)) {
       tracks.roles.of(sid).push(position, roleOf(server));
     }
-    const isSameLog =
-      log.length === before?.log.length &&
-      log.at(-1)?.state === before.log.at(-1)?.state &&
-      server.earlier === before.earlier;
-    if (!isSameLog) tracks.logChanges.of(sid).push(position, true);
     const lastSwitch = tracks.voteSwitches.get(sid)?.at(position);
     const vote = up?.role === "Looking" ? up.vote : null;
     if (lastSwitch && JSON.stringify(vote) !== JSON.stringify(lastSwitch.winner)) {

@@ -6,7 +6,7 @@ import { BranchRecord } from "../../src/model/record";
 
 /** Longer scenarios only repeat one request. */
 const STEPS_MAX = 1500;
-const STILL = { heartbeats: false, reducedMotion: false, movesSince: null, stood: 0 };
+const STILL = { heartbeats: false, reducedMotion: false };
 
 export type KeyMoment = { picture: Picture; path: string | null };
 
