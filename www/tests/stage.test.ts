@@ -199,6 +199,16 @@ describe("content", () => {
     expect(texts.filter((text) => text.includes("is the master"))).toHaveLength(1);
   });
 
+  test("calls a group member registered", async () => {
+    const holds = ({ claims }: Picture["clients"][number]) => claims.some(({ held }) => held);
+    const joined = await moment(await scenario("rc-2/script"), ({ clients }) =>
+      clients.some(holds),
+    );
+    expect(textOf(sceneOf(joined), joined.picture.clients.find(holds)?.host ?? "")).toContain(
+      "registered",
+    );
+  });
+
   test("shows faults with their direction and size, and explains every part", async () => {
     const faults = ["cut 1->2", "delay 2->3 250ms", "pause 1", "fill-disk 2 20", "jump-clock 3 5s"];
     const faulty = await moment(ensemble(3, ...faults));
@@ -332,6 +342,24 @@ describe("partitions", () => {
         .map(centerOf)
         .map((point) => hitTest(point, scene, [])?.selects);
       expect(middle).toContainEqual({ kind: "partition" });
+    },
+  );
+
+  test.each(["epochs", "stale-reads", "zb-5"])(
+    "%s has one boundary, clear of working links",
+    async (name) => {
+      const split = await moment(await scenario(`${name}/script`), ({ servers }) =>
+        servers.some(({ deposed }) => deposed),
+      );
+      const { partition, links } = sceneOf(split);
+      expect(partition?.boundaries).toHaveLength(1);
+      const parts = partition?.boundaries.flatMap(segmentsOf) ?? [];
+      const crossed = links.filter(
+        ({ partitioned, track }) =>
+          !partitioned &&
+          segmentsOf(track.points).some((link) => parts.some((part) => crosses(...link, ...part))),
+      );
+      expect(crossed.map(({ name }) => name)).toEqual([]);
     },
   );
 

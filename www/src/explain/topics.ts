@@ -110,7 +110,10 @@ function explainServer(
         .filter(Boolean)
         .join(" ");
       const damaged = frame.damaged && formatZxid(frame.damaged) === arg;
-      return { name, text: t(damaged ? "pieces.damaged.is" : `pieces.tile.${shownState(frame, entry.state)}.is`) };
+      return {
+        name,
+        text: t(damaged ? "pieces.damaged.is" : `pieces.tile.${shownState(frame, entry.state)}.is`),
+      };
     }
     case "vote": {
       if (up?.role !== "Looking" || !up.vote) return null;

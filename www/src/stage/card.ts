@@ -156,7 +156,10 @@ function tileOf(
   options: TileOptions,
 ): Mark {
   const name = formatZxid(entry.zxid);
-  const state = server.damaged && formatZxid(server.damaged) === name ? "damaged" : shownState(server, entry.state);
+  const state =
+    server.damaged && formatZxid(server.damaged) === name
+      ? "damaged"
+      : shownState(server, entry.state);
   return explained(`tile ${name}`, x, y, logTile(entry.zxid, state, options));
 }
 

@@ -11,7 +11,15 @@ import { label, textWidth } from "../pieces/text";
 import { formatDuration } from "./flags";
 import type { Layout } from "./layout";
 import type { Partition } from "./partition";
-import { angleAt, linkName, pointAt, pointBeside, trackBetween, trackPath, type Track } from "./tracks";
+import {
+  angleAt,
+  linkName,
+  pointAt,
+  pointBeside,
+  trackBetween,
+  trackPath,
+  type Track,
+} from "./tracks";
 
 export type Link = {
   name: string;
@@ -107,7 +115,13 @@ function chevrons(track: Track, backward: boolean): string {
 
 export function linkMarks({ track, busy, blocked, down }: Link, width: number): Mark[] {
   const d = trackPath(track);
-  const dotted = { d, stroke: "peg", width: Math.min(7, width), dash: "2 13", cap: "round" } as const;
+  const dotted = {
+    d,
+    stroke: "peg",
+    width: Math.min(7, width),
+    dash: "2 13",
+    cap: "round",
+  } as const;
   if (blocked[0] && blocked[1]) return [dotted];
   const thin = { d, stroke: "peg", width: 2.5 };
   if (blocked[0] || blocked[1]) {

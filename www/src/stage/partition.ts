@@ -1,5 +1,7 @@
 // Finds network partitions, and traces the boundaries between their sides.
 import type { Host, LinkDirection } from "../core/types";
+import { serverHost } from "../model/hosts";
+import type { Picture } from "../model/picture";
 import type { Box, Mark, Point } from "../pieces/marks";
 import { cachePer } from "./cache";
 import {
@@ -62,15 +64,27 @@ export function sidesOf(servers: readonly Host[], cuts: readonly LinkDirection[]
 
 const partitions = cachePer<Partition>(16);
 
-export function partitionOf(layout: Layout, cuts: readonly LinkDirection[]): Partition | null {
+export function partitionOf(
+  layout: Layout,
+  { cuts, clients }: Pick<Picture, "cuts" | "clients">,
+): Partition | null {
   const sides = cuts.length > 0 ? sidesOf([...layout.servers.keys()], cuts) : [];
   if (sides.length < 2) return null;
-  return partitions(layout).get(sides.join("|"), () => {
+  // A client that has moved to another side keeps its place, so its link must cross a boundary.
+  const connections = new Map(
+    clients.map(({ host, state, server }) => {
+      const home = layout.clients.get(host)?.home ?? "";
+      const current = state === "Connected" && server !== null ? serverHost(server) : home;
+      const stays = sides.some((side) => side.includes(home) && side.includes(current));
+      return [host, stays ? current : home];
+    }),
+  );
+  return partitions(layout).get([...sides, ...connections].join("|"), () => {
     const slots = [...layout.servers.values(), ...layout.clients.values()];
     const obstacles = [...slots.map(({ box }) => withOverhang(box)), ...layout.reserved].map(
       (box) => grown(box, 12),
     );
-    const working = workingLinks(layout, sides);
+    const working = workingLinks(layout, sides, connections);
     const isFree = (a: Point, b: Point): boolean =>
       obstacles.every((box) => lengthInside(a, b, box) === 0) &&
       working.every(({ segment }) => gapBetween([a, b], segment) > LINK_CLEARANCE);
@@ -112,12 +126,16 @@ function blockedSegments(layout: Layout, sides: Host[][]): Segment[] {
 }
 
 /** The straight links within a side that a boundary can avoid, including those of clients. */
-function workingLinks(layout: Layout, sides: Host[][]): SideLink[] {
+function workingLinks(
+  layout: Layout,
+  sides: Host[][],
+  connections: ReadonlyMap<Host, Host>,
+): SideLink[] {
   const links = sides.flatMap((servers, side) => {
     const pairs = servers.flatMap((a, index) => [
       ...servers.slice(index + 1).map((b) => linkSegments(layout, a, b)),
-      ...[...layout.clients].flatMap(([b, { home }]) =>
-        home === a ? [linkSegments(layout, a, b)] : [],
+      ...[...connections].flatMap(([b, server]) =>
+        server === a ? [linkSegments(layout, a, b)] : [],
       ),
     ]);
     return pairs.flatMap(([segment, bend]) => (segment && !bend ? [{ segment, side }] : []));

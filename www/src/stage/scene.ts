@@ -103,7 +103,7 @@ function layoutInput(
 export function buildScene(picture: Picture, options: SceneOptions): Scene | null {
   const layout = picture.servers.length > 0 ? layOut(layoutInput(picture, options)) : null;
   if (!layout) return null;
-  const partition = partitionOf(layout, picture.cuts);
+  const partition = partitionOf(layout, picture);
   const tally = tallyOf(picture, options.selection);
   const scene: Scene = {
     layout,
