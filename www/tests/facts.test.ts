@@ -197,7 +197,7 @@ describe("reopening", () => {
     const labels = reloaded.lanes.map(({ name, undone }) => [name, undone]);
     expect(labels).toEqual([
       [null, null],
-      ["middle", "crash 1"],
+      ["middle", null],
       [null, "pause 3"],
     ]);
     expect([await reloaded.redo(), pictureOf(reloaded).frame.step]).toEqual([true, "pause 3"]);

@@ -202,9 +202,8 @@ describe("the lab", () => {
       [1, fork, "crash 3", true],
     ]);
     expect(await lab.switchBranch(0)).toBe(true);
-    lab.toEnd();
     expect(state(lab)).toBe(end);
-    // Each branch remembers its cursor, and shared positions stay the same.
+    // Each branch remembers its cursor.
     await lab.switchBranch(1);
     await lab.stepForward();
     const there = state(lab);
@@ -212,8 +211,11 @@ describe("the lab", () => {
     expect(state(lab)).toBe(end);
     await lab.switchBranch(1);
     expect(state(lab)).toBe(there);
+    await lab.switchBranch(0, { atFork: true });
+    expect(lab.cursor).toMatchObject({ branch: 0, position: fork });
+    await lab.switchBranch(1);
     lab.seekPosition(fork - 1);
-    await lab.switchBranch(0);
+    await lab.switchBranch(0, { atFork: true });
     expect(lab.cursor).toMatchObject({ branch: 0, position: fork - 1 });
     lab.nameBranch(1, " trial ");
     expect(lab.lanes[1]?.name).toBe("trial");

@@ -65,14 +65,15 @@ test("a failover shows its phases, outage and cause, but only once they have bee
   ]);
 });
 
-test("a branch is named after the action that created it, and keeps that name", async () => {
+test("a branch is named after the action that created it, or the first one after Undo", async () => {
   const lab = await labAfter(...SERVING);
   const names = () => lab.lanes.map((branch) => branchName(branch, lab.picture));
   await lab.act("c1: pause");
   await lab.undo();
+  expect(names()).toEqual(["Original run", "Undo: pause C1"]);
   await lab.act("crash 1");
   await lab.runUntilQuiet();
-  expect(names()).toEqual(["Original run", "Undo: pause C1"]);
+  expect(names()).toEqual(["Original run", "Crash S1"]);
   lab.stepBack();
   await lab.act("partition 2 from 1,3");
   expect(names()[2]).toBe("Partition S2");

@@ -8,9 +8,15 @@ export function changeSpeed(lab: LabApi, by: 1 | -1): void {
   lab.setSpeed(SPEEDS[SPEEDS.indexOf(lab.speed) + by] ?? lab.speed);
 }
 
+/** A command also fails if another one moves the cursor first. The run is not idle then. */
+async function moves(lab: LabApi, command: () => Promise<boolean>): Promise<boolean> {
+  const { cursor } = lab;
+  return (await command()) || lab.cursor !== cursor;
+}
+
 export async function stepForward(lab: LabApi, by: StepBy = {}): Promise<void> {
   clearNotice();
-  if (await lab.stepForward(by)) return;
+  if (await moves(lab, () => lab.stepForward(by))) return;
   // Messages may still be in flight after the last milestone.
   if (by.chapter) await runUntilQuiet(lab);
   else showNotice(by.server === undefined ? "actions.notice.quiet" : "actions.notice.noServerStep");
@@ -23,7 +29,7 @@ export function stepBack(lab: LabApi, by: StepBy = {}): void {
 
 export async function runUntilQuiet(lab: LabApi): Promise<void> {
   clearNotice();
-  if (!(await lab.runUntilQuiet())) showNotice("actions.notice.quiet");
+  if (!(await moves(lab, () => lab.runUntilQuiet()))) showNotice("actions.notice.quiet");
 }
 
 export async function advanceBy(lab: LabApi, ms: number): Promise<void> {

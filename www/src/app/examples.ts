@@ -5,7 +5,7 @@ import { ensembleSetup, type RunSetup } from "../model/presets";
 export type Example = RunSetup & {
   /** Applied one by one before playback. The run proceeds until it is quiet, before and after each. */
   prepare?: string[];
-  /** Applied together when playback starts. */
+  /** Applied together after `prepare`, when playback starts. */
   play?: string[];
   /** The znode whose value the server cards show. */
   path?: string;

@@ -93,13 +93,7 @@ export class Launcher {
     const run = lab.runs;
     if (name) this.#example = { name, run };
     if (path) lab.setScenarioPath(path);
-    if (prepare) await lab.runUntilQuiet();
-    for (const line of prepare ?? []) {
-      if (lab.runs === run && (await lab.act(line))) await lab.runUntilQuiet();
-    }
-    for (const line of play) {
-      if (lab.runs === run) await lab.act(line);
-    }
+    if (prepare) await lab.prepare(prepare, play);
     if (lab.runs === run && (!prepare || play.length > 0)) this.#autoplay();
   }
 

@@ -246,7 +246,7 @@ export class Lesson {
   resume(): Promise<void> {
     if (this.#isWaiting) return this.#seek();
     return this.#enqueue(async () => {
-      await this.#lab.switchBranch(LESSON_BRANCH);
+      await this.#lab.switchBranch(LESSON_BRANCH, { atFork: true });
     });
   }
 

@@ -170,6 +170,8 @@ export interface PlaybackApi {
    * at an invariant violation. True if the cursor moved.
    */
   runUntilQuiet(): Promise<boolean>;
+  /** Runs until quiet before and after each `settled` action, then performs the `started` ones. */
+  prepare(settled: readonly string[], started: readonly string[]): Promise<boolean>;
   /** Jumps ahead by exactly this much simulated time, or to an earlier invariant violation. */
   advanceBy(ms: number): Promise<boolean>;
   toStart(): void;
@@ -191,8 +193,11 @@ export interface EditApi {
   readonly canRedo: boolean;
   undo(): Promise<boolean>;
   redo(): Promise<boolean>;
-  /** Keeps the position if both branches share it. Otherwise returns to the last one visited. */
-  switchBranch(id: number): Promise<boolean>;
+  /**
+   * Returns to where the user switched away from a branch, or else to the furthest step seen on it.
+   * With `atFork`, it goes no further than the last step that both branches share.
+   */
+  switchBranch(id: number, options?: { atFork: boolean }): Promise<boolean>;
   nameBranch(id: number, name: string): void;
 }
 

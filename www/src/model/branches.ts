@@ -1,5 +1,6 @@
 // The branches of a run: their records, their labels, and how far the user has seen each.
 import type { BranchView, Frame, MessageFrame, Parent } from "../core/types";
+import type { Position } from "./cursor";
 import { BranchRecord } from "./record";
 import type { Place } from "./story";
 
@@ -20,8 +21,8 @@ export type BranchLabel = {
 };
 
 export type Lane = BranchLabel & {
-  /** The fork point, or null for the first branch. */
-  parent: { branch: number; position: number; story: number } | null;
+  /** The fork point, or null for the first branch. Its time is null until the branch is loaded. */
+  parent: { branch: number; position: number; story: number; at_us: number | null } | null;
   /** The number of steps from the start of the run, and how many of them the user has seen. */
   length: number;
   seen: number;
@@ -112,6 +113,13 @@ export class Branches {
     this.#labels.set(branch, { ...this.#labels.get(branch), ...label });
   }
 
+  /** Names a branch that Undo created after the first action on it. */
+  replaceUndoLabel({ branch, position }: Position, step: string): void {
+    if (!this.#labels.get(branch)?.undone) return;
+    const message = this.record(branch)?.messageNamedBy(step, position) ?? null;
+    this.relabel(branch, { step, message, undone: null });
+  }
+
   rename(branch: number, name: string): void {
     this.relabel(branch, { name: name === "" ? null : name });
   }
@@ -148,11 +156,23 @@ export class Branches {
     const fork = parent && this.#recordAtFork(id, parent)?.story(heartbeats).at(parent.at);
     return {
       ...this.#label(id),
-      parent: parent && { branch: parent.branch, position: parent.at, story: fork ?? 0 },
+      parent: parent && {
+        branch: parent.branch,
+        position: parent.at,
+        story: fork ?? 0,
+        at_us: this.#forkTime(id, parent),
+      },
       length: this.length(id),
       seen: this.seen(id).position,
       current: id === current,
     };
+  }
+
+  /** The time of the first step that differs, which may be long after the last shared one. */
+  #forkTime(id: number, parent: Parent): number | null {
+    const timeOn = (branch: number) => this.record(branch)?.frame(parent.at + 1)?.at_us;
+    const own = timeOn(id);
+    return own === undefined ? null : Math.min(own, timeOn(parent.branch) ?? own);
   }
 
   #label(id: number): BranchLabel {

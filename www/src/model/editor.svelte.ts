@@ -4,7 +4,7 @@
 import type { Refusal, ViewState } from "./api";
 import type { Cursor } from "./cursor";
 import { EMPTY_HISTORY, History } from "./history.svelte";
-import { reach } from "./navigation";
+import { reach, runUntilQuiet } from "./navigation";
 import type { Playback } from "./playback.svelte";
 import { AHEAD_US, CHUNK_STEPS } from "./player";
 import type { Action, Run, RunSource } from "./run";
@@ -90,24 +90,18 @@ export class Editor {
   }
 
   act(action: Action): Promise<boolean> {
-    const playback = this.#playback;
+    return this.#enqueue((run) => this.#perform(run, action));
+  }
+
+  /** A single command, so that other commands cannot run between its actions. */
+  prepare(settled: readonly string[], started: readonly string[]): Promise<boolean> {
     return this.#enqueue(async (run) => {
-      const before = playback.cursor;
-      const at_us = playback.story?.time(before);
-      run.branches.see(before.branch, before);
-      const after = await run.act(before, action, at_us);
-      const line = "line" in action ? action.line : action.step;
-      if (after.branch !== before.branch) run.branches.relabel(after.branch, { step: line });
-      this.#isModified = true;
-      this.history.push({ line, at_us: at_us ?? 0, before, after });
-      this.editCount += 1;
-      await simulateAhead(run, after);
-      playback.move(after);
-      this.afterAction = after;
-      playback.linger();
-      if (playback.pauseOnViolation(before.position)) return;
-      // Show the action's effect, unless the user has paused.
-      if (playback.resting || playback.waits.length > 0) playback.play();
+      await runUntilQuiet(this.#playback);
+      for (const line of settled) {
+        await this.#perform(run, { line });
+        await runUntilQuiet(this.#playback);
+      }
+      for (const line of started) await this.#perform(run, { line });
     });
   }
 
@@ -122,6 +116,7 @@ export class Editor {
         before = await run.forkUnchanged(before, entry.line);
       this.history.undo({ ...entry, before });
       this.editCount += 1;
+      delete this.#lastCursors[this.#playback.branch];
       this.#playback.moveWithin(before, entry.at_us);
     });
   }
@@ -133,25 +128,57 @@ export class Editor {
       await run.load(entry.after.branch);
       this.history.redo(entry);
       this.editCount += 1;
+      delete this.#lastCursors[this.#playback.branch];
       this.#playback.move(entry.after);
     });
   }
 
-  switchBranch(id: number): Promise<boolean> {
+  switchBranch(id: number, { atFork = false } = {}): Promise<boolean> {
     const playback = this.#playback;
     return this.#enqueue(async (run) => {
       if (id === playback.branch || !run.branches.has(id) || !(await run.load(id))) return;
       const from = playback.cursor;
       this.#lastCursors[from.branch] = from;
-      const fork = run.branches.shared(from.branch, id);
-      const remembered = this.#lastCursors[id] ?? { position: fork, fraction: 0 };
-      playback.move({ ...(from.position < fork ? from : remembered), branch: id });
+      const fork = { position: run.branches.shared(from.branch, id), fraction: 0 };
+      const shared = from.position < fork.position ? from : fork;
+      const last = this.#lastCursors[id] ?? run.branches.seen(id);
+      const { position, fraction } = atFork ? shared : last;
+      playback.move({ branch: id, position, fraction });
     });
   }
 
-  /** Resolves when the commands queued so far have finished. */
+  /** Resolves when no command is queued. */
   async idle(): Promise<void> {
-    await this.#queue;
+    while (this.#queue) await this.#queue;
+  }
+
+  /** Pauses, and moves the cursor once the queued commands have finished. */
+  async navigate(move: () => Promise<boolean>): Promise<boolean> {
+    this.#playback.pause();
+    if (this.#queue) await this.idle();
+    return move();
+  }
+
+  async #perform(run: Run, action: Action): Promise<void> {
+    const playback = this.#playback;
+    const before = playback.cursor;
+    const at_us = playback.story?.time(before);
+    run.branches.see(before.branch, before);
+    const after = await run.act(before, action, at_us);
+    const line = "line" in action ? action.line : action.step;
+    if (after.branch === before.branch) run.branches.replaceUndoLabel(before, line);
+    else run.branches.relabel(after.branch, { step: line });
+    delete this.#lastCursors[before.branch];
+    this.#isModified = true;
+    this.history.push({ line, at_us: at_us ?? 0, before, after });
+    this.editCount += 1;
+    await simulateAhead(run, after);
+    playback.move(after);
+    this.afterAction = after;
+    playback.linger();
+    if (playback.pauseOnViolation(before.position)) return;
+    // Show the action's effect, unless the user has paused.
+    if (playback.resting || playback.waits.length > 0) playback.play();
   }
 
   async #begin(

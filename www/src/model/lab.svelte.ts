@@ -282,7 +282,7 @@ export class Lab implements LabApi {
   }
 
   stepForward(by: StepBy = {}): Promise<boolean> {
-    return navigation.stepForward(this.#playback, by);
+    return this.#editor.navigate(() => navigation.stepForward(this.#playback, by));
   }
 
   stepBack(by: StepBy = {}): boolean {
@@ -303,7 +303,7 @@ export class Lab implements LabApi {
   }
 
   runUntilQuiet(): Promise<boolean> {
-    return navigation.runUntilQuiet(this.#playback);
+    return this.#editor.navigate(() => navigation.runUntilQuiet(this.#playback));
   }
 
   async advanceBy(ms: number): Promise<boolean> {
@@ -324,6 +324,10 @@ export class Lab implements LabApi {
 
   act(line: string): Promise<boolean> {
     return this.#editor.act({ line });
+  }
+
+  prepare(settled: readonly string[], started: readonly string[]): Promise<boolean> {
+    return this.#editor.prepare(settled, started);
   }
 
   step(text: string): Promise<boolean> {
@@ -354,8 +358,8 @@ export class Lab implements LabApi {
     return this.#editor.redo();
   }
 
-  switchBranch(id: number): Promise<boolean> {
-    return this.#editor.switchBranch(id);
+  switchBranch(id: number, options?: { atFork: boolean }): Promise<boolean> {
+    return this.#editor.switchBranch(id, options);
   }
 
   nameBranch(id: number, name: string): void {

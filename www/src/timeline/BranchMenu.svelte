@@ -26,23 +26,11 @@
   function origin({ parent }: Lane): { hint?: string } {
     const from = lab.lanes.find(({ id }) => id === parent?.branch);
     if (!parent || !from) return {};
-    // The fork's time is known only if the current branch passes through it.
-    const time = passesThrough(parent) ? lab.frameAt(parent.position)?.at_us : undefined;
-    if (time === undefined) return { hint: t("timeline.branch.from", { parent: nameOf(from) }) };
+    const time = parent.at_us;
+    if (time === null) return { hint: t("timeline.branch.from", { parent: nameOf(from) }) };
     return {
       hint: t("timeline.branch.fromAt", { parent: nameOf(from), time: formatSeconds(time) }),
     };
-  }
-
-  function passesThrough(fork: { branch: number; position: number }): boolean {
-    let end = Infinity;
-    let branch = lab.lanes.find(({ current }) => current);
-    while (branch && branch.id !== fork.branch) {
-      const { parent } = branch;
-      end = Math.min(end, parent?.position ?? 0);
-      branch = lab.lanes.find(({ id }) => id === parent?.branch);
-    }
-    return branch !== undefined && fork.position <= end;
   }
 
   function entries(): MenuEntry[] {

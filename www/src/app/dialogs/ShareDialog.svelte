@@ -39,6 +39,9 @@
   }
 
   onMount(async () => {
+    // A link opens at a step, so the clock must not show a time between two steps.
+    if (lab.playing) lab.pause();
+    if (lab.cursor.fraction > 0) lab.seekPosition(lab.cursor.position);
     fragment = (await exportRun("zlab"))?.text ?? "";
   });
 
