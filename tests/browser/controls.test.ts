@@ -201,6 +201,7 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
   await button(page, "Skip to the reply").click();
   await form.getByRole("log").getByText("OK").waitFor();
   expect((await state(page)).clients).toEqual([2]);
+  await picture(page, "controls-request");
 
   await form.getByLabel("Operation").selectOption("command");
   await form.getByRole("textbox", { name: "Command" }).fill("get -w /a");
@@ -303,6 +304,10 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   await button(page, "S2").tap();
   await acting(page, () => action(page, "applyPartition").tap());
   expect(await blockedLinks(page)).toBe("s1s3 s2s3");
+  // The action dismisses the bar, and a tap on the selection brings it back.
+  await action(page, "crash").waitFor({ state: "detached" });
+  await card(page, 1).tap({ position: { x: 20, y: 20 } });
+  await action(page, "crash").waitFor();
 
   await button(page, "故障：1").tap();
   await menuItem(page, "全部故障").tap();

@@ -11,6 +11,7 @@ import { currentNotice } from "../src/actions/notice.svelte";
 import { overlap, place } from "../src/actions/placement";
 import { goToEnd, stepBack, stepForward } from "../src/actions/playback";
 import { commandLine, EXAMPLES } from "../src/actions/script";
+import { EXAMPLES as RUNS } from "../src/app/examples";
 import { isKey, loadBundles } from "../src/i18n/t.svelte";
 import type { Lab } from "../src/model/lab.svelte";
 import type { Selection } from "../src/model/picture";
@@ -321,6 +322,13 @@ describe("the action bar", () => {
     );
   });
 
+  test("docks over the side panel", () => {
+    const viewport = { x: 0, y: 0, width: 1280, height: 720 };
+    const stage = { x: 12, y: 64, width: 936, height: 490 };
+    const docked = place(size, null, { viewport, stage, obstacles: [], gap: 18, dock: "side" });
+    expect(docked.x).toBeGreaterThan(stage.x + stage.width - 9);
+  });
+
   test("avoids other cards and the links to them", () => {
     const viewport = { x: 0, y: 0, width: 1440, height: 900 };
     const anchor = { x: 500, y: 300, width: 244, height: 160 };
@@ -332,4 +340,36 @@ describe("the action bar", () => {
       anchor.y,
     );
   });
+});
+
+describe("End", () => {
+  test("waits for the actions of an example that is still opening", async () => {
+    const lab = await labAfter(...SERVING);
+    const { script, actions, prepare, play } = RUNS.lock;
+    const opening = lab.open(script, actions).then(() => lab.prepare(prepare, play));
+    await Promise.all([opening, goToEnd(lab)]);
+    expect(currentNotice()).toBeNull();
+    expect(await lab.check("exists(1,/lock)", lab.cursor)).toBe(true);
+    expect(lab.actions.at(-1)?.line).toMatch(/^c2: lock/);
+    expect(lab.actions.at(-1)?.position).toBeLessThan(lab.cursor.position);
+    expect(await lab.runUntilQuiet()).toBe(false);
+  });
+
+  test("continues after an action that is still running", async () => {
+    const lab = await labAfter(...SERVING);
+    await Promise.all([lab.act("crash 3"), goToEnd(lab), goToEnd(lab)]);
+    expect(currentNotice()).toBeNull();
+    expect(await lab.check("epoch(1) == 2", lab.cursor)).toBe(true);
+  });
+});
+
+test("a branch has the time of its action, and loses its Undo label at the next one", async () => {
+  const lab = await labAfter(...SERVING);
+  await lab.advanceBy(1_234);
+  const { at_us } = pictureOf(lab);
+  await lab.act("crash 1");
+  await lab.undo();
+  expect(lab.lanes.at(-1)).toMatchObject({ undone: "crash 1", parent: { at_us } });
+  await lab.act("crash 2");
+  expect(lab.lanes.at(-1)).toMatchObject({ undone: null, step: "crash 2", parent: { at_us } });
 });

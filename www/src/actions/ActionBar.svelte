@@ -1,10 +1,13 @@
 <!-- The actions of the selection: at most three buttons, and a menu with the rest. -->
 <script lang="ts">
+  import { onDestroy } from "svelte";
+
   import { t } from "../i18n/t.svelte";
   import type { Picture, Selection } from "../model/picture";
   import Icon from "../ui/Icon.svelte";
   import type { MenuEntry } from "../ui/menu";
   import Menu from "../ui/Menu.svelte";
+  import { viewport } from "../ui/viewport.svelte";
   import { faultsOfSelection } from "./active-faults";
   import { type Action, ACTION_ICONS, type ActionId, type Actions } from "./available";
   import type { ActionController } from "./controller.svelte";
@@ -56,6 +59,13 @@
     if (!actions.takeFocusRequest()) return;
     opener = document.activeElement;
     buttons()[0]?.focus();
+  });
+
+  // On a phone, an action removes the bar.
+  onDestroy(() => {
+    const { activeElement, body } = document;
+    const losesFocus = activeElement === body || bar.contains(activeElement);
+    if (viewport.phone && losesFocus && opener instanceof HTMLElement) opener.focus();
   });
 
   function onkeydown(event: KeyboardEvent): void {

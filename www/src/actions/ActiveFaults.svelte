@@ -26,18 +26,26 @@
     return (lab.recording?.record.roleChanged(sid, lab.cursor.position) ?? 0) <= 0;
   }
 
+  /** These faults share one entry. */
+  const needsHeal = ({ kind, lines }: ActiveFault): boolean =>
+    kind === "Blocked" || lines[0] === "heal";
+
   function entries(): MenuEntry[] {
     const { picture } = lab;
     if (!picture) return [];
-    const items: MenuEntry[] = faults.map(({ description, remedy, lines }) => ({
-      label: remedy,
-      hint: description,
-      icon: "heal",
-      onselect: () => void actions.run({ lines }),
-    }));
+    const items: MenuEntry[] = faults
+      .filter((fault) => !needsHeal(fault))
+      .map(({ description, remedy, lines }) => ({
+        label: remedy,
+        hint: description,
+        icon: "heal",
+        onselect: () => void actions.run({ lines }),
+      }));
+    const healed = faults.filter(needsHeal).map(({ description }) => description);
     if (canHeal(picture))
       items.push({
         label: t("action.healAll"),
+        ...(healed.length > 0 && { hint: healed.join(" · ") }),
         icon: "heal",
         key: "f",
         onselect: () => actions.healAll(),

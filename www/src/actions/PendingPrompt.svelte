@@ -70,20 +70,21 @@
       {/if}
     </div>
   {:else if pending.kind === "link"}
+    <!-- The option comes first, because choosing the second server applies the fault. -->
+    {#if pending.from !== null}
+      <label class="checkbox">
+        <input
+          type="checkbox"
+          checked={pending.oneWay}
+          onchange={(event) => actions.setOneWay(event.currentTarget.checked)}
+        />
+        {t("actions.prompt.oneWay", { from: nameOf(pending.from) })}
+      </label>
+    {/if}
     <div class="row choices">
       {#each sids.filter((sid) => sid !== pending.from) as sid (sid)}
         <button class="button" onclick={() => actions.toggleServer(sid)}>{nameOf(sid)}</button>
       {/each}
-      {#if pending.from !== null}
-        <label class="checkbox">
-          <input
-            type="checkbox"
-            checked={pending.oneWay}
-            onchange={(event) => actions.setOneWay(event.currentTarget.checked)}
-          />
-          {t("actions.prompt.oneWay", { from: nameOf(pending.from) })}
-        </label>
-      {/if}
     </div>
   {/if}
 </div>
@@ -119,12 +120,12 @@
     box-shadow: inset 0 0 0 1px var(--text);
   }
 
-  .apply,
   .checkbox {
-    margin-left: auto;
+    margin: 0 0.5rem 0.375rem 0;
   }
 
   .apply {
+    margin-left: auto;
     border-color: var(--text);
   }
 </style>

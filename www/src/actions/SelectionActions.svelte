@@ -4,6 +4,7 @@
 
   import type { LabApi } from "../model/api";
   import Lazy from "../ui/Lazy.svelte";
+  import { viewport } from "../ui/viewport.svelte";
   import type { Anchor } from "../ui/views";
   import ActionBar from "./ActionBar.svelte";
   import { actionsFor } from "./available";
@@ -20,8 +21,12 @@
     anchor: Anchor | null;
     /** Whether to invite the user to select something. */
     hint?: boolean;
+    /** Whether to show the action bar. */
+    bar?: boolean;
+    /** Whether there is a panel to the right of the stage that a form may cover. */
+    sidePanel?: boolean;
   };
-  let { lab, actions, anchor, hint = true }: Props = $props();
+  let { lab, actions, anchor, hint = true, bar = true, sidePanel = false }: Props = $props();
 
   let layer = $state<HTMLElement>();
   let layerSize = $state.raw<DOMRectReadOnly>();
@@ -46,6 +51,28 @@
     untrack(() => lab.wait("message", choosing));
   });
 
+  // On a phone the bar covers much of the stage. An action, a step or the start of playback
+  // dismisses it until the next selection.
+  let dismissed = $state(false);
+  const { editCount, playing } = $derived(lab);
+  const position = $derived(lab.cursor.position);
+  $effect(() => {
+    void editCount;
+    dismissed = true;
+  });
+  $effect(() => {
+    void position;
+    if (!untrack(() => playing)) dismissed = true;
+  });
+  $effect(() => {
+    if (playing) dismissed = true;
+  });
+  $effect(() => {
+    void [selection, actions.picks];
+    dismissed = false;
+  });
+  const showsBar = $derived(bar && !(dismissed && viewport.phone));
+
   const runs = $derived(lab.runs);
   $effect(() => {
     void runs;
@@ -58,10 +85,21 @@
   {#if picture}
     <StageHint {lab} invite={hint && !selection && !pending && !form} />
     {#if form}
-      <Floating anchor={selectionAnchor} {stage} frozen={lab.playing} dock="corner">
+      <Floating
+        anchor={sidePanel || viewport.phone ? null : selectionAnchor}
+        {stage}
+        frozen={lab.playing}
+        dock={sidePanel ? "side" : "corner"}
+      >
         <Lazy load={() => import("./forms/FormPanel.svelte")}>
           {#snippet children({ default: FormPanel })}
-            {#key form}<FormPanel {lab} {picture} {form} onclose={() => actions.cancel()} />{/key}
+            {#key form}<FormPanel
+                {lab}
+                {picture}
+                {form}
+                staysOpen={sidePanel}
+                onclose={() => actions.cancel()}
+              />{/key}
           {/snippet}
         </Lazy>
       </Floating>
@@ -73,7 +111,7 @@
       >
         <PendingPrompt {actions} {pending} {picture} />
       </Floating>
-    {:else if selection && available && available.primary.length > 0}
+    {:else if showsBar && selection && available && available.primary.length > 0}
       <Floating {anchor} {stage} frozen={lab.playing}>
         <ActionBar {actions} {available} {picture} {selection} named={!anchor} />
       </Floating>

@@ -22,6 +22,7 @@ export class ActionController implements CommandTarget {
   #form = $state.raw<Form | null>(null);
   #dialog = $state.raw<{ fault: FaultName | null } | null>(null);
   #focusRequested = $state(false);
+  #picks = $state(0);
 
   constructor(lab: LabApi, page: Page) {
     this.#lab = lab;
@@ -34,6 +35,11 @@ export class ActionController implements CommandTarget {
 
   get form(): Form | null {
     return this.#form;
+  }
+
+  /** Counts how often the user has selected something, even if it was already selected. */
+  get picks(): number {
+    return this.#picks;
   }
 
   /** The open fault dialog, and the fault that it starts at. */
@@ -106,6 +112,7 @@ export class ActionController implements CommandTarget {
     const pending = this.#pending;
     const { picture } = this.#lab;
     this.#focusRequested = false;
+    this.#picks += 1;
     if (!pending) this.#form = null;
     if (!pending || !selection || !picture || isArrowNavigation()) return false;
 
@@ -209,6 +216,7 @@ export class ActionController implements CommandTarget {
       if (this.pick(selection)) return;
       this.#page.select(selection);
     }
+    this.#picks += 1;
     this.#focusRequested = this.#lab.selection !== null;
   }
 

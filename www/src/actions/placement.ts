@@ -2,7 +2,7 @@
 
 export type Size = { width: number; height: number };
 export type Rect = Size & { x: number; y: number };
-export type Dock = "bottom" | "corner";
+export type Dock = "bottom" | "corner" | "side";
 export type Side = "right" | "left" | "below" | "above";
 
 /** `side` is null if the box is not adjacent to the selection. `arrow` runs along the near edge. */
@@ -17,7 +17,7 @@ export type Surroundings = {
   obstacles: readonly Rect[];
   /** The distance from the selection. Half of it is kept to the edges. */
   gap: number;
-  /** Where on the stage the box goes if there is no anchor. */
+  /** Where the box goes if there is no anchor. "side" is over the side panel, below its tabs. */
   dock?: Dock;
 };
 
@@ -25,6 +25,7 @@ export type Surroundings = {
 const SELECTION_COST = 1000;
 const OFF_STAGE_COST = 2;
 const LINK_COST = 0.2;
+const DETACHED_COST = 0.1;
 
 /** Limits the work in views with many obstacles. */
 const LINKS_MAX = 12;
@@ -77,12 +78,13 @@ function candidates({ width, height }: Size, anchor: Rect, gap: number): (Rect &
   ];
 }
 
-export function place(
-  size: Size,
-  anchor: Rect | null,
-  { viewport, stage, obstacles, gap, dock }: Surroundings,
-): Placement {
+export function place(size: Size, anchor: Rect | null, surroundings: Surroundings): Placement {
+  const { viewport, stage, obstacles, gap, dock } = surroundings;
   const margin = gap / 2;
+  if (!anchor && dock === "side") {
+    const box = moveInside({ ...size, x: Infinity, y: stage.y + 2.5 * gap }, viewport, margin / 2);
+    return { x: box.x, y: box.y, side: null, arrow: 0 };
+  }
   if (!anchor) {
     const [spareX, spareY] = [stage.width - size.width, stage.height - size.height];
     const [x, y] = dock === "corner" ? [spareX - margin, margin] : [spareX / 2, spareY - gap];
@@ -119,16 +121,11 @@ export function place(
       placement: { x: box.x, y: box.y, side: covered > 0 ? null : candidate.side, arrow },
     };
   }
-  // A form stays open while the user watches its effect, so it may move away from the pieces: to
-  // the corner of the stage, or else over the side panel, below its tabs.
-  const detached = [
-    { x: stage.x + stage.width - size.width - margin, y: stage.y + margin, penalty: 0.1 },
-    { x: Infinity, y: stage.y + 2.5 * gap, penalty: 0.25 },
-  ];
-  for (const { x, y, penalty } of dock === "corner" ? detached : []) {
-    const box = moveInside({ ...size, x, y }, viewport, margin);
-    const cost = size.width * size.height * penalty + coverCost(box);
-    if (cost < best.cost) best = { cost, placement: { x: box.x, y: box.y, side: null, arrow: 0 } };
+  // A form is large, so the corner of the stage may cover less than any side of the selection.
+  if (dock === "corner") {
+    const corner = place(size, null, surroundings);
+    const cost = size.width * size.height * DETACHED_COST + coverCost({ ...size, ...corner });
+    if (cost < best.cost) return corner;
   }
   return best.placement;
 }

@@ -171,6 +171,8 @@
               {lab}
               {actions}
               {anchor}
+              bar={!workspace.sideBySide}
+              sidePanel={workspace.inspectorDocked && workspace.inspectorOpen}
               hint={hints && workspace.view === "servers" && !workspace.sheetOpen}
             />{/snippet}
         </Lazy>

@@ -108,6 +108,7 @@
       class="arrow"
       class:faint={isFaint(flight)}
       class:selected={flight.id === selected}
+      data-anchor={flight.id === selected ? "" : undefined}
       data-message={flight.id}
       style:color="var(--m-{familyInk(familyOf(flight))})"
     >

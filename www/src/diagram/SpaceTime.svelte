@@ -14,7 +14,7 @@
   import type { Selection } from "../model/picture";
   import Icon from "../ui/Icon.svelte";
   import Lazy from "../ui/Lazy.svelte";
-  import { anchorOf, measure, UNMEASURED } from "../ui/measure";
+  import { anchorOf, boundsOf, measure, UNMEASURED } from "../ui/measure";
   import type { Anchor } from "../ui/views";
   import BranchDiagram from "./BranchDiagram.svelte";
   import CausalityBar from "./CausalityBar.svelte";
@@ -97,10 +97,10 @@
 
   /** Reports where the selection is drawn. Its parts mark themselves with data attributes. */
   function reportAnchor(): void {
-    const selected = lab.selection && section?.querySelector("[data-anchor]");
-    if (!section || !selected) return onanchor?.(null);
+    const selected = lab.selection && section?.querySelectorAll("[data-anchor]");
+    if (!section || !selected?.length) return onanchor?.(null);
     const obstacles = [...section.querySelectorAll("[data-obstacle]:not([data-anchor])")];
-    onanchor?.({ ...anchorOf(selected), obstacles: obstacles.map(anchorOf) });
+    onanchor?.({ ...boundsOf([...selected]), obstacles: obstacles.map(anchorOf) });
   }
 
   $effect(() => {

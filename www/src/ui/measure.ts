@@ -16,6 +16,15 @@ export function anchorOf(element: Element): Anchor {
   return { x, y, width, height };
 }
 
+/** The smallest rectangle that contains all elements. */
+export function boundsOf(elements: readonly Element[]): Anchor {
+  const boxes = elements.map((element) => element.getBoundingClientRect());
+  const x = Math.min(...boxes.map(({ left }) => left));
+  const y = Math.min(...boxes.map(({ top }) => top));
+  const width = Math.max(...boxes.map(({ right }) => right)) - x;
+  return { x, y, width, height: Math.max(...boxes.map(({ bottom }) => bottom)) - y };
+}
+
 /** Reports the element's inner size when it is mounted and whenever the size changes. */
 export function measure(report: (size: Size) => void): Attachment<HTMLElement> {
   return (element) => {

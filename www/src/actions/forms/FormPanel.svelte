@@ -15,8 +15,15 @@
   import RequestForm from "./RequestForm.svelte";
   import { submitLines } from "./submit";
 
-  type Props = { lab: LabApi; picture: Picture; form: Form; onclose: () => void };
-  let { lab, picture, form, onclose }: Props = $props();
+  type Props = {
+    lab: LabApi;
+    picture: Picture;
+    form: Form;
+    /** Whether the request form stays open after sending. Otherwise it closes to uncover the stage. */
+    staysOpen: boolean;
+    onclose: () => void;
+  };
+  let { lab, picture, form, staysOpen, onclose }: Props = $props();
 
   let panel: HTMLElement;
 
@@ -60,7 +67,7 @@
     </button>
   </div>
   {#if form.kind === "request"}
-    <RequestForm {lab} {picture} initial={form} />
+    <RequestForm {lab} {picture} initial={form} {staysOpen} ondone={onclose} />
   {:else if form.kind === "connect"}
     <ConnectForm {lab} {picture} initial={form} ondone={onclose} />
   {:else if form.kind === "proposal"}

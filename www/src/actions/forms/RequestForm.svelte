@@ -24,8 +24,14 @@
   import Replies from "./Replies.svelte";
   import { submitLines } from "./submit";
 
-  type Props = { lab: LabApi; picture: Picture; initial: Form & { kind: "request" } };
-  let { lab, picture, initial }: Props = $props();
+  type Props = {
+    lab: LabApi;
+    picture: Picture;
+    initial: Form & { kind: "request" };
+    staysOpen: boolean;
+    ondone: () => void;
+  };
+  let { lab, picture, initial, staysOpen, ondone }: Props = $props();
 
   const id = $props.id();
   const start = untrack(() => initial);
@@ -71,13 +77,19 @@
     });
   }
 
-  async function send(line: string): Promise<string | null> {
+  async function submit(line: string): Promise<string | null> {
     if (!line.startsWith(`${name}:`)) return submitLines(lab, [line]);
     const managesSession = /^\S+:\s*(connect|disconnect|close|crash|pause|resume)\b/.test(line);
     if (client?.paused && !managesSession)
       return t("actions.form.error.paused", { name: name.toUpperCase() });
     const connects = !managesSession && (!client || needsConnect(client));
     return submitLines(lab, connects ? [connectLine(name, servers), line] : [line]);
+  }
+
+  async function send(line: string): Promise<string | null> {
+    const failure = await submit(line);
+    if (failure === null && !staysOpen) ondone();
+    return failure;
   }
 
   async function onsubmit(event: SubmitEvent): Promise<void> {
@@ -160,7 +172,9 @@
   </form>
 {/if}
 
-<Replies {lab} {client} />
+{#if staysOpen || (client && client.done.length + client.pending.length > 0)}
+  <Replies {lab} {client} />
+{/if}
 
 <style>
   .pair {
