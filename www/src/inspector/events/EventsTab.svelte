@@ -60,7 +60,7 @@
   /** The clicked row turns into the marker, so the marker takes the focus. */
   function seek(position: number): void {
     marker?.focus({ preventScroll: true });
-    following = true;
+    follow();
     goTo(lab, position);
   }
 
@@ -76,32 +76,39 @@
   }
 
   /** Whether the panel keeps the marker in view. Scrolling up turns this off. */
-  let following = true;
-  /** The step that the panel last scrolled to. Unfolding a phase does not scroll. */
-  let scrolledTo = -1;
+  let following = $state(true);
+  /** The step at which the user last clicked in the list. Unfolding a phase does not scroll. */
+  let clickedAt: number | null = null;
+
+  function follow(): void {
+    following = true;
+    clickedAt = null;
+  }
 
   function toggleDetail(): void {
     detailed = !detailed;
-    following = true;
-    scrolledTo = -1;
+    follow();
   }
 
   $effect(() => {
     const scroller = panel();
     if (!scroller || !list) return;
     let lastTop = scroller.scrollTop;
+    let lastHeight = scroller.scrollHeight;
     const onscroll = (): void => {
       const { scrollTop, scrollHeight, clientHeight } = scroller;
       if (scrollHeight - scrollTop - clientHeight < 24) following = true;
-      else if (scrollTop < lastTop) following = false;
+      // The browser also scrolls up when rows disappear, but then the height changes too.
+      else if (scrollTop < lastTop && scrollHeight === lastHeight) following = false;
       lastTop = scrollTop;
     };
     // Observers run after layout, so scrolling here does not force an extra one.
     const observer = new ResizeObserver((entries) => {
       const resized = entries.some(({ target }) => target === scroller);
-      if (following && (resized || scrolledTo !== current))
-        scroller.scrollTop = scroller.scrollHeight;
-      scrolledTo = current;
+      if (clickedAt !== current) clickedAt = null;
+      if (following && (resized || clickedAt === null)) scroller.scrollTop = scroller.scrollHeight;
+      lastTop = scroller.scrollTop;
+      lastHeight = scroller.scrollHeight;
     });
     observer.observe(list);
     observer.observe(scroller);
@@ -118,7 +125,9 @@
   class="events"
   role="group"
   aria-label={t("inspector.events.list")}
+  style:overflow-anchor={following ? "none" : "auto"}
   {onkeydown}
+  onclickcapture={() => (clickedAt = current)}
   bind:this={list}
 >
   {#if record && moment}
