@@ -126,3 +126,11 @@ test("undoing the crash restores the answer, and a second crash ends the questio
   await act("crash 2");
   expect(question.phase).toBe("finished");
 });
+
+test("the questions end when the leader is replaced without a crash", async () => {
+  await untilAnswered();
+  await act("partition 3 from 1,2");
+  await stepUntil(() => lab.picture?.servers[2]?.up?.role === "Looking");
+  await act("crash 3");
+  expect(question.phase).toBe("finished");
+});

@@ -76,13 +76,11 @@ export class ElectionQuestion {
     const { picture, cursor } = lab;
     if (!picture || this.#phase === "finished") return;
     const leader = leaderOf(picture);
-    const crashUndone =
-      this.#crash && (cursor.position < this.#crash.position || leader === this.#crash.sid);
-    if (crashUndone) this.#ask(null);
+    if (this.#isCrashUndone(lab, leader)) this.#ask(null);
     if (this.#answer && cursor.position < this.#answer.position) this.#phase = "asking";
     if (this.#paused && cursor.position < this.#paused.position) this.#paused = null;
 
-    if (this.#phase === "answered") this.#detectCrash(lab);
+    if (this.#phase === "answered") this.#followLeader(lab);
     else if (leader !== null) this.#reveal(leader, lab);
     else this.#decided = revealsLeader(narrationSince(lab, this.#crash?.position ?? 0), lab);
   }
@@ -116,13 +114,25 @@ export class ElectionQuestion {
     this.#phase = "asking";
   }
 
-  #detectCrash(lab: LabApi): void {
+  /** A crashed server can also lead because it was restarted and elected again. */
+  #isCrashUndone({ cursor, marks }: LabApi, leader: number | null): boolean {
+    const crash = this.#crash;
+    if (!crash) return false;
+    const isRecorded = marks.some(
+      ({ mark, position }) => mark === "crashed" && position === crash.position,
+    );
+    return cursor.position < crash.position || (leader === crash.sid && !isRecorded);
+  }
+
+  /** Asks again if the elected server crashes as leader, and finishes if it loses that role otherwise. */
+  #followLeader(lab: LabApi): void {
     const answer = this.#answer;
-    if (
-      !answer ||
-      !lab.picture?.servers.some(({ sid, up }) => sid === answer.leader && up === null)
-    )
+    const server = lab.picture?.servers.find(({ sid }) => sid === answer?.leader);
+    if (!answer || !server) return;
+    if (server.up) {
+      if (server.up.role !== "Leading") this.finish();
       return;
+    }
     const crash = lab.marks.find(
       ({ mark, position }) =>
         mark === "crashed" && position > answer.position && position <= lab.cursor.position,
