@@ -1,4 +1,4 @@
-// Two branches on one axis of time, and what happened in only one of them.
+// Aligning two branches on one time axis, and finding the events that only one of them has.
 import { beforeAll, expect, test } from "vitest";
 
 import { choosePair } from "../src/diagram/layout";
@@ -10,7 +10,7 @@ import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
-test("what is the same moment on both branches lies at one place, and the first difference is known", async () => {
+test("simultaneous events of two branches are aligned, and the first difference is found", async () => {
   const lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
@@ -39,7 +39,7 @@ test("what is the same moment on both branches lies at one place, and the first 
   }
   expect(placeOn(second, held.story, { position: proposal.sent, fraction: 0 })).toBe(fork);
 
-  // Only here it is held; only there it arrives.
+  // The proposal is held on one branch and delivered on the other.
   const mine = onlyIn(held.record, main.record, proposal.sent, false);
   expect(mine?.told).toMatchObject([{ event: "FaultInjected" }]);
   const theirs = onlyIn(main.record, held.record, proposal.sent, false);
@@ -48,7 +48,7 @@ test("what is the same moment on both branches lies at one place, and the first 
   lab.dispose();
 });
 
-test("the pair that is compared stays as long as the reader is on one of them", () => {
+test("the compared pair is kept while it contains the current branch", () => {
   const lane = (id: number, parent: number | null, current = false) =>
     ({ id, current, parent: parent === null ? null : { branch: parent, position: 1, story: 1 } }) as Lane;
   expect(choosePair([lane(0, null), lane(1, 0, true)], [0, 1])).toEqual([0, 1]);

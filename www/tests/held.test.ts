@@ -1,4 +1,4 @@
-// What is done between two moments happens there: nothing goes back for it.
+// An action between two steps takes effect at the cursor, without rewinding.
 import { beforeAll, expect, test } from "vitest";
 
 import { Lab } from "../src/model/lab.svelte";
@@ -7,14 +7,14 @@ import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
 
-test("what is released after a while does not go back to its sender", async () => {
+test("a released message continues from where it was held", async () => {
   const lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   const proposal = () => lab.picture?.flights.find(({ flight }) => flight.kind === "PROPOSAL");
   for (let n = 0; n < 200 && !proposal(); n += 1) await lab.stepForward();
   const id = proposal()?.flight.id ?? "";
   const progress = (): number => lab.picture?.flights.find(({ flight }) => flight.id === id)?.progress ?? -1;
-  // Half of its way: the next moment is seen first, and then what lies before it.
+  // Step forward, then seek back until the message is about halfway.
   await lab.stepForward();
   for (let n = 0; n < 100 && !(progress() > 0.3 && progress() < 0.7); n += 1) lab.seekStory(lab.storyNow - 10);
   expect(await lab.step(`hold ${id}`)).toBe(true);
@@ -27,7 +27,7 @@ test("what is released after a while does not go back to its sender", async () =
   expect(progress()).toBeLessThan(1);
 });
 
-test("the clock goes on from where something was done", async () => {
+test("the clock continues from the time of an action", async () => {
   const lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   for (let n = 0; n < 12; n += 1) await lab.stepForward();

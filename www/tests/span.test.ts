@@ -1,4 +1,4 @@
-// What the space-time diagram shows, and what led to a message.
+// What the space-time diagram shows, and the causes of a message.
 import { beforeAll, expect, test } from "vitest";
 
 import { thinOut } from "../src/diagram/layout";
@@ -31,13 +31,13 @@ test("each host has a line without gaps, and each message lies between two of th
   expect(all.lines[2]?.bands.map(({ role }) => role)).toEqual(["down", "Looking", "Leading"]);
   expect(all.arrows.length).toBeGreaterThan(20);
   for (const { from, to } of all.arrows) expect(to).toBeGreaterThan(from);
-  // A part of it shows what crosses that part, and nothing else.
+  // A time range contains only the items that overlap it.
   const middle = lab.duration / 2;
   const part = spanOf(lab.recording!.record, lab.recording!.story, middle, middle + 1, false);
   for (const { flight, from, to } of part.arrows) expect([flight.id, from <= middle + 500, to >= middle - 500]).toEqual([flight.id, true, true]);
 });
 
-test("a commit was caused by an ACK, and that by the proposal", async () => {
+test("a commit is caused by an ACK, and the ACK by the proposal", async () => {
   const { lab } = await elected();
   const { record } = lab.recording!;
   const of = (kind: string): Life[] => record.lives.filter(({ flight }) => flight.kind === kind);
@@ -53,7 +53,7 @@ test("a commit was caused by an ACK, and that by the proposal", async () => {
   expect(causes.has(commit.flight.id)).toBe(false);
 });
 
-test("two points are ordered by the messages between them, or by nothing", async () => {
+test("two events are either ordered by a chain of messages or concurrent", async () => {
   const { lab } = await elected();
   const { record } = lab.recording!;
   const pick = (kind: string, from: string): Life => {
@@ -70,13 +70,13 @@ test("two points are ordered by the messages between them, or by nothing", async
   const logged = record.lives.findLast(({ flight, sent }) => flight.kind === "ACK" && flight.from === "s1" && sent < commit.position)!;
   const { order, way } = orderOf(record, commit, sendingOf(logged));
   expect([order, way.at(0)?.flight.from, way.at(-1)?.flight.to]).toEqual(["after", "s1", "s3"]);
-  // Each message on the way sets out where and after the one before arrived.
+  // Each message of the chain is sent by the previous receiver, after the previous delivery.
   way.slice(1).forEach(({ flight, sent }, index) => {
     expect([flight.from, sent >= (way[index]?.end ?? Infinity)]).toEqual([way[index]?.flight.to, true]);
   });
 });
 
-test("labels keep their distance, and none depends on what else is there", () => {
+test("labels keep a minimum distance, and later labels do not affect earlier ones", () => {
   const places = Array.from({ length: 200 }, (_, index) => index * 17);
   const kept = thinOut(places, (x) => x, 60);
   expect(kept.length).toBeGreaterThan(20);
@@ -84,7 +84,7 @@ test("labels keep their distance, and none depends on what else is there", () =>
   expect(thinOut(places.slice(0, 100), (x) => x, 60)).toEqual(kept.filter((x) => x < 1700));
 });
 
-test.each([["", false], ["given bug M32\n", true]])("an ACK leaves inside the write to its disk only with a bug: %j", async (bug, isEarly) => {
+test.each([["", false], ["given bug M32\n", true]])("an ACK is sent before the disk write ends only with a bug: %j", async (bug, isEarly) => {
   const lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT) + bug, actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();

@@ -25,10 +25,10 @@ export type Wait = "message" | "held" | "fault" | "question" | "page";
 
 /**
  * A failed request. Besides the simulator's kinds: `link` is an invalid link, `trace` a link whose
- * trace differs in this version, and `told` a message that is already translated.
+ * trace differs in this version, and `translated` a message that is ready to show.
  */
 export type Refusal = {
-  kind: Problem["kind"] | "link" | "trace" | "told";
+  kind: Problem["kind"] | "link" | "trace" | "translated";
   message: string;
   line?: number;
   column?: number;

@@ -71,7 +71,7 @@ export class Lab implements LabApi {
   }
 
   refuse(message: string): void {
-    this.#session.problem = { kind: "told", message };
+    this.#session.problem = { kind: "translated", message };
   }
 
   predict(line: string, place: Position): Promise<string | null> {

@@ -7,7 +7,7 @@
   let { lab }: { lab: LabApi } = $props();
 
   function describe({ kind, message }: Refusal): string {
-    if (kind === "told") return message;
+    if (kind === "translated") return message;
     if (kind === "link" || kind === "trace") return t(`problem.${kind}`);
     return t("problem.refused", { message });
   }
