@@ -48,7 +48,10 @@ export function handleKey(
 
   if (event.key === "Escape" && target?.matches(TEXT_FIELD)) {
     event.preventDefault();
-    target.blur();
+    // The focus stays in the surrounding panel, where the shortcuts apply.
+    const panel = target.closest<HTMLElement>("[role=tabpanel][tabindex]");
+    if (panel) panel.focus({ preventScroll: true });
+    else target.blur();
   } else if (event.key === "Enter" && confirmsPartition(actions.pending, target)) {
     event.preventDefault();
     actions.applyPartition();

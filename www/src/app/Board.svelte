@@ -89,6 +89,10 @@
     stage?.focusServer(sid);
   }
 
+  export function focusView(): void {
+    panel?.focus({ preventScroll: true });
+  }
+
   export function viewElement(): HTMLElement | undefined {
     return panel;
   }
@@ -117,6 +121,7 @@
       class:dotted={workspace.view !== "diagram" && !workspace.presenting}
       class:picking={actions?.pending}
       role="tabpanel"
+      tabindex="-1"
       aria-label={t(`view.${workspace.view}`)}
     >
       {#if lab.status === "failed" || lab.journal}
@@ -236,6 +241,7 @@
     position: relative;
     flex: 1;
     min-height: 0;
+    outline: none;
   }
 
   .dotted {

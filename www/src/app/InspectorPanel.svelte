@@ -4,6 +4,7 @@
   import { innerHeight, innerWidth } from "svelte/reactivity/window";
 
   import { t } from "../i18n/t.svelte";
+  import type InspectorComponent from "../inspector/Inspector.svelte";
   import type { LabApi } from "../model/api";
   import Lazy from "../ui/Lazy.svelte";
   import type { Settings } from "../ui/settings.svelte";
@@ -22,6 +23,8 @@
   let { lab, settings, workspace, onfocuslost }: Props = $props();
 
   let panel = $state<HTMLElement>();
+  let inspector = $state<InspectorComponent>();
+  let focusRequested = $state(false);
 
   // In rem.
   const MIN_WIDTH = 20;
@@ -52,6 +55,17 @@
   function ontab(tab: Tab): void {
     workspace.inspectorOpen = !(sheet && open && tab === workspace.tab);
   }
+
+  /** Moves the focus into the open tab, as soon as the inspector has loaded. */
+  export function focus(): void {
+    focusRequested = true;
+  }
+
+  $effect(() => {
+    if (!focusRequested || (open && !inspector)) return;
+    focusRequested = false;
+    if (open) inspector?.focus();
+  });
 
   $effect.pre(() => {
     if (!open && untrack(() => panel)?.contains(document.activeElement))
@@ -91,7 +105,14 @@
     {/if}
     <Lazy load={() => import("../inspector/Inspector.svelte")}>
       {#snippet children({ default: Inspector })}
-        <Inspector {lab} bind:tab={workspace.tab} folded={!open} {ontab} onshow={workspace.show} />
+        <Inspector
+          bind:this={inspector}
+          {lab}
+          bind:tab={workspace.tab}
+          folded={!open}
+          {ontab}
+          onshow={workspace.show}
+        />
       {/snippet}
     </Lazy>
   </aside>

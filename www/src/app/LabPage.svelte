@@ -1,6 +1,6 @@
 <!-- The lab: creates the model, and lays out the header, stage, inspector and timeline. -->
 <script lang="ts">
-  import { onDestroy, untrack } from "svelte";
+  import { onDestroy, tick, untrack } from "svelte";
 
   import type { ActionController } from "../actions/controller.svelte";
   import { ahead } from "../core/ahead";
@@ -53,6 +53,7 @@
 
   let header = $state<LabHeader>();
   let board = $state<Board>();
+  let inspector = $state<InspectorPanel>();
   let timeline = $state<TimelineComponent>();
   let actions = $state.raw<ActionController | null>(null);
   let highlighted = $state.raw<ReadonlySet<Host> | null>(null);
@@ -81,6 +82,7 @@
           lab,
           workspace,
           guide: launcher.guide,
+          focusInspector: () => inspector?.focus(),
           announceCaption: () => board?.announceCaption(),
           announceState: () => board?.announceState(),
           renameBranch: () => timeline?.renameBranch(),
@@ -94,6 +96,8 @@
     welcome = false;
     workspace.dialog = null;
     launcher.clearAddress();
+    // On the stage, Space pauses the new run instead of pressing the button that started it.
+    void tick().then(() => board?.focusView());
   }
 
   function start(setup: Example): void {
@@ -138,6 +142,15 @@
       if (lab.picture?.broken.length && !visit.link?.startsWith("#/lesson/"))
         workspace.showDiagram("arrows");
     });
+  });
+
+  // A dialog that a key has opened may have no element to return the focus to.
+  $effect(() => {
+    if (workspace.dialog === null) return;
+    return () =>
+      setTimeout(() => {
+        if (document.activeElement === document.body) board?.focusView();
+      });
   });
 
   // Playback waits while the lab is covered.
@@ -248,7 +261,13 @@
     </div>
   {/if}
 
-  <InspectorPanel {lab} {settings} {workspace} onfocuslost={() => header?.focusInspectorButton()} />
+  <InspectorPanel
+    bind:this={inspector}
+    {lab}
+    {settings}
+    {workspace}
+    onfocuslost={() => header?.focusInspectorButton()}
+  />
 
   <footer class:covered={textOnly}>
     <div class="timeline">

@@ -10,6 +10,7 @@ export type CommandContext = {
   lab: LabApi;
   workspace: Workspace;
   guide: Guide | null;
+  focusInspector: () => void;
   announceCaption: () => void;
   announceState: () => void;
   renameBranch: () => void;
@@ -22,14 +23,16 @@ export function runPageCommand(command: PageCommand, context: CommandContext): v
     case "events":
     case "znodes":
     case "checks":
-      return workspace.show(command);
+      workspace.show(command);
+      return context.focusInspector();
     case "server":
     case "message":
     case "votes":
     case "log":
     case "clients":
     case "sessions":
-      return workspace.show(openTarget(lab, command));
+      workspace.show(openTarget(lab, command));
+      return context.focusInspector();
     case "diagram":
     case "data":
       return workspace.toggleView(command);
@@ -42,7 +45,7 @@ export function runPageCommand(command: PageCommand, context: CommandContext): v
       return;
     case "inspector":
       workspace.inspectorOpen = !workspace.inspectorOpen;
-      return;
+      return context.focusInspector();
     case "present":
       return workspace.togglePresentation();
     case "escape":

@@ -42,6 +42,10 @@
     })),
   );
 
+  export function focus(): void {
+    panel?.focus({ preventScroll: true });
+  }
+
   function select(id: Tab): void {
     ontab?.(id);
     tab = id;
