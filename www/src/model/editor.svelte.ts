@@ -25,7 +25,7 @@ export class Editor {
   readonly #playback: Playback;
   readonly #selection: SelectionState;
   /** The last cursor on each branch that the user has switched away from. */
-  #lastCursors: Record<number, Cursor> = {};
+  #lastCursors: Record<number, Cursor | undefined> = {};
   /** Whether the run contains work that opening another run should preserve. */
   #isModified = false;
   /** The last queued command, until it has finished. */
@@ -116,7 +116,7 @@ export class Editor {
         before = await run.forkUnchanged(before, entry.line);
       this.history.undo({ ...entry, before });
       this.editCount += 1;
-      delete this.#lastCursors[this.#playback.branch];
+      this.#lastCursors[this.#playback.branch] = undefined;
       this.#playback.moveWithin(before, entry.at_us);
     });
   }
@@ -128,7 +128,7 @@ export class Editor {
       await run.load(entry.after.branch);
       this.history.redo(entry);
       this.editCount += 1;
-      delete this.#lastCursors[this.#playback.branch];
+      this.#lastCursors[this.#playback.branch] = undefined;
       this.#playback.move(entry.after);
     });
   }
@@ -168,7 +168,7 @@ export class Editor {
     const line = "line" in action ? action.line : action.step;
     if (after.branch === before.branch) run.branches.replaceUndoLabel(before, line);
     else run.branches.relabel(after.branch, { step: line });
-    delete this.#lastCursors[before.branch];
+    this.#lastCursors[before.branch] = undefined;
     this.#isModified = true;
     this.history.push({ line, at_us: at_us ?? 0, before, after });
     this.editCount += 1;
