@@ -205,7 +205,11 @@ export function placeMessages(
       unplaced.push(request);
       continue;
     }
-    found.piece = withPointer(found.piece, found.point, pointAt(track, found.share));
+    const onLink = pointAt(track, found.share);
+    // Where the link is hidden, a line would point at whatever covers it.
+    if (taken.every((other) => distanceToBox(onLink, other) > 0)) {
+      found.piece = withPointer(found.piece, found.point, onLink);
+    }
     const box = moved(found.piece.box, found.point);
     taken.push(box);
     const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
