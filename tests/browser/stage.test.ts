@@ -40,11 +40,7 @@ run for 5ms
 `;
 
 /** Shows a step of a script, by default the last one. */
-async function show(
-  page: Page,
-  script: string,
-  step = Number.MAX_SAFE_INTEGER,
-): Promise<void> {
+async function show(page: Page, script: string, step = Number.MAX_SAFE_INTEGER): Promise<void> {
   await opened(page);
   await page.evaluate(
     async ({ script, step }) => {
@@ -70,39 +66,28 @@ function renderingDefects(smallest: number): string[] {
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
   const defects: string[] = [];
-  const texts = [...stage.querySelectorAll("text")].filter(
-    (text) => text.textContent,
-  );
+  const texts = [...stage.querySelectorAll("text")].filter((text) => text.textContent);
   for (const [index, text] of texts.entries()) {
     const box = text.getBoundingClientRect();
     const name = text.textContent;
     const host = text.closest("[data-item]")?.getAttribute("data-item");
     const owner =
-      text.closest("[data-message]") ??
-      stage.querySelector(`[data-host="${host}"]`) ??
-      stage;
-    if (!contains(owner.getBoundingClientRect(), box))
-      defects.push(`${name} sticks out`);
-    const size =
-      Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0);
+      text.closest("[data-message]") ?? stage.querySelector(`[data-host="${host}"]`) ?? stage;
+    if (!contains(owner.getBoundingClientRect(), box)) defects.push(`${name} sticks out`);
+    const size = Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0);
     if (size < smallest - 0.1) defects.push(`${name} is ${size} px`);
     for (const other of texts.slice(index + 1)) {
       // Line boxes are taller than glyphs.
-      const hides = overlap(
-        box,
-        other.getBoundingClientRect(),
-        box.height * 0.45,
-      );
+      const hides = overlap(box, other.getBoundingClientRect(), box.height * 0.45);
       if (hides && other.textContent !== name)
         defects.push(`${name} overlaps ${other.textContent}`);
     }
   }
-  const boxes = [
-    ...stage.querySelectorAll('[data-host^="s"], [data-message]'),
-  ].map((part) => part.getBoundingClientRect());
+  const boxes = [...stage.querySelectorAll('[data-host^="s"], [data-message]')].map((part) =>
+    part.getBoundingClientRect(),
+  );
   for (const [index, box] of boxes.entries()) {
-    if (!contains(stage.getBoundingClientRect(), box))
-      defects.push("a card or message is clipped");
+    if (!contains(stage.getBoundingClientRect(), box)) defects.push("a card or message is clipped");
     if (boxes.slice(index + 1).some((other) => overlap(box, other, 1)))
       defects.push("two boxes overlap");
   }
@@ -124,22 +109,12 @@ test("rendered cards, labels and messages fit at every size", async () => {
     greeted: true,
     route: "#/lab",
   });
-  for (const [script, step] of [
-    [ELECTION, VOTE_SWITCH],
-    [STALE_READ],
-  ] as const) {
+  for (const [script, step] of [[ELECTION, VOTE_SWITCH], [STALE_READ]] as const) {
     await show(page, script, step);
-    for (const size of [
-      SIZES.phone,
-      { width: 1280, height: 720 },
-      { width: 1920, height: 1080 },
-    ]) {
+    for (const size of [SIZES.phone, { width: 1280, height: 720 }, { width: 1920, height: 1080 }]) {
       await page.setViewportSize(size);
       await runFor(page, 300);
-      expect(
-        await page.evaluate(renderingDefects, 12),
-        `${size.width} px`,
-      ).toEqual([]);
+      expect(await page.evaluate(renderingDefects, 12), `${size.width} px`).toEqual([]);
     }
     expect(await page.locator("[data-message]").count()).toBeGreaterThan(0);
     await page.keyboard.press("Shift+P");
@@ -160,17 +135,13 @@ test("mouse and keyboard select and explain, and a drag partitions", async () =>
   await show(page, STALE_READ);
   const tooltip = page.getByRole("tooltip");
   const second = page.locator("button[data-host=s2]");
-  expect(await second.getAttribute("aria-label")).toMatch(
-    /FOLLOWING, epoch 1, .*“old”, stale/,
-  );
+  expect(await second.getAttribute("aria-label")).toMatch(/FOLLOWING, epoch 1, .*“old”, stale/);
 
   await expect
     .poll(
       async () => {
         await page.mouse.move(
-          ...(await centerOf(
-            page.locator("[data-item=s2] [data-topic=value]"),
-          )),
+          ...(await centerOf(page.locator("[data-item=s2] [data-topic=value]"))),
           { steps: 2 },
         );
         await runFor(page, 600);
@@ -181,9 +152,7 @@ test("mouse and keyboard select and explain, and a drag partitions", async () =>
     .toEqual(["/config: A read from S2 would return “old”."]);
   expect(await axeFindings(page, { within: "[data-cards]" })).toEqual([]);
 
-  await page.mouse.click(
-    ...(await centerOf(page.locator("[data-kind=PROPOSAL]"))),
-  );
+  await page.mouse.click(...(await centerOf(page.locator("[data-kind=PROPOSAL]"))));
   expect(await selection(page)).toMatchObject({ kind: "flight" });
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Link between S2 and S3" }).click();
@@ -194,9 +163,7 @@ test("mouse and keyboard select and explain, and a drag partitions", async () =>
   expect(await selection(page)).toEqual({ kind: "server", sid: 2 });
   await page.keyboard.press("ArrowDown");
   await runFor(page, 800);
-  expect(await tooltip.innerText()).toMatch(
-    /^PROPOSAL: S3 proposes 1:4\..*link is blocked/,
-  );
+  expect(await tooltip.innerText()).toMatch(/^PROPOSAL: S3 proposes 1:4\..*link is blocked/);
   await page.keyboard.press("Escape");
   await page.evaluate(() => window.zablab.lab.select(null));
 
@@ -230,9 +197,7 @@ test("a tap selects, and a long press only explains", async () => {
   });
   await show(page, STALE_READ);
   const session = await page.context().newCDPSession(page);
-  const [x, y] = await centerOf(
-    page.locator("[data-item=s1] [data-topic=epoch]"),
-  );
+  const [x, y] = await centerOf(page.locator("[data-item=s1] [data-topic=epoch]"));
   await page.locator("[data-cards] [aria-live]").waitFor({ state: "attached" });
   await session.send("Input.dispatchTouchEvent", {
     type: "touchStart",
@@ -246,9 +211,7 @@ test("a tap selects, and a long press only explains", async () => {
   expect(await page.getByRole("tooltip").innerText()).toContain("currentEpoch");
   expect(await selection(page)).toBeNull();
 
-  await page.touchscreen.tap(
-    ...(await centerOf(page.locator("button[data-host=s3]"))),
-  );
+  await page.touchscreen.tap(...(await centerOf(page.locator("button[data-host=s3]"))));
   await expect.poll(() => selection(page)).toEqual({ kind: "server", sid: 3 });
   await close();
 });

@@ -1,6 +1,5 @@
 //! Compares each server's view with the committed state, to find deposed leaders and stale data.
 
-use serde::Serialize;
 use zablab_core::process::{Input, Output, Process};
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Phase, Role};
@@ -8,25 +7,13 @@ use zablab_core::types::{Epoch, MonoTime, ServerId};
 
 use super::ensemble::can_commit;
 use super::frame::ServerFrame;
-use super::votes::{self, VoteComparison};
+use super::overview::{DeposedFrame, VoteComparison};
+use super::votes;
 use crate::ids::Host;
 use crate::world::World;
 
 /// The number of timers after which the search for a leader's step-down time is abandoned.
 const LOOKAHEAD_TIMERS_MAX: usize = 64;
-
-/// The leader that has replaced a server that still acts as leader.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct DeposedFrame {
-    /// The leader of the latest established epoch.
-    pub by: ServerId,
-    /// That epoch.
-    pub epoch: Epoch,
-    /// The time at which the old leader will step down unless a message reaches it. Null if it is
-    /// paused, or if the time is unknown.
-    pub steps_down_us: Option<MonoTime>,
-}
 
 /// The fields of a [`ServerFrame`] that depend on other servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

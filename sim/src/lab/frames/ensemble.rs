@@ -1,69 +1,16 @@
 //! Summarizes the ensemble as a whole: its phase, and whether it can commit.
 
-use serde::Serialize;
+use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::paxos::Stage;
-use zablab_core::policy::InjectedBugs;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
 use super::faults::{FaultsFrame, can_communicate, is_running};
-use super::frame::{LinkDirection, ServerFrame, ServerState};
+use super::frame::{ServerFrame, ServerState};
+use super::overview::{EnsembleFrame, EnsemblePhase, LinkDirection};
 use crate::ids::Host;
 use crate::world::World;
-
-/// The state of the ensemble as a whole.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct EnsembleFrame {
-    /// The current phase.
-    pub phase: EnsemblePhase,
-    /// The leader that the phase refers to, or the proposer in Paxos.
-    pub leader: Option<ServerId>,
-    /// That leader's epoch, once it has chosen one.
-    pub epoch: Option<Epoch>,
-    /// Whether a leader can commit. In Paxos, whether a proposer can reach a quorum.
-    pub available: bool,
-    /// The number of voters whose process is up, including paused ones.
-    pub up: u32,
-    /// The number of voters, or of acceptors in Paxos.
-    pub voters: u32,
-    /// The size of the smallest quorum.
-    pub quorum: u32,
-    /// The last transaction in the committed tree.
-    pub last_committed: Option<Zxid>,
-    /// In Paxos, the working links from proposers to acceptors and from acceptors to learners.
-    pub links: Vec<LinkDirection>,
-}
-
-/// The phase of the ensemble, as an observer of all servers would name it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "kebab-case")]
-pub enum EnsemblePhase {
-    /// The servers are electing a leader.
-    Election,
-    /// An elected leader is in discovery or synchronization.
-    Sync,
-    /// A leader and a connected quorum of its followers can commit.
-    Broadcast,
-    /// The leader is down, and its followers have not noticed.
-    LeaderLost,
-    /// The leader is paused, and its followers have not timed out.
-    LeaderSilent,
-    /// The leader is partitioned from a quorum, and its followers have not timed out.
-    LeaderCutOff,
-    /// Too few voters are running and connected to form a quorum.
-    NoQuorum,
-    /// Paxos: no proposer is active.
-    Idle,
-    /// Paxos: the highest ballot is in phase 1.
-    Prepare,
-    /// Paxos: the highest ballot is in phase 2.
-    Accept,
-    /// Paxos: a value is chosen.
-    Chosen,
-}
 
 type Servers = SortedMap<ServerId, ServerFrame>;
 

@@ -9,11 +9,9 @@ use zablab_core::types::{ElectionEpoch, Epoch, Epochs, MonoTime, ServerId, Sessi
 use zablab_core::view::TimerKind;
 use zablab_core::wire::election::{PeerState, Vote};
 
-use super::beliefs::DeposedFrame;
-use super::ensemble::EnsembleFrame;
 use super::faults::FaultsFrame;
 use super::narration_item::Narration;
-use super::votes::{VoteComparison, VoteDecision};
+use super::overview::{DeposedFrame, EnsembleFrame, LinkDirection, VoteComparison, VoteDecision};
 use super::znodes::{CommittedTreeFrame, TreeFrame};
 use crate::ids::{HalfConnectionId, Host};
 
@@ -103,16 +101,6 @@ pub enum TimelineMark {
     Truncated,
     Halted,
     Broken,
-}
-
-/// One direction of the link between two hosts.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct LinkDirection {
-    /// The sender.
-    pub from: Host,
-    /// The receiver.
-    pub to: Host,
 }
 
 /// An invariant violation.

@@ -10,12 +10,12 @@ use super::beliefs::Beliefs;
 use super::ensemble::{EnsembleFrame, ensemble_frame};
 use super::faults::{self, FaultsFrame};
 use super::frame::{
-    ClientFrame, ClientState, Frame, LinkDirection, LogEntry, MessageEnd, MessageFrame, MessageId,
-    MessageOutcome,
+    ClientFrame, ClientState, Frame, LogEntry, MessageEnd, MessageFrame, MessageId, MessageOutcome,
 };
 use super::frame::{LogEntryState, ServerFrame, ViolationFrame};
 use super::message_decoder::{describe, describe_datagram, read_data};
 use super::narration_item::{Narration, NarrationItem};
+use super::overview::LinkDirection;
 use super::step_context::{PreviousState, StepContext};
 use super::step_text::format_step;
 use super::znodes::{self, Trees};

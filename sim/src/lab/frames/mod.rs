@@ -19,6 +19,7 @@ mod log_entries;
 mod message_decoder;
 mod narration;
 mod narration_item;
+mod overview;
 mod partitions;
 mod quorum_progress;
 mod server;
@@ -29,21 +30,22 @@ mod violations;
 mod votes;
 mod znodes;
 
-pub use beliefs::DeposedFrame;
-pub use ensemble::{EnsembleFrame, EnsemblePhase};
 pub use faults::FaultsFrame;
 pub use frame::{
-    CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LinkDirection,
-    LogEntry, LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
+    CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LogEntry,
+    LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
     MessageOutcome, PacketField, PaxosFrame, PaxosState, QuorumKind, QuorumProgress, QuorumReached,
     QuorumSlot, QuorumSlotState, ServerFrame, ServerState, SessionFrame, SyncFrame, TallyVote,
     TimelineMark, TimerFrame, ViolationFrame, ViolationMessage, WatchFrame, WatchType,
 };
 pub use frame_builder::FrameBuilder;
 pub use narration_item::{Narration, NarrationArg, NarrationItem};
+pub use overview::{
+    DeposedFrame, EnsembleFrame, EnsemblePhase, LinkDirection, VoteComparison, VoteDecision,
+    VoteField,
+};
 pub(crate) use partitions::merge_partitions;
 pub use step_text::{format_step, step_text};
-pub use votes::{VoteComparison, VoteDecision, VoteField};
 pub use znodes::{
     AclEntry, CommittedTreeFrame, DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind,
 };

@@ -8,10 +8,11 @@ use zablab_core::wire::election::Vote;
 use zablab_core::wire::quorum::PacketKind;
 
 use super::frame::{
-    ClientFrame, ClientState, LinkDirection, LogEntry, LogEntryState, QuorumKind, QuorumProgress,
-    QuorumReached, QuorumSlotState, ServerFrame,
+    ClientFrame, ClientState, LogEntry, LogEntryState, QuorumKind, QuorumProgress, QuorumReached,
+    QuorumSlotState, ServerFrame,
 };
 use super::narration_item::{NarrationArg, NarrationItem};
+use super::overview::LinkDirection;
 use crate::ids::{ClientId, Host};
 use crate::trace::{EventKind, TraceEvent};
 use crate::world::World;

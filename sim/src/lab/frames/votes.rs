@@ -1,6 +1,5 @@
 //! Explains votes: which of two votes wins, and which field decides.
 
-use serde::Serialize;
 use zablab_core::config::ElectionAlg;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
@@ -8,57 +7,11 @@ use zablab_core::types::ServerId;
 use zablab_core::wire::election::Vote;
 
 use super::frame::{ServerFrame, ServerState};
+use super::overview::{VoteComparison, VoteDecision, VoteField};
 use super::step_context::StepContext;
 use crate::ids::Host;
 use crate::trace::EventKind;
 use crate::world::World;
-
-/// The field that decides between two votes.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-pub enum VoteField {
-    /// The candidate's currentEpoch.
-    Epoch,
-    /// The candidate's last logged zxid.
-    Zxid,
-    /// The candidate's server id.
-    Id,
-    /// The election round.
-    Round,
-    /// The candidate's weight: a server without weight cannot lead.
-    Weight,
-}
-
-/// Two votes and the first field in which they differ. A vote is (peer_epoch, zxid, leader).
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct VoteComparison {
-    /// The better vote.
-    pub winner: Vote,
-    /// The worse vote.
-    pub loser: Vote,
-    /// The deciding field.
-    pub field: VoteField,
-}
-
-/// A server's comparison of a received vote with its own.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct VoteDecision {
-    /// The server that compared the votes.
-    pub sid: ServerId,
-    /// The sender of the received vote.
-    pub from: ServerId,
-    /// True if the server adopted the received vote, in which case `loser` is its old vote.
-    pub switched: bool,
-    /// The better vote.
-    pub winner: Vote,
-    /// The worse vote.
-    pub loser: Vote,
-    /// The deciding field.
-    pub field: VoteField,
-}
 
 /// Compares a LOOKING server's vote with the best candidate that it beats, among the server itself
 /// and the running servers that it has heard from.

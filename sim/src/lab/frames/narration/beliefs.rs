@@ -6,7 +6,7 @@ use zablab_core::tree::Znode;
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::{ErrorCode, OpCode};
 
-use super::client::VALUE_MAX;
+use super::VALUE_MAX;
 use crate::ids::{ClientId, Host};
 use crate::lab::frames::beliefs::is_behind;
 use crate::lab::frames::frame::{ClaimFrame, ClientFrame, ServerFrame};

@@ -4,16 +4,13 @@ use zablab_core::client::CallId;
 use zablab_core::recipes::{Notice, Verb};
 use zablab_core::wire::client::Response;
 
-use super::{EventNarration, beliefs};
+use super::{EventNarration, VALUE_MAX, beliefs};
 use crate::ids::{ClientId, Host};
 use crate::lab::frames::frame::{CallFrame, ClaimFrame};
 use crate::lab::frames::narration_item::NarrationItem;
 use crate::lab::frames::step_context::StepContext;
 use crate::op::ClientOp;
 use crate::trace::EventKind;
-
-/// The maximum number of characters of a value in a sentence.
-pub(super) const VALUE_MAX: usize = 40;
 
 pub(super) fn narrate(scene: &StepContext<'_>, id: ClientId, what: &EventKind) -> EventNarration {
     let host = Host::Client(id);

@@ -23,6 +23,9 @@ use crate::fault::Fault;
 use crate::ids::Host;
 use crate::trace::{EventKind, TraceEvent};
 
+/// The maximum number of characters of a value in a sentence.
+const VALUE_MAX: usize = 40;
+
 pub(super) use beliefs::{narrate_deposed, narrate_lost_claims};
 
 /// How an event is narrated.

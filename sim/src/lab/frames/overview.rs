@@ -1,0 +1,130 @@
+//! The frame types that describe the ensemble as a whole, as no single server sees it.
+
+use serde::Serialize;
+use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
+use zablab_core::wire::election::Vote;
+
+use crate::ids::Host;
+
+/// The state of the ensemble as a whole.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct EnsembleFrame {
+    /// The current phase.
+    pub phase: EnsemblePhase,
+    /// The leader that the phase refers to, or the proposer in Paxos.
+    pub leader: Option<ServerId>,
+    /// That leader's epoch, once it has chosen one.
+    pub epoch: Option<Epoch>,
+    /// Whether a leader can commit. In Paxos, whether a proposer can reach a quorum.
+    pub available: bool,
+    /// The number of voters whose process is up, including paused ones.
+    pub up: u32,
+    /// The number of voters, or of acceptors in Paxos.
+    pub voters: u32,
+    /// The size of the smallest quorum.
+    pub quorum: u32,
+    /// The last transaction in the committed tree.
+    pub last_committed: Option<Zxid>,
+    /// In Paxos, the working links from proposers to acceptors and from acceptors to learners.
+    pub links: Vec<LinkDirection>,
+}
+
+/// The phase of the ensemble, as an observer of all servers would name it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum EnsemblePhase {
+    /// The servers are electing a leader.
+    Election,
+    /// An elected leader is in discovery or synchronization.
+    Sync,
+    /// A leader and a connected quorum of its followers can commit.
+    Broadcast,
+    /// The leader is down, and its followers have not noticed.
+    LeaderLost,
+    /// The leader is paused, and its followers have not timed out.
+    LeaderSilent,
+    /// The leader is partitioned from a quorum, and its followers have not timed out.
+    LeaderCutOff,
+    /// Too few voters are running and connected to form a quorum.
+    NoQuorum,
+    /// Paxos: no proposer is active.
+    Idle,
+    /// Paxos: the highest ballot is in phase 1.
+    Prepare,
+    /// Paxos: the highest ballot is in phase 2.
+    Accept,
+    /// Paxos: a value is chosen.
+    Chosen,
+}
+
+/// One direction of the link between two hosts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct LinkDirection {
+    /// The sender.
+    pub from: Host,
+    /// The receiver.
+    pub to: Host,
+}
+
+/// The leader that has replaced a server that still acts as leader.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct DeposedFrame {
+    /// The leader of the latest established epoch.
+    pub by: ServerId,
+    /// That epoch.
+    pub epoch: Epoch,
+    /// The time at which the old leader will step down unless a message reaches it. Null if it is
+    /// paused, or if the time is unknown.
+    pub steps_down_us: Option<MonoTime>,
+}
+
+/// The field that decides between two votes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum VoteField {
+    /// The candidate's currentEpoch.
+    Epoch,
+    /// The candidate's last logged zxid.
+    Zxid,
+    /// The candidate's server id.
+    Id,
+    /// The election round.
+    Round,
+    /// The candidate's weight: a server without weight cannot lead.
+    Weight,
+}
+
+/// Two votes and the first field in which they differ. A vote is (peer_epoch, zxid, leader).
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct VoteComparison {
+    /// The better vote.
+    pub winner: Vote,
+    /// The worse vote.
+    pub loser: Vote,
+    /// The deciding field.
+    pub field: VoteField,
+}
+
+/// A server's comparison of a received vote with its own.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct VoteDecision {
+    /// The server that compared the votes.
+    pub sid: ServerId,
+    /// The sender of the received vote.
+    pub from: ServerId,
+    /// True if the server adopted the received vote, in which case `loser` is its old vote.
+    pub switched: bool,
+    /// The better vote.
+    pub winner: Vote,
+    /// The worse vote.
+    pub loser: Vote,
+    /// The deciding field.
+    pub field: VoteField,
+}
