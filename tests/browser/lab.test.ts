@@ -32,7 +32,7 @@ function controls(page: Page): Promise<string[]> {
 test("a first visit explains the page, asks who will lead, and is idle when paused", async () => {
   const { page, requests, close } = await lab.open();
   const welcome = page.getByRole("region", { name: "Welcome" });
-  await welcome.getByText("compatible Rust implementation").waitFor();
+  await welcome.getByText("compatible server written in Rust").waitFor();
   expect(await welcome.getByRole("link", { name: "Take the course" }).getAttribute("href")).toBe(
     "#/learn",
   );
