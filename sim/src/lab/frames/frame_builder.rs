@@ -7,7 +7,7 @@ use zablab_core::tree::DataTree;
 use zablab_core::types::ServerId;
 
 use super::beliefs::Beliefs;
-use super::ensemble::{EnsembleFrame, ensemble_frame};
+use super::ensemble::ensemble_frame;
 use super::faults::{self, FaultsFrame};
 use super::frame::{
     ClientFrame, ClientState, Frame, LogEntry, MessageEnd, MessageFrame, MessageId, MessageOutcome,
@@ -15,7 +15,7 @@ use super::frame::{
 use super::frame::{LogEntryState, ServerFrame, ViolationFrame};
 use super::message_decoder::{describe, describe_datagram, read_data};
 use super::narration_item::{Narration, NarrationItem};
-use super::overview::LinkDirection;
+use super::overview::{EnsembleFrame, LinkDirection};
 use super::step_context::{PreviousState, StepContext};
 use super::step_text::format_step;
 use super::znodes::{self, Trees};
