@@ -20,7 +20,7 @@ import {
 } from "../src/stage/geometry";
 import { hitTest } from "../src/stage/hit";
 import { placeMessages, positionAt } from "../src/stage/messages";
-import { hostName } from "../src/stage/names";
+import { accessibleLinkName, hostName } from "../src/stage/names";
 import { buildScene, type Scene } from "../src/stage/scene";
 import { pointAt, trackBetween } from "../src/stage/tracks";
 import { flight } from "./support/frames";
@@ -258,6 +258,31 @@ describe("content", () => {
       return textsOf(buildScene(picture, options)?.hosts[0]?.marks ?? []).at(-1)?.text;
     };
     expect([lastTile(1), lastTile(0)]).toEqual(["1:9", "1:3"]);
+  });
+
+  test("shows an empty log after a wipe, without an entry that was truncated before", async () => {
+    const { picture } = await moment(ensemble(3, "crash 1", "wipe 1"));
+    const zxid = { epoch: 1, counter: 9 };
+    const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
+    const truncated = new Map([[1, [entry]]]);
+    const scene = buildScene(picture, { ...DESKTOP, path: null, selection: null, truncated });
+    expect(scene && textOf(scene, "s1")).toMatch(/epoch 0 empty log$/);
+  });
+
+  test("accessible names give the direction of a one-way block", async () => {
+    const { picture } = await moment(ensemble(3, "cut 2->1", "cut 2 from 3"));
+    expect(hostName("s1", picture, null)).toMatch(/, cannot receive from S2$/);
+    expect(hostName("s2", picture, null)).toMatch(/, link to S3 blocked, cannot send to S1$/);
+    expect(accessibleLinkName("s1", "s2", picture)).toBe(
+      "Link between S1 and S2, blocked from S2 to S1",
+    );
+    expect(accessibleLinkName("s2", "s3", picture)).toBe("Link between S2 and S3");
+  });
+
+  test("labels the promised and the accepted ballot on every size of card", async () => {
+    const end = await moment(await scenario("px-3/script"));
+    for (const stage of Object.values(STAGES))
+      expect(textOf(sceneOf(end, stage), "s1")).toMatch(/prom(ised)? 3·P2 acc(epted)? /);
   });
 
   test("draws the working links of Paxos", async () => {

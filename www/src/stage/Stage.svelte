@@ -18,7 +18,7 @@
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
   import { placeMessages, positionAt } from "./messages";
-  import { hostName } from "./names";
+  import { accessibleLinkName, hostName } from "./names";
   import { buildScene, progressText, statusText, type Item, type SceneOptions } from "./scene";
 
   type Props = {
@@ -229,7 +229,7 @@
   function nameOf({ host, selects }: Item): string {
     if (host) return hostName(host, step, path);
     if (selects?.kind !== "way") return t("stage.partition");
-    return t("stage.name.link", { a: selects.a.toUpperCase(), b: selects.b.toUpperCase() });
+    return accessibleLinkName(selects.a, selects.b, step);
   }
 
   export function focusServer(sid: number): void {

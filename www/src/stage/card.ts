@@ -195,6 +195,12 @@ function logRow({ server, tail }: CardContent, style: CardStyle): Piece {
   if (gapShown) {
     tiles.push(label(t("stage.log.shorter"), width - pitch / 2 - 2, height / 2, text, "middle"));
   }
+  // A chevron in the card's padding shows that the log continues to the left.
+  const [oldest] = slots;
+  if (oldest && (server.earlier > 0 || oldest !== server.log[0])) {
+    const d = `M-2 ${height / 2 - 4}l-3.5 4l3.5 4`;
+    tiles.push({ d, stroke: "muted", width: 1.6, cap: "round", join: "round" });
+  }
   const isEmpty = server.log.length === 0 && server.earlier === 0;
   const marks: Mark[] = isEmpty
     ? emptyLog(width, height, 10)

@@ -16,12 +16,32 @@ export function hostName(host: Host, picture: Picture, path: string | null): str
     : client
       ? clientParts(client, picture)
       : [];
-  const peers = picture.cuts.flatMap(({ from, to }) =>
-    from === host ? [to] : to === host ? [from] : [],
-  );
-  const others = [...new Set(peers)].sort().map((peer) => called(peer, picture.servers));
-  if (others.length > 0) parts.push(t("stage.name.blocked", { others }));
+  const targets = picture.cuts.filter(({ from }) => from === host).map(({ to }) => to);
+  const sources = picture.cuts.filter(({ to }) => to === host).map(({ from }) => from);
+  const groups = [
+    ["stage.name.blocked", targets.filter((peer) => sources.includes(peer))],
+    ["stage.name.cannotSend", targets.filter((peer) => !sources.includes(peer))],
+    ["stage.name.cannotReceive", sources.filter((peer) => !targets.includes(peer))],
+  ] as const;
+  for (const [key, peers] of groups) {
+    const others = [...new Set(peers)].sort().map((peer) => called(peer, picture.servers));
+    if (others.length > 0) parts.push(t(key, { others }));
+  }
   return parts.filter(Boolean).join(t("stage.name.separator"));
+}
+
+/** Names a link, and its blocked direction if the other one still works. */
+export function accessibleLinkName(a: Host, b: Host, { cuts, servers }: Picture): string {
+  const name = t("stage.name.link", { a: called(a, servers), b: called(b, servers) });
+  const isBlocked = (from: Host, to: Host): boolean =>
+    cuts.some((cut) => cut.from === from && cut.to === to);
+  if (isBlocked(a, b) === isBlocked(b, a)) return name;
+  const [from, to] = isBlocked(a, b) ? [a, b] : [b, a];
+  const direction = t("stage.name.oneWay", {
+    from: called(from, servers),
+    to: called(to, servers),
+  });
+  return [name, direction].join(t("stage.name.separator"));
 }
 
 function serverParts(server: ServerFrame, picture: Picture, path: string | null): string[] {

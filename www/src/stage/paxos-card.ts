@@ -21,8 +21,13 @@ export const formatBallot = (
   servers: readonly ServerFrame[],
 ): string => `${round}·${called(serverHost(proposer), servers)}`;
 
-/** One line of a card: a name with a ballot, a value or both. */
-export type PaxosRow = { name: string; ballot: Ballot | null; value: string | null };
+/** One line of a card: a name with a ballot, a value or both. Mini cards show `short`. */
+export type PaxosRow = {
+  name: string;
+  short?: string;
+  ballot: Ballot | null;
+  value: string | null;
+};
 
 export function paxosRows({ acceptor, proposer, learner, up }: PaxosFrame): PaxosRow[] {
   if (!up) return [];
@@ -38,8 +43,11 @@ export function paxosRows({ acceptor, proposer, learner, up }: PaxosFrame): Paxo
   const rows: PaxosRow[] = [];
   if (acceptor) {
     rows.push(
-      row(t("stage.paxos.promised"), null, up.promised),
-      row(t("stage.paxos.accepted"), up.accepted),
+      {
+        ...row(t("stage.paxos.promised"), null, up.promised),
+        short: t("stage.paxos.promisedShort"),
+      },
+      { ...row(t("stage.paxos.accepted"), up.accepted), short: t("stage.paxos.acceptedShort") },
     );
   }
   if (proposer && (!acceptor || up.ballot))
@@ -61,7 +69,7 @@ export function paxosActivity({ up, proposer }: PaxosFrame): string {
 
 const METRICS = {
   full: { pad: 10, piece: 46, top: 60, row: 28, name: 13, chip: 14, value: 17 },
-  compact: { pad: 7, piece: 36, top: 46, row: 24, name: 12, chip: 12, value: 14 },
+  compact: { pad: 7, piece: 36, top: 44, row: 24, name: 12, chip: 12, value: 14 },
   mini: { pad: 5, piece: 27, top: 7, row: 23, name: 0, chip: 12, value: 12 },
 };
 
@@ -94,7 +102,7 @@ export function paxosCard(
 
   const capacity = Math.floor((maxHeight - top - 7) / metrics.row);
   const rows = paxosRows(paxos).slice(0, capacity);
-  rows.forEach(({ name, ballot, value }, index) => {
+  rows.forEach(({ name, short, ballot, value }, index) => {
     const y = top + (index + 0.5) * metrics.row;
     const nameStyle = { size: metrics.name, weight: 600, fill: "muted" };
     if (!mini) marks.push(label(name, pad, y, nameStyle));
@@ -104,8 +112,17 @@ export function paxosCard(
         ? piece + 7
         : pad
       : pad + Math.max(4.6 * metrics.name, textWidth(name, nameStyle)) + 4;
-    if (ballot) {
-      const chip = numberChip(formatBallot(ballot, servers), ballot.round, metrics.chip);
+    const chip = ballot && numberChip(formatBallot(ballot, servers), ballot.round, metrics.chip);
+    if (mini && short) {
+      const shortStyle = { ...nameStyle, size: 12 };
+      const left = index === 0 ? x - 2 : x;
+      const right = left + textWidth(short, shortStyle) + 2;
+      if (right + (chip?.box.width ?? 0) <= width - 1) {
+        marks.push(label(short, left, y, shortStyle));
+        x = right;
+      }
+    }
+    if (chip) {
       marks.push(at(x, y - chip.box.height / 2, chip.marks));
       x += chip.box.width + 3;
     }

@@ -118,11 +118,11 @@ export function buildScene(picture: Picture, options: SceneOptions): Scene | nul
   return scene;
 }
 
-/** Truncated entries stay on a card until the server logs an entry of another epoch. */
+/** Truncated entries stay on a card until its log is empty or ends in another epoch. */
 function withTruncated(server: ServerFrame, removed: readonly LogEntry[] = []): ServerFrame {
   const [first] = removed;
   const last = server.log.at(-1);
-  if (!first || (last && last.zxid.epoch !== first.zxid.epoch)) return server;
+  if (!first || last?.zxid.epoch !== first.zxid.epoch) return server;
   // Only the first one, so that the remaining log stays in view.
   return { ...server, log: [...server.log, first] };
 }
@@ -142,7 +142,7 @@ function cardItems(layout: Layout, picture: Picture, { path, truncated }: SceneO
     if (removed && mark === "truncated" && changed.some((one) => one.sid === sid)) {
       const zxid = formatZxid(removed.zxid) + (more.length > 0 ? ` +${more.length}` : "");
       const text = t("stage.flag.truncated", { zxid });
-      flags.unshift({ topic: "tile.truncated", text, tone: "stale", icon: "cross" });
+      flags.unshift({ topic: "tile.truncated", text, tone: "neutral", icon: "scissors" });
     }
     if (paxos) return paxosCard({ ...server, paxos }, servers, flags, style.size, slot.height);
     const field = picture.voteSwitches.get(sid)?.field;
