@@ -72,6 +72,7 @@ export async function load(): Promise<Row[]> {
       most: 1,
     },
     { measure: "slow visit: the first run is shown", figure: lab.ready, unit: "s", most: 2.5 },
+    { measure: "slow visit: first click in a lesson", figure: lesson.ready, unit: "s", most: 2.5 },
     { measure: "slow visit: a lesson is usable", figure: lesson.ready, unit: "s", most: 6 },
     { measure: "slow visit: layout shift, first run", figure: lab.shift, unit: "", most: 0.02 },
     { measure: "slow visit: layout shift, lesson", figure: lesson.shift, unit: "", most: 0.02 },
