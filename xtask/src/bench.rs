@@ -42,22 +42,9 @@ pub fn startup() -> Result {
     run(Command::new(build("startup")?).arg(server))
 }
 
-/// Lints the benchmarks without generating code.
-pub fn lint() -> Result {
-    run(cargo_benches_command("clippy").args([
-        "--quiet",
-        "--profile",
-        "ci",
-        "--no-deps",
-        "--",
-        "--deny=warnings",
-    ]))
-}
-
 fn cargo_benches_command(command: &str) -> Command {
     let mut cargo = cargo();
     cargo.args([command, "--locked", "--package", "zablab-bench", "--bench", "hot"]);
-    cargo.args(["--features", "criterion"]);
     cargo
 }
 

@@ -5,7 +5,7 @@ use std::process::Command;
 use super::rust;
 use super::task::{Context, Task};
 use crate::shell::{Result, cargo, root};
-use crate::{bench, install, page, tidy, wasm};
+use crate::{install, page, tidy, wasm};
 
 /// The name and description of each layer.
 pub const LAYERS: [(&str, &str); 8] = [
@@ -55,7 +55,6 @@ pub const TASKS: &[Task] = &[
     task("lint", "eslint", &["npm"], |it| it.run(&mut npm("lint"))),
     task("lint", "types", &["npm", "module"], |it| it.run(&mut npm("check"))),
     task("lint", "rustdoc", &["build"], rust::rustdoc),
-    task("lint", "benches", &["build"], |_| bench::lint()),
     // Java servers time out if they are starved, and the process tests use the same ports.
     Task {
         after: &["browser", "process", "fuzz"],

@@ -45,7 +45,7 @@ fn xtask() -> PathBuf {
     std::env::current_exe().expect("the system knows the path of this executable")
 }
 
-/// Compiles and lints every target that does not need Criterion.
+/// Compiles and lints every target.
 pub fn build(context: &mut Context) -> Result {
     let mut build = workspace("build");
     build.args(["--all-targets", "--message-format=json-render-diagnostics"]);
@@ -139,10 +139,10 @@ fn process_tests(context: &mut Context, filter: &[&str]) -> Result {
     context.run_tests(selected.map(|tests| test_command(tests, &arguments)))
 }
 
-/// Tests the server with the built page embedded in it.
+/// Tests the server's static file handler with the built page embedded in it.
 pub fn embedded_page(context: &mut Context) -> Result {
     let mut test = workspace("test");
-    test.args(["--features", "zablab/page", "--bin", "zablab", "page::"]);
+    test.args(["--features", "zablab/page", "--example", "embedded_page"]);
     context.run_tests([test])
 }
 

@@ -28,20 +28,21 @@ pub fn run_if_wrapper() -> Option<ExitCode> {
     Some(ExitCode::FAILURE)
 }
 
-/// Compiles with Clippy. A separate `cargo clippy` would check every crate again, which takes half
-/// as long as the build.
+/// Compiles and lints one target. A separate `cargo clippy` would check every crate again.
 fn compiler(arguments: &[String]) -> Command {
-    let mut clippy = Command::new("clippy-driver");
-    clippy.args(arguments);
-    // A crate's unit tests compile the whole crate a second time, and optimizing that takes longer
-    // than the tests run. Integration tests link the optimized library.
-    let has = |suffix: &str| arguments.iter().any(|argument| Path::new(argument).ends_with(suffix));
-    let is_unit_test = has("--test") && (has("lib.rs") || has("main.rs"));
-    // The server's own code mostly waits for IO in the tests. Its hot paths are in the core.
-    if is_unit_test || has("native/src/main.rs") {
-        clippy.arg("-Copt-level=0");
+    // Clippy sees the code of a library or binary when its unit tests are compiled.
+    let is_in_src = arguments.iter().any(|it| Path::new(it).iter().nth(1) == Some("src".as_ref()));
+    let is_test = arguments.iter().any(|argument| argument == "--test");
+    let mut command;
+    if is_in_src && !is_test {
+        command = Command::new(&arguments[0]);
+        command.args(&arguments[1..]).arg("--deny=warnings");
+    } else {
+        command = Command::new("clippy-driver");
+        // The work of a test is in the libraries that it links, or takes less time than optimizing.
+        command.args(arguments).arg("-Copt-level=0");
     }
-    clippy
+    command
 }
 
 /// Turns cargo's arguments for doctests into arguments that build the documentation. They refer to
@@ -68,13 +69,16 @@ mod tests {
     }
 
     #[test]
-    fn only_unit_tests_and_the_server_are_unoptimized() {
-        let is_unoptimized =
-            |line| compiler(&words(line)).get_args().any(|it| it == "-Copt-level=0");
-        assert!(is_unoptimized("rustc core/src/lib.rs --test"));
-        assert!(is_unoptimized("rustc native/src/main.rs --crate-type bin"));
-        assert!(!is_unoptimized("rustc core/src/lib.rs --crate-type lib"));
-        assert!(!is_unoptimized("rustc core/tests/server.rs --test"));
+    fn every_crate_is_linted_once_and_only_libraries_are_optimized() {
+        let treatment = |line| {
+            let command = compiler(&words(line));
+            let is_unoptimized = command.get_args().any(|it| it == "-Copt-level=0");
+            (command.get_program() == "clippy-driver", is_unoptimized)
+        };
+        assert_eq!(treatment("rustc core/src/lib.rs --crate-type lib"), (false, false));
+        assert_eq!(treatment("rustc core/src/lib.rs --test"), (true, true));
+        assert_eq!(treatment("rustc core/tests/main.rs --test"), (true, true));
+        assert_eq!(treatment("rustc sim/examples/leader_crash.rs"), (true, true));
     }
 
     #[test]
