@@ -25,17 +25,22 @@
   let { lab, attempt, section, actions = attempt.actions, onsolution }: Props = $props();
 
   const SERVER_ACTIONS = ["crash", "start", "wipe", "powerOff", "partition", "isolate", "heal"];
+  /** After a shorter turn, the ensemble has not yet reacted to the user's action. */
+  const REACTION_US = 1_000_000;
 
   let hints = $state(0);
   let panel: HTMLElement;
 
   const { outcome } = $derived(attempt);
-  const { offers, wait_us } = $derived(attempt.section);
+  const { offers, after_us, wait_us } = $derived(attempt.section);
   const reply = $derived(
     outcome && outcome.is !== "solved" ? replyOf(section, outcome.is, outcome.name) : undefined,
   );
   const hasFailed = $derived(outcome?.is === "fail");
   const isUnfinished = $derived(outcome === null && attempt.hasBegun && !attempt.busy);
+  const unfinished = $derived(
+    after_us < REACTION_US && wait_us > 0 ? t("lesson.notYetPaused") : t("lesson.notYet"),
+  );
   const instruction = $derived.by(() => {
     if (actions.length === 0) return "";
     const names = actions.map((id) => t(`action.${id}`, { a: "…", b: "…" }));
@@ -118,14 +123,14 @@
   {/if}
   <!-- Below the buttons, so that they stay in place between turns. -->
   <div role="status">
-    {#if isUnfinished}<p data-unfinished {@attach reveal}>{t("lesson.notYet")}</p>{/if}
+    {#if isUnfinished}<p data-unfinished {@attach reveal}>{unfinished}</p>{/if}
   </div>
   <div class="hints" aria-live="polite">
     {#each section.items.slice(0, hints) as hint, index (index)}
       <p {@attach reveal}><RichText text={hint} /></p>
     {/each}
   </div>
-  <div class="help">
+  <div class="help" class:pinned={!hasFailed}>
     {#if hints < section.items.length}
       <button class="button quiet" data-hint onclick={() => (hints += 1)}>
         {t("lesson.hint", { at: hints + 1, all: section.items.length })}
@@ -218,13 +223,16 @@
     border-inline-start: 3px solid var(--line);
   }
 
-  /* The hint button stays in view in a panel that scrolls. */
   .help {
-    position: sticky;
-    bottom: 0;
     display: flex;
     justify-content: space-between;
     pointer-events: none;
+  }
+
+  /* The hint button stays in view in a panel that scrolls, unless it could cover "Go back". */
+  .pinned {
+    position: sticky;
+    bottom: 0;
   }
 
   .help .button {

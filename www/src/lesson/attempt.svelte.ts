@@ -56,6 +56,8 @@ export class Attempt {
   #isBusy = $state(false);
   /** True while the attempt itself changes the run. */
   #isEditing = false;
+  /** Pending while the attempt starts over or goes back. A button pressed meanwhile waits for it. */
+  #rewinding: Promise<void> | null = null;
   /** Counts turns, so that a new one cancels the one before. */
   #turn = 0;
   /** The state of the lab that was last judged. */
@@ -120,15 +122,16 @@ export class Attempt {
 
   /** Opens the task's own copy of the run, which has neither the solution nor earlier attempts. */
   start(): Promise<void> {
-    return this.#edit(async () => {
+    return this.#rewind(async () => {
       this.#offered = [];
       await this.#lab.openPlayed(this.task.setup, Infinity);
-    }, false);
+    });
   }
 
   /** Presses one of the task's buttons. */
-  offer(offer: string): Promise<void> {
-    if (this.#isEditing) return Promise.resolve();
+  async offer(offer: string): Promise<void> {
+    if (this.#rewinding) await this.#rewinding;
+    if (this.#isEditing) return;
     return this.#edit(async () => {
       const first = this.#history.length;
       for (const line of this.section.offers.get(offer) ?? []) {
@@ -139,8 +142,9 @@ export class Attempt {
   }
 
   /** Lets the task's waiting time pass. */
-  wait(): Promise<void> {
-    if (this.#isEditing || this.isOver) return Promise.resolve();
+  async wait(): Promise<void> {
+    if (this.#rewinding) await this.#rewinding;
+    if (this.#isEditing || this.isOver) return;
     return this.#playTurn(this.section.wait_us || this.section.after_us, true);
   }
 
@@ -148,11 +152,11 @@ export class Attempt {
   goBack(): Promise<void> {
     const index = this.#mistakeIndex;
     if (index < 0) return this.start();
-    return this.#edit(async () => {
+    return this.#rewind(async () => {
       while (this.#history.length > index) if (!(await this.#lab.undo())) break;
       this.#offered.length = index;
       this.#lab.select(null);
-    }, false);
+    });
   }
 
   /** Follows what the user has done in the lab: an action, an undo, or a move of the cursor. */
@@ -171,6 +175,12 @@ export class Attempt {
     this.#turn += 1;
     this.#isBusy = false;
     this.#player.cancel();
+  }
+
+  async #rewind(change: () => Promise<void>): Promise<void> {
+    const rewinding = (this.#rewinding = this.#edit(change, false));
+    await rewinding;
+    if (this.#rewinding === rewinding) this.#rewinding = null;
   }
 
   async #edit(change: () => Promise<void>, takesTurn: boolean): Promise<void> {
