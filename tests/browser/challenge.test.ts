@@ -2,15 +2,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { axeFindings, type Lab, launch, picture, sideways, SIZES } from "./harness";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
+import { test } from "./fixtures";
+import { axeFindings, picture, sideways, SIZES } from "./harness";
 
 const ROOT = new URL("../../lessons/challenges/", import.meta.url);
 /** The moves of each challenge's first successful attempt. */
@@ -68,7 +63,7 @@ async function move(
   await settle(page);
 }
 
-test.each(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves }) => {
+test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves }, { lab }) => {
   const { page, close } = await lab.open({ route: `#/challenge/${id}` });
   await settle(page);
   await picture(page, `challenge-${id}-1-start`);
@@ -86,7 +81,9 @@ test.each(PLAYED)("$id can be solved with the keyboard alone", async ({ id, move
   await close();
 });
 
-test("on a phone, a failed attempt is explained and refunded, and a wrong rule is refuted", async () => {
+test("on a phone, a failed attempt is explained and refunded, and a wrong rule is refuted", async ({
+  lab,
+}) => {
   const route = "#/challenge/ack-before-fsync";
   const { page, close } = await lab.open({
     route,

@@ -1,20 +1,15 @@
 // The zkCli console by keyboard and by touch. Its commands and queue are tested in Rust and Node.
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { axeFindings, type Lab, launch, picture, SIZES } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, picture, SIZES } from "./harness";
 import { opened } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 const printed = (page: Page, text: string): Promise<void> =>
   page.getByRole("log").getByText(text).last().waitFor();
 
-test("a first-time visitor follows a tutorial with two clients", async () => {
+test("a first-time visitor follows a tutorial with two clients", async ({ lab }) => {
   const { page, requests, close } = await lab.open({ calm: true });
   await opened(page);
   const button = page.getByRole("button", { name: "Console", exact: true });
@@ -51,7 +46,7 @@ test("a first-time visitor follows a tutorial with two clients", async () => {
   await close();
 });
 
-test("a phone completes and sends a command in Chinese", async () => {
+test("a phone completes and sends a command in Chinese", async ({ lab }) => {
   const reader = { calm: true, greeted: true, size: SIZES.phone, language: "zh-CN" } as const;
   const { page, close } = await lab.open(reader);
   await opened(page);

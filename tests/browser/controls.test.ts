@@ -1,24 +1,19 @@
 // The actions and the timeline by keyboard, mouse and touch. Their logic is tested in Node.
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
 import { fastForward } from "./clock";
 import { acting, holds, lastStep, prepare, PROPOSING, SERVING } from "./core";
-import { axeFindings, type Lab, launch, picture, type Reader, SIZES, type Visit } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, type Lab, picture, type Reader, SIZES, type Visit } from "./harness";
 import { opened, state } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 /** Both followers have logged the write, and S1's ACK is ahead of S2's. */
 const ACKING = [...PROPOSING, "run until last_durable(2) == (1,2) within 1s"];
 
 type Point = { x: number; y: number };
 
-async function visit(reader: Reader, ...script: string[]): Promise<Visit> {
+async function visit(lab: Lab, reader: Reader, ...script: string[]): Promise<Visit> {
   const result = await lab.open({ calm: true, greeted: true, ...reader });
   await opened(result.page);
   await result.page.getByRole("slider").waitFor();
@@ -90,8 +85,8 @@ const labelDefects = (page: Page): Promise<string[]> =>
       .map(({ span }) => span.textContent);
   });
 
-test("the keyboard moves through time, injects faults and sends requests", async () => {
-  const { page, close } = await visit({}, ...ACKING);
+test("the keyboard moves through time, injects faults and sends requests", async ({ lab }) => {
+  const { page, close } = await visit(lab, {}, ...ACKING);
   const press = async (...keys: string[]): Promise<void> => {
     for (const key of keys) await page.keyboard.press(key);
   };
@@ -203,8 +198,8 @@ test("the keyboard moves through time, injects faults and sends requests", async
   await close();
 });
 
-test("the mouse adds a client, causes an outage and measures it", async () => {
-  const { page, close } = await visit({}, ...SERVING.slice(0, 2));
+test("the mouse adds a client, causes an outage and measures it", async ({ lab }) => {
+  const { page, close } = await visit(lab, {}, ...SERVING.slice(0, 2));
   await page.getByText("Select a server or message to see").waitFor();
 
   // There is no client yet.
@@ -291,8 +286,11 @@ test("the mouse adds a client, causes an outage and measures it", async () => {
   await close();
 });
 
-test("a phone offers the same actions in Chinese, beside the selection and on screen", async () => {
+test("a phone offers the same actions in Chinese, beside the selection and on screen", async ({
+  lab,
+}) => {
   const { page, close } = await visit(
+    lab,
     { size: SIZES.phone, language: "zh-CN", theme: "dark" },
     ...PROPOSING,
   );
@@ -343,8 +341,10 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   await close();
 });
 
-test("playback pauses before a held message is lost, and resumes when it is released", async () => {
-  const { page, close } = await visit({}, ...PROPOSING);
+test("playback pauses before a held message is lost, and resumes when it is released", async ({
+  lab,
+}) => {
+  const { page, close } = await visit(lab, {}, ...PROPOSING);
   const proposal = (await state(page)).flights.find(({ kind }) => kind === "PROPOSAL")?.id;
   await page.locator(`[data-message="${proposal}"]`).click();
   await acting(page, () => action(page, "hold").click());

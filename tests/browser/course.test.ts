@@ -2,16 +2,11 @@
 import { readdirSync } from "node:fs";
 
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { axeFindings, type Lab, launch, picture, type Reader, sideways, SIZES } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, picture, type Reader, sideways, SIZES } from "./harness";
 import "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 const FILES = readdirSync(new URL("../../lessons/course/", import.meta.url), {
   recursive: true,
@@ -93,9 +88,10 @@ async function takeLesson(
   }
 }
 
-test.each(Object.entries(READERS))(
+test.for(Object.entries(READERS))(
   "lessons play to their end and count as done, on a %s",
-  async (name, reader) => {
+  { timeout: 1_200_000 },
+  async ([name, reader], { lab }) => {
     const { page, close } = await lab.open({
       ...reader,
       calm: true,
@@ -111,10 +107,11 @@ test.each(Object.entries(READERS))(
     await expect.poll(() => page.locator(".map .done").count()).toBe(LESSONS.length);
     await close();
   },
-  1_200_000,
 );
 
-test("a student resumes and reviews a chapter, and a teacher reads the student's code", async () => {
+test("a student resumes and reviews a chapter, and a teacher reads the student's code", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({
     calm: true,
     route: "#/lesson/leader-election/q2",

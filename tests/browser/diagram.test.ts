@@ -2,16 +2,11 @@
 import { readFile } from "node:fs/promises";
 
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { axeFindings, type Lab, launch, SIZES, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, SIZES, waitFor } from "./harness";
 import { opened, state } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 /** Plays script lines on a running ensemble, and stops at their end. */
 async function play(page: Page, servers: number, lines: string[]): Promise<void> {
@@ -47,7 +42,7 @@ async function exportedTexts(page: Page): Promise<string[]> {
   }, svg);
 }
 
-test("the diagram fits, traces a message's causes, and compares branches", async () => {
+test("the diagram fits, traces a message's causes, and compares branches", async ({ lab }) => {
   const size = { width: 1280, height: 720 };
   const { page, close } = await lab.open({ greeted: true, calm: true, size });
   await play(page, 5, ["c: connect 1", 'c: create /a "x"']);
@@ -108,7 +103,7 @@ test("the diagram fits, traces a message's causes, and compares branches", async
   await close();
 });
 
-test("the data view shows a lock queue, and the Znodes tab edits the tree", async () => {
+test("the data view shows a lock queue, and the Znodes tab edits the tree", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true, calm: true });
   await play(page, 3, [
     "c1: connect 1 timeout 4s",

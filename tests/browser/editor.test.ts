@@ -1,15 +1,10 @@
 // The scenario editor: an exam example, a pasted zoo.cfg with sites, and a script with errors.
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { axeFindings, type Lab, launch, picture, sideways, SIZES, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, picture, sideways, SIZES, waitFor } from "./harness";
 import { opened } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
@@ -23,7 +18,7 @@ async function runAndCheck(page: Page, predicate: string): Promise<boolean> {
   }, predicate);
 }
 
-test("the table and the script are one document, and errors offer their fix", async () => {
+test("the table and the script are one document, and errors offer their fix", async ({ lab }) => {
   const { page, close, requests } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   expect(requests.filter((url) => /Editor|ScriptTab/.test(url))).toEqual([]);
@@ -65,7 +60,9 @@ test("the table and the script are one document, and errors offer their fix", as
   await close();
 });
 
-test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese", async () => {
+test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese", async ({
+  lab,
+}) => {
   const reader = { calm: true, greeted: true, language: "zh-CN", size: SIZES.phone } as const;
   const { page, close } = await lab.open(reader);
   await opened(page);

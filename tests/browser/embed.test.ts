@@ -3,10 +3,10 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, expect } from "vitest";
 
-import { axeFindings, DIST, launch } from "./harness";
-import type { Lab, Visit } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, DIST, type Lab, serveLab, type Visit } from "./harness";
 import { opened, state } from "./reader";
 import { type FileServer, serve } from "./server";
 
@@ -16,9 +16,9 @@ declare const received: object[];
 let site: Lab;
 let folder: string;
 let host: FileServer;
-beforeAll(async () => {
+test.beforeAll(async ({ browser }) => {
   folder = await mkdtemp(join(tmpdir(), "zablab-slides-"));
-  [host, site] = await Promise.all([serve(DIST, "/some/where/"), launch("/", folder)]);
+  [host, site] = await Promise.all([serve(DIST, "/some/where/"), serveLab(browser, "/", folder)]);
 });
 afterAll(async () => {
   await Promise.all([host.close(), site.close(), rm(folder, { recursive: true })]);

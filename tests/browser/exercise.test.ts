@@ -1,16 +1,11 @@
 // A lecturer shares an exercise, and a student answers it in the lab and in an embed.
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { axeFindings, type Lab, launch, picture, SIZES, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, picture, SIZES, waitFor } from "./harness";
 import { opened } from "./reader";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
-
-test("an exercise hides its outcome until the student answers", async () => {
+test("an exercise hides its outcome until the student answers", async ({ lab }) => {
   const author = await lab.open({ calm: true, greeted: true });
   await opened(author.page);
   await author.page.evaluate(async () => {

@@ -1,16 +1,13 @@
 // Sharing and opening runs, a known bug from its list to its cause, and recovery after a simulator crash.
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { type Lab, launch, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { waitFor } from "./harness";
 import { chooseScenario, download, drop, opened, state } from "./reader";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
-
-test("a known bug is marked on every export, and its run comes back from a link or a file", async () => {
+test("a known bug is marked on every export, and its run comes back from a link or a file", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({ calm: true, greeted: true, theme: "dark" });
   await chooseScenario(page, "Known bugs");
   await page.getByRole("searchbox").fill("3911");
@@ -59,7 +56,7 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await close();
 });
 
-test("after the simulator crashes, the run can be saved and continued", async () => {
+test("after the simulator crashes, the run can be saved and continued", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await page.evaluate(async () => {

@@ -77,28 +77,23 @@ export type Lab = {
   url: string;
   /** Concurrent tests must pass their context. */
   open: (reader?: Reader, test?: Test) => Promise<Visit>;
-  /** Stops only the server, to simulate a network failure. */
-  stop: () => Promise<void>;
+  /** Stops the server. The pages stay open until the browser closes. */
   close: () => Promise<void>;
 };
 
-export const startBrowser = (): Promise<Browser> =>
-  chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+/** A flag in `flags` replaces a default flag of the same name. */
+export const startBrowser = (flags: string[] = []): Promise<Browser> =>
+  chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, ...flags] });
 
-/** Starts a browser, and a server that serves `folder` under `path`. */
-export const launch = async (path = "/", folder = DIST): Promise<Lab> => {
+/** Serves `folder` under `path`, for visits with `browser`. */
+export const serveLab = async (browser: Browser, path = "/", folder = DIST): Promise<Lab> => {
   const server = await serve(folder, path);
-  const browser = await startBrowser();
   const idle: IdlePages = new Map();
   return {
     url: server.url,
     open: (reader = {}, test = { onTestFailed, onTestFinished }) =>
       visit(browser, idle, server.url, reader, test),
-    stop: () => server.close(),
-    close: async () => {
-      await browser.close();
-      await server.close();
-    },
+    close: server.close,
   };
 };
 

@@ -2,12 +2,12 @@
 import { readFile } from "node:fs/promises";
 
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
+import { test } from "./fixtures";
 import {
   axeFindings,
   type Lab,
-  launch,
   picture,
   type Reader,
   sideways,
@@ -17,17 +17,11 @@ import {
 } from "./harness";
 import { opened, state } from "./reader";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
-
 const read = (path: string): Promise<string> =>
   readFile(new URL(`../../${path}`, import.meta.url), "utf8");
 const lesson = (name: string): Promise<string> => read(`lessons/${name}.txt`);
 
-async function visit(reader: Reader = {}): Promise<Visit> {
+async function visit(lab: Lab, reader: Reader = {}): Promise<Visit> {
   const visit = await lab.open({ calm: true, greeted: true, ...reader });
   await opened(visit.page);
   return visit;
@@ -67,8 +61,10 @@ async function expectAccessible(page: Page, name: string): Promise<void> {
   expect([...(await axeFindings(page, { within: "aside" })), ...overflow]).toEqual([]);
 }
 
-test("a violation names the guilty message, shows it in the diagram, and can be linked to", async () => {
-  const { page, close } = await visit();
+test("a violation names the guilty message, shows it in the diagram, and can be linked to", async ({
+  lab,
+}) => {
+  const { page, close } = await visit(lab);
   await play(
     page,
     await lesson("scenarios/recovery/bug-newleader-ack-before-fsync"),
@@ -99,14 +95,14 @@ test("a violation names the guilty message, shows it in the diagram, and can be 
   await shows(page, "Copied");
   const route = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
   await close();
-  const other = await visit({ route });
+  const other = await visit(lab, { route });
   await other.page.locator("[data-violation] [data-witness=early]").waitFor();
   expect((await state(other.page)).position).toBe(position);
   await other.close();
-}, 120_000);
+});
 
-test("the keyboard reaches events, messages and log entries", async () => {
-  const { page, close } = await visit();
+test("the keyboard reaches events, messages and log entries", async ({ lab }) => {
+  const { page, close } = await visit(lab);
   const panel = panelOf(page);
   const press = async (...keys: string[]): Promise<void> => {
     for (const key of keys) await page.keyboard.press(key);
@@ -151,10 +147,10 @@ test("the keyboard reaches events, messages and log entries", async () => {
   });
   await expectAccessible(page, "logs");
   await close();
-}, 120_000);
+});
 
-test("details mark the beliefs of an expired client and a deposed leader", async () => {
-  const { page, close } = await visit();
+test("details mark the beliefs of an expired client and a deposed leader", async ({ lab }) => {
+  const { page, close } = await visit(lab);
   const panel = panelOf(page);
   const script = await read("www/tests/fixtures/sessions.txt");
   await play(page, script.replace("ann: crash", "ann: pause"), '"step":"[^"]*pause');
@@ -176,10 +172,12 @@ test("details mark the beliefs of an expired client and a deposed leader", async
   await shows(page, "Thinks it is still leader");
   await shows(page, "Voter · leader · paused");
   await close();
-}, 120_000);
+});
 
-test("every kind of details is accessible and fits a phone, in Chinese and the dark theme", async () => {
-  const { page, close } = await visit({
+test("every kind of details is accessible and fits a phone, in Chinese and the dark theme", async ({
+  lab,
+}) => {
+  const { page, close } = await visit(lab, {
     size: SIZES.phone,
     language: "zh-CN",
     theme: "dark",
@@ -202,4 +200,4 @@ test("every kind of details is accessible and fits a phone, in Chinese and the d
   await shows(page, "必须沿用v2");
   await expectAccessible(page, "paxos-phone");
   await close();
-}, 120_000);
+});

@@ -1,17 +1,12 @@
 // The frame of the lab: a first visit, new runs, panels, presentation mode and reloads.
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
 import { fastForward } from "./clock";
 import { acting, holds, prepare, reach, SERVING } from "./core";
-import { framesAskedIn, type Lab, launch, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { framesAskedIn, waitFor } from "./harness";
 import { chooseScenario, opened, pictureText, saved, skim, state, until } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 const button = (page: Page, name: string): Locator =>
   page.getByRole("button", { name, exact: true });
@@ -29,7 +24,9 @@ function controls(page: Page): Promise<string[]> {
     );
 }
 
-test("a first visit explains the page, asks who will lead, and is idle when paused", async () => {
+test("a first visit explains the page, asks who will lead, and is idle when paused", async ({
+  lab,
+}) => {
   const { page, requests, close } = await lab.open();
   const welcome = page.getByRole("region", { name: "Welcome" });
   await welcome.getByText("compatible server written in Rust").waitFor();
@@ -69,7 +66,9 @@ test("a first visit explains the page, asks who will lead, and is idle when paus
   await close();
 });
 
-test("the frame has at most 20 controls, and its panels resize, fold and present", async () => {
+test("the frame has at most 20 controls, and its panels resize, fold and present", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await prepare(page, ...SERVING);
@@ -128,7 +127,9 @@ test("the frame has at most 20 controls, and its panels resize, fold and present
   await close();
 });
 
-test("a new run starts running, branches, and survives another run and a reload", async () => {
+test("a new run starts running, branches, and survives another run and a reload", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab/z1.nothing" });
   await page.getByRole("alert").getByText("incomplete or damaged").waitFor();
   await opened(page);

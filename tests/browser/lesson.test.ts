@@ -1,15 +1,10 @@
 // Takes lessons in the page: before the simulator has loaded, by keyboard, and by touch on a phone.
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
 import { runUntil } from "./clock";
-import { axeFindings, type Lab, launch, sideways, SIZES } from "./harness";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
+import { test } from "./fixtures";
+import { axeFindings, sideways, SIZES } from "./harness";
 
 /** Plays until an element exists. */
 async function playTo(page: Page, selector: string): Promise<void> {
@@ -26,7 +21,9 @@ async function press(page: Page, selector: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("the opening lesson plays without the simulator, and a lesson works by keyboard", async () => {
+test("the opening lesson plays without the simulator, and a lesson works by keyboard", async ({
+  lab,
+}) => {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   const { page, close } = await lab.open({
@@ -58,6 +55,7 @@ test("the opening lesson plays without the simulator, and a lesson works by keyb
   await press(page, "[data-answer=takes-over]");
   await press(page, "[data-skip]");
   await page.getByText("Not quite. Correct answer: No, it follows S2").waitFor();
+  await page.evaluate(() => window.zablab.lab.setSpeed(4));
   await page.keyboard.press("PageDown");
   await playTo(page, "[data-mode=task]:not([data-seeking])");
   await press(page, "[data-host=s2]");
@@ -66,7 +64,7 @@ test("the opening lesson plays without the simulator, and a lesson works by keyb
   await close();
 });
 
-test("on a phone, a failed attempt is explained and can be undone", async () => {
+test("on a phone, a failed attempt is explained and can be undone", async ({ lab }) => {
   const { page, close } = await lab.open({
     route: "#/lesson/locks/hand-over",
     size: SIZES.phone,
@@ -77,6 +75,8 @@ test("on a phone, a failed attempt is explained and can be undone", async () => 
     await page.locator(`.lesson:not([data-seeking], :has([data-busy])) [data-offer=${name}]`).tap();
     await playTo(page, result);
   };
+  await page.locator(".lesson").waitFor();
+  await page.evaluate(() => window.zablab.lab.setSpeed(4));
   await offer("cancel", "[data-outcome=holder-remains]");
   await offer("disconnect", "[data-outcome=still-held]");
   expect([...(await axeFindings(page)), ...(await sideways(page, "header"))]).toEqual([]);

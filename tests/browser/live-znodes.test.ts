@@ -1,17 +1,17 @@
 // The tree browser and the console of the live page, against a real `zablab up`.
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 
 import { type Ensemble, startEnsemble } from "./ensemble";
-import { axeFindings, type Lab, launch, picture } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, picture } from "./harness";
 
-let lab: Lab;
 let ensemble: Ensemble;
 beforeAll(async () => {
-  [lab, ensemble] = await Promise.all([launch(), startEnsemble("--no-record")]);
+  ensemble = await startEnsemble("--no-record");
 });
-afterAll(() => Promise.all([lab.close(), ensemble.stop()]));
+afterAll(() => ensemble.stop());
 
-test("the tree and the console share a session with the real servers", async () => {
+test("the tree and the console share a session with the real servers", async ({ lab }) => {
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const row = (path: string) => page.locator(`[role=treeitem][title="${path}"]`);

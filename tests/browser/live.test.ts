@@ -1,25 +1,25 @@
 // The live page against a real `zablab up`: status, faults, the token, and leaving the page.
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 
 import { card, type Ensemble, startEnsemble } from "./ensemble";
-import { axeFindings, type Lab, launch, picture } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, picture } from "./harness";
 import { opened, saved, state } from "./reader";
 
-let lab: Lab;
 /** It records nothing, so the page has only the status to draw. */
 let ensemble: Ensemble;
 beforeAll(async () => {
-  [lab, ensemble] = await Promise.all([launch(), startEnsemble("--no-record")]);
+  ensemble = await startEnsemble("--no-record");
 });
-afterAll(() => Promise.all([lab.close(), ensemble.stop()]));
+afterAll(() => ensemble.stop());
 
 const describes = (page: Page, id: number) =>
   expect.poll(() => card(page, id).getAttribute("aria-label"));
 const server = async (id: number) => (await ensemble.status()).servers.find((one) => one.id === id);
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
-test("the page shows the real servers, and its faults reach their processes", async () => {
+test("the page shows the real servers, and its faults reach their processes", async ({ lab }) => {
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
   const { leader, servers } = await ensemble.status();
   const id = leader ?? 0;
@@ -78,7 +78,9 @@ test("the page shows the real servers, and its faults reach their processes", as
   await close();
 });
 
-test("the token stays in the tab, and the simulated run survives a visit to the live page", async () => {
+test("the token stays in the tab, and the simulated run survives a visit to the live page", async ({
+  lab,
+}) => {
   const { url, route } = ensemble.live;
   const { page, requests, faults, close } = await lab.open({ url, calm: true });
   await opened(page);
@@ -107,7 +109,7 @@ test("the token stays in the tab, and the simulated run survives a visit to the 
   await close();
 });
 
-test("an embed loads no live code and sends no request to the control API", async () => {
+test("an embed loads no live code and sends no request to the control API", async ({ lab }) => {
   const { url, route } = ensemble.live;
   const { page, requests, close } = await lab.open({ url, route: `?embed${route}`, calm: true });
   await card(page, 1).waitFor();
@@ -116,7 +118,7 @@ test("an embed loads no live code and sends no request to the control API", asyn
   await close();
 });
 
-test("a static host offers no live page, and explains the address", async () => {
+test("a static host offers no live page, and explains the address", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   expect(await page.getByRole("link", { name: "Live ensemble" }).count()).toBe(0);
@@ -126,14 +128,16 @@ test("a static host offers no live page, and explains the address", async () => 
   await close();
 });
 
-// This test stops the ensemble, so it comes last. Its failed requests are expected.
-test("the page explains a stale token, and a stopped ensemble", async () => {
-  const { url, route } = ensemble.live;
+// The failed requests of this test are expected.
+test("the page explains a stale token, and a stopped ensemble", async ({ lab }) => {
+  const { live, stop } = await startEnsemble("--no-record");
+  onTestFinished(stop);
+  const { url, route } = live;
   const { page } = await lab.open({ url, route: `#/live/${"0".repeat(32)}`, calm: true });
   await page.locator("[data-reason=refused]").waitFor();
   await page.goto(url + route);
   await card(page, 1).click();
-  await ensemble.stop();
+  await stop();
   await page.getByRole("region", { name: "Connection lost" }).waitFor();
   await page.getByRole("toolbar").locator("[data-action]").first().click();
   await page.getByRole("alert").getByText("may not have taken effect").waitFor();

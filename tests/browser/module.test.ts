@@ -2,19 +2,18 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
 
 import type * as Bindings from "../../www/src/core/wasm/zablab_wasm.js";
 import { combineHashes, SEEDS, SEEDS_HASH, SEEDS_SCRIPT } from "../../www/tests/support/seeds";
-import { startBrowser } from "./harness";
+import { test } from "./fixtures";
 import { serve } from "./server";
 
 const MODULE_DIR = fileURLToPath(new URL("../../www/src/core/wasm", import.meta.url));
 
-test("1,000 seeds give the same traces in Chromium as in the native build", async () => {
-  const [server, browser] = await Promise.all([serve(MODULE_DIR, "/"), startBrowser()]);
-  onTestFinished(() => browser.close().then(server.close));
-  const page = await browser.newPage();
+test("1,000 seeds give the same traces in Chromium as in the native build", async ({ browser }) => {
+  const [server, page] = await Promise.all([serve(MODULE_DIR, "/"), browser.newPage()]);
+  onTestFinished(() => page.close().then(server.close));
   // Any document of the server's origin can import the bindings.
   await page.goto(`${server.url}zablab_wasm.js`);
   // Given as text because Vitest would rewrite `import` in a function.
@@ -27,4 +26,4 @@ test("1,000 seeds give the same traces in Chromium as in the native build", asyn
     { script: await readFile(SEEDS_SCRIPT, "utf8"), seeds: SEEDS },
   );
   expect(combineHashes(hashes)).toBe((await readFile(SEEDS_HASH, "utf8")).trim());
-}, 300_000);
+});

@@ -5,10 +5,11 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import type { BrowserContext, Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 
 import { runFor } from "./clock";
-import { DIST, launch, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { DIST, serveLab, waitFor } from "./harness";
 import { opened } from "./reader";
 import { serve } from "./server";
 
@@ -50,10 +51,10 @@ const visit = async (context: BrowserContext, url: string): Promise<Page> => {
   return page;
 };
 
-test("the page works offline after one visit, and updates atomically", async () => {
+test("the page works offline after one visit, and updates atomically", async ({ browser }) => {
   const folder = await mkdtemp(join(tmpdir(), "zablab-page-"));
   await cp(DIST, folder, { recursive: true });
-  const lab = await launch(PATH, folder);
+  const lab = await serveLab(browser, PATH, folder);
   const port = Number(new URL(lab.url).port);
   try {
     const { page } = await lab.open({ keeps: true, greeted: true, calm: true });
@@ -62,7 +63,7 @@ test("the page works offline after one visit, and updates atomically", async () 
     await runFor(page, 3000);
     await waitFor(page, () => navigator.serviceWorker.controller);
 
-    await lab.stop();
+    await lab.close();
     // First a part that has not been loaded yet, then the whole page.
     await page.getByRole("button", { name: "Share" }).click();
     await page.locator("dialog[open]").waitFor();
@@ -89,7 +90,7 @@ test("the page works offline after one visit, and updates atomically", async () 
     // The old version stays cached while a window uses it.
     const waits = () =>
       fresh.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state);
-    await expect.poll(waits).toBe("installed");
+    await expect.poll(waits, { timeout: 90_000 }).toBe("installed");
     expect(await cachedVersions(fresh)).toBe(2);
     await offline.close();
     await fresh.close();
@@ -111,4 +112,4 @@ test("the page works offline after one visit, and updates atomically", async () 
     await lab.close();
     await rm(folder, { recursive: true });
   }
-}, 300_000);
+});

@@ -1,16 +1,15 @@
 // How the page handles its host: a path prefix, failed downloads and unknown addresses.
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, onTestFinished } from "vitest";
 
-import { type Lab, launch } from "./harness";
+import { test } from "./fixtures";
+import { serveLab } from "./harness";
 import { opened } from "./reader";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch("/courses/zab/");
-});
-afterAll(() => lab.close());
-
-test("a failed download offers a retry, also without the APIs that Safari 16 lacks", async () => {
+test("a failed download offers a retry, also without the APIs that Safari 16 lacks", async ({
+  browser,
+}) => {
+  const lab = await serveLab(browser, "/courses/zab/");
+  onTestFinished(lab.close);
   const { page, requests, faults, close } = await lab.open({
     calm: true,
     greeted: true,
@@ -24,7 +23,7 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
       });
     },
   });
-  await page.getByRole("alert").getByText("nothing-9").waitFor();
+  await page.getByRole("alert").getByText("There is no scenario “nothing-9”").waitFor();
   await opened(page);
   await page.getByRole("button", { name: "Settings" }).click();
   await page.getByRole("button", { name: "Dark" }).click();

@@ -1,15 +1,10 @@
 // Playback waits for each caption, resumes after an action, and survives a reload.
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
 import { fastForward } from "./clock";
-import { type Lab, launch, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { waitFor } from "./harness";
 import { saved } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 declare global {
   interface Window {
@@ -34,7 +29,7 @@ function recordCaptions(): void {
   requestAnimationFrame(sample);
 }
 
-test("captions stay for their reading time, and an action resumes an idle run", async () => {
+test("captions stay for their reading time, and an action resumes an idle run", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
   await waitFor(page, () => window.zablab?.lab.playing);
   await page.evaluate(() => window.zablab.lab.runUntilQuiet());
@@ -69,4 +64,4 @@ test("captions stay for their reading time, and an action resumes an idle run", 
   await page.reload();
   await waitFor(page, () => window.zablab?.lab.picture?.servers[2]?.up === null);
   await close();
-}, 240_000);
+});

@@ -2,11 +2,12 @@
 import { readFile } from "node:fs/promises";
 
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect } from "vitest";
 
 import type { RecordedLab } from "../../www/src/live/recording/lab.svelte";
 import { card, type Ensemble, startEnsemble } from "./ensemble";
-import { axeFindings, type Lab, launch, picture, waitFor } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, picture, waitFor } from "./harness";
 import { download, drop, opened } from "./reader";
 
 declare global {
@@ -15,12 +16,11 @@ declare global {
   }
 }
 
-let lab: Lab;
 let ensemble: Ensemble;
 beforeAll(async () => {
-  [lab, ensemble] = await Promise.all([launch(), startEnsemble()]);
+  ensemble = await startEnsemble();
 });
-afterAll(() => Promise.all([lab.close(), ensemble.stop()]));
+afterAll(() => ensemble.stop());
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 const banner = (page: Page, name: string | RegExp) => page.getByRole("region", { name }).waitFor();
@@ -43,7 +43,7 @@ const traceAtCursor = (page: Page) =>
     return [lab.cursor, (await lab.exportAs("jsonl"))?.text];
   });
 
-test("a real write and election are replayed, branched, saved and reopened", async () => {
+test("a real write and election are replayed, branched, saved and reopened", async ({ lab }) => {
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
   await waitFor(page, () => window.zablabLive?.lab.current);
   await ensemble.cli("create", "/secret-path", "v1");
@@ -123,7 +123,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   await close();
 });
 
-test("a replay that stops leaves the status, the past, and a new recording", async () => {
+test("a replay that stops leaves the status, the past, and a new recording", async ({ lab }) => {
   const { page, close } = await lab.open({
     ...ensemble.live,
     calm: true,

@@ -1,15 +1,12 @@
 // The course's reference pages.
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import { axeFindings, type Lab, LANGUAGES, launch, sideways, SIZES } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, LANGUAGES, sideways, SIZES } from "./harness";
 
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
-
-test("a search finds a packet in flight, its scenario jumps to the result, and Back returns", async () => {
+test("a search finds a packet in flight, its scenario jumps to the result, and Back returns", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({
     route: "#/learn/index",
     calm: true,
@@ -33,7 +30,7 @@ test("a search finds a packet in flight, its scenario jumps to the result, and B
   await close();
 });
 
-test("the embed code for teachers shows the chosen step of a lesson", async () => {
+test("the embed code for teachers shows the chosen step of a lesson", async ({ lab }) => {
   const { page, close } = await lab.open({
     route: "#/learn/teach",
     calm: true,
@@ -50,7 +47,9 @@ test("the embed code for teachers shows the chosen step of a lesson", async () =
   await close();
 });
 
-test("each page fits a phone, and the search finds a term in the other language", async () => {
+test("each page fits a phone, and the search finds a term in the other language", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({
     route: "#/learn/index",
     language: "zh-CN",
@@ -73,7 +72,7 @@ test("each page fits a phone, and the search finds a term in the other language"
   await close();
 });
 
-test.each(LANGUAGES)("the handout is two pages on either paper in %s", async (language) => {
+test.for(LANGUAGES)("the handout is two pages on either paper in %s", async (language, { lab }) => {
   const { page, close } = await lab.open({
     route: "#/learn/handout",
     language,
@@ -85,14 +84,5 @@ test.each(LANGUAGES)("the handout is two pages on either paper in %s", async (la
       (await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g),
       format,
     ).toHaveLength(2);
-  await close();
-});
-
-test("an unknown scenario shows an error in words, not a message key", async () => {
-  const { page, close } = await lab.open({
-    route: "#/scenario/nothing-9",
-    calm: true,
-  });
-  await page.getByText("There is no scenario “nothing-9”").waitFor();
   await close();
 });

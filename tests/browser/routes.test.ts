@@ -1,26 +1,12 @@
 // Visits the routes, menus and dialogs: axe finds nothing, nothing is cut off, and no message key is visible.
 // By default, each variant visits a quarter of the screens. With `WHOLE=1`, all combinations are checked.
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
-import {
-  axeFindings,
-  type Lab,
-  LANGUAGES,
-  launch,
-  picture,
-  sideways,
-  SIZES,
-  THEMES,
-} from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, LANGUAGES, picture, sideways, SIZES, THEMES } from "./harness";
 import { clipped, useLongerTexts } from "./longer";
 import { chooseScenario, opened } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 const WHOLE = Boolean(process.env["WHOLE"]);
 const WINDOWS = { ...SIZES, small: { width: 800, height: 600 } };
@@ -99,9 +85,9 @@ async function defects(page: Page, within?: string): Promise<string[]> {
   return [...keys, ...(await sideways(page, MAY_SCROLL)), ...(await clipped(page)), ...findings];
 }
 
-test.each(VARIANTS.map((variant, index) => ({ ...variant, index })))(
+test.for(VARIANTS.map((variant, index) => ({ ...variant, index })))(
   "$size, $language, $theme",
-  async ({ size, language, theme, index }) => {
+  async ({ size, language, theme, index }, { lab }) => {
     const { page, close } = await lab.open({
       size: WINDOWS[size as keyof typeof WINDOWS],
       theme,

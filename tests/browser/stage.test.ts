@@ -1,17 +1,12 @@
 // The stage in a browser. Its layout is checked in Node (www/tests/stage.test.ts); this file confirms
 // that the rendered page agrees, and that mouse, keyboard and touch work.
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 
 import { runFor } from "./clock";
-import { axeFindings, launch, SIZES, type Lab } from "./harness";
+import { test } from "./fixtures";
+import { axeFindings, SIZES } from "./harness";
 import { opened } from "./reader";
-
-let lab: Lab;
-beforeAll(async () => {
-  lab = await launch();
-});
-afterAll(() => lab.close());
 
 const ELECTION = `zablab script 1
 given servers 5
@@ -103,7 +98,7 @@ async function centerOf(locator: Locator): Promise<[number, number]> {
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-test("rendered cards, labels and messages fit at every size", async () => {
+test("rendered cards, labels and messages fit at every size", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     greeted: true,
@@ -126,7 +121,7 @@ test("rendered cards, labels and messages fit at every size", async () => {
   await close();
 });
 
-test("mouse and keyboard select and explain, and a drag partitions", async () => {
+test("mouse and keyboard select and explain, and a drag partitions", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     greeted: true,
@@ -188,7 +183,7 @@ test("mouse and keyboard select and explain, and a drag partitions", async () =>
   await close();
 });
 
-test("a tap selects, and a long press only explains", async () => {
+test("a tap selects, and a long press only explains", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     greeted: true,

@@ -19,7 +19,8 @@ const config: ViteUserConfig = {
   test: {
     include: ["*.test.ts"],
     environment: "node",
-    // Each file starts its own browser, which mostly waits for rendering.
+    // Each worker keeps one browser for all its files (fixtures.ts).
+    isolate: false,
     maxWorkers: 2,
     // Generous, for busy machines.
     testTimeout: 300_000,
