@@ -83,5 +83,16 @@ export default defineConfig({
       checks: CHECKS,
     },
   },
-  test: { include: ["tests/**/*.test.ts"], environment: "node", testTimeout: 30_000 },
+  test: {
+    include: ["tests/**/*.test.ts"],
+    environment: "node",
+    testTimeout: 30_000,
+    expect: { poll: { timeout: 20_000 } },
+    // Files share their modules, so that each is loaded and optimized once.
+    isolate: false,
+    execArgv: ["--single-threaded-gc", "--min-semi-space-size=64", "--max-semi-space-size=64"],
+    setupFiles: ["tests/support/setup.ts"],
+    // `vi.resetModules` keeps external modules, and so the compiled simulator.
+    server: { deps: { external: [/zablab_wasm\.js$/] } },
+  },
 });

@@ -1,30 +1,23 @@
 // Loading message bundles: whatever fails or overlaps, no message key is returned as text.
 import { beforeEach, expect, test, vi } from "vitest";
 
-import type * as Files from "../src/i18n/files";
-
 /** Runs before each fetch of `language/bundle`. A test makes it wait or throw. */
 let beforeFetch: (file: string) => Promise<void> | void;
-
-vi.mock("../src/i18n/files", async (importOriginal) => {
-  const files = await importOriginal<typeof Files>();
-  return {
-    ...files,
-    fetchFirst: async (language) => {
-      await beforeFetch(`${language}/ui`);
-      return files.fetchFirst(language);
-    },
-    fetchMessages: async (language, bundle) => {
-      await beforeFetch(`${language}/${bundle}`);
-      return files.fetchMessages(language, bundle);
-    },
-  } satisfies typeof Files;
-});
 
 let i18n: typeof import("../src/i18n/t.svelte");
 beforeEach(async () => {
   beforeFetch = () => undefined;
   vi.resetModules();
+  const files = await import("../src/i18n/files");
+  const { fetchFirst, fetchMessages } = files;
+  vi.spyOn(files, "fetchFirst").mockImplementation(async (language) => {
+    await beforeFetch(`${language}/ui`);
+    return fetchFirst(language);
+  });
+  vi.spyOn(files, "fetchMessages").mockImplementation(async (language, bundle) => {
+    await beforeFetch(`${language}/${bundle}`);
+    return fetchMessages(language, bundle);
+  });
   i18n = await import("../src/i18n/t.svelte");
 });
 

@@ -10,7 +10,7 @@ import { loadChallenge } from "../src/challenge/content";
 import { recordSolved, solvedChallenges } from "../src/challenge/progress";
 import { encodeSheet, findSheets } from "../src/course/code";
 import { isLesson } from "../src/lesson/catalogue";
-import { results } from "../src/lesson/progress";
+import { clearProgress, results } from "../src/lesson/progress";
 import type { Task } from "../src/lesson/steps";
 import { type LessonText, parseAnswer, type Passage, replyOf } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
@@ -169,6 +169,7 @@ test("the budget refuses other and excess actions, and going back refunds it", a
 });
 
 test("solved challenges are part of the answer code", () => {
+  clearProgress();
   recordSolved("half-quorum");
   const code = encodeSheet({ name: "Ada", finished: [], results: results() });
   expect(solvedChallenges(findSheets(code).sheets[0]?.results ?? [])).toEqual(["half-quorum"]);

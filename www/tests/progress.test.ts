@@ -9,6 +9,9 @@ import { loadFirstEdition } from "../src/lesson/first-edition";
 import { lessonAfter, lessonsOf, PATHS } from "../src/lesson/paths";
 import * as progress from "../src/lesson/progress";
 
+// Without storage, as in other files, progress is kept in memory, which then hides the storage.
+vi.hoisted(() => vi.resetModules());
+
 const OLD_FINISHED = ["ensemble", "leader-election", "finding-bugs"];
 const OLD_RESULTS = [
   "ensemble:q:q1:1:1:",

@@ -8,16 +8,16 @@ import type { Done, Request } from "../src/core/types";
 import { Core } from "../src/core/wasm/zablab_wasm.js";
 import { Lab } from "../src/model/lab.svelte";
 import type { Cursor } from "../src/model/picture";
+import * as player from "../src/model/player";
 import { loadCore, realPort } from "./support/real";
 import { begin, Dice, wander } from "./support/wander";
 
-beforeAll(loadCore);
-// Otherwise most of the time is spent simulating steps that are never checked.
-vi.mock("../src/model/player", async (real) => ({
-  ...(await real<object>()),
-  CHUNK_STEPS: 40,
-  wantsMore: () => false,
-}));
+beforeAll(async () => {
+  await loadCore();
+  // Otherwise most of the time is spent simulating steps that are never checked.
+  vi.spyOn(player as { CHUNK_STEPS: number }, "CHUNK_STEPS", "get").mockReturnValue(40);
+  vi.spyOn(player, "wantsMore").mockReturnValue(false);
+});
 
 const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 12);
 const SEED = Number(process.env["ZABLAB_SEED"] ?? 40);

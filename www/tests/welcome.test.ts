@@ -35,7 +35,7 @@ async function play(): Promise<void> {
   for (let count = 0; count < 2_000 && !lab.waiting && question.phase === "asking"; count += 1) {
     now += 100;
     for (const callback of animationFrames.splice(0)) callback(now);
-    await new Promise((resolve) => setTimeout(resolve, 0));
+    await new Promise(setImmediate);
     question.update(lab);
   }
 }

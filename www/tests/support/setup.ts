@@ -1,0 +1,6 @@
+// Runs before each test file. The files share their modules, so it resets the page's global state.
+import { clearNotice } from "../../src/actions/notice.svelte";
+import { setLanguage } from "../../src/i18n/t.svelte";
+
+clearNotice();
+await setLanguage("en");
