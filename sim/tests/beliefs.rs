@@ -7,8 +7,8 @@ use zablab_core::types::{Epoch, MonoTime, ServerId};
 use zablab_sim::ids::Host;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::frames::{
-    ClientFrame, EnsembleFrame, EnsemblePhase, Frame, Narration, NarrationArg, NarrationItem,
-    ServerFrame, VoteField, ZnodeFrame,
+    ClientFrame, EnsembleFrame, EnsemblePhase, Frame, LogEntryState, Narration, NarrationArg,
+    NarrationItem, ServerFrame, VoteField, ZnodeFrame,
 };
 use zablab_sim::lab::messages::{Request, Source};
 
@@ -261,6 +261,33 @@ fn vote_switch_names_the_deciding_field() {
         let mut sent = frames.0.iter().flat_map(|frame| &frame.sent);
         assert!(sent.all(|message| message.vote.map(|vote| vote.leader) == message.ballot));
     }
+}
+
+#[test]
+fn wrongly_applied_transaction_is_shown_as_applied() {
+    let frames = Frames::of(
+        "given servers 3
+given bug M11
+given commit-log-count 3
+given log-diff 0
+given log all: (1,1) create /color \"red\"
+given log all: (1,2)
+given log 1: (1,3) set /color \"blue\"
+given log 2,3: (2,1)
+start 2,3
+run until leads(3) and serving(2) within 20s
+expect-violation L2
+expect-violation L3
+expect-violation Z13
+expect-violation Z15
+expect-violation Z3
+start 1
+run until serving(1) within 5s
+expect data(1, /color) == \"blue\"
+",
+    );
+    let states: Vec<_> = frames.server(1).log.iter().map(|entry| entry.state).collect();
+    assert!(states.ends_with(&[LogEntryState::Applied; 2]), "{states:?}");
 }
 
 #[test]

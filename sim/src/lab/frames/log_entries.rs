@@ -39,7 +39,7 @@ pub(super) fn running_entries(
     let all_are = applied.back().is_none_or(|last| is_committed(last.zxid()));
     let entry = |(record, is_applied): (&zablab_core::txn::LogRecord, bool)| {
         let zxid = record.zxid();
-        let state = if is_applied && (all_are || is_committed(zxid)) {
+        let state = if is_applied && (all_are || zxid <= known || is_committed(zxid)) {
             LogEntryState::Applied
         } else if zxid > last_durable {
             LogEntryState::Memory
