@@ -5,8 +5,8 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished } from "vitest";
 
 import type * as Bindings from "../../www/src/core/wasm/zablab_wasm.js";
-import { combineHashes, SEEDS, SEEDS_HASH, SEEDS_SCRIPT } from "../../www/tests/support/seeds";
 import { test } from "./fixtures";
+import { combineHashes, SEEDS, SEEDS_HASH, SEEDS_SCRIPT } from "./seeds";
 import { serve } from "./server";
 
 const MODULE_DIR = fileURLToPath(new URL("../../www/src/core/wasm", import.meta.url));

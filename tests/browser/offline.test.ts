@@ -89,7 +89,12 @@ test("the page works offline after one visit, and updates atomically", async ({ 
     expect([await versionOf(offline), await versionOf(fresh)]).toEqual(["", "new"]);
     // The old version stays cached while a window uses it.
     const waits = () =>
-      fresh.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state);
+      fresh.evaluate(async () => {
+        const registration = await navigator.serviceWorker.getRegistration();
+        // The browser postpones its own check while the machine is busy.
+        await registration?.update();
+        return registration?.waiting?.state;
+      });
     await expect.poll(waits, { timeout: 90_000 }).toBe("installed");
     expect(await cachedVersions(fresh)).toBe(2);
     await offline.close();

@@ -1,5 +1,5 @@
 //! Checks that the simulator is deterministic. The page's tests compare the WebAssembly module with
-//! the same hash, in Node and in Chromium.
+//! the same hash, in Chromium.
 
 use zablab_sim::script::{parse, trace_hash};
 

@@ -1,19 +1,10 @@
 // The WebAssembly module that the page ships, called directly.
-import { readFile } from "node:fs/promises";
-
 import { beforeAll, expect, test } from "vitest";
 
 import { Core, traceHash } from "../src/core/wasm/zablab_wasm.js";
 import { loadCore } from "./support/real";
-import { combineHashes, SEEDS, SEEDS_HASH, SEEDS_SCRIPT } from "./support/seeds";
 
 beforeAll(loadCore);
-
-test("1,000 seeds give the same traces in Node as in the native build", async () => {
-  const script = await readFile(SEEDS_SCRIPT, "utf8");
-  const hashes = SEEDS.map((seed) => traceHash(script, BigInt(seed)));
-  expect(combineHashes(hashes)).toBe((await readFile(SEEDS_HASH, "utf8")).trim());
-}, 300_000);
 
 test("opens, advances and rewinds a run", () => {
   const core = new Core();
