@@ -8,6 +8,14 @@ use std::process::{Command, ExitCode};
 pub const RUSTDOC_OUTPUT: &str = "ZABLAB_RUSTDOC_OUTPUT";
 /// The crates whose documentation must build without warnings.
 const DOCUMENTED: [&str; 2] = ["zablab_core", "zablab_sim"];
+/// Keeps `debug_assert!` and overflow checks, but omits the standard library's checks of its own
+/// unsafe code. Those slow down the build and the simulator, and safe code cannot violate them.
+const CHECKS: [&str; 4] = [
+    "-Cdebug-assertions=off",
+    "-Coverflow-checks=on",
+    "--cfg=debug_assertions",
+    "--allow=explicit_builtin_cfgs_in_flags",
+];
 
 /// Runs the wrapped tool if cargo started this process as a wrapper. Returns `None` otherwise.
 pub fn run_if_wrapper() -> Option<ExitCode> {
@@ -42,6 +50,7 @@ fn compiler(arguments: &[String]) -> Command {
         // The work of a test is in the libraries that it links, or takes less time than optimizing.
         command.args(arguments).arg("-Copt-level=0");
     }
+    command.args(CHECKS);
     command
 }
 
