@@ -21,7 +21,7 @@ import {
 const CHUNKS = [
   {
     name: "early",
-    test: /[\\/]src[\\/](app[\\/]early|ui[\\/]route|i18n[\\/](files|language))\.ts$/,
+    test: /[\\/]src[\\/](app[\\/]early|core[\\/]spawn|ui[\\/]route|i18n[\\/](files|language))\.ts$/,
     priority: 1,
   },
   { name: "lab", tags: ["$initial" as const] },
@@ -45,6 +45,12 @@ const CHUNKS = [
       null,
   },
 ];
+
+/**
+ * The chunks that a first visit waits for. A hint makes Chromium compile their functions in the
+ * background during the download, instead of on the main thread at the first call.
+ */
+const EAGER_CHUNKS = /^(lab|lesson|LessonPage|TaskPanel|DataView|data-parts|rich-text)$/;
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
 const CHECKS = { bundlerTimings: false, pluginTimings: false };
@@ -73,7 +79,10 @@ export default defineConfig({
     modulePreload: false,
     cssCodeSplit: false,
     rolldownOptions: {
-      output: { codeSplitting: { groups: CHUNKS } },
+      output: {
+        codeSplitting: { groups: CHUNKS },
+        postBanner: ({ name }) => (EAGER_CHUNKS.test(name) ? "//# allFunctionsCalledOnLoad" : ""),
+      },
       // Otherwise Svelte's index pulls everything that any chunk uses into the first script.
       treeshake: {
         moduleSideEffects: [

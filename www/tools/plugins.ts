@@ -86,17 +86,19 @@ export const lessonFiles: Plugin = {
   },
 };
 
-/** The chunks that the opening lesson's first step loads on demand, by a module of each. */
-const FIRST_STEP = [
-  /[\\/](LessonPage|DataView|ClientCalls)\.svelte$/,
-  /[\\/](lesson|data)\.json$/,
+/** The chunks that every lesson loads on demand, by a module of each. */
+const ANY_LESSON = [/[\\/]LessonPage\.svelte$/, /[\\/]lesson\.json$/];
+/** The further chunks of the opening lesson's first step. */
+const OPENING_LESSON = [
+  /[\\/](DataView|ClientCalls)\.svelte$/,
+  /[\\/]data\.json$/,
   /virtual:first-lesson$/,
   /why-zookeeper[\\/]en\.md\?lesson-files$/,
 ];
 
 /**
- * Lists the scripts of a lesson's first step in a template, which the early script activates on a
- * lesson's address. Otherwise each level of imports would cost a round trip.
+ * Lists these scripts in two templates, which the early script activates on a lesson's address.
+ * Otherwise each level of imports would cost a round trip.
  */
 export const lessonPreloads: Plugin = {
   name: "lesson-preloads",
@@ -105,22 +107,24 @@ export const lessonPreloads: Plugin = {
     order: "post",
     handler(html, { bundle = {} }) {
       const chunks = Object.values(bundle).filter((output) => output.type === "chunk");
-      const files = new Set(
-        chunks
-          .filter(({ moduleIds }) =>
-            moduleIds.some((id) => FIRST_STEP.some((module) => module.test(id))),
-          )
-          .map(({ fileName }) => fileName),
-      );
-      for (const file of files) {
-        for (const next of chunks.find((one) => one.fileName === file)?.imports ?? [])
-          files.add(next);
+      let templates = "";
+      for (const modules of [ANY_LESSON, OPENING_LESSON]) {
+        const files = new Set(
+          chunks
+            .filter(({ moduleIds }) => moduleIds.some((id) => modules.some((one) => one.test(id))))
+            .map(({ fileName }) => fileName),
+        );
+        for (const file of files) {
+          for (const next of chunks.find((one) => one.fileName === file)?.imports ?? [])
+            files.add(next);
+        }
+        const links = [...files]
+          .filter((file) => !html.includes(file) && !templates.includes(file))
+          .map((file) => `<link rel="modulepreload" href="./${file}">`);
+        templates += `<template>${links.join("")}</template>`;
       }
-      const links = [...files]
-        .filter((file) => !html.includes(file))
-        .map((file) => `<link rel="modulepreload" href="./${file}">`);
-      // The template must precede the early script, which may run while the page is being parsed.
-      return html.replace("</title>", `</title><template>${links.join("")}</template>`);
+      // The templates must precede the early script, which may run while the page is being parsed.
+      return html.replace("</title>", `</title>${templates}`);
     },
   },
 };

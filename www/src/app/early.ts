@@ -1,14 +1,27 @@
 // A small script that starts the first view's downloads while the main script is still loading.
 import type { Known } from "../core/ahead";
+import { preloadWorker } from "../core/spawn";
 import { fetchFirst, wantedLanguage } from "../i18n/files";
-import { lessonRouteOf, routeOf } from "../ui/route";
+import { isOpeningLesson, lessonRouteOf, routeOf } from "../ui/route";
 
-// main.ts requests the messages again and reports a failure.
-fetchFirst(wantedLanguage()).catch(() => undefined);
+const lesson = lessonRouteOf(window.location.hash);
+const isOpening = lesson !== null && isOpeningLesson(lesson.address);
 
-// The build lists a lesson's scripts in a template (tools/plugins.ts).
-const preloads = document.querySelector("template");
-if (preloads && lessonRouteOf(window.location.hash)) document.head.append(preloads.content);
+fetchFirst(wantedLanguage()).then(
+  () => {
+    // Any sooner, the WebAssembly module would take bandwidth from the scripts.
+    if (lesson && !isOpening) preloadWorker();
+    // The first instance loads locale data, which is best done while waiting for the network.
+    new Intl.PluralRules();
+  },
+  // main.ts requests the messages again and reports a failure.
+  () => undefined,
+);
+
+// The build lists a lesson's scripts in templates (tools/plugins.ts).
+const [anyLesson, openingLesson] = document.querySelectorAll("template");
+if (anyLesson && lesson) document.head.append(anyLesson.content);
+if (openingLesson && isOpening) document.head.append(openingLesson.content);
 
 const route = routeOf(window.location.hash);
 const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];

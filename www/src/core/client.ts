@@ -1,5 +1,6 @@
 // The page's side of the simulator worker. Every request has an id and gets exactly one response.
 // The client talks to a `Port`, so tests need no real worker.
+import { spawnWorker } from "./spawn";
 import type { Answer, Done, Problem, Request } from "./types";
 
 /** A message to the worker. A `silent` request is executed without a response. */
@@ -141,5 +142,5 @@ export function workerPort(worker: Worker): Port {
 
 /** Starts the simulator worker. */
 export function startWorker(): Port {
-  return workerPort(new Worker(new URL("./worker.ts", import.meta.url), { type: "module" }));
+  return workerPort(spawnWorker());
 }

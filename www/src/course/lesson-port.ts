@@ -2,11 +2,11 @@
 // plays while the WebAssembly module is still loading.
 import { ahead } from "../core/ahead";
 import { type Port, startWorker, type ToWorker } from "../core/client";
-import { LESSONS } from "../lesson/catalogue";
+import { isOpeningLesson } from "../ui/route";
 
 /** `start` begins the module's download, if that has been put off to let the lesson load first. */
 export function lessonPort(address: string): { port: Port; start: () => void } {
-  if (address.split("/")[2] !== LESSONS[0]) return { port: startWorker(), start: () => undefined };
+  if (!isOpeningLesson(address)) return { port: startWorker(), start: () => undefined };
   let worker: Port | undefined;
   let listeners: Parameters<Port["listen"]> | undefined;
   const waiting: ToWorker[] = [];

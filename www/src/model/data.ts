@@ -35,9 +35,11 @@ export type Read = {
 type Changes = { znodes: readonly ZnodeFrame[]; gone: readonly string[] };
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf("/")) || "/";
-const collator = new Intl.Collator("en", { numeric: true });
+/** Created on first use, because that is slow enough to delay the first view. */
+let collator: Intl.Collator | undefined;
 const inOrder = (a: ZnodeFrame, b: ZnodeFrame): number =>
-  (a.sequence ?? -1) - (b.sequence ?? -1) || collator.compare(a.path, b.path);
+  (a.sequence ?? -1) - (b.sequence ?? -1) ||
+  (collator ??= new Intl.Collator("en", { numeric: true })).compare(a.path, b.path);
 
 /** Every state that one tree has had. */
 class TreeHistory {

@@ -19,6 +19,10 @@ export function routeOf(hash: string): Route {
   return { name: "lab", link: /^#\/(lab|lesson|scenario|bug)\/./.test(path) ? path : null };
 }
 
+/** Whether an address names the opening lesson, which starts without the simulator. */
+export const isOpeningLesson = (address: string): boolean =>
+  address.split("/")[2] === "why-zookeeper";
+
 export type LessonRoute = { name: "lesson"; address: string };
 
 /** Outside an embed, a lesson has a page of its own. Returns null for any other fragment. */
