@@ -17,18 +17,18 @@
   let open = $state(false);
 
   const faults = $derived(
-    lab.picture ? activeFaults(lab.picture).filter((fault) => !isUnstarted(fault)) : [],
+    lab.stepPicture ? activeFaults(lab.stepPicture).filter((fault) => !isUnstarted(fault)) : [],
   );
   const count = $derived(faults.length);
-  const sites = $derived(lab.picture?.faults?.sites ?? []);
+  const sites = $derived(lab.stepPicture?.faults?.sites ?? []);
   /** A single real server has no fault that needs no selection. */
-  const isEmpty = $derived(lab.picture?.real && lab.picture.servers.length === 1);
+  const isEmpty = $derived(lab.stepPicture?.real && lab.stepPicture.servers.length === 1);
 
   /** A server that has never been started is down, but has not failed. */
   function isUnstarted({ kind, hosts }: ActiveFault): boolean {
     const sid = sidOf(hosts[0] ?? "");
-    if (kind !== "Down" || sid === null || lab.picture?.real) return false;
-    return (lab.recording?.record.roleChanged(sid, lab.cursor.position) ?? 0) <= 0;
+    if (kind !== "Down" || sid === null || lab.stepPicture?.real) return false;
+    return (lab.recording?.record.roleChanged(sid, lab.position) ?? 0) <= 0;
   }
 
   /** These faults share one entry. */

@@ -15,7 +15,7 @@
 
 <div class="controls">
   <Undo {lab} />
-  {#if lab.picture && isPaxos(lab.picture)}
+  {#if lab.stepPicture && isPaxos(lab.stepPicture)}
     <button
       class="button quiet request"
       aria-label={t("action.propose")}

@@ -44,8 +44,9 @@
   let layer = $state<HTMLElement>();
   let layerSize = $state.raw<DOMRectReadOnly>();
 
-  const { picture, selection } = $derived(lab);
+  const { selection } = $derived(lab);
   const { pending, form, dialog } = $derived(actions);
+  const picture = $derived(selection || pending || form || dialog ? lab.picture : lab.stepPicture);
   const available = $derived.by(() => {
     const all = picture && actionsFor(selection, picture);
     if (!all || !only) return all;
@@ -75,13 +76,12 @@
   // dismisses it until the next selection. In a task, it returns as soon as playback stops.
   let dismissed = $state(false);
   const { editCount, playing } = $derived(lab);
-  const position = $derived(lab.cursor.position);
   $effect(() => {
     void editCount;
     if (!turnBased) dismissed = true;
   });
   $effect(() => {
-    void position;
+    void lab.position;
     if (!turnBased && !untrack(() => playing)) dismissed = true;
   });
   $effect(() => {

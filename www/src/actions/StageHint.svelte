@@ -16,20 +16,19 @@
     if (lab.selection) followed = true;
   });
 
-  const hasSites = $derived((lab.picture?.faults?.sites?.length ?? 0) > 0);
-  const position = $derived(lab.cursor.position);
+  const hasSites = $derived((lab.stepPicture?.faults?.sites?.length ?? 0) > 0);
   /** Identifies the connections on which messages are held. */
   const held = $derived(
     [
       ...new Set(
-        lab.picture?.flights.flatMap((message) => (message.held ? [message.flight.lane] : [])),
+        lab.stepPicture?.flights.flatMap((message) => (message.held ? [message.flight.lane] : [])),
       ),
     ]
       .sort()
       .join(" "),
   );
   const idleSeconds = $derived(
-    held !== "" && lab.playing ? idleSecondsAhead(position, (at) => lab.frameAt(at)) : null,
+    held !== "" && lab.playing ? idleSecondsAhead(lab.position, (at) => lab.frameAt(at)) : null,
   );
 
   // Playback pauses once per hold, before the connection times out, and resumes on release.

@@ -58,9 +58,8 @@
   let anchor = $state.raw<Anchor | null>(null);
   let cornerWidth = $state(0);
 
-  const position = $derived(lab.cursor.position);
-  const truncated = $derived(truncatedAt(lab, position));
-  const violated = $derived((lab.picture?.broken.length ?? 0) > 0);
+  const truncated = $derived(truncatedAt(lab, lab.position));
+  const violated = $derived((lab.stepPicture?.broken.length ?? 0) > 0);
   const hints = $derived(!guided && !workspace.presenting);
   const tabs = $derived(views.map((id) => ({ id, label: t(`view.${id}`) })));
   /** The width in rem that the views leave free at the top left. */
@@ -71,8 +70,8 @@
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
     if (actions?.highlighted) return actions.highlighted;
-    if (lab.playing || lab.futureHidden || customCaption || !lab.picture) return undefined;
-    return new Set(captionOf(lab.picture).hosts);
+    if (lab.playing || lab.futureHidden || customCaption || !lab.stepPicture) return undefined;
+    return new Set(captionOf(lab.stepPicture).hosts);
   });
 
   /** Returns false if a pending action consumed the selection. */
@@ -129,7 +128,7 @@
           {panelId}
         />
       {/if}
-      {#if viewport.phone && actions && !lab.picture?.servers[0]?.paxos}
+      {#if viewport.phone && actions && !lab.stepPicture?.servers[0]?.paxos}
         <Lazy load={() => import("../actions")}>
           {#snippet children({ ConsoleButton })}<ConsoleButton />{/snippet}
         </Lazy>
@@ -143,7 +142,7 @@
       bind:this={panel}
       id={panelId}
       class="view"
-      class:dotted={workspace.view !== "diagram" && !workspace.presenting}
+      class:dotted={workspace.view !== "diagram" && !workspace.presenting && !stage}
       class:picking={actions?.pending}
       role="tabpanel"
       tabindex="-1"

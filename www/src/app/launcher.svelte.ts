@@ -18,9 +18,10 @@ export class Launcher {
   #visits = 0;
   #restore: boolean;
 
-  /** With `restore`, the first visit reopens the run that this tab had before a reload. */ /** Unlike the picture, it does not change on every animation frame. */
-  readonly #servers = $derived.by(() => this.#lab.picture?.servers);
+  readonly #serverCount = $derived.by(() => this.#lab.stepPicture?.servers.length);
+  readonly #isPaxos = $derived.by(() => this.#lab.stepPicture?.servers.some(({ paxos }) => paxos));
 
+  /** With `restore`, the first visit reopens the run that this tab had before a reload. */
   constructor(lab: LabApi, restore: boolean) {
     this.#lab = lab;
     this.#restore = restore;
@@ -44,14 +45,14 @@ export class Launcher {
   /** The name of the current run. */
   get title(): string {
     const { bugs, runs } = this.#lab;
-    const servers = this.#servers;
+    const count = this.#serverCount;
     if (this.guide) return this.guide.title();
     if (this.#lab.exercise?.title) return isolate(this.#lab.exercise.title);
     if (this.#example?.run === runs) return t(`example.${this.#example.name}`);
-    if (!servers) return t("scenario.menu");
+    if (count === undefined) return t("scenario.menu");
     if (bugs.length > 0) return t("title.bug", { bugs: [...bugs] });
-    if (servers.some(({ paxos }) => paxos)) return t("title.paxos");
-    return t("title.ensemble", { count: servers.length });
+    if (this.#isPaxos) return t("title.paxos");
+    return t("title.ensemble", { count });
   }
 
   /** Opens what the URL names. Falls back to the default run if nothing else is open. */

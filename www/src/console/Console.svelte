@@ -33,7 +33,7 @@
   const tabs = $derived(session.tabs.map((id) => ({ id, label: id.toUpperCase() })));
   const host = $derived(session.client?.host);
   const record = $derived(lab.recording?.record);
-  const position = $derived(lab.cursor.position);
+  const position = $derived(lab.position);
   const transcript = $derived(transcriptAt(record, host, position));
   const length = $derived(transcript.entries.length);
   const name = $derived(selected.toUpperCase());

@@ -18,7 +18,7 @@
   };
   let { lab, settings, covered = false, plays = true }: Props = $props();
 
-  const isPaxos = $derived(lab.picture?.servers[0]?.paxos !== undefined);
+  const isPaxos = $derived(lab.stepPicture?.servers[0]?.paxos !== undefined);
 
   onDestroy(closeConsole);
 </script>

@@ -48,7 +48,7 @@ export class ConsoleState {
   }
 
   get #clients(): readonly ClientFrame[] {
-    return this.#lab.picture?.clients ?? [];
+    return this.#lab.stepPicture?.clients ?? [];
   }
 
   /** The clients at the cursor, followed by the added tabs that have no client yet. */
@@ -87,7 +87,7 @@ export class ConsoleState {
     const server = this.#added.find(({ name }) => name === client)?.server;
     const isFirst = !this.#exists(client) && this.runner.queue.every((c) => c.client !== client);
     if (commands[0] && isFirst && server !== undefined) {
-      const sids = this.#lab.picture?.servers.map(({ sid }) => sid) ?? [];
+      const sids = this.#lab.stepPicture?.servers.map(({ sid }) => sid) ?? [];
       commands[0].before = connectLine(client, startingAt(server, sids));
     }
     if (!this.runner.submit(commands)) return false;

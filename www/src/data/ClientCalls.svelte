@@ -28,7 +28,7 @@
 
   const ENTRIES_MAX = 3;
 
-  const clients = $derived(lab.picture?.clients ?? []);
+  const clients = $derived(lab.stepPicture?.clients ?? []);
 
   const requestText = ({ request, op, path }: CallFrame): string =>
     withoutOwnerIds(request ?? `${op} ${path ?? ""}`);

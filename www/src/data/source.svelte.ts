@@ -16,13 +16,13 @@ export class TreeSource {
     this.#lab = lab;
   }
 
-  readonly #frame: Frame | undefined = $derived.by(() => this.#lab.picture?.frame);
-  readonly #data = $derived.by(() => this.#lab.picture?.data);
-  readonly #leader = $derived.by(() => this.#lab.picture?.ensemble?.leader);
-  readonly servers: ServerFrame[] = $derived.by(() => this.#lab.picture?.servers ?? []);
-  readonly clients: ClientFrame[] = $derived.by(() => this.#lab.picture?.clients ?? []);
+  readonly #frame: Frame | undefined = $derived.by(() => this.#lab.stepPicture?.frame);
+  readonly #data = $derived.by(() => this.#lab.stepPicture?.data);
+  readonly #leader = $derived.by(() => this.#lab.stepPicture?.ensemble?.leader);
+  readonly servers: ServerFrame[] = $derived.by(() => this.#lab.stepPicture?.servers ?? []);
+  readonly clients: ClientFrame[] = $derived.by(() => this.#lab.stepPicture?.clients ?? []);
   readonly expiredAt: ReadonlyMap<Host, number> | undefined = $derived.by(
-    () => this.#lab.picture?.expiredAt,
+    () => this.#lab.stepPicture?.expiredAt,
   );
 
   /** The servers that have a tree. */

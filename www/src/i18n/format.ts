@@ -6,6 +6,8 @@ export type Message = string | { readonly [form: string]: string };
 export type Args = { readonly [name: string]: string | number | readonly string[] };
 
 const PLACEHOLDER = /\{([a-z][A-Za-z0-9]*)\}/g;
+/** These look the same in all supported languages, so they skip `Intl`, which is slow. */
+const SMALL_INTEGER = /^\d{1,3}$/;
 
 /** Formats a zxid as `epoch:counter` in decimal, such as `2:26`. */
 export function formatZxid({ epoch, counter }: Zxid): string {
@@ -53,8 +55,8 @@ export function format(message: Message, args: Args, language: string): string {
     const value = args[name];
     if (value === undefined) return placeholder;
     if (typeof value === "string") return isolate(value);
-    if (typeof value === "number") return numberFormat(language).format(value);
-    return listFormat(language).format(value.map(isolate));
+    if (typeof value !== "number") return listFormat(language).format(value.map(isolate));
+    return SMALL_INTEGER.test(String(value)) ? String(value) : numberFormat(language).format(value);
   });
 }
 

@@ -31,8 +31,8 @@
   let panel = $state<HTMLElement>();
   setPanel(() => panel);
 
-  const isPaxos = $derived(lab.picture?.servers.some(({ paxos }) => paxos) ?? false);
-  const broken = $derived(lab.picture?.broken);
+  const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) ?? false);
+  const broken = $derived(lab.stepPicture?.broken);
   const violated = $derived(new Set(broken?.map(({ invariant }) => invariant)).size);
   const customPanels = getCustomPanels();
   const custom = $derived(customPanels());

@@ -59,9 +59,8 @@
   let anchor = $state.raw<Anchor | null>(null);
 
   const hasActions = $derived(allowed?.length !== 0);
-  const position = $derived(lab.cursor.position);
-  const clients = $derived(lab.picture?.clients);
-  const servers = $derived(lab.picture?.servers);
+  const clients = $derived(lab.stepPicture?.clients);
+  const servers = $derived(lab.stepPicture?.servers);
   const hostOf = $derived.by(() => {
     void [clients?.length, lab.runs];
     const picture = untrack(() => lab.picture);
@@ -86,7 +85,7 @@
     if (named.length > 0) return new Set(named);
     if (introduced.has("clients")) return new Set(clients?.map(({ host }) => host));
     if (introduced.has("roles")) return new Set(servers?.map(({ sid }) => serverHost(sid)));
-    const isNarrated = parts.has("captions") && lab.playing && lab.picture;
+    const isNarrated = parts.has("captions") && lab.playing && lab.stepPicture;
     return new Set(isNarrated ? captionOf(isNarrated).hosts : []);
   });
   const hasCalls = $derived(parts.has("calls"));
@@ -158,7 +157,7 @@
         picture={disclose(lab.picture, parts)}
         selection={lab.selection}
         {path}
-        truncated={truncatedAt(lab, position)}
+        truncated={truncatedAt(lab, lab.position)}
         bugs={lab.bugs}
         reduced={lab.reducedMotion}
         reserve={0}

@@ -75,7 +75,7 @@
       (mode === "task" ? !lesson.attempt?.hasBegun : mode !== "playing" && mode !== "diverged"),
   );
   const focus = $derived([...lesson.passage.focus, lesson.passage.znode?.path ?? []].flat());
-  const isViolated = $derived(parts.has("violations") && (lab.picture?.broken.length ?? 0) > 0);
+  const isViolated = $derived(parts.has("violations") && (lab.stepPicture?.broken.length ?? 0) > 0);
   const hasTimeline = $derived(!embed && parts.has("timeline"));
   const idleNotice = $derived.by(() => {
     const isStalled = lesson.seeking || (mode === "playing" && !player.busy);
@@ -95,7 +95,7 @@
   let middle: HTMLElement;
 
   $effect(() => {
-    void [lab.cursor.position, lab.editCount, lesson.seeking, lesson.attempt?.outcome];
+    void [lab.position, lab.editCount, lesson.seeking, lesson.attempt?.outcome];
     untrack(() => lesson.sync());
   });
 

@@ -68,6 +68,10 @@ export class LiveLab extends RecordedLab {
     return this.#picture;
   }
 
+  override get stepPicture(): Picture | null {
+    return this.#atPresent ? this.#picture : super.stepPicture;
+  }
+
   override get status(): LabApi["status"] {
     return this.#fromStatus ? "ready" : super.status;
   }

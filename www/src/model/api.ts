@@ -146,6 +146,12 @@ export interface RecordApi {
   /** Null until a run is open. */
   readonly picture: Picture | null;
   readonly cursor: Cursor;
+  /**
+   * The picture at the start of the cursor's step, and the position of that step. Unlike `picture`
+   * and `cursor`, they do not notify their readers on every animation frame.
+   */
+  readonly stepPicture: Picture | null;
+  readonly position: number;
   /** The last election notifications that a host received up to the cursor, oldest first. */
   notifications(host: Host, limit: number): Arrival[];
   /** The last narrated steps up to the cursor, oldest first. */

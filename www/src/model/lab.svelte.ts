@@ -206,12 +206,20 @@ export class Lab implements LabApi {
     return this.#playback.cursor;
   }
 
+  get stepPicture(): Picture | null {
+    return this.#playback.stepPicture;
+  }
+
+  get position(): number {
+    return this.#playback.position;
+  }
+
   notifications(host: Host, limit: number): Arrival[] {
-    return this.#playback.record?.notifications(host, this.cursor.position, limit) ?? [];
+    return this.#playback.record?.notifications(host, this.position, limit) ?? [];
   }
 
   moments(limit: number): Moment[] {
-    return this.#playback.record?.moments(this.cursor.position, limit, this.showHeartbeats) ?? [];
+    return this.#playback.record?.moments(this.position, limit, this.showHeartbeats) ?? [];
   }
 
   frameAt(position: number): Frame | undefined {

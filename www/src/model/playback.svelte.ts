@@ -26,6 +26,9 @@ export class Playback {
   readonly #session: Session;
   readonly #frames = new Frames((dt) => this.#tick(dt));
   #cursor = $state.raw(START);
+  // Not derived from the cursor, because Svelte would then visit all their readers on every frame.
+  #branch = $state(START.branch);
+  #position = $state(START.position);
   #playing = $state(false);
   #resting = $state(false);
   #waits = $state.raw<readonly Wait[]>([]);
@@ -40,8 +43,10 @@ export class Playback {
   #stopsAtStart = 0;
   #target: Target | null = null;
 
-  readonly #branch = $derived(this.#cursor.branch);
-  readonly #picture = $derived.by(() => this.#draw());
+  readonly #picture = $derived.by(() => this.#draw(this.#cursor));
+  readonly #stepPicture = $derived.by(() =>
+    this.#draw({ branch: this.#branch, position: this.#position, fraction: 0 }),
+  );
 
   constructor(session: Session) {
     this.#session = session;
@@ -56,8 +61,16 @@ export class Playback {
     return this.#branch;
   }
 
+  get position(): number {
+    return this.#position;
+  }
+
   get picture(): Picture | null {
     return this.#picture;
+  }
+
+  get stepPicture(): Picture | null {
+    return this.#stepPicture;
   }
 
   get record(): BranchRecord | null {
@@ -86,8 +99,8 @@ export class Playback {
   }
 
   get atEnd(): boolean {
-    const { branch, position } = this.#cursor;
-    return this.story?.stopAfter(position) === null && this.#session.run.finished(branch);
+    const isLastStop = this.story?.stopAfter(this.#position) === null;
+    return isLastStop && this.#session.run.finished(this.#branch);
   }
 
   get heartbeats(): boolean {
@@ -145,6 +158,8 @@ export class Playback {
   move(cursor: Cursor): void {
     this.#session.run.branches.see(cursor.branch, cursor);
     this.#cursor = cursor;
+    this.#branch = cursor.branch;
+    this.#position = cursor.position;
     this.#prefetch();
   }
 
@@ -201,7 +216,7 @@ export class Playback {
     return grew === true;
   }
 
-  #draw(): Picture | null {
+  #draw(cursor: Cursor): Picture | null {
     const options = {
       heartbeats: this.#heartbeats,
       reducedMotion: this.reducedMotion,
@@ -209,7 +224,7 @@ export class Playback {
     const { placeholder, record } = this;
     if (placeholder?.preview) return pictureAt(placeholder.preview, START, options);
     if (placeholder?.previous) return placeholder.previous;
-    return record && this.#session.isOpen ? pictureAt(record, this.#cursor, options) : null;
+    return record && this.#session.isOpen ? pictureAt(record, cursor, options) : null;
   }
 
   /** Advances by one animation frame. Returns true if another frame is needed. */

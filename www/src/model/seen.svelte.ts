@@ -22,7 +22,11 @@ export class SeenRange {
   readonly end: Place = $derived.by(() =>
     this.#session.run.branches.seen(this.#playback.cursor.branch),
   );
-  readonly #position = $derived(this.end.position);
+  /** The position of `end`, which only a step can change. */
+  readonly #position = $derived.by(() => {
+    void this.#playback.position;
+    return this.#session.run.branches.seen(this.#playback.branch).position;
+  });
   readonly #story = $derived.by(() => this.#playback.story?.of(this.end) ?? 0);
 
   readonly duration: number = $derived.by(() => Math.max(this.#story, this.#playback.now));

@@ -9,12 +9,11 @@ export class SelectionState {
   #current = $state.raw<Selection>(null);
   readonly #shownPath = $derived.by(() => {
     if (this.#current?.kind === "znode") return this.#current.path;
-    const { record, cursor } = this.#playback;
-    return this.scenarioPath ?? record?.subject(cursor.position) ?? this.#stalePath;
+    const { record, position } = this.#playback;
+    return this.scenarioPath ?? record?.subject(position) ?? this.#stalePath;
   });
-  // Unlike the picture, these keep their identity between steps.
-  readonly #servers = $derived.by(() => this.#playback.picture?.servers ?? []);
-  readonly #data = $derived.by(() => this.#playback.picture?.data);
+  readonly #servers = $derived.by(() => this.#playback.stepPicture?.servers ?? []);
+  readonly #data = $derived.by(() => this.#playback.stepPicture?.data);
   /** A recently written znode that some server would read stale. */
   readonly #stalePath: string | null = $derived.by(() => {
     const behind = this.#servers.filter((server) => server.behind);

@@ -70,6 +70,13 @@ function isSame(a: Placed, b: Placed): boolean {
   return true;
 }
 
+/** Keeps the text node, because replacing it rebuilds the element's layout objects. */
+function setText(element: Element, text: string): void {
+  const node = element.firstChild;
+  if (!node) element.textContent = text;
+  else if (node.nodeValue !== text) node.nodeValue = text;
+}
+
 function update(parent: Element, placed: Placed, old: Rendered | undefined): Rendered {
   if (old && isSame(old, placed)) return old;
   const { mark, dx, dy } = placed;
@@ -82,7 +89,7 @@ function update(parent: Element, placed: Placed, old: Rendered | undefined): Ren
     if (value === undefined) element.removeAttribute(name);
     else element.setAttribute(name, String(value));
   }
-  if (isText(mark) && element.textContent !== mark.text) element.textContent = mark.text;
+  if (isText(mark)) setText(element, mark.text);
   const [x, y] = needsTransform(mark) ? [0, 0] : [dx, dy];
   const children = isGroup(mark) ? render(element, mark.marks, reused?.children, x, y) : [];
   if (!old) parent.append(element);

@@ -8,9 +8,11 @@
   import type { Picture, Selection } from "../model/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Box, Point } from "../pieces/marks";
+  import { buffered } from "../ui/buffered.svelte";
   import type { Anchor } from "../ui/views";
   import { remInPixels } from "../ui/viewport.svelte";
   import { backdrop, outline } from "./backdrop";
+  import { deduplicator } from "./cache";
   import type { Dragged } from "./drag";
   import type DragLayerComponent from "./DragLayer.svelte";
   import { grown, moved } from "./geometry";
@@ -21,7 +23,7 @@
   import MessageLayer from "./MessageLayer.svelte";
   import { placeMessages, positionAt } from "./messages";
   import { accessibleLinkName, hostName } from "./names";
-  import { buildScene, progressText, type Item, type SceneOptions } from "./scene";
+  import { buildScene, progressText, type Item, type Scene, type SceneOptions } from "./scene";
   import { statusForms } from "./status";
 
   type Props = {
@@ -102,16 +104,23 @@
 
   // The picture changes on every animation frame, but these change only with the step.
   const servers = $derived(picture.servers);
-  const traffic = $derived(picture.flights.map(({ flight }) => flight.id).join());
+  const traffic = $derived(picture.flights.length);
   const countdowns = $derived(
     picture.faults?.ends?.map(({ at_us }) => Math.ceil((at_us - picture.at_us) / 1e5)).join(),
   );
-  const step = $derived.by(() => {
+  const stepPicture = buffered(() => {
     void [servers, traffic, countdowns, overlay];
     return untrack(() => picture);
   });
+  const step = $derived(stepPicture.current);
 
-  const scene = $derived.by(() => {
+  // Many steps change nothing that is drawn.
+  const keepScene = deduplicator<Scene | null>();
+  const keepFlights = deduplicator<unknown>();
+  const flights = $derived(keepFlights(step.flights.map((now) => ({ ...now, progress: 0 }))));
+  const scene = $derived(keepScene(currentScene()));
+
+  function currentScene(): Scene | null {
     const sites = step.faults?.sites ? loadedSiteSupport() : null;
     if (!clientWidth || !clientHeight || sites === undefined) return null;
     const size = { width: Math.round(clientWidth / unit), height: Math.round(clientHeight / unit) };
@@ -127,19 +136,21 @@
       bugs,
       asking,
     });
-  });
+  }
+
   const items = $derived(scene ? [...scene.hosts, ...scene.notes] : []);
   /** Pixels per layout unit. */
   const scale = $derived(scene ? clientWidth / scene.layout.width : 1);
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
+  const actor = $derived(step.moment?.narration[0]?.host);
   const focusKey = $derived([...(focus ?? [])].join());
   const highlighted = $derived(new Set(focusKey.split(",").filter(Boolean)));
 
-  // Messages are placed at each step and whenever they come to rest. In between they only glide,
-  // so that their forms do not flicker.
+  // Messages are placed when they or the scene change, and whenever they come to rest. In between
+  // they only glide, so that their forms do not flicker.
   const fraction = $derived(picture.cursor.fraction);
   const messages = $derived.by(() => {
-    void [moving, reduced && fraction];
+    void [moving ? flights : step, reduced && fraction];
     const options = { selected: selectedId, focus: highlighted };
     return scene
       ? placeMessages(
@@ -163,10 +174,11 @@
   });
   const symbolKey = $derived(scene && keyItem(scene, messages, keyMargin * 16));
   const messageBoxes = $derived.by(() => {
-    const progress = new Map(picture.flights.map((now) => [now.flight.id, now.progress]));
+    const current = picture.flights;
     return messages.map((placed) => {
       const { id } = placed.message;
-      return { id, box: moved(placed.piece.box, positionAt(placed, progress.get(id) ?? 0)) };
+      const progress = current.find(({ flight }) => flight.id === id)?.progress ?? 0;
+      return { id, box: moved(placed.piece.box, positionAt(placed, progress)) };
     });
   });
 
@@ -302,7 +314,7 @@
   {#if scene && root}
     {@const { layout, tally } = scene}
     <svg viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
-      <Marks marks={backdrop(scene, selection, highlighted, step.moment?.narration[0]?.host)} />
+      <Marks marks={backdrop(scene, selection, highlighted, actor)} />
       {#if ring}
         {@const margin = layout.cardSize === "mini" ? 4 : 7}
         <path class="ring" data-export="skip" d={outline(grown(ring, margin), 13 + margin)} />
@@ -390,8 +402,8 @@
     width: 100%;
     height: 100%;
     pointer-events: none;
-    /* Its own layer, so that moving messages do not repaint the cards. */
-    will-change: transform;
+    /* Not a layer of its own, which a browser without a GPU would blend in every frame. */
+    contain: strict;
   }
 
   .ring {

@@ -1,3 +1,5 @@
+import { currentLanguage } from "../i18n/t.svelte";
+
 /** A memo table that forgets its oldest entry when it is full. */
 export class Cache<Value> {
   readonly #values = new Map<string, Value>();
@@ -26,4 +28,29 @@ export function cachePer<Value>(capacity: number): (owner: object) => Cache<Valu
     caches.set(owner, cache);
     return cache;
   };
+}
+
+/** Caches a drawing function whose arguments are plain data. An equal drawing is not rendered again. */
+export function memoized<Args extends unknown[], Value>(
+  draw: (...args: Args) => Value,
+): (...args: Args) => Value {
+  const cache = new Cache<Value>(32);
+  return (...args) => cache.get(JSON.stringify([currentLanguage(), args]), () => draw(...args));
+}
+
+/** Compares plain data. Maps are compared by identity. */
+function isEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (!(a instanceof Object && b instanceof Object) || a instanceof Map) return false;
+  const keys = Object.keys(a);
+  return (
+    keys.length === Object.keys(b).length &&
+    keys.every((key) => isEqual(Reflect.get(a, key), Reflect.get(b, key)))
+  );
+}
+
+/** Returns a function that returns its argument, or its last result if the two are equal. */
+export function deduplicator<Value>(): (value: Value) => Value {
+  let last: Value;
+  return (value) => (isEqual(last, value) ? last : (last = value));
 }

@@ -17,6 +17,7 @@ import {
   type Size,
 } from "../pieces/marks";
 import { fitZxid, label, textWidth } from "../pieces/text";
+import { memoized } from "./cache";
 import { type CardContent, type CardStyle, logColumns, serverCard } from "./card";
 import { clientFigure } from "./client-figure";
 import { faultFlags, serverFlags, timeLeft, withTimeLeft } from "./flags";
@@ -99,6 +100,10 @@ export type Scene = {
   /** Further highlights, under everything else. */
   spots?: Mark[];
 };
+
+// Most steps change one card at most.
+const cachedCard = memoized(serverCard);
+const cachedComparisonForms = memoized(comparisonForms);
 
 const STATUS_TEXT = { size: 13, weight: 600, fill: "muted" };
 const PAXOS_BANDS = [["proposer"], ["acceptor", "peer"], ["learner"]];
@@ -194,7 +199,7 @@ function cardItems(
       decisive: isVoteField(field) ? field : null,
       read: path === null ? null : { ...picture.data.read(server, path), path },
     };
-    return (overlay?.card ?? serverCard)(content, style);
+    return (overlay?.card ?? cachedCard)(content, style);
   };
   return servers.flatMap((server): Item[] => {
     const host = serverHost(server.sid);
@@ -350,7 +355,7 @@ function addNotes(scene: Scene, picture: Picture, sites?: SiteSupport): void {
   }
   if (comparison) {
     // The last form lacks the names of its rows, so it is used only if no other fits.
-    const forms = comparisonForms(comparison).slice(picture.servers.length > 5 ? 1 : 0);
+    const forms = cachedComparisonForms(comparison).slice(picture.servers.length > 5 ? 1 : 0);
     add("comparison", place(forms.slice(0, -1), COMPARISON_PENALTY) ?? place(forms.slice(-1), 0));
   }
 }

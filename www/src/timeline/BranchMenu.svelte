@@ -18,7 +18,7 @@
 
   let open = $state(false);
 
-  const servers = $derived(lab.picture?.servers ?? []);
+  const servers = $derived(lab.stepPicture?.servers ?? []);
   const nameOf = (branch: Lane | undefined): string =>
     branch ? branchName(branch, { servers }) : "";
   const name = $derived(nameOf(lab.lanes.find(({ current }) => current)));

@@ -4,6 +4,7 @@
   import { formatSeconds } from "../i18n/format";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import { buffered } from "../ui/buffered.svelte";
   import { remInPixels } from "../ui/viewport.svelte";
   import { annotationsOf, formatDuration, outageDescription, phaseLabels } from "./annotations";
   import { trackLength } from "./layout";
@@ -26,13 +27,12 @@
   let drag = $state.raw<{ from: Point; length: number; byHandle: boolean } | null>(null);
   let range = $state.raw<{ from: Point; to: Point; branch: number } | null>(null);
 
-  const length = $derived(drag?.length ?? trackLength(lab.duration));
-  const scale = $derived(width / length);
+  const length = buffered(() => drag?.length ?? trackLength(lab.duration));
+  const scale = $derived(width / length.current);
   const rem = $derived(width > 0 ? remInPixels() : 16);
   const seen = $derived(lab.lanes.find(({ current }) => current)?.seen ?? 0);
-  // Unlike the picture, these keep their identity between steps.
-  const servers = $derived(lab.picture?.servers ?? []);
-  const position = $derived(lab.cursor.position);
+  const servers = $derived(lab.stepPicture?.servers ?? []);
+  const position = $derived(lab.position);
 
   const annotations = $derived(annotationsOf(lab, { servers }, violationsFrom));
   const cursorX = $derived(Math.round(lab.storyNow * scale));
@@ -45,8 +45,8 @@
 
   /** The measurement lasts until the cursor moves on. */
   const measured = $derived.by(() => {
-    if (range?.branch !== lab.cursor.branch || Math.abs(range.to.story - lab.storyNow) * scale > 1)
-      return null;
+    if (!range || range.branch !== lab.cursor.branch) return null;
+    if (Math.abs(range.to.story - lab.storyNow) * scale > 1) return null;
     const { from, to } = range;
     const [left, span] = [
       Math.min(from.story, to.story) * scale,
@@ -77,7 +77,7 @@
     const x = offsetOf(event);
     const byHandle = Math.abs(x - cursorX) <= HANDLE_REACH_PX;
     range = null;
-    drag = { length, byHandle, from: byHandle ? cursorPoint() : seek(x) };
+    drag = { length: length.current, byHandle, from: byHandle ? cursorPoint() : seek(x) };
   }
 
   function onpointermove(event: PointerEvent): void {

@@ -17,12 +17,11 @@
   /** Host names and zxids. The capture group makes `split` keep them, at the odd indexes. */
   const EMPHASIZED = /(\b[SCPAL]\d+\b|\b\d+:\d+\b)/;
 
-  // The picture changes on every animation frame, but these change only with the step.
-  const frame = $derived(lab.picture?.frame);
-  const moment = $derived(lab.picture?.moment);
+  const frame = $derived(lab.stepPicture?.frame);
+  const moment = $derived(lab.stepPicture?.moment);
   const text = $derived.by(() => {
     void [frame, moment];
-    const picture = untrack(() => lab.picture);
+    const picture = untrack(() => lab.stepPicture);
     return picture ? captionOf(picture).text : "";
   });
   const skipNotice = createSkipNotice();
@@ -63,7 +62,7 @@
 
 <p
   class="narration"
-  data-at={lab.picture?.moment?.position}
+  data-at={lab.stepPicture?.moment?.position}
   onpointerdown={({ clientX }) => (swipeStart = clientX)}
   onpointerup={endSwipe}
 >

@@ -21,7 +21,7 @@
     question.phase === "answered" && !question.isAnswerCurrent(lab) ? "finished" : question.phase,
   );
   const candidates = $derived(
-    (lab.picture?.servers ?? []).filter(({ sid }) => sid !== question.crashed),
+    (lab.stepPicture?.servers ?? []).filter(({ sid }) => sid !== question.crashed),
   );
 
   const heading = $derived.by(() => {
@@ -40,7 +40,7 @@
   const detail = $derived.by(() => {
     if (phase === "finished") return t("welcome.hint");
     if (phase === "answered")
-      return lab.picture ? captionFor(lab.picture, question.reason).text : "";
+      return lab.stepPicture ? captionFor(lab.stepPicture, question.reason).text : "";
     if (question.decided) return t("welcome.decided");
     return t(lab.waitsFor("question") ? "welcome.paused" : "welcome.choose");
   });

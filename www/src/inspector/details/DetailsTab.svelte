@@ -29,14 +29,14 @@
   const panel = getPanel();
   const selection = $derived(lab.selection);
   const site = $derived(
-    lab.picture?.faults?.sites?.find(
+    lab.stepPicture?.faults?.sites?.find(
       ({ name }) => selection?.kind === "site" && name === selection.name,
     ),
   );
-  const position = $derived(lab.cursor.position);
-  const servers = $derived(lab.picture?.servers ?? []);
-  const clients = $derived(lab.picture?.clients ?? []);
-  const ensemble = $derived(lab.picture?.ensemble);
+  const position = $derived(lab.position);
+  const servers = $derived(lab.stepPicture?.servers ?? []);
+  const clients = $derived(lab.stepPicture?.clients ?? []);
+  const ensemble = $derived(lab.stepPicture?.ensemble);
   const isPaxos = $derived(servers.some(({ paxos }) => paxos));
   const server = $derived(
     selection?.kind === "server" ? servers.find(({ sid }) => sid === selection.sid) : undefined,

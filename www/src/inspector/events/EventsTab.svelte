@@ -36,9 +36,9 @@
   let pages = $state(1);
 
   const record = $derived(lab.recording?.record);
-  const position = $derived(lab.cursor.position);
+  const position = $derived(lab.position);
   const frame = $derived(record?.frame(position));
-  const servers = $derived(lab.picture?.servers ?? []);
+  const servers = $derived(lab.stepPicture?.servers ?? []);
   const moment = $derived(record?.lastMoment(position, lab.showHeartbeats));
   /** The present has no caption, so its last step is listed like the others. */
   const atPresent = $derived(lab.replay?.atPresent === true);
