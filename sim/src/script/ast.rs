@@ -24,6 +24,37 @@ pub struct Script {
     pub lines: Vec<Line>,
 }
 
+impl Script {
+    /// Returns the names of the events that the script counts or waits for.
+    pub(crate) fn counted_events(&self) -> Vec<String> {
+        let mut names = Vec::new();
+        for line in &self.lines {
+            match &line.command {
+                Command::RunUntil { predicate, .. }
+                | Command::Expect(predicate)
+                | Command::Goal { predicate, .. }
+                | Command::Fail { predicate, .. }
+                | Command::Advise { predicate, .. } => predicate.add_counted_events(&mut names),
+                Command::RunUntilEvent { pattern, .. } => names.push(pattern.event.clone()),
+                Command::Predict(prediction) => {
+                    prediction.after.add_counted_events(&mut names);
+                    names.extend(prediction.term.counted_event().cloned());
+                }
+                Command::Given(_)
+                | Command::Act(_)
+                | Command::Step(_)
+                | Command::RunFor(_)
+                | Command::Advance(_)
+                | Command::Mark(_)
+                | Command::Allow(_)
+                | Command::ExpectUnreached
+                | Command::ExpectBroken(_) => {}
+            }
+        }
+        names
+    }
+}
+
 /// A command with its line number and expected output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Line {
@@ -303,11 +334,22 @@ pub enum Predicate {
 impl Predicate {
     /// Returns true if evaluating the predicate requires the event history.
     pub(crate) fn reads_events(&self) -> bool {
+        let mut names = Vec::new();
+        self.add_counted_events(&mut names);
+        !names.is_empty()
+    }
+
+    fn add_counted_events(&self, names: &mut Vec<String>) {
         match self {
-            Predicate::Or(parts) | Predicate::And(parts) => parts.iter().any(Self::reads_events),
-            Predicate::Not(body) | Predicate::Each { body, .. } => body.reads_events(),
-            Predicate::Truth(call) => call.reads_events(),
-            Predicate::Compare(left, _, right) => left.reads_events() || right.reads_events(),
+            Predicate::Or(parts) | Predicate::And(parts) => {
+                parts.iter().for_each(|part| part.add_counted_events(names));
+            }
+            Predicate::Not(body) | Predicate::Each { body, .. } => body.add_counted_events(names),
+            Predicate::Truth(call) => names.extend(call.counted_event().cloned()),
+            Predicate::Compare(left, _, right) => {
+                names.extend(left.counted_event().cloned());
+                names.extend(right.counted_event().cloned());
+            }
         }
     }
 }
@@ -350,7 +392,11 @@ pub enum Term {
 impl Term {
     /// Returns true if evaluating the term requires the event history.
     pub(crate) fn reads_events(&self) -> bool {
-        matches!(self, Term::Call(call) if call.reads_events())
+        self.counted_event().is_some()
+    }
+
+    fn counted_event(&self) -> Option<&String> {
+        if let Term::Call(call) = self { call.counted_event() } else { None }
     }
 }
 
@@ -382,10 +428,10 @@ pub enum Call {
 }
 
 impl Call {
-    fn reads_events(&self) -> bool {
+    fn counted_event(&self) -> Option<&String> {
         // The match is exhaustive so that adding a function forces a decision here.
         match self {
-            Call::Count(_) => true,
+            Call::Count(pattern) => Some(&pattern.event),
             Call::Server(..)
             | Call::Node(..)
             | Call::Client(..)
@@ -395,7 +441,7 @@ impl Call {
             | Call::Paxos(..)
             | Call::Chosen
             | Call::Broken(_)
-            | Call::Steps => false,
+            | Call::Steps => None,
         }
     }
 }

@@ -5,6 +5,7 @@
 
 use serde_json::Value as Json;
 use zablab_core::paxos::{Ballot, Proposal};
+use zablab_core::trace::Event;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::client::ErrorCode;
 
@@ -130,6 +131,31 @@ const OUTPUT_EVENTS: &[&str] = &[
     "Crashed",
     "ClientReturned",
 ];
+
+/// Returns true if a script that counts only the events `counted` can ignore `event`. Flattening an
+/// event costs more than simulating its step, so this covers the events that make up most of a
+/// trace. None of them is in [`OUTPUT_EVENTS`].
+pub(super) fn is_ignored(event: &TraceEvent, counted: &[String]) -> bool {
+    let name = match &event.what {
+        EventKind::MessageSent { .. } => "MessageSent",
+        EventKind::MessageDelivered { .. } => "MessageDelivered",
+        EventKind::ConnectionOpened { .. } => "ConnectionOpened",
+        EventKind::DiskSynced { .. } => "DiskSynced",
+        EventKind::Core(Event::NotificationSent { .. }) => "NotificationSent",
+        EventKind::Core(Event::NotificationReceived { .. }) => "NotificationReceived",
+        EventKind::Core(Event::PacketSent { .. }) => "PacketSent",
+        EventKind::Core(Event::PacketReceived { .. }) => "PacketReceived",
+        EventKind::Core(Event::Appended { .. }) => "Appended",
+        EventKind::Core(Event::Synced { .. }) => "Synced",
+        EventKind::Core(Event::Acked { .. }) => "Acked",
+        EventKind::Core(Event::Committed { .. }) => "Committed",
+        EventKind::Core(Event::Applied { .. }) => "Applied",
+        EventKind::Core(Event::Requested { .. }) => "Requested",
+        EventKind::Core(Event::Replied { .. }) => "Replied",
+        _ => return false,
+    };
+    counted.iter().all(|other| other != name)
+}
 
 /// Returns the field names of an event, or `None` if the event name is unknown.
 pub fn fields_of(event: &str) -> Option<&'static [&'static str]> {

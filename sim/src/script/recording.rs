@@ -59,7 +59,7 @@ pub fn open(run: &RecordedRun) -> Result<Replay, Failure> {
     });
     let script = Script { lines: given.chain(acts).map(command).collect() };
     let start = InitialState::from_script(&script).map_err(|(_, error)| Failure::from(error))?;
-    let mut runner = ScriptRunner::new(start)?;
+    let mut runner = ScriptRunner::new(start, &script)?;
     for step in &moves {
         match step {
             Move::Auto(steps) => (0..*steps).try_for_each(|_| runner.take_scheduled_step())?,

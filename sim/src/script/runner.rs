@@ -17,7 +17,7 @@ use super::args::Duration;
 use super::ast::{
     Action, Command, OutputBlock, Pattern, Predicate, Prediction, SchedulerKind, Script,
 };
-use super::events::FlatEvent;
+use super::events::{FlatEvent, is_ignored};
 use super::execute_action::{ActionTarget, execute_action};
 use super::failure::{Failure, check_run_limits};
 use super::fault_budget::FaultBudget;
@@ -102,7 +102,8 @@ fn play_with(
     let at = |line, failure, events| Box::new(RunError { line, failure, events });
     let start = InitialState::from_script(script)
         .map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
-    let mut runner = ScriptRunner::new(start).map_err(|failure| at(1, failure, Vec::new()))?;
+    let mut runner =
+        ScriptRunner::new(start, script).map_err(|failure| at(1, failure, Vec::new()))?;
     runner.fingerprint = fingerprint;
     runner.record_fingerprint();
     let mut last = 1;
@@ -126,7 +127,7 @@ fn play_with(
 /// Returns the line number and error of the first command that cannot be executed.
 pub(crate) fn record_moves(script: &Script) -> Result<Vec<Move>, (u32, Failure)> {
     let start = InitialState::from_script(script).map_err(|(line, error)| (line, error.into()))?;
-    let mut runner = ScriptRunner::new(start).map_err(|failure| (1, failure))?;
+    let mut runner = ScriptRunner::new(start, script).map_err(|failure| (1, failure))?;
     for line in &script.lines {
         runner.apply_command(&line.command).map_err(|failure| (line.number, failure))?;
     }
@@ -144,7 +145,8 @@ pub fn trace_hash(script: &Script, seed: u64) -> Result<u64, Box<RunError>> {
         .map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
     Arc::make_mut(&mut start.given).seed = seed;
     start.chooser = SchedulerKind::Random;
-    let mut runner = ScriptRunner::new(start).map_err(|failure| at(1, failure, Vec::new()))?;
+    let mut runner =
+        ScriptRunner::new(start, script).map_err(|failure| at(1, failure, Vec::new()))?;
     for line in &script.lines {
         if let Err(failure) = runner.run_line(line.number, &line.command, None) {
             return Err(at(line.number, failure, runner.events));
@@ -222,7 +224,10 @@ pub(crate) struct ScriptRunner {
     pub(super) rules: MessageRules,
     scheduler: ScriptScheduler,
     events: Vec<TraceEvent>,
+    /// The events that predicates and output lines can refer to.
     flat_events: Vec<FlatEvent>,
+    /// The names of the events that the script counts, or `None` if any event may be counted.
+    counted_events: Option<Vec<String>>,
     marks: SortedMap<String, usize>,
     /// The fingerprint function, if enabled. Using a function pointer keeps the hashing code out of
     /// the WebAssembly module, which never enables it.
@@ -268,7 +273,8 @@ impl ActionTarget for ScriptRunner {
 }
 
 impl ScriptRunner {
-    pub(super) fn new(start: InitialState) -> Result<ScriptRunner, Failure> {
+    /// Creates a runner that can evaluate the predicates of `script`.
+    pub(super) fn new(start: InitialState, script: &Script) -> Result<ScriptRunner, Failure> {
         let seed = start.given.seed;
         let timeline = Timeline::new(start.given, start.bugs)?;
         Ok(ScriptRunner {
@@ -280,6 +286,7 @@ impl ScriptRunner {
             scheduler: ScriptScheduler::new(start.chooser, seed),
             events: Vec::new(),
             flat_events: Vec::new(),
+            counted_events: Some(script.counted_events()),
             marks: SortedMap::from([("start".to_owned(), 0)]),
             moves: Vec::new(),
             outputs: SortedMap::new(),
@@ -316,6 +323,7 @@ impl ScriptRunner {
             scheduler,
             events: Vec::new(),
             flat_events,
+            counted_events: None,
             marks: SortedMap::from([("start".to_owned(), 0)]),
             fingerprint: None,
             fingerprints: SortedMap::new(),
@@ -346,7 +354,11 @@ impl ScriptRunner {
             let events = self.timeline.apply(&step);
             self.record_fingerprint();
             steps.extend(self.rules.triggered_steps(self.timeline.world(), &events));
-            self.flat_events.extend(events.iter().map(FlatEvent::from_event));
+            for event in &events {
+                if !self.counted_events.as_ref().is_some_and(|names| is_ignored(event, names)) {
+                    self.flat_events.push(FlatEvent::from_event(event));
+                }
+            }
             self.events.extend(events);
         }
         if let Some(goal) = &self.goal

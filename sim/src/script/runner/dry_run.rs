@@ -32,7 +32,8 @@ pub(crate) struct LineOutcome {
 pub(crate) fn dry_run(script: &Script, steps_max: u64) -> ScriptOutcome {
     let start = InitialState::from_script(script).map_err(|(line, error)| (line, error.into()));
     let mut outcome = ScriptOutcome::default();
-    let mut runner = match start.and_then(|start| ScriptRunner::new(start).map_err(|it| (1, it))) {
+    let runner = start.and_then(|start| ScriptRunner::new(start, script).map_err(|it| (1, it)));
+    let mut runner = match runner {
         Ok(runner) => runner,
         Err(failure) => return ScriptOutcome { failure: Some(failure), ..outcome },
     };
