@@ -46,36 +46,36 @@ pub enum JsonError {
     Syntax(#[from] serde_json::Error),
 }
 
-#[derive(Serialize, Deserialize)]
-struct EventLine<W> {
+/// The fields of a line. [`writer`] writes them in this order.
+#[derive(Deserialize)]
+struct EventLine {
     v: u8,
     seq: u64,
     at_us: u64,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(default)]
     host: Option<Host>,
     #[serde(flatten)]
-    what: W,
-}
-
-fn event_line(event: &TraceEvent) -> EventLine<&EventKind> {
-    let TraceEvent { seq, at, host, what } = event;
-    EventLine { v: VERSION, seq: *seq, at_us: at.0, host: *host, what }
+    what: EventKind,
 }
 
 /// Encodes an event as a JSON line, without the trailing newline.
 pub fn encode(event: &TraceEvent) -> String {
-    to_text(&event_line(event))
+    writer::event_to_text(event)
 }
 
 /// Converts an event to a JSON value, so that its fields can be looked up by name.
 pub fn value(event: &TraceEvent) -> serde_json::Value {
-    to_value(&event_line(event))
+    parse_value(&encode(event))
 }
 
 /// Converts through text, because `serde_json::to_value` would add a second copy of every
 /// `Serialize` implementation to the WebAssembly module.
 pub(crate) fn to_value(value: &impl Serialize) -> serde_json::Value {
-    serde_json::from_str(&to_text(value)).expect("the serializer produces valid JSON")
+    parse_value(&to_text(value))
+}
+
+fn parse_value(text: &str) -> serde_json::Value {
+    serde_json::from_str(text).expect("the serializer produces valid JSON")
 }
 
 /// Converts an event to a JSON value in which integers outside JavaScript's safe range are null.
@@ -109,8 +109,7 @@ pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
     if line.len() > LINE_LEN_MAX {
         return Err(JsonError::TooLong { len: line.len() });
     }
-    let EventLine { v, seq, at_us, host, what } =
-        serde_json::from_str::<EventLine<EventKind>>(line)?;
+    let EventLine { v, seq, at_us, host, what } = serde_json::from_str::<EventLine>(line)?;
     if v != VERSION {
         return Err(JsonError::Version { version: v });
     }
@@ -126,7 +125,7 @@ pub struct TraceHash(Fnv);
 impl TraceHash {
     /// Feeds one event into the hash.
     pub fn add(&mut self, event: &TraceEvent) {
-        writer::to_hash(&event_line(&legacy_event(event)), &mut self.0);
+        writer::hash_event(&legacy_event(event), &mut self.0);
         self.0.write(b"\n");
     }
 
@@ -150,13 +149,19 @@ pub struct ParseNameError {
     example: &'static str,
 }
 
+fn host_name(host: Host) -> Decimal {
+    let (letter, number) = match host {
+        Host::Server(sid) => (b's', sid.0),
+        Host::Client(id) => (b'c', id.0.into()),
+    };
+    let mut name = Decimal::new();
+    name.prepend_signed(number).prepend(letter);
+    name
+}
+
 impl Serialize for Host {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        let (letter, number) = match self {
-            Host::Server(sid) => (b's', sid.0),
-            Host::Client(id) => (b'c', id.0.into()),
-        };
-        out.serialize_str(Decimal::new().prepend_signed(number).prepend(letter).as_str())
+        out.serialize_str(host_name(*self).as_str())
     }
 }
 

@@ -10,18 +10,31 @@ use std::hash::Hasher;
 use serde::ser::{self, Serialize, Serializer};
 
 use super::decimal::Decimal;
+use super::{VERSION, host_name};
 use crate::fingerprint::Fnv;
+use crate::trace::TraceEvent;
 
 /// Serializes a value to a JSON string.
 pub(crate) fn to_text(value: &impl Serialize) -> String {
     let mut text = Vec::new();
     let Ok(()) = value.serialize(&mut Writer::new(Sink::Text(&mut text)));
-    String::from_utf8(text).expect("strings are only split at ASCII characters")
+    into_string(text)
 }
 
-/// Feeds the JSON text of a value into a hash.
-pub(super) fn to_hash(value: &impl Serialize, hash: &mut Fnv) {
-    let Ok(()) = value.serialize(&mut Writer::new(Sink::Hash(hash)));
+/// Returns the JSON line of an event, without a newline.
+pub(super) fn event_to_text(event: &TraceEvent) -> String {
+    let mut text = Vec::new();
+    Writer::new(Sink::Text(&mut text)).write_event(event);
+    into_string(text)
+}
+
+/// Feeds the JSON line of an event into a hash, without a newline.
+pub(super) fn hash_event(event: &TraceEvent, hash: &mut Fnv) {
+    Writer::new(Sink::Hash(hash)).write_event(event);
+}
+
+fn into_string(text: Vec<u8>) -> String {
+    String::from_utf8(text).expect("strings are only split at ASCII characters")
 }
 
 enum Sink<'a> {
@@ -35,6 +48,8 @@ struct Writer<'a> {
     is_empty: bool,
     /// Whether a map key is being written, in which case numbers need quotes.
     is_key: bool,
+    /// Whether the fields of the next object are appended to the one that is already open.
+    flattens_next: bool,
 }
 
 /// An uninhabited error type. A value that JSON cannot represent is a bug and panics.
@@ -51,7 +66,26 @@ type WriteResult<T = ()> = Result<T, Never>;
 
 impl Writer<'_> {
     fn new(sink: Sink<'_>) -> Writer<'_> {
-        Writer { sink, is_empty: true, is_key: false }
+        Writer { sink, is_empty: true, is_key: false, flattens_next: false }
+    }
+
+    /// Writes an event's line. With `serde(flatten)`, every field name would be a map key, which
+    /// must be scanned for characters to escape.
+    fn write_event(&mut self, event: &TraceEvent) {
+        self.write_unsigned(b"{\"v\":", VERSION.into());
+        self.write_unsigned(b",\"seq\":", event.seq);
+        self.write_unsigned(b",\"at_us\":", event.at.0);
+        self.is_empty = false;
+        if let Some(host) = event.host {
+            self.field("host").write_quoted(host_name(host).as_bytes());
+        }
+        self.flattens_next = true;
+        let Ok(()) = event.what.serialize(self);
+    }
+
+    fn write_unsigned(&mut self, prefix: &[u8], number: u64) {
+        self.put(prefix);
+        self.put(Decimal::new().prepend_unsigned(number).as_bytes());
     }
 
     #[inline(always)]
@@ -97,8 +131,10 @@ impl Writer<'_> {
     }
 
     fn open(&mut self, bracket: u8) -> &mut Self {
-        self.put_byte(bracket);
-        self.is_empty = true;
+        if !std::mem::take(&mut self.flattens_next) {
+            self.put_byte(bracket);
+            self.is_empty = true;
+        }
         self
     }
 
@@ -345,7 +381,7 @@ mod tests {
             let expected = serde_json::to_string(&value).expect("the value is serializable");
             prop_assert_eq!(&to_text(&value), &expected);
             let (mut hash, mut of_text) = (Fnv::default(), Fnv::default());
-            to_hash(&value, &mut hash);
+            let Ok(()) = value.serialize(&mut Writer::new(Sink::Hash(&mut hash)));
             of_text.write(expected.as_bytes());
             prop_assert_eq!(hash, of_text);
         }
