@@ -30,6 +30,7 @@ impl Hasher for Fnv {
         }
     }
 
+    #[inline(always)]
     fn write_u8(&mut self, byte: u8) {
         self.0 = (self.0 ^ u64::from(byte)).wrapping_mul(PRIME);
     }
@@ -73,6 +74,13 @@ impl Hasher for Fnv {
     fn write_isize(&mut self, n: isize) {
         self.write_u64(n as u64);
     }
+}
+
+/// Adds a word to a hash that is never stored, in one step instead of FNV's eight. Changing either
+/// argument alone always changes the result.
+pub(crate) fn mix(hash: u64, word: u64) -> u64 {
+    let product = (hash ^ word).wrapping_add(OFFSET).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    (product ^ (product >> 32)).wrapping_mul(0xbf58_476d_1ce4_e5b9).rotate_left(29)
 }
 
 #[cfg(test)]

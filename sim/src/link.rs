@@ -535,6 +535,9 @@ impl Net {
 
     /// Returns the oldest drain notification for a host that is not paused.
     pub fn next_drained(&mut self) -> Option<Drained> {
+        if self.paused_hosts.is_empty() {
+            return self.drained.pop_front();
+        }
         let awake =
             self.drained.iter().position(|drained| !self.paused_hosts.contains(&drained.host))?;
         self.drained.remove(awake)
@@ -613,7 +616,8 @@ impl Net {
         lane: HalfConnectionId,
         cargo: Segment,
     ) -> Option<(u64, Host)> {
-        let delay_us = self.sample_delay(lane) + self.sample_retransmission_delay(lane);
+        let quality = self.quality(lane);
+        let delay_us = self.sample_delay(quality) + self.sample_retransmission_delay(quality);
         let link = self.links.get_mut(&lane.link)?;
         if link.is_closed(lane.to) {
             return None;

@@ -22,7 +22,6 @@ use bytes::Bytes;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::PaxosView;
 use zablab_core::process::{Effect, Input, Output, Process};
-use zablab_core::sorted::SortedMap;
 use zablab_core::trace::Role;
 use zablab_core::types::{ConnId, Epoch, MonoTime, ServerId};
 use zablab_core::view::ServerView;
@@ -34,6 +33,7 @@ use crate::client::Client;
 use crate::event_queue::{EventQueue, QueueEntry};
 use crate::fault::Fault;
 use crate::fingerprint::Fnv;
+use crate::id_map::IdMap;
 use crate::ids::{ClientId, HalfConnectionId, Host};
 use crate::invariants::{Checker, TimeLimits, Violation};
 use crate::io::InitialDiskError;
@@ -50,8 +50,8 @@ pub struct World {
     config: Arc<SimConfig>,
     bugs: BugSet,
     now: MonoTime,
-    nodes: SortedMap<ServerId, Node>,
-    clients: SortedMap<ClientId, Client>,
+    nodes: IdMap<ServerId, Node>,
+    clients: IdMap<ClientId, Client>,
     net: Net,
     event_queue: EventQueue,
     fault_schedule: fault_schedule::FaultSchedule,
@@ -72,6 +72,8 @@ pub struct World {
     events: Vec<TraceEvent>,
     /// The output buffer for servers. It is empty between inputs, and reused to avoid allocations.
     out: Output<Effect>,
+    /// The output buffer for clients.
+    client_out: Output<zablab_core::client::Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
     dirty_hosts: Vec<Host>,
     /// The connections on which a snapshot has been fully written to the socket buffer.
@@ -85,7 +87,7 @@ pub struct World {
 }
 
 /// The initial capacity of the per-step event list.
-const EVENTS_CAPACITY: usize = 12;
+const EVENTS_CAPACITY: usize = 8;
 
 /// The longest delay in µs that does not count as a disruption.
 const DISRUPTION_THRESHOLD_US: u64 = 100_000;
@@ -96,16 +98,17 @@ impl World {
     /// # Errors
     /// Returns an error if no server could have written one of the initial disks.
     pub fn new(config: Arc<SimConfig>, bugs: BugSet) -> Result<World, InitialDiskError> {
-        let mut nodes = SortedMap::new();
+        let mut nodes = IdMap::new();
         for (sid, server) in &config.servers {
-            nodes.insert(*sid, Node::new(&config, *sid, server)?);
+            let node = Node::new(&config, *sid, server)?;
+            nodes.get_or_insert_with(*sid, || node);
         }
         let mut world = World {
             config: Arc::clone(&config),
             bugs,
             now: MonoTime(0),
             nodes,
-            clients: SortedMap::new(),
+            clients: IdMap::new(),
             net: Net::new(&config.timing, config.seed).with_site_latencies(config.site_latencies()),
             event_queue: EventQueue::default(),
             fault_schedule: fault_schedule::FaultSchedule::default(),
@@ -124,6 +127,7 @@ impl World {
             steps: 0,
             events: Vec::new(),
             out: Output::new(true),
+            client_out: Output::new(false),
             dirty_hosts: Vec::new(),
             snapshots_sent: Vec::new(),
             changed_hosts: Vec::new(),
@@ -138,6 +142,15 @@ impl World {
             world.establish()?;
         }
         Ok(world)
+    }
+
+    /// Stops tracking the committed tree, which only the lab's frames show. Events and invariants
+    /// are unaffected. Writes become cheaper, because the tracked tree shares its pages with a
+    /// server, which must copy them before every change.
+    #[must_use]
+    pub fn without_committed_tree(mut self) -> World {
+        self.committed.tracks_database = false;
+        self
     }
 
     /// Returns the initial configuration.
@@ -339,7 +352,8 @@ impl World {
         if overdue || self.net.has_paused_hosts() {
             self.last_overdue = self.now;
         }
-        if step.fault().is_some() || *step == Step::Planned || self.last_overdue == self.now {
+        if step.fault().is_some() || matches!(step, Step::Planned) || self.last_overdue == self.now
+        {
             self.last_disruption = self.now;
         }
         if self.now < self.next_disruption_check {
@@ -397,7 +411,7 @@ impl World {
         self.now.hash(&mut hasher);
         self.steps.hash(&mut hasher);
         self.bugs.hash(&mut hasher);
-        for (sid, node) in &self.nodes {
+        for (sid, node) in self.nodes.iter() {
             (sid, node.clock, &node.disk, node.sync_us, node.sync_fails).hash(&mut hasher);
             (&node.backup, node.membership.me, node.holds_reads).hash(&mut hasher);
             (node.starts, node.is_up()).hash(&mut hasher);
@@ -410,7 +424,7 @@ impl World {
                 running.io.hash(&mut hasher);
             }
         }
-        for (id, client) in &self.clients {
+        for (id, client) in self.clients.iter() {
             (id, client.away, client.history(), &client.recipes).hash(&mut hasher);
             client.console().queued().for_each(|line| line.hash(&mut hasher));
             if let Some(session) = client.session() {
@@ -424,6 +438,10 @@ impl World {
 
     /// Returns the event queue entry that this step would run, if it is scheduled.
     fn entry(&self, step: &Step) -> Option<QueueEntry> {
+        // Most steps run the earliest entry.
+        if let Some(first) = self.event_queue.first().filter(|first| first.step() == *step) {
+            return Some(*first);
+        }
         let entry = match step {
             Step::Deliver { lane, seq } if self.net.carries_datagrams(*lane) => {
                 self.net.scheduled_datagram(*lane, *seq)

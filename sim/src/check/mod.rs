@@ -100,7 +100,7 @@ pub fn initial_world(bounds: &Bounds) -> World {
     let mut world =
         World::new(Arc::new(given), bounds.bugs).expect("empty disks are a valid initial state");
     world.freeze();
-    world
+    world.without_committed_tree()
 }
 
 /// A state on the depth-first search stack.

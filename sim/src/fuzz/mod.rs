@@ -180,7 +180,7 @@ impl FuzzRun {
         given.extend(site_faults.initial_config(plan.servers));
         given.push(Given::Clients(load.names()));
         let scheduler = Random::new(prng.next_u64());
-        let world = Schedule { given: given.clone(), steps: Vec::new() }.world();
+        let world = Schedule { given: given.clone(), steps: Vec::new() }.headless_world();
         let coverage = Coverage::new(world.config());
         let execution = Execution { world, steps: Vec::new(), coverage };
         (FuzzRun { execution, prng, scheduler, swarm, site_faults, load }, given)

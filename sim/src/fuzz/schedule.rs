@@ -62,9 +62,14 @@ impl Schedule {
         World::new(start.given, start.bugs).expect("the generated disks are a valid initial state")
     }
 
+    /// Creates the initial world for a run that is checked but never displayed.
+    pub(super) fn headless_world(&self) -> World {
+        self.world().without_committed_tree()
+    }
+
     /// Replays the schedule. Returns the first failure and the number of steps up to it.
     pub fn replay(&self) -> Option<(Failure, usize)> {
-        let mut world = self.world();
+        let mut world = self.headless_world();
         for (number, step) in (1..).zip(&self.steps) {
             let events = world.apply(step);
             if let Some(failure) =
@@ -80,7 +85,7 @@ impl Schedule {
     /// Replays the schedule and hashes its trace. The hash is equal if two builds behave
     /// identically.
     pub fn trace_hash(&self) -> u64 {
-        let mut world = self.world();
+        let mut world = self.headless_world();
         let mut hash = TraceHash::default();
         world.take_events().iter().for_each(|event| hash.add(event));
         for step in &self.steps {
@@ -96,7 +101,7 @@ impl Schedule {
     /// Returns the first step that the file format cannot represent.
     pub fn to_zlab(&self) -> Result<zlab::RecordedRun, UnrepresentableStep> {
         let names = self.names();
-        let mut world = self.world();
+        let mut world = self.headless_world();
         let mut hash = TraceHash::default();
         world.take_events().iter().for_each(|event| hash.add(event));
         let mut moves = Vec::new();

@@ -271,7 +271,7 @@ impl Shrinker {
             replays: 0,
             steps_replayed: 0,
         };
-        let mut world = schedule.world();
+        let mut world = schedule.headless_world();
         for step in &schedule.steps[..from] {
             shrinker.portable_steps.push(PortableStep::from_step(&world, step));
             world.apply(step);
@@ -288,7 +288,7 @@ impl Shrinker {
     /// Replays a candidate from a new initial configuration. If the same failure occurs, the steps
     /// executed up to it become the current schedule.
     fn try_with_config(&mut self, given: Vec<Given>, portable_steps: Vec<PortableStep>) -> bool {
-        let world = Schedule { given: given.clone(), steps: Vec::new() }.world();
+        let world = Schedule { given: given.clone(), steps: Vec::new() }.headless_world();
         let checkpoints = vec![(0, world)];
         let before = std::mem::replace(&mut self.checkpoints, checkpoints);
         let same = self.try_candidate(&portable_steps, 0);

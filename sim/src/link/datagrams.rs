@@ -241,7 +241,8 @@ impl Net {
     /// Enqueues one datagram. The datagram may be reordered, and is dropped if the direction is
     /// blocked.
     fn enqueue_datagram(&mut self, now: MonoTime, lane: HalfConnectionId, bytes: Bytes) {
-        let (delay_us, is_lost) = (self.sample_delay(lane), self.sample_loss(lane));
+        let quality = self.quality(lane);
+        let (delay_us, is_lost) = (self.sample_delay(quality), self.sample_loss(quality));
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let half = (link.end(lane.to.other()).host, link.end(lane.to).host);
         let target = link.half_connection_mut(lane.to);

@@ -52,30 +52,33 @@ impl Net {
         self.quality_overrides.entry((from, to)).or_insert(configured)
     }
 
-    fn quality(&self, lane: HalfConnectionId) -> LinkQuality {
+    /// Returns the current quality of a half-connection.
+    pub(super) fn quality(&self, lane: HalfConnectionId) -> LinkQuality {
+        if self.quality_overrides.is_empty() && self.site_latencies.is_empty() {
+            return self.default_quality;
+        }
         let Some(link) = self.links.get(&lane.link) else { return self.default_quality };
         let half = (link.end(lane.to.other()).host, link.end(lane.to).host);
         let changed = self.quality_overrides.get(&half).copied();
         changed.unwrap_or_else(|| self.configured_quality(half.0, half.1))
     }
 
-    /// Samples the delay of the next packet on a half-connection, in µs.
-    pub(super) fn sample_delay(&mut self, lane: HalfConnectionId) -> u64 {
-        let quality = self.quality(lane);
+    /// Samples the delay of a packet, in µs.
+    pub(super) fn sample_delay(&mut self, quality: LinkQuality) -> u64 {
         quality.delay_us + self.random_up_to(quality.jitter_us)
     }
 
-    /// Samples whether the next packet on a half-connection is lost.
-    pub(super) fn sample_loss(&mut self, lane: HalfConnectionId) -> bool {
-        let percent = u64::from(self.quality(lane).loss_percent);
+    /// Samples whether a packet is lost.
+    pub(super) fn sample_loss(&mut self, quality: LinkQuality) -> bool {
+        let percent = u64::from(quality.loss_percent);
         percent > 0 && self.prng.below(100) < percent
     }
 
     /// Samples the delay that retransmissions add, in µs. It is capped at the sender's timeout,
     /// because total loss is modeled as a partition.
-    pub(super) fn sample_retransmission_delay(&mut self, lane: HalfConnectionId) -> u64 {
+    pub(super) fn sample_retransmission_delay(&mut self, quality: LinkQuality) -> u64 {
         let mut waited = 0;
-        while waited < self.send_timeout_us && self.sample_loss(lane) {
+        while waited < self.send_timeout_us && self.sample_loss(quality) {
             waited = 2 * waited + RETRANSMIT_US;
         }
         waited.min(self.send_timeout_us)

@@ -16,6 +16,8 @@ use crate::trace::EventKind;
 pub(crate) struct CommittedState {
     /// The state after the last committed transaction that any server has applied.
     pub(crate) database: Database,
+    /// False if `database` is no longer updated.
+    pub(super) tracks_database: bool,
     /// The highest established epoch and its leader.
     pub(crate) established: Option<(Epoch, ServerId)>,
     owners: PageMap<SessionId, ClientId>,
@@ -28,6 +30,7 @@ impl CommittedState {
         let is_paxos = config.acceptors().next().is_some();
         CommittedState {
             database: if is_paxos { Database::default() } else { Database::initial() },
+            tracks_database: true,
             established: None,
             owners: config.clients.iter().map(|(id, client)| (client.session, *id)).collect(),
             timed_out: PageMap::new(),
@@ -75,7 +78,8 @@ impl CommittedState {
         let (known, zxid) = (self.database.last_zxid, database.last_zxid);
         // Before the first transaction, a server's tree differs from the initial one in its
         // configuration znode.
-        if (zxid > known || known == Zxid::ZERO) && checker.is_committed(sid, zxid) {
+        let is_newer = zxid > known || known == Zxid::ZERO;
+        if self.tracks_database && is_newer && checker.is_committed(sid, zxid) {
             self.database = database.clone();
         }
     }
