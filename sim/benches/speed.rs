@@ -44,7 +44,7 @@ fn cpu_time() -> Duration {
     nanos.map_or_else(|| START_TIME.elapsed(), Duration::from_nanos)
 }
 
-/// Creates a world as the fuzzer runs it: with all invariants, and without the lab's committed tree.
+/// Creates a world as the fuzzer does: with all invariants, and without the lab's committed tree.
 fn world(seed: u64) -> World {
     World::new(Arc::new(SimConfig::with_voters(VOTERS, seed)), BugSet::default())
         .expect("empty disks are valid")

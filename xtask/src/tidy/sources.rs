@@ -135,7 +135,7 @@ fn is_crate_root(path: &Path) -> bool {
     let parts: Vec<_> = path.iter().map(|part| part.to_string_lossy()).collect();
     match parts.iter().map(AsRef::as_ref).collect::<Vec<&str>>()[..] {
         [_, "src", "lib.rs" | "main.rs"] | [_, "build.rs"] => true,
-        [.., "benches", _, "main.rs"] => true,
+        [.., "benches", _, "main.rs"] | ["native", "tests", "embedded_page", "lib.rs"] => true,
         [_, "src", "bin", _, "main.rs"] | [_, "process", _, "src", "main.rs"] => true,
         ["xtask", _, "src", "main.rs"] | [_, "tests" | "examples", _, "main.rs"] => true,
         // Other integration tests run only if they are modules of `main.rs`.
