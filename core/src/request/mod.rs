@@ -24,6 +24,7 @@ use bytes::Bytes;
 use crate::txn::Id;
 use crate::types::{Path, ServerId, SessionId, Xid};
 use crate::wire::client::{self, OpCode};
+use crate::wire::message::Message;
 use crate::wire::quorum::{PacketKind, QuorumPacket, RequestData};
 
 #[doc(hidden)]
@@ -98,17 +99,39 @@ impl Request {
 
     /// Encodes the request as a REQUEST packet for the leader.
     pub fn to_packet(&self) -> QuorumPacket {
-        let data = RequestData {
-            session: self.session,
-            cxid: self.cxid,
-            op: self.op.to_wire(),
-            body: self.body.clone(),
-        };
         QuorumPacket {
             kind: PacketKind::Request,
             zxid: QuorumPacket::NO_ZXID,
-            data: Some(data.encode()),
+            data: Some(self.to_data().encode()),
             auth: Some(self.auth.clone()),
+        }
+    }
+
+    /// Returns the encoding of [`Request::to_packet`], without building the packet.
+    pub(crate) fn to_message(&self) -> Message {
+        self.to_data().to_message(&self.auth)
+    }
+
+    fn to_data(&self) -> RequestData {
+        let Request { session, cxid, op, .. } = *self;
+        RequestData { session, cxid, op: op.to_wire(), body: self.body.clone() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::limits::ZERO_COPY_BYTES_MIN;
+
+    #[test]
+    fn forwarded_message_equals_encoded_packet() {
+        let ip = Id { scheme: "ip".into(), id: "10.0.0.1".into() };
+        for len in [0, 5, ZERO_COPY_BYTES_MIN - 1, ZERO_COPY_BYTES_MIN] {
+            for auth in [vec![], vec![ip.clone(), ip.clone()]] {
+                let body = Bytes::from(vec![7; len]);
+                let request = Request { body, auth, ..Request::expire_session(SessionId(9)) };
+                assert_eq!(request.to_message().into_bytes(), request.to_packet().encode());
+            }
         }
     }
 }

@@ -66,11 +66,25 @@ impl FrameBuffer {
     /// # Panics
     /// If fewer than `n` bytes are buffered.
     pub fn take(&mut self, n: usize) -> Bytes {
-        assert!(n <= self.len());
+        self.unread().split_to(n)
+    }
+
+    /// Discards the next `n` bytes, which must be buffered.
+    pub(super) fn skip(&mut self, n: usize) {
+        let unread = self.unread();
+        unread.advance(n);
+        if unread.is_empty() {
+            // Release the chunk's memory.
+            *unread = Bytes::new();
+        }
+    }
+
+    /// Moves all unread bytes into `chunk` and returns it.
+    fn unread(&mut self) -> &mut Bytes {
         if !self.gathered.is_empty() {
             self.chunk = Bytes::from(core::mem::take(&mut self.gathered));
         }
-        self.chunk.split_to(n)
+        &mut self.chunk
     }
 
     /// Consumes the next frame and returns its payload, or `None` if it is incomplete.

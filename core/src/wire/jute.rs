@@ -10,7 +10,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use bytes::{Buf, Bytes};
 
-use super::message::Message;
+use super::message::{Message, OwnBytes};
 use crate::limits::ZERO_COPY_BYTES_MIN;
 
 /// An error from decoding a jute record. Offsets are relative to the start of the record.
@@ -71,6 +71,7 @@ pub struct Reader {
 
 impl Reader {
     /// Creates a reader that accepts buffers and strings of up to `length_max` bytes.
+    #[inline]
     pub fn new(bytes: Bytes, length_max: usize) -> Reader {
         Reader { bytes, offset: 0, length_max }
     }
@@ -81,6 +82,7 @@ impl Reader {
     }
 
     /// Returns the number of bytes remaining.
+    #[inline]
     pub fn remaining(&self) -> usize {
         self.bytes.len() - self.offset
     }
@@ -103,6 +105,7 @@ impl Reader {
     ///
     /// # Errors
     /// `Short` if fewer than 4 bytes remain.
+    #[inline]
     pub fn int(&mut self) -> Result<i32, JuteError> {
         Ok(i32::from_be_bytes(self.array()?))
     }
@@ -111,6 +114,7 @@ impl Reader {
     ///
     /// # Errors
     /// `Short` if fewer than 8 bytes remain.
+    #[inline]
     pub fn long(&mut self) -> Result<i64, JuteError> {
         Ok(i64::from_be_bytes(self.array()?))
     }
@@ -152,11 +156,15 @@ impl Reader {
     /// # Errors
     /// `Short` or `UnreasonableLength`.
     pub fn java_string(&mut self) -> Result<Option<Cow<'_, str>>, JuteError> {
+        Ok(self.slice()?.map(decode_java_string))
+    }
+
+    /// Reads a buffer or an undecoded string as a slice. Returns `None` for null.
+    #[inline]
+    pub(super) fn slice(&mut self) -> Result<Option<&[u8]>, JuteError> {
         let Some(length) = self.length()? else { return Ok(None) };
         let start = self.advance(length)?;
-        let bytes = &self.bytes[start..start + length];
-        let valid = core::str::from_utf8(bytes);
-        Ok(Some(valid.map_or_else(|_| Cow::Owned(join_surrogates(bytes)), Cow::Borrowed)))
+        Ok(Some(&self.bytes[start..start + length]))
     }
 
     /// Reads a [`Reader::java_string`] that must not be null, such as a path in a transaction.
@@ -197,6 +205,7 @@ impl Reader {
         Ok(Some(elements))
     }
 
+    #[inline]
     fn length(&mut self) -> Result<Option<usize>, JuteError> {
         let offset = self.offset;
         let length = self.int()?;
@@ -212,13 +221,16 @@ impl Reader {
     }
 
     fn array<const N: usize>(&mut self) -> Result<[u8; N], JuteError> {
-        let start = self.advance(N)?;
-        let mut array = [0; N];
-        array.copy_from_slice(&self.bytes[start..start + N]);
-        Ok(array)
+        let (offset, rest) = (self.offset, &self.bytes[self.offset..]);
+        let Some(array) = rest.first_chunk() else {
+            return Err(JuteError::Short { offset, need: N, have: rest.len() });
+        };
+        self.offset += N;
+        Ok(*array)
     }
 
     /// Advances by `need` bytes and returns the previous offset.
+    #[inline]
     fn advance(&mut self, need: usize) -> Result<usize, JuteError> {
         let (offset, have) = (self.offset, self.remaining());
         if need > have {
@@ -226,6 +238,14 @@ impl Reader {
         }
         self.offset += need;
         Ok(offset)
+    }
+}
+
+/// Decodes the bytes of a [`Reader::java_string`].
+pub(super) fn decode_java_string(bytes: &[u8]) -> Cow<'_, str> {
+    match core::str::from_utf8(bytes) {
+        Ok(text) => Cow::Borrowed(text),
+        Err(_) => Cow::Owned(join_surrogates(bytes)),
     }
 }
 
@@ -255,26 +275,31 @@ fn join_surrogates(mut bytes: &[u8]) -> String {
 /// Encodes jute fields in sequence.
 #[derive(Clone, Debug, Default)]
 pub struct Writer {
-    out: Message,
+    /// The bytes written so far, excluding the shared value.
+    own: Vec<u8>,
+    /// A shared value, and the offset in `own` at which it is inserted.
+    shared: Option<(usize, Bytes)>,
 }
 
 impl Writer {
     /// Creates an empty writer with room for `capacity` bytes.
     pub fn with_capacity(capacity: usize) -> Writer {
-        Writer { out: Message { own: Vec::with_capacity(capacity), shared: None } }
+        Writer { own: Vec::with_capacity(capacity), shared: None }
     }
 
     /// Writes a boolean as one byte.
     pub fn boolean(&mut self, value: bool) {
-        self.out.own.push(u8::from(value));
+        self.own.push(u8::from(value));
     }
 
     /// Writes a big-endian `i32`.
+    #[inline]
     pub fn int(&mut self, value: i32) {
         self.raw(&value.to_be_bytes());
     }
 
     /// Writes a big-endian `i64`.
+    #[inline]
     pub fn long(&mut self, value: i64) {
         self.raw(&value.to_be_bytes());
     }
@@ -292,12 +317,17 @@ impl Writer {
 
     /// Writes a buffer. The first large buffer of a message is shared instead of copied.
     pub fn shared_buffer(&mut self, value: Option<&Bytes>) {
-        match value {
-            Some(value) if value.len() >= ZERO_COPY_BYTES_MIN && self.out.shared.is_none() => {
-                self.length(value.len());
-                self.out.shared = Some((self.out.own.len(), value.clone()));
-            }
-            _ => self.buffer(value.map(Bytes::as_ref)),
+        let Some(value) = value else { return self.int(-1) };
+        self.length(value.len());
+        self.shared_raw(value);
+    }
+
+    /// Like [`Writer::shared_buffer`], but without a length prefix.
+    pub(super) fn shared_raw(&mut self, value: &Bytes) {
+        if value.len() >= ZERO_COPY_BYTES_MIN && self.shared.is_none() {
+            self.shared = Some((self.own.len(), value.clone()));
+        } else {
+            self.raw(value);
         }
     }
 
@@ -320,18 +350,19 @@ impl Writer {
     }
 
     /// Writes raw bytes without a length prefix.
+    #[inline]
     pub fn raw(&mut self, bytes: &[u8]) {
-        self.out.own.extend_from_slice(bytes);
+        self.own.extend_from_slice(bytes);
     }
 
     /// Returns the encoded bytes.
     pub fn finish(self) -> Bytes {
-        self.out.into_bytes()
+        self.into_message().into_bytes()
     }
 
     /// Returns the encoded bytes as a [`Message`], without copying a shared buffer.
     pub fn into_message(self) -> Message {
-        self.out
+        Message { own: OwnBytes::Heap(self.own), shared: self.shared }
     }
 
     /// Fills in the length prefix and returns the frame.
@@ -347,10 +378,11 @@ impl Writer {
     /// # Panics
     /// If the writer was not created by [`Writer::frame`].
     pub fn into_frame(mut self) -> Message {
-        let length = self.out.size().checked_sub(4).expect("frame has a length prefix");
+        let size = self.own.len() + self.shared.as_ref().map_or(0, |(_, value)| value.len());
+        let length = size.checked_sub(4).expect("frame has a length prefix");
         let length = i32::try_from(length).expect("frame length fits in an i32");
-        self.out.own[..4].copy_from_slice(&length.to_be_bytes());
-        self.out
+        self.own[..4].copy_from_slice(&length.to_be_bytes());
+        self.into_message()
     }
 
     /// Creates a writer for a frame of about `capacity` bytes. Complete it with

@@ -9,13 +9,17 @@ use bytes::Bytes;
 
 use super::frame::FrameBuffer;
 use super::jute::{JuteError, Reader, Writer};
-use super::message::Message;
-use crate::limits::{JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX};
+use super::message::{INLINE_LEN, Message, OwnBytes};
+use crate::limits::{JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX, ZERO_COPY_BYTES_MIN};
 use crate::txn::Id;
 use crate::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 
 /// The protocol version sent in LEADERINFO and LearnerInfo.
 pub const PROTOCOL_VERSION: i32 = 0x1_0000;
+/// The length of a packet's type and zxid, in bytes.
+const HEADER_LEN: usize = 12;
+/// The bytes after the header of a packet whose payload and identities are null.
+const NULL_FIELDS: [u8; 8] = [0xff; 8];
 
 wire_enum! {
     /// The type of a quorum packet.
@@ -144,6 +148,10 @@ impl QuorumPacket {
 
     /// Encodes the packet as a [`Message`], without copying a large payload.
     pub fn to_message(&self) -> Message {
+        let copies_data = self.data.as_ref().is_some_and(|data| data.len() < ZERO_COPY_BYTES_MIN);
+        if !copies_data && self.auth.is_none() {
+            return self.to_inline_message();
+        }
         let ids: usize = self.auth.iter().flatten().map(Id::encoded_len).sum();
         let mut out = Writer::with_capacity(20 + Writer::capacity_for(self.data.as_ref()) + ids);
         out.int(self.kind.to_wire());
@@ -154,6 +162,16 @@ impl QuorumPacket {
             None => out.int(-1),
         }
         out.into_message()
+    }
+
+    /// Encodes a packet without identities, sharing its payload.
+    fn to_inline_message(&self) -> Message {
+        let length = |data: &Bytes| i32::try_from(data.len()).expect("length fits in an i32");
+        let mut own = [0xff; INLINE_LEN];
+        own[..4].copy_from_slice(&self.kind.to_wire().to_be_bytes());
+        own[4..12].copy_from_slice(&self.zxid.to_wire().to_be_bytes());
+        own[12..16].copy_from_slice(&self.data.as_ref().map_or(-1, length).to_be_bytes());
+        Message { own: OwnBytes::Inline(own), shared: self.data.clone().map(|data| (16, data)) }
     }
 
     /// Decodes the next packet from `buffer`, or returns `None` if it is incomplete.
@@ -174,6 +192,14 @@ impl QuorumPacket {
     ) -> Result<Option<QuorumPacket>, QuorumError> {
         let Some(kind) = read_i32_at(buffer.peek(), 0) else { return Ok(None) };
         let kind = PacketKind::from_wire(kind).ok_or(QuorumError::UnknownKind { kind })?;
+        if let Some((_, zxid)) = QuorumPacket::peek_header(buffer)
+            && buffer.peek()[HEADER_LEN..].first_chunk() == Some(&NULL_FIELDS)
+            && max >= INLINE_LEN
+        {
+            // Most packets are ACK and COMMIT, which have only a header.
+            buffer.skip(INLINE_LEN);
+            return Ok(Some(QuorumPacket::new(kind, zxid, None)));
+        }
         let Some(length) = packet_len(buffer.peek(), max)? else { return Ok(None) };
         let mut input = Reader::new(buffer.take(length), JUTE_MAX_BUFFER_PEER);
         input.int()?;
@@ -190,7 +216,7 @@ impl QuorumPacket {
     /// # Errors
     /// [`QuorumError`] if a length is invalid. The connection must then be closed.
     pub fn skip(buffer: &mut FrameBuffer, max: usize) -> Result<bool, QuorumError> {
-        Ok(packet_len(buffer.peek(), max)?.map(|length| buffer.take(length)).is_some())
+        Ok(packet_len(buffer.peek(), max)?.map(|length| buffer.skip(length)).is_some())
     }
 
     /// Returns the type and zxid of the next packet without consuming it.
@@ -207,7 +233,7 @@ fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
         Some(end) if end > max => Err(QuorumError::TooLong { length: end, max }),
         end => Ok(end),
     };
-    let Some(mut end) = field_end(12)? else { return Ok(None) };
+    let Some(mut end) = field_end(HEADER_LEN)? else { return Ok(None) };
     let Some(count) = read_i32_at(bytes, end) else { return Ok(None) };
     end += 4;
     // ZooKeeper does not limit the identities of a client, so only the packet's size does.
@@ -446,12 +472,28 @@ pub struct RequestData {
 impl RequestData {
     /// Encodes the payload.
     pub fn encode(&self) -> Bytes {
-        let mut out = Writer::with_capacity(16 + self.body.len());
+        let mut out = Writer::with_capacity(16 + Writer::capacity_for(Some(&self.body)));
+        self.write(&mut out);
+        out.finish()
+    }
+
+    /// Encodes the whole REQUEST packet, without copying a large body.
+    pub(crate) fn to_message(&self, auth: &[Id]) -> Message {
+        let ids: usize = auth.iter().map(Id::encoded_len).sum();
+        let mut out = Writer::with_capacity(36 + Writer::capacity_for(Some(&self.body)) + ids);
+        out.int(PacketKind::Request.to_wire());
+        out.long(QuorumPacket::NO_ZXID.to_wire());
+        out.length(16 + self.body.len());
+        self.write(&mut out);
+        out.vector(auth, |out, id| id.write(out));
+        out.into_message()
+    }
+
+    fn write(&self, out: &mut Writer) {
         out.long(self.session.0);
         out.int(self.cxid.0);
         out.int(self.op);
-        out.raw(&self.body);
-        out.finish()
+        out.shared_raw(&self.body);
     }
 
     /// Decodes the payload.

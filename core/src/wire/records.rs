@@ -3,8 +3,9 @@
 //! Source: `zookeeper.jute`, module `org.apache.zookeeper.data`.
 
 use alloc::vec::Vec;
+use smol_str::SmolStr;
 
-use super::jute::{JuteError, Reader, Writer};
+use super::jute::{JuteError, Reader, Writer, decode_java_string};
 use crate::txn::{Acl, Id};
 use crate::types::{SessionId, WallMs, Zxid};
 
@@ -96,11 +97,20 @@ impl Id {
     /// # Errors
     /// Any error of [`Reader::java_string`].
     pub fn read(input: &mut Reader) -> Result<Id, JuteError> {
-        // Treat null as empty. ACL validation rejects an empty scheme, and kazoo sends null for an
-        // empty id, as in its `CREATOR_ALL_ACL`.
-        let scheme = input.java_string()?.as_deref().unwrap_or_default().into();
-        Ok(Id { scheme, id: input.java_string()?.as_deref().unwrap_or_default().into() })
+        Ok(Id { scheme: read_id_part(input)?, id: read_id_part(input)? })
     }
+}
+
+/// Reads a scheme or an id. Those that occur in most writes need no decoding.
+fn read_id_part(input: &mut Reader) -> Result<SmolStr, JuteError> {
+    // Treat null as empty. ACL validation rejects an empty scheme, and kazoo sends null for an
+    // empty id, as in its `CREATOR_ALL_ACL`.
+    Ok(match input.slice()?.unwrap_or_default() {
+        b"world" => SmolStr::new_static("world"),
+        b"anyone" => SmolStr::new_static("anyone"),
+        b"ip" => SmolStr::new_static("ip"),
+        other => SmolStr::new(decode_java_string(other)),
+    })
 }
 
 impl Acl {

@@ -8,6 +8,7 @@ use bytes::Bytes;
 
 use crate::config::Ensemble;
 use crate::process::Effect;
+use crate::request::Request;
 use crate::server::Context;
 use crate::trace::{Event, RoleExitReason, SyncMode};
 use crate::txn::LogRecord;
@@ -27,6 +28,13 @@ impl Context<'_> {
         let bytes = message.size() as u64;
         self.push(Effect::Send { conn, message });
         bytes
+    }
+
+    /// Sends a client request to the leader as REQUEST, and records a trace event.
+    pub(super) fn forward(&mut self, conn: ConnId, to: ServerId, request: &Request) {
+        let (kind, zxid) = (PacketKind::Request, QuorumPacket::NO_ZXID);
+        self.event(|| Event::PacketSent { to, kind, zxid });
+        self.push(Effect::Send { conn, message: request.to_message() });
     }
 }
 

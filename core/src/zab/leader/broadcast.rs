@@ -13,7 +13,6 @@ use bytes::Bytes;
 use super::PacketError;
 use super::learners::{LearnerState, Learners, SyncTarget};
 use crate::config::Ensemble;
-use crate::process::Effect;
 use crate::request::Request;
 use crate::request::pipeline::Pipeline;
 use crate::request::reaper::Reaper;
@@ -264,7 +263,6 @@ impl Broadcast {
         let packet = packet::proposal(&record);
         ctx.record_proposed_config(&record);
         let ticket = ctx.append(record);
-        let message = packet.to_message();
         for (conn, handler) in &mut learners.handlers {
             if !handler.is_forwarded() || !handler.receives_proposals() {
                 continue;
@@ -272,12 +270,8 @@ impl Broadcast {
             if handler.inject_missed_proposal(ctx) {
                 continue;
             }
-            let to = handler.sid;
             handler.unacked.get_or_insert((zxid, ctx.now.mono));
-            ctx.event(|| Event::PacketSent { to, kind: packet.kind, zxid });
-            let adapted = handler.adapt_packet(&packet);
-            let message = adapted.map_or_else(|| message.clone(), |packet| packet.to_message());
-            ctx.push(Effect::Send { conn: *conn, message });
+            handler.send(ctx, *conn, &packet);
         }
         if !self.inject_early_own_ack(ctx, learners, zxid) {
             self.own_acks.push_back((ticket, zxid));

@@ -129,7 +129,7 @@ impl LearnerHandler {
     }
 
     /// Returns a replacement for `packet` if this learner needs a different encoding.
-    pub(super) fn adapt_packet(&self, packet: &QuorumPacket) -> Option<QuorumPacket> {
+    fn adapt_packet(&self, packet: &QuorumPacket) -> Option<QuorumPacket> {
         self.zookeeper_role.and_then(|_| packet::encode_for_zookeeper(packet))
     }
 

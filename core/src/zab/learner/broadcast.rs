@@ -129,7 +129,7 @@ impl Broadcast {
         if request.op == OpCode::Sync {
             self.syncs.push_back((request.session, request.cxid));
         }
-        leader.send(ctx, &request.to_packet());
+        ctx.forward(leader.conn, leader.sid, request);
     }
 
     /// Returns whether a sync request is waiting for the leader's reply.

@@ -31,7 +31,7 @@ use discovery::Discovery;
 use duplicates::DuplicateFilter;
 use synchronization::Synchronization;
 use touches::SessionTouches;
-use txn_update::{AckQueue, TxnUpdate};
+use txn_update::{AckQueue, Commit, TxnUpdate, decode_record};
 
 /// A server in the FOLLOWING or OBSERVING state.
 #[derive(Clone, Debug, Hash)]
@@ -120,6 +120,10 @@ impl Learner {
             }
             (AwaitingUpToDate(phase), kind) if TxnUpdate::is_txn_packet(kind) => {
                 phase.on_update(TxnUpdate::decode(packet)?)?
+            }
+            (Broadcast(_), Kind::Proposal) => acks.log(ctx, leader, decode_record(packet)?)?,
+            (Broadcast(phase), Kind::Commit) => {
+                phase.commit(ctx, leader, role, Commit { zxid: packet.zxid, designated: None })?;
             }
             (Broadcast(phase), kind) if TxnUpdate::is_txn_packet(kind) => {
                 phase.on_update(ctx, leader, role, acks, TxnUpdate::decode(packet)?)?;
