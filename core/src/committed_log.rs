@@ -37,8 +37,8 @@ impl CommittedLog {
         while self.records.len() > self.count_max
             || (self.bytes > COMMITTED_LOG_BYTES_MAX && self.records.len() > 1)
         {
-            let oldest = self.records.pop_front();
-            self.bytes -= oldest.map_or(0, |oldest| oldest.encoded.len());
+            self.bytes -= self.records[0].encoded.len();
+            self.records.pop_front();
         }
     }
 

@@ -353,6 +353,15 @@ impl Clients {
         }
     }
 
+    /// Returns whether [`Clients::on_applied`] needs the changes of the next transaction.
+    pub(crate) fn needs_changes(&self) -> bool {
+        #[cfg(feature = "audit")]
+        if self.audit.is_on {
+            return true;
+        }
+        !self.watches.is_empty()
+    }
+
     /// Fires the watches of an applied transaction, then replies to the requesting client.
     pub fn on_applied(&mut self, ctx: &mut ClientContext, header: &TxnHeader, applied: &Applied) {
         #[cfg(feature = "audit")]

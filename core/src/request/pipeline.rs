@@ -159,7 +159,7 @@ impl Pipeline {
 
     fn record(&mut self, header: TxnHeader, txn: Txn) -> LogRecord {
         self.last_proposed = header.zxid;
-        self.prepared.apply(&header, &txn);
+        self.prepared.apply_with(&header, &txn, false);
         let digest = match txn {
             // Omit the digest, because ZooKeeper would misparse it as the absent list of ephemeral
             // paths.

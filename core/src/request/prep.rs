@@ -131,7 +131,7 @@ fn prep_multi(
         });
         let part = match part {
             Ok(part) => {
-                attempt.apply(&context.header, &part);
+                attempt.apply_with(&context.header, &part, false);
                 part
             }
             Err(code) => {

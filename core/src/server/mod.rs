@@ -248,8 +248,13 @@ impl Context<'_> {
         loop {
             self.answer_syncs(syncs);
             let torn = self.prepare_torn_snapshot();
-            let Some(done) = self.store.apply_next(limit) else { break };
-            let AppliedTxn { header, op, ends_session, applied } = done;
+            // An injected bug answers reads, which can set watches, before it fires the watches.
+            let lists_changes = self.clients.needs_changes() || !self.policy.events_precede_replies;
+            let Some(AppliedTxn { header, op, ends_session, ref applied }) =
+                self.store.apply_next(limit, lists_changes)
+            else {
+                break;
+            };
             self.inject_torn_snapshot(torn);
             if let Some(tracker) = tracker.as_deref_mut().filter(|_| ends_session) {
                 tracker.remove(header.session);
@@ -257,7 +262,7 @@ impl Context<'_> {
             let (zxid, session, error) = (header.zxid, header.session, applied.error);
             self.event(|| Event::Applied { zxid, op, session, error });
             let (clients, mut client_ctx) = self.client_context();
-            clients.on_applied(&mut client_ctx, &header, &applied);
+            clients.on_applied(&mut client_ctx, &header, applied);
         }
     }
 

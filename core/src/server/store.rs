@@ -251,14 +251,15 @@ impl Store {
 
 /// Applying transactions to the tree.
 impl Store {
-    /// Applies the next pending transaction, unless it is after `limit`.
-    pub(super) fn apply_next(&mut self, limit: Zxid) -> Option<AppliedTxn> {
+    /// Applies the next pending transaction, unless it is after `limit`. [`Applied::changes`] is
+    /// empty unless `lists_changes` is set.
+    pub(super) fn apply_next(&mut self, limit: Zxid, lists_changes: bool) -> Option<AppliedTxn> {
         let whole = self.policy.window_has_what_was_synced;
         let record = self.history.pop_pending(limit, whole)?;
         self.snapshots.on_applied(record);
         let (header, op) = (record.header, record.txn.op().to_wire());
         let ends_session = matches!(record.txn, Txn::CloseSession { .. });
-        let applied = self.database.apply(&header, &record.txn);
+        let applied = self.database.apply_with(&header, &record.txn, lists_changes);
         let durable = self.last_durable();
         self.check_invariant(header.zxid <= durable, || {
             format!(

@@ -56,13 +56,27 @@ pub enum ChangeKind {
     DataChanged,
 }
 
+/// The changes of a transaction so far, or `None` if they are not needed.
+type Changes = Option<Vec<Change>>;
+
 impl Database {
     /// Applies one transaction.
     ///
     /// # Panics
     /// If a multi contains an invalid operation ([`Txn::is_multi_part`]), which decoders reject.
     pub fn apply(&mut self, header: &TxnHeader, txn: &Txn) -> Applied {
-        let mut changes = Vec::new();
+        self.apply_with(header, txn, true)
+    }
+
+    /// Like [`Database::apply`], but leaves [`Applied::changes`] empty unless `lists_changes` is
+    /// set.
+    pub(crate) fn apply_with(
+        &mut self,
+        header: &TxnHeader,
+        txn: &Txn,
+        lists_changes: bool,
+    ) -> Applied {
+        let mut changes = lists_changes.then(Vec::new);
         let outcome = match txn {
             Txn::Multi(parts) => Ok(Response::Multi(self.apply_multi(header, parts, &mut changes))),
             // A check outside a multi occurs only in a log written by a bug in ZooKeeper 3.8.0.
@@ -75,14 +89,14 @@ impl Database {
             Ok(result) => (ErrorCode::Ok.to_wire(), result),
             Err(error) => (error, Response::Empty),
         };
-        Applied { error, op: txn.op(), result, changes }
+        Applied { error, op: txn.op(), result, changes: changes.unwrap_or_default() }
     }
 
     fn apply_multi(
         &mut self,
         header: &TxnHeader,
         parts: &[Txn],
-        changes: &mut Vec<Change>,
+        changes: &mut Changes,
     ) -> Vec<MultiResult> {
         if parts.iter().any(|part| matches!(part, Txn::Error(_))) {
             return failed_multi_results(parts);
@@ -103,7 +117,7 @@ impl Database {
         &mut self,
         header: &TxnHeader,
         txn: &Txn,
-        changes: &mut Vec<Change>,
+        changes: &mut Changes,
     ) -> Result<Response, i32> {
         match txn {
             Txn::CreateSession { timeout_ms } => {
@@ -140,7 +154,7 @@ impl Database {
         &mut self,
         header: &TxnHeader,
         create: &CreateTxn,
-        changes: &mut Vec<Change>,
+        changes: &mut Changes,
     ) -> Result<Response, i32> {
         let (zxid, path) = (header.zxid, &create.path);
         let owner = match create.kind {
@@ -180,9 +194,11 @@ impl Database {
         let Some(acl) = self.tree.create(path, znode, &create.acl, on_parent) else {
             return Err(ErrorCode::NoNode.to_wire());
         };
-        let (acl, parent_acl) =
-            (self.tree.acls().get_shared(acl), self.tree.acls().get_shared(parent_acl));
-        changes.push(Change { kind: ChangeKind::Created, path: path.clone(), acl, parent_acl });
+        if let Some(changes) = changes {
+            let (acl, parent_acl) =
+                (self.tree.acls().get_shared(acl), self.tree.acls().get_shared(parent_acl));
+            changes.push(Change { kind: ChangeKind::Created, path: path.clone(), acl, parent_acl });
+        }
         Ok(match create.kind {
             CreateKind::Create => Response::Create { path: path.clone() },
             CreateKind::Create2 | CreateKind::Container | CreateKind::Ttl(_) => {
@@ -191,17 +207,19 @@ impl Database {
         })
     }
 
-    fn delete(&mut self, zxid: Zxid, path: &Path, changes: &mut Vec<Change>) -> Result<(), i32> {
+    fn delete(&mut self, zxid: Zxid, path: &Path, changes: &mut Changes) -> Result<(), i32> {
         let (parent, _) = path::split(path).ok_or(ErrorCode::BadArguments.to_wire())?;
         // Update pzxid even if the znode is missing, because a parent in a fuzzy snapshot may be
         // older than its children. It may also be newer, so never decrease pzxid.
         self.tree.update(parent, |parent| parent.pzxid = parent.pzxid.max(zxid));
         let list = |path: &str| self.tree.acls().get_shared(self.tree.get(path)?.acl);
-        let (acl, parent_acl) = (list(path), list(parent));
+        let acls = changes.is_some().then(|| (list(path), list(parent)));
         if !self.tree.remove(path) {
             return Err(ErrorCode::NoNode.to_wire());
         }
-        changes.push(Change { kind: ChangeKind::Deleted, path: path.clone(), acl, parent_acl });
+        if let (Some(changes), Some((acl, parent_acl))) = (changes, acls) {
+            changes.push(Change { kind: ChangeKind::Deleted, path: path.clone(), acl, parent_acl });
+        }
         Ok(())
     }
 
@@ -211,17 +229,24 @@ impl Database {
         path: &Path,
         data: Option<&Bytes>,
         version: i32,
-        changes: &mut Vec<Change>,
+        changes: &mut Changes,
     ) -> Result<Response, i32> {
+        let mut updated = None;
         self.tree.set_data(path, data.map(copy_if_small), |znode| {
             znode.version = version;
             znode.mzxid = header.zxid;
             znode.mtime = header.time;
+            updated = Some((znode.stat(), znode.acl));
         });
-        let znode = self.tree.get(path).ok_or(ErrorCode::NoNode.to_wire())?;
-        let (stat, acl) = (znode.stat(), self.tree.acls().get_shared(znode.acl));
-        let (kind, path) = (ChangeKind::DataChanged, path.clone());
-        changes.push(Change { kind, path, acl, parent_acl: None });
+        let (mut stat, acl) = updated.ok_or(ErrorCode::NoNode.to_wire())?;
+        if path.starts_with(path::QUOTA) {
+            // Quota accounting replaces the data that a client writes to a stats znode.
+            stat = self.tree.get(path).map_or(stat, Znode::stat);
+        }
+        if let Some(changes) = changes {
+            let (kind, acl) = (ChangeKind::DataChanged, self.tree.acls().get_shared(acl));
+            changes.push(Change { kind, path: path.clone(), acl, parent_acl: None });
+        }
         Ok(Response::Stat(stat))
     }
 
@@ -238,7 +263,7 @@ impl Database {
         session: SessionId,
         zxid: Zxid,
         listed: &[Path],
-        changes: &mut Vec<Change>,
+        changes: &mut Changes,
     ) {
         self.sessions.remove(&session);
         for path in listed {
@@ -290,28 +315,69 @@ mod tests {
     use super::*;
     use crate::types::{Epoch, WallMs, Xid};
 
+    fn create(path: &str, ephemeral: bool) -> Txn {
+        Txn::Create(CreateTxn {
+            path: path.into(),
+            data: None,
+            acl: Vec::new(),
+            kind: CreateKind::Create,
+            ephemeral,
+            parent_cversion: -1,
+        })
+    }
+
+    fn set(path: &str) -> Txn {
+        let data = Some(Bytes::from_static(b"x"));
+        Txn::SetData { path: path.into(), data, version: 1, reconfig: false }
+    }
+
+    fn header(counter: u32) -> TxnHeader {
+        let zxid = Zxid::new(Epoch(1), counter);
+        TxnHeader { session: SessionId(7), cxid: Xid(0), zxid, time: WallMs(0) }
+    }
+
+    #[test]
+    fn omitting_changes_affects_nothing_else() {
+        let delete = Txn::Delete { path: "/a".into(), container: false };
+        let end = Txn::CloseSession { paths: None };
+        let txns = [create("/a", false), set("/a"), delete, create("/b", true), end];
+        let (mut listing, mut omitting) = (Database::initial(), Database::initial());
+        for (counter, txn) in (1..).zip(&txns) {
+            let listed = listing.apply(&header(counter), txn);
+            assert_eq!(listed.changes.len(), 1);
+            let omitted = omitting.apply_with(&header(counter), txn, false);
+            assert_eq!(omitted, Applied { changes: Vec::new(), ..listed });
+            assert_eq!(omitting, listing);
+        }
+    }
+
+    #[test]
+    fn set_data_on_quota_stats_returns_the_recounted_length() {
+        let stats = "/zookeeper/quota/a/zookeeper_stats";
+        let mut database = Database::initial();
+        let paths = ["/a", "/zookeeper/quota/a", "/zookeeper/quota/a/zookeeper_limits", stats];
+        for (counter, path) in (1..).zip(paths) {
+            assert_eq!(database.apply(&header(counter), &create(path, false)).error, 0);
+        }
+        let result = database.apply(&header(5), &set(stats)).result;
+        let znode = database.tree.get(stats).expect("znode exists");
+        assert_eq!(znode.data.as_deref(), Some(&b"count=1,bytes=0"[..]));
+        assert_eq!(result, Response::Stat(znode.stat()));
+    }
+
     #[test]
     fn deletes_nested_ephemerals_on_session_close() {
-        let session = SessionId(7);
         let mut database = Database::initial();
-        let make = |path: &str| {
-            Txn::Create(CreateTxn {
-                path: path.into(),
-                data: None,
-                acl: Vec::new(),
-                kind: CreateKind::Create,
-                ephemeral: true,
-                parent_cversion: -1,
-            })
-        };
-        let end = Txn::CloseSession { paths: None };
-        let txns = [Txn::CreateSession { timeout_ms: 4000 }, make("/a"), make("/a/b"), end];
+        let txns = [
+            Txn::CreateSession { timeout_ms: 4000 },
+            create("/a", true),
+            create("/a/b", true),
+            Txn::CloseSession { paths: None },
+        ];
         let before = database.tree.node_count();
         let mut changes = Vec::new();
         for (counter, txn) in (1..).zip(&txns) {
-            let zxid = Zxid::new(Epoch(1), counter);
-            let header = TxnHeader { session, cxid: Xid(0), zxid, time: WallMs(0) };
-            changes = database.apply(&header, txn).changes;
+            changes = database.apply(&header(counter), txn).changes;
         }
         assert_eq!((changes.len(), &*changes[0].path), (1, "/a"));
         assert_eq!(database.tree.node_count(), before);

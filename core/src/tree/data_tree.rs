@@ -190,14 +190,11 @@ impl DataTree {
         if !AclCache::is_loadable(znode.acl) {
             return Err(LoadError::AclKey { key: znode.acl.0 });
         }
-        if !key.is_root() {
-            let Some(parent) = self.node_mut(key.parent) else {
-                return Err(LoadError::NoParent { path });
-            };
-            parent.znode.children += 1;
+        if !key.is_root() && !self.update_node(key.parent, &mut |it| it.znode.children += 1) {
+            return Err(LoadError::NoParent { path });
         }
         self.acls.acquire_key(znode.acl);
-        self.insert_node(&path, Znode { children: 0, ..znode });
+        self.insert_node(&path, key, Znode { children: 0, ..znode });
         Ok(())
     }
 
@@ -237,9 +234,9 @@ impl DataTree {
         path: &Path,
         znode: Znode,
         acl: &[crate::txn::Acl],
-        on_parent: impl FnOnce(&mut Znode),
+        mut on_parent: impl FnMut(&mut Znode),
     ) -> Option<AclKey> {
-        let (parent, _) = path::split(path)?;
+        let (parent, name) = path::split(path)?;
         let is_counted = self.update(parent, |parent| {
             parent.children += 1;
             on_parent(parent);
@@ -247,7 +244,7 @@ impl DataTree {
         is_counted.then(|| {
             let acl = self.acls.acquire(acl);
             let bytes = znode.data_len() as i64;
-            self.insert_node(path, Znode { acl, ..znode });
+            self.insert_node(path, PathKey { parent, name }, Znode { acl, ..znode });
             self.recount_if_quota_node(path);
             self.update_usage(path, 1, bytes);
             acl
@@ -263,8 +260,8 @@ impl DataTree {
         if self.get(path).is_none() {
             return false;
         }
-        let above = self.node_mut(parent).expect("every znode but the root has a parent");
-        above.znode.children -= 1;
+        let has_parent = self.update_node(parent, &mut |parent| parent.znode.children -= 1);
+        assert!(has_parent, "every znode but the root has a parent");
         let mut to_remove = alloc::vec![Path::from(path)];
         while let Some(path) = to_remove.pop() {
             to_remove.extend(self.children(&path).map(|name| join(&path, name)));
@@ -275,13 +272,8 @@ impl DataTree {
     }
 
     /// Updates a znode's stat. Returns false if the znode does not exist.
-    pub(super) fn update(&mut self, path: &str, change: impl FnOnce(&mut Znode)) -> bool {
-        let Some(node) = self.node_mut(path) else { return false };
-        let before = node.digest();
-        change(&mut node.znode);
-        let after = node.update_digest(path);
-        self.digest = self.digest.wrapping_sub(before).wrapping_add(after);
-        true
+    pub(super) fn update(&mut self, path: &str, mut change: impl FnMut(&mut Znode)) -> bool {
+        self.update_with_digest(path, &mut |node| change(&mut node.znode))
     }
 
     /// Sets a znode's data and updates its stat, if the znode exists.
@@ -289,7 +281,7 @@ impl DataTree {
         &mut self,
         path: &str,
         data: Option<Bytes>,
-        change: impl FnOnce(&mut Znode),
+        change: impl FnMut(&mut Znode),
     ) {
         if let Some(grown) = self.write_data(path, data, change) {
             self.recount_if_quota_node(path);
@@ -301,18 +293,18 @@ impl DataTree {
     pub(super) fn write_data(
         &mut self,
         path: &str,
-        data: Option<Bytes>,
-        change: impl FnOnce(&mut Znode),
+        mut data: Option<Bytes>,
+        mut change: impl FnMut(&mut Znode),
     ) -> Option<i64> {
-        let node = self.node_mut(path)?;
-        let before = node.digest();
-        let grown = data.as_ref().map_or(0, Bytes::len) as i64 - node.znode.data_len() as i64;
-        node.set_data(path, data);
-        change(&mut node.znode);
-        let after = node.update_digest(path);
-        self.data_size = self.data_size.wrapping_add_signed(grown);
-        self.digest = self.digest.wrapping_sub(before).wrapping_add(after);
-        Some(grown)
+        let mut grown = None;
+        self.update_with_digest(path, &mut |node| {
+            let before = node.znode.data_len() as i64;
+            node.set_data(path, data.take());
+            grown = Some(node.znode.data_len() as i64 - before);
+            change(&mut node.znode);
+        });
+        self.data_size = self.data_size.wrapping_add_signed(grown?);
+        grown
     }
 
     /// Sets a znode's ACL and updates its stat. Returns false if the znode does not exist.
@@ -320,7 +312,7 @@ impl DataTree {
         &mut self,
         path: &str,
         acl: &[crate::txn::Acl],
-        change: impl FnOnce(&mut Znode),
+        mut change: impl FnMut(&mut Znode),
     ) -> bool {
         let Some(before) = self.get(path).map(|znode| znode.acl) else { return false };
         // Acquire before releasing, so that an unchanged ACL keeps its key.
@@ -351,16 +343,28 @@ impl DataTree {
     fn add_config(&mut self) {
         let acl = self.acls.acquire(&[world_anyone(READ)]);
         self.update(path::ZOOKEEPER, |parent| parent.children += 1);
+        let key = PathKey::of(path::CONFIG).expect("valid znode path");
         // Java sets this znode's ACL with version -1.
-        self.insert_node(&path::CONFIG.into(), Znode { aversion: -1, ..built_in_znode(acl) });
+        self.insert_node(&path::CONFIG.into(), key, Znode { aversion: -1, ..built_in_znode(acl) });
     }
 
-    fn node_mut(&mut self, path: &str) -> Option<&mut Node> {
-        self.nodes.get_mut(PathKey::of(path)?)
+    /// Changes a znode without updating any digest. Returns false if the znode does not exist.
+    fn update_node(&mut self, path: &str, change: &mut dyn FnMut(&mut Node)) -> bool {
+        PathKey::of(path).is_some_and(|key| self.nodes.update(key, change))
+    }
+
+    /// Changes a znode and updates the digests. Returns false if the znode does not exist.
+    fn update_with_digest(&mut self, path: &str, change: &mut dyn FnMut(&mut Node)) -> bool {
+        let Some(key) = PathKey::of(path) else { return false };
+        self.nodes.update(key, &mut |node| {
+            let before = node.digest();
+            change(node);
+            self.digest = self.digest.wrapping_sub(before).wrapping_add(node.update_digest(path));
+        })
     }
 
     /// Inserts a znode and updates the indexes. The parent's child count must already include it.
-    fn insert_node(&mut self, path: &Path, znode: Znode) {
+    fn insert_node(&mut self, path: &Path, key: PathKey<'_>, znode: Znode) {
         match znode.owner() {
             Owner::Session(session) => {
                 self.ephemerals.insert((session, path.clone()), ());
@@ -376,7 +380,7 @@ impl DataTree {
         let node = Node::new(path, znode);
         self.digest = self.digest.wrapping_add(node.digest());
         self.data_size += size(path, &node.znode);
-        self.nodes.insert(PathKey::of(path).expect("valid znode path"), node);
+        self.nodes.insert(key, node);
     }
 
     /// Removes one znode and updates the indexes. Returns the length of its data.

@@ -66,11 +66,17 @@ impl<V: Clone> Overlay<V> {
         }
     }
 
-    pub(super) fn get_mut(&mut self, key: PathKey<'_>) -> Option<&mut V> {
-        match self.writer {
-            Some(writer) => self.copy_on_write_slot(key, writer)?.as_mut(),
-            None => self.base.get_mut(key),
+    /// Calls `change` once on the value for `key`. Returns false if the key is not present.
+    pub(super) fn update(&mut self, key: PathKey<'_>, change: &mut dyn FnMut(&mut V)) -> bool {
+        let Some(writer) = self.writer else { return self.base.get_mut(key).map(change).is_some() };
+        if let Some((zxid, value)) = self.changes.get_mut(key) {
+            *zxid = writer;
+            return value.as_mut().map(change).is_some();
         }
+        let Some(mut value) = self.base.get(key).cloned() else { return false };
+        change(&mut value);
+        self.changes.insert(key, (writer, Some(value)));
+        true
     }
 
     /// Inserts an entry. The key must not be present.
@@ -85,7 +91,11 @@ impl<V: Clone> Overlay<V> {
 
     pub(super) fn remove(&mut self, key: PathKey<'_>) -> Option<V> {
         let removed = match self.writer {
-            Some(writer) => self.copy_on_write_slot(key, writer)?.take()?,
+            Some(writer) => {
+                let removed = self.get(key)?.clone();
+                self.changes.insert(key, (writer, None));
+                removed
+            }
             None => self.base.remove(key)?,
         };
         self.len -= 1;
@@ -119,16 +129,6 @@ impl<V: Clone> Overlay<V> {
         assert!(self.changes.len() + other.changes.len() == 0, "overlays cannot be compared");
         self.base.unshared_keys(&other.base)
     }
-
-    /// Returns the overlay's slot for `key`, copying the value from the base on first use.
-    fn copy_on_write_slot(&mut self, key: PathKey<'_>, writer: Zxid) -> Option<&mut Option<V>> {
-        if self.changes.get(key).is_none() {
-            self.changes.insert(key, (writer, Some(self.base.get(key)?.clone())));
-        }
-        let (zxid, value) = self.changes.get_mut(key)?;
-        *zxid = writer;
-        Some(value)
-    }
 }
 
 #[cfg(test)]
@@ -143,7 +143,7 @@ mod tests {
         match map.get(key) {
             None => map.insert(key, zxid),
             Some(_) if zxid.is_multiple_of(2) => _ = map.remove(key),
-            Some(_) => *map.get_mut(key).expect("key exists") += zxid,
+            Some(_) => assert!(map.update(key, &mut |value| *value += zxid)),
         }
     }
 

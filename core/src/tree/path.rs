@@ -26,8 +26,10 @@ pub fn is_valid(path: &str) -> bool {
         return true;
     }
     let Some(relative) = path.strip_prefix('/') else { return false };
-    let mut names = relative.as_bytes().split(|byte| *byte == b'/');
-    names.all(|name| !matches!(name, b"" | b"." | b"..")) && !path.chars().any(is_forbidden)
+    let is_name = |name: &[u8]| !matches!(name, b"" | b"." | b"..");
+    let is_printable_ascii = path.bytes().all(|byte| matches!(byte, b' '..=b'~'));
+    relative.as_bytes().split(|byte| *byte == b'/').all(is_name)
+        && (is_printable_ascii || !path.chars().any(is_forbidden))
 }
 
 /// Returns whether `path` is one of the four built-in znodes, which cannot be deleted.

@@ -329,6 +329,11 @@ impl WatchTable {
         }
     }
 
+    /// Returns whether no watch is set.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.by_path.is_empty()
+    }
+
     /// Returns the total number of watches. A persistent watch counts as both a data and a child
     /// watch.
     pub fn count(&self) -> u64 {
