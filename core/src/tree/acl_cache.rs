@@ -48,6 +48,8 @@ pub struct AclCache {
     keys: PageMap<Arc<[Acl]>, AclKey>,
     /// The highest key ever used by an ACL or a znode, initially 0.
     key_max: i64,
+    /// The key that was acquired last, initially 0. Consecutive creates usually have the same ACL.
+    last_acquired: i64,
 }
 
 #[derive(Clone, Debug)]
@@ -135,13 +137,22 @@ impl AclCache {
         if list.is_empty() {
             return AclKey::OPEN;
         }
-        if let Some(&key) = self.keys.get(list) {
-            self.acquire_key(key);
-            return key;
+        let last = AclKey(self.last_acquired);
+        if let Some(entry) = self.lists.get_mut(&last).filter(|entry| *entry.list == *list) {
+            entry.ref_count += 1;
+            return last;
         }
+        let key = self.keys.get(list).copied().unwrap_or_else(|| self.add(list.into()));
+        self.acquire_key(key);
+        self.last_acquired = key.0;
+        key
+    }
+
+    /// Stores an ACL under a new key, without any reference.
+    fn add(&mut self, list: Arc<[Acl]>) -> AclKey {
         self.key_max += 1;
-        let (key, list) = (AclKey(self.key_max), Arc::from(list));
-        self.lists.insert(key, Entry { list: Arc::clone(&list), ref_count: 1 });
+        let key = AclKey(self.key_max);
+        self.lists.insert(key, Entry { list: Arc::clone(&list), ref_count: 0 });
         self.keys.insert(list, key);
         key
     }

@@ -12,7 +12,9 @@ use bytes::Bytes;
 
 use super::Database;
 use super::acl_cache::AclKey;
+use super::data_tree::Creation;
 use super::path;
+use super::path_map::PathKey;
 use super::znode::{Owner, Znode};
 use crate::limits::COPY_OUT_MAX;
 use crate::txn::{Acl, CreateKind, CreateTxn, Txn, TxnHeader};
@@ -167,7 +169,7 @@ impl Database {
         };
         // An out-of-range TTL crashes ZooKeeper; here the transaction fails.
         let owner = owner.encode().ok_or(ErrorCode::BadArguments.to_wire())?;
-        let (parent, _) = path::split(path).ok_or(ErrorCode::BadArguments.to_wire())?;
+        let (parent, name) = path::split(path).ok_or(ErrorCode::BadArguments.to_wire())?;
         let (carried, mut parent_acl) = (create.parent_cversion, AclKey::OPEN);
         // Only ever advance cversion, which wraps around after 2147483647. During replay the parent
         // and its pzxid may be newer than this transaction.
@@ -179,20 +181,21 @@ impl Database {
                 parent.pzxid = zxid;
             }
         };
-        if let Some(existing) = self.tree.get(path) {
-            let acl = existing.acl;
-            self.tree.update(parent, on_parent);
-            if acl != AclKey::OPEN && self.tree.acls().get(acl).is_none() {
-                // A fuzzy snapshot contained the znode but not its ACL.
-                self.tree.set_acl(path, &create.acl, |_| {});
-            }
-            return Err(ErrorCode::NodeExists.to_wire());
-        }
         let data = create.data.as_ref().map(copy_if_small);
         let znode = Znode::new(data, AclKey::OPEN, zxid, header.time, owner);
         let stat = znode.stat();
-        let Some(acl) = self.tree.create(path, znode, &create.acl, on_parent) else {
-            return Err(ErrorCode::NoNode.to_wire());
+        let key = PathKey { parent, name };
+        let acl = match self.tree.create(path, key, znode, &create.acl, on_parent) {
+            Creation::Created(acl) => acl,
+            Creation::NoParent => return Err(ErrorCode::NoNode.to_wire()),
+            Creation::Exists => {
+                let acl = self.tree.get(path).map_or(AclKey::OPEN, |existing| existing.acl);
+                if acl != AclKey::OPEN && self.tree.acls().get(acl).is_none() {
+                    // A fuzzy snapshot contained the znode but not its ACL.
+                    self.tree.set_acl(path, &create.acl, |_| {});
+                }
+                return Err(ErrorCode::NodeExists.to_wire());
+            }
         };
         if let Some(changes) = changes {
             let (acl, parent_acl) =

@@ -32,6 +32,16 @@ pub struct DataTree {
     data_size: u64,
 }
 
+/// The result of [`DataTree::create`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Creation {
+    /// The znode was created, and its ACL has this key.
+    Created(AclKey),
+    /// The znode exists and is unchanged, but its parent's stat was updated.
+    Exists,
+    NoParent,
+}
+
 impl DataTree {
     /// Creates a tree without a root, into which a snapshot can be loaded.
     pub fn empty() -> DataTree {
@@ -194,7 +204,7 @@ impl DataTree {
             return Err(LoadError::NoParent { path });
         }
         self.acls.acquire_key(znode.acl);
-        self.insert_node(&path, key, Znode { children: 0, ..znode });
+        self.insert_node(&path, key, Znode { children: 0, ..znode }, None);
         Ok(())
     }
 
@@ -227,28 +237,32 @@ impl DataTree {
         Ok(())
     }
 
-    /// Creates a znode at an unused path and updates its parent's stat. Returns the key assigned to
-    /// `acl`, or `None` if the parent does not exist.
+    /// Updates the stat of the parent of `path`, and creates the znode unless it exists. `key` is
+    /// the split form of `path`.
     pub(super) fn create(
         &mut self,
         path: &Path,
+        key: PathKey<'_>,
         znode: Znode,
         acl: &[crate::txn::Acl],
         mut on_parent: impl FnMut(&mut Znode),
-    ) -> Option<AclKey> {
-        let (parent, name) = path::split(path)?;
-        let is_counted = self.update(parent, |parent| {
+    ) -> Creation {
+        let has_parent = self.update(key.parent, |parent| {
             parent.children += 1;
             on_parent(parent);
         });
-        is_counted.then(|| {
-            let acl = self.acls.acquire(acl);
-            let bytes = znode.data_len() as i64;
-            self.insert_node(path, PathKey { parent, name }, Znode { acl, ..znode });
-            self.recount_if_quota_node(path);
-            self.update_usage(path, 1, bytes);
-            acl
-        })
+        if !has_parent {
+            return Creation::NoParent;
+        }
+        let bytes = znode.data_len() as i64;
+        let Some(acl) = self.insert_node(path, key, znode, Some(acl)) else {
+            // This happens only during replay over a fuzzy snapshot.
+            self.update_node(key.parent, &mut |parent| parent.znode.children -= 1);
+            return Creation::Exists;
+        };
+        self.recount_if_quota_node(path);
+        self.update_usage(path, 1, bytes);
+        Creation::Created(acl)
     }
 
     /// Removes a znode and its descendants. Returns false if it does not exist.
@@ -341,11 +355,11 @@ impl DataTree {
     }
 
     fn add_config(&mut self) {
-        let acl = self.acls.acquire(&[world_anyone(READ)]);
         self.update(path::ZOOKEEPER, |parent| parent.children += 1);
         let key = PathKey::of(path::CONFIG).expect("valid znode path");
         // Java sets this znode's ACL with version -1.
-        self.insert_node(&path::CONFIG.into(), key, Znode { aversion: -1, ..built_in_znode(acl) });
+        let znode = Znode { aversion: -1, ..built_in_znode(AclKey::OPEN) };
+        self.insert_node(&path::CONFIG.into(), key, znode, Some(&[world_anyone(READ)]));
     }
 
     /// Changes a znode without updating any digest. Returns false if the znode does not exist.
@@ -364,8 +378,27 @@ impl DataTree {
     }
 
     /// Inserts a znode and updates the indexes. The parent's child count must already include it.
-    fn insert_node(&mut self, path: &Path, key: PathKey<'_>, znode: Znode) {
-        match znode.owner() {
+    /// `acl`, if given, replaces the znode's ACL. Returns the ACL's key, or `None` without any
+    /// change if the path is in use.
+    fn insert_node(
+        &mut self,
+        path: &Path,
+        key: PathKey<'_>,
+        znode: Znode,
+        acl: Option<&[crate::txn::Acl]>,
+    ) -> Option<AclKey> {
+        let (owner, size, mut acl_key) = (znode.owner(), size(path, &znode), znode.acl);
+        let node = Node::new(path, znode);
+        let digest = node.digest();
+        let mut on_insert = |node: &mut Node| {
+            // The digest does not cover the ACL.
+            acl_key = acl.map_or(acl_key, |list| self.acls.acquire(list));
+            node.znode.acl = acl_key;
+        };
+        if !self.nodes.insert_new(key, node, &mut on_insert) {
+            return None;
+        }
+        match owner {
             Owner::Session(session) => {
                 self.ephemerals.insert((session, path.clone()), ());
             }
@@ -377,10 +410,9 @@ impl DataTree {
         if let Some(subtree) = quota_root_of_limits_node(path) {
             self.quota_roots.insert(subtree.into(), ());
         }
-        let node = Node::new(path, znode);
-        self.digest = self.digest.wrapping_add(node.digest());
-        self.data_size += size(path, &node.znode);
-        self.nodes.insert(key, node);
+        self.digest = self.digest.wrapping_add(digest);
+        self.data_size += size;
+        Some(acl_key)
     }
 
     /// Removes one znode and updates the indexes. Returns the length of its data.
@@ -542,15 +574,22 @@ mod tests {
         let mut tree = DataTree::initial();
         let (zxid, time) = (Zxid(1), WallMs(1));
         let znode = || Znode::new(None, AclKey::OPEN, zxid, time, 0);
-        tree.create(&"/a".into(), znode(), &[world_anyone(31)], |_| {}).expect("root exists");
-        tree.create(&"/b".into(), znode(), &[world_anyone(31)], |_| {}).expect("root exists");
+        let create = |tree: &mut DataTree, path: &str, perms| {
+            let key = PathKey::of(path).expect("valid path");
+            tree.create(&path.into(), key, znode(), &[world_anyone(perms)], |_| {})
+        };
+        assert_eq!(create(&mut tree, "/a", 31), Creation::Created(AclKey(2)));
+        assert_eq!(create(&mut tree, "/b", 31), Creation::Created(AclKey(2)));
+        assert_eq!(create(&mut tree, "/b", 7), Creation::Exists);
+        assert_eq!(create(&mut tree, "/x/y", 7), Creation::NoParent);
+        assert_eq!(tree.get("/").expect("root exists").children, 3);
         assert_eq!(tree.get("/a").expect("znode exists").acl, AclKey(2));
         assert_eq!(tree.get("/b").expect("znode exists").acl, AclKey(2));
         assert!(tree.set_acl("/a", &[world_anyone(1)], |_| {}));
         assert_eq!(tree.get("/a").expect("znode exists").acl, AclKey(1), "reuses the config ACL");
         assert!(tree.remove("/b"));
         assert_eq!(tree.acls().len(), 1);
-        tree.create(&"/c".into(), znode(), &[world_anyone(31)], |_| {}).expect("root exists");
+        create(&mut tree, "/c", 31);
         assert_eq!(tree.get("/c").expect("znode exists").acl, AclKey(3), "keys are not reused");
     }
 }

@@ -42,10 +42,7 @@ impl<V: Clone> Overlay<V> {
         self.base = other.base.clone();
         self.writer = Some(writer);
         if self.changes.len() >= SWEEP_THRESHOLD + 2 * self.swept_len {
-            let all = core::mem::take(&mut self.changes);
-            for (key, change) in all.iter_from("").filter(|(_, (zxid, _))| *zxid > applied) {
-                self.changes.insert(key, change.clone());
-            }
+            self.changes = self.changes.filtered(|(zxid, _)| *zxid > applied);
             self.swept_len = self.changes.len();
         }
     }
@@ -79,14 +76,32 @@ impl<V: Clone> Overlay<V> {
         true
     }
 
-    /// Inserts an entry. The key must not be present.
-    pub(super) fn insert(&mut self, key: PathKey<'_>, value: V) {
-        let before = match self.writer {
-            Some(writer) => self.changes.insert(key, (writer, Some(value))).and_then(|it| it.1),
-            None => self.base.insert(key, value),
+    /// Inserts an entry unless `key` is present, and returns whether it did. Calls `on_insert` on
+    /// the value just before it is inserted.
+    pub(super) fn insert_new(
+        &mut self,
+        key: PathKey<'_>,
+        value: V,
+        on_insert: &mut dyn FnMut(&mut V),
+    ) -> bool {
+        let mut value = Some(value);
+        let mut take = || {
+            on_insert(value.as_mut()?);
+            value.take()
         };
-        assert!(before.is_none(), "key must not be present");
-        self.len += 1;
+        match self.writer {
+            None => self.base.upsert(key, &mut |found| if found.is_none() { take() } else { None }),
+            Some(writer) => self.changes.upsert(key, &mut |found| match found {
+                Some((_, Some(_))) => None,
+                Some(removed) => {
+                    *removed = (writer, take());
+                    None
+                }
+                None => self.base.get(key).is_none().then(|| (writer, take())),
+            }),
+        }
+        self.len += usize::from(value.is_none());
+        value.is_none()
     }
 
     pub(super) fn remove(&mut self, key: PathKey<'_>) -> Option<V> {
@@ -140,10 +155,12 @@ mod tests {
 
     /// Inserts a missing key, and removes or updates an existing one.
     fn write(map: &mut Overlay<u64>, key: PathKey<'_>, zxid: u64) {
-        match map.get(key) {
-            None => map.insert(key, zxid),
-            Some(_) if zxid.is_multiple_of(2) => _ = map.remove(key),
-            Some(_) => assert!(map.update(key, &mut |value| *value += zxid)),
+        let is_missing = map.get(key).is_none();
+        assert_eq!(map.insert_new(key, zxid, &mut |_| {}), is_missing);
+        match is_missing {
+            true => {}
+            false if zxid.is_multiple_of(2) => _ = map.remove(key),
+            false => assert!(map.update(key, &mut |value| *value += zxid)),
         }
     }
 

@@ -157,6 +157,17 @@ impl<K, V> PageMap<K, V> {
 /// A callback that receives a key and its value in each of two maps.
 type Visitor<'f, 'a, K, V> = dyn FnMut(&'a K, Option<&'a V>, Option<&'a V>) + 'f;
 
+/// A callback that is called once, with the value for a key if there is one. If there is none, it
+/// may return a value to insert.
+pub(super) type Upsert<'f, V> = dyn FnMut(Option<&mut V>) -> Option<V> + 'f;
+
+/// Implements an [`Upsert`] that stores `value`, and leaves the previous value in its place.
+pub(super) fn replace_or_take<V>(found: Option<&mut V>, value: &mut Option<V>) -> Option<V> {
+    let Some(found) = found else { return value.take() };
+    mem::swap(found, value.as_mut()?);
+    None
+}
+
 impl<K: Clone, V: Clone> PageMap<K, V> {
     /// Returns a mutable reference to the value for `key`, copying any shared pages on its path.
     pub fn get_mut<Q: SearchKey<K> + ?Sized>(&mut self, key: &Q) -> Option<&mut V> {
@@ -180,19 +191,29 @@ impl<K: Clone, V: Clone> PageMap<K, V> {
     where
         K: Ord,
     {
+        let mut value = Some(value);
+        self.upsert(key, &mut |found| replace_or_take(found, &mut value));
+        value
+    }
+
+    /// Updates or inserts the value for `key` with one search. Returns whether it was inserted.
+    pub(super) fn upsert(&mut self, key: K, write: &mut Upsert<'_, V>) -> bool
+    where
+        K: Ord,
+    {
         let Some(root) = &mut self.root else {
-            self.root = Some(Arc::new(Page::Leaf([(key, value)].into())));
-            self.len = 1;
-            return None;
+            self.root = write(None).map(|value| Arc::new(Page::Leaf([(key, value)].into())));
+            self.len = usize::from(self.root.is_some());
+            return self.root.is_some();
         };
-        let (before, right) = Page::insert(Arc::make_mut(root), key, value);
+        let (is_inserted, right) = Page::upsert(Arc::make_mut(root), key, write);
         if let Some(right) = right {
             let bounds = (root.first_key().clone(), right.first_key().clone());
             let children = [(bounds.0, root.clone()), (bounds.1, right)];
             *root = Arc::new(Page::Branch(children.into()));
         }
-        self.len += usize::from(before.is_none());
-        before
+        self.len += usize::from(is_inserted);
+        is_inserted
     }
 
     /// Removes `key` and returns its value, if any.
@@ -231,34 +252,36 @@ impl<K: Clone, V: Clone> Page<K, V> {
         }
     }
 
-    /// Inserts into this subtree. Returns the previous value, and a new right sibling if this page
-    /// was split.
-    fn insert(&mut self, key: K, value: V) -> (Option<V>, Option<Arc<Self>>)
+    /// Updates or inserts a value in this subtree. Returns whether it was inserted, and a new right
+    /// sibling if this page was split.
+    fn upsert(&mut self, key: K, write: &mut Upsert<'_, V>) -> (bool, Option<Arc<Self>>)
     where
         K: Ord,
     {
         let at = match self {
-            Page::Leaf(entries) => match search(entries, &key) {
-                Ok(at) => return (Some(mem::replace(&mut entries[at].1, value)), None),
-                Err(at) => {
-                    if entries.len() == entries.capacity() {
-                        entries.reserve_exact(LEAF_GROWTH.min(entries.len()));
-                    }
-                    entries.insert(at, (key, value));
-                    at
+            Page::Leaf(entries) => {
+                let end = entries.len();
+                let found = if is_after(entries, &key) { Err(end) } else { search(entries, &key) };
+                let value = write(found.ok().map(|at| &mut entries[at].1));
+                let (Err(at), Some(value)) = (found, value) else { return (false, None) };
+                if end == entries.capacity() {
+                    entries.reserve_exact(LEAF_GROWTH.min(end));
                 }
-            },
+                entries.insert(at, (key, value));
+                at
+            }
             Page::Branch(children) => {
-                let at = child_index(children, &key);
-                let (before, right) = Page::insert(Arc::make_mut(&mut children[at].1), key, value);
-                let Some(right) = right else { return (before, None) };
+                let last = children.len() - 1;
+                let at = if is_after(children, &key) { last } else { child_index(children, &key) };
+                let (is_inserted, right) = Arc::make_mut(&mut children[at].1).upsert(key, write);
+                let Some(right) = right else { return (is_inserted, None) };
                 children.insert(at + 1, (right.first_key().clone(), right));
                 at + 1
             }
         };
         // Split unevenly on appends, so that ascending keys such as sequential znodes fill pages.
         let appended = at + 1 == self.len();
-        (None, self.split_if_overfull(if appended { PAGE_MAX - PAGE_MIN } else { PAGE_MAX / 2 }))
+        (true, self.split_if_overfull(if appended { PAGE_MAX - PAGE_MIN } else { PAGE_MAX / 2 }))
     }
 
     /// Splits an overfull page after its first `split_at` entries and returns the right half.
@@ -322,6 +345,11 @@ fn merge_with_neighbor<K: Clone, V: Clone>(children: &mut Vec<Child<K, V>>, at: 
     if let Some(right) = page.split_if_overfull(PAGE_MAX / 2) {
         children.insert(left + 1, (right.first_key().clone(), right));
     }
+}
+
+/// Returns whether `key` sorts after all keys of a page, as a sequential znode does.
+fn is_after<K: Ord, V>(entries: &[(K, V)], key: &K) -> bool {
+    entries.last().is_some_and(|(last, _)| last < key)
 }
 
 fn search<K, V, Q: SearchKey<K> + ?Sized>(entries: &[(K, V)], key: &Q) -> Result<usize, usize> {

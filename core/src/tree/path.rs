@@ -26,10 +26,16 @@ pub fn is_valid(path: &str) -> bool {
         return true;
     }
     let Some(relative) = path.strip_prefix('/') else { return false };
-    let is_name = |name: &[u8]| !matches!(name, b"" | b"." | b"..");
-    let is_printable_ascii = path.bytes().all(|byte| matches!(byte, b' '..=b'~'));
-    relative.as_bytes().split(|byte| *byte == b'/').all(is_name)
-        && (is_printable_ascii || !path.chars().any(is_forbidden))
+    // Accept most paths in one pass without branches, which the compiler can vectorize.
+    let is_plain = |all, (before, byte): (u8, u8)| {
+        let is_suspect = (before == b'/') & ((byte == b'/') | (byte == b'.'));
+        all & (b' '..=b'~').contains(&byte) & !is_suspect
+    };
+    if path.bytes().zip(relative.bytes()).fold(true, is_plain) {
+        return !path.ends_with('/');
+    }
+    relative.split('/').all(|name| !matches!(name, "" | "." | ".."))
+        && !path.chars().any(is_forbidden)
 }
 
 /// Returns whether `path` is one of the four built-in znodes, which cannot be deleted.

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::name::{Name, NameRef};
-use super::page_map::PageMap;
+use super::page_map::{PageMap, Upsert, replace_or_take};
 use super::path;
 use crate::types::Path;
 
@@ -67,16 +67,36 @@ impl<V: Clone> PathMap<V> {
         self.by_parent.get_mut(key.parent)?.get_mut(&NameRef::new(key.name))
     }
 
-    /// Inserts a value and returns the previous one, if any.
-    pub(super) fn insert(&mut self, key: PathKey<'_>, value: V) -> Option<V> {
+    /// Inserts or replaces the value for `key`.
+    pub(super) fn insert(&mut self, key: PathKey<'_>, value: V) {
+        let mut value = Some(value);
+        self.upsert(key, &mut |found| replace_or_take(found, &mut value));
+    }
+
+    /// Updates or inserts the value for `key`.
+    pub(super) fn upsert(&mut self, key: PathKey<'_>, write: &mut Upsert<'_, V>) {
         let mut alone = PageMap::new();
         let siblings = self.by_parent.get_mut(key.parent).unwrap_or(&mut alone);
-        let before = siblings.insert(Name::new(key.name), value);
+        self.len += usize::from(siblings.upsert(Name::new(key.name), write));
         if !alone.is_empty() {
             self.by_parent.insert(key.parent.into(), alone);
         }
-        self.len += usize::from(before.is_none());
-        before
+    }
+
+    /// Returns a copy with only the values for which `keep` returns true.
+    pub(super) fn filtered(&self, keep: impl Fn(&V) -> bool) -> Self {
+        let mut copy = PathMap::default();
+        for (parent, siblings) in self.by_parent.iter() {
+            let mut kept = PageMap::new();
+            for (name, value) in siblings.iter().filter(|(_, value)| keep(value)) {
+                kept.upsert(name.clone(), &mut |_| Some(value.clone()));
+            }
+            if !kept.is_empty() {
+                copy.len += kept.len();
+                copy.by_parent.insert(parent.clone(), kept);
+            }
+        }
+        copy
     }
 
     pub(super) fn remove(&mut self, key: PathKey<'_>) -> Option<V> {
