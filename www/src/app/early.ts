@@ -7,13 +7,12 @@ import { isOpeningLesson, lessonRouteOf, routeOf } from "../ui/route";
 const lesson = lessonRouteOf(window.location.hash);
 const isOpening = lesson !== null && isOpeningLesson(lesson.address);
 
+// The opening lesson starts from recorded answers, so its scripts get the bandwidth first.
+if (lesson && !isOpening) preloadWorker();
+
 fetchFirst(wantedLanguage()).then(
-  () => {
-    // Any sooner, the WebAssembly module would take bandwidth from the scripts.
-    if (lesson && !isOpening) preloadWorker();
-    // The first instance loads locale data, which is best done while waiting for the network.
-    new Intl.PluralRules();
-  },
+  // The first instance loads locale data, which is best done while waiting for the network.
+  () => new Intl.PluralRules(),
   // main.ts requests the messages again and reports a failure.
   () => undefined,
 );

@@ -3,6 +3,9 @@ import type { ToWorker, WorkerMessage } from "./client";
 import init, { Core, lastPanic } from "./wasm/zablab_wasm.js";
 import address from "./wasm/zablab_wasm_bg.wasm?url";
 
+/** The page lays out and paints each progress report, so they must not be frequent. */
+const REPORT_MS = 250;
+
 const post = (message: WorkerMessage) => self.postMessage(message);
 
 /** Fetches the module and reports the download progress. */
@@ -16,12 +19,15 @@ async function fetchModule(): Promise<Response> {
   const total = plain && length > 0 ? length : null;
   if (!response.body) return response;
   let loaded = 0;
+  let reportedAt = -Infinity;
   const counted = response.body.pipeThrough(
     new TransformStream<Uint8Array, Uint8Array>({
       transform(chunk, out) {
         loaded += chunk.byteLength;
-        post({ is: "loading", loaded, total });
         out.enqueue(chunk);
+        if (performance.now() - reportedAt < REPORT_MS) return;
+        reportedAt = performance.now();
+        post({ is: "loading", loaded, total });
       },
     }),
   );
