@@ -86,7 +86,7 @@ export default defineConfig({
       // Otherwise Svelte's index pulls everything that any chunk uses into the first script.
       treeshake: {
         moduleSideEffects: [
-          { test: /svelte[\\/]src[\\/]internal[\\/]client[\\/]/, sideEffects: false },
+          { test: /svelte[\\/]src[\\/](internal[\\/]client|reactivity)[\\/]/, sideEffects: false },
         ],
       },
       checks: CHECKS,

@@ -79,7 +79,8 @@
               type="number"
               inputmode="decimal"
               step="any"
-              {...DURATION_RANGE}
+              min={DURATION_RANGE.min}
+              max={DURATION_RANGE.max}
               bind:value={() => pending.seconds ?? null, (seconds) => actions.setDuration(seconds)}
             />
           </label>

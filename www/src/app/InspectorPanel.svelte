@@ -1,7 +1,6 @@
 <!-- Holds the inspector: a column in a wide window, an overlay in a narrower one, and a bottom sheet on a phone. -->
 <script lang="ts">
   import { tick, untrack } from "svelte";
-  import { innerHeight, innerWidth } from "svelte/reactivity/window";
 
   import { t } from "../i18n/t.svelte";
   import type InspectorComponent from "../inspector/Inspector.svelte";
@@ -24,6 +23,8 @@
   let panel = $state<HTMLElement>();
   let inspector = $state<InspectorComponent>();
   let focusRequested = $state(false);
+  let innerWidth = $state(window.innerWidth);
+  let innerHeight = $state(window.innerHeight);
 
   // In rem.
   const MIN_WIDTH = 20;
@@ -31,17 +32,17 @@
   const MIN_HEIGHT = 10;
   const HEADER_AND_TIMELINE_HEIGHT = 8.5;
 
-  const maxWidth = $derived(Math.max(MIN_WIDTH, toRem(innerWidth.current) - MIN_STAGE_WIDTH));
+  const maxWidth = $derived(Math.max(MIN_WIDTH, toRem(innerWidth) - MIN_STAGE_WIDTH));
   const width = $derived(Math.max(MIN_WIDTH, Math.min(maxWidth, settings.inspectorWidth)));
 
   let chosenHeight = $state<number | null>(null);
-  const maxHeight = $derived(toRem(innerHeight.current) - HEADER_AND_TIMELINE_HEIGHT);
+  const maxHeight = $derived(toRem(innerHeight) - HEADER_AND_TIMELINE_HEIGHT);
   const height = $derived(Math.min(maxHeight, chosenHeight ?? maxHeight * 0.45));
 
   const open = $derived(workspace.inspectorOpen);
   const sheet = $derived(viewport.phone && !workspace.presenting);
 
-  function toRem(pixels = 0): number {
+  function toRem(pixels: number): number {
     void settings.textSize;
     return pixels / remInPixels();
   }
@@ -71,6 +72,8 @@
       void tick().then(onfocuslost);
   });
 </script>
+
+<svelte:window bind:innerWidth bind:innerHeight />
 
 {#if open || sheet}
   <aside

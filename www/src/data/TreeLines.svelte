@@ -29,7 +29,8 @@
 >
   {#each scene.owners as owner (owner.item.path)}
     {#if focus?.has(owner.client.host) && !owner.item.claim?.lost}
-      <rect class="spot" {...owner.area} rx="20" />
+      {@const { x, y, width, height } = owner.area}
+      <rect class="spot" {x} {y} {width} {height} rx="20" />
     {/if}
     {#if owner.item.znode}<path class="ownership" d={ownership(owner)} />{/if}
   {/each}

@@ -15,7 +15,16 @@
     numeric?: boolean;
     readonly?: boolean;
   };
-  let { value, label, onchange, unit = "", numeric = false, ...rest }: Props = $props();
+  let {
+    value,
+    label,
+    onchange,
+    unit = "",
+    numeric = false,
+    id,
+    placeholder,
+    readonly,
+  }: Props = $props();
 
   const errorId = $props.id();
   /** Text that has not been accepted yet. */
@@ -39,7 +48,9 @@
   <input
     class="input"
     class:unit
-    {...rest}
+    {id}
+    {placeholder}
+    {readonly}
     aria-label={unit ? `${label} (${unit})` : label}
     aria-invalid={issue !== null}
     aria-describedby={issue ? errorId : undefined}

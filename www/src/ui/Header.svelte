@@ -13,13 +13,13 @@
 </script>
 
 <header>
-  <svelte:element this={home ? "a" : "span"} class="brand" href={home}>
+  <a class="brand" href={home}>
     <svg viewBox="0 0 30 30" aria-hidden="true">
       <path class="badge" d="M15 3 25.4 9v12L15 27 4.6 21V9Z" />
       <path class="letter" d="M10 10.5h10L10 19.5h10" />
     </svg>
     <span class="name">Zablab</span>
-  </svelte:element>
+  </a>
   {@render children?.()}
   <div class="tools">{@render tools?.()}</div>
 </header>

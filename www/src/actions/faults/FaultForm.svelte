@@ -112,7 +112,14 @@
   {#if takesDuration(line)}
     <label class="field">
       {t("actions.duration.optional")}
-      <input name="seconds" type="number" step="any" {...DURATION_RANGE} bind:value={seconds} />
+      <input
+        name="seconds"
+        type="number"
+        step="any"
+        min={DURATION_RANGE.min}
+        max={DURATION_RANGE.max}
+        bind:value={seconds}
+      />
     </label>
   {/if}
   <p class="line" class:error={invalid ?? refusal} role="status">

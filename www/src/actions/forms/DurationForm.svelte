@@ -41,7 +41,8 @@
       type="number"
       inputmode="decimal"
       step="any"
-      {...DURATION_RANGE}
+      min={DURATION_RANGE.min}
+      max={DURATION_RANGE.max}
       aria-invalid={error !== null}
       data-autofocus
       bind:value={seconds}
