@@ -133,7 +133,7 @@ function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
     const item = hosts.find((one) => one.host === host);
     if (!item) return;
     const taken = [...hosts, ...notes].flatMap(({ boxes }) => boxes);
-    for (const obstacles of [taken, item.boxes]) {
+    for (const obstacles of [[...taken, layout.key], taken, item.boxes]) {
       for (const piece of pieces) {
         const points = pointsAround(item.box, piece.box, layout.width);
         const placed = placeLabel(layout, [piece], points, obstacles);

@@ -263,7 +263,10 @@ function statusItems({ status }: Layout, picture: Picture, { bugs }: SceneOption
   const marks = [
     { ...explained("status", 0, 0, sized(status.width, status.height, lines)), spoiler: true },
   ];
-  return [{ key: "status", origin: status, marks, box: status, boxes: [status] }];
+  const width = Math.max(...lines.map((line) => textWidth(line.text, line)));
+  const height = lines[1]?.text ? status.height : status.height / 2;
+  const box = { x: status.x + status.width - width, y: status.y, width, height };
+  return [{ key: "status", origin: status, marks, box, boxes: [status] }];
 }
 
 /** Positions along a link, from the middle outwards, and then beside it. */
@@ -325,7 +328,14 @@ function addNotes(scene: Scene, picture: Picture, sites?: SiteSupport): void {
         LABEL_SHARES.map((share) => pointBeside(link.track, share, offset)),
       );
       const selects = { kind: "way", a: link.a, b: link.b } as const;
-      add(`${link.name} ${index}`, placeLabel(layout, forms, points, taken), topic, selects);
+      // Links that only carry a message do not count, so that labels stay in place.
+      const working = linksOf(layout, { ...picture, flights: [] }, partition)
+        .filter(({ name, blocked }) => name !== link.name && blocked.includes(false))
+        .flatMap(({ track }) => segmentsOf(track.points));
+      const placed =
+        placeLabel(layout, forms, points, taken, working) ??
+        placeLabel(layout, forms, points, taken);
+      add(`${link.name} ${index}`, placed, topic, selects);
     });
   }
 
