@@ -65,3 +65,31 @@ test("captions stay for their reading time, and an action resumes an idle run", 
   await waitFor(page, () => window.zablab?.lab.picture?.servers[2]?.up === null);
   await close();
 });
+
+test("messages and the handle follow the cursor between two steps", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true });
+  await waitFor(page, () => window.zablab?.lab.playing);
+  await page.getByRole("slider").waitFor();
+  const [start, later, back] = await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    await lab.open("zablab script 1\ngiven servers 3\ngiven delay 150ms\n", ["start all"]);
+    while (!lab.picture?.flights.length) await lab.stepForward();
+    const { position } = lab;
+    await lab.stepForward();
+    const places = [];
+    // No timer runs in between, so the messages are not placed again.
+    for (const fraction of [0.01, 0.6, 0.01]) {
+      lab.seekPosition(position, fraction);
+      await new Promise<void>(queueMicrotask);
+      const [message, handle] = ["[data-message]", "[role=slider] .handle"].map((selector) =>
+        document.querySelector(selector)?.getBoundingClientRect(),
+      );
+      places.push({ message: [message?.x, message?.y], handle: handle?.x ?? NaN });
+    }
+    return places;
+  });
+  expect(later?.message).not.toEqual(start?.message);
+  expect(later?.handle).toBeGreaterThan(start?.handle ?? NaN);
+  expect(back).toEqual(start);
+  await close();
+});

@@ -22,7 +22,7 @@ import {
 } from "../src/stage/geometry";
 import { hitTest } from "../src/stage/hit";
 import { keyItem } from "../src/stage/key";
-import { placeMessages, positionAt } from "../src/stage/messages";
+import { boxAt, placeMessages, traveledBy } from "../src/stage/messages";
 import { accessibleLinkName, hostName } from "../src/stage/names";
 import { buildScene, type Scene } from "../src/stage/scene";
 import { statusForms } from "../src/stage/status";
@@ -373,9 +373,16 @@ describe("messages", () => {
       "1:4",
       "held",
     ]);
-    expect(positionAt(placed, 0.5)).toEqual(placed.point);
+    const boxWith = (progress: number) =>
+      boxAt(
+        placed,
+        traveledBy(placed, [
+          { flight: placed.message, progress, held: true, cut: false, lost: false },
+        ]),
+      );
+    expect(boxWith(0.5)).toEqual(placed.box);
     const { to } = placed.track;
-    expect(distance(positionAt(placed, 0.9), to)).toBeLessThan(distance(placed.point, to));
+    expect(distance(centerOf(boxWith(0.9)), to)).toBeLessThan(distance(centerOf(placed.box), to));
   });
 
   test("shrink in a burst and keep their order, but the selected one stays whole", () => {
@@ -481,7 +488,7 @@ describe("partitions", () => {
     if (!placed) throw new Error("not placed");
     const boundaries = scene.partition?.boundaries.flatMap(segmentsOf) ?? [];
     expect(
-      boundaries.some(([a, b]) => crosses(placed.track.from, positionAt(placed, 1), a, b)),
+      boundaries.some(([a, b]) => crosses(placed.track.from, centerOf(boxAt(placed, 1)), a, b)),
     ).toBe(false);
   });
 

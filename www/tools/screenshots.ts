@@ -64,9 +64,17 @@ async function openLab(browser: Browser, url: string, locale: string): Promise<P
   return page;
 }
 
+/** Playwright's own option would also finish the paused animations that hold elements in place. */
+const finishEasing = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    for (const animation of document.getAnimations())
+      if (animation.playState === "running") animation.finish();
+  });
+
 /** Takes a screenshot as RGBA pixels. Chromium omits the alpha channel of an opaque page. */
 async function captureFrame(page: Page, delay: number): Promise<Frame> {
-  const png = decode(await page.screenshot({ animations: "disabled" }));
+  await finishEasing(page);
+  const png = decode(await page.screenshot());
   const data = new Uint8ClampedArray(png.width * png.height * 4).fill(255);
   for (let pixel = 0; pixel < png.width * png.height; pixel += 1) {
     const start = pixel * png.channels;
@@ -108,7 +116,7 @@ async function saveDiagram(page: Page, path: string): Promise<void> {
   await page.keyboard.type(TOGGLE_DIAGRAM_AND_PANEL);
   const diagram = page.locator("section.diagram");
   await diagram.locator("[data-message]").first().waitFor({ state: "attached" });
-  await page.locator("main").screenshot({ path, animations: "disabled" });
+  await page.locator("main").screenshot({ path });
   await page.keyboard.type(TOGGLE_DIAGRAM_AND_PANEL);
   await diagram.waitFor({ state: "hidden" });
   await page.evaluate((position) => window.zablab.lab.seekPosition(position), position);
@@ -164,7 +172,8 @@ async function saveLivePictures(browser: Browser): Promise<void> {
           await lab.stepForward();
         await document.fonts.ready;
       });
-      await page.screenshot({ path: join(IMAGES, `live.${language}.png`), animations: "disabled" });
+      await finishEasing(page);
+      await page.screenshot({ path: join(IMAGES, `live.${language}.png`) });
       await page.close();
     }
   } finally {

@@ -152,14 +152,14 @@
         <Lazy load={() => import("../ui/SimulatorFailure.svelte")}>
           {#snippet children({ default: SimulatorFailure })}<SimulatorFailure {lab} />{/snippet}
         </Lazy>
-      {:else if !lab.picture}
+      {:else if !lab.stepPicture}
         <p class="loading" role="status">
           {t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}
         </p>
       {:else if workspace.view === "servers"}
         <Stage
           bind:this={stage}
-          picture={lab.picture}
+          picture={lab.picture ?? lab.stepPicture}
           selection={lab.selection}
           path={lab.shownPath}
           {truncated}

@@ -65,7 +65,7 @@ export function keepRun(lab: LabApi): void {
   if (previous !== null) untrack(() => lab.setPreviousRun(previous));
 
   const edits = $derived(lab.editCount);
-  const branch = $derived(lab.cursor.branch);
+  const branch = $derived(lab.stepPicture?.cursor.branch);
   /** The edit count of the stored link. A later view may refer to steps that the link lacks. */
   let storedEdits = -1;
 

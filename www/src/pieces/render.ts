@@ -77,7 +77,8 @@ function setText(element: Element, text: string): void {
   else if (node.nodeValue !== text) node.nodeValue = text;
 }
 
-function update(parent: Element, placed: Placed, old: Rendered | undefined): Rendered {
+/** Updates `old`, or creates an element that the caller must insert. */
+function update(placed: Placed, old: Rendered | undefined): Rendered {
   if (old && isSame(old, placed)) return old;
   const { mark, dx, dy } = placed;
   const reused = old && tagOf(old.mark) === tagOf(mark) ? old : undefined;
@@ -92,8 +93,7 @@ function update(parent: Element, placed: Placed, old: Rendered | undefined): Ren
   if (isText(mark)) setText(element, mark.text);
   const [x, y] = needsTransform(mark) ? [0, 0] : [dx, dy];
   const children = isGroup(mark) ? render(element, mark.marks, reused?.children, x, y) : [];
-  if (!old) parent.append(element);
-  else if (!reused) old.element.replaceWith(element);
+  if (!reused) old?.element.replaceWith(element);
   return { mark, dx, dy, element, attributes, children };
 }
 
@@ -105,7 +105,16 @@ export function render(
   x = 0,
   y = 0,
 ): Rendered[] {
-  const next = flatten(marks, x, y).map((placed, index) => update(parent, placed, previous[index]));
-  for (const { element } of previous.slice(next.length)) element.remove();
-  return next;
+  const placed = flatten(marks, x, y);
+  // The unchanged end keeps its elements when marks before it come or go.
+  let [count, oldCount] = [placed.length, previous.length];
+  for (; count > 0 && oldCount > 0; count -= 1, oldCount -= 1) {
+    if (!isSame(placed[count - 1] as Placed, previous[oldCount - 1] as Placed)) break;
+  }
+  const [changed, kept] = [previous.slice(0, oldCount), previous.slice(oldCount)];
+  const next = placed.slice(0, count).map((one, index) => update(one, changed[index]));
+  for (const { element } of next.slice(oldCount))
+    parent.insertBefore(element, kept[0]?.element ?? null);
+  for (const { element } of changed.slice(count)) element.remove();
+  return [...next, ...kept];
 }

@@ -1,55 +1,87 @@
 <!-- Draws the messages. Each is its own element, so that moving it repaints nothing else. -->
 <script lang="ts">
+  import type { FlightNow } from "../model/picture";
   import Marks from "../pieces/Marks.svelte";
-  import { fix, type Box } from "../pieces/marks";
+  import type { Point } from "../pieces/marks";
+  import { type Glide, glide } from "../ui/glide";
   import { outline } from "./backdrop";
   import { grown } from "./geometry";
-  import type { PlacedMessage } from "./messages";
+  import { boxAt, type PlacedMessage, traveledBy } from "./messages";
 
   type Props = {
     messages: readonly PlacedMessage[];
-    /** The current boxes, in the same order. */
-    boxes: readonly { box: Box }[];
+    /** The current progress of the messages. */
+    flights: readonly FlightNow[];
     /** Pixels per layout unit. */
     scale: number;
     selected: string | null;
-    /** Whether changes of position are eased. During playback that would only cost time. */
-    eased: boolean;
+    /** Whether the messages follow their progress, instead of staying where they were placed. */
+    moving: boolean;
+    /** Whether to avoid animation. */
+    reduced: boolean;
   };
-  let { messages, boxes, scale, selected, eased }: Props = $props();
+  let { messages, flights, scale, selected, moving, reduced }: Props = $props();
 
-  /** Without a GPU, a layer between two pixels is resampled in every frame. */
-  const snapped = (length: number): string =>
-    fix(Math.round(length * scale * devicePixelRatio) / devicePixelRatio);
+  /** The duration of the transition in the style sheet. */
+  const EASE_MS = 120;
 
-  function transformOf(index: number): string {
-    const { x = 0, y = 0 } = boxes[index]?.box ?? {};
-    return `translate(${snapped(x)}px, ${snapped(y)}px)`;
+  /** Text on a layer between two pixels is blurred. */
+  const snapped = (length: number): number =>
+    Math.round(length * scale * devicePixelRatio) / devicePixelRatio;
+
+  /** The rest of a message's way in pixels, with as many points as its track. */
+  const pathOf = (placed: PlacedMessage): Point[] =>
+    placed.track.points.map((_, index, { length }) => {
+      const { x, y } = boxAt(placed, index / (length - 1));
+      return { x: snapped(x), y: snapped(y) };
+    });
+
+  let glides: (Glide & { placed: PlacedMessage; element: HTMLElement })[] = [];
+
+  function follow({ children }: Element): void {
+    for (const { element, cancel } of glides) {
+      // A transition would start where the message was placed, and not where it has stopped.
+      if (!moving && element.isConnected) {
+        const transform = [getComputedStyle(element).transform, element.style.transform];
+        element.animate({ transform }, { duration: EASE_MS, easing: "ease-out" });
+      }
+      cancel();
+    }
+    glides = (moving && !reduced ? messages : []).map((placed, index) => {
+      const element = children[index] as HTMLElement;
+      return { placed, element, ...glide(element, pathOf(placed)) };
+    });
+    $effect(() => {
+      const now = flights;
+      for (const { placed, seek } of glides) seek(traveledBy(placed, now));
+    });
   }
 </script>
 
-{#each messages as { message, piece, form }, index (message.id)}
-  {@const { x, y, width, height } = piece.box}
-  <div
-    class:eased
-    data-message={message.id}
-    data-kind={message.kind}
-    data-form={form}
-    style:width="{width * scale}px"
-    style:height="{height * scale}px"
-    style:transform={transformOf(index)}
-  >
-    <svg viewBox="{x} {y} {width} {height}" aria-hidden="true">
-      {#if message.id === selected}
-        <path data-export="skip" d={outline(grown(piece.box, 5), height)} />
-      {/if}
-      <Marks marks={piece.marks} />
-    </svg>
-  </div>
-{/each}
+<div class:eased={!moving && !reduced} {@attach follow}>
+  {#each messages as { message, piece, form, box } (message.id)}
+    {@const { x, y, width, height } = piece.box}
+    <div
+      class="message"
+      data-message={message.id}
+      data-kind={message.kind}
+      data-form={form}
+      style:width="{width * scale}px"
+      style:height="{height * scale}px"
+      style:transform="translate({snapped(box.x)}px, {snapped(box.y)}px)"
+    >
+      <svg viewBox="{x} {y} {width} {height}" aria-hidden="true">
+        {#if message.id === selected}
+          <path data-export="skip" d={outline(grown(piece.box, 5), height)} />
+        {/if}
+        <Marks marks={piece.marks} />
+      </svg>
+    </div>
+  {/each}
+</div>
 
 <style>
-  div {
+  .message {
     position: absolute;
     top: 0;
     left: 0;
@@ -57,7 +89,7 @@
     will-change: transform;
   }
 
-  .eased {
+  .eased > .message {
     transition: transform 120ms ease-out;
   }
 

@@ -8,20 +8,19 @@
   import type { Picture, Selection } from "../model/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Box, Point } from "../pieces/marks";
-  import { buffered } from "../ui/buffered.svelte";
   import type { Anchor } from "../ui/views";
   import { remInPixels } from "../ui/viewport.svelte";
   import { backdrop, outline } from "./backdrop";
-  import { deduplicator } from "./cache";
+  import { Cache, deduplicator } from "./cache";
   import type { Dragged } from "./drag";
   import type DragLayerComponent from "./DragLayer.svelte";
-  import { grown, moved } from "./geometry";
+  import { grown } from "./geometry";
   import { boxOf, hitTest, isSame, type Hit } from "./hit";
   import { keyItem } from "./key";
   import { loadedSiteSupport } from "./load-sites.svelte";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
-  import { placeMessages, positionAt } from "./messages";
+  import { boxAt, placeMessages, traveledBy } from "./messages";
   import { accessibleLinkName, hostName } from "./names";
   import { buildScene, progressText, type Item, type Scene, type SceneOptions } from "./scene";
   import { statusForms } from "./status";
@@ -102,17 +101,18 @@
 
   const unit = $derived(remProbe ? remInPixels() / 16 : 1);
 
-  // The picture changes on every animation frame, but these change only with the step.
-  const servers = $derived(picture.servers);
-  const traffic = $derived(picture.flights.length);
-  const countdowns = $derived(
-    picture.faults?.ends?.map(({ at_us }) => Math.ceil((at_us - picture.at_us) / 1e5)).join(),
-  );
-  const stepPicture = buffered(() => {
-    void [servers, traffic, countdowns, overlay];
-    return untrack(() => picture);
+  /** The picture changes on every animation frame. This copy changes only with the step. */
+  let step = $state.raw(untrack(() => picture));
+  let lastParts: unknown[] = [];
+  let lastFraction = 0;
+  $effect.pre(() => {
+    const { servers, flights, faults, at_us, cursor } = picture;
+    const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
+    const parts = [servers, flights.length, countdowns, overlay];
+    if (parts.some((part, index) => part !== lastParts[index])) step = picture;
+    if (cursor.fraction > 0 && cursor.fraction !== lastFraction) moving = true;
+    [lastParts, lastFraction] = [parts, cursor.fraction];
   });
-  const step = $derived(stepPicture.current);
 
   // Many steps change nothing that is drawn.
   const keepScene = deduplicator<Scene | null>();
@@ -138,7 +138,9 @@
     });
   }
 
-  const items = $derived(scene ? [...scene.hosts, ...scene.notes] : []);
+  const keepers = new Cache<(item: Item) => Item>(64);
+  const keepItem = (item: Item): Item => keepers.get(item.key, deduplicator)(item);
+  const items = $derived(scene ? [...scene.hosts, ...scene.notes].map(keepItem) : []);
   /** Pixels per layout unit. */
   const scale = $derived(scene ? clientWidth / scene.layout.width : 1);
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
@@ -148,9 +150,8 @@
 
   // Messages are placed when they or the scene change, and whenever they come to rest. In between
   // they only glide, so that their forms do not flicker.
-  const fraction = $derived(picture.cursor.fraction);
   const messages = $derived.by(() => {
-    void [moving ? flights : step, reduced && fraction];
+    void [moving ? flights : step, reduced && picture];
     const options = { selected: selectedId, focus: highlighted };
     return scene
       ? placeMessages(
@@ -161,9 +162,6 @@
       : [];
   });
   $effect(() => {
-    if (fraction > 0) moving = true;
-  });
-  $effect(() => {
     if (!moving) return;
     let last = untrack(() => picture.cursor);
     const timer = setInterval(() => {
@@ -172,15 +170,13 @@
     }, SETTLE_MS);
     return () => clearInterval(timer);
   });
-  const symbolKey = $derived(scene && keyItem(scene, messages, keyMargin * 16));
-  const messageBoxes = $derived.by(() => {
-    const current = picture.flights;
-    return messages.map((placed) => {
-      const { id } = placed.message;
-      const progress = current.find(({ flight }) => flight.id === id)?.progress ?? 0;
-      return { id, box: moved(placed.piece.box, positionAt(placed, progress)) };
-    });
-  });
+  const symbolKey = $derived(scene && keepItem(keyItem(scene, messages, keyMargin * 16)));
+  const messageBoxes = $derived(
+    messages.map((placed) => ({
+      id: placed.message.id,
+      box: boxAt(placed, traveledBy(placed, picture.flights)),
+    })),
+  );
 
   function toViewport({ x, y, width, height }: Box): Anchor {
     const { left = 0, top = 0 } = root?.getBoundingClientRect() ?? {};
@@ -203,11 +199,13 @@
   const selectedBox = $derived(scene && boxOf(selection, scene, selectedId ? messageBoxes : []));
   $effect(() => {
     if (!onanchor) return;
-    const pills = messages.filter(({ message }) => message.id !== selectedId);
-    const others = [...items, ...pills].filter(({ box }) => box !== selectedBox);
     const anchor = selectedBox && {
       ...toViewport(grown(selectedBox, 6)),
-      obstacles: others.map(({ box }) => toViewport(box)),
+      obstacles: [
+        ...(scene?.hosts ?? []),
+        ...(scene?.notes ?? []),
+        ...messages.filter(({ message }) => message.id !== selectedId),
+      ].flatMap(({ box }) => (box === selectedBox ? [] : toViewport(box))),
     };
     untrack(() => onanchor(anchor));
   });
@@ -319,7 +317,7 @@
         {@const margin = layout.cardSize === "mini" ? 4 : 7}
         <path class="ring" data-export="skip" d={outline(grown(ring, margin), 13 + margin)} />
       {/if}
-      {#each symbolKey ? [...items, symbolKey] : items as { key, origin, marks } (key)}
+      {#each symbolKey ? [symbolKey, ...items] : items as { key, origin, marks } (key)}
         <g transform="translate({origin.x} {origin.y})" data-item={key}><Marks {marks} /></g>
       {/each}
     </svg>
@@ -344,10 +342,11 @@
     {/each}
     <MessageLayer
       {messages}
-      boxes={messageBoxes}
+      flights={picture.flights}
       {scale}
       selected={selectedId}
-      eased={!reduced && !moving}
+      {moving}
+      {reduced}
     />
     <p class="visually-hidden" data-spoiler data-export="skip">
       {statusForms(step, bugs)[0]}. {progressText(step)}

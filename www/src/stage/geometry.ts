@@ -151,6 +151,7 @@ export function leastCovering(
   let lowest = Infinity;
   for (const box of freeSpots(size, area, obstacles, 4)) {
     const away = near ? 1.5 * gapBetween(box, near) : 0.12 * distance(centerOf(box), middle);
+    if (away >= lowest) continue;
     const base = away + (isClear(box, obstacles, 14) ? 0 : 20);
     // The margin leaves room for the messages on a link that passes by.
     const padded = grown(box, 20);

@@ -8,6 +8,7 @@ import { icon } from "../pieces/icons";
 import { fix, sized, type Mark, type Piece } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
+import { cachePer } from "./cache";
 import { formatDuration, timeLeft, withTimeLeft } from "./flags";
 import type { Layout } from "./layout";
 import type { Partition } from "./partition";
@@ -99,6 +100,7 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
 }
 
 const CHEVRON_SPACING = 36;
+const chevronPaths = cachePer<string>(2);
 
 function chevrons(track: Track, backward: boolean): string {
   const count = Math.round(track.length / CHEVRON_SPACING);
@@ -133,7 +135,7 @@ export function linkMarks({ track, busy, blocked, down }: Link, width: number): 
   const marks: Mark[] = [{ d, stroke: "peg", width }];
   if (busy[0] !== busy[1] && width >= 8) {
     marks.push({
-      d: chevrons(track, busy[1]),
+      d: chevronPaths(track).get(String(busy[1]), () => chevrons(track, busy[1])),
       stroke: "muted",
       width: 1.5,
       cap: "round",

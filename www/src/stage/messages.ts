@@ -336,14 +336,18 @@ function pillOf(
   return messagePill(flight, { form, angle, state, stateText, small });
 }
 
-/** The center of a placed message after it has traveled on to `progress`. */
-export function positionAt(placed: PlacedMessage, progress: number): Point {
-  const { track, share, point } = placed;
-  const traveled = (progress - placed.progress) / (1 - placed.progress);
-  if (!(traveled > 0)) return point;
+/** The share of its remaining way that a message has traveled since it was placed. */
+export function traveledBy(placed: PlacedMessage, flights: readonly FlightNow[]): number {
+  const progress = flights.find(({ flight }) => flight.id === placed.message.id)?.progress ?? 0;
+  return progress > placed.progress ? (progress - placed.progress) / (1 - placed.progress) : 0;
+}
+
+/** The bounding box of a message that has traveled this share of its remaining way. */
+export function boxAt(placed: PlacedMessage, traveled: number): Box {
+  const { track, share, box } = placed;
   const [from, to] = [
     pointAt(track, share),
     pointAt(track, share + (placed.lastShare - share) * traveled),
   ];
-  return { x: point.x + to.x - from.x, y: point.y + to.y - from.y };
+  return moved(box, { x: to.x - from.x, y: to.y - from.y });
 }

@@ -5,6 +5,7 @@
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { buffered } from "../ui/buffered.svelte";
+  import { glide } from "../ui/glide";
   import { remInPixels } from "../ui/viewport.svelte";
   import { annotationsOf, formatDuration, outageDescription, phaseLabels } from "./annotations";
   import { trackLength } from "./layout";
@@ -18,6 +19,8 @@
   const SNAP_PX = 5;
   const HANDLE_REACH_PX = 10;
   const RANGE_MIN_PX = 6;
+  /** Under the moving handle, the played part grows in steps that the handle hides. */
+  const GROWTH_PX = 8;
 
   type Point = { story: number; at_us: number };
 
@@ -35,8 +38,10 @@
   const position = $derived(lab.position);
 
   const annotations = $derived(annotationsOf(lab, { servers }, violationsFrom));
-  const cursorX = $derived(Math.round(lab.storyNow * scale));
-  const playedX = $derived(Math.round(lab.duration * scale));
+  const playedX = buffered(() => {
+    const step = lab.playing && lab.storyNow >= lab.duration ? GROWTH_PX : 1;
+    return step * Math.round((lab.duration * scale) / step);
+  });
   const valueText = $derived.by(() => {
     const time = formatSeconds(lab.frameAt(position)?.at_us ?? 0);
     const span = lab.phases.findLast(({ from }) => from.position <= position);
@@ -60,6 +65,15 @@
   const cursorPoint = (): Point => ({ story: lab.storyNow, at_us: lab.picture?.at_us ?? 0 });
   const offsetOf = ({ clientX }: PointerEvent): number => clientX - track.getBoundingClientRect().x;
 
+  function followCursor(handle: Element): () => void {
+    const motion = glide(handle, [
+      { x: 0, y: 0 },
+      { x: width, y: 0 },
+    ]);
+    $effect(() => motion.seek(lab.storyNow / length.current));
+    return motion.cancel;
+  }
+
   function seek(x: number): Point {
     const distance = ({ story }: { story: number }): number => Math.abs(story * scale - x);
     const [nearest] = [...annotations, ...lab.phases.map(({ from }) => from)]
@@ -75,7 +89,7 @@
     track.setPointerCapture(event.pointerId);
     lab.pause();
     const x = offsetOf(event);
-    const byHandle = Math.abs(x - cursorX) <= HANDLE_REACH_PX;
+    const byHandle = Math.abs(x - lab.storyNow * scale) <= HANDLE_REACH_PX;
     range = null;
     drag = { length: length.current, byHandle, from: byHandle ? cursorPoint() : seek(x) };
   }
@@ -120,7 +134,7 @@
   <TrackLabels
     {lab}
     {annotations}
-    {playedX}
+    playedX={playedX.current}
     {scale}
     {width}
     {rem}
@@ -133,7 +147,7 @@
       <output>{measured.text}</output>
     </div>
   {/if}
-  <div class="handle" style:translate="{cursorX}px"></div>
+  <div class="handle" {@attach followCursor}></div>
 </div>
 <!-- Screen readers ignore the content of a slider. -->
 {#each lab.outages as outage, index (index)}
@@ -186,7 +200,7 @@
     box-shadow: 0 0 0 0.125rem var(--surface);
     cursor: ew-resize;
     forced-color-adjust: none;
-    will-change: translate;
+    will-change: transform;
   }
 
   .slim .handle {

@@ -6,6 +6,7 @@
   import { captionOf } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import { buffered } from "./buffered.svelte";
   import { createSkipNotice } from "./idle-skip";
 
   /** `hints` shows what the user can do while playback is stopped. A lesson gives its own. */
@@ -25,11 +26,12 @@
     return picture ? captionOf(picture).text : "";
   });
   const skipNotice = createSkipNotice();
-  const skipped = $derived(skipNotice(lab));
+  const skipped = buffered(() => skipNotice(lab));
   const note = $derived.by(() => {
     if (hints && lab.resting) return t("caption.idle");
     if (hints && lab.acted) return t("caption.paused");
-    return skipped === null ? "" : t("caption.skipped", { count: skipped });
+    const count = skipped.current;
+    return count === null ? "" : t("caption.skipped", { count });
   });
 
   let announced = $state("");

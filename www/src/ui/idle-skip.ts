@@ -17,6 +17,8 @@ export function skippedSeconds({ folds, storyNow, picture }: Playback): number |
 export function createSkipNotice(): (lab: Playback & Pick<LabApi, "editCount">) => number | null {
   let reported: { from_us: number; actions: number } | null = null;
   return (lab) => {
+    // Without folds, the caller need not depend on the cursor.
+    if (lab.folds.length === 0) return null;
     const seconds = skippedSeconds(lab);
     const from_us = lab.folds.findLast(({ story }) => story <= lab.storyNow)?.from_us;
     if (seconds === null || from_us === undefined) return null;
