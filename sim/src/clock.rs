@@ -70,23 +70,16 @@ impl Clock {
 
     /// Returns the server's clock readings at global time `now`.
     pub fn read(&self, now: MonoTime) -> Now {
-        let elapsed_us = now.0 - self.started.0;
-        let counted_us = match self.ppm() {
-            0 => elapsed_us,
-            _ => (u128::from(elapsed_us) * u128::from(self.rate) / MILLION) as u64,
-        };
-        let mono = MonoTime(self.base.0 + counted_us);
+        let elapsed_us = u128::from(now.0 - self.started.0);
+        let mono = MonoTime(self.base.0 + (elapsed_us * u128::from(self.rate) / MILLION) as u64);
         Now { mono, wall: WallMs(self.wall_time.0.saturating_add(now.as_ms() as i64)) }
     }
 
     /// Returns the earliest global time at which the monotonic clock reads at least `local`.
     pub fn to_global_time(&self, local: MonoTime) -> MonoTime {
-        let counted_us = local.0.saturating_sub(self.base.0);
-        let elapsed_us = match self.ppm() {
-            0 => counted_us,
-            _ => (u128::from(counted_us) * MILLION).div_ceil(u128::from(self.rate)) as u64,
-        };
-        MonoTime(self.started.0 + elapsed_us)
+        let counted_us = u128::from(local.0.saturating_sub(self.base.0));
+        let elapsed_us = (counted_us * MILLION).div_ceil(u128::from(self.rate));
+        MonoTime(self.started.0 + elapsed_us as u64)
     }
 }
 

@@ -76,13 +76,6 @@ impl Hasher for Fnv {
     }
 }
 
-/// Adds a word to a hash that is never stored, in one step instead of FNV's eight. Changing either
-/// argument alone always changes the result.
-pub(crate) fn mix(hash: u64, word: u64) -> u64 {
-    let product = (hash ^ word).wrapping_add(OFFSET).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    (product ^ (product >> 32)).wrapping_mul(0xbf58_476d_1ce4_e5b9).rotate_left(29)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -81,7 +81,6 @@ pub mod fault;
 pub mod fingerprint;
 pub mod formats;
 pub mod fuzz;
-mod id_map;
 pub mod ids;
 pub mod invariants;
 mod io;

@@ -535,9 +535,6 @@ impl Net {
 
     /// Returns the oldest drain notification for a host that is not paused.
     pub fn next_drained(&mut self) -> Option<Drained> {
-        if self.paused_hosts.is_empty() {
-            return self.drained.pop_front();
-        }
         let awake =
             self.drained.iter().position(|drained| !self.paused_hosts.contains(&drained.host))?;
         self.drained.remove(awake)

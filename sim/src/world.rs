@@ -22,6 +22,7 @@ use bytes::Bytes;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::PaxosView;
 use zablab_core::process::{Effect, Input, Output, Process};
+use zablab_core::sorted::SortedMap;
 use zablab_core::trace::Role;
 use zablab_core::types::{ConnId, Epoch, MonoTime, ServerId};
 use zablab_core::view::ServerView;
@@ -33,7 +34,6 @@ use crate::client::Client;
 use crate::event_queue::{EventQueue, QueueEntry};
 use crate::fault::Fault;
 use crate::fingerprint::Fnv;
-use crate::id_map::IdMap;
 use crate::ids::{ClientId, HalfConnectionId, Host};
 use crate::invariants::{Checker, TimeLimits, Violation};
 use crate::io::InitialDiskError;
@@ -50,8 +50,8 @@ pub struct World {
     config: Arc<SimConfig>,
     bugs: BugSet,
     now: MonoTime,
-    nodes: IdMap<ServerId, Node>,
-    clients: IdMap<ClientId, Client>,
+    nodes: SortedMap<ServerId, Node>,
+    clients: SortedMap<ClientId, Client>,
     net: Net,
     event_queue: EventQueue,
     fault_schedule: fault_schedule::FaultSchedule,
@@ -72,8 +72,6 @@ pub struct World {
     events: Vec<TraceEvent>,
     /// The output buffer for servers. It is empty between inputs, and reused to avoid allocations.
     out: Output<Effect>,
-    /// The output buffer for clients.
-    client_out: Output<zablab_core::client::Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
     dirty_hosts: Vec<Host>,
     /// The connections on which a snapshot has been fully written to the socket buffer.
@@ -98,17 +96,16 @@ impl World {
     /// # Errors
     /// Returns an error if no server could have written one of the initial disks.
     pub fn new(config: Arc<SimConfig>, bugs: BugSet) -> Result<World, InitialDiskError> {
-        let mut nodes = IdMap::new();
+        let mut nodes = SortedMap::new();
         for (sid, server) in &config.servers {
-            let node = Node::new(&config, *sid, server)?;
-            nodes.get_or_insert_with(*sid, || node);
+            nodes.insert(*sid, Node::new(&config, *sid, server)?);
         }
         let mut world = World {
             config: Arc::clone(&config),
             bugs,
             now: MonoTime(0),
             nodes,
-            clients: IdMap::new(),
+            clients: SortedMap::new(),
             net: Net::new(&config.timing, config.seed).with_site_latencies(config.site_latencies()),
             event_queue: EventQueue::default(),
             fault_schedule: fault_schedule::FaultSchedule::default(),
@@ -127,7 +124,6 @@ impl World {
             steps: 0,
             events: Vec::new(),
             out: Output::new(true),
-            client_out: Output::new(false),
             dirty_hosts: Vec::new(),
             snapshots_sent: Vec::new(),
             changed_hosts: Vec::new(),
@@ -411,7 +407,7 @@ impl World {
         self.now.hash(&mut hasher);
         self.steps.hash(&mut hasher);
         self.bugs.hash(&mut hasher);
-        for (sid, node) in self.nodes.iter() {
+        for (sid, node) in &self.nodes {
             (sid, node.clock, &node.disk, node.sync_us, node.sync_fails).hash(&mut hasher);
             (&node.backup, node.membership.me, node.holds_reads).hash(&mut hasher);
             (node.starts, node.is_up()).hash(&mut hasher);
@@ -424,7 +420,7 @@ impl World {
                 running.io.hash(&mut hasher);
             }
         }
-        for (id, client) in self.clients.iter() {
+        for (id, client) in &self.clients {
             (id, client.away, client.history(), &client.recipes).hash(&mut hasher);
             client.console().queued().for_each(|line| line.hash(&mut hasher));
             if let Some(session) = client.session() {
@@ -438,10 +434,6 @@ impl World {
 
     /// Returns the event queue entry that this step would run, if it is scheduled.
     fn entry(&self, step: &Step) -> Option<QueueEntry> {
-        // Most steps run the earliest entry.
-        if let Some(first) = self.event_queue.first().filter(|first| first.step() == *step) {
-            return Some(*first);
-        }
         let entry = match step {
             Step::Deliver { lane, seq } if self.net.carries_datagrams(*lane) => {
                 self.net.scheduled_datagram(*lane, *seq)

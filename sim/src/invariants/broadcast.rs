@@ -362,13 +362,12 @@ fn check_delivered(
 fn check_committed_on_quorum(shadow_state: &ShadowState, id: ServerId, report: &mut ViolationLog) {
     let order = shadow_state.committed();
     let holds = |history: History| shadow_state.histories.is_prefix(order, history);
-    let is_holder = |sid: ServerId| {
-        let server = shadow_state.find_server(sid);
-        server.is_some_and(|server| holds(server.durable.history) || holds(server.wiped))
-    };
-    if order != History::EMPTY && !oracle::holds_on_quorum(&shadow_state.quorums, &is_holder) {
-        let servers = shadow_state.servers().map(|(sid, _)| sid);
-        let holding: Vec<ServerId> = servers.filter(|sid| is_holder(*sid)).collect();
+    let holding = shadow_state
+        .servers()
+        .filter(|(_, server)| holds(server.durable.history) || holds(server.wiped))
+        .map(|(holder, _)| holder);
+    if order != History::EMPTY && !shadow_state.is_quorum(holding.clone()) {
+        let holding: Vec<ServerId> = holding.collect();
         let (last, voters) =
             (shadow_state.histories.last(order), shadow_state.quorums.voters().len());
         let why = format!(

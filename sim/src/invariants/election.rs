@@ -112,7 +112,8 @@ impl Election {
         let leading = senders(&|(state, _)| *state == PeerState::Leading);
         let confirmed = leader == id || leading.contains(&leader);
         // A quorum of the leader's configuration also counts, in case the files differ.
-        let is_quorum = |of| oracle::is_active_quorum(shadow_state.quorums_of(of), &following);
+        let is_quorum =
+            |of| oracle::is_active_quorum(shadow_state.quorums_of(of), following.iter().copied());
         let why = if !is_quorum(id) && !is_quorum(leader) {
             format!("server {id} elected {leader} without a quorum of votes")
         } else if !confirmed {

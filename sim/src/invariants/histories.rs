@@ -6,11 +6,13 @@
 //! which history. This is Raft's log matching property (Ongaro), applied to Zab's contiguous logs
 //! (ZOOKEEPER-4925).
 
+use std::hash::{Hash, Hasher};
+
 use zablab_core::sorted::SortedMap;
 use zablab_core::txn::LogRecord;
 use zablab_core::types::Zxid;
 
-use crate::fingerprint::mix;
+use crate::fingerprint::Fnv;
 
 /// A sequence of transactions from the beginning, represented as an index into [`HistoryTree`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Default)]
@@ -266,7 +268,9 @@ impl HistoryTree {
     ) -> History {
         let history = History(self.nodes.len() as u32);
         let len = self.node(parent).len + 1;
-        let digest = mix(mix(self.digest(parent), zxid.0), content.unwrap_or_default());
+        let mut hasher = Fnv::default();
+        (self.digest(parent), zxid, content).hash(&mut hasher);
+        let digest = hasher.finish();
         let jump = self.skip_pointer_for_child(parent);
         let run = if parent.0 + 1 == history.0 { self.node(parent).run } else { history };
         let next_same_zxid = None;
@@ -291,14 +295,11 @@ impl HistoryTree {
     }
 }
 
-/// Hashes a record to 64 bits. Transactions with equal zxid and hash are considered equal.
+/// Hashes a record with 64-bit FNV-1a. Transactions with equal zxid and hash are considered equal.
 pub(super) fn hash_record(bytes: &[u8]) -> u64 {
-    let (words, rest) = bytes.as_chunks();
-    let mut hash = mix(0, bytes.len() as u64);
-    for word in words {
-        hash = mix(hash, u64::from_le_bytes(*word));
-    }
-    mix(hash, rest.iter().fold(0, |word, byte| word << 8 | u64::from(*byte)))
+    bytes.iter().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+        (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
+    })
 }
 
 #[cfg(test)]

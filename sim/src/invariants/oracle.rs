@@ -31,36 +31,30 @@ pub(super) fn is_quorum(
     quorums: &Quorums,
     servers: impl Iterator<Item = ServerId> + Clone,
 ) -> bool {
-    holds_on_quorum(quorums, &|voter| servers.clone().any(|sid| sid == voter))
+    let mut all = std::iter::once(quorums).chain(quorums.joint_quorums());
+    all.all(|config| is_active_quorum(config, servers.clone()))
 }
 
-/// Returns true if the servers are a quorum of the active configuration alone.
-pub(super) fn is_active_quorum(quorums: &Quorums, servers: &[ServerId]) -> bool {
-    holds_on_active_quorum(quorums, &|voter| servers.contains(&voter))
-}
-
-/// Returns true if `holds` is true for a quorum of the active configuration and of each joint one.
-pub(super) fn holds_on_quorum(quorums: &Quorums, holds: &dyn Fn(ServerId) -> bool) -> bool {
-    holds_on_active_quorum(quorums, holds)
-        && quorums.joint_quorums().all(|config| holds_on_active_quorum(config, holds))
-}
-
-/// Returns true if `holds` is true for a weighted majority in a majority of the groups of the
-/// active configuration. Groups without weight are ignored. A plain majority quorum is one group.
-fn holds_on_active_quorum(quorums: &Quorums, holds: &dyn Fn(ServerId) -> bool) -> bool {
+/// Returns true if the servers have a weighted majority in a majority of the groups of the active
+/// configuration. Groups without weight are ignored. A plain majority quorum is a single group.
+pub(super) fn is_active_quorum(
+    quorums: &Quorums,
+    servers: impl Iterator<Item = ServerId> + Clone,
+) -> bool {
+    let weighted = || quorums.voter_weights().filter(|(_, entry)| entry.weight > 0);
     let (mut groups, mut won) = (0, 0);
-    // Visit the groups in ascending order. Each pass over the voters also finds the next group.
-    let mut next = quorums.voter_weights().map(|(_, entry)| entry.group).min();
-    while let Some(group) = next.take() {
-        let (mut present, mut absent) = (0, 0);
-        for (voter, entry) in quorums.voter_weights() {
-            if entry.group == group {
-                *if holds(voter) { &mut present } else { &mut absent } += u64::from(entry.weight);
-            } else if entry.group > group && next.is_none_or(|next| entry.group < next) {
-                next = Some(entry.group);
-            }
+    for (voter, entry) in weighted() {
+        let members = || weighted().filter(|(_, member)| member.group == entry.group);
+        // Count each group once, at its first member.
+        if members().next().is_some_and(|(first, _)| first != voter) {
+            continue;
         }
-        groups += u32::from(present + absent > 0);
+        let (mut present, mut absent) = (0, 0);
+        for (member, entry) in members() {
+            let is_present = servers.clone().any(|sid| sid == member);
+            *if is_present { &mut present } else { &mut absent } += u64::from(entry.weight);
+        }
+        groups += 1;
         won += u32::from(present > absent);
     }
     2 * won > groups
@@ -152,8 +146,7 @@ mod tests {
         assert!(is_quorum(&groups, ids(&[1, 3])));
         assert!(!is_quorum(&groups, ids(&[2, 3, 5])));
         let joint = four.with_next(Quorums::majority(ids(&[4, 5, 6])));
-        assert!(is_active_quorum(&joint, &[1, 2, 3].map(ServerId)));
-        assert!(!is_quorum(&joint, ids(&[1, 2, 3])));
+        assert!(is_active_quorum(&joint, ids(&[1, 2, 3])) && !is_quorum(&joint, ids(&[1, 2, 3])));
         assert!(is_quorum(&joint, ids(&[1, 2, 4, 5])));
     }
 

@@ -16,7 +16,6 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::histories::{History, HistoryTree, LogConflict, hash_record};
 use super::oracle;
-use crate::id_map::IdMap;
 
 /// The protocol-level contents of a disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -150,7 +149,7 @@ pub(super) struct ShadowState {
     /// The committed order (`C`, also `G`). Index n holds its first n transactions.
     committed: Vec<History>,
     /// Every server that was ever started.
-    servers: IdMap<ServerId, ServerShadow>,
+    servers: SortedMap<ServerId, ServerShadow>,
     /// The history with which a leader began an epoch (`I_e`).
     initial: SortedMap<(ServerId, Epoch), History>,
 }
@@ -167,7 +166,7 @@ impl ShadowState {
             configs: SortedMap::new(),
             histories: HistoryTree::new(),
             committed: vec![History::EMPTY],
-            servers: IdMap::new(),
+            servers: SortedMap::new(),
             initial: SortedMap::new(),
         }
     }
@@ -178,7 +177,7 @@ impl ShadowState {
         active_config.hash(hasher);
         let digest = |history: History| histories.digest(history);
         (histories.digest_of_all(), digest(self.committed())).hash(hasher);
-        for (id, server) in servers.iter() {
+        for (id, server) in servers {
             let ServerShadow {
                 known,
                 term_count,
@@ -286,11 +285,6 @@ impl ShadowState {
         self.servers.get(&server).expect("the first hook registers the server")
     }
 
-    /// Returns a server's shadow state, or `None` if the server was never started.
-    pub(super) fn find_server(&self, server: ServerId) -> Option<&ServerShadow> {
-        self.servers.get(&server)
-    }
-
     /// Iterates over the shadow states of all servers.
     pub(super) fn servers(&self) -> impl Iterator<Item = (ServerId, &ServerShadow)> + Clone {
         self.servers.iter().map(|(id, server)| (*id, server))
@@ -363,17 +357,17 @@ impl ShadowState {
 
     /// Creates an entry for the server if it has none.
     pub(super) fn register(&mut self, server: ServerId) {
-        self.server_mut(server);
+        self.servers.entry(server).or_default();
     }
 
     fn server_mut(&mut self, server: ServerId) -> &mut ServerShadow {
-        self.servers.get_or_insert_with(server, ServerShadow::default)
+        self.servers.entry(server).or_default()
     }
 
     /// Records a server start. Returns false if no crash could have produced the recovered state.
     pub(super) fn start(&mut self, id: ServerId, recovered: &Recovered) -> bool {
         let histories = &mut self.histories;
-        let server = self.servers.get_or_insert_with(id, ServerShadow::default);
+        let server = self.servers.entry(id).or_default();
         let last = recovered.database.last_zxid;
         let possible = server.pending.iter().map(|(_, disk)| *disk).rev();
         let found = possible.chain([server.durable]).map(epoch_repair_fn(last)).find(|disk| {
@@ -396,7 +390,7 @@ impl ShadowState {
 
     /// Records a reload by a running server. Returns false if it differs from the durable state.
     pub(super) fn reload(&mut self, id: ServerId, recovered: &Recovered) -> bool {
-        let server = self.servers.get_or_insert_with(id, ServerShadow::default);
+        let server = self.servers.entry(id).or_default();
         let disk = server.durable;
         server.tree = disk.history;
         epoch_repair_fn(recovered.database.last_zxid)(disk).epochs == recovered.epochs
@@ -412,7 +406,7 @@ impl ShadowState {
         ticket: WriteSeq,
         write: &Write,
     ) -> Option<LogConflict> {
-        let server = self.servers.get_or_insert_with(id, ServerShadow::default);
+        let server = self.servers.entry(id).or_default();
         let mut disk = server.state_after_issued_writes();
         let mut conflict = None;
         match write {

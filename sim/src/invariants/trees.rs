@@ -5,13 +5,15 @@
 //! reached the same zxid. It does not replay the history itself. See ZooKeeper's data tree digests
 //! (ZOOKEEPER-3114).
 
+use std::hash::{Hash, Hasher};
+
 use zablab_core::sorted::SortedMap;
 use zablab_core::tree::Database;
 use zablab_core::types::{ServerId, Zxid};
 
 use super::shadow::ShadowState;
 use super::{Invariant, ViolationLog};
-use crate::fingerprint::mix;
+use crate::fingerprint::Fnv;
 
 /// Records the first tree state observed at each zxid, as the reference for all servers.
 #[derive(Clone, Debug, Default, Hash)]
@@ -28,11 +30,9 @@ struct StateDigest {
 
 impl StateDigest {
     fn from_database(database: &Database) -> StateDigest {
-        let mut sessions = 0;
-        for (id, timeout_ms) in database.sessions.iter() {
-            sessions = mix(mix(sessions, id.0 as u64), *timeout_ms as u64);
-        }
-        StateDigest { tree: database.tree.digest(), sessions }
+        let mut sessions = Fnv::default();
+        database.sessions.iter().for_each(|session| session.hash(&mut sessions));
+        StateDigest { tree: database.tree.digest(), sessions: sessions.finish() }
     }
 }
 

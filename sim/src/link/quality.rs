@@ -54,9 +54,6 @@ impl Net {
 
     /// Returns the current quality of a half-connection.
     pub(super) fn quality(&self, lane: HalfConnectionId) -> LinkQuality {
-        if self.quality_overrides.is_empty() && self.site_latencies.is_empty() {
-            return self.default_quality;
-        }
         let Some(link) = self.links.get(&lane.link) else { return self.default_quality };
         let half = (link.end(lane.to.other()).host, link.end(lane.to).host);
         let changed = self.quality_overrides.get(&half).copied();

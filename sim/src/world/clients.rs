@@ -9,7 +9,7 @@ use zablab_core::types::{Now, ServerId, WallMs};
 use zablab_core::wire::client::{Request, Response};
 
 use super::World;
-use crate::client::{Client, Outcome};
+use crate::client::Outcome;
 use crate::event_queue::QueueEntry;
 use crate::ids::{ClientId, Host};
 use crate::link::Arrival;
@@ -92,7 +92,7 @@ impl World {
     /// Connects a client. `options` holds the requested session timeout in ms and the read-only
     /// flag.
     fn connect(&mut self, id: ClientId, servers: &[ServerId], options: (u32, bool)) {
-        let client = self.clients.get_or_insert_with(id, Client::default);
+        let client = self.clients.entry(id).or_default();
         client.away = false;
         if client.needs_session() {
             let seed = self.config.seed ^ (u64::from(id.0) << 40) ^ self.next_call;
@@ -118,7 +118,7 @@ impl World {
     }
 
     fn call(&mut self, id: ClientId, request: &Request) {
-        let client = self.clients.get_or_insert_with(id, Client::default);
+        let client = self.clients.entry(id).or_default();
         if client.session.is_none() {
             return;
         }
@@ -151,9 +151,6 @@ impl World {
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(recipes) = &mut client.recipes else { return };
         let actions = handle(recipes);
-        if actions.is_empty() {
-            return self.mark_dirty(Host::Client(id));
-        }
         // Assign all call ids before sending, because a reply may trigger further requests.
         let mut requests = Vec::new();
         for action in actions {
@@ -182,13 +179,11 @@ impl World {
         let now = Now { mono: self.now, wall: WallMs(self.now.as_ms() as i64) };
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(session) = &mut client.session else { return };
-        let mut out = std::mem::replace(&mut self.client_out, Output::new(false));
+        let mut out = Output::new(false);
         session.handle(now, input, &mut out);
-        for effect in out.effects.drain(..) {
+        for effect in out.effects {
             self.run_client_effect(id, effect);
         }
-        out.events.clear();
-        self.client_out = out;
         self.mark_dirty(Host::Client(id));
     }
 

@@ -6,7 +6,6 @@ use zablab_core::client::{CallId, Input};
 use zablab_core::types::ServerId;
 
 use super::World;
-use crate::client::Client;
 use crate::console::{ClientContext, ConsoleAction};
 use crate::ids::{ClientId, Host};
 
@@ -14,7 +13,7 @@ impl World {
     /// Queues a line in a client's console. It runs at the end of the step.
     pub(super) fn enter_console_line(&mut self, id: ClientId, line: &str) {
         if !self.zookeeper_servers().is_empty() {
-            self.clients.get_or_insert_with(id, Client::default).console.enter(line);
+            self.clients.entry(id).or_default().console.enter(line);
             self.mark_dirty(Host::Client(id));
         }
     }

@@ -44,7 +44,7 @@ impl World {
     /// on the path.
     pub(crate) fn frozen_fingerprint(&self) -> u64 {
         let mut hasher = Fnv::default();
-        for (sid, node) in self.nodes.iter() {
+        for (sid, node) in &self.nodes {
             (sid, &node.disk, node.is_up()).hash(&mut hasher);
             if let Some(running) = node.running.server() {
                 running.process.fingerprint(&mut hasher);
@@ -52,7 +52,7 @@ impl World {
                 node.clock.read(self.now).mono.hash(&mut hasher);
             }
         }
-        for (id, client) in self.clients.iter() {
+        for (id, client) in &self.clients {
             (id, client.state()).hash(&mut hasher);
         }
         self.net.hash_in_flight(&mut hasher);

@@ -17,8 +17,8 @@ const LAYERS: [(&str, &str); 3] = [
     ),
     (
         "sim/src",
-        "fingerprint clock bugs datagram op ids id_map fault step event_queue disk scheduler \
-         console client paxos sites sim_config trace link invariants io node world timeline \
+        "fingerprint clock bugs datagram op ids fault step event_queue disk scheduler console \
+         client paxos sites sim_config trace link invariants io node world timeline \
          formats::trace_json script formats::zlab script::runner script::recording formats \
          recorded lab::frames fuzz check lab typescript",
     ),

@@ -315,7 +315,7 @@ impl World {
         let servers: Vec<ServerId> = self.nodes.keys().copied().collect();
         let timeout_ms = request.timeout_ms.max(1).unsigned_abs();
         let read_only = request.read_only == Some(true);
-        let client = self.clients.get_or_insert_with(id, Client::default);
+        let client = self.clients.entry(id).or_default();
         client.start_session(id, &servers, (timeout_ms, read_only), u64::from(id.0), None);
         client.resolve_server(0);
         self.checker.on_client_reset(id);
