@@ -229,9 +229,9 @@ pub(crate) fn legacy_text(text: &str) -> String {
 
 /// Replaces every match of the template `from` with the template `to`, keeping the values.
 fn replace(mut text: String, from: &str, to: &str) -> String {
-    let prefix = from.split("{}").next().unwrap_or(from);
+    let prefix = from.split('{').next().unwrap_or(from);
     let mut position = 0;
-    while let Some(offset) = text[position..].find(prefix) {
+    while let Some(offset) = find_short(&text[position..], prefix) {
         position += offset;
         match expand_match(&text[position..], from, to) {
             Some((len, replacement)) => {
@@ -242,6 +242,13 @@ fn replace(mut text: String, from: &str, to: &str) -> String {
         }
     }
     text
+}
+
+/// Returns the offset of `pattern` in a short text. `str::find` preprocesses the pattern, which
+/// takes longer than searching a message.
+fn find_short(text: &str, pattern: &str) -> Option<usize> {
+    let mut candidates = text.match_indices(pattern.chars().next()?).map(|(at, _)| at);
+    candidates.find(|at| text[*at..].starts_with(pattern))
 }
 
 /// If `text` starts with a match of `from`, returns its length and `to` filled with its values.
