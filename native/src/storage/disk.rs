@@ -12,6 +12,7 @@ use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use super::compression::Compressor;
+use super::direct::DirectAppender;
 use super::owner::{create_dirs, create_new};
 use super::{SYNC_WARN_THRESHOLD, create_with_same_permissions};
 use crate::version::VERSION_DIR;
@@ -41,6 +42,8 @@ pub struct Disk {
     open: Option<(FileId, File)>,
     /// The compressed file being written, from its creation until its sync.
     compressor: Option<(FileId, Compressor)>,
+    /// The log that was created last, while it can be appended to with direct IO.
+    appender: Option<(FileId, DirectAppender)>,
 }
 
 impl Disk {
@@ -88,6 +91,7 @@ impl Disk {
             config: self.config.clone(),
             open: None,
             compressor: None,
+            appender: None,
         }
     }
 
@@ -144,22 +148,42 @@ impl Disk {
             config: data_dir.join(STATIC_FILE),
             open: None,
             compressor: None,
+            appender: None,
         }
     }
 
     fn write(&mut self, file: &FileId, offset: u64, bytes: &[u8]) -> Result<(), DiskError> {
-        let path = self.path(file);
         if let Some((_, compressor)) = self.compressor.as_mut().filter(|(id, _)| id == file) {
             // The offset can be ignored because snapshots are written sequentially.
-            return compressor.write(bytes).map_err(disk_error("write", path));
+            return compressor.write(bytes).map_err(self.file_error("write", file));
         }
-        self.open(file)?.write_all_at(bytes, offset).map_err(disk_error("write", path))?;
+        if let Some((_, appender)) = self.appender.as_mut().filter(|(id, _)| id == file) {
+            let began = Instant::now();
+            if appender.append(offset, bytes).map_err(self.file_error("write", file))? {
+                warn_if_slow("writing", file, began);
+                // The sync that follows uses the cached handle.
+                return self.open(file).map(drop);
+            }
+            self.appender = None;
+        }
+        self.open(file)?.write_all_at(bytes, offset).map_err(self.file_error("write", file))?;
         // `recover_verified` relies on this sync to distinguish a zeroed log from an interrupted
         // creation.
         if offset == 0 && file.log_start().is_some() {
             self.sync_data(file)?;
+            let appender = DirectAppender::open(&self.path(file), bytes);
+            self.appender = appender.map(|appender| (file.clone(), appender));
         }
         Ok(())
+    }
+
+    /// Returns a function that describes a failed operation on `file`.
+    fn file_error(
+        &self,
+        operation: &'static str,
+        file: &FileId,
+    ) -> impl FnOnce(io::Error) -> DiskError {
+        move |source| DiskError { operation, path: self.path(file), source }
     }
 
     fn run_one(&mut self, op: FileOp) -> Result<(), DiskError> {
@@ -187,25 +211,26 @@ impl Disk {
                 Ok(())
             }
             FileOp::SetLen(file, len) => {
-                let path = self.path(&file);
-                self.open(&file)?.set_len(len).map_err(disk_error("set the length of", path))
+                self.appender.take_if(|(id, appender)| *id == file && !appender.grow_to(len));
+                self.open(&file)?.set_len(len).map_err(self.file_error("set the length of", &file))
             }
             FileOp::Sync(file) => {
-                let path = self.path(&file);
                 if let Some((_, compressor)) = self.compressor.take_if(|(id, _)| *id == file) {
-                    let written = compressor.finish().map_err(disk_error("write", path))?;
+                    let written = compressor.finish().map_err(self.file_error("write", &file))?;
                     self.open = Some((file.clone(), written));
                 }
                 self.sync_data(&file)
             }
             FileOp::Rename(file, name) => {
                 self.open = None;
+                self.appender.take_if(|(id, _)| *id == file);
                 let from = self.path(&file);
                 let to = self.path(&FileId { folder: file.folder, name });
                 fs::rename(&from, to).map_err(disk_error("rename", from))
             }
             FileOp::Remove(file) => {
                 self.open = None;
+                self.appender.take_if(|(id, _)| *id == file);
                 let path = self.path(&file);
                 // Closes a compressed file that was not finished, to free its space.
                 self.compressor.take_if(|(id, _)| *id == file);
@@ -221,17 +246,14 @@ impl Disk {
     /// Syncs the data written to a file so far. Unlike [`FileOp::Sync`], this does not finish a
     /// compressed stream.
     pub(super) fn sync_data(&mut self, file: &FileId) -> Result<(), DiskError> {
-        let (path, began) = (self.path(file), Instant::now());
+        let began = Instant::now();
         let synced = match &self.open {
             Some((id, opened)) if id == file => opened.sync_data(),
             // Open read-only, because recovery syncs files that may not be writable.
-            Some(_) | None => File::open(&path).and_then(|opened| opened.sync_data()),
+            Some(_) | None => File::open(self.path(file)).and_then(|opened| opened.sync_data()),
         };
-        synced.map_err(disk_error("sync", path))?;
-        let took = began.elapsed();
-        if took > SYNC_WARN_THRESHOLD {
-            warn!("syncing {file} took {} ms", took.as_millis());
-        }
+        synced.map_err(self.file_error("sync", file))?;
+        warn_if_slow("syncing", file, began);
         Ok(())
     }
 
@@ -303,6 +325,13 @@ impl Disk {
                 Some(_) | None => Path::new("."),
             },
         }
+    }
+}
+
+fn warn_if_slow(operation: &str, file: &FileId, began: Instant) {
+    let took = began.elapsed();
+    if took > SYNC_WARN_THRESHOLD {
+        warn!("{operation} {file} took {} ms", took.as_millis());
     }
 }
 

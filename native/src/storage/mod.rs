@@ -6,6 +6,7 @@
 
 mod access;
 mod compression;
+mod direct;
 mod disk;
 mod job;
 mod lock;
