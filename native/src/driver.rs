@@ -2,13 +2,16 @@
 //!
 //! Inputs are processed in batches. Effects are dispatched right after the input that caused them,
 //! but socket writes and log writes are coalesced and flushed at the end of the batch. The thread
-//! never blocks on a client or on the disk.
+//! never blocks on a client, and waits for the disk only in an [inline commit](inline_commit), from
+//! which a [`standby`] thread takes over if it stalls.
 //!
 //! Between batches, the same thread reads from its sockets, because waking another thread costs
 //! more than processing most requests.
 
 mod attached;
 mod client_faults;
+mod inline_commit;
+mod standby;
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -30,6 +33,8 @@ use zablab_core::storage::{FileId, read_log_chunk};
 use zablab_core::types::{ConnId, MonoTime, Now, WallMs};
 use zablab_core::wire::message::Message;
 
+use self::inline_commit::InlineCommit;
+use self::standby::Standby;
 use crate::admin::four_letter::{self, Dispatch};
 use crate::admin::{Reporter, SocketState};
 use crate::counters::Counters;
@@ -65,6 +70,10 @@ pub struct Driver {
     log: LogThread,
     /// The log jobs queued during the current batch.
     jobs: Vec<Job>,
+    inline_commit: InlineCommit,
+    standby: Arc<Standby>,
+    /// The connection whose data the core is processing, if any.
+    input_conn: Option<ConnId>,
     connections: FxHashMap<ConnId, ConnectionSlot>,
     /// The connections that have unflushed output.
     dirty: Vec<ConnId>,
@@ -137,6 +146,9 @@ impl Driver {
             events,
             log,
             jobs: Vec::new(),
+            inline_commit: InlineCommit::default(),
+            standby: Arc::default(),
+            input_conn: None,
             connections: FxHashMap::default(),
             dirty: Vec::new(),
             listeners: BTreeMap::new(),
@@ -176,8 +188,13 @@ impl Driver {
             Ok(runtime) => runtime,
             Err(error) => return ExitReason::Failed(error.to_string()),
         };
+        let (standby, committer) = (Arc::clone(&self.standby), self.log.inline_committer());
         // Run as a spawned task, so that other tasks can wake it without a system call.
-        let exit_reason = runtime.block_on(runtime.spawn(self.serve()));
+        let task = runtime.spawn(self.serve());
+        if let Err(error) = standby.run(&runtime, || committer.commit()) {
+            return ExitReason::Failed(format!("cannot start the standby thread: {error}"));
+        }
+        let exit_reason = runtime.block_on(task);
         runtime.shutdown_background();
         exit_reason.expect("panics abort the process")
     }
@@ -318,6 +335,7 @@ impl Driver {
 
     fn handle(&mut self, input: Input) {
         self.recorder.input(&input);
+        self.input_conn = if let Input::Bytes { conn, .. } = &input { Some(*conn) } else { None };
         self.endpoint.handle(self.now, input, &mut self.out);
         self.recorder.effects(&self.out.effects);
         let mut effects = std::mem::take(&mut self.out.effects);
@@ -336,7 +354,7 @@ impl Driver {
             Effect::Send { conn, message } => self.send(conn, message),
             Effect::Persist { ticket, write } => self.jobs.push(Job::Write { ticket, write }),
             Effect::Reload { ticket } => self.jobs.push(Job::Reload { ticket }),
-            Effect::Snapshot { state } => self.jobs.push(Job::Snapshot { state: *state }),
+            Effect::Snapshot { state } => self.jobs.push(Job::Snapshot { state }),
             Effect::SendSnapshot { conn, state } => {
                 if let Some(ConnectionSlot::Open { connection, .. }) =
                     self.connections.get_mut(&conn)
@@ -426,6 +444,9 @@ impl Driver {
         }
         if connection.port() == PortKind::Client {
             self.counters.record_response(message.size());
+            if self.input_conn == Some(conn) {
+                self.inline_commit.record_read(self.now.mono);
+            }
         }
         connection.send(message);
         if !*dirty {
@@ -475,9 +496,7 @@ impl Driver {
     /// than its socket accepts continues in a later batch, after the other connections.
     fn finish_batch(&mut self) {
         self.recorder.flush();
-        if !self.jobs.is_empty() {
-            self.log.queue(std::mem::take(&mut self.jobs));
-        }
+        self.submit_jobs();
         if let Some(audit) = &mut self.audit {
             audit.write(self.endpoint.audit().take());
         }
@@ -488,6 +507,21 @@ impl Driver {
         }
         // Connection tasks run, and may send or close, as soon as the core thread waits.
         self.recorder.flush();
+    }
+
+    /// Passes the batch's jobs to the log. An inline commit starts after the connections have been
+    /// flushed, so that followers write a proposal at the same time as their leader.
+    fn submit_jobs(&mut self) {
+        if self.jobs.is_empty() {
+            return;
+        }
+        let jobs = std::mem::take(&mut self.jobs);
+        if self.inline_commit.allows(&jobs, self.log.last_commit(), self.now.mono) {
+            self.log.queue_for_inline_commit(jobs);
+            self.standby.request_call();
+        } else {
+            self.log.queue(jobs);
+        }
     }
 
     /// Flushes a connection and returns the resulting input for the core, if any.
@@ -516,6 +550,7 @@ impl Driver {
         self.listeners.clear();
         self.connections.clear();
         self.log.finish();
+        self.standby.stop();
         if let Some(audit) = self.audit {
             audit.finish(self.endpoint.audit());
         }

@@ -36,7 +36,7 @@ impl Outbox {
                 self.buffers().push_back(value.clone())
             }
             Some(value) => self.coalesce(value),
-            None => {}
+            None => return,
         }
         self.coalesce(after);
     }

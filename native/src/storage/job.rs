@@ -22,7 +22,7 @@ pub enum Job {
     /// Writes a snapshot in the background.
     Snapshot {
         /// The database state to write.
-        state: Database,
+        state: Box<Database>,
     },
     /// Reports that a background snapshot has finished or failed.
     SnapshotEnded {

@@ -1,14 +1,13 @@
-//! The transaction log thread, which makes writes durable with group commit.
+//! The transaction log, which makes writes durable with group commit.
 //!
-//! The thread takes the queued writes, runs their file operations, syncs once and acknowledges the
+//! A commit takes the queued writes, runs their file operations, syncs once and acknowledges the
 //! last write. A failure is permanent and is reported once: the disk's state is unknown after a
 //! failed sync, so nothing is retried.
 
 use std::collections::VecDeque;
 use std::fs::File;
 use std::sync::Arc;
-use std::sync::mpsc::{self, Receiver, Sender};
-use std::thread::{self, JoinHandle};
+use std::sync::mpsc::Receiver;
 use std::time::Instant;
 
 use bytes::Bytes;
@@ -19,74 +18,20 @@ use zablab_core::storage::txnlog::{BATCH_BYTES_MAX, BATCH_MAX};
 use zablab_core::storage::{FileId, StorageWriter, Write, install_ops};
 use zablab_core::types::{WriteSeq, Zxid};
 
+use super::commit_stats::CommitStats;
 use super::purge::purge_replaced_files;
 use super::snapshot::SnapshotThread;
 use super::{Disk, DiskError, Job, open};
 use crate::counters::Counters;
 use crate::inbox::{Event, Inbox};
 
-/// Records are written once this many bytes have accumulated, while they are still in the CPU
-/// cache.
-const WRITE_LEN: usize = 128 << 10;
+/// Records are written once this many bytes have accumulated. Most batches need only one write,
+/// which matters because each direct write waits for the disk.
+const WRITE_LEN: usize = 1 << 20;
 
-/// The core thread's handle to the log thread.
+/// The log files and the queue of jobs to run on them.
 #[derive(Debug)]
-pub struct LogThread {
-    jobs: Sender<Vec<Job>>,
-    reader: Disk,
-    thread: JoinHandle<()>,
-}
-
-impl LogThread {
-    /// Starts the log thread and the snapshot thread.
-    pub fn start(
-        disk: Disk,
-        files: StorageWriter,
-        config: FilesConfig,
-        inbox: Inbox,
-        counters: Arc<Counters>,
-    ) -> LogThread {
-        let (jobs, queue) = mpsc::channel();
-        let reader = disk.clone_handle();
-        let snapshots = {
-            let (disk, counters) = (disk.clone_handle(), Arc::clone(&counters));
-            SnapshotThread::start(disk, config.packing, jobs.clone(), counters)
-        };
-        let log = Log {
-            disk,
-            files,
-            config,
-            queue,
-            pending: VecDeque::new(),
-            snapshots,
-            snapshots_running: 0,
-            files_lock: None,
-            inbox,
-            counters,
-        };
-        let thread = thread::Builder::new().name("log".into()).spawn(move || log.run());
-        LogThread { jobs, reader, thread: thread.expect("failed to spawn the log thread") }
-    }
-
-    /// Queues the jobs of one batch. After a failure, which the core has been notified of, they are
-    /// dropped.
-    pub fn queue(&self, jobs: Vec<Job>) {
-        let _ = self.jobs.send(jobs);
-    }
-
-    /// Returns a handle for reading the files concurrently with the log thread.
-    pub fn reader(&self) -> Disk {
-        self.reader.clone_handle()
-    }
-
-    /// Stops the thread after all queued writes are durable.
-    pub fn finish(self) {
-        self.queue(vec![Job::Stop]);
-        let _ = self.thread.join();
-    }
-}
-
-struct Log {
+pub struct Log {
     disk: Disk,
     files: StorageWriter,
     config: FilesConfig,
@@ -99,7 +44,19 @@ struct Log {
     /// [`Disk::lock_files`].
     files_lock: Option<File>,
     inbox: Inbox,
+    stats: Arc<CommitStats>,
     counters: Arc<Counters>,
+}
+
+/// The result of [`Log::step`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Step {
+    /// A job or a batch of writes has run.
+    Ran,
+    /// The queue is empty.
+    Idle,
+    /// The log has stopped or failed, and must not be used again.
+    Ended,
 }
 
 /// A failed write or reload.
@@ -113,41 +70,70 @@ fn persist_error<E: ToString>(ticket: WriteSeq) -> impl FnOnce(E) -> PersistErro
 }
 
 impl Log {
-    fn run(mut self) {
-        if let Err(PersistError { ticket, error }) = self.process_jobs() {
+    /// Creates a log that takes its jobs from `queue`.
+    pub fn new(
+        (disk, files, config): (Disk, StorageWriter, FilesConfig),
+        queue: Receiver<Vec<Job>>,
+        snapshots: SnapshotThread,
+        inbox: Inbox,
+        stats: Arc<CommitStats>,
+        counters: Arc<Counters>,
+    ) -> Log {
+        Log {
+            disk,
+            files,
+            config,
+            queue,
+            pending: VecDeque::new(),
+            snapshots,
+            snapshots_running: 0,
+            files_lock: None,
+            inbox,
+            stats,
+            counters,
+        }
+    }
+
+    /// Runs the next job. If it is a write, the writes queued after it join its batch.
+    pub fn step(&mut self) -> Step {
+        self.run_next().unwrap_or_else(|PersistError { ticket, error }| {
             self.inbox.send(Event::Input(Input::PersistFailed { ticket, error }));
-        }
+            Step::Ended
+        })
     }
 
-    fn process_jobs(&mut self) -> Result<(), PersistError> {
-        loop {
-            let Some(job) = self.next() else { return Ok(()) };
-            match job {
-                Job::Write { ticket, write } => self.write_batch(ticket, write)?,
-                Job::Reload { ticket } => self.reload(ticket)?,
-                Job::Snapshot { state } => {
-                    self.snapshots_running += 1;
-                    self.snapshots.queue(state);
-                }
-                Job::SnapshotEnded { zxid, result } => self.snapshot_ended(zxid, result),
-                Job::Stop => return Ok(()),
+    /// Returns whether no job is queued.
+    pub fn is_idle(&mut self) -> bool {
+        self.receive();
+        self.pending.is_empty()
+    }
+
+    fn run_next(&mut self) -> Result<Step, PersistError> {
+        self.receive();
+        let Some(job) = self.pending.pop_front() else { return Ok(Step::Idle) };
+        match job {
+            Job::Write { ticket, write } => self.write_batch(ticket, write)?,
+            Job::Reload { ticket } => self.reload(ticket)?,
+            Job::Snapshot { state } => {
+                self.snapshots_running += 1;
+                self.snapshots.queue(*state);
             }
+            Job::SnapshotEnded { zxid, result } => self.snapshot_ended(zxid, result),
+            Job::Stop => return Ok(Step::Ended),
         }
+        Ok(Step::Ran)
     }
 
-    /// Waits for the next job. Returns `None` if the queue is closed.
-    fn next(&mut self) -> Option<Job> {
-        while self.pending.is_empty() {
-            self.pending.extend(self.queue.recv().ok()?);
+    /// Refills `pending` from the queue once it is empty.
+    fn receive(&mut self) {
+        if self.pending.is_empty() {
+            self.queue.try_iter().for_each(|jobs| self.pending.extend(jobs));
         }
-        self.pending.pop_front()
     }
 
     /// Returns the next job if it is a write and is already queued.
     fn next_write(&mut self) -> Option<(WriteSeq, Write)> {
-        if self.pending.is_empty() {
-            self.pending.extend(self.queue.try_iter().flatten());
-        }
+        self.receive();
         match self.pending.pop_front()? {
             Job::Write { ticket, write } => Some((ticket, write)),
             other => {
@@ -180,13 +166,16 @@ impl Log {
             let has_room = count < BATCH_MAX && bytes < BATCH_BYTES_MAX;
             next = if has_room { self.next_write() } else { None };
         }
+        // A direct write waits for the disk, so it counts as part of the sync.
+        let began = Instant::now();
         self.append(ticket, &mut records)?;
         let mut ops = Vec::new();
         self.files.sync(&mut ops);
-        let began = Instant::now();
         self.disk.run(ops).map_err(persist_error(ticket))?;
         self.files_lock = None;
-        self.counters.fsync.add(began.elapsed());
+        let took = began.elapsed();
+        self.counters.fsync.add(took);
+        self.stats.record(took);
         self.inbox.send(Event::Input(Input::Persisted { through }));
         Ok(())
     }
@@ -290,6 +279,7 @@ mod tests {
 
     use super::*;
     use crate::inbox::{EventReceiver, inbox};
+    use crate::storage::LogThread;
     use crate::testing::TempDir;
 
     const CONFIG: FilesConfig =
@@ -339,6 +329,43 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn inline_commits_and_the_log_thread_keep_the_order_of_writes() {
+        let dir = TempDir::new();
+        let (log, mut events, _) = start(&dir);
+        let committer = log.inline_committer();
+        for n in 1..=200 {
+            if n % 3 == 0 {
+                log.queue(vec![append(n)]);
+            } else {
+                log.queue_for_inline_commit(vec![append(n)]);
+                committer.commit();
+            }
+        }
+        let mut last = 0;
+        while last < 200 {
+            match next_input(&mut events).await {
+                Input::Persisted { through: WriteSeq(through) } if through > last => last = through,
+                other => panic!("{other:?} after {last}"),
+            }
+        }
+        log.finish();
+        let (log, _, database) = start(&dir);
+        assert_eq!(database.sessions.len(), 200);
+        log.finish();
+    }
+
+    #[tokio::test]
+    async fn an_inline_commit_leaves_further_jobs_to_the_log_thread() {
+        let dir = TempDir::new();
+        let (log, mut events, _) = start(&dir);
+        log.queue_for_inline_commit(vec![append(1), Job::Reload { ticket: WriteSeq(2) }]);
+        log.inline_committer().commit();
+        assert!(matches!(next_input(&mut events).await, Input::Persisted { through: WriteSeq(1) }));
+        assert!(matches!(next_input(&mut events).await, Input::Reloaded { .. }));
+        log.finish();
+    }
+
+    #[tokio::test]
     async fn a_reload_comes_after_all_writes_before_it() {
         let dir = TempDir::new();
         let (log, mut events, _) = start(&dir);
@@ -362,7 +389,7 @@ mod tests {
         let (log, mut events, mut state) = start(&dir);
         state.last_zxid = Zxid(1);
         let cut = Write::Truncate { after: Zxid(1) };
-        log.queue(vec![append(1), Job::Snapshot { state }, append(2)]);
+        log.queue(vec![append(1), Job::Snapshot { state: Box::new(state) }, append(2)]);
         log.queue(vec![Job::Write { ticket: WriteSeq(3), write: cut }]);
         let mut snapshot_done = false;
         loop {

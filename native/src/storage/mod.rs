@@ -5,12 +5,14 @@
 //! core.
 
 mod access;
+mod commit_stats;
 mod compression;
 mod direct;
 mod disk;
 mod job;
 mod lock;
 mod log;
+mod log_thread;
 mod owner;
 mod purge;
 mod read;
@@ -22,7 +24,7 @@ pub use access::create_with_same_permissions;
 pub use disk::{Disk, DiskError};
 pub use job::Job;
 pub use lock::{DataLock, holder_pid, is_free, lock_path, wait_for_release};
-pub use log::LogThread;
+pub use log_thread::LogThread;
 pub use owner::{copy_owner, create_dirs, create_new};
 pub use purge::{PlannedPurge, spawn_autopurge};
 pub use read::Reader;

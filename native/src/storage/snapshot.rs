@@ -6,19 +6,25 @@
 use std::sync::Arc;
 use std::sync::mpsc::{self, Sender};
 use std::thread;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use tracing::{info, warn};
 use zablab_core::config::Compression;
 use zablab_core::storage::{FileOp, snapshot_ops};
 use zablab_core::tree::Database;
+use zablab_core::types::Zxid;
 
-use super::{Disk, DiskError, Job};
+use super::commit_stats::CommitStats;
+use super::{Disk, DiskError};
 use crate::counters::Counters;
 
 /// A snapshot is synced after every this many bytes, because a log sync may have to wait for all
 /// earlier writes to the disk.
-const UNSYNCED_MAX: usize = 512 << 10;
+const SLICE_LEN: usize = 512 << 10;
+/// The length of a slice while the log is committing writes.
+const CONTENDED_SLICE_LEN: usize = 128 << 10;
+/// The maximum pause between two slices.
+const PAUSE_MAX: Duration = Duration::from_millis(2);
 
 /// The log thread's handle to the snapshot thread.
 #[derive(Debug)]
@@ -27,19 +33,21 @@ pub struct SnapshotThread {
 }
 
 impl SnapshotThread {
-    /// Starts the thread. The completion of each snapshot is reported as [`Job::SnapshotEnded`].
+    /// Starts the thread. `on_end` receives the zxid and the result of each snapshot.
     pub fn start(
         mut disk: Disk,
         packing: Option<Compression>,
-        log: Sender<Vec<Job>>,
+        commits: Arc<CommitStats>,
         counters: Arc<Counters>,
+        on_end: impl Fn(Zxid, Result<(), String>) + Send + 'static,
     ) -> SnapshotThread {
         let (states, queue) = mpsc::channel::<Database>();
         let run = move || {
             for state in queue {
                 let zxid = state.last_zxid;
                 let began = Instant::now();
-                let result = write(&mut disk, &state, packing).map_err(|error| error.to_string());
+                let result =
+                    write(&mut disk, &state, packing, &commits).map_err(|error| error.to_string());
                 match &result {
                     Ok(()) => {
                         counters.snapshot.add(began.elapsed());
@@ -48,7 +56,7 @@ impl SnapshotThread {
                     Err(error) => warn!("snapshot of {zxid} failed: {error}"),
                 }
                 drop(state);
-                let _ = log.send(vec![Job::SnapshotEnded { zxid, result }]);
+                on_end(zxid, result);
             }
         };
         thread::Builder::new()
@@ -65,14 +73,19 @@ impl SnapshotThread {
 }
 
 /// Writes a snapshot. On failure, removes the temporary file to free space for the log.
-fn write(disk: &mut Disk, state: &Database, packing: Option<Compression>) -> Result<(), DiskError> {
+fn write(
+    disk: &mut Disk,
+    state: &Database,
+    packing: Option<Compression>,
+    commits: &CommitStats,
+) -> Result<(), DiskError> {
     let mut temporary = None;
     let ops = snapshot_ops(state, packing).inspect(|op| {
         if let FileOp::Create(file) = op {
             temporary = Some(file.clone());
         }
     });
-    let written = run_with_incremental_sync(disk, ops);
+    let written = run_in_slices(disk, ops, commits);
     if written.is_err()
         && let Err(error) = disk.run(temporary.map(FileOp::Remove))
     {
@@ -81,16 +94,24 @@ fn write(disk: &mut Disk, state: &Database, packing: Option<Compression>) -> Res
     written
 }
 
-fn run_with_incremental_sync(
+/// Runs `ops` in slices that each end with a sync. While the log is committing writes, slices are
+/// shorter, and each is followed by a pause of up to its own duration.
+fn run_in_slices(
     disk: &mut Disk,
     ops: impl Iterator<Item = FileOp>,
+    commits: &CommitStats,
 ) -> Result<(), DiskError> {
-    let mut unsynced = 0;
+    let (mut unsynced, mut began, mut seen) = (0, Instant::now(), commits.count());
     for op in ops {
         if let FileOp::WriteAt(file, _, piece) = &op {
-            if unsynced >= UNSYNCED_MAX {
+            let is_contended = commits.count() != seen;
+            if unsynced >= if is_contended { CONTENDED_SLICE_LEN } else { SLICE_LEN } {
                 disk.sync_data(file)?;
-                unsynced = 0;
+                seen = commits.count();
+                if is_contended {
+                    thread::sleep(began.elapsed().min(PAUSE_MAX));
+                }
+                (unsynced, began) = (0, Instant::now());
             }
             unsynced += piece.len();
         }
@@ -104,7 +125,7 @@ mod tests {
     use zablab_core::storage::snapshot::decode_file;
     use zablab_core::storage::{FileId, StorageDir};
     use zablab_core::tree::{AclKey, Znode};
-    use zablab_core::types::{WallMs, Zxid};
+    use zablab_core::types::WallMs;
 
     use super::*;
     use crate::testing::TempDir;
@@ -115,7 +136,8 @@ mod tests {
         let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
         let obstacle = dir.path().join("version-2/snapshot.0");
         std::fs::create_dir(&obstacle).expect("the directory is writable");
-        write(&mut disk, &Database::initial(), None).expect_err("the name is taken");
+        write(&mut disk, &Database::initial(), None, &CommitStats::default())
+            .expect_err("the name is taken");
         assert!(!obstacle.with_file_name("tmp.snapshot.0").exists());
     }
 
@@ -123,14 +145,15 @@ mod tests {
     fn incrementally_synced_snapshot_is_valid() {
         let mut state = Database::initial();
         for path in ["/a", "/b", "/c"] {
-            let data = Some(vec![7; UNSYNCED_MAX].into());
+            let data = Some(vec![7; SLICE_LEN].into());
             let znode = Znode::new(data, AclKey::OPEN, Zxid::ZERO, WallMs(0), 0);
             state.tree.insert_loaded(path.into(), znode).expect("the root is there");
         }
         let dir = TempDir::new();
         let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
         for name in ["snapshot.0", "snapshot.0.gz", "snapshot.0.snappy"] {
-            write(&mut disk, &state, Compression::from_file_name(name)).expect("write failed");
+            write(&mut disk, &state, Compression::from_file_name(name), &CommitStats::default())
+                .expect("write failed");
             let (file, mut reader) =
                 (FileId { folder: StorageDir::Data, name: name.into() }, disk.reader());
             let read =
