@@ -419,7 +419,7 @@ impl Peer {
     fn notify(&mut self, ctx: &mut Context, to: ServerId, vote: Vote) {
         let state = self.state();
         let config = match self.transport.uses_connections() {
-            true => Bytes::from(self.advertised_config(ctx).to_text()),
+            true => self.advertised_config(ctx),
             false => Bytes::new(),
         };
         match &mut self.transport {
@@ -440,13 +440,15 @@ impl Peer {
     /// Returns the configuration to include in notifications. If the local configuration does not
     /// list the leader, the leader's configuration is sent instead, so that peers can find its
     /// address.
-    fn advertised_config<'a>(&self, ctx: &'a Context) -> &'a Ensemble {
-        let own = ctx.members.ensemble();
-        let RoleState::Learning(learner) = &self.role else { return own };
-        match own.server_entry(ctx.members.next(), learner.leader()) {
-            Some(_) => own,
-            None => ctx.members.peer_configs().config_of(learner.leader()).unwrap_or(own),
+    fn advertised_config(&self, ctx: &Context) -> Bytes {
+        let members = &ctx.members;
+        if let RoleState::Learning(learner) = &self.role
+            && members.ensemble().server_entry(members.next(), learner.leader()).is_none()
+            && let Some(config) = members.peer_configs().config_of(learner.leader())
+        {
+            return config.to_text().into();
         }
+        members.ensemble_text().clone()
     }
 
     /// Returns the state that this server reports in notifications.
@@ -493,8 +495,7 @@ impl Peer {
     /// Records the configuration that a peer includes in its notifications.
     fn record_peer_config(&mut self, ctx: &mut Context, from: ServerId, config: &[u8]) {
         // Skip parsing in the common case that the configurations are identical.
-        let is_identical = || config == ctx.members.ensemble().to_text().as_bytes();
-        if !ctx.members.peer_configs().contains(from) && is_identical() {
+        if !ctx.members.peer_configs().contains(from) && ctx.members.ensemble_text() == config {
             return;
         }
         if !ctx.members.record_peer_config(from, parse_config(config)) {

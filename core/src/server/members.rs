@@ -9,6 +9,7 @@
 
 use alloc::boxed::Box;
 use alloc::vec::Vec;
+use bytes::Bytes;
 
 use super::Context;
 use super::peer_configs::PeerConfigs;
@@ -28,6 +29,8 @@ pub use crate::compat::server_members::*;
 #[derive(Clone, Debug, Hash)]
 pub struct Members {
     membership: Membership,
+    /// The text of the active configuration, which every notification contains.
+    ensemble_text: Bytes,
     /// The joint quorums of the active, proposed and former configurations. Empty when standalone.
     quorums: Quorums,
     /// The configurations of the last established epoch and of later epochs that were not
@@ -61,6 +64,12 @@ impl Members {
         let was_member = membership.ensemble.as_ref().is_some_and(|ensemble| ensemble.version > 0);
         let mut members = Members {
             quorums: Quorums::default(),
+            ensemble_text: membership
+                .ensemble
+                .as_ref()
+                .map(Ensemble::to_text)
+                .unwrap_or_default()
+                .into(),
             membership,
             epoch_configs: Vec::new(),
             peer_configs: PeerConfigs::default(),
@@ -89,6 +98,11 @@ impl Members {
     pub fn ensemble(&self) -> &Ensemble {
         let ensemble = self.membership.ensemble.as_ref();
         ensemble.expect("only a standalone server has no ensemble configuration")
+    }
+
+    /// Returns [`Ensemble::to_text`] of the active configuration.
+    pub(crate) fn ensemble_text(&self) -> &Bytes {
+        &self.ensemble_text
     }
 
     /// Returns the proposed configuration, if any.
@@ -286,6 +300,7 @@ impl Context<'_> {
         if is_done {
             self.members.membership.next = None;
         }
+        self.members.ensemble_text = config.to_text().into();
         let before = self.members.membership.ensemble.replace(config);
         self.members.update_quorums();
         self.update_config_znode();
