@@ -2,6 +2,7 @@
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 
+import { firstPaint } from "./tools/first-paint.ts";
 import { offline } from "./tools/offline.ts";
 import {
   asyncEarlyScript,
@@ -62,6 +63,7 @@ export default defineConfig({
     svelte(),
     policy,
     firstRun,
+    firstPaint(),
     asyncEarlyScript,
     lessonFiles,
     lessonPreloads,
@@ -75,7 +77,7 @@ export default defineConfig({
     // For these browsers, the build also rewrites range media queries.
     target: ["es2022", "safari16", "chrome111", "firefox115"],
     assetsInlineLimit: 0,
-    // With one style sheet, a lazily loaded script needs no further request.
+    // With one style sheet for all components, a lazily loaded script needs no further request.
     modulePreload: false,
     cssCodeSplit: false,
     rolldownOptions: {

@@ -18,7 +18,7 @@ const PATH = "/courses/zab/";
 /** Simulates a new version by changing and renaming the style sheet. */
 const change = async (folder: string): Promise<void> => {
   const assets = join(folder, "assets");
-  const old = (await readdir(assets)).find((name) => name.endsWith(".css")) ?? "";
+  const old = (await readdir(assets)).find((name) => /^style-.+\.css$/.test(name)) ?? "";
   await rename(join(assets, old), join(assets, "style-new.css"));
   await writeFile(join(assets, "style-new.css"), "body { --version: new; }", { flag: "a" });
   for (const name of ["index.html", "sw.js"]) {

@@ -2,7 +2,7 @@
 import { expect, onTestFinished } from "vitest";
 
 import { test } from "./fixtures";
-import { serveLab } from "./harness";
+import { serveLab, waitFor } from "./harness";
 import { opened } from "./reader";
 
 test("a failed download offers a retry, also without the APIs that Safari 16 lacks", async ({
@@ -39,5 +39,23 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
   await page.getByRole("tabpanel", { name: "Data" }).getByRole("button").first().waitFor();
 
   expect(requests.filter((url) => !url.startsWith(lab.url))).toEqual([]);
+  await close();
+});
+
+test("the skeleton is painted before the components' styles arrive, and the lab after", async ({
+  lab,
+}) => {
+  let skeleton: string | undefined;
+  const { page, close } = await lab.open({
+    prepare: async (page) => {
+      await page.route(/\/style-[^/]+\.css$/, async (route) => {
+        await waitFor(page, () => performance.getEntriesByName("first-contentful-paint").length);
+        skeleton = await page.locator(".skeleton").evaluate((one) => getComputedStyle(one).display);
+        await route.continue();
+      });
+    },
+  });
+  await page.locator("button[data-host=s1]").waitFor();
+  expect(skeleton).toBe("grid");
   await close();
 });

@@ -1,7 +1,4 @@
 import "./styles/fonts.css";
-import "./styles/tokens.css";
-import "./styles/base.css";
-import "./styles/skeleton.css";
 
 import { mount } from "svelte";
 

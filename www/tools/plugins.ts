@@ -129,7 +129,7 @@ export const lessonPreloads: Plugin = {
   },
 };
 
-/** Removes Vite's preload helper. The page has one style sheet and no module preloading. */
+/** Removes Vite's preload helper. The page has no lazy style sheets and no module preloading. */
 const PRELOADER = "\0vite/preload-helper.js";
 export const plainImports: Plugin = {
   name: "plain-imports",
