@@ -19,8 +19,10 @@
   const SNAP_PX = 5;
   const HANDLE_REACH_PX = 10;
   const RANGE_MIN_PX = 6;
-  /** Under the moving handle, the played part grows in steps that the handle hides. */
+  /** Under the moving handle, an outage grows in steps that the handle hides. */
   const GROWTH_PX = 8;
+  /** The phases are painted ahead in steps of this size, under a cover that moves without a repaint. */
+  const PAINT_PX = 64;
 
   type Point = { story: number; at_us: number };
 
@@ -38,9 +40,9 @@
   const position = $derived(lab.position);
 
   const annotations = $derived(annotationsOf(lab, { servers }, violationsFrom));
-  const playedX = buffered(() => {
-    const step = lab.playing && lab.storyNow >= lab.duration ? GROWTH_PX : 1;
-    return step * Math.round((lab.duration * scale) / step);
+  const played = buffered(() => {
+    if (!lab.playing || lab.storyNow < lab.duration || scale === 0) return lab.duration;
+    return (Math.floor((lab.duration * scale) / GROWTH_PX) * GROWTH_PX) / scale;
   });
   const valueText = $derived.by(() => {
     const time = formatSeconds(lab.frameAt(position)?.at_us ?? 0);
@@ -65,14 +67,15 @@
   const cursorPoint = (): Point => ({ story: lab.storyNow, at_us: lab.picture?.at_us ?? 0 });
   const offsetOf = ({ clientX }: PointerEvent): number => clientX - track.getBoundingClientRect().x;
 
-  function followCursor(handle: Element): () => void {
-    const motion = glide(handle, [
+  /** Keeps an element at a story time. */
+  const follow = (story: () => number) => (element: Element) => {
+    const motion = glide(element, [
       { x: 0, y: 0 },
       { x: width, y: 0 },
     ]);
-    $effect(() => motion.seek(lab.storyNow / length.current));
+    $effect(() => motion.seek(story() / length.current));
     return motion.cancel;
-  }
+  };
 
   function seek(x: number): Point {
     const distance = ({ story }: { story: number }): number => Math.abs(story * scale - x);
@@ -134,20 +137,24 @@
   <TrackLabels
     {lab}
     {annotations}
-    playedX={playedX.current}
+    played={played.current}
+    paintedX={(Math.floor((played.current * scale) / PAINT_PX) + 1) * PAINT_PX + GROWTH_PX}
     {scale}
     {width}
     {rem}
     {slim}
     measuring={measured !== null}
   />
+  <div class="window">
+    <div style:width="{PAINT_PX + 2 * GROWTH_PX}px" {@attach follow(() => lab.duration)}></div>
+  </div>
 
   {#if measured}
     <div class="range" style:left="{measured.left}px" style:width="{measured.span}px">
       <output>{measured.text}</output>
     </div>
   {/if}
-  <div class="handle" {@attach followCursor}></div>
+  <div class="handle" {@attach follow(() => lab.storyNow)}></div>
 </div>
 <!-- Screen readers ignore the content of a slider. -->
 {#each lab.outages as outage, index (index)}
@@ -180,12 +187,28 @@
     height: 2.75rem;
   }
 
-  .future {
+  .future,
+  .window {
     position: absolute;
     inset: var(--band-top) 0 auto;
     height: var(--band-height);
     border-radius: var(--band-radius);
+  }
+
+  .window {
+    overflow: hidden;
+    pointer-events: none;
+  }
+
+  .future,
+  .window > div {
     background: var(--groove);
+  }
+
+  .window > div {
+    height: 100%;
+    pointer-events: auto;
+    will-change: transform;
   }
 
   .handle {

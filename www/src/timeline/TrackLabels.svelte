@@ -18,15 +18,17 @@
     annotations: readonly Annotation[];
     /** Pixels per millisecond of playback. */
     scale: number;
-    /** The end of what has been played. */
-    playedX: number;
+    /** The story time at the end of what has been played. */
+    played: number;
+    /** Where the phases are clipped. */
+    paintedX: number;
     width: number;
     rem: number;
     slim: boolean;
     /** Hides the ticks, whose row shows the measurement. */
     measuring: boolean;
   };
-  let { lab, annotations, scale, playedX, width, rem, slim, measuring }: Props = $props();
+  let { lab, annotations, scale, played, paintedX, width, rem, slim, measuring }: Props = $props();
 
   const measure = (text: string): number => textWidth(text, { size: 0.75 * rem, weight: 700 });
 
@@ -42,8 +44,9 @@
   /** An ongoing outage extends past its last step, to the end of what has been played. */
   function outageBand(outage: Outage): Band<Outage> {
     const story = lab.recording?.story;
-    if (!outage.open || !story) return bandOf(outage, outageLabels(outage));
-    const to = { ...outage.to, story: lab.duration, at_us: story.time(story.place(lab.duration)) };
+    if (!outage.open || !story || played < outage.to.story)
+      return bandOf(outage, outageLabels(outage));
+    const to = { ...outage.to, story: played, at_us: story.time(story.place(played)) };
     return bandOf({ ...outage, to }, outageLabels({ ...outage, to }));
   }
 
@@ -82,13 +85,13 @@
         ),
   );
 
-  /** An open span is drawn up to the end of the track, and clipped to what has been played. */
+  /** An open span is drawn up to the end of the track, and then clipped. */
   const phaseWidth = ({ left, right, data }: Band<Span>): number =>
     (data.open ? width : right) - left;
 </script>
 
 <div class="labels" class:slim aria-hidden="true">
-  <div class="phases" style:clip-path="inset(0 {width - playedX}px 0 0)">
+  <div class="phases" style:clip-path="inset(0 {width - paintedX}px 0 0)">
     {#each phases as band, index (index)}
       {@const color = phaseColor(band.data)}
       <div
