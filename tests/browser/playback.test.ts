@@ -93,3 +93,65 @@ test("messages and the handle follow the cursor between two steps", async ({ lab
   expect(back).toEqual(start);
   await close();
 });
+
+test("the stage shows the same after moving through steps as after a seek", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true });
+  await waitFor(page, () => window.zablab?.lab.playing);
+  const { moved, sought, redrawn } = await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    const drawing = (): (string | null)[] =>
+      [...document.querySelectorAll("[data-item] text, [data-message]")]
+        .map((element) => element.getAttribute("data-message") ?? element.textContent)
+        .sort();
+    await lab.open("zablab script 1\ngiven servers 3\n", ["start all", "c1: connect 1"]);
+    await lab.runUntilQuiet();
+    const positions = Array.from({ length: Math.min(lab.position, 120) }, (_, index) => index);
+    let redrawn = 0;
+    const observer = new MutationObserver(() => (redrawn += 1));
+    const visit = async (fraction: (position: number) => number): Promise<(string | null)[][]> => {
+      const drawings = [];
+      for (const position of positions) {
+        lab.seekPosition(position, fraction(position));
+        await new Promise<void>(queueMicrotask);
+        drawings.push(drawing());
+      }
+      return drawings;
+    };
+    const sought = await visit(() => 0);
+    const stage = document.querySelector("[data-cards]");
+    if (stage) observer.observe(stage, { subtree: true, attributes: true, childList: true });
+    const moved = await visit((position) => 1e-6 * (1 + position));
+    return { moved, sought, redrawn };
+  });
+  expect(new Set(sought.map(String)).size).toBeGreaterThan(10);
+  expect(moved).toEqual(sought);
+  expect(redrawn).toBeLessThan(moved.length * 0.75);
+  await close();
+});
+
+test("the timeline shows no phase beyond what has been played", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true });
+  await waitFor(page, () => window.zablab?.lab.playing);
+  await page.getByRole("slider").waitFor();
+  const edges = await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    await lab.open("zablab script 1\ngiven servers 3\n", ["start all"]);
+    const edges = [];
+    for (let step = 0; step < 16; step += 1) {
+      await lab.stepForward();
+      await new Promise<void>(queueMicrotask);
+      const handle = document.querySelector("[role=slider] .handle")?.getBoundingClientRect();
+      if (!handle || lab.storyNow < 500) continue;
+      const isPhase = (x: number): boolean =>
+        Boolean(
+          document.elementFromPoint(x, handle.y + handle.height / 2)?.closest("[data-phase]"),
+        );
+      const ahead = Array.from({ length: 50 }, (_, index) => handle.right + 2 * index + 1);
+      edges.push([isPhase(handle.x - 2), ahead.some(isPhase)]);
+    }
+    return edges;
+  });
+  expect(edges.length).toBeGreaterThan(5);
+  expect(edges).toEqual(edges.map(() => [true, false]));
+  await close();
+});

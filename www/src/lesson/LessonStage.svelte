@@ -61,8 +61,9 @@
   const hasActions = $derived(allowed?.length !== 0);
   const clients = $derived(lab.stepPicture?.clients);
   const servers = $derived(lab.stepPicture?.servers);
+  const clientNames = $derived(clients?.map(({ name }) => name).join());
   const hostOf = $derived.by(() => {
-    void [clients?.length, lab.runs];
+    void [clientNames, lab.runs];
     const picture = untrack(() => lab.picture);
     return (name: string): Host[] => [picture && hostNamed(name, picture)].flatMap((h) => h ?? []);
   });

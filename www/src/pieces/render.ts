@@ -10,6 +10,9 @@ export type Rendered = Placed & { element: Element; attributes: Attributes; chil
 
 const SVG = "http://www.w3.org/2000/svg";
 
+/** The longest run of inserted or removed marks that leaves the following elements untouched. */
+const LOOKAHEAD = 5;
+
 const tagOf = (mark: Mark): string => (isText(mark) ? "text" : isGroup(mark) ? "g" : "path");
 
 /** Browsers paint each transformed element separately, so translations go into the coordinates. */
@@ -77,25 +80,27 @@ function setText(element: Element, text: string): void {
   else if (node.nodeValue !== text) node.nodeValue = text;
 }
 
-/** Updates `old`, or creates an element that the caller must insert. */
-function update(placed: Placed, old: Rendered | undefined): Rendered {
+/** Updates `old`, which has the same tag, or creates an element that the caller must insert. */
+function update(placed: Placed, old?: Rendered): Rendered {
   if (old && isSame(old, placed)) return old;
   const { mark, dx, dy } = placed;
-  const reused = old && tagOf(old.mark) === tagOf(mark) ? old : undefined;
-  const element = reused?.element ?? document.createElementNS(SVG, tagOf(mark));
+  const element = old?.element ?? document.createElementNS(SVG, tagOf(mark));
   const attributes = attributesOf(placed);
   for (const name in attributes) {
     const value = attributes[name];
-    if (value === reused?.attributes[name]) continue;
+    if (value === old?.attributes[name]) continue;
     if (value === undefined) element.removeAttribute(name);
     else element.setAttribute(name, String(value));
   }
   if (isText(mark)) setText(element, mark.text);
   const [x, y] = needsTransform(mark) ? [0, 0] : [dx, dy];
-  const children = isGroup(mark) ? render(element, mark.marks, reused?.children, x, y) : [];
-  if (!reused) old?.element.replaceWith(element);
+  const children = isGroup(mark) ? render(element, mark.marks, old?.children, x, y) : [];
   return { mark, dx, dy, element, attributes, children };
 }
+
+/** What identifies a mark when others come or go before it. */
+const contentOf = (mark: Mark): unknown =>
+  isText(mark) ? mark.text : isGroup(mark) ? mark.topic?.name : mark.d;
 
 /** Makes `marks` the content of `parent`. `previous` is the result of the last call for it. */
 export function render(
@@ -106,15 +111,27 @@ export function render(
   y = 0,
 ): Rendered[] {
   const placed = flatten(marks, x, y);
-  // The unchanged end keeps its elements when marks before it come or go.
-  let [count, oldCount] = [placed.length, previous.length];
-  for (; count > 0 && oldCount > 0; count -= 1, oldCount -= 1) {
-    if (!isSame(placed[count - 1] as Placed, previous[oldCount - 1] as Placed)) break;
-  }
-  const [changed, kept] = [previous.slice(0, oldCount), previous.slice(oldCount)];
-  const next = placed.slice(0, count).map((one, index) => update(one, changed[index]));
-  for (const { element } of next.slice(oldCount))
-    parent.insertBefore(element, kept[0]?.element ?? null);
-  for (const { element } of changed.slice(count)) element.remove();
-  return [...next, ...kept];
+  let next = 0;
+  const rendered = placed.map((one, index) => {
+    const content = contentOf(one.mark);
+    const hasContent = ({ mark }: Placed): boolean => contentOf(mark) === content;
+    // The marks before one with the same content were removed.
+    const removed = previous.slice(next, next + LOOKAHEAD).findIndex(hasContent);
+    for (let count = 0; count < removed; count += 1) previous[next++]?.element.remove();
+    const old = previous[next];
+    // An old mark whose content comes soon is kept for then.
+    const isInserted =
+      !old ||
+      tagOf(old.mark) !== tagOf(one.mark) ||
+      (removed < 0 &&
+        placed
+          .slice(index, index + LOOKAHEAD)
+          .some(({ mark }) => contentOf(mark) === contentOf(old.mark)));
+    const result = update(one, isInserted ? undefined : old);
+    if (isInserted) parent.insertBefore(result.element, old?.element ?? null);
+    else next += 1;
+    return result;
+  });
+  for (const { element } of previous.slice(next)) element.remove();
+  return rendered;
 }

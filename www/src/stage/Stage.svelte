@@ -22,8 +22,9 @@
   import MessageLayer from "./MessageLayer.svelte";
   import { boxAt, placeMessages, traveledBy } from "./messages";
   import { accessibleLinkName, hostName } from "./names";
-  import { buildScene, progressText, type Item, type Scene, type SceneOptions } from "./scene";
+  import { buildScene, progressText, type Item, type SceneOptions } from "./scene";
   import { statusForms } from "./status";
+  import { followSteps } from "./steps.svelte";
 
   type Props = {
     picture: Picture;
@@ -73,8 +74,6 @@
     keyMargin = 0,
   }: Props = $props();
 
-  /** How often to check whether the picture is still, so that the messages can be rearranged. */
-  const SETTLE_MS = 100;
   /** Keeps the tooltips from competing with the first view for bandwidth. */
   const TOOLTIP_DELAY_MS = 500;
   const TOUCH_SLACK = 10;
@@ -84,7 +83,6 @@
   let clientHeight = $state(0);
   /** The width of an element that is sized in rem. It changes whenever the root font size does. */
   let remProbe = $state(0);
-  let moving = $state(false);
   let Tooltips = $state.raw<Awaited<ReturnType<typeof loadTooltips>>>(null);
 
   $effect(() => {
@@ -101,42 +99,32 @@
 
   const unit = $derived(remProbe ? remInPixels() / 16 : 1);
 
-  /** The picture changes on every animation frame. This copy changes only with the step. */
-  let step = $state.raw(untrack(() => picture));
-  let lastParts: unknown[] = [];
-  let lastFraction = 0;
-  $effect.pre(() => {
-    const { servers, flights, faults, at_us, cursor } = picture;
-    const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
-    const parts = [servers, flights.length, countdowns, overlay];
-    if (parts.some((part, index) => part !== lastParts[index])) step = picture;
-    if (cursor.fraction > 0 && cursor.fraction !== lastFraction) moving = true;
-    [lastParts, lastFraction] = [parts, cursor.fraction];
-  });
+  const steps = followSteps(
+    () => picture,
+    () => overlay,
+  );
+  const { step, moving } = $derived(steps);
 
-  // Many steps change nothing that is drawn.
-  const keepScene = deduplicator<Scene | null>();
-  const keepFlights = deduplicator<unknown>();
-  const flights = $derived(keepFlights(step.flights.map((now) => ({ ...now, progress: 0 }))));
-  const scene = $derived(keepScene(currentScene()));
-
-  function currentScene(): Scene | null {
-    const sites = step.faults?.sites ? loadedSiteSupport() : null;
-    if (!clientWidth || !clientHeight || sites === undefined) return null;
-    const size = { width: Math.round(clientWidth / unit), height: Math.round(clientHeight / unit) };
-    return buildScene(step, {
-      ...size,
+  // The parent computes some options again at every step.
+  const keepOptions = deduplicator<SceneOptions>();
+  const options = $derived(
+    keepOptions({
+      width: Math.round(clientWidth / unit),
+      height: Math.round(clientHeight / unit),
       reserve: reserve * 16,
       present,
       selection,
       path,
       truncated,
-      sites: sites ?? undefined,
-      overlay,
       bugs,
       asking,
-    });
-  }
+    }),
+  );
+  const scene = $derived.by(() => {
+    const sites = step.faults?.sites ? loadedSiteSupport() : null;
+    if (!options.width || !options.height || sites === undefined) return null;
+    return buildScene(step, { ...options, sites: sites ?? undefined, overlay });
+  });
 
   const keepers = new Cache<(item: Item) => Item>(64);
   const keepItem = (item: Item): Item => keepers.get(item.key, deduplicator)(item);
@@ -148,27 +136,11 @@
   const focusKey = $derived([...(focus ?? [])].join());
   const highlighted = $derived(new Set(focusKey.split(",").filter(Boolean)));
 
-  // Messages are placed when they or the scene change, and whenever they come to rest. In between
-  // they only glide, so that their forms do not flicker.
+  // Between steps, messages only glide, so that their forms do not flicker.
   const messages = $derived.by(() => {
-    void [moving ? flights : step, reduced && picture];
-    const options = { selected: selectedId, focus: highlighted };
-    return scene
-      ? placeMessages(
-          scene,
-          untrack(() => picture.flights),
-          options,
-        )
-      : [];
-  });
-  $effect(() => {
-    if (!moving) return;
-    let last = untrack(() => picture.cursor);
-    const timer = setInterval(() => {
-      if (picture.cursor === last) moving = false;
-      last = picture.cursor;
-    }, SETTLE_MS);
-    return () => clearInterval(timer);
+    void [step, reduced && picture];
+    const flights = untrack(() => picture.flights);
+    return scene ? placeMessages(scene, flights, { selected: selectedId, focus: highlighted }) : [];
   });
   const symbolKey = $derived(scene && keepItem(keyItem(scene, messages, keyMargin * 16)));
   const messageBoxes = $derived(

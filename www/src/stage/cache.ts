@@ -38,10 +38,11 @@ export function memoized<Args extends unknown[], Value>(
   return (...args) => cache.get(JSON.stringify([currentLanguage(), args]), () => draw(...args));
 }
 
-/** Compares plain data. Maps are compared by identity. */
-function isEqual(a: unknown, b: unknown): boolean {
+/** Compares plain data and maps of it. */
+export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  if (!(a instanceof Object && b instanceof Object) || a instanceof Map) return false;
+  if (a instanceof Map) return b instanceof Map && isEqual([...a], [...b]);
+  if (!(a instanceof Object && b instanceof Object)) return false;
   const keys = Object.keys(a);
   return (
     keys.length === Object.keys(b).length &&

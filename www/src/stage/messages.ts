@@ -7,6 +7,7 @@ import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
 import { disc } from "../pieces/outlines";
+import { cachePer } from "./cache";
 import {
   distance,
   distanceToBox,
@@ -56,10 +57,31 @@ const FOLD_LIMIT = 30;
 const VOTE_LIMIT = 5;
 const COUNT_WIDTH = 34;
 
-type Lane = { track: Track; flights: FlightNow[]; first: number; last: number; blockedAt: number };
+/** The shares of a track between its hosts, and the share at which a partition stops a message. */
+type VisiblePart = { first: number; last: number; blockedAt: number };
+type Lane = VisiblePart & { track: Track; flights: FlightNow[] };
 
-/** Groups messages by link direction, and finds the part of each track that cards do not cover. */
+const visibleParts = cachePer<VisiblePart>(4);
+
+function visiblePart(track: Track, sender: Box[], receiver: Box[], boundaries: Box[]): VisiblePart {
+  const points = Array.from({ length: SAMPLES + 1 }, (_, i) => pointAt(track, i / SAMPLES));
+  const near = (boxes: readonly Box[], reach: number) => (point: Point) =>
+    boxes.some((box) => distanceToBox(point, box) < reach);
+  const first = (points.findLastIndex(near(sender, 16)) + 1) / SAMPLES;
+  const last = (points.findIndex(near(receiver, 16)) - 1) / SAMPLES;
+  const boundary = points.findIndex(near(boundaries, 22));
+  const middle = (first + last) / 2;
+  return {
+    first: Math.min(first, middle),
+    last: Math.max(last, middle),
+    blockedAt: boundary > 0 ? (boundary - 1) / SAMPLES : middle - 30 / track.length,
+  };
+}
+
+/** Groups messages by link direction. */
 function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
+  const boxesOf = (host: Host): Box[] =>
+    scene.hosts.find((item) => item.host === host)?.boxes ?? [];
   const lanes = new Map<string, Lane>();
   for (const now of flights) {
     const { from, to } = now.flight;
@@ -68,22 +90,11 @@ function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
     if (!track) continue;
     let lane = lanes.get(key);
     if (!lane) {
-      const points = Array.from({ length: SAMPLES + 1 }, (_, i) => pointAt(track, i / SAMPLES));
-      const near = (boxes: readonly Box[], reach: number) => (point: Point) =>
-        boxes.some((box) => distanceToBox(point, box) < reach);
-      const boxesOf = (host: Host): Box[] =>
-        scene.hosts.find((item) => item.host === host)?.boxes ?? [];
-      const first = (points.findLastIndex(near(boxesOf(from), 16)) + 1) / SAMPLES;
-      const last = (points.findIndex(near(boxesOf(to), 16)) - 1) / SAMPLES;
-      const boundary = points.findIndex(near(scene.partition?.boxes ?? [], 22));
-      const middle = (first + last) / 2;
-      lane = {
-        track,
-        flights: [],
-        first: Math.min(first, middle),
-        last: Math.max(last, middle),
-        blockedAt: boundary > 0 ? (boundary - 1) / SAMPLES : middle - 30 / track.length,
-      };
+      const covers = [boxesOf(from), boxesOf(to), scene.partition?.boxes ?? []] as const;
+      const part = visibleParts(track).get(JSON.stringify(covers), () =>
+        visiblePart(track, ...covers),
+      );
+      lane = { track, flights: [], ...part };
       lanes.set(key, lane);
     }
     lane.flights.push(now);

@@ -196,7 +196,7 @@ export function comparisonForms({ sid, winner, loser, field, kind }: Comparison)
       names.forEach((name, row) =>
         marks.push(label(name, pad + 4, rowY(row), { ...small, fill: row ? "muted" : "text" })),
       );
-      x += Math.max(...names.map((name) => textWidth(name, small))) + 10;
+      x += roundedUp(Math.max(...names.map((name) => textWidth(name, small))) + 4);
     }
     VOTE_FIELDS.forEach((name, column) => {
       const chosen = column === decisive;

@@ -1,0 +1,79 @@
+// The picture changes on every animation frame. This decides when the stage is drawn again.
+import { untrack } from "svelte";
+
+import type { FlightNow, Picture } from "../model/picture";
+import { isEqual } from "./cache";
+
+/** How often to check whether the picture is still. */
+const SETTLE_MS = 100;
+
+export type Steps = {
+  /** The picture to draw. While it moves, steps that look like the last one are skipped. */
+  readonly step: Picture;
+  /** Whether the cursor is moving between steps. */
+  readonly moving: boolean;
+};
+
+const isSameList = <T>(a: readonly T[], b: readonly T[], isSame = Object.is): boolean =>
+  a.length === b.length && a.every((one, index) => isSame(one, b[index]));
+
+const isSameFlight = (a: FlightNow, b: FlightNow): boolean =>
+  a.flight === b.flight && a.held === b.held && a.cut === b.cut && a.lost === b.lost;
+
+/** Whether two pictures have the same caption, hosts, faults and messages. */
+const looksAlike = (a: Picture, b: Picture): boolean =>
+  a.moment === b.moment &&
+  a.data === b.data &&
+  a.faults === b.faults &&
+  isEqual(a.ensemble, b.ensemble) &&
+  isSameList(a.cuts, b.cuts) &&
+  isSameList(a.servers, b.servers) &&
+  isSameList(a.clients, b.clients) &&
+  isSameList(a.flights, b.flights, isSameFlight);
+
+/** A change of `overlay` counts as a step. Call it while a component initializes. */
+export function followSteps(picture: () => Picture, overlay: () => unknown): Steps {
+  let step = $state.raw(untrack(picture));
+  let moving = $state(false);
+  let last = untrack(picture);
+  let lastExtras: unknown[] = [];
+
+  function follow(next: Picture, currentOverlay: unknown): void {
+    const { servers, flights, faults, at_us, cursor } = next;
+    const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
+    const extras = [countdowns, currentOverlay];
+    if (cursor.fraction > 0 && cursor.fraction !== last.cursor.fraction) moving = true;
+    const isStep = servers !== last.servers || flights.length !== last.flights.length;
+    if (!isSameList(extras, lastExtras) || (isStep && !(moving && looksAlike(step, next))))
+      step = next;
+    [last, lastExtras] = [next, extras];
+  }
+
+  $effect.pre(() => {
+    const [next, currentOverlay] = [picture(), overlay()];
+    untrack(() => follow(next, currentOverlay));
+  });
+
+  $effect(() => {
+    if (!moving) return;
+    let { cursor } = last;
+    const timer = setInterval(() => {
+      if (last.cursor === cursor) {
+        // The messages are rearranged where they have stopped.
+        if (step.cursor !== cursor) step = last;
+        moving = false;
+      }
+      ({ cursor } = last);
+    }, SETTLE_MS);
+    return () => clearInterval(timer);
+  });
+
+  return {
+    get step() {
+      return step;
+    },
+    get moving() {
+      return moving;
+    },
+  };
+}
