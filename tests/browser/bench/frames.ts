@@ -3,6 +3,7 @@ import { pausedTab, type Tab } from "./tab";
 import type { Row } from "./table";
 
 const WATCH_MS = 3_000;
+const PLAY_MS = 15_000;
 
 /** Issues writes until `messages` are in flight, and returns that position. */
 const crowd = (tab: Tab, servers: number, messages: number): Promise<number> =>
@@ -27,8 +28,6 @@ const crowd = (tab: Tab, servers: number, messages: number): Promise<number> =>
       for (const client of clients)
         await lab.act(`${client}: create /${client} sequential times ${writes}`);
       await until(() => (lab.picture?.flights.length ?? 0) >= messages);
-      // Skip the pauses for captions, during which frames cost nothing.
-      lab.setReading(() => 0);
       return lab.cursor.position;
     },
     { servers, messages },
@@ -39,7 +38,6 @@ const election = (tab: Tab, servers: number): Promise<number> =>
   tab.page.evaluate(async (servers) => {
     const { lab } = window.zablab;
     await lab.open(`zablab script 1\ngiven servers ${servers}\n`, ["start all", "c1: connect 1"]);
-    lab.setReading(() => 0);
     return lab.cursor.position;
   }, servers);
 
@@ -48,6 +46,7 @@ async function watch(
   tab: Tab,
   from: number,
   messages: number,
+  ms = WATCH_MS,
 ): Promise<{ fps: number; ms: number }> {
   let count = 0;
   const cost = await tab.cost(async () => {
@@ -65,12 +64,23 @@ async function watch(
         lab.pause();
         return count;
       },
-      { from, messages, ms: WATCH_MS },
+      { from, messages, ms },
     );
   });
-  return { fps: (1000 * count) / WATCH_MS, ms: cost / count };
+  return { fps: (1000 * count) / ms, ms: cost / count };
 }
 
+/** The frame rate of a first election as a user sees it, with the pauses for captions. */
+async function playing(servers: number, slower: number): Promise<number> {
+  const tab = await pausedTab();
+  const from = await election(tab, servers);
+  await tab.slowDown(slower);
+  const { fps } = await watch(tab, from, 0, PLAY_MS);
+  await tab.close();
+  return fps;
+}
+
+/** Skips the pauses for captions, during which frames cost almost nothing. */
 async function measure(
   servers: number,
   messages: number,
@@ -78,6 +88,7 @@ async function measure(
 ): Promise<{ fps: number; ms: number }> {
   const tab = await pausedTab({ deviceScaleFactor });
   const from = await (messages > 0 ? crowd(tab, servers, messages) : election(tab, servers));
+  await tab.page.evaluate(() => window.zablab.lab.setReading(() => 0));
   // Warm-up.
   await watch(tab, from, messages);
   await tab.slowDown(slower);
@@ -87,6 +98,7 @@ async function measure(
 }
 
 export async function frames(): Promise<Row[]> {
+  const played = await playing(5, 4);
   const five = await measure(5, 0, { slower: 4 });
   const plain = await measure(7, 200);
   const slow = await measure(7, 200, { slower: 4 });
@@ -94,7 +106,13 @@ export async function frames(): Promise<Row[]> {
   const full = await measure(9, 1_000);
   return [
     {
-      measure: "5 servers, election: CPU 4 times slower",
+      measure: "5 servers playing: CPU 4 times slower",
+      figure: played,
+      unit: "fps",
+      least: 45,
+    },
+    {
+      measure: "5 servers, no pauses: CPU 4 times slower",
       figure: five.fps,
       unit: "fps",
       least: 45,
