@@ -11,8 +11,8 @@ const isOpening = lesson !== null && isOpeningLesson(lesson.address);
 if (lesson && !isOpening) preloadWorker();
 
 fetchFirst(wantedLanguage()).then(
-  // The first instance loads locale data, which is best done while waiting for the network.
-  () => new Intl.PluralRules(),
+  // The first instances load locale data, which is best done while waiting for the network.
+  () => [new Intl.PluralRules(), new Intl.ListFormat(), new Intl.NumberFormat()],
   // main.ts requests the messages again and reports a failure.
   () => undefined,
 );
