@@ -212,6 +212,30 @@ fn releasing_or_closing_does_not_lose_a_lock() {
 }
 
 #[test]
+fn holder_whose_release_is_committed_holds_nothing() {
+    for (verb, unlock) in [("lock", "unlock /l"), ("herd-lock", "herd-unlock /l")] {
+        for release in [unlock, "close"] {
+            // C1 does not get the reply.
+            let frames = Frames::after_election(&format!(
+                "c1: {verb} /l\nrun for 1s\nc2: {verb} /l\nrun for 1s\n\
+                 c1: {release}\nrun for 1ms\nc1: pause\nrun for 1s\n"
+            ));
+            assert!(frames.client("c2").claims[0].held, "{verb}, {release}");
+            assert_eq!(frames.client("c1").claims, [], "{verb}, {release}");
+        }
+    }
+}
+
+#[test]
+fn lock_deleted_by_another_client_stays_lost_during_a_call() {
+    let frames = Frames::after_election(
+        "c1: herd-lock /l\nrun for 1s\nc2: delete /l\nrun for 1s\nc1: get /\nrun for 1s\n",
+    );
+    assert!(frames.client("c1").claims[0].lost);
+    assert_eq!(frames.keys("lock."), ["lock.lost"]);
+}
+
+#[test]
 fn paused_holder_keeps_a_stale_belief_until_it_resumes() {
     for (verb, keys) in [
         ("lock", ["lock.lost", "lock.two.holders"]),
@@ -316,8 +340,13 @@ fn large_tree_is_sent_completely_and_incrementally() {
 fn full_disk_and_one_way_partition_are_explained() {
     let full = Frames::after_election("crash 1\nwipe 1\nfill-disk 1\nstart 1\n");
     assert_eq!(full.keys("refused"), ["refused.full"]);
-    let one_way = Frames::after_election("partition 3 -> 1\nrun for 30s\n");
-    assert!(!one_way.keys("vote.news.unreachable").is_empty());
+    for link in ["3 -> 1", "1 -> 3"] {
+        let one_way = Frames::after_election(&format!("partition {link}\nrun for 30s\n"));
+        let keys = one_way.keys("vote.news");
+        assert_eq!(keys.last().map(|key| &**key), Some("vote.news.unreachable"), "{link}");
+        // S2 follows S3, so it is no candidate that S1 beats.
+        assert_eq!(one_way.server(1).vote_lead, None, "{link}");
+    }
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use zablab_core::recipes::Verb;
 use zablab_core::tree::path;
 use zablab_core::types::{Path, SessionId, Zxid};
-use zablab_core::wire::client::Response;
+use zablab_core::wire::client::{Request, Response};
 
 use super::frame::ClaimFrame;
 use super::znodes::{owning_client, sequence_number};
@@ -44,12 +44,13 @@ impl ClaimZnode {
     }
 }
 
+/// Returns `None` if the client has released the resource and only the reply is outstanding.
 pub(super) fn claim_frame(
     world: &World,
     client: &Client,
     session: Option<SessionId>,
     (recipe, RecipeClaim { verb, held }): (&Path, RecipeClaim),
-) -> ClaimFrame {
+) -> Option<ClaimFrame> {
     let mut frame = ClaimFrame {
         verb: verb.name(),
         path: recipe.to_string(),
@@ -60,19 +61,23 @@ pub(super) fn claim_frame(
         waits_for: None,
         lost: false,
     };
-    let (Some(shape), Some(session)) = (ClaimZnode::from_verb(verb), session) else { return frame };
+    let (Some(shape), Some(session)) = (ClaimZnode::from_verb(verb), session) else {
+        return Some(frame);
+    };
     let committed = world.committed();
     let tree = &committed.database.tree;
     let Some(own) = tree.ephemerals_of(session).find(|own| shape.matches(recipe, own)) else {
-        // A client with a pending call may be deleting the znode itself.
-        let is_idle = client.pending() == 0 && committed.database.sessions.contains_key(&session);
-        frame.lost = held && (committed.is_expired(session) || is_idle);
-        if frame.lost {
+        if held {
+            let is_open = committed.database.sessions.contains_key(&session);
+            if !committed.is_expired(session) && (!is_open || is_releasing(client, shape, recipe)) {
+                return None;
+            }
+            frame.lost = true;
             (frame.znode, frame.token) = last_created(client, shape, recipe).unzip();
-        } else if !held && matches!(shape, ClaimZnode::Single) {
+        } else if matches!(shape, ClaimZnode::Single) {
             frame.waits_for = tree.get(recipe).and_then(|holder| owning_client(world, holder));
         }
-        return frame;
+        return Some(frame);
     };
     frame.znode = Some(own.to_string());
     frame.token = tree.get(own).map(|znode| znode.czxid);
@@ -85,7 +90,19 @@ pub(super) fn claim_frame(
         let nearest = nearest.map(|name| format!("{}/{name}", recipe.trim_end_matches('/')));
         frame.waits_for = nearest.and_then(|path| owning_client(world, tree.get(&path)?));
     }
-    frame
+    Some(frame)
+}
+
+/// Returns true if the client has tried to delete the claim's znode since it created it.
+fn is_releasing(client: &Client, shape: ClaimZnode, recipe: &str) -> bool {
+    let last_is_delete = client.history().iter().rev().find_map(|call| match &call.request {
+        Request::Delete(delete) if shape.matches(recipe, &delete.path) => Some(true),
+        Request::Create(create) | Request::Create2(create) => {
+            shape.matches(recipe, &create.path).then_some(false)
+        }
+        _ => None,
+    });
+    last_is_delete == Some(true)
 }
 
 /// Returns the path and czxid of the znode that the client last created for a claim.

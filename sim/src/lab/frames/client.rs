@@ -71,7 +71,7 @@ pub(super) fn client_frame(world: &World, id: ClientId, names: &ClientNames) -> 
         session,
         pending: pending_calls(client),
         done: recent_calls(client),
-        claims: client.claims().map(claim).collect(),
+        claims: client.claims().filter_map(claim).collect(),
         watches: watches.map(watch).collect(),
         expired_unaware: !client.needs_session()
             && session.is_some_and(|session| world.committed().is_expired(session)),

@@ -27,7 +27,10 @@ pub(super) fn compare_with_runner_up(
     let loser = rivals
         .filter(|rival| *rival != winner.leader && world.checker().quorums().is_electable(*rival))
         .filter_map(|rival| {
-            Some(vote_for_self(world, rival, servers.get(&rival)?.up.as_ref()?, &winner))
+            let up = servers.get(&rival)?.up.as_ref()?;
+            // A server that has settled on another leader is not a candidate.
+            let competes = up.role == Role::Looking || up.leader == Some(winner.leader);
+            competes.then(|| vote_for_self(world, rival, up, &winner))
         })
         .filter(|rival| vote_sort_key(rival) < vote_sort_key(&winner))
         .max_by_key(vote_sort_key)?;

@@ -102,7 +102,9 @@ fn narrate_notification(
         VoteOutcome::OutOfElection
             if vote.leader != from
                 && scene.role(sid) == Some(Role::Looking)
-                && scene.world.net().is_blocked(candidate, host) =>
+                // The leader sends its vote only in reply to this server's.
+                && (scene.world.net().is_blocked(candidate, host)
+                    || scene.world.net().is_blocked(host, candidate)) =>
         {
             item("vote.news.unreachable").server("leader", vote.leader).into()
         }
