@@ -127,7 +127,7 @@ invariants! {
     Z14 "Transactions with the same zxid have the same content.",
     Z15 "Logs, and the proposals that a leader sends to a learner, have no gaps.",
     Z16 "A serving tree contains the adopted history, and equal histories produce equal trees.",
-    Z17 "Recovery finds all durable writes, and nothing that was never written.",
+    Z17 "Recovery restores all durable writes, and only data that was written.",
     L1 "A server's acceptedEpoch is durable before it sends LEADERINFO or ACKEPOCH.",
     L2 "The epoch and its history are durable before NEWLEADER is acknowledged.",
     L3 "An epoch's history is durable before currentEpoch is set to that epoch.",

@@ -83,7 +83,7 @@
           <h2>{t(`path.${path}`)}</h2>
           <p>{t(`path.${path}.about`)}</p>
           <p class="muted">
-            {t("course.length", { count: lessons.length, minutes: minutesOf(lessons) })} ·
+            {t("course.length.path", { count: lessons.length, minutes: minutesOf(lessons) })} ·
             <a href="#/learn/recap/{path}">{t("review.recap")}</a>
           </p>
         </div>

@@ -123,8 +123,15 @@ export function serverFlags(
   const isRoleShown =
     up?.role === "Observing" || up?.role === "Following" || up?.role === "Leading";
   if (server.observer && !isRoleShown) add("observer", "neutral", "eye");
-  const joining = up?.phase === "Discovery" || up?.phase === "Synchronization" ? up.phase : null;
-  if (joining) add(joining, "neutral", "sync");
+  // Until a quorum accepts the new epoch, the card of a new leader shows the old one.
+  const proposed = up?.phase === "Discovery" ? up.tray?.epoch : null;
+  if (proposed) {
+    const text = t("stage.flag.newEpoch", { epoch: String(proposed) });
+    const shorter = [t("stage.flag.Discovery")];
+    flags.push({ topic: "Discovery", text, shorter, tone: "neutral", icon: "sync" });
+  } else if (up?.phase === "Discovery" || up?.phase === "Synchronization") {
+    add(up.phase, "neutral", "sync");
+  }
   return flags;
 }
 
@@ -132,9 +139,9 @@ export function serverFlags(
 export function flagRow(flags: readonly Flag[], right: number, top: number, room: number): Mark[] {
   const GAP = 3;
   const draw = (labeled: number, icons: boolean, form = -1) =>
-    flags.map(({ text, shorter, tone, icon }, index) =>
+    flags.map(({ topic, text, shorter, tone, icon }, index) =>
       index < labeled
-        ? flag(shorter?.[form] ?? text, tone, icons || shorter ? icon : undefined)
+        ? flag(shorter?.[form] ?? text, tone, icons || topic === "timeLeft" ? icon : undefined)
         : flag("", tone, icon),
     );
   const candidates = flags.flatMap((_, index) =>
