@@ -17,6 +17,7 @@ import {
   crosses,
   distance,
   distanceToBox,
+  lengthInside,
   overlaps,
   segmentsOf,
 } from "../src/stage/geometry";
@@ -261,6 +262,33 @@ describe("content", () => {
     expect(texts.filter((text) => text.includes("is the master"))).toHaveLength(1);
   });
 
+  test("a new leader names its epoch while its card still shows the old one", async () => {
+    const found = await moment(
+      await scenario("scenarios/availability/isolated-leader"),
+      (picture) =>
+        picture.servers.some(({ up }) => up?.tray?.of === "promises" && up.tray.epoch === 2),
+    );
+    const scene = sceneOf(found);
+    expect(textOf(scene, "s2")).toMatch(/LEADING epoch 1.*proposes epoch \W*2/);
+    expect(textOf(scene, "s3")).not.toContain("proposes");
+  });
+
+  test("no card stands between the tally of a small ring and its server", async () => {
+    const text = await scenario("scenarios/elections/fast-leader-election");
+    const frames = await playFrames(client, text);
+    const record = recordOf(frames);
+    const hidden = frames.flatMap(({ position }) => {
+      const stage = { ...DESKTOP, width: 1020, height: 540 };
+      const { tally, notes, hosts } = sceneOf(momentAt(record, position), stage);
+      const panel = notes.find(({ key }) => key === "tally");
+      const card = hosts.find(({ key }) => key === `s${tally?.sid}`);
+      if (!panel || !card) return [];
+      const [from, to] = [centerOf(panel.box), centerOf(card.box)];
+      return hosts.some((other) => other !== card && lengthInside(from, to, other.box) > 0);
+    });
+    expect(new Set(hidden)).toEqual(new Set([false]));
+  });
+
   test("calls a group member registered", async () => {
     const holds = ({ claims }: Picture["clients"][number]) => claims.some(({ held }) => held);
     const joined = await moment(
@@ -490,6 +518,23 @@ describe("partitions", () => {
     expect(
       boundaries.some(([a, b]) => crosses(placed.track.from, centerOf(boxAt(placed, 1)), a, b)),
     ).toBe(false);
+  });
+
+  test("blocked messages without room on their link stay off the boundary", async () => {
+    const stage = { ...DESKTOP, width: 1020, height: 310 };
+    const scene = sceneOf(await moment(ensemble(3, "cut 3 from 1,2")), stage);
+    const flights = ["s1", "s2"].map((to, index) =>
+      inFlight("", {
+        cut: true,
+        flight: flight(`${index}a.1`, { from: "s3", to, zxid: { epoch: 1, counter: 2 } }),
+      }),
+    );
+    const placed = placeMessages(scene, flights, { selected: null, focus: new Set(["s3"]) });
+    expect(placed).toHaveLength(2);
+    const isOnBoundary = placed.map(({ box }) =>
+      scene.partition?.boxes.some((boundary) => overlaps(box, boundary)),
+    );
+    expect(isOnBoundary).toEqual([false, false]);
   });
 
   test("one blocked link is not a partition, and a dragged line blocks what it crosses", async () => {

@@ -24,8 +24,10 @@ export function quorumSlot(
   else if (state === "expected") {
     const inner = box(1, 1, width - 2, height - 2, height / 4 - 1);
     marks.push({ d: inner, stroke: `m-${family}`, width: 2, dash: "5 3" });
+  } else if (state === "cut") {
+    marks.push({ d, fill: "holec", stroke: "muted", width: 2, dash: "0.1 4", cap: "round" });
   } else marks.push({ d, fill: "holec", stroke: "edge" });
-  if (state === "down" || state === "cut") {
+  if (state === "down") {
     marks.push({ d: hatchBox(width, height, 2, 6), stroke: "line", strokeAlpha: 0.45, width: 1.6 });
   }
   const fill = state === "in" ? `i-${family}` : state === "expected" ? "text" : "muted";

@@ -177,6 +177,7 @@
         ...(scene?.hosts ?? []),
         ...(scene?.notes ?? []),
         ...messages.filter(({ message }) => message.id !== selectedId),
+        ...(scene?.layout.reserved ?? []).map((box) => ({ box })),
       ].flatMap(({ box }) => (box === selectedBox ? [] : toViewport(box))),
     };
     untrack(() => onanchor(anchor));

@@ -202,7 +202,8 @@ function logRow({ server, tail }: CardContent, style: CardStyle): Piece {
   // The entries before a snapshot are not missing: the snapshot contains them.
   const covered = slots.findIndex(Boolean);
   if (covered > 0 && slots[covered]?.state === "snapshot") {
-    const word = ellipsize(t("stage.log.snapshot"), covered * pitch, text);
+    const long = t("stage.log.snapshot");
+    const word = textWidth(long, text) <= covered * pitch ? long : t("stage.log.snapshotShort");
     tiles.push(label(word, (covered * pitch + TILE_GAP) / 2, height / 2, text, "middle"));
   }
   if (gapShown) {

@@ -75,11 +75,13 @@ export function keyItem(scene: Scene, messages: readonly PlacedMessage[], margin
   const { key: area, zoom, cardSize } = scene.layout;
   const topics = topicsOf([...scene.hosts, ...scene.notes].flatMap(({ marks }) => marks));
   const hasBareVote = cardSize === "mini" && topics.includes("vote");
+  const hasCount = messages.some(({ stacked }) => stacked.length > 0);
   const entries = [
     ...(hasBareVote ? [spelled(t("stage.vote"), "(epoch, zxid, id)")] : []),
     ...tileEntries(topics),
     ...messageEntries(messages),
     ...slotEntries(scene, topics),
+    ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
   ];
   const room = area.width - margin / zoom + ENTRY_GAP;
   const form = entries.reduce((sum, entry) => sum + widthOf(entry, 0), 0) <= room ? 0 : -1;

@@ -15,6 +15,7 @@ import {
   freeSpots,
   centerOf,
   isClear,
+  lengthInside,
   linePath,
   moved,
   union,
@@ -208,7 +209,10 @@ export function placeMessages(
         const reach = priority === 3 ? 220 : form !== "token" ? 50 : minor ? 24 : 90;
         // The first message must find a place, because no other could show it as a count.
         const isLastChance = form === "token" && placed.length === 0;
-        const point = nearestFree(piece.box, target, isLastChance ? Infinity : reach, scene, taken);
+        const point = isLastChance
+          ? (nearestFree(piece.box, target, Infinity, scene, taken, boundaries) ??
+            nearestFree(piece.box, target, Infinity, scene, taken, []))
+          : nearestFree(piece.box, target, reach, scene, taken, boundaries);
         if (point) found = { form, piece, point, share: request.share };
       }
       if (found) break;
@@ -309,20 +313,23 @@ function candidatesFor(
   return candidates.sort((a, b) => a.cost - b.cost);
 }
 
+/** The free position that is nearest to `target`, and on its side of the boundaries. */
 function nearestFree(
   box: Box,
   target: Point,
   reach: number,
   { layout }: Scene,
   taken: Box[],
+  boundaries: Box[],
 ): Point | null {
   let best: Point | null = null;
   let least = reach;
   const offset = centerOf(box);
-  for (const spot of freeSpots(box, layout, taken, 2)) {
+  for (const spot of freeSpots(box, layout, [...taken, ...boundaries], 2)) {
     const { x, y } = centerOf(spot);
     const away = distance({ x, y }, target);
-    if (away < least) [best, least] = [{ x: x - offset.x, y: y - offset.y }, away];
+    if (away < least && boundaries.every((other) => lengthInside(target, { x, y }, other) === 0))
+      [best, least] = [{ x: x - offset.x, y: y - offset.y }, away];
   }
   return best;
 }

@@ -21,7 +21,7 @@ import { memoized } from "./cache";
 import { type CardContent, type CardStyle, logColumns, serverCard } from "./card";
 import { clientFigure } from "./client-figure";
 import { faultFlags, serverFlags, timeLeft, withTimeLeft } from "./flags";
-import { centerOf, moved, segmentsOf, union, type Segment } from "./geometry";
+import { centerOf, lengthInside, moved, segmentsOf, union, type Segment } from "./geometry";
 import { layOut, withOverhang, type Layout, type LayoutInput, type SiteLayout } from "./layout";
 import { linkLabels, linksOf, type Link } from "./links";
 import {
@@ -357,11 +357,16 @@ function addNotes(scene: Scene, picture: Picture, sites?: SiteSupport): void {
   const electing =
     comparison !== null || (tally?.progress.of === "votes" && !picture.servers[0]?.paxos);
   const keepFree = electing && layout.comparison ? [layout.comparison] : [];
-  // The middle of a small ring is close to every server.
-  const isLarge = picture.servers.length > 3;
   if (tally) {
-    const card = isLarge ? layout.servers.get(serverHost(tally.sid))?.box : undefined;
-    add("tally", place(tallyForms(tally, picture.servers), TALLY_PENALTY, keepFree, card));
+    const forms = tallyForms(tally, picture.servers);
+    const card = layout.servers.get(serverHost(tally.sid))?.box;
+    // In a small ring, the tally stays in one place, unless another card hides its server from there.
+    const fixed = picture.servers.length > 3 ? null : place(forms, TALLY_PENALTY, keepFree);
+    const isHidden = ({ box }: { box: Box }): boolean =>
+      box !== card &&
+      Boolean(card && fixed && lengthInside(centerOf(fixed.box), centerOf(card), box));
+    const stays = fixed && ![...layout.servers.values()].some(isHidden);
+    add("tally", stays ? fixed : place(forms, TALLY_PENALTY, keepFree, card));
   }
   if (comparison) {
     // The last form lacks the names of its rows, so it is used only if no other fits.
