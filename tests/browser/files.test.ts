@@ -56,6 +56,25 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await close();
 });
 
+test("an image shows a truncated entry, as the stage does", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    const given = "given log all: (1,1)\ngiven log 1: (1,2)\n";
+    const steps = "start 2,3\nrun for 1s\nstart 1\nrun for 1s\n";
+    await lab.openPlayed(`zablab script 1\ngiven servers 3\n${given}${steps}`, Infinity);
+    lab.seekPosition(lab.marks.find(({ mark }) => mark === "truncated")?.position ?? 0);
+  });
+  await page
+    .locator("[data-item=s1]")
+    .getByText(/truncated/)
+    .waitFor();
+  await page.getByRole("button", { name: "Share" }).click();
+  expect((await download(page, "SVG image")).toString()).toMatch(/1:2\W* truncated/);
+  await close();
+});
+
 test("after the simulator crashes, the run can be saved and continued", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);

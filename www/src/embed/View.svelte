@@ -5,6 +5,7 @@
   import { ActionController, SelectionActions } from "../actions";
   import { captionOf } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
+  import { truncatedAt } from "../inspector/details/truncated";
   import type { LabApi } from "../model/api";
   import type { Selection } from "../model/picture";
   import Stage from "../stage/Stage.svelte";
@@ -68,6 +69,7 @@
       picture={lab.picture}
       selection={lab.selection}
       path={lab.shownPath}
+      truncated={truncatedAt(lab, lab.position)}
       bugs={lab.bugs}
       asking={lab.futureHidden}
       reduced={lab.reducedMotion}

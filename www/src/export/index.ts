@@ -5,6 +5,7 @@ import { bugWarning } from "../i18n/bugs";
 import { captionOf } from "../i18n/caption";
 import { formatSeconds } from "../i18n/format";
 import { currentLanguage, loadBundles } from "../i18n/t.svelte";
+import { truncatedAt } from "../inspector/details/truncated";
 import type { LabApi } from "../model/api";
 import type { Picture } from "../model/picture";
 import Stage from "../stage/Stage.svelte";
@@ -82,6 +83,12 @@ async function mountView(lab: LabApi, picture: Picture, view: StageView, target:
     const { default: SpaceTime } = await import("../diagram/SpaceTime.svelte");
     return mount(SpaceTime, { target, props: { lab, onselect, embedded: true } });
   }
-  const props = { picture, onselect, focus, path: lab.shownPath };
-  return mount(Stage, { target, props: { ...props, selection: null, reduced: true, reserve: 0 } });
+  const facts = {
+    path: lab.shownPath,
+    truncated: truncatedAt(lab, lab.position),
+    bugs: lab.bugs,
+    asking: lab.futureHidden,
+  };
+  const props = { picture, onselect, focus, selection: null, reduced: true, reserve: 0 };
+  return mount(Stage, { target, props: { ...props, ...facts } });
 }
