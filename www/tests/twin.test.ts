@@ -152,3 +152,13 @@ test("a counterexample differs from the correct protocol only at its violation",
     breaks: ["L2"],
   });
 });
+
+test("a difference omits what both runs narrate at that time", async () => {
+  const lab = await watched("M02");
+  const { record } = defined(lab.recording);
+  const correct = (await twinOf(lab, "correct")).record;
+  const kinds = (one: BranchRecord, other: BranchRecord) =>
+    onlyIn(one, other, 0, false)?.narration.map((item) => ("tells" in item ? item.tells : ""));
+  expect(kinds(record, correct)).toEqual([expect.stringMatching(/unwritten$/)]);
+  expect(kinds(correct, record)).not.toContain("history.new");
+});

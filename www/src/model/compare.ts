@@ -85,8 +85,9 @@ export function placeOn(times: Times, story: Story, { position, fraction }: Plac
 export type Difference = Moment & { breaks: string[] };
 
 /**
- * The first narrated or violating step after the fork that the other branch lacks at the same time.
- * Null if there is none, or if the other branch is not recorded that far.
+ * The first narrated or violating step after the fork that the other branch lacks at the same time,
+ * without the sentences that both have. Null if there is none, or if the other branch is not
+ * recorded that far.
  */
 export function onlyIn(
   one: BranchRecord,
@@ -101,10 +102,11 @@ export function onlyIn(
   );
   if (!violation || (moment && moment.position < violation.position))
     return moment && { ...moment, breaks: [] };
+  const { position, at_us, told } = violation;
   return {
-    position: violation.position,
-    at_us: violation.at_us,
-    narration: violation.told,
+    position,
+    at_us,
+    narration: missingFrom(other.momentsBetween(fork, other.length - 1, noise), at_us, told),
     breaks: violation.broken.map(({ invariant }) => invariant),
   };
 }
@@ -128,17 +130,25 @@ function narratedOnlyIn(
   let at = 0;
   for (const moment of one.momentsBetween(fork, one.length - 1, noise).filter(after)) {
     while ((theirs[at]?.at_us ?? Infinity) < moment.at_us) at += 1;
-    let same = false;
-    for (let index = at; theirs[index]?.at_us === moment.at_us; index += 1)
-      same ||= isSame(moment.narration, theirs[index]?.narration ?? []);
-    if (same) continue;
-    return isKnown(other, moment.at_us) ? moment : null;
+    let end = at;
+    while (theirs[end]?.at_us === moment.at_us) end += 1;
+    const narration = missingFrom(theirs.slice(at, end), moment.at_us, moment.narration);
+    if (narration.length > 0) return isKnown(other, moment.at_us) ? { ...moment, narration } : null;
   }
   return null;
 }
 
+/** The items that none of the moments narrates at this time. */
+function missingFrom(
+  moments: readonly Moment[],
+  at_us: number,
+  items: readonly Narration[],
+): Narration[] {
+  const theirs = moments.flatMap((moment) => (moment.at_us === at_us ? moment.narration : []));
+  const texts = new Set(theirs.map(textOf));
+  return items.filter((item) => !texts.has(textOf(item)));
+}
+
 /** Ignores event sequence numbers, which differ between branches. */
-const isSame = (one: readonly Narration[], other: readonly Narration[]): boolean =>
-  textOf(one) === textOf(other);
-const textOf = (narration: readonly Narration[]): string =>
-  JSON.stringify(narration, (key, value: unknown) => (key === "seq" ? undefined : value));
+const textOf = (item: Narration): string =>
+  JSON.stringify(item, (key, value: unknown) => (key === "seq" ? undefined : value));
