@@ -86,6 +86,18 @@ test("a branch is named after the action that created it, or the first one after
   expect(names()[1]).toBe("mine");
 });
 
+test("a branch of a link is not named after one link of its partition", async () => {
+  const lab = await labAfter(...SERVING);
+  lab.stepBack();
+  await lab.act("partition 2 from 1,3");
+  await lab.switchBranch(0);
+  expect(await lab.openLink((await lab.exportAs("zlab"))?.text.trim() ?? "")).toBe(true);
+  const names = () => lab.lanes.map((branch) => branchName(branch, lab.picture));
+  expect(names()).toEqual(["Original run", "Partition"]);
+  await lab.switchBranch(1);
+  expect(names()).toEqual(["Original run", "Partition S2"]);
+});
+
 describe("the layout", () => {
   const measure = (text: string): number => 7 * text.length;
   const widths = fc.integer({ min: 120, max: 1800 });
@@ -171,6 +183,17 @@ describe("the layout", () => {
       [110, "both", false],
       [395, "both", true],
     ]);
+  });
+
+  test("omits a time that would be read as the time of the next label", () => {
+    const shown = (x: number) => {
+      const ticks = [
+        { x, time: "12.9 s", label: "", priority: 1 },
+        { x: 300, time: "13.5 s", label: "Heal S1", priority: 3 },
+      ];
+      return placeTicks(ticks, 370, measure, 12).map(({ shows }) => shows);
+    };
+    expect([shown(100), shown(240)]).toEqual([["time", "label"], ["label"]]);
   });
 
   test("has room for what has been played", () => {

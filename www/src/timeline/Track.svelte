@@ -196,7 +196,7 @@
   }
 
   .window {
-    overflow: hidden;
+    clip-path: inset(0 round var(--band-radius));
     pointer-events: none;
   }
 

@@ -111,5 +111,10 @@ export function placeTicks<T extends Tick>(
     const room = textWidth(tick, "both");
     if (room < available) Object.assign(tick, { shows: "both", room });
   });
-  return placed;
+  // A time directly before a label without one would be read as that label's time.
+  return placed.filter((tick, index) => {
+    const next = placed[index + 1];
+    const isBare = tick.shows === "time" && next?.shows === "label";
+    return !isBare || extent(next)[0] - extent(tick)[1] > 2 * padding;
+  });
 }
