@@ -90,3 +90,15 @@ test("pausing keeps the remaining commands until the user sends or discards them
   await drawUntil(() => !runner.running);
   expect([runner.error?.kind, runner.queue.length]).toEqual(["paused", 1]);
 });
+
+test("playback that stops at a command's result does not report an idle ensemble", async () => {
+  const lab = await labAfter(...SERVING, "partition 3 from 1,2", "c1: create /a");
+  await lab.reach(lab.position + 5);
+  void lab.playTo(lab.position + 2, 100);
+  await drawUntil(() => !lab.playing);
+  expect([lab.resting, lab.idle]).toEqual([true, false]);
+  lab.setSpeed(4);
+  lab.play();
+  await drawUntil(() => !lab.playing);
+  expect([lab.resting, lab.idle]).toEqual([true, true]);
+});

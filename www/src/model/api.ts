@@ -178,8 +178,10 @@ export interface RecordApi {
 /** Moving the cursor. */
 export interface PlaybackApi {
   readonly playing: boolean;
-  /** True if playback stopped because nothing more happens. */
+  /** True if playback stopped by itself. It resumes at the next action. */
   readonly resting: boolean;
+  /** True if it stopped because nothing more happens. */
+  readonly idle: boolean;
   /** True while playback is suspended by `wait`. */
   readonly waiting: boolean;
   waitsFor(reason: Wait): boolean;

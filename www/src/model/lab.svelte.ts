@@ -278,6 +278,10 @@ export class Lab implements LabApi {
     return this.#playback.resting;
   }
 
+  get idle(): boolean {
+    return this.resting && this.#playback.idle;
+  }
+
   get waiting(): boolean {
     return this.#playback.waits.length > 0;
   }

@@ -30,7 +30,8 @@ export class Playback {
   #branch = $state(START.branch);
   #position = $state(START.position);
   #playing = $state(false);
-  #resting = $state(false);
+  /** Why playback stopped by itself: nothing more happens, or it has reached its target. */
+  #rest = $state<"idle" | "target" | null>(null);
   #waits = $state.raw<readonly Wait[]>([]);
   #heartbeats = $state(false);
   /** The remaining reading time of the current caption, in ms at speed 1. */
@@ -91,7 +92,11 @@ export class Playback {
   }
 
   get resting(): boolean {
-    return this.#resting;
+    return this.#rest !== null;
+  }
+
+  get idle(): boolean {
+    return this.#rest === "idle";
   }
 
   get waits(): readonly Wait[] {
@@ -124,7 +129,7 @@ export class Playback {
     if (this.#playing || !this.#session.isOpen) return;
     this.#stopsAtStart = this.story?.stopCount ?? 0;
     this.#playing = true;
-    this.#resting = false;
+    this.#rest = null;
     this.#waits = [];
     this.#frames.run();
     this.#prefetch();
@@ -141,7 +146,7 @@ export class Playback {
   pause(): void {
     this.#endTarget(false);
     this.#playing = false;
-    this.#resting = false;
+    this.#rest = null;
     this.#waits = [];
     this.#reading = 0;
     this.#frames.stop();
@@ -260,7 +265,7 @@ export class Playback {
     if (this.pauseOnViolation(position)) return false;
     if (this.#cursor.position === next) this.linger();
     this.#playing = after.playing;
-    this.#resting = !after.playing;
+    this.#rest = after.playing ? null : "idle";
     this.#prefetch();
     return after.playing;
   }
@@ -279,7 +284,7 @@ export class Playback {
     this.#endTarget(violation === null);
     this.pause();
     // A resting run plays again at the next action, which reduced motion rules out.
-    this.#resting = violation === null && !this.reducedMotion;
+    this.#rest = violation === null && !this.reducedMotion ? "target" : null;
     return false;
   }
 

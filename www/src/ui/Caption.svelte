@@ -28,7 +28,7 @@
   const skipNotice = createSkipNotice();
   const skipped = buffered(() => skipNotice(lab));
   const note = $derived.by(() => {
-    if (hints && lab.resting) return t("caption.idle");
+    if (hints && lab.idle) return t("caption.idle");
     if (hints && lab.acted) return t("caption.paused");
     const count = skipped.current;
     return count === null ? "" : t("caption.skipped", { count });
