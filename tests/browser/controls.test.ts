@@ -359,3 +359,12 @@ test("playback pauses before a held message is lost, and resumes when it is rele
   await button(page, "Pause playback").waitFor();
   await close();
 });
+
+test("the focus returns to the server when its selected message arrives", async ({ lab }) => {
+  const { page, close } = await visit(lab, {}, ...ACKING);
+  for (const key of ["1", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+  await action(page, "hold").and(page.locator(":focus")).waitFor();
+  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  await card(page, 1).and(page.locator(":focus")).waitFor();
+  await close();
+});

@@ -73,11 +73,11 @@
     buttons()[0]?.focus();
   });
 
-  // On a phone, an action removes the bar.
+  // The bar goes when its message arrives, and on a phone after any action.
   onDestroy(() => {
     const { activeElement, body } = document;
     const losesFocus = activeElement === body || bar.contains(activeElement);
-    if (viewport.phone && losesFocus && opener instanceof HTMLElement) opener.focus();
+    if (losesFocus && opener instanceof HTMLElement) opener.focus();
   });
 
   function onkeydown(event: KeyboardEvent): void {

@@ -96,7 +96,7 @@
     .invite {
       justify-self: stretch;
       margin: 0 -0.25rem -0.25rem;
-      padding-block: 0.3125rem;
+      padding-block: 0.125rem;
     }
 
     .followed {

@@ -211,8 +211,8 @@
         </Lazy>
       {/if}
     </div>
-    <!-- A comparison states each side's violations itself. -->
-    {#if violated && !workspace.sideBySide}
+    <!-- A comparison and the Checks sheet state the violations themselves, and need the room. -->
+    {#if violated && !workspace.sideBySide && !(workspace.sheetOpen && workspace.tab === "checks")}
       <Lazy load={() => import("../inspector/ViolationBar.svelte")}>
         {#snippet children({ default: ViolationBar })}<ViolationBar
             {lab}

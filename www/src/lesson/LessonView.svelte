@@ -106,6 +106,12 @@
     middle.scrollTop = 0;
   });
 
+  // The link that opened the lesson is gone, and the focus with it.
+  $effect(() => {
+    if (document.hasFocus() && document.activeElement === document.body)
+      root?.focus({ preventScroll: true });
+  });
+
   // Keeps the focus in the lesson when the focused button disappears.
   $effect.pre(() => {
     void [step, mode];

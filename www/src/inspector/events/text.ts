@@ -1,7 +1,7 @@
 // The text of the rows in the Events tab.
 import type { Narration } from "../../core/types";
 import { captionFor, type Scene, sentencesFor } from "../../i18n/caption";
-import { Importance, importanceOf, mostImportant } from "../../i18n/importance";
+import { Importance, importanceOf, kindOf, mostImportant } from "../../i18n/importance";
 import { currentLanguage } from "../../i18n/t.svelte";
 import { type BranchRecord, messagesOf, type Moment } from "../../model/record";
 
@@ -16,9 +16,14 @@ export type EventRow = {
   rest: string;
 };
 
-/** True for a step that changes little, such as a vote that is kept. */
+/**
+ * True for a step that changes little, such as a vote that is kept. A client's connection is listed
+ * because its disconnection is.
+ */
 export const isRoutine = ({ narration }: Moment): boolean =>
-  narration.every((item) => importanceOf(item) < Importance.Normal);
+  narration.every(
+    (item) => importanceOf(item) < Importance.Normal && kindOf(item) !== "client.connected",
+  );
 
 const cache = new WeakMap<Moment, { language: string; row: EventRow }>();
 
