@@ -180,7 +180,7 @@ export function linkLabels(
     [forward, backward].forEach((text, direction) => {
       if (!text) return;
       const forms = [
-        linkChip(`${directions[direction]} ${text}`, null),
+        linkChip(`${directions[direction]} · ${text}`, null),
         linkChip(text, angles[direction] ?? 0),
       ];
       labels.push({ topic, forms });

@@ -360,12 +360,15 @@ function addNotes(scene: Scene, picture: Picture, sites?: SiteSupport): void {
   if (tally) {
     const forms = tallyForms(tally, picture.servers);
     const card = layout.servers.get(serverHost(tally.sid))?.box;
-    // In a small ring, the tally stays in one place, unless another card hides its server from there.
+    // In a small ring, the tally stays in one place, unless its pointer would be hidden there.
     const fixed = picture.servers.length > 3 ? null : place(forms, TALLY_PENALTY, keepFree);
-    const isHidden = ({ box }: { box: Box }): boolean =>
-      box !== card &&
-      Boolean(card && fixed && lengthInside(centerOf(fixed.box), centerOf(card), box));
-    const stays = fixed && ![...layout.servers.values()].some(isHidden);
+    const others = [...layout.servers.values()].flatMap(({ box }) => (box === card ? [] : box));
+    const stays =
+      fixed &&
+      card &&
+      [...others, ...keepFree].every(
+        (box) => lengthInside(centerOf(fixed.box), centerOf(card), box) === 0,
+      );
     add("tally", stays ? fixed : place(forms, TALLY_PENALTY, keepFree, card));
   }
   if (comparison) {
