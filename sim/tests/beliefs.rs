@@ -344,7 +344,7 @@ fn full_disk_and_one_way_partition_are_explained() {
         let one_way = Frames::after_election(&format!("partition {link}\nrun for 30s\n"));
         let keys = one_way.keys("vote.news");
         assert_eq!(keys.last().map(|key| &**key), Some("vote.news.unreachable"), "{link}");
-        // S2 follows S3, so it is no candidate that S1 beats.
+        // S2 follows S3, so S1 is not compared with it.
         assert_eq!(one_way.server(1).vote_lead, None, "{link}");
     }
 }

@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 
 import { ALL_BUGS, type Bug, UNDETECTED } from "../src/model/bugs";
 import { scriptOfBug } from "../src/bugs/scripts";
+import { kindOf } from "../src/i18n/importance";
 import { onlyIn } from "../src/model/compare";
 import { Lab } from "../src/model/lab.svelte";
 import type { BranchRecord } from "../src/model/record";
@@ -158,7 +159,7 @@ test("a difference omits what both runs narrate at that time", async () => {
   const { record } = defined(lab.recording);
   const correct = (await twinOf(lab, "correct")).record;
   const kinds = (one: BranchRecord, other: BranchRecord) =>
-    onlyIn(one, other, 0, false)?.narration.map((item) => ("tells" in item ? item.tells : ""));
+    onlyIn(one, other, 0, false)?.narration.map(kindOf);
   expect(kinds(record, correct)).toEqual([expect.stringMatching(/unwritten$/)]);
   expect(kinds(correct, record)).not.toContain("history.new");
 });

@@ -102,11 +102,12 @@ export function onlyIn(
   );
   if (!violation || (moment && moment.position < violation.position))
     return moment && { ...moment, breaks: [] };
-  const { position, at_us, told } = violation;
+  const { position, at_us } = violation;
+  const moments = other.momentsBetween(fork, other.length - 1, noise);
   return {
     position,
     at_us,
-    narration: missingFrom(other.momentsBetween(fork, other.length - 1, noise), at_us, told),
+    narration: missingFrom(moments, at_us, violation.told),
     breaks: violation.broken.map(({ invariant }) => invariant),
   };
 }
