@@ -6,6 +6,8 @@ import type { LabApi, ViewState } from "./api";
 const RUN_KEY = "zablab.run";
 const VIEW_KEY = "zablab.view";
 const PREVIOUS_KEY = "zablab.previousRun";
+/** The key of the previous run at 3e6f5fc. */
+const FORMER_PREVIOUS_KEY = "zablab.left";
 /** Exporting takes time in proportion to the run, so it waits for a pause between actions. */
 const DEBOUNCE_MS = 500;
 
@@ -56,7 +58,8 @@ export async function restoreRun(lab: LabApi): Promise<boolean> {
 /** After a navigation, as opposed to a reload, the stored run becomes the previous one. */
 function storedPreviousRun(): string | null {
   const [entry] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  return (entry?.type === "navigate" ? storedRun() : null) ?? read(PREVIOUS_KEY);
+  const replaced = entry?.type === "navigate" ? storedRun() : null;
+  return replaced ?? read(PREVIOUS_KEY) ?? read(FORMER_PREVIOUS_KEY);
 }
 
 /** Keeps the lab's run stored. Call it once, while a component initializes. */
