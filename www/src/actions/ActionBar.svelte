@@ -73,7 +73,7 @@
     buttons()[0]?.focus();
   });
 
-  // The bar goes when its message arrives, and on a phone after any action.
+  // The bar is removed when its message arrives, and on a phone after any action.
   onDestroy(() => {
     const { activeElement, body } = document;
     const losesFocus = activeElement === body || bar.contains(activeElement);

@@ -106,7 +106,7 @@
     middle.scrollTop = 0;
   });
 
-  // The link that opened the lesson is gone, and the focus with it.
+  // Opening a lesson removes the link that had the focus.
   $effect(() => {
     if (document.hasFocus() && document.activeElement === document.body)
       root?.focus({ preventScroll: true });

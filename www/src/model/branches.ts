@@ -190,7 +190,7 @@ export class Branches {
     const record = this.record(id);
     if (!record) return this.#views[id]?.step?.startsWith("cut ") ? "partition" : null;
     for (let position = fork + 1; ; position += 1) {
-      const { step, action } = record?.frame(position) ?? {};
+      const { step, action } = record.frame(position) ?? {};
       if (!step || !/^(cut|wait) /.test(step)) return null;
       if (action !== undefined) return action;
     }

@@ -119,7 +119,7 @@ export function render(
     const removed = previous.slice(next, next + LOOKAHEAD).findIndex(hasContent);
     for (let count = 0; count < removed; count += 1) previous[next++]?.element.remove();
     const old = previous[next];
-    // An old mark whose content comes soon is kept for then.
+    // An old mark that matches one of the next marks is kept for that mark.
     const isInserted =
       !old ||
       tagOf(old.mark) !== tagOf(one.mark) ||
