@@ -9,9 +9,9 @@ use zablab_core::prng::Prng;
 use crate::availability::{Availability, OUTAGE_MAX, Verdict};
 use crate::expulsions::Expulsions;
 use crate::network::{ClosedLink, Network};
-use crate::power::{self, log_end};
+use crate::power::{self, Tear, log_end};
 use crate::report::Report;
-use crate::servers::{Mode, Servers};
+use crate::servers::{Exit, Mode, Servers};
 
 /// How long a follower keeps writing before its simulated power failure.
 const LAST_WRITES: Duration = Duration::from_millis(150);
@@ -312,7 +312,8 @@ impl FaultInjector {
                 self.network.isolate(id, (false, false));
                 if let Some(synced) = synced {
                     let mut prng = Prng::new(fault.seed);
-                    if power::drop_unsynced_tail(&servers.folder(id), &synced, &mut prng)? > 0 {
+                    let tear = prng.pick(&[Tear::Truncation, Tear::ZeroedTail]);
+                    if power::tear_log(&servers.folder(id), &synced, tear, &mut prng)? {
                         report.count("torn logs");
                     }
                 }
@@ -364,7 +365,7 @@ impl FaultInjector {
 
     /// Reports every server that exited for a reason other than a full disk.
     fn check_unexpected_exits(&self, servers: &mut Servers, report: &Report) {
-        for (id, line) in servers.take_exited() {
+        for Exit { id, line, .. } in servers.take_exited() {
             let is_full = |(_, hit, fault): &(Instant, u16, Fault)| {
                 *hit == id && fault.kind == FaultKind::FullDisk
             };

@@ -9,7 +9,7 @@ use zablab_core::prng::Prng;
 
 use crate::options::Options;
 use crate::report::Report;
-use crate::servers::Servers;
+use crate::servers::{Exit, Servers};
 use crate::trees;
 use crate::writers::{SharedState, Writers};
 
@@ -158,7 +158,7 @@ pub fn expect_all_serving(servers: &mut Servers, report: &Report) {
             READY_TIMEOUT.as_secs()
         ));
     }
-    for (id, line) in servers.take_exited() {
+    for Exit { id, line, .. } in servers.take_exited() {
         report.record_failure(format!("server {id} exited unexpectedly: {line}"));
     }
 }

@@ -13,8 +13,10 @@ mod growth;
 mod idle_client;
 mod leaders;
 mod network;
+mod operator;
 mod options;
 mod phases;
+mod ports;
 mod power;
 mod raw_session;
 mod readers;
@@ -22,6 +24,7 @@ mod report;
 mod servers;
 mod sessions;
 mod trees;
+mod txnlog;
 mod usage;
 mod writers;
 mod zookeeper;
@@ -51,13 +54,15 @@ fn main() -> ExitCode {
         Plan::Faults => phases::run(&options, &report),
         Plan::Growth => growth::run(&options, &report),
         Plan::Sessions => sessions::run(&options, &report),
+        Plan::Operator => operator::run(&options, &report),
     };
     if let Err(error) = ran {
         report.record_failure(format!("cannot continue the soak test: {error}"));
     }
-    if !report.finish() {
+    let passed = report.finish();
+    if !passed || report.keeps_files() {
         report.log(format!("files and logs are in {}", options.folder.display()));
-        return ExitCode::FAILURE;
+        return if passed { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
     // The files are not needed after a successful run, and a failed cleanup is not a server
     // failure.

@@ -1,7 +1,7 @@
 //! Command-line options of the soak test.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -16,6 +16,8 @@ pub enum Plan {
     Growth,
     /// Checks that idle sessions expire on time.
     Sessions,
+    /// Compares Zablab with ZooKeeper under faults and operator mistakes.
+    Operator,
 }
 
 /// The parsed command-line options.
@@ -43,6 +45,16 @@ pub struct Options {
     pub zookeeper: BTreeMap<u16, ZooKeeper>,
     /// How long each client waits between two requests.
     pub interval: Duration,
+    /// The number of sequences in the `operator` plan.
+    pub sequences: u64,
+    /// The number of sequences that run in parallel.
+    pub jobs: u64,
+    /// How often a sequence runs if its outcomes differ.
+    pub attempts: u64,
+    /// The ZooKeeper that the `operator` plan compares with.
+    pub reference: Option<ZooKeeper>,
+    /// The directory that stores ZooKeeper's outcomes between runs.
+    pub results: Option<PathBuf>,
 }
 
 /// The usage text, printed for `--help` and for invalid arguments.
@@ -50,6 +62,8 @@ pub const USAGE: &str = "\
 usage: cargo xtask soak [--plan faults] [--servers 3|5|7] [--minutes N] [--clients N] [--seed N]
                         [--zookeeper IDS[=PATH]]...
        cargo xtask soak --plan growth|sessions [--rounds N] [--seed N]
+       cargo xtask soak --plan operator [--sequences N] [--seed N] [--jobs N] [--attempts N]
+                        [--reference PATH] [--results DIR]
 
 Runs local servers under load and faults. The scenario is determined by --seed (default 1).
 
@@ -58,11 +72,17 @@ faults    kills, pauses, partitions, wiped followers, power failures, full disks
           --clients (default 8)
 growth    from 3 to 5 and 7 servers and back, with rolling restarts, --rounds times (default 1)
 sessions  --rounds sessions (default 200) go idle on 5 servers during kills and pauses
+operator  applies --sequences (default 20) of faults and operator mistakes to 3 Zablab servers and
+          to 3 ZooKeeper servers, --jobs (default 4) at a time, and compares the outcomes
 
 --zookeeper 2,3 runs Apache ZooKeeper as servers 2 and 3. PATH is an extracted binary release, a
 directory of jars, or a script that takes a zoo.cfg and execs a server; the default is the class
 path in ZK_JARS, or Debian's package. Repeat the option to mix versions. A mixed ensemble does not
 grow, and only its Zablab servers get power failures and full disks.
+
+--reference selects the ZooKeeper of the operator plan, with a PATH and default as above. The
+sequences have consecutive seeds. One whose outcomes differ runs --attempts times (default 3).
+--results stores ZooKeeper's outcomes, so that a later run starts ZooKeeper only for a difference.
 
 More options: --interval MS between a client's requests (default 0), --line KEY=VALUE for each
 zoo.cfg, --folder PATH for the servers' files, --binary PATH for another build of Zablab.
@@ -87,6 +107,11 @@ impl Options {
             lines: String::new(),
             zookeeper: BTreeMap::new(),
             interval: Duration::ZERO,
+            sequences: 20,
+            jobs: 4,
+            attempts: 3,
+            reference: None,
+            results: None,
         };
         while let Some(option) = arguments.next() {
             let value = arguments.next().ok_or_else(|| format!("{option} needs a value"))?;
@@ -105,6 +130,11 @@ impl Options {
                     let (ids, zookeeper) = ZooKeeper::parse(&value)?;
                     options.zookeeper.extend(ids.into_iter().map(|id| (id, zookeeper.clone())));
                 }
+                "--sequences" => options.sequences = parse_positive(&option, &value)?,
+                "--jobs" => options.jobs = parse_positive(&option, &value)?,
+                "--attempts" => options.attempts = parse_positive(&option, &value)?,
+                "--reference" => options.reference = Some(ZooKeeper::at(Path::new(&value))?),
+                "--results" => options.results = Some(value.into()),
                 "--folder" => options.folder = value.into(),
                 "--binary" => options.binary = value.into(),
                 _ => return Err(format!("unknown option {option}")),
@@ -117,12 +147,20 @@ impl Options {
             return Err("--zookeeper requires --plan faults".to_owned());
         }
         let count = options.servers;
+        if options.plan == Plan::Operator {
+            if count != 3 {
+                return Err(format!("--plan operator requires 3 servers, found {count}"));
+            }
+            options.reference = Some(options.reference.map_or_else(ZooKeeper::installed, Ok)?);
+        } else if options.reference.is_some() || options.results.is_some() {
+            return Err("--reference and --results require --plan operator".to_owned());
+        }
         if let Some(id) = options.zookeeper.keys().find(|id| !(1..=count).contains(id)) {
             return Err(format!("--zookeeper: expected a server id from 1 to {count}, found {id}"));
         }
         if options.rounds == 0 {
             options.rounds = match options.plan {
-                Plan::Faults | Plan::Growth => 1,
+                Plan::Faults | Plan::Growth | Plan::Operator => 1,
                 Plan::Sessions => 200,
             };
         }
@@ -135,7 +173,8 @@ fn parse_plan(name: &str) -> Result<Plan, String> {
         "faults" => Ok(Plan::Faults),
         "growth" => Ok(Plan::Growth),
         "sessions" => Ok(Plan::Sessions),
-        _ => Err(format!("unknown plan '{name}': expected faults, growth or sessions")),
+        "operator" => Ok(Plan::Operator),
+        _ => Err(format!("unknown plan '{name}': expected faults, growth, sessions or operator")),
     }
 }
 
@@ -150,6 +189,11 @@ fn servers(count: &str) -> Result<u16, String> {
 
 fn parse_number<T: FromStr>(option: &str, value: &str) -> Result<T, String> {
     value.parse().map_err(|_| format!("{option}: expected an integer, found {value}"))
+}
+
+fn parse_positive(option: &str, value: &str) -> Result<u64, String> {
+    let number = value.parse().ok().filter(|number| *number > 0);
+    number.ok_or_else(|| format!("{option}: expected a positive integer, found {value}"))
 }
 
 #[cfg(test)]
@@ -176,6 +220,9 @@ mod tests {
             ("--zookeeper one=/", "invalid server id 'one'"),
             ("--zookeeper 1=missing", "cannot find ZooKeeper at missing"),
             ("--zookeeper 1=/ --plan growth", "requires --plan faults"),
+            ("--reference /", "require --plan operator"),
+            ("--plan operator --reference / --servers 5", "requires 3 servers, found 5"),
+            ("--plan operator --reference / --jobs 0", "expected a positive integer, found 0"),
         ] {
             let error = parse(arguments).expect_err(arguments);
             assert!(error.contains(cause), "{error}");

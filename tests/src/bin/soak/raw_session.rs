@@ -11,8 +11,8 @@ use zablab_core::limits::JUTE_MAX_BUFFER;
 use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::types::{SessionId, Xid, Zxid};
 use zablab_core::wire::client::{
-    ConnectRequest, ConnectResponse, CreateMode, CreateRequest, PASSWORD_LEN, ReplyHeader, Request,
-    XID_PING, encode_request,
+    ConnectRequest, ConnectResponse, CreateMode, CreateRequest, ErrorCode, PASSWORD_LEN,
+    ReplyHeader, Request, Response, XID_PING, encode_request,
 };
 use zablab_core::wire::frame::FrameBuffer;
 
@@ -35,9 +35,21 @@ impl RawSession {
     /// # Errors
     /// Fails if the server rejects the connection or does not reply in time.
     pub fn open(server: SocketAddr, timeout: Duration) -> io::Result<RawSession> {
-        let stream = TcpStream::connect_timeout(&server, REPLY_TIMEOUT)?;
+        RawSession::open_with(server, timeout, REPLY_TIMEOUT)
+    }
+
+    /// Like [`RawSession::open`], with another timeout for connecting and for each reply.
+    ///
+    /// # Errors
+    /// Fails if the server rejects the connection or does not reply in time.
+    pub fn open_with(
+        server: SocketAddr,
+        timeout: Duration,
+        reply_timeout: Duration,
+    ) -> io::Result<RawSession> {
+        let stream = TcpStream::connect_timeout(&server, reply_timeout)?;
         stream.set_nodelay(true)?;
-        stream.set_read_timeout(Some(REPLY_TIMEOUT))?;
+        stream.set_read_timeout(Some(reply_timeout))?;
         let mut bare = RawSession { stream, frames: FrameBuffer::default(), timeout };
         let hello = ConnectRequest {
             protocol_version: 0,
@@ -58,16 +70,29 @@ impl RawSession {
     /// # Errors
     /// Fails if the server returns an error or does not reply in time.
     pub fn create_ephemeral(&mut self, path: &str) -> io::Result<()> {
-        let create = Request::Create(CreateRequest {
-            path: path.into(),
-            data: None,
-            acl: vec![world_anyone(ALL)],
-            flags: CreateMode::Ephemeral.to_wire(),
-        });
-        let reply = self.round_trip(&encode_request(Xid(1), &create))?;
-        let (header, _) = ReplyHeader::decode(reply).map_err(io::Error::other)?;
+        self.create(path, None, CreateMode::Ephemeral)
+    }
+
+    /// Creates a znode that anyone can access.
+    ///
+    /// # Errors
+    /// Fails if the server returns an error or does not reply in time.
+    pub fn create(&mut self, path: &str, data: Option<Bytes>, mode: CreateMode) -> io::Result<()> {
+        let (path, acl, flags) = (path.into(), vec![world_anyone(ALL)], mode.to_wire());
+        let created = self.call(&Request::Create(CreateRequest { path, data, acl, flags }))?;
+        created.map(drop).ok_or_else(|| io::Error::other("the parent does not exist"))
+    }
+
+    /// Sends `request` and returns the response, or `None` for the error `NoNode`.
+    ///
+    /// # Errors
+    /// Fails if the server returns another error or does not reply in time.
+    pub fn call(&mut self, request: &Request) -> io::Result<Option<Response>> {
+        let reply = self.round_trip(&encode_request(Xid(1), request))?;
+        let (header, body) = ReplyHeader::decode(reply).map_err(io::Error::other)?;
         match header.err {
-            0 => Ok(()),
+            0 => Response::decode(request.op(), body).map(Some).map_err(io::Error::other),
+            code if code == ErrorCode::NoNode.to_wire() => Ok(None),
             code => Err(io::Error::other(format!("error {code}"))),
         }
     }

@@ -1,6 +1,7 @@
 //! Collects the event counters and failures of a soak run.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -13,13 +14,14 @@ pub struct Report {
     started: Instant,
     counts: Mutex<BTreeMap<&'static str, u64>>,
     failures: Mutex<Vec<String>>,
+    keeps_files: AtomicBool,
 }
 
 impl Report {
     /// Creates an empty report and starts its clock.
     pub fn new() -> Report {
         let (counts, failures) = (Mutex::default(), Mutex::default());
-        Report { started: Instant::now(), counts, failures }
+        Report { started: Instant::now(), counts, failures, keeps_files: AtomicBool::new(false) }
     }
 
     /// Increments the counter named `what`.
@@ -41,6 +43,16 @@ impl Report {
         failures.push(what);
     }
 
+    /// Keeps the run's files even if all checks pass.
+    pub fn keep_files(&self) {
+        self.keeps_files.store(true, Ordering::Relaxed);
+    }
+
+    /// Returns true after [`Report::keep_files`].
+    pub fn keeps_files(&self) -> bool {
+        self.keeps_files.load(Ordering::Relaxed)
+    }
+
     /// Returns the time since the run started.
     pub fn elapsed(&self) -> Duration {
         self.started.elapsed()
@@ -57,7 +69,7 @@ impl Report {
     pub fn finish(&self) -> bool {
         self.log(self.counts());
         let failures = lock_ignoring_poison(&self.failures);
-        match failures.first() {
+        match failures.first().map(|first| first.lines().next().unwrap_or_default()) {
             None => self.log("all checks passed"),
             Some(first) => self.log(format!("{} checks FAILED, first: {first}", failures.len())),
         }

@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs::{self, OpenOptions};
 use std::io::{self, Read, Write};
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use crate::network::{Network, Port};
 use crate::options::Options;
+use crate::ports::Reservation;
 use crate::zookeeper::ZooKeeper;
 
 /// `tickTime`, kept short so that elections finish quickly.
@@ -22,8 +23,6 @@ pub const SYNC_LIMIT: u32 = 5;
 /// the next election, and is dropped again after `initLimit`. The sum of both must stay well below
 /// the longest outage that a run allows.
 const INIT_LIMIT: u32 = 8;
-/// The ports available to servers, below the operating system's ephemeral port range.
-const PORTS: std::ops::Range<u16> = 12_000..30_000;
 /// The timeout for a four-letter word.
 const COMMAND_TIMEOUT: Duration = Duration::from_millis(300);
 /// The timeout for a graceful shutdown.
@@ -41,6 +40,17 @@ pub struct Servers {
     /// The proxy ports through which one server reaches another, if proxies are enabled.
     proxy_ports: BTreeMap<(u16, u16), Ports>,
     running: BTreeMap<u16, Process>,
+    _reservation: Reservation,
+}
+
+/// A server that exited on its own.
+pub struct Exit {
+    /// The server.
+    pub id: u16,
+    /// The exit code, or `None` after a signal.
+    pub code: Option<i32>,
+    /// The last line of the server's log.
+    pub line: String,
 }
 
 /// The listening ports of a server.
@@ -74,22 +84,14 @@ impl Servers {
     /// Fails if no ports are free or the directory cannot be created.
     pub fn new(options: &Options, count: u16, lines: &str) -> io::Result<Servers> {
         let Options { binary, zookeeper, folder, lines: more, .. } = options.clone();
-        // Derive the first port from the pid to avoid collisions with concurrent runs.
-        let first = usize::from((std::process::id() as u16).wrapping_mul(101) % 12_000);
-        let mut free = PORTS.skip(first).filter(|port| {
-            // The port can be reused immediately because no connection was accepted on it.
-            TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok()
-        });
-        let mut ports = BTreeMap::new();
-        for id in 1..=count {
-            let mut next = || free.next().ok_or_else(|| io::Error::other("no free ports"));
-            let own = Ports { client: next()?, quorum: next()?, election: next()? };
-            ports.insert(id, own);
-        }
+        let _reservation = Reservation::new(3 * usize::from(count))?;
+        let ports = _reservation.ports().chunks(3);
+        let ports = ports.map(|own| Ports { client: own[0], quorum: own[1], election: own[2] });
+        let ports = (1..).zip(ports).collect();
         fs::create_dir_all(&folder)?;
         let (proxy_ports, running) = (BTreeMap::new(), BTreeMap::new());
         let lines = format!("{lines}{more}");
-        Ok(Servers { binary, zookeeper, folder, lines, ports, proxy_ports, running })
+        Ok(Servers { binary, zookeeper, folder, lines, ports, proxy_ports, running, _reservation })
     }
 
     /// Routes all server-to-server traffic through proxies that can be blocked.
@@ -154,24 +156,40 @@ impl Servers {
     /// # Errors
     /// Fails if the files cannot be written.
     pub fn configure(&self, id: u16, members: &[u16]) -> io::Result<()> {
+        let members: Vec<(u16, u16)> = members.iter().map(|member| (*member, *member)).collect();
+        self.configure_as(id, id, &members, "")
+    }
+
+    /// Like [`Servers::configure`], with any `myid` and further `lines`. Each member is the `N` of
+    /// a `server.N` line and the server whose ports that line names.
+    ///
+    /// # Errors
+    /// Fails if the files cannot be written.
+    pub fn configure_as(
+        &self,
+        id: u16,
+        myid: u16,
+        members: &[(u16, u16)],
+        lines: &str,
+    ) -> io::Result<()> {
         let folder = self.folder(id);
         let data = folder.join("data");
         fs::create_dir_all(&data)?;
-        fs::write(data.join("myid"), format!("{id}\n"))?;
+        fs::write(data.join("myid"), format!("{myid}\n"))?;
         let mut text = format!(
             "tickTime={}\ninitLimit={INIT_LIMIT}\nsyncLimit={SYNC_LIMIT}\ndataDir={}\n\
              clientPort={}\nclientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\n\
-             admin.enableServer=false\nmaxClientCnxns=0\n{}",
+             admin.enableServer=false\nmaxClientCnxns=0\n{}{lines}",
             TICK.as_millis(),
             data.display(),
             self.ports[&id].client,
             self.lines
         );
-        for member in members {
+        for (sid, member) in members {
             let way = self.proxy_ports.get(&(id, *member)).unwrap_or(&self.ports[member]);
             let Ports { quorum, election, .. } = way;
             // Writing to a string cannot fail.
-            let _ = writeln!(text, "server.{member}=127.0.0.1:{quorum}:{election}");
+            let _ = writeln!(text, "server.{sid}=127.0.0.1:{quorum}:{election}");
         }
         fs::write(folder.join("zoo.cfg"), text)
     }
@@ -246,7 +264,8 @@ impl Servers {
     /// # Errors
     /// Fails if the server's files cannot be changed.
     pub fn replace_disk(&self, id: u16, autocreate: bool) -> io::Result<()> {
-        fs::remove_dir_all(self.folder(id).join("data/version-2"))?;
+        self.wipe(id)?;
+        fs::write(self.folder(id).join("data/myid"), format!("{id}\n"))?;
         let path = self.folder(id).join("zoo.cfg");
         let text = fs::read_to_string(&path)?.replace(NO_AUTOCREATE, "");
         fs::write(path, text + if autocreate { "" } else { NO_AUTOCREATE })
@@ -262,20 +281,24 @@ impl Servers {
         mode(self.address(id), &self.folder(id))
     }
 
-    /// Removes the servers that exited on their own from the running set, and returns each id with
-    /// its last log line.
-    pub fn take_exited(&mut self) -> Vec<(u16, String)> {
-        let is_over = |process: &mut Process| matches!(process.child.try_wait(), Ok(Some(_)));
-        let ids =
-            self.running.iter_mut().filter_map(|(id, process)| is_over(process).then_some(*id));
-        let ids: Vec<u16> = ids.collect();
-        let mut ended = Vec::new();
-        for id in ids {
+    /// Returns the last zxid of server `id` as `srvr` prints it, or `None` if it is not serving.
+    pub fn zxid(&self, id: u16) -> Option<String> {
+        let answer = four_letter_word(self.address(id), "srvr")?;
+        answer.lines().find_map(|line| line.strip_prefix("Zxid: ")).map(str::to_owned)
+    }
+
+    /// Removes the servers that exited on their own from the running set, and returns them.
+    pub fn take_exited(&mut self) -> Vec<Exit> {
+        let mut exits = Vec::new();
+        for id in self.running() {
+            let status = self.running.get_mut(&id).and_then(|it| it.child.try_wait().ok()?);
+            let Some(status) = status else { continue };
             self.running.remove(&id);
             let log = fs::read_to_string(self.folder(id).join("server.log")).unwrap_or_default();
-            ended.push((id, log.lines().last().unwrap_or_default().to_owned()));
+            let line = log.lines().last().unwrap_or_default().to_owned();
+            exits.push(Exit { id, code: status.code(), line });
         }
-        ended
+        exits
     }
 
     /// Returns the ids and client addresses of the healthy servers.

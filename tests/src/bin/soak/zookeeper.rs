@@ -1,4 +1,4 @@
-//! Apache ZooKeeper as a member of the ensemble: `--zookeeper IDS[=PATH]`.
+//! Apache ZooKeeper as a member of the ensemble (`--zookeeper`) or as the reference (`--reference`).
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -37,17 +37,27 @@ impl ZooKeeper {
     }
 
     /// Returns the class path in `ZK_JARS`, as the process tests do, or else Debian's package.
-    fn installed() -> Result<ZooKeeper, String> {
+    ///
+    /// # Errors
+    /// Fails if neither exists.
+    pub fn installed() -> Result<ZooKeeper, String> {
         match std::env::var("ZK_JARS") {
             Ok(class_path) => Ok(ZooKeeper::ClassPath(class_path)),
             Err(_) if Path::new(DEBIAN_JARS[0]).exists() => {
                 Ok(ZooKeeper::ClassPath(DEBIAN_JARS.join(":")))
             }
-            Err(_) => Err("ZooKeeper is not installed: use --zookeeper IDS=PATH".to_owned()),
+            Err(_) => {
+                Err("ZooKeeper is not installed: use --zookeeper IDS=PATH or --reference PATH"
+                    .to_owned())
+            }
         }
     }
 
-    fn at(path: &Path) -> Result<ZooKeeper, String> {
+    /// Returns the installation at `path`: a release, a directory of jars or a script.
+    ///
+    /// # Errors
+    /// Fails if the path does not exist.
+    pub fn at(path: &Path) -> Result<ZooKeeper, String> {
         let path = path
             .canonicalize()
             .map_err(|error| format!("cannot find ZooKeeper at {}: {error}", path.display()))?;

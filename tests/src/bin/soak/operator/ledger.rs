@@ -1,0 +1,80 @@
+//! Writes znodes, remembers the acknowledged ones, and reads them back.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use bytes::Bytes;
+use zablab_core::wire::client::{CreateMode, Request, Response};
+
+use crate::raw_session::RawSession;
+
+/// The length of each value, which is enough to contain a whole sector.
+pub const VALUE_LEN: usize = 1200;
+/// Sessions are never closed and outlast the sequence, so that a log ends with an acknowledged
+/// write and does not change between steps.
+pub const SESSION_TIMEOUT: Duration = Duration::from_secs(3600);
+const REPLY_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The acknowledged writes of one ensemble. The writes of a step form a batch.
+#[derive(Default)]
+pub struct Ledger {
+    /// The paths of each batch, keyed by the index of its step.
+    batches: BTreeMap<usize, Vec<String>>,
+    /// The number of writes sent. A write with an unknown outcome is not retried.
+    sent: u64,
+}
+
+impl Ledger {
+    /// Writes through `server` until `batch` has `count` acknowledged writes.
+    ///
+    /// # Errors
+    /// Fails if the server does not acknowledge a write. A later call continues the batch.
+    pub fn write(&mut self, server: SocketAddr, batch: usize, count: u64) -> io::Result<()> {
+        let mut session = RawSession::open_with(server, SESSION_TIMEOUT, REPLY_TIMEOUT)?;
+        let paths = self.batches.entry(batch).or_default();
+        while (paths.len() as u64) < count {
+            self.sent += 1;
+            let path = format!("/step-{batch}-{}", self.sent);
+            session.create(&path, Some(value(&path)), CreateMode::Persistent)?;
+            paths.push(path);
+        }
+        Ok(())
+    }
+
+    /// Treats the writes of `batch` as unacknowledged.
+    pub fn forget(&mut self, batch: usize) {
+        self.batches.remove(&batch);
+    }
+
+    /// Returns the batches that have an acknowledged write.
+    pub fn batches(&self) -> Vec<usize> {
+        self.batches.iter().filter(|(_, paths)| !paths.is_empty()).map(|(at, _)| *at).collect()
+    }
+
+    /// Returns the batches in which `server` lacks a write or has another value.
+    ///
+    /// # Errors
+    /// Fails if the server does not create a session or answer a read.
+    pub fn find_missing(&self, server: SocketAddr) -> io::Result<BTreeSet<usize>> {
+        // Creating a session is a write, so the server has applied all earlier writes.
+        let mut session = RawSession::open_with(server, SESSION_TIMEOUT, REPLY_TIMEOUT)?;
+        let mut missing = BTreeSet::new();
+        for (batch, paths) in &self.batches {
+            for path in paths {
+                let read =
+                    session.call(&Request::GetData { path: path.as_str().into(), watch: false })?;
+                if !matches!(read, Some(Response::Data { data, .. }) if data == Some(value(path))) {
+                    missing.insert(*batch);
+                    break;
+                }
+            }
+        }
+        Ok(missing)
+    }
+}
+
+fn value(path: &str) -> Bytes {
+    path.bytes().cycle().take(VALUE_LEN).collect()
+}
