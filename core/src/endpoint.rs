@@ -13,7 +13,7 @@ use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
 use crate::server::Server;
 use crate::server::history::History;
-use crate::storage::Recovered;
+use crate::storage::{Recovered, RecoverySummary};
 use crate::streams::Streams;
 use crate::trace::Role;
 use crate::tree::{Database, Watch};
@@ -49,6 +49,14 @@ impl Endpoint {
     ) -> Endpoint {
         let server = Server::new(membership, config, recovered, seed, policy);
         Endpoint { peer: Peer::new(&server), server, streams: Streams::default() }
+    }
+
+    /// Applies the findings of [`crate::storage::recover_verified`]: restricts the vote after
+    /// discarded transactions, and counts the replayed ones toward `snapCount`. Must be called
+    /// before [`Input::Start`].
+    pub fn set_recovery_summary(&mut self, summary: RecoverySummary) {
+        self.peer.discarded = summary.discarded;
+        self.server.store.count_replayed(summary.replayed);
     }
 
     /// Enables SASL for clients. `key` is the secret from which nonces are derived: 32 bytes from
@@ -211,6 +219,7 @@ impl Process for Endpoint {
         peer.update_election_connections(ctx);
         streams.forget_disconnected(seen, ctx.out);
         streams.resume_paused(peer, ctx, resumed);
+        peer.track_disk(ctx);
         if let Some(what) = ctx.store.take_violation() {
             // Discard all effects of the input that caused the violation.
             ctx.out.effects.truncate(seen);

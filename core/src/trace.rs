@@ -48,6 +48,13 @@ pub enum Event {
     NotificationAcked { to: ServerId, tag: Tag },
     /// The election ended with this vote.
     Elected { vote: Vote },
+    /// Recovery discarded transactions up to `discarded` that this server may have acknowledged,
+    /// and its log ends at `last`. It votes for a candidate that lacks them only if all voters
+    /// take part in the election.
+    VoteWithheld { last: Zxid, discarded: Zxid },
+    /// This server does not follow or vote with `peer`, because the peer's member list has other
+    /// voters and no quorum of this server's own or recorded list supports it.
+    PeerIgnored { peer: ServerId, peer_voters: Vec<ServerId>, own_voters: Vec<ServerId> },
     // Roles.
     /// The server entered a role.
     RoleChanged { role: Role, leader: Option<ServerId> },
@@ -55,6 +62,9 @@ pub enum Event {
     PhaseEntered { phase: Phase },
     /// The server left a role.
     RoleLeft { role: Role, why: RoleExitReason },
+    /// The server left a role because it had waited `waited_ms` for its own disk. `limit_ms` is
+    /// syncLimit in the broadcast phase, and initLimit before. No `RoleLeft` accompanies this event.
+    DiskTimedOut { role: Role, phase: Phase, waited_ms: u64, limit_ms: u64 },
     // Discovery and synchronization.
     /// The leader chose a new epoch.
     EpochProposed { epoch: Epoch },

@@ -1,10 +1,13 @@
 //! Recovery distinguishes an interrupted batch from damage, and refuses incomplete histories.
 #![allow(clippy::unwrap_used, reason = "a panic is a test failure")]
 
+mod marks;
+
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use zablab_core::config::FilesConfig;
+use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::txnlog::{encode_header, encode_record};
 use zablab_core::storage::{
     FileId, FileOp, ReadError, RecoverError, StorageDir, VerifiedRecovery, Write, recover,
@@ -44,6 +47,11 @@ impl Dir {
     fn with(mut self, name: &str, bytes: &[u8]) -> Dir {
         self.files.insert(name.into(), bytes.into());
         self
+    }
+
+    /// Records that the log was synced up to `zxid`.
+    fn synced_through(self, zxid: Zxid) -> Dir {
+        self.with("durableZxid", &HistoryMark::new(Epoch(0), zxid).encode(None))
     }
 
     fn without(mut self, name: &str) -> Dir {
@@ -115,7 +123,7 @@ fn lose_page(log: &mut [u8]) {
 
 #[test]
 fn a_lost_sector_in_the_last_batch_ends_the_log() {
-    let dir = Dir::new().log(Zxid(1), 100, &[7; 100]);
+    let dir = Dir::new().log(Zxid(1), 100, &[7; 100]).synced_through(Zxid::ZERO);
     for at in (512..16 + 99 * record_len()).step_by(512) {
         let torn = dir.clone().edited("log.1", |log| log[at..at + 512].fill(0));
         let VerifiedRecovery { recovery, warnings, .. } = torn.recover().unwrap();
@@ -130,13 +138,13 @@ fn a_lost_sector_in_the_last_batch_ends_the_log() {
 
 #[test]
 fn unaligned_zeros_are_corruption() {
-    let dir = Dir::new().log(Zxid(1), 100, &[7; 100]);
+    let dir = Dir::new().log(Zxid(1), 100, &[7; 100]).synced_through(Zxid::ZERO);
     dir.edited("log.1", |log| log[4100..4700].fill(0)).assert_refused("log.1");
 }
 
 #[test]
 fn a_changed_byte_is_damage_even_if_the_data_has_zeroed_sectors() {
-    let dir = Dir::new().log(Zxid(1), 3, &[0; 2000]);
+    let dir = Dir::new().log(Zxid(1), 3, &[0; 2000]).synced_through(Zxid::ZERO);
     for at in (16..120).chain([700, 1500, 2090]) {
         dir.clone().edited("log.1", |log| log[at] ^= 0x20).assert_refused("log.1");
     }
@@ -144,7 +152,7 @@ fn a_changed_byte_is_damage_even_if_the_data_has_zeroed_sectors() {
 
 #[test]
 fn a_zeroed_page_is_damage_if_it_was_provably_synced() {
-    let log = |first, count| Dir::new().log(first, count, &[7; 100]);
+    let log = |first, count| Dir::new().log(first, count, &[7; 100]).synced_through(Zxid::ZERO);
     let lost = |dir: Dir, name| dir.edited(name, |log| lose_page(log));
     lost(log(Zxid(1), 1100), "log.1").assert_refused("log.1");
     lost(log(Zxid(1), 100).log(Zxid(101), 1, b""), "log.1").assert_refused("log.1");
@@ -242,7 +250,10 @@ fn truncation_ends_at_the_last_record_that_is_not_above_the_zxid() {
         let (mut files, mut ops) = (dir.recover().unwrap().recovery.files, Vec::new());
         files.plan(&Write::Truncate { after }, &mut dir.reader(), &mut ops).unwrap();
         assert_eq!(files.last_zxid(), last);
-        assert!(ops.contains(&FileOp::Remove(id("log.200000001"))));
+        assert!(
+            ops.iter()
+                .any(|op| matches!(op, FileOp::Rename(log, _) if log.name == "log.200000001"))
+        );
         // A crash right after the marker leads to the same history.
         let FileOp::Create(marker) = &ops[0] else { panic!("{ops:?}") };
         assert_eq!(dir.clone().with(&marker.name, b"").last_zxid(), last);

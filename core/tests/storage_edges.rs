@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use proptest::prelude::*;
 use zablab_core::config::FilesConfig;
+use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::snapshot::{self, SnapStreamDecoder};
 use zablab_core::storage::txnlog::{self, LogScanner, ScanResult};
 use zablab_core::storage::{
@@ -93,8 +94,11 @@ fn syncs_log_before_writing_current_epoch() {
     plan(&mut files, &disk, &append(Zxid::new(Epoch(1), 1))).unwrap();
     let ops = plan(&mut files, &disk, &Write::SetCurrentEpoch(Epoch(1), Vec::new())).unwrap();
     let tmp = id("currentEpoch.tmp");
+    let mark = HistoryMark::new(Epoch(1), Zxid::new(Epoch(1), 1));
     let want = [
         FileOp::Sync(id("log.100000001")),
+        FileOp::WriteAt(id("durableZxid"), 0, mark.encode(None)),
+        FileOp::Sync(id("durableZxid")),
         FileOp::Create(tmp.clone()),
         FileOp::WriteAt(tmp.clone(), 0, Bytes::from_static(b"1")),
         FileOp::Sync(tmp.clone()),
@@ -210,6 +214,7 @@ fn files_replaced_by_snapshot_are_kept_but_ignored() {
     disk.insert(id("log.1"), log(&[Zxid(1), Zxid(2)]));
     disk.insert(id("log.200000001"), log(&[lost]));
     disk.insert(id("acceptedEpoch"), Bytes::from_static(b"2"));
+    disk.insert(id("durableZxid"), HistoryMark::new(Epoch(2), lost).encode(None));
     let before = disk.clone();
     let mut files = recover_files(&disk);
     let state = Database { last_zxid: Zxid::new(Epoch(1), 5), ..Database::initial() };

@@ -4,8 +4,8 @@
 //! level.
 
 use tracing::{debug, error, info, warn};
-use zablab_core::trace::Event;
-use zablab_core::types::MonoTime;
+use zablab_core::trace::{Event, Phase};
+use zablab_core::types::{MonoTime, ServerId};
 
 /// The interval in milliseconds during which repeated warnings are counted instead of logged.
 const REPEAT_INTERVAL_MS: u64 = 100;
@@ -91,6 +91,28 @@ fn log_event(event: &Event) {
         Event::RoleChanged { role, leader: None } => info!("role: {role:?}"),
         Event::PhaseEntered { phase } => info!("phase: {phase:?}"),
         Event::RoleLeft { role, why } => warn!("no longer {role:?}: {why:?}"),
+        Event::DiskTimedOut { role, phase, waited_ms, limit_ms } => {
+            let key = if *phase == Phase::Broadcast { "syncLimit" } else { "initLimit" };
+            warn!(
+                "no longer {role:?}: this server has waited {waited_ms} ms for its own disk \
+                 ({key} is {limit_ms} ms)"
+            );
+        }
+        Event::VoteWithheld { last, discarded } => warn!(
+            "this server's log ends at {last}, and recovery discarded transactions up to \
+             {discarded}: it votes for a leader that lacks them only if all voters are running"
+        ),
+        Event::PeerIgnored { peer, peer_voters, own_voters } => {
+            let list = |sids: &[ServerId]| {
+                sids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+            };
+            warn!(
+                "not following server {peer}: its member list has the voters [{}], and no quorum \
+                 of this server's list [{}] supports it; compare the server.N lines",
+                list(peer_voters),
+                list(own_voters)
+            );
+        }
         Event::EpochProposed { epoch } => info!("proposed new epoch {epoch}"),
         Event::Established { epoch } => info!("established leadership in epoch {epoch}"),
         Event::LearnerRefused { learner, why } => warn!("refused learner {learner}: {why:?}"),

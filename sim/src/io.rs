@@ -10,14 +10,13 @@ mod recorded;
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
-use zablab_core::config::FilesConfig;
-use zablab_core::config::{ConfigError, Ensemble, Membership, dynamic};
+use zablab_core::config::{ConfigError, Ensemble, FilesConfig, Membership, Revision, dynamic};
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
 use zablab_core::storage::txnlog::{LogScanner, ScanResult};
 use zablab_core::storage::{
-    FileId, FileOp, LogChunk, LogRequest, ReadError, RecoverError, Recovered, StorageDir,
-    StorageWriter, Write, WriteError, in_memory, install_ops, read_log_chunk, recover, slice_at,
-    snapshot_ops,
+    FileId, FileOp, LogChunk, LogRequest, ReadError, RecoverError, Recovered, RecoverySummary,
+    StorageDir, StorageWriter, Write, WriteError, in_memory, install_ops, read_log_chunk,
+    recover_at_revision, slice_at, snapshot_ops,
 };
 use zablab_core::tree::Database;
 use zablab_core::txn::LogRecord;
@@ -47,6 +46,9 @@ pub(crate) struct IoQueue {
     queued_snapshot: Option<Database>,
     /// Whether truncations and reloaded logs are synced. Only bug M47 disables this.
     syncs_truncations: bool,
+    revision: Revision,
+    /// The findings of the recovery at startup.
+    pub(crate) summary: RecoverySummary,
 }
 
 #[derive(Clone, Debug)]
@@ -130,13 +132,14 @@ impl IoQueue {
     pub(crate) fn start(
         disk: &mut Disk,
         bugs: BugSet,
+        revision: Revision,
     ) -> Result<(IoQueue, Recovered), UnusableDisk> {
-        let (files, recovered) = match recover_and_repair(disk, true) {
+        let (files, recovered, summary) = match recover_and_repair(disk, true, revision) {
             Err(UnusableDisk::Recover(
                 RecoverError::NoValidSnapshot { .. } | RecoverError::SnapshotLost { .. },
             )) if bugs.contains(Bug::M26) => {
                 replace_snapshots_with_empty_tree(disk)?;
-                recover_and_repair(disk, true)?
+                recover_and_repair(disk, true, revision)?
             }
             read => read?,
         };
@@ -149,6 +152,8 @@ impl IoQueue {
             snapshot: None,
             queued_snapshot: None,
             syncs_truncations: !bugs.contains(Bug::M47),
+            revision,
+            summary,
         };
         Ok((io, recovered))
     }
@@ -240,7 +245,8 @@ impl IoQueue {
     /// # Errors
     /// Returns [`UnusableDisk`] if the server cannot continue with this disk.
     pub(crate) fn finish_reload(&mut self, disk: &mut Disk) -> Result<Recovered, UnusableDisk> {
-        let (files, recovered) = recover_and_repair(disk, self.syncs_truncations)?;
+        let (files, recovered, _) =
+            recover_and_repair(disk, self.syncs_truncations, self.revision)?;
         self.files = files;
         self.busy = None;
         Ok(recovered)
@@ -319,6 +325,9 @@ impl IoQueue {
         }
         let Some((first, through)) = batch else { return Ok(false) };
         self.files.sync(&mut ops);
+        if self.revision.protects_synced_data() {
+            ops = with_synced_log_headers(ops);
+        }
         if what == BatchKind::Truncate && !self.syncs_truncations {
             remove_log_syncs(&mut ops);
         }
@@ -359,7 +368,8 @@ pub(crate) fn build_initial_disk(given: &InitialDisk) -> Result<Disk, InitialDis
     if is_empty && given.epochs == Default::default() {
         return Ok(disk);
     }
-    let (mut files, _) = recover_and_repair(&mut disk, true)?;
+    // The server adds the files of later revisions when it starts.
+    let (mut files, ..) = recover_and_repair(&mut disk, true, Revision::FIRST)?;
     let mut writes = vec![
         Write::SetAcceptedEpoch(given.epochs.accepted),
         Write::SetCurrentEpoch(given.epochs.current, Vec::new()),
@@ -510,14 +520,29 @@ pub enum InitialDiskError {
 fn recover_and_repair(
     disk: &mut Disk,
     syncs_logs: bool,
-) -> Result<(StorageWriter, Recovered), UnusableDisk> {
+    revision: Revision,
+) -> Result<(StorageWriter, Recovered, RecoverySummary), UnusableDisk> {
     let names: Vec<FileId> = disk.files().cloned().collect();
-    let mut recovery = recover(&names, &mut |file, at, len| read(disk, file, at, len), CONFIG)?;
+    let mut read = |file: &FileId, at, len| read(disk, file, at, len);
+    let verified = recover_at_revision(&names, &mut read, CONFIG, revision)?;
+    let mut recovery = verified.recovery;
     if !syncs_logs {
         remove_log_syncs(&mut recovery.repairs);
     }
     run(disk, recovery.repairs)?;
-    Ok((recovery.files, recovery.recovered))
+    Ok((recovery.files, recovery.recovered, verified.summary))
+}
+
+/// Syncs the header of each new log before its first record, as verified recovery requires.
+fn with_synced_log_headers(ops: Vec<FileOp>) -> Vec<FileOp> {
+    let with_sync = |op: FileOp| match &op {
+        FileOp::WriteAt(log, 0, _) if log.log_start().is_some() => {
+            let sync = FileOp::Sync(log.clone());
+            [Some(op), Some(sync)]
+        }
+        _ => [Some(op), None],
+    };
+    ops.into_iter().flat_map(with_sync).flatten().collect()
 }
 
 /// Removes the syncs of log files, for bug M47.

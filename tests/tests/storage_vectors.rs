@@ -294,9 +294,10 @@ fn recovers_standalone_data_dir() {
     assert_eq!(sessions, ids.map(SessionId));
     let after = database.tree.get("/after").unwrap();
     assert_eq!((after.data.as_deref(), after.version), (Some(&b"2"[..]), 1));
-    // The repairs only sync existing files.
+    // The repairs change no existing file.
     let before = data_dir.files.clone();
     data_dir.run(&repairs);
+    assert!(data_dir.files.remove(&id("durableZxid")).is_some());
     assert!(data_dir.files == before);
 }
 
@@ -368,7 +369,8 @@ fn assert_drops_last_record(mut data_dir: DataDir, end: u64) {
     let Recovery { recovered, repairs, .. } = data_dir.recover().unwrap();
     assert_eq!(recovered.database.last_zxid, Zxid(0x1e));
     assert_eq!(recovered.database.tree.digest(), 0x8_d759_4dcd);
-    assert_eq!(recovered.notes.len(), 1, "{:?}", recovered.notes);
+    assert_eq!(recovered.notes.len(), 2, "{:?}", recovered.notes);
+    assert!(recovered.notes[1].contains("is kept as replaced.1e.tail-"), "{:?}", recovered.notes);
     assert!(repairs.contains(&FileOp::SetLen(id("log.1d"), end)));
     data_dir.run(&repairs);
     assert_eq!(data_dir.get("log.1d").len() as u64, end);
@@ -579,7 +581,7 @@ fn initial_snapshot_matches_zookeeper() {
     let Recovery { recovered, repairs, .. } = data_dir.recover().unwrap();
     assert_eq!(recovered.database, Database::initial());
     data_dir.run(&repairs);
-    assert_eq!(data_dir.files.keys().collect::<Vec<_>>(), [&id("snapshot.0")]);
+    assert_eq!(data_dir.files.keys().collect::<Vec<_>>(), [&id("snapshot.0"), &id("durableZxid")]);
     let java = DataDir::standalone();
     let [java, ours] = [&java, &data_dir].map(|data_dir| data_dir.get("snapshot.0"));
     // The bytes up to the second seal are identical. Zablab appends a third seal.

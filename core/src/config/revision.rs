@@ -12,7 +12,7 @@ impl Revision {
     /// The behavior of the first release.
     pub const FIRST: Revision = Revision(1);
     /// The behavior of the real server.
-    pub const LATEST: Revision = Revision(2);
+    pub const LATEST: Revision = Revision(3);
 
     /// Returns the revision with this number, if it exists.
     pub fn from_number(number: u32) -> Option<Revision> {
@@ -34,5 +34,28 @@ impl Revision {
     /// the proposals that were sent during its synchronization.
     pub(crate) fn starts_sync_limit_after_newleader(self) -> bool {
         self.0 >= 2
+    }
+
+    /// Returns whether storage records how far the log was synced and keeps what it discards, and
+    /// whether the simulator then recovers exactly like the real server.
+    pub fn protects_synced_data(self) -> bool {
+        self.0 >= 3
+    }
+
+    /// Returns whether a server with a history follows only a leader that a quorum of its own or
+    /// its recorded member list supports.
+    pub(crate) fn requires_own_quorum_to_join(self) -> bool {
+        self.0 >= 3
+    }
+
+    /// Returns whether a server leaves its role when a commit stays unapplied for syncLimit.
+    pub(crate) fn limits_apply_lag(self) -> bool {
+        self.0 >= 3
+    }
+
+    /// Returns whether transactions that are replayed or applied between roles count toward
+    /// `snapCount`.
+    pub(crate) fn counts_replayed_transactions(self) -> bool {
+        self.0 >= 3
     }
 }

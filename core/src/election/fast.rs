@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 use core::cmp::Ordering;
 
 use super::bugs::inject_vote_order;
+use super::restricted_vote::RestrictedVote;
 use super::vote_order::compare;
 use super::votes::{Votes, Wait};
 use super::{ElectionEffect, PeerVote};
@@ -17,6 +18,7 @@ use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
 use crate::sorted::{SortedMap, SortedSet};
+use crate::storage::mark::HistoryMark;
 use crate::trace::{Event, VoteOutcome, VoteReason};
 use crate::types::{ElectionEpoch, MonoTime, ServerId};
 use crate::wire::election::{PeerState, Vote};
@@ -33,6 +35,11 @@ pub struct FastElection {
     peer_quorums: SortedMap<ServerId, Quorums>,
     /// The quorums of the configurations used in the most recent epochs.
     previous_quorums: Vec<Quorums>,
+    /// Whether a quorum of each previous configuration must already follow a leader with a
+    /// different configuration. Only simulations of revisions 1 and 2 trust a later epoch instead.
+    requires_support: bool,
+    /// Set while this server lacks transactions that it may have acknowledged.
+    restriction: Option<RestrictedVote>,
     interval_ms: u64,
     /// The peers that answered as leader or follower, and so did not count this server's vote.
     /// `None` unless [`FastElection::set_recover_dropped_votes`] is on.
@@ -56,6 +63,8 @@ impl FastElection {
             votes: Votes::start(own, now.plus_ms(NOTIFICATION_INTERVAL_MIN_MS), out),
             peer_quorums: SortedMap::new(),
             previous_quorums: Vec::new(),
+            requires_support: false,
+            restriction: None,
             interval_ms: NOTIFICATION_INTERVAL_MIN_MS,
             dropped_by: None,
         }
@@ -118,6 +127,32 @@ impl FastElection {
         self.previous_quorums = previous_quorums;
     }
 
+    /// Makes this server join a leader with a different configuration only if a quorum of each of
+    /// these configurations already follows that leader.
+    pub(crate) fn require_support(&mut self, previous_quorums: impl Iterator<Item = Quorums>) {
+        self.previous_quorums = previous_quorums.collect();
+        self.requires_support = true;
+    }
+
+    /// Restricts this server's vote if its history ends before `discarded`.
+    pub(crate) fn restrict_vote(&mut self, discarded: HistoryMark, out: &mut Output<Effect>) {
+        self.restriction = Some(RestrictedVote::new(self.me, discarded));
+        if self.may_lack_commits(&self.own) {
+            out.milestone(Event::VoteWithheld { last: self.own.zxid, discarded: discarded.zxid });
+        }
+    }
+
+    /// Returns whether this server's notifications must name no candidate instead of its proposal.
+    pub(crate) fn withholds_vote(&self) -> bool {
+        let restriction = self.restriction.as_ref();
+        restriction.is_some_and(|it| it.withholds(&self.votes.proposal, &self.quorums))
+    }
+
+    /// Returns whether the candidate lacks transactions that this server may have acknowledged.
+    fn may_lack_commits(&self, vote: &Vote) -> bool {
+        self.restriction.as_ref().is_some_and(|restriction| restriction.applies_to(vote))
+    }
+
     /// Returns the local quorums, followed by those of connected peers. While the servers'
     /// configurations differ, all of them determine which candidates are eligible; otherwise the
     /// best candidate might never reach a quorum.
@@ -149,7 +184,14 @@ impl FastElection {
         out: &mut Output<Effect>,
     ) -> Vec<ElectionEffect> {
         let mut effects = Vec::new();
+        let was_withheld = self.withholds_vote();
+        if let Some(restriction) = &mut self.restriction {
+            restriction.on_notification(from, ballot.state);
+        }
         let verdict = self.process_vote(policy, now, from, ballot, &mut effects, out);
+        if was_withheld && !self.withholds_vote() && !effects.contains(&ElectionEffect::SendToAll) {
+            effects.insert(0, ElectionEffect::SendToAll);
+        }
         out.event(|| Event::NotificationReceived {
             from,
             state: ballot.state,
@@ -254,14 +296,17 @@ impl FastElection {
         out: &mut Output<Effect>,
     ) {
         let agree = self.agreeing_voters();
-        if !self.quorums.is_quorum(policy, agree.iter().copied()) {
+        let is_unanimous = agree.len() == self.quorums.voters().len();
+        if !self.quorums.is_quorum(policy, agree.iter().copied())
+            || self.may_lack_commits(&self.votes.proposal) && !is_unanimous
+        {
             if self.votes.is_deciding() || !policy.asks_on_time {
                 self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
             }
             return;
         }
         // A peer with a different configuration may know of more voters.
-        let all = agree.len() == self.quorums.voters().len() && self.peer_quorums.is_empty();
+        let all = is_unanimous && self.peer_quorums.is_empty();
         if all || !policy.waits_for_better_votes {
             // All voters agree, so no better vote can arrive.
             effects.push(ElectionEffect::Elected(self.votes.proposal));
@@ -301,23 +346,41 @@ impl FastElection {
         votes: &SortedMap<ServerId, PeerVote>,
         claim: &PeerVote,
     ) -> bool {
-        let is_same = |ballot: &PeerVote| is_same_leader(policy, ballot, claim);
+        // A LOOKING vote, such as this server's own, may come from a log that has lost records.
+        let counts_looking = !self.may_lack_commits(&claim.vote);
+        let is_same = |ballot: &PeerVote| {
+            is_same_leader(policy, ballot, claim)
+                && (counts_looking || ballot.state != PeerState::Looking)
+        };
         let agree = votes.iter().filter(|(_, ballot)| is_same(ballot)).map(|(sid, _)| *sid);
         let is_quorum = |of: &Quorums| of.is_active_quorum(policy, agree.clone());
         // Unlike ZooKeeper, ignore a proposed configuration here: a server that alone has seen it
         // could never rejoin. The leader checks its own quorum. A leader with a different
-        // configuration may never become established. A member of the last epoch therefore joins it
-        // only if its supporters are a quorum of that epoch's configuration.
-        let is_later = claim.vote.peer_epoch > self.own.peer_epoch;
-        let with_me = agree.clone().filter(|sid| *sid != self.me).chain([self.me]);
-        let would_be =
-            |previous_quorums: &Quorums| previous_quorums.is_active_quorum(policy, with_me.clone());
+        // configuration has every committed transaction only if a quorum of the previous
+        // configurations supports it.
         let by_its_own = |quorums: &Quorums| {
-            is_quorum(quorums) && (is_later || self.previous_quorums.iter().all(would_be))
+            is_quorum(quorums)
+                && match self.requires_support {
+                    true => self.previous_quorums.iter().all(is_quorum),
+                    false => self.joins_before_revision_3(policy, &claim.vote, agree.clone()),
+                }
         };
         (is_quorum(&self.quorums)
             || self.peer_quorums.get(&claim.vote.leader).is_some_and(by_its_own))
             && (self.leader_confirms(votes, &claim.vote) || !policy.asks_the_leader)
+    }
+
+    /// The rule of stored runs for joining a leader with a different configuration. It is unsafe:
+    /// neither a later epoch nor this server's own support shows that the leader has its history.
+    fn joins_before_revision_3(
+        &self,
+        policy: &InjectedBugs,
+        claim: &Vote,
+        supporters: impl Iterator<Item = ServerId> + Clone,
+    ) -> bool {
+        let with_me = supporters.filter(|sid| *sid != self.me).chain([self.me]);
+        claim.peer_epoch > self.own.peer_epoch
+            || self.previous_quorums.iter().all(|of| of.is_active_quorum(policy, with_me.clone()))
     }
 
     /// Returns whether `leader` has itself reported the LEADING state.

@@ -8,6 +8,7 @@ mod bugs;
 pub mod connections;
 pub mod fast;
 pub mod polling;
+mod restricted_vote;
 pub mod udp_messenger;
 pub mod vote_order;
 mod votes;

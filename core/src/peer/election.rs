@@ -118,6 +118,7 @@ impl Peer {
         let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
         let Some(sid) = connections.on_disconnected(conn) else { return };
         ctx.members.forget_peer_config(sid);
+        self.foreign_peers.forget(sid);
         if let RoleState::Looking(Election::Fast(election)) = &mut self.role {
             election.set_peer_quorums(ctx.members.peer_configs().quorums());
             if !election.is_candidate_known() {
@@ -146,8 +147,11 @@ impl Peer {
     ) {
         let ElectionTransport::Tcp(connections) = &self.transport else { return };
         let Some(from) = connections.peer_of(conn) else { return };
-        self.adopt_newer_configs(ctx, notification);
-        self.record_peer_config(ctx, from, &notification.config);
+        let is_foreign = self.foreign_peers.classify(ctx, from, &notification.config);
+        if !is_foreign {
+            self.adopt_newer_configs(ctx, notification);
+        }
+        self.record_peer_config(ctx, from, if is_foreign { &[] } else { &notification.config });
         // ZooKeeper reports the round -1 under a designated leader (`QuorumPeer.updateVote`).
         let round = notification.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
         let vote = Vote { election_epoch: ElectionEpoch(round), ..notification.vote };
@@ -157,6 +161,7 @@ impl Peer {
         let both_look = ballot.state == PeerState::Looking && self.state() == PeerState::Looking;
         if both_look
             && !is_voter
+            && !is_foreign
             && !ctx.may_have_lost_data()
             && peer_counts_local_vote(ctx, &notification.config)
         {
@@ -229,6 +234,7 @@ impl Peer {
         }
         ctx.stats.elections += 1;
         self.round.0 = self.round.max(self.dropped_round).0.saturating_add(1);
+        self.foreign_peers.report_again();
         self.enter_looking(ctx);
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
             for (sid, entry) in ctx.members.former().flat_map(|former| &former.servers) {
@@ -270,9 +276,16 @@ impl Peer {
             ElectionAlg::Fast => {
                 let mut election = FastElection::start(me, quorums, own, now, ctx.out);
                 election.set_peer_quorums(ctx.members.peer_configs().quorums());
-                election.set_previous_quorums(
-                    ctx.members.epoch_configs().iter().map(Ensemble::quorums).collect(),
-                );
+                if ctx.config.revision.requires_own_quorum_to_join() {
+                    election.require_support(ctx.history_configs().map(Ensemble::quorums));
+                } else {
+                    election.set_previous_quorums(
+                        ctx.members.epoch_configs().iter().map(Ensemble::quorums).collect(),
+                    );
+                }
+                if let Some(discarded) = self.discarded.filter(|_| own.leader.is_valid()) {
+                    election.restrict_vote(discarded, ctx.out);
+                }
                 election.set_recover_dropped_votes(ctx.config.revision.recovers_dropped_votes());
                 Election::Fast(election)
             }
@@ -307,10 +320,12 @@ impl Peer {
         let PeerVote { state, vote } = ballot;
         let now = ctx.now.mono;
         match &mut self.role {
+            // A server that may have lost its data does not vote; it waits for a leader.
             RoleState::Looking(Election::Fast(_))
-                if state == PeerState::Looking && ctx.may_have_lost_data() =>
+                if state == PeerState::Looking && ctx.may_have_lost_data()
+                    || self.foreign_peers.contains(from)
+                    || self.foreign_peers.contains(vote.leader) =>
             {
-                // A server that may have lost its data does not vote; it waits for a leader.
                 let verdict = VoteOutcome::Ignored;
                 ctx.event(|| Event::NotificationReceived { from, state, vote, verdict });
             }
@@ -355,6 +370,11 @@ impl Peer {
     ) {
         // A poll can change the vote without producing any effect.
         self.publish_proposal(ctx);
+        if effects.contains(&ElectionEffect::Nudge)
+            && let RoleState::Looking(election) = &self.role
+        {
+            self.foreign_peers.report_unsupported_leaders(ctx, &election.out_of_election());
+        }
         let mut effects = VecDeque::from(effects);
         while let Some(effect) = effects.pop_front() {
             let Some(proposal) = self.publish_proposal(ctx) else { return };
@@ -418,6 +438,12 @@ impl Peer {
 
     fn notify(&mut self, ctx: &mut Context, to: ServerId, vote: Vote) {
         let state = self.state();
+        let vote = match &self.role {
+            RoleState::Looking(Election::Fast(election)) if election.withholds_vote() => {
+                Vote::without_candidate(vote.election_epoch)
+            }
+            _ => vote,
+        };
         let config = match self.transport.uses_connections() {
             true => self.advertised_config(ctx),
             false => Bytes::new(),
@@ -573,7 +599,7 @@ fn peer_counts_local_vote(ctx: &Context, config: &[u8]) -> bool {
     peer_config.is_none_or(|config| config.is_voter(ctx.members.me()))
 }
 
-fn parse_config(config: &[u8]) -> Option<Ensemble> {
+pub(super) fn parse_config(config: &[u8]) -> Option<Ensemble> {
     let config = Ensemble::parse_received(core::str::from_utf8(config).ok()?).ok()?;
     Some(config).filter(|config| !config.servers.is_empty())
 }

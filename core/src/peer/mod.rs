@@ -6,7 +6,9 @@
 //! `QuorumPeer`. See [`crate::endpoint`] for decoding and framing.
 
 mod bugs;
+mod disk_timeout;
 mod election;
+mod foreign_peers;
 mod inspect;
 mod local;
 
@@ -16,7 +18,9 @@ use alloc::format;
 use alloc::string::String;
 use bytes::Bytes;
 
+use self::disk_timeout::DiskWaits;
 use self::election::ElectionTransport;
+use self::foreign_peers::ForeignPeers;
 use crate::election::{Election, PeerVote};
 use crate::limits::QUORUM_PACKET_MAX;
 use crate::process::{Effect, PortKind};
@@ -24,6 +28,7 @@ use crate::request::Request;
 use crate::request::clients::UpstreamAction;
 use crate::server::{Context, Server};
 use crate::standalone::Standalone;
+use crate::storage::mark::HistoryMark;
 use crate::storage::{LogChunk, Recovered};
 use crate::trace::{Event, Phase, RoleExitReason};
 use crate::tree::Database;
@@ -49,6 +54,10 @@ pub struct Peer {
     queued_votes: VecDeque<(ServerId, PeerVote)>,
     /// The time of the most recent input.
     last_input_at: MonoTime,
+    /// The end of a history that this server may have acknowledged, but that recovery discarded.
+    pub(crate) discarded: Option<HistoryMark>,
+    foreign_peers: ForeignPeers,
+    disk_waits: DiskWaits,
 }
 
 /// The server's current role and its state.
@@ -79,6 +88,9 @@ impl Peer {
             read_only_at: None,
             queued_votes: VecDeque::new(),
             last_input_at: MonoTime(0),
+            discarded: None,
+            foreign_peers: ForeignPeers::default(),
+            disk_waits: DiskWaits::default(),
         }
     }
 
@@ -132,7 +144,13 @@ impl Peer {
     }
 
     fn leave_role(&mut self, ctx: &mut Context, why: RoleExitReason) {
-        ctx.milestone(Event::RoleLeft { role: self.role(), why });
+        let own_fault = self.blame_own_disk(ctx, why);
+        self.end_role(ctx, own_fault.unwrap_or(Event::RoleLeft { role: self.role(), why }));
+    }
+
+    /// Ends the current role, reporting `reason`, and starts an election once the disk is idle.
+    fn end_role(&mut self, ctx: &mut Context, reason: Event) {
+        ctx.milestone(reason);
         match &mut self.role {
             RoleState::Leading(leader) => leader.stop(ctx),
             RoleState::Learning(learner) => learner.stop(ctx),
@@ -174,13 +192,17 @@ impl Peer {
             RoleState::New | RoleState::Settling { .. } | RoleState::Halted => None,
         };
         let of_local = self.local_deadline(server);
-        of_role.into_iter().chain(self.transport.deadline()).chain(of_local).min()
+        let of_disk = self.disk_waits.apply_deadline(&server.config);
+        of_role.into_iter().chain(self.transport.deadline()).chain(of_local).chain(of_disk).min()
     }
 
     /// Runs the timers that are due.
     pub fn on_tick(&mut self, ctx: &mut Context) {
         self.transport.on_timer(ctx.now.mono, self.round, ctx.out);
         self.on_local_timer(ctx);
+        if let Some(timeout) = self.apply_timeout(ctx) {
+            return self.end_role(ctx, timeout);
+        }
         let outcome = match &mut self.role {
             RoleState::Looking(election) => {
                 let effects = election.on_timer(ctx.now.mono, ctx.out);

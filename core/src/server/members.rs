@@ -53,6 +53,12 @@ pub fn reconfig_of(record: &LogRecord) -> Option<Ensemble> {
     Ensemble::parse_received(text).ok()
 }
 
+/// Returns the event that reports `peer` with its member list, and the local list that it violates.
+pub(crate) fn peer_ignored(peer: ServerId, peer_config: &Ensemble, own: &Ensemble) -> Event {
+    let voters = |config: &Ensemble| config.quorums().voters().collect();
+    Event::PeerIgnored { peer, peer_voters: voters(peer_config), own_voters: voters(own) }
+}
+
 impl Members {
     /// Creates the membership state from the configuration files.
     pub fn new(
@@ -169,6 +175,18 @@ impl Members {
         })
     }
 
+    /// Returns the configurations of the most recent epochs, except those that the operator has
+    /// abandoned (see [`Members::former`]).
+    pub(crate) fn recorded_configs(&self) -> impl Iterator<Item = &Ensemble> {
+        self.epoch_configs.iter().filter(|recorded| self.has_quorum_of(self.ensemble(), recorded))
+    }
+
+    /// Returns whether the voters of `config` include a quorum of `other`. If not, a leader with
+    /// `config` is elected without regard to what `other` has committed.
+    pub(crate) fn has_quorum_of(&self, config: &Ensemble, other: &Ensemble) -> bool {
+        other.quorums().is_quorum(&self.policy, config.quorums().voters())
+    }
+
     /// Returns the configurations used in the most recent epochs.
     pub fn epoch_configs(&self) -> &[Ensemble] {
         &self.epoch_configs
@@ -219,6 +237,23 @@ impl Context<'_> {
     /// synchronized with an established leader.
     pub fn may_have_lost_data(&self) -> bool {
         !self.config.autocreate && self.store.is_empty() && self.members.is_voter()
+    }
+
+    /// Returns the member lists under which this server's history was committed, or none if it has
+    /// no history. These are the recorded lists, or else the server's own list.
+    pub(crate) fn history_configs(&self) -> impl Iterator<Item = &Ensemble> {
+        let is_unrecorded = self.members.recorded_configs().next().is_none();
+        let own = (is_unrecorded && !self.store.is_empty()).then(|| self.members.ensemble());
+        self.members.recorded_configs().chain(own)
+    }
+
+    /// Returns whether a leader's configuration lacks a quorum of a recorded one, and reports it.
+    pub(crate) fn refuses_leader_config(&mut self, leader: ServerId, config: &Ensemble) -> bool {
+        let members = &self.members;
+        let ignored = members.recorded_configs().find(|own| !members.has_quorum_of(config, own));
+        let ignored = ignored.filter(|_| self.config.revision.requires_own_quorum_to_join());
+        let event = ignored.map(|own| peer_ignored(leader, config, own));
+        event.map(|event| self.milestone(event)).is_some()
     }
 
     /// Returns the role in which this server currently participates. A server that votes only in

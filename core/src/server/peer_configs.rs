@@ -3,7 +3,8 @@
 //! An ensemble with static configuration files is changed by rolling restarts, so its servers
 //! temporarily disagree. Each server includes its configuration in every notification. A server
 //! that appears only in a peer's configuration is contacted at its advertised address, and a leader
-//! may be followed if a quorum of *its* configuration follows it.
+//! may be followed if a quorum of *its* configuration follows it. A server that has a history also
+//! requires a quorum of the configurations under which that history was committed.
 //!
 //! See [`crate::server::members`] for the quorums used during a rolling restart, and for dynamic
 //! reconfiguration, where the configuration version decides.

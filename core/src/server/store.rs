@@ -65,6 +65,8 @@ struct SnapshotSchedule {
     since: (u64, u64),
     due_after: (u64, u64),
     running: bool,
+    /// Whether transactions count that recovery replayed or that were applied between roles.
+    counts_replayed: bool,
 }
 
 impl SnapshotSchedule {
@@ -88,13 +90,19 @@ impl Store {
     ) -> Store {
         let Recovered { database, epochs, recent, oldest: oldest_snapshot, .. } = recovered;
         let due_after = snapshot_thresholds(config, prng);
+        let counts_replayed = config.revision.counts_replayed_transactions();
         Store {
             disk: Durability::new(epochs, database.last_zxid),
             history: History::new(recent, config.commit_log_count),
             database,
             oldest_snapshot,
             established: Zxid::ZERO,
-            snapshots: SnapshotSchedule { since: (0, 0), due_after, running: false },
+            snapshots: SnapshotSchedule {
+                since: (0, 0),
+                due_after,
+                running: false,
+                counts_replayed,
+            },
             policy,
             violation: None,
         }
@@ -278,6 +286,9 @@ impl Store {
             return;
         }
         while let Some(record) = self.history.pop_pending(Zxid(u64::MAX), true) {
+            if self.snapshots.counts_replayed {
+                self.snapshots.on_applied(record);
+            }
             self.database.apply(&record.header, &record.txn);
         }
     }
@@ -303,8 +314,16 @@ impl Store {
             return;
         }
         let due_after = snapshot_thresholds(config, prng);
-        self.snapshots = SnapshotSchedule { since: (0, 0), due_after, running: true };
+        self.snapshots =
+            SnapshotSchedule { since: (0, 0), due_after, running: true, ..self.snapshots };
         out.push(Effect::Snapshot { state: Box::new(state(&self.database)) });
+    }
+
+    /// Counts the transactions that recovery replayed, and their size, toward the next snapshot.
+    pub(crate) fn count_replayed(&mut self, replayed: (u64, u64)) {
+        if self.snapshots.counts_replayed {
+            self.snapshots.since = replayed;
+        }
     }
 
     /// Records that the background snapshot finished. A failure loses nothing, as the log is

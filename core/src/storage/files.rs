@@ -16,14 +16,15 @@ use bytes::Bytes;
 use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
 use super::error::RecoverError;
 use super::listing::Listing;
+use super::mark::HistoryMark;
 use super::names::{FileId, StorageDir};
 use super::ops::{FileOp, epoch_ops, rename_tmp};
 use super::read::ReadFile;
-use super::replay::{ReplayLimit, load};
+use super::replay::{ReplayLimit, SyncEvidence, load};
 use super::{Write, config, txnlog};
 use crate::config::{Ensemble, FilesConfig};
 use crate::tree::Database;
-use crate::types::{Epochs, Zxid};
+use crate::types::{Epoch, Epochs, Zxid};
 
 #[doc(hidden)]
 pub use crate::compat::storage_files::*;
@@ -88,6 +89,9 @@ pub struct StorageWriter {
     writer: Option<LogWriter>,
     /// The log that has unsynced records, if any.
     unsynced: Option<FileId>,
+    /// The content of `durableZxid`. `None` in simulations of a revision that has no such file and
+    /// keeps no copy of truncated records.
+    mark: Option<HistoryMark>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
@@ -105,8 +109,9 @@ impl StorageWriter {
         listing: Listing,
         epochs: Epochs,
         last_zxid: Zxid,
+        mark: Option<HistoryMark>,
     ) -> StorageWriter {
-        StorageWriter { config, listing, epochs, last_zxid, writer: None, unsynced: None }
+        StorageWriter { config, listing, epochs, last_zxid, writer: None, unsynced: None, mark }
     }
 
     /// Appends the operations for `write` to `ops`. Appends become durable with the next
@@ -153,6 +158,34 @@ impl StorageWriter {
     pub fn sync(&mut self, ops: &mut Vec<FileOp>) {
         if let Some(log) = self.unsynced.take() {
             ops.push(FileOp::Sync(log));
+        }
+    }
+
+    /// Returns whether transactions were written since `durableZxid` was last updated.
+    pub fn is_durable_mark_behind(&self) -> bool {
+        self.mark.is_some_and(|mark| mark.zxid != self.last_zxid)
+    }
+
+    /// Ends a batch like [`StorageWriter::sync`], and then records its end in `durableZxid`.
+    /// Recovery refuses a log that is damaged up to there, so a driver should call this regularly
+    /// and when it stops. The file is not synced, because an outdated mark is still true.
+    ///
+    /// A copy of a running server's directory can contain a mark that is newer than its log. To
+    /// recognize such a mark later, the driver can store an `origin` that a copy does not preserve,
+    /// such as the file's inode number.
+    pub fn record_durable_mark(&mut self, origin: Option<u64>, ops: &mut Vec<FileOp>) {
+        self.sync(ops);
+        if let Some(mark) = &mut self.mark {
+            *mark = HistoryMark::new(mark.epoch, self.last_zxid);
+            ops.push(FileOp::WriteAt(FileId::durable_mark(), 0, mark.encode(origin)));
+        }
+    }
+
+    /// Durably replaces the mark. The log must have been synced up to `zxid`.
+    fn set_durable_mark(&mut self, epoch: Epoch, zxid: Zxid, ops: &mut Vec<FileOp>) {
+        if let Some(mark) = &mut self.mark {
+            *mark = HistoryMark::new(epoch, zxid);
+            mark.overwrite_durably(ops);
         }
     }
 
@@ -255,6 +288,9 @@ impl StorageWriter {
             epoch_ops(ACCEPTED_EPOCH, epoch::encode(want.accepted), ops);
         }
         if let Some(led_by) = led_by {
+            // A vote with this currentEpoch asserts the epoch's whole initial history, so recovery
+            // must never discard a part of it.
+            self.set_durable_mark(want.current, self.last_zxid, ops);
             epoch_ops(CURRENT_EPOCH, epoch::encode_with_configs(want.current, led_by), ops);
         }
         self.epochs = want;
@@ -268,14 +304,22 @@ impl StorageWriter {
         ops: &mut Vec<FileOp>,
     ) -> Result<(), WriteError> {
         // Load the remaining history first, to verify that recovery will succeed.
-        let loaded = load(&self.listing, ReplayLimit::AtMost(after), None, read)
+        let loaded = load(&self.listing, ReplayLimit::AtMost(after), SyncEvidence::NONE, read)
             .map_err(|why| WriteError::Truncate { after, why })?;
         // Put an existing zxid in the marker file's name, so that recovery can verify that the log
         // reaches it.
         let after = loaded.database.last_zxid;
+        let mut copies = Vec::new();
+        if self.mark.is_some() {
+            self.listing
+                .keep_history_after(after, &loaded.truncations, read, &mut copies)
+                .map_err(|why| WriteError::Truncate { after, why })?;
+        }
         self.sync(ops);
         ops.push(FileOp::Create(FileId::truncation_marker(after)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
+        self.set_durable_mark(self.epochs.current, after, ops);
+        ops.extend(copies);
         self.listing.finish_truncate(after, &loaded.truncations, ops);
         self.writer = None;
         self.last_zxid = after;
@@ -291,6 +335,7 @@ impl StorageWriter {
         ops.push(FileOp::SyncFolder(StorageDir::Data));
         ops.push(FileOp::Create(FileId::install_marker(zxid)));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
+        self.set_durable_mark(self.epochs.current, zxid, ops);
         ops.push(rename_tmp(zxid, compression));
         self.listing.finish_install(zxid, FileId::snapshot(zxid, compression), ops);
         self.writer = None;

@@ -3,8 +3,11 @@
 
 use alloc::vec::Vec;
 
+use super::discarded;
+use super::error::RecoverError;
 use super::names::{FileId, StorageDir};
 use super::ops::FileOp;
+use super::read::ReadFile;
 use super::txnlog;
 use crate::sorted::SortedSet;
 use crate::types::Zxid;
@@ -19,6 +22,33 @@ pub(super) struct Listing {
 }
 
 impl Listing {
+    /// Keeps everything that a truncation discards in `replaced.*` files, newest first. Must be
+    /// followed by [`Listing::finish_truncate`].
+    ///
+    /// # Errors
+    /// Fails, without changing the listing, if a log cannot be read.
+    pub(super) fn keep_history_after(
+        &mut self,
+        after: Zxid,
+        truncations: &[(FileId, u64)],
+        read: &mut ReadFile<'_>,
+        ops: &mut Vec<FileOp>,
+    ) -> Result<(), RecoverError> {
+        for (log, len) in truncations.iter().filter(|(log, _)| log.log_start() <= Some(after)) {
+            discarded::copy_tail(log, *len, after, read, ops)?;
+        }
+        for (_, snapshot) in self.snapshots.iter().rev().filter(|(zxid, _)| *zxid > after) {
+            ops.push(FileOp::Rename(snapshot.clone(), snapshot.replaced_name(after)));
+            ops.push(FileOp::SyncFolder(StorageDir::Data));
+        }
+        for (_, log) in self.logs.iter().rev().filter(|(first, _)| *first > after) {
+            ops.push(discarded::rename_log(log, after, read)?);
+        }
+        self.snapshots.retain(|(zxid, _)| *zxid <= after);
+        self.logs.retain(|(first, _)| *first <= after);
+        Ok(())
+    }
+
     /// Completes a truncation whose marker is durable. Also used by recovery.
     ///
     /// Removes the newest files first, so that even a reader that ignores the marker sees a prefix

@@ -9,12 +9,14 @@
 
 pub(crate) mod config;
 mod digests;
+mod discarded;
 pub mod epoch;
 mod error;
 pub mod files;
 pub mod history;
 mod listing;
 mod log_reader;
+pub mod mark;
 pub mod names;
 mod ops;
 pub mod purge;
@@ -42,7 +44,9 @@ pub use names::{FileId, StorageDir};
 pub use ops::{FileOp, install_ops, snapshot_ops};
 pub use purge::PurgePlan;
 pub use read::{ReadError, ReadFile, in_memory, slice_at};
-pub use recover::{Recovery, VerifiedRecovery, recover, recover_verified};
+pub use recover::{
+    Recovery, RecoverySummary, VerifiedRecovery, recover, recover_at_revision, recover_verified,
+};
 
 #[doc(hidden)]
 pub use crate::compat::storage::*;

@@ -6,6 +6,7 @@ use alloc::format;
 use alloc::string::String;
 
 use super::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
+use super::mark::{DISCARDED_ZXID, DURABLE_ZXID};
 use crate::config::Compression;
 use crate::config::dynamic::STATIC_FILE;
 use crate::types::Zxid;
@@ -23,6 +24,8 @@ const TMP_PREFIX: &str = "tmp.snapshot.";
 /// The name prefix of a file superseded by an installed snapshot, followed by that snapshot's zxid
 /// and the old name. Both this server and ZooKeeper ignore such files during recovery.
 const REPLACED_PREFIX: &str = "replaced.";
+/// The part of a `replaced.*` name that identifies the discarded end of a log.
+const TAIL_PREFIX: &str = "tail-";
 /// The name suffix of an unfinished epoch file, as in ZooKeeper.
 const TMP_SUFFIX: &str = ".tmp";
 
@@ -32,7 +35,7 @@ const TMP_SUFFIX: &str = ".tmp";
 pub enum StorageDir {
     /// Snapshots, epoch files and markers.
     Data,
-    /// Transaction logs.
+    /// Transaction logs and `durableZxid`.
     Log,
     /// `zoo.cfg` and the dynamic configuration files.
     Config,
@@ -42,7 +45,8 @@ impl StorageDir {
     /// Returns the directory that a file with this name belongs in. Used by drivers whose data and
     /// log directories are the same.
     pub fn for_file_name(name: &str) -> StorageDir {
-        if name.starts_with("log.") { StorageDir::Log } else { StorageDir::Data }
+        let is_log = name.starts_with("log.") || name == DURABLE_ZXID;
+        if is_log { StorageDir::Log } else { StorageDir::Data }
     }
 }
 
@@ -85,6 +89,22 @@ impl FileId {
         })
     }
 
+    /// Returns whether this file holds records that recovery or TRUNC removed from the log.
+    pub fn is_discarded_tail(&self) -> bool {
+        let parts = self.name.strip_prefix(REPLACED_PREFIX).and_then(|rest| rest.split_once('.'));
+        parts.is_some_and(|(_, rest)| rest.starts_with(TAIL_PREFIX))
+    }
+
+    /// Returns the id of [`DURABLE_ZXID`].
+    pub fn durable_mark() -> FileId {
+        FileId { folder: StorageDir::Log, name: DURABLE_ZXID.into() }
+    }
+
+    /// Returns the id of [`DISCARDED_ZXID`].
+    pub fn discarded_mark() -> FileId {
+        FileId::data(DISCARDED_ZXID)
+    }
+
     /// Returns how ZooKeeper would classify a file with an unknown suffix, such as `log.5.bak`.
     pub(super) fn without_suffix(&self) -> Option<FileKind> {
         let (at, _) = self.name.match_indices('.').nth(1)?;
@@ -122,6 +142,11 @@ impl FileId {
         format!("{REPLACED_PREFIX}{:x}.{}", zxid.0, self.name)
     }
 
+    /// Returns the name for the part of this log after `last`, which has the given checksum.
+    pub(super) fn tail_name(&self, last: Zxid, checksum: u32) -> String {
+        format!("{REPLACED_PREFIX}{:x}.{TAIL_PREFIX}{checksum:08x}.{}", last.0, self.name)
+    }
+
     /// Returns the id of the marker file for a snapshot installation.
     pub(super) fn install_marker(zxid: Zxid) -> FileId {
         FileId::data(format!("{SYNCING_PREFIX}{:x}", zxid.0))
@@ -156,6 +181,8 @@ pub(super) enum FileKind {
     Log(Zxid),
     AcceptedEpoch,
     CurrentEpoch,
+    /// `durableZxid` or `discardedZxid`.
+    Mark,
     Syncing(Zxid),
     Truncating(Zxid),
     /// Left over from an interrupted write.
@@ -172,8 +199,13 @@ impl FileKind {
         if name == CURRENT_EPOCH {
             return FileKind::CurrentEpoch;
         }
-        let epoch_tmp = name.strip_suffix(TMP_SUFFIX);
-        if epoch_tmp.is_some_and(|name| name == ACCEPTED_EPOCH || name == CURRENT_EPOCH) {
+        if name == DURABLE_ZXID || name == DISCARDED_ZXID {
+            return FileKind::Mark;
+        }
+        let target = name.strip_suffix(TMP_SUFFIX);
+        if target
+            .is_some_and(|name| [ACCEPTED_EPOCH, CURRENT_EPOCH, DISCARDED_ZXID].contains(&name))
+        {
             return FileKind::Temporary;
         }
         if name.starts_with(TMP_PREFIX) {

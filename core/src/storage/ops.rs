@@ -68,8 +68,8 @@ pub(super) fn rename_tmp(zxid: Zxid, compression: Option<Compression>) -> FileOp
     )
 }
 
-/// Plans the atomic replacement of an epoch file: write a temporary file, sync, rename, and sync
-/// the directory.
+/// Plans the atomic replacement of an epoch file or of `discardedZxid`: write a temporary file,
+/// sync, rename, and sync the directory.
 pub(super) fn epoch_ops(name: &str, text: Bytes, ops: &mut Vec<FileOp>) {
     let tmp = FileId::epoch_tmp(name);
     ops.push(FileOp::Create(tmp.clone()));

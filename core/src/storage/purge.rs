@@ -48,6 +48,7 @@ impl PurgePlan {
                 FileKind::Syncing(_) | FileKind::Truncating(_) => return PurgePlan::default(),
                 FileKind::AcceptedEpoch
                 | FileKind::CurrentEpoch
+                | FileKind::Mark
                 | FileKind::Temporary
                 | FileKind::Other => {}
             }

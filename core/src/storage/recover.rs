@@ -3,24 +3,28 @@
 //! Only damage that an interrupted write can explain is repaired. Anything else prevents startup,
 //! with an error that names the file and offset. Source: ZooKeeper's `FileTxnSnapLog.restore` and
 //! `QuorumPeer.loadDataBase`. Unlike in ZooKeeper, torn tails are distinguished from corruption,
-//! gaps are rejected, and a snapshot is required even if it is empty (ZOOKEEPER-2325).
+//! gaps are rejected, and a snapshot is required even if it is empty (ZOOKEEPER-2325). Whatever
+//! recovery removes from a log is kept in a `replaced.*` file.
+
+mod marks;
 
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::Recovered;
+use self::marks::StoredMarks;
 use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
 use super::error::RecoverError;
 use super::files::StorageWriter;
 use super::listing::Listing;
+use super::mark::HistoryMark;
 use super::names::{FileId, FileKind, StorageDir};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
 use super::read::{ReadFile, read_to_end};
-use super::replay::{Replay, ReplayLimit, ReplayResult, load};
-use super::snapshot;
+use super::replay::{Replay, ReplayLimit, ReplayResult, SyncEvidence, load};
 use super::txnlog::{LogScanner, ScanError, ScanResult};
-use crate::config::{Compression, FilesConfig};
+use super::{Recovered, discarded, snapshot};
+use crate::config::{Compression, FilesConfig, Revision};
 use crate::sorted::SortedSet;
 use crate::types::{Epoch, Epochs, Zxid};
 
@@ -48,6 +52,18 @@ pub struct VerifiedRecovery {
     /// Warnings that transactions may be missing, in cases that a crash could also have caused.
     /// They do not prevent startup, but must be shown to the operator.
     pub warnings: Vec<String>,
+    /// The findings to pass to [`crate::endpoint::Endpoint::set_recovery_summary`].
+    pub summary: RecoverySummary,
+}
+
+/// The findings of recovery that affect a running server.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
+#[non_exhaustive]
+pub struct RecoverySummary {
+    /// The end of a history that this server may have acknowledged, but no longer has.
+    pub discarded: Option<HistoryMark>,
+    /// The number and total size of the transactions since the last snapshot.
+    pub(crate) replayed: (u64, u64),
 }
 
 /// Recovers the server's state from disk. `files` must list both data directories; unrecognized
@@ -60,7 +76,7 @@ pub fn recover(
     read: &mut ReadFile<'_>,
     config: FilesConfig,
 ) -> Result<Recovery, RecoverError> {
-    recover_with(files, read, config, false).map(|verified| verified.recovery)
+    recover_with(files, read, config, false, Revision::LATEST).map(|verified| verified.recovery)
 }
 
 /// Like [`recover`], with extra checks for files that an operator may have removed, renamed or
@@ -76,7 +92,21 @@ pub fn recover_verified(
     read: &mut ReadFile<'_>,
     config: FilesConfig,
 ) -> Result<VerifiedRecovery, RecoverError> {
-    recover_with(files, read, config, true)
+    recover_with(files, read, config, true, Revision::LATEST)
+}
+
+/// Recovers a simulated server. This is [`recover_verified`], unless a stored run has an earlier
+/// revision: such a run skips the extra checks, and writes neither marks nor copies.
+///
+/// # Errors
+/// Returns a [`RecoverError`] if the server must not start.
+pub fn recover_at_revision(
+    files: &[FileId],
+    read: &mut ReadFile<'_>,
+    config: FilesConfig,
+    revision: Revision,
+) -> Result<VerifiedRecovery, RecoverError> {
+    recover_with(files, read, config, revision.protects_synced_data(), revision)
 }
 
 fn recover_with(
@@ -84,6 +114,7 @@ fn recover_with(
     read: &mut ReadFile<'_>,
     config: FilesConfig,
     verify: bool,
+    revision: Revision,
 ) -> Result<VerifiedRecovery, RecoverError> {
     let mut found = DataFiles::classify(files)?;
     let stored_accepted = read_epoch(found.accepted.as_ref(), read)?;
@@ -97,19 +128,29 @@ fn recover_with(
     };
     let led_by = found.current.as_ref().and_then(|file| read_to_end(file, read).ok());
     let led_by = led_by.map(|text| epoch::decode_leader_configs(&text)).unwrap_or_default();
-    // A pending synchronization has raised acceptedEpoch, and may append records of any epoch.
-    let synced_before = current.filter(|_| accepted == current);
+    let marks = revision.protects_synced_data().then(|| StoredMarks::read(files, read));
+    let marks = marks.transpose()?;
+    // An interrupted TRUNC or SNAP lowers the mark only after it has created its marker.
+    let through = marks.as_ref().filter(|_| found.marker.is_none());
+    let through = through.and_then(|marks| marks.synced_through(current));
+    let synced = SyncEvidence {
+        // A pending synchronization has raised acceptedEpoch, and may append records of any epoch.
+        // So does a standalone server, which is why a mark takes precedence.
+        before_epoch: current.filter(|_| accepted == current && through.is_none()),
+        through,
+        is_unrecorded: marks.as_ref().is_some_and(|marks| !marks.has_durable_file()),
+    };
     let mut loaded = match found.marker {
         Some(Marker::Truncating(after)) => {
-            load(&found.listing, ReplayLimit::Exactly(after), None, read)?
+            load(&found.listing, ReplayLimit::Exactly(after), SyncEvidence::NONE, read)?
         }
         Some(Marker::Syncing(zxid)) => {
-            load(&found.listing_after_install(zxid)?, ReplayLimit::None, None, read)?
+            load(&found.listing_after_install(zxid)?, ReplayLimit::None, SyncEvidence::NONE, read)?
         }
         None if found.listing.snapshots.is_empty() => {
             found.load_logs(config, stored_current == StoredEpoch::NoEpoch, read)?
         }
-        None => load(&found.listing, ReplayLimit::None, synced_before, read)?,
+        None => load(&found.listing, ReplayLimit::None, synced, read)?,
     };
     let last = loaded.database.last_zxid;
     if verify && found.marker.is_none() {
@@ -117,6 +158,9 @@ fn recover_with(
         if let Some(error) = loaded.verification_error.take() {
             return Err(error);
         }
+    }
+    if let Some(zxid) = through.filter(|zxid| *zxid > last) {
+        return Err(RecoverError::SyncedDataLost { file: FileId::durable_mark(), zxid, last });
     }
     // A single snapshot without logs is normal after a SNAP or restore; several mean that logs were
     // lost.
@@ -138,6 +182,15 @@ fn recover_with(
         let name = file.replaced_name(last);
         repairs.push(FileOp::Rename(file, name));
     }
+    found.sync_recovered_files(&loaded, &mut repairs);
+    let mut summary = RecoverySummary { discarded: None, replayed: loaded.replayed };
+    let mark = marks.is_some().then(|| HistoryMark::new(epochs.current, last));
+    if let Some((marks, end)) = marks.zip(mark) {
+        found.keep_discarded_data(&loaded, read, &mut notes, &mut repairs)?;
+        summary.discarded = marks.update(end, loaded.discarded, &mut repairs);
+        // The update may have reused and renamed a leftover temporary file.
+        found.temporary.retain(|tmp| !repairs.contains(&FileOp::Create(tmp.clone())));
+    }
     found.repair(&loaded, config.packing, &mut repairs);
     // Write a missing epoch file even though its value can be derived from the log, so that a later
     // truncation cannot lower an epoch that has already been reported.
@@ -153,12 +206,13 @@ fn recover_with(
         }
     }
     let oldest = found.listing.snapshots.first().map_or(Zxid::ZERO, |(zxid, _)| *zxid);
-    let files = StorageWriter::new(config, found.listing, epochs, last);
+    let files = StorageWriter::new(config, found.listing, epochs, last, mark);
     let recent = loaded.recent.records().iter().cloned().collect();
     let recovered = Recovered { database: loaded.database, epochs, led_by, recent, oldest, notes };
     Ok(VerifiedRecovery {
         recovery: Recovery { recovered, files, repairs },
         warnings: loaded.warnings,
+        summary,
     })
 }
 
@@ -232,7 +286,7 @@ impl DataFiles {
                 FileKind::Temporary => {
                     found.temporary.insert(file.clone());
                 }
-                FileKind::Other => {}
+                FileKind::Mark | FileKind::Other => {}
             }
         }
         Ok(found)
@@ -318,6 +372,34 @@ impl DataFiles {
         replay.end()
     }
 
+    /// Makes the recovered state durable, since it may exist only in the page cache.
+    fn sync_recovered_files(&self, loaded: &ReplayResult, ops: &mut Vec<FileOp>) {
+        let epochs = self.accepted.iter().chain(self.current.iter());
+        ops.extend(loaded.files_read.iter().chain(epochs).cloned().map(FileOp::Sync));
+        ops.push(FileOp::SyncFolder(StorageDir::Data));
+        ops.push(FileOp::SyncFolder(StorageDir::Log));
+    }
+
+    /// Keeps what [`DataFiles::repair`] would otherwise delete from the history.
+    fn keep_discarded_data(
+        &mut self,
+        loaded: &ReplayResult,
+        read: &mut ReadFile<'_>,
+        notes: &mut Vec<String>,
+        ops: &mut Vec<FileOp>,
+    ) -> Result<(), RecoverError> {
+        let last = loaded.database.last_zxid;
+        if let Some(Marker::Truncating(after)) = self.marker {
+            return self.listing.keep_history_after(after, &loaded.truncations, read, ops);
+        }
+        for (log, len) in &loaded.truncations {
+            if let Some(copy) = discarded::copy_tail(log, *len, last, read, ops)? {
+                notes.push(format!("the discarded end of {log} is kept as {copy}"));
+            }
+        }
+        Ok(())
+    }
+
     /// Appends the repair operations to `ops`. Each step is safe to interrupt and repeat.
     fn repair(
         &mut self,
@@ -325,10 +407,6 @@ impl DataFiles {
         compression: Option<Compression>,
         ops: &mut Vec<FileOp>,
     ) {
-        let epochs = self.accepted.iter().chain(self.current.iter());
-        ops.extend(loaded.files_read.iter().chain(epochs).cloned().map(FileOp::Sync));
-        ops.push(FileOp::SyncFolder(StorageDir::Data));
-        ops.push(FileOp::SyncFolder(StorageDir::Log));
         match self.marker {
             Some(Marker::Truncating(after)) => {
                 self.listing.finish_truncate(after, &loaded.truncations, ops);

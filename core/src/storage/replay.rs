@@ -31,6 +31,11 @@ pub(super) struct ReplayResult {
     pub(super) notes: Vec<String>,
     /// The lengths to truncate logs to, which remove torn tails and records past the limit.
     pub(super) truncations: Vec<(FileId, u64)>,
+    /// The last transaction that is discarded although it was completely written, if any. It may
+    /// have been acknowledged.
+    pub(super) discarded: Option<Zxid>,
+    /// The number and total size of the replayed transactions.
+    pub(super) replayed: (u64, u64),
     /// The files that were read.
     pub(super) files_read: Vec<FileId>,
     /// See [`super::VerifiedRecovery::warnings`].
@@ -59,19 +64,43 @@ impl ReplayLimit {
     }
 }
 
-/// Loads the newest intact snapshot and replays the logs after it, up to `limit`. All records of
-/// epochs below `synced_before` are known to have been synced.
+/// What the files other than the logs reveal about which records were synced.
+#[derive(Clone, Copy)]
+pub(super) struct SyncEvidence {
+    /// All records of earlier epochs were synced.
+    pub(super) before_epoch: Option<Epoch>,
+    /// All records up to this zxid were synced.
+    pub(super) through: Option<Zxid>,
+    /// Whether the writer kept no record of its syncs. A wrong checksum then counts as damage to
+    /// synced data, as in ZooKeeper.
+    pub(super) is_unrecorded: bool,
+}
+
+impl SyncEvidence {
+    /// No record is known to have been synced.
+    pub(super) const NONE: SyncEvidence =
+        SyncEvidence { before_epoch: None, through: None, is_unrecorded: false };
+
+    /// Returns whether the damaged record after `last` must be treated as synced.
+    fn covers(self, last: Zxid, damage: Damage, tail: UnsyncedTail) -> bool {
+        self.through > Some(last)
+            || tail.zxids.is_some_and(|(first, _)| Some(first.epoch()) < self.before_epoch)
+            || self.is_unrecorded && matches!(damage, Damage::Checksum { .. })
+    }
+}
+
+/// Loads the newest intact snapshot and replays the logs after it, up to `limit`.
 ///
 /// # Errors
 /// Returns a [`RecoverError`] if the files are corrupt or incomplete.
 pub(super) fn load(
     listing: &Listing,
     limit: ReplayLimit,
-    synced_before: Option<Epoch>,
+    synced: SyncEvidence,
     read: &mut ReadFile<'_>,
 ) -> Result<ReplayResult, RecoverError> {
     let mut replay = Replay::from_snapshot(listing, limit, read)?;
-    replay.synced_before = synced_before;
+    replay.synced = synced;
     replay.replay_logs(listing, read)?;
     replay.end()
 }
@@ -85,7 +114,7 @@ pub(super) struct Replay {
     /// The zxid in the snapshot's name, after which the log is replayed.
     base: Zxid,
     limit: ReplayLimit,
-    synced_before: Option<Epoch>,
+    synced: SyncEvidence,
     digests: DigestCheck,
     /// The log file of the last applied record, and the zxid that precedes that file.
     current_log: Option<(FileId, Zxid)>,
@@ -110,7 +139,7 @@ impl Replay {
         Replay {
             base: database.last_zxid,
             limit: ReplayLimit::None,
-            synced_before: None,
+            synced: SyncEvidence::NONE,
             digests: DigestCheck::new(&database, digest),
             current_log: None,
             corrupt_snapshots: Vec::new(),
@@ -120,6 +149,8 @@ impl Replay {
                 recent: CommittedLog::new(COMMITTED_LOG_LEN),
                 notes,
                 truncations: Vec::new(),
+                discarded: None,
+                replayed: (0, 0),
                 files_read: Vec::new(),
                 warnings: Vec::new(),
                 verification_error: None,
@@ -305,14 +336,20 @@ impl Replay {
         let in_snapshot = last_read.map_or(log.first <= self.base, |zxid| zxid < self.base);
         // ZooKeeper does not truncate a torn tail; its next log file reuses the lost zxids.
         let is_end = log.next.is_none_or(|next| next.0 == last.0.wrapping_add(1));
-        let is_synced = |(first, _): (Zxid, Zxid)| Some(first.epoch()) < self.synced_before;
-        let tail = tail.filter(|tail| !tail.zxids.is_some_and(is_synced));
+        // An older log's tail was already discarded when the next log was started.
+        let synced = match log.next {
+            Some(_) => SyncEvidence { through: None, is_unrecorded: false, ..self.synced },
+            None => self.synced,
+        };
+        let tail = tail.filter(|tail| !synced.covers(last, corrupt.damage, *tail));
         let Some(tail) = tail.filter(|_| self.limit == ReplayLimit::None && is_end && !in_snapshot)
         else {
             return Err(RecoverError::CorruptLog { file: file.clone(), corrupt });
         };
         self.note_torn_tail(file, corrupt.offset, corrupt.damage);
         if log.next.is_none() {
+            let damaged = Zxid(last.0.saturating_add(1));
+            self.loaded.discarded = Some(tail.zxids.map_or(damaged, |(_, zxid)| zxid));
             let rest = tail.zxids.map_or(String::new(), |(_, zxid)| {
                 format!(", including {} complete records up to {zxid}", tail.records)
             });
@@ -376,6 +413,8 @@ impl Replay {
         {
             self.set_verification_error(RecoverError::DigestGap { file, last, zxid });
         }
+        self.loaded.replayed.0 += 1;
+        self.loaded.replayed.1 += txn.len() as u64;
         self.loaded.recent.push(record);
         Ok(())
     }

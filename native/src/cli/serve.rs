@@ -13,6 +13,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tracing::info;
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
+use zablab_core::storage::VerifiedRecovery;
 
 use super::ServeArgs;
 use crate::admin::{client, local, ports};
@@ -71,7 +72,8 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let began = Instant::now();
     let open =
         if config.membership.ensemble.is_some() { storage::open } else { storage::open_standalone };
-    let recovery = open(&mut disk, files_config).map_err(Failure::data)?;
+    let VerifiedRecovery { recovery, summary, .. } =
+        open(&mut disk, files_config).map_err(Failure::data)?;
     counters.db_init.add(began.elapsed());
     config_file::back_up(&config)?;
     for file in initialize.iter().filter(|file| file.exists()) {
@@ -82,8 +84,8 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let recorder = pending_start.map(|start| start.record(seed)).unwrap_or_default();
     let mut endpoint =
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, seed);
+    endpoint.set_recovery_summary(summary);
     endpoint.set_nonce_key(nonce_key);
-
     endpoint.set_whitelist(&config.four_letter_whitelist);
     let audit = config.audits.then(|| AuditLog::open(&variables.log_dir)).transpose()?;
 

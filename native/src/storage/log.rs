@@ -19,6 +19,7 @@ use zablab_core::storage::{FileId, StorageWriter, Write, install_ops};
 use zablab_core::types::{WriteSeq, Zxid};
 
 use super::commit_stats::CommitStats;
+use super::durable_mark::MarkSchedule;
 use super::purge::purge_replaced_files;
 use super::snapshot::SnapshotThread;
 use super::{Disk, DiskError, Job, open};
@@ -35,6 +36,7 @@ pub struct Log {
     disk: Disk,
     files: StorageWriter,
     config: FilesConfig,
+    mark: MarkSchedule,
     queue: Receiver<Vec<Job>>,
     /// Jobs that have been received but not yet processed.
     pending: VecDeque<Job>,
@@ -83,6 +85,7 @@ impl Log {
             disk,
             files,
             config,
+            mark: MarkSchedule::default(),
             queue,
             pending: VecDeque::new(),
             snapshots,
@@ -110,7 +113,10 @@ impl Log {
 
     fn run_next(&mut self) -> Result<Step, PersistError> {
         self.receive();
-        let Some(job) = self.pending.pop_front() else { return Ok(Step::Idle) };
+        let Some(job) = self.pending.pop_front() else {
+            self.mark.write_if_due(&mut self.files, &self.disk);
+            return Ok(Step::Idle);
+        };
         match job {
             Job::Write { ticket, write } => self.write_batch(ticket, write)?,
             Job::Reload { ticket } => self.reload(ticket)?,
@@ -119,7 +125,10 @@ impl Log {
                 self.snapshots.queue(*state);
             }
             Job::SnapshotEnded { zxid, result } => self.snapshot_ended(zxid, result),
-            Job::Stop => return Ok(Step::Ended),
+            Job::Stop => {
+                self.mark.write_final(&mut self.files, &self.disk);
+                return Ok(Step::Ended);
+            }
         }
         Ok(Step::Ran)
     }
@@ -177,6 +186,8 @@ impl Log {
         self.counters.fsync.add(took);
         self.stats.record(took);
         self.inbox.send(Event::Input(Input::Persisted { through }));
+        self.mark.on_synced(began);
+        self.mark.write_if_due(&mut self.files, &self.disk);
         Ok(())
     }
 
@@ -235,7 +246,7 @@ impl Log {
     fn reload(&mut self, ticket: WriteSeq) -> Result<(), PersistError> {
         self.wait_for_snapshots();
         let began = Instant::now();
-        let recovery = open(&mut self.disk, self.config).map_err(persist_error(ticket))?;
+        let recovery = open(&mut self.disk, self.config).map_err(persist_error(ticket))?.recovery;
         self.counters.db_init.add(began.elapsed());
         self.files = recovery.files;
         let recovered = recovery.recovered;
@@ -287,7 +298,7 @@ mod tests {
 
     fn start(dir: &TempDir) -> (LogThread, EventReceiver, Database) {
         let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
-        let recovery = open(&mut disk, CONFIG).expect("recovery failed");
+        let recovery = open(&mut disk, CONFIG).expect("recovery failed").recovery;
         let (inbox, events) = inbox();
         let counters = Arc::new(Counters::new());
         let log = LogThread::start(disk, recovery.files, CONFIG, inbox, counters);
@@ -421,7 +432,7 @@ mod tests {
         }
         log.finish();
         let names = disk.list().expect("list failed").into_iter().map(|file| file.name);
-        let kept = ["replaced.4.snapshot.3", "replaced.5.snapshot.4", "snapshot.5"];
+        let kept = ["durableZxid", "replaced.4.snapshot.3", "replaced.5.snapshot.4", "snapshot.5"];
         assert_eq!(names.collect::<Vec<_>>(), kept);
     }
 

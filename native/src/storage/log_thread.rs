@@ -12,6 +12,7 @@ use zablab_core::config::FilesConfig;
 use zablab_core::storage::StorageWriter;
 
 use super::commit_stats::CommitStats;
+use super::durable_mark::MARK_DELAY;
 use super::log::{Log, Step};
 use super::snapshot::SnapshotThread;
 use super::{Disk, Job};
@@ -121,7 +122,8 @@ fn run(log: &SharedLog) {
         let last = step(&mut log.lock().unwrap_or_else(PoisonError::into_inner));
         match last {
             Step::Ran => {}
-            Step::Idle => thread::park(),
+            // An inline commit does not wake this thread, but makes `durableZxid` due.
+            Step::Idle => thread::park_timeout(MARK_DELAY / 2),
             Step::Ended => return,
         }
     }

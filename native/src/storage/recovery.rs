@@ -11,6 +11,7 @@ use zablab_core::storage::{
 };
 
 use super::disk::{Disk, DiskError};
+use super::durable_mark::is_copied_mark;
 
 /// The maximum number of times that [`inspect_live`] reads files that keep changing.
 const LIVE_ATTEMPTS: usize = 5;
@@ -32,7 +33,7 @@ pub enum OpenError {
 /// Runs recovery on `files` without modifying them.
 ///
 /// A standalone server does not depend on its epoch files, so it discards any that a full disk left
-/// empty.
+/// empty. A `durableZxid` that was copied from a running server is discarded too.
 ///
 /// # Errors
 /// Fails if the server must not start on this data.
@@ -45,15 +46,19 @@ pub fn inspect(
     let (dropped, files): (Vec<_>, Vec<_>) = files.iter().cloned().partition(|file| {
         let is_epoch = [ACCEPTED_EPOCH, CURRENT_EPOCH].contains(&&*file.name);
         standalone && is_epoch && disk.path(file).metadata().is_ok_and(|found| found.len() == 0)
+            || is_copied_mark(disk, file)
     });
     let mut reader = disk.reader();
     let mut read = |file: &FileId, at, len| reader.read(file, at, len);
     let mut verified = recover_verified(&files, &mut read, config)?;
     let Recovery { recovered, repairs, .. } = &mut verified.recovery;
     for file in dropped {
-        recovered.notes.push(format!(
-            "removing the empty file {file}, which a standalone server does not need"
-        ));
+        recovered.notes.push(match file == FileId::durable_mark() {
+            true => format!("ignoring {file}, which was copied from a server that had not stopped"),
+            false => {
+                format!("removing the empty file {file}, which a standalone server does not need")
+            }
+        });
         repairs.insert(0, FileOp::Remove(file));
     }
     Ok(verified)
@@ -89,7 +94,7 @@ pub fn inspect_live(
 ///
 /// # Errors
 /// Fails on an IO error or if the data cannot be recovered.
-pub fn open(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
+pub fn open(disk: &mut Disk, config: FilesConfig) -> Result<VerifiedRecovery, OpenError> {
     open_with_mode(disk, config, false)
 }
 
@@ -97,7 +102,10 @@ pub fn open(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError>
 ///
 /// # Errors
 /// Fails on an IO error or if the data cannot be recovered.
-pub fn open_standalone(disk: &mut Disk, config: FilesConfig) -> Result<Recovery, OpenError> {
+pub fn open_standalone(
+    disk: &mut Disk,
+    config: FilesConfig,
+) -> Result<VerifiedRecovery, OpenError> {
     open_with_mode(disk, config, true)
 }
 
@@ -105,11 +113,17 @@ fn open_with_mode(
     disk: &mut Disk,
     config: FilesConfig,
     standalone: bool,
-) -> Result<Recovery, OpenError> {
+) -> Result<VerifiedRecovery, OpenError> {
     let began = Instant::now();
     let _lock = disk.lock_files()?;
     let files = disk.list()?;
-    let VerifiedRecovery { recovery, warnings, .. } = inspect(disk, &files, config, standalone)?;
+    if let Some(newest) =
+        files.iter().filter(|file| file.log_start().is_some()).max_by_key(|file| file.log_start())
+    {
+        disk.drop_cached_pages(newest)?;
+    }
+    let verified = inspect(disk, &files, config, standalone)?;
+    let VerifiedRecovery { recovery, warnings, .. } = &verified;
     for note in recovery.recovered.notes.iter().chain(&replaced_summary(disk, &files)) {
         info!("recovery: {note}");
     }
@@ -127,12 +141,13 @@ fn open_with_mode(
         recovery.recovered.database.last_zxid,
         began.elapsed().as_millis()
     );
-    Ok(recovery)
+    Ok(verified)
 }
 
 /// Returns a summary of the `replaced.*` files among `files`, if there are any.
 pub fn replaced_summary(disk: &Disk, files: &[FileId]) -> Option<String> {
-    let replaced: Vec<_> = files.iter().filter(|file| file.replaced_by().is_some()).collect();
+    let is_replaced = |file: &&FileId| file.replaced_by().is_some() || file.is_discarded_tail();
+    let replaced: Vec<_> = files.iter().filter(is_replaced).collect();
     let (count, megabytes) = (replaced.len(), disk.disk_usage(replaced) as f64 / 1e6);
     (count > 0).then(|| {
         format!("{count} replaced.* files use {megabytes:.1} MB; the server does not need them")
@@ -175,7 +190,8 @@ mod tests {
         let bytes = [encode_header(), encode_record(&record)].concat();
         fs::write(&moved, &bytes).expect("the directory is writable");
         symlink(&moved, log).expect("the directory is writable");
-        let recovery = open(&mut disk, FilesConfig::default()).expect("the link leads to a log");
+        let recovery =
+            open(&mut disk, FilesConfig::default()).expect("the link leads to a log").recovery;
         assert_eq!(recovery.recovered.database.last_zxid, Zxid(1));
         let create = FileOp::Create(FileId { folder: StorageDir::Log, name: "log.1".into() });
         disk.run([create]).expect_err("the name exists");
@@ -235,6 +251,6 @@ mod tests {
         assert_eq!(disk.list().expect("list failed"), before);
         fs::remove_file(log).expect("missing file");
         open_standalone(&mut disk, FilesConfig::default()).expect("the rest is harmless");
-        assert_eq!(disk.list().expect("list failed").len(), 1);
+        assert_eq!(disk.list().expect("list failed").len(), 2, "a snapshot and durableZxid");
     }
 }

@@ -125,7 +125,7 @@ pub struct TraceHash(Fnv);
 impl TraceHash {
     /// Feeds one event into the hash.
     pub fn add(&mut self, event: &TraceEvent) {
-        writer::hash_event(&legacy_event(event), &mut self.0);
+        writer::hash_event(&compat::hashed_event(event), &mut self.0);
         self.0.write(b"\n");
     }
 

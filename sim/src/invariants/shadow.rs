@@ -494,7 +494,9 @@ impl ShadowState {
     pub(super) fn on_event(&mut self, id: ServerId, event: &Event) {
         match event {
             Event::RoleChanged { role, .. } => self.role_changed(id, *role),
-            Event::RoleLeft { .. } | Event::Halted { .. } => self.server_mut(id).leave_role(),
+            Event::RoleLeft { .. } | Event::DiskTimedOut { .. } | Event::Halted { .. } => {
+                self.server_mut(id).leave_role()
+            }
             // Between roles the whole log is applied to the tree, even without an election.
             Event::LeaderDesignated { .. } => {
                 let server = self.server_mut(id);

@@ -411,7 +411,8 @@ impl World {
         }
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| !node.is_up()) else { return };
         self.moved_bytes += node.disk.size();
-        let started = IoQueue::start(&mut node.disk, self.bugs).map_err(|why| why.to_string());
+        let started = IoQueue::start(&mut node.disk, self.bugs, node.config.revision);
+        let started = started.map_err(|why| why.to_string());
         let started = started.and_then(|(io, recovered)| {
             let read = io::read_config(&node.disk, &node.membership);
             Ok((io, recovered, read.map_err(|why| why.to_string())?))
@@ -443,6 +444,7 @@ impl World {
             seed,
             self.bugs.to_injected_bugs(),
         );
+        process.set_recovery_summary(io.summary);
         if let Some(round) = preset.round {
             process.preset_round(round);
         }

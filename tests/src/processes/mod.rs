@@ -19,6 +19,7 @@ mod monitoring;
 mod operator;
 mod peers;
 mod preflight;
+mod recovery;
 mod released;
 mod shell;
 mod temporary;

@@ -28,6 +28,7 @@ const RULES: readonly (readonly [RegExp, Importance])[] = [
   [/^(healed|site\.lost|pause\.for|crash\.for)$/, Importance.Major],
   [/^client\.(value|holds|multi|fault)\b|^started\.(harmed|torn|digest)$/, Importance.Major],
   [/^(FaultInjected|Crashed|RoleLeft|Elected|Established|Committed|SyncChosen)$/, Importance.Major],
+  [/^(DiskTimedOut|VoteWithheld|PeerIgnored)$/, Importance.Major],
   [/^(SessionExpired|RecipeTold|ClientNotified|ValueLearned|ValueProposed)$/, Importance.Major],
 ];
 

@@ -279,6 +279,10 @@ impl Synchronization {
             Err(_) => None,
         };
         if let Some(config) = &config {
+            // The server at the leader's address need not be the one that was elected.
+            if ctx.refuses_leader_config(leader.sid, config) {
+                return Err(RoleExitReason::Reconfigured);
+            }
             // A previously seen configuration that is not in this history will never be activated.
             ctx.set_last_seen_config(config.clone());
         }

@@ -12,7 +12,7 @@ use zablab_core::types::ServerId;
 
 use super::file::{Ending, RecordingFile};
 use super::{Recorder, START_DATA_BYTES_MAX};
-use crate::storage::{Disk, Reader};
+use crate::storage::{Disk, Reader, is_copied_mark};
 use crate::text;
 
 /// The number of bytes read from a data file at once.
@@ -94,7 +94,8 @@ fn read_zoo_cfg(server: ServerId, config: &ServerConfig) -> Result<String, Endin
 fn read_data_files(server: ServerId, disk: &Disk) -> Result<Vec<(FileId, Bytes)>, Ending> {
     let listed = disk.list().map_err(|error| unreadable(server, "its data directory", error))?;
     let (mut reader, mut files, mut room) = (disk.reader(), Vec::new(), START_DATA_BYTES_MAX);
-    for file in listed.into_iter().filter(FileId::is_data_file) {
+    for file in listed.into_iter().filter(|file| file.is_data_file() && !is_copied_mark(disk, file))
+    {
         let contents = read_file(&mut reader, &file, room)
             .map_err(|error| unreadable(server, &file.name, error))?;
         let Some(contents) = contents else {

@@ -9,7 +9,7 @@
 
 use std::borrow::Cow;
 
-use zablab_core::trace::Event;
+use zablab_core::trace::{Event, Phase, Role, RoleExitReason};
 
 use crate::trace::{EventKind, TraceEvent};
 
@@ -202,6 +202,23 @@ pub(crate) fn legacy_event(event: &TraceEvent) -> Cow<'_, TraceEvent> {
             Event::UnexpectedPacket { .. } | Event::ClientRefused { .. } | Event::Halted { .. },
         ) => Cow::Owned(translate_event(event.clone())),
         _ => Cow::Borrowed(event),
+    }
+}
+
+/// Returns the event as it is hashed. Stored runs blamed a peer for a timeout before the broadcast
+/// phase, even if the server's own disk had caused it.
+#[inline]
+pub(super) fn hashed_event(event: &TraceEvent) -> Cow<'_, TraceEvent> {
+    match event.what {
+        EventKind::Core(Event::DiskTimedOut { role, phase, .. }) if phase != Phase::Broadcast => {
+            let why = match role {
+                Role::Leading => RoleExitReason::NoQuorumInTime,
+                _ => RoleExitReason::LeaderSilent,
+            };
+            let what = EventKind::Core(Event::RoleLeft { role, why });
+            Cow::Owned(TraceEvent { what, ..event.clone() })
+        }
+        _ => legacy_event(event),
     }
 }
 

@@ -138,7 +138,7 @@ fn a_zoo_cfg_sets_servers_and_timing_and_reports_the_rest() {
         given tick 500ms
         given init-limit 20
         given sync-limit 2
-        given revision 2
+        given revision 3
 
         start all
         c1: connect 1,2,3,4

@@ -21,6 +21,8 @@ pub struct ThreeServerEnsemble {
     running: BTreeMap<u16, ChildProcess>,
     /// Servers that run another implementation.
     commands: BTreeMap<u16, ServerCommand>,
+    /// The server whose `zoo.cfg` lists no other server.
+    alone: Option<u16>,
     port: u16,
     written: usize,
     folder: TempDir,
@@ -33,6 +35,7 @@ impl ThreeServerEnsemble {
         ThreeServerEnsemble {
             running,
             commands: BTreeMap::new(),
+            alone: None,
             port: free_ports(4),
             written: 0,
             folder,
@@ -43,6 +46,11 @@ impl ThreeServerEnsemble {
     pub fn with_command(mut self, id: u16, command: ServerCommand) -> ThreeServerEnsemble {
         self.commands.insert(id, command);
         self
+    }
+
+    /// Removes the other servers from the `zoo.cfg` with which server `id` starts next.
+    pub fn list_only_itself(&mut self, id: u16) {
+        self.alone = Some(id);
     }
 
     /// Starts all servers with the extra `zoo.cfg` lines, in an order that makes server 3 the
@@ -85,13 +93,14 @@ impl ThreeServerEnsemble {
         let home = self.home(id);
         fs::create_dir_all(&home).expect("directory is writable");
         fs::write(home.join("myid"), id.to_string()).expect("directory is writable");
+        let listed = IDS.into_iter().filter(|other| self.alone != Some(id) || *other == id);
         let text = format!(
             "tickTime=500\ninitLimit=40\nsyncLimit=20\ndataDir={}\nclientPort={}\n\
              clientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\nadmin.enableServer=false\n\
              snapshotSizeFactor=-1\npreAllocSize=1024\n{}{lines}",
             home.display(),
             self.port + id,
-            IDS.map(|id| self.line(id, &["127.0.0.1"])).concat()
+            listed.map(|id| self.line(id, &["127.0.0.1"])).collect::<String>()
         );
         fs::write(home.join("zoo.cfg"), text).expect("directory is writable");
         let log = fs::File::create(home.join("log")).expect("directory is writable");
@@ -160,7 +169,8 @@ impl ThreeServerEnsemble {
         finish(client, commands, STARTUP_TIMEOUT)
     }
 
-    fn home(&self, id: u16) -> PathBuf {
+    /// Returns the directory with the files of server `id`.
+    pub fn home(&self, id: u16) -> PathBuf {
         self.folder.path().join(format!("server-{id}"))
     }
 }

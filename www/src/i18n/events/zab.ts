@@ -69,6 +69,15 @@ export const ZAB_EVENTS: EventDescribers = {
   }),
   PhaseEntered: (line) => ({ key: keyByField(line, "phase") }),
   RoleLeft: (line) => ({ key: keyByField(line, "why") }),
+  DiskTimedOut: (line) => ({
+    key: `event.DiskTimedOut.${line["phase"] === "Broadcast" ? "serving" : "joining"}`,
+  }),
+  VoteWithheld: simple((line) => ({ discarded: zxidText(line["discarded"]) })),
+  PeerIgnored: simple((line, builder) => ({
+    peer: builder.host(line["peer"]),
+    theirs: builder.hostList(line["peer_voters"]),
+    ours: builder.hostList(line["own_voters"]),
+  })),
   EpochProposed: epoch,
   AcceptedEpochSet: epoch,
   CurrentEpochSet: epoch,

@@ -1,0 +1,93 @@
+//! Detects that a server has waited too long for its own disk.
+//!
+//! A server applies only transactions that are durable locally, but the others can commit without
+//! it. A server with a hung disk would therefore serve frozen data and fire no watches. Instead, it
+//! leaves its role once a committed transaction has stayed unapplied for syncLimit, which moves its
+//! clients to other servers. ZooKeeper needs no such limit, because it applies a commit without
+//! waiting for its own disk.
+
+use alloc::collections::VecDeque;
+
+use super::{Peer, RoleState};
+use crate::config::Config;
+use crate::server::Context;
+use crate::trace::{Event, Phase, RoleExitReason};
+use crate::types::{MonoTime, Zxid};
+use crate::zab::leader::broadcast::Broadcast;
+
+/// Commits within this fraction of a tick share one entry of [`DiskWaits::unapplied`].
+const SLOTS_PER_TICK: u64 = 8;
+
+/// How long a server has been waiting for its disk.
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct DiskWaits {
+    /// The unapplied commits, oldest first: the start of a time slot, and its last commit.
+    unapplied: VecDeque<(MonoTime, Zxid)>,
+    /// Since when writes have been pending without a break.
+    busy_since: Option<MonoTime>,
+}
+
+impl DiskWaits {
+    /// Returns when the oldest unapplied commit reaches syncLimit.
+    pub(super) fn apply_deadline(&self, config: &Config) -> Option<MonoTime> {
+        self.unapplied.front().map(|(since, _)| since.plus_ms(config.sync_limit_ms()))
+    }
+
+    fn track_commits(&mut self, ctx: &Context, committed: Zxid) {
+        let (now, applied) = (ctx.now.mono, ctx.store.last_processed());
+        while self.unapplied.pop_front_if(|(_, zxid)| *zxid <= applied).is_some() {}
+        let slot_ms = u64::from(ctx.config.tick_time_ms) / SLOTS_PER_TICK;
+        match self.unapplied.back_mut() {
+            _ if committed <= applied => {}
+            Some((_, last)) if *last == committed => {}
+            Some((since, last)) if now < since.plus_ms(slot_ms) => *last = committed,
+            Some(_) | None => self.unapplied.push_back((now, committed)),
+        }
+    }
+}
+
+impl Peer {
+    /// Updates the waits; called after every input.
+    pub(crate) fn track_disk(&mut self, ctx: &Context) {
+        let waits = &mut self.disk_waits;
+        let is_busy = !ctx.store.is_durable(ctx.store.last_issued());
+        waits.busy_since = is_busy.then(|| waits.busy_since.unwrap_or(ctx.now.mono));
+        let committed = match &self.role {
+            RoleState::Leading(leader) => leader.broadcast().map(Broadcast::last_committed),
+            RoleState::Learning(learner) => learner.committed(),
+            _ => None,
+        };
+        match committed.filter(|_| ctx.config.revision.limits_apply_lag()) {
+            Some(committed) => waits.track_commits(ctx, committed),
+            None => waits.unapplied.clear(),
+        }
+    }
+
+    /// Returns the reason to leave the role if a commit has stayed unapplied for syncLimit.
+    pub(super) fn apply_timeout(&self, ctx: &Context) -> Option<Event> {
+        let (since, _) = self.disk_waits.unapplied.front()?;
+        let (waited_ms, limit_ms) = (elapsed_ms(*since, ctx), ctx.config.sync_limit_ms());
+        // A pause may already have ended the role during this input.
+        let is_late = waited_ms >= limit_ms && self.phase() == Phase::Broadcast;
+        is_late.then(|| self.disk_timed_out(waited_ms, limit_ms))
+    }
+
+    /// Returns the real reason for an initLimit timeout if this server's own disk used up at least
+    /// half of that time.
+    pub(super) fn blame_own_disk(&self, ctx: &Context, why: RoleExitReason) -> Option<Event> {
+        let is_init_timeout = self.phase() != Phase::Broadcast
+            && matches!(why, RoleExitReason::LeaderSilent | RoleExitReason::NoQuorumInTime);
+        let waited_ms = elapsed_ms(self.disk_waits.busy_since?, ctx);
+        let limit_ms = ctx.config.init_limit_ms();
+        (is_init_timeout && waited_ms >= limit_ms / 2)
+            .then(|| self.disk_timed_out(waited_ms, limit_ms))
+    }
+
+    fn disk_timed_out(&self, waited_ms: u64, limit_ms: u64) -> Event {
+        Event::DiskTimedOut { role: self.role(), phase: self.phase(), waited_ms, limit_ms }
+    }
+}
+
+fn elapsed_ms(since: MonoTime, ctx: &Context) -> u64 {
+    ctx.now.mono.0.saturating_sub(since.0) / 1000
+}

@@ -1,0 +1,116 @@
+//! A server with a history follows only a leader that a quorum of its own or its recorded member
+//! list supports.
+
+use zablab_core::config::Ensemble;
+
+use super::*;
+
+/// The last zxid of the server under test.
+pub(super) const LAST: Zxid = Zxid::new(Epoch(1), 5);
+
+fn list(voters: &[i64]) -> Ensemble {
+    let line = |sid: &i64| format!("server.{sid}=host{sid}:2888:3888\n");
+    Ensemble::parse(&voters.iter().map(line).collect::<String>()).expect("valid configuration")
+}
+
+/// Returns the recovered state of a server whose last leader had the list `recorded`, if any.
+pub(super) fn history(recorded: Option<&[i64]>) -> Recovered {
+    let state = Recovered::from_snapshot(Database { last_zxid: LAST, ..Database::initial() });
+    Recovered { led_by: recorded.map(list).into_iter().collect(), ..state }
+}
+
+fn ids(sids: &[i64]) -> Vec<ServerId> {
+    sids.iter().copied().map(ServerId).collect()
+}
+
+impl Server {
+    /// Delivers a notification on a new connection from `from`.
+    pub(super) fn notify(&mut self, from: i64, notification: &Notification) -> Vec<Effect> {
+        let conn = self.accept(PortKind::Election);
+        self.bytes(conn, initial_message(from, &format!("host{from}")));
+        self.bytes(conn, notification.encode())
+    }
+
+    /// Delivers a vote for `leader` in a later epoch, from a server with this configuration.
+    fn hear(&mut self, from: i64, state: PeerState, leader: i64, config: &Ensemble) {
+        let (election_epoch, peer_epoch) = (ElectionEpoch(1), Epoch(7));
+        let vote = Vote { leader: ServerId(leader), zxid: FIRST, election_epoch, peer_epoch };
+        self.notify(from, &Notification::new(state, vote, config.to_text().into()));
+    }
+
+    fn has_ignored(&self, peer: i64, peer_voters: &[i64]) -> bool {
+        let (peer_voters, own_voters) = (ids(peer_voters), ids(&[1, 2, 3]));
+        self.events.contains(&Event::PeerIgnored { peer: ServerId(peer), peer_voters, own_voters })
+    }
+
+    /// Waits for the election to end, and returns the leader.
+    pub(super) fn outcome(&mut self) -> Option<i64> {
+        self.wait_ms(1000);
+        self.view().leader.map(|leader| leader.0)
+    }
+}
+
+#[test]
+fn a_server_whose_list_lacks_a_quorum_is_ignored_in_every_state() {
+    for recorded in [None, Some(&[1, 2, 3][..])] {
+        for voters in [&[3][..], &[3, 8, 9]] {
+            for state in [PeerState::Leading, PeerState::Looking] {
+                let (mut server, _) = Server::start_on(history(recorded), ZOO_CFG, 1);
+                server.hear(3, state, 3, &list(voters));
+                // A second server, such as one that has lost its disk, relays the vote.
+                server.hear(2, PeerState::Looking, 3, &list(&[1, 2, 3]));
+                assert_eq!(server.outcome(), None, "{recorded:?} {voters:?} {state:?}");
+                assert!(server.has_ignored(3, voters));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_longer_list_needs_a_quorum_of_the_recorded_one() {
+    let five = list(&[1, 2, 3, 4, 5]);
+    let (mut server, _) = Server::start_on(history(Some(&[1, 2, 3])), ZOO_CFG, 1);
+    server.hear(5, PeerState::Leading, 5, &five);
+    server.hear(4, PeerState::Following, 5, &five);
+    server.hear(3, PeerState::Following, 5, &five);
+    assert_eq!(server.outcome(), None);
+    assert!(server.has_ignored(5, &[1, 2, 3, 4, 5]));
+    server.hear(2, PeerState::Following, 5, &five);
+    assert_eq!(server.outcome(), Some(5));
+}
+
+#[test]
+fn a_new_server_joins_an_ensemble_of_one() {
+    let (mut server, _) = Server::start(1);
+    server.hear(3, PeerState::Leading, 3, &list(&[3]));
+    assert_eq!(server.outcome(), Some(3));
+}
+
+#[test]
+fn a_separately_created_dynamic_configuration_is_not_adopted() {
+    let zoo_cfg = format!("{ZOO_CFG}reconfigEnabled=true\n");
+    let version = |voters, version: Zxid| Ensemble { version: version.0, ..list(voters) };
+    for (theirs, is_adopted) in [(Zxid::new(Epoch(7), 0), false), (Zxid::new(Epoch(7), 3), true)] {
+        let (mut server, _) = Server::start_on(history(None), &zoo_cfg, 1);
+        server.hear(2, PeerState::Observing, 2, &version(&[1, 2, 3], BEGIN));
+        server.hear(3, PeerState::Leading, 3, &version(&[3], theirs));
+        assert_eq!(server.outcome(), is_adopted.then_some(3));
+        assert_eq!(server.has_ignored(3, &[3]), !is_adopted);
+    }
+}
+
+#[test]
+fn newleader_with_a_foreign_list_is_refused() {
+    let (mut server, _) = Server::start_on(history(Some(&[1, 2, 3])), ZOO_CFG, 1);
+    let (election_epoch, peer_epoch) = (ElectionEpoch(1), Epoch(1));
+    let vote = Vote { leader: ServerId(3), zxid: LAST, election_epoch, peer_epoch };
+    server.notify(3, &Notification::new(PeerState::Looking, vote, Bytes::new()));
+    let (conn, _) = dialed(&server.wait_ms(1000), PortKind::Quorum)[0];
+    server.open_connection(conn, PortKind::Quorum);
+    let (epoch, info) = (Zxid::new(Epoch(2), 0), LeaderInfo { protocol_version: PROTOCOL_VERSION });
+    server.packet(conn, PacketKind::LeaderInfo, epoch, Some(info.encode()));
+    server.packet(conn, PacketKind::Diff, LAST, None);
+    server.packet(conn, PacketKind::NewLeader, epoch, Some(list(&[3]).to_text().into()));
+    assert!(server.has_ignored(3, &[3]));
+    assert_eq!((server.view().role, server.view().epochs.current), (Role::Looking, Epoch(1)));
+}
