@@ -8,6 +8,7 @@
 //! (see `sectors`). File formats are in `zablab_core::storage`, and sync latency is in
 //! [`crate::node`].
 
+mod records;
 mod sectors;
 
 use std::collections::VecDeque;
@@ -18,6 +19,8 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use crate::fault::CrashOutcome;
+
+pub(crate) use records::{DeletedRecord, record_end};
 
 /// One server's disk. Clones share the file contents.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
@@ -31,6 +34,9 @@ pub struct Disk {
     next_inode: u32,
     /// The free space in bytes, or `None` if unlimited.
     free_space: Option<u64>,
+    /// True if deleting a log record without a copy is recorded in `deleted_record`.
+    requires_copies: bool,
+    deleted_record: Option<DeletedRecord>,
 }
 
 /// The error returned when a write exceeds the free space.
@@ -216,6 +222,9 @@ impl Disk {
 
     fn execute(&mut self, op: FileOp) -> Result<(), DiskFull> {
         let (op, fits) = self.fit_to_free_space(op);
+        if self.requires_copies {
+            self.check_copies(&op);
+        }
         match op {
             FileOp::Create(file) => match self.names.get(&file) {
                 Some(inode) => self.unsynced.push_back(Change::SetLen(*inode, 0)),

@@ -31,14 +31,16 @@ pub enum Fault {
         /// The affected server.
         server: ServerId,
     },
-    /// Sets the sync latency of a server's disk.
+    /// Sets the sync latency of a server's disk. From revision 3 on, a lower latency also applies
+    /// to the operations in progress.
     SlowDisk {
         /// The affected server.
         server: ServerId,
         /// The sync latency in microseconds.
         sync_us: u64,
     },
-    /// Fails a server's next sync, which loses the unsynced changes.
+    /// Fails a server's next sync, which loses the unsynced changes. From revision 3 on, a random
+    /// subset of the dirty sectors reaches the disk.
     FailDisk {
         /// The affected server.
         server: ServerId,
@@ -264,12 +266,15 @@ pub enum Fault {
     },
     /// A power failure during a sync, which loses some dirty sectors and keeps the others. See
     /// [`crate::disk::Disk::lose_sectors`].
+    ///
+    /// From revision 3 on, a stopped server loses synced sectors of one file instead.
     LoseSectors {
         /// The affected server.
         server: ServerId,
         /// One bit for each dirty sector, set if the sector is lost.
         mask: u32,
-        /// The number of syncs of the current batch that complete before the failure.
+        /// The number of syncs of the current batch that complete before the failure. On a stopped
+        /// server, the index of the file: logs come first, then snapshots, each newest first.
         syncs: u32,
     },
     /// Stalls a server's transaction log reads until [`Fault::HealAll`]. Writes continue, so the

@@ -12,6 +12,7 @@ use std::hash::{Hash, Hasher};
 
 use zablab_core::config::{ConfigError, Ensemble, FilesConfig, Membership, Revision, dynamic};
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
+use zablab_core::storage::mark::DURABLE_ZXID;
 use zablab_core::storage::txnlog::{LogScanner, ScanResult};
 use zablab_core::storage::{
     FileId, FileOp, LogChunk, LogRequest, ReadError, RecoverError, Recovered, RecoverySummary,
@@ -32,6 +33,9 @@ pub(crate) use recorded::disk_with_files;
 /// Logs are not preallocated, because the padding would only cost memory on a simulated disk.
 const CONFIG: FilesConfig = FilesConfig { preallocate: 0, packing: None, trusts_logs: false };
 
+/// The number of batches after which `durableZxid` is updated. The real server uses a timer.
+const BATCHES_PER_MARK: u32 = 16;
+
 /// The disk IO queue of one process. It is lost when the process ends.
 #[derive(Clone, Debug)]
 pub(crate) struct IoQueue {
@@ -47,6 +51,8 @@ pub(crate) struct IoQueue {
     /// Whether truncations and reloaded logs are synced. Only bug M47 disables this.
     syncs_truncations: bool,
     revision: Revision,
+    /// The number of completed batches that `durableZxid` does not cover.
+    unmarked_batches: u32,
     /// The findings of the recovery at startup.
     pub(crate) summary: RecoverySummary,
 }
@@ -153,6 +159,7 @@ impl IoQueue {
             queued_snapshot: None,
             syncs_truncations: !bugs.contains(Bug::M47),
             revision,
+            unmarked_batches: 0,
             summary,
         };
         Ok((io, recovered))
@@ -232,6 +239,18 @@ impl IoQueue {
     /// Returns [`DiskFull`] if the batch does not fit. The server must then stop.
     pub(crate) fn finish(&mut self, disk: &mut Disk) -> Result<(), DiskFull> {
         self.busy = None;
+        disk.complete()?;
+        self.unmarked_batches =
+            if self.files.is_durable_mark_behind() { self.unmarked_batches + 1 } else { 0 };
+        if self.unmarked_batches < BATCHES_PER_MARK {
+            return Ok(());
+        }
+        self.unmarked_batches = 0;
+        let mut ops = Vec::new();
+        self.files.record_durable_mark(None, &mut ops);
+        // A lost update equals a later one, so the simulated write-back is immediate.
+        let mark = disk.files().find(|file| file.name == DURABLE_ZXID).cloned();
+        disk.submit(ops.into_iter().chain(mark.map(FileOp::Sync)));
         disk.complete()
     }
 
@@ -342,6 +361,7 @@ impl Hash for IoQueue {
         // The process state already covers a write's content, so its sequence number is enough.
         self.files.hash(hasher);
         self.busy.hash(hasher);
+        self.unmarked_batches.hash(hasher);
         let found = self.found.as_ref().and_then(|part| part.records.last());
         found.map(LogRecord::zxid).hash(hasher);
         self.held_reads.iter().for_each(|(conn, _)| conn.hash(hasher));

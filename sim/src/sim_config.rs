@@ -195,6 +195,12 @@ impl Default for Timing {
 }
 
 impl Timing {
+    /// Returns true from revision 3 on, whose fault model includes damaged sectors, hung disks and
+    /// operator mistakes.
+    pub(crate) fn has_extended_faults(&self) -> bool {
+        self.revision.number() >= 3
+    }
+
     /// Returns the shortest and the longest session timeout that servers grant, in milliseconds.
     pub fn session_timeouts_ms(&self) -> (i32, i32) {
         let tick_ms = self.tick_time_ms as i32;

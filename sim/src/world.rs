@@ -7,6 +7,7 @@ mod clients;
 mod committed;
 mod console;
 mod datagrams;
+mod disk_faults;
 mod establish;
 mod fault_schedule;
 mod frozen;
@@ -112,6 +113,7 @@ impl World {
             checker: Checker::new(config.quorums(), TimeLimits::from_timing(&config.timing))
                 .with_election(config.timing.election)
                 .with_sync_quorum(config.timing.sync_quorum)
+                .with_extended_faults(config.timing.has_extended_faults())
                 .with_acceptors(config.acceptors()),
             committed: CommittedState::new(&config),
             last_disruption: MonoTime(0),
@@ -487,7 +489,11 @@ impl World {
         };
         match host {
             Host::Server(sid) => self.deliver_to_server(sid, arrival),
-            Host::Client(id) => self.deliver_to_client(id, arrival),
+            Host::Client(id) => {
+                self.checker.set_client_link(Some(lane.link));
+                self.deliver_to_client(id, arrival);
+                self.checker.set_client_link(None);
+            }
         }
     }
 
@@ -519,11 +525,7 @@ impl World {
             }
             Fault::Start { server } => self.start(server),
             Fault::WipeDisk { server } => self.wipe_disk(server),
-            Fault::SlowDisk { server, sync_us } => {
-                if let Some(node) = self.nodes.get_mut(&server) {
-                    node.sync_us = sync_us;
-                }
-            }
+            Fault::SlowDisk { server, sync_us } => self.set_sync_latency(server, sync_us),
             Fault::FailDisk { server } => {
                 if let Some(node) = self.nodes.get_mut(&server) {
                     node.sync_fails = true;

@@ -37,6 +37,27 @@ fn correct_ensemble_survives_site_faults_and_durations() {
 }
 
 #[test]
+fn correct_ensemble_survives_incidents() {
+    for name in ["damage-voter", "hang-disk", "interrupt-sync", "mistakes"] {
+        assert!(!FaultSet::ALL.contains(Kind::Drawn(name)), "{name} would change recorded seeds");
+        let faults = FaultSet::ALL.without(Kind::ZooCfg).with(Kind::Drawn(name));
+        let mut coverage = fuzz::Coverage::default();
+        for (servers, seed) in (1..=12).map(|seed| (if seed > 10 { 5 } else { 3 }, seed)) {
+            let report = fuzz::run(FuzzParams { faults, ..plan(servers, seed) });
+            assert_eq!(report.failure, None, "{name}: servers {servers} seed {seed}");
+            coverage.merge(&report.coverage);
+            if seed <= 2 {
+                let file = report.schedule.to_zlab().expect("schedule exports");
+                let opened = script::open(&file).expect("run opens");
+                assert!(opened.same, "{name}: seed {seed}");
+                assert_eq!(opened.played.timeline.world().violations(), []);
+            }
+        }
+        assert!(coverage.hits(Kind::Drawn(name)) >= 6, "{name}");
+    }
+}
+
+#[test]
 fn recovers_from_log_holes_after_power_failure() {
     let faults = FaultSet::NONE.with(Kind::LoseSectors).with(Kind::PowerOff);
     let has_hole = |seed| {
@@ -123,33 +144,35 @@ fn shrinks_failure_that_appears_after_healing() {
     assert_eq!((again.name(), at), ("E6", after));
 }
 
-/// Runs one schedule with every fault except `zoo-cfg`.
-fn run_without_zoo_cfg(servers: u32, seed: u64) -> Option<Failure> {
-    let faults = "crash,partition,reset,drop,hold,slow-disk,fail-disk,fill-disk,flip-byte,pause,\
-        wipe-disk,skew-clock,crash-client,power-off,lose-sectors,torn-write,\
-        partition-one-way,delay,jitter,packet-loss,duplicate-all,hold-reads,jump-clock,\
-        drift-clock,pause-until-expired,force-election";
-    let faults = faults.parse().expect("the fault names are valid");
-    fuzz::run(FuzzParams { servers, seed, bugs: BugSet::default(), faults }).failure
+/// Replays a schedule that the fuzzer once generated. No invariant may be violated, and all running
+/// servers must end with the same state.
+fn assert_converges(file: &[u8]) {
+    let opened = script::open(&zlab::decode(file).expect("decodes")).expect("run opens");
+    assert!(opened.same, "the trace differs from the stored one");
+    let mut world = opened.played.timeline.world().clone();
+    assert_eq!(world.finish(), []);
+    let states: Vec<_> =
+        world.nodes().filter_map(|(_, node)| Some(node.process()?.database())).collect();
+    assert!(states.len() > 1 && states.iter().all(|state| *state == states[0]));
 }
 
 /// In this schedule a follower's DIFF contains a reconfig that is older than the configuration in
 /// NEWLEADER. `/zookeeper/config` must end up with the newer one, as on the other servers.
 #[test]
 fn older_reconfig_in_diff_does_not_overwrite_config_znode() {
-    assert_eq!(run_without_zoo_cfg(5, 2_000_616), None);
+    assert_converges(include_bytes!("schedules/older-reconfig-in-diff.zlab"));
 }
 
 /// In this schedule both followers lose power and elect a new leader. The old leader then proposes
 /// to expire a session that has moved to them, and the session must survive.
 #[test]
 fn deposed_leader_cannot_expire_session() {
-    assert_eq!(run_without_zoo_cfg(3, 4_016_896), None);
+    assert_converges(include_bytes!("schedules/deposed-leader-expires-session.zlab"));
 }
 
 /// In this schedule a follower answers a ping just before the session's timeout, and its report
 /// reaches the leader too late.
 #[test]
 fn expiry_may_race_with_report_of_follower() {
-    assert_eq!(run_without_zoo_cfg(3, 4_057_269), None);
+    assert_converges(include_bytes!("schedules/expiry-races-with-report.zlab"));
 }

@@ -15,8 +15,28 @@ fn hierarchical_groups_form_quorums() {
 }
 
 #[test]
+fn server_with_replaced_disk_ignores_lone_leader() {
+    play(include_str!("scripts/empty-server-and-lone-leader.txt"));
+}
+
+#[test]
+fn server_without_recorded_list_refuses_lone_leader() {
+    play(include_str!("scripts/lone-leader-at-elected-address.txt"));
+}
+
+#[test]
+fn server_rejoins_leader_with_recorded_list() {
+    play(include_str!("scripts/rejoin-under-recorded-list.txt"));
+}
+
+#[test]
 fn zero_weight_server_is_not_elected() {
     play(include_str!("scripts/weights.txt"));
+}
+
+#[test]
+fn invariants_apply_again_when_lone_server_returns() {
+    play(include_str!("scripts/short-list-not-wiped.txt"));
 }
 
 #[test]

@@ -357,11 +357,14 @@ impl FastElection {
         // Unlike ZooKeeper, ignore a proposed configuration here: a server that alone has seen it
         // could never rejoin. The leader checks its own quorum. A leader with a different
         // configuration has every committed transaction only if a quorum of the previous
-        // configurations supports it.
+        // configurations supports it, or if it is itself one of them.
         let by_its_own = |quorums: &Quorums| {
             is_quorum(quorums)
                 && match self.requires_support {
-                    true => self.previous_quorums.iter().all(is_quorum),
+                    true => {
+                        self.previous_quorums.contains(quorums)
+                            || self.previous_quorums.iter().all(is_quorum)
+                    }
                     false => self.joins_before_revision_3(policy, &claim.vote, agree.clone()),
                 }
         };

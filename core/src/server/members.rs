@@ -239,19 +239,24 @@ impl Context<'_> {
         !self.config.autocreate && self.store.is_empty() && self.members.is_voter()
     }
 
-    /// Returns the member lists under which this server's history was committed, or none if it has
-    /// no history. These are the recorded lists, or else the server's own list.
+    /// Returns the member lists under which this server's history was committed: the recorded
+    /// lists, or else its own list. A new server has none. With `db.autocreate=false`, an empty
+    /// server may have lost its history, so its own list applies.
     pub(crate) fn history_configs(&self) -> impl Iterator<Item = &Ensemble> {
         let is_unrecorded = self.members.recorded_configs().next().is_none();
-        let own = (is_unrecorded && !self.store.is_empty()).then(|| self.members.ensemble());
+        let is_new = self.store.is_empty() && self.config.autocreate;
+        let own = (is_unrecorded && !is_new).then(|| self.members.ensemble());
         self.members.recorded_configs().chain(own)
     }
 
-    /// Returns whether a leader's configuration lacks a quorum of a recorded one, and reports it.
+    /// Returns whether a leader's configuration lacks a quorum of one of
+    /// [`Context::history_configs`], and reports it. Dynamic reconfiguration may replace every voter.
     pub(crate) fn refuses_leader_config(&mut self, leader: ServerId, config: &Ensemble) -> bool {
         let members = &self.members;
-        let ignored = members.recorded_configs().find(|own| !members.has_quorum_of(config, own));
-        let ignored = ignored.filter(|_| self.config.revision.requires_own_quorum_to_join());
+        let ignored = self.history_configs().find(|own| !members.has_quorum_of(config, own));
+        let applies =
+            self.config.revision.requires_own_quorum_to_join() && !members.reconfig_enabled;
+        let ignored = ignored.filter(|_| applies);
         let event = ignored.map(|own| peer_ignored(leader, config, own));
         event.map(|event| self.milestone(event)).is_some()
     }

@@ -1,12 +1,14 @@
 //! Simulates a power failure during a sync. The operating system writes dirty sectors in any order,
-//! so any subset of them may be lost, even if later sectors reached the disk.
+//! so any subset of them may be lost, even if later sectors reached the disk. Also simulates a disk
+//! that loses synced sectors.
 
+use std::cmp::Reverse;
 use std::collections::VecDeque;
 use std::ops::Range;
 
 use bytes::Bytes;
 use zablab_core::sorted::SortedSet;
-use zablab_core::storage::FileOp;
+use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use super::{Change, Disk, Inode, is_mutation};
 use crate::fault::CrashOutcome;
@@ -46,6 +48,36 @@ impl Disk {
             content.write(start, &Bytes::from(bytes));
         }
         unreached + damaged
+    }
+
+    /// Zeroes the durable sector `i` of a file if bit `i % 32` of `mask` is set. `index` is the
+    /// file's position in [`Disk::data_files`]. Returns false if no byte changed.
+    pub(crate) fn zero_sectors(&mut self, mask: u32, index: u32) -> bool {
+        let files = self.data_files();
+        let inode = files.get(index as usize).and_then(|file| self.durable_names.get(file));
+        let Some(content) = inode.and_then(|inode| self.contents.get_mut(inode)) else {
+            return false;
+        };
+        let before = content.read();
+        let mut bytes = before.to_vec();
+        let sectors = (0..u32::BITS).cycle().zip(bytes.chunks_mut(SECTOR_LEN as usize));
+        sectors.filter(|(bit, _)| mask >> bit & 1 == 1).for_each(|(_, sector)| sector.fill(0));
+        let is_changed = before != bytes;
+        content.write(0, &Bytes::from(bytes));
+        is_changed
+    }
+
+    /// Lists the durable logs, newest first, then the snapshots, newest first, then the server's
+    /// other data files by name. `replaced.*` files are omitted.
+    pub(crate) fn data_files(&self) -> Vec<FileId> {
+        let is_data = |file: &&FileId| {
+            file.folder != StorageDir::Config && !file.name.starts_with("replaced.")
+        };
+        let mut files: Vec<FileId> = self.durable_names.keys().filter(is_data).cloned().collect();
+        files.sort_by_cached_key(|file| {
+            (Reverse((file.log_start(), file.snapshot_end())), file.name.clone())
+        });
+        files
     }
 
     /// Returns true if the current batch writes to several sectors of a transaction log, so that a
@@ -95,8 +127,6 @@ fn sector_range(at: u64, bytes: &Bytes) -> Range<u64> {
 
 #[cfg(test)]
 mod tests {
-    use zablab_core::storage::{FileId, StorageDir};
-
     use super::*;
 
     fn file(name: &str) -> FileId {
@@ -151,6 +181,21 @@ mod tests {
         disk.submit([write("a", 610, 3, 10), FileOp::Sync(file("a")), write("a", 620, 4, 10)]);
         assert_eq!(disk.lose_sectors(u32::MAX, 1), 2);
         assert_eq!(runs(&disk, "a"), [(1, 600), (2, 10), (0, 10)]);
+    }
+
+    #[test]
+    fn synced_sectors_are_zeroed_in_the_selected_file() {
+        let mut disk = disk();
+        for name in ["log.1", "log.2"] {
+            disk.submit([FileOp::Create(file(name)), write(name, 0, 2, 1100)]);
+            disk.submit([FileOp::Sync(file(name)), FileOp::SyncFolder(StorageDir::Log)]);
+        }
+        assert_eq!(disk.complete(), Ok(()));
+        assert!(disk.zero_sectors(0b101, 1));
+        assert_eq!(runs(&disk, "log.1"), [(0, 512), (2, 512), (0, 76)]);
+        assert_eq!(runs(&disk, "log.2"), [(2, 1100)]);
+        assert!(!disk.zero_sectors(0b1000, 0), "the file has only three sectors");
+        assert!(!disk.zero_sectors(1, 3), "the disk has only three files");
     }
 
     #[test]

@@ -12,6 +12,7 @@ use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::Failure;
+use super::incidents::INCIDENTS;
 use crate::disk::Disk;
 use crate::fault::Fault;
 use crate::ids::Host;
@@ -30,7 +31,7 @@ macro_rules! kinds {
         pub enum Kind {
             $(#[doc = $label] $name,)*
             $(#[doc = $word] $fault,)*
-            /// A fault from the script action table, identified by name.
+            /// A fault from the script action table, or an incident, identified by name.
             Drawn(&'static str),
         }
 
@@ -43,7 +44,7 @@ macro_rules! kinds {
             /// Iterates over the coverage points that are faults, which can be disabled.
             pub fn faults() -> impl Iterator<Item = Kind> {
                 let drawn = DRAWN.iter().map(|(name, _)| Kind::Drawn(name));
-                [$(Kind::$fault,)*].into_iter().chain(drawn)
+                [$(Kind::$fault,)*].into_iter().chain(drawn).chain(INCIDENTS)
             }
 
             /// Returns the display label. A fault's label contains no spaces.
@@ -102,9 +103,10 @@ kinds! {
 pub struct FaultSet(u64);
 
 impl FaultSet {
-    /// All faults except [`Kind::Sites`] and [`Kind::Durations`], which would change the schedules
-    /// of recorded seeds.
-    pub const ALL: FaultSet = FaultSet(!(SITES_BIT | DURATIONS_BIT));
+    /// All faults except [`Kind::Sites`], [`Kind::Durations`] and the incidents (`damage-voter`,
+    /// `hang-disk`, `interrupt-sync`, `mistakes`), which would change the schedules of recorded
+    /// seeds.
+    pub const ALL: FaultSet = FaultSet(!(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS));
     /// No faults are enabled.
     pub const NONE: FaultSet = FaultSet(0);
 
@@ -126,11 +128,16 @@ impl FaultSet {
     }
 }
 
+const FIRST_INCIDENT_BIT: u64 = 1 << 56;
+const INCIDENT_BITS: u64 = ((1 << INCIDENTS.len()) - 1) * FIRST_INCIDENT_BIT;
 const SITES_BIT: u64 = 1 << 62;
 const DURATIONS_BIT: u64 = 1 << 63;
 
 /// Returns the bit for a fault, or 0 if the coverage point is not a fault.
 fn bit(fault: Kind) -> u64 {
+    if let Some(place) = INCIDENTS.iter().position(|incident| *incident == fault) {
+        return FIRST_INCIDENT_BIT << place;
+    }
     match fault {
         Kind::Sites => SITES_BIT,
         Kind::Durations => DURATIONS_BIT,
@@ -355,7 +362,10 @@ pub(crate) fn unexpected_stop(world: &World, events: &[TraceEvent]) -> Option<Fa
     })
 }
 
-/// Returns true if the server's disk is full or the server was removed from the ensemble.
+/// Returns true if the server's disk is full or damaged, or the server was removed from the ensemble.
 fn is_allowed_to_stop(world: &World, server: ServerId) -> bool {
-    world.node(server).is_some_and(|node| node.disk().is_limited() || node.is_removed())
+    let is_damaged =
+        world.config().timing.has_extended_faults() && world.checker().is_disk_damaged(server);
+    is_damaged
+        || world.node(server).is_some_and(|node| node.disk().is_limited() || node.is_removed())
 }

@@ -6,6 +6,7 @@
 use zablab_core::trace::Role;
 use zablab_core::types::{Epoch, ServerId};
 
+use super::remedies::Remedies;
 use super::workload::{self, Workload};
 use super::{Execution, Failure, targets};
 use crate::fault::{CrashOutcome, Fault};
@@ -39,7 +40,8 @@ impl Healing {
         execution: &mut Execution,
         steps_max: usize,
     ) -> Result<(), Failure> {
-        Healer { execution, steps_max, load: self.load.clone(), final_writes_started: false }.heal()
+        let (load, remedies) = (self.load.clone(), Remedies::default());
+        Healer { execution, steps_max, load, remedies, final_writes_started: false }.heal()
     }
 }
 
@@ -47,6 +49,7 @@ struct Healer<'a> {
     execution: &'a mut Execution,
     steps_max: usize,
     load: Workload,
+    remedies: Remedies,
     /// True once the final writes, one through each server, have begun.
     final_writes_started: bool,
 }
@@ -62,6 +65,9 @@ impl Healer<'_> {
         for server in servers {
             self.execution.apply(Step::Fault(Fault::SlowDisk { server, sync_us }))?;
             self.execution.apply(Step::Fault(Fault::FreeDisk { server }))?;
+        }
+        for fault in Remedies::correct_ids(&self.execution.world) {
+            self.execution.apply(Step::Fault(fault))?;
         }
         let mut recovered = self.run_until("the servers have no common leader", |healer| {
             is_healed(&healer.execution.world)
@@ -85,16 +91,24 @@ impl Healer<'_> {
     /// Starts all stopped servers: initially the crashed ones, and later any server that a pending
     /// disk fault has stopped.
     fn start_all(&mut self) -> Result<(), Failure> {
-        for server in targets::restartable_servers(&self.execution.world).collect::<Vec<_>>() {
-            // Only observers' disks are corrupted, so wiping them is safe.
+        for server in self.startable_servers() {
+            // No quorum depends on an observer, so a corrupt one can be wiped at once.
             if targets::observers(&self.execution.world).any(|sid| sid == server)
                 && !self.execution.world.checker().is_disk_trusted(server)
             {
                 self.execution.apply(Step::Fault(Fault::WipeDisk { server }))?;
             }
+            self.remedies.on_start(&self.execution.world, server);
             self.execution.apply(Step::Fault(Fault::Start { server }))?;
         }
         Ok(())
+    }
+
+    /// Returns the stopped servers, except those that must be wiped first.
+    fn startable_servers(&self) -> Vec<ServerId> {
+        let world = &self.execution.world;
+        let stopped = targets::restartable_servers(world);
+        stopped.filter(|server| !self.remedies.needs_wipe(world, *server)).collect()
     }
 
     /// Restarts the leader if its epoch is lower than another server's acceptedEpoch.
@@ -107,6 +121,7 @@ impl Healer<'_> {
             .execution
             .world
             .nodes()
+            .filter(|(sid, _)| self.execution.world.checker().exclusion(*sid).is_none())
             .filter_map(|(sid, _)| Some((sid, self.execution.world.view(sid)?)));
         let (mut leader, mut promised) = (None, Epoch(0));
         for (sid, view) in views {
@@ -150,14 +165,16 @@ impl Healer<'_> {
                 return Ok(false);
             }
             // Restart any server that a pending disk fault has stopped, instead of waiting for it.
-            if restarted < RESTARTS_MAX
-                && targets::restartable_servers(&self.execution.world).next().is_some()
-            {
+            if restarted < RESTARTS_MAX && !self.startable_servers().is_empty() {
                 restarted += 1;
                 end = self.execution.world.now().plus_ms(waited_ms);
                 self.start_all()?;
             }
             if looked == 0 {
+                for fault in self.remedies.wipe(&self.execution.world) {
+                    self.execution.apply(Step::Fault(fault))?;
+                    end = self.execution.world.now().plus_ms(waited_ms);
+                }
                 self.start_all()?;
                 if freed < RESTARTS_MAX && self.restart_stale_leader()? {
                     freed += 1;
@@ -205,7 +222,7 @@ fn describe_servers(world: &World) -> String {
 /// Returns true if all servers are serving under one leader and have the same state.
 fn is_healed(world: &World) -> bool {
     let mut states = targets::members(world).map(|(sid, node)| {
-        let process = node.process()?;
+        let process = node.process().filter(|_| world.checker().exclusion(sid).is_none())?;
         let view = world.view(sid)?;
         let config = &process.membership().ensemble;
         view.serving.then(|| (view.last_applied, view.leader, process.database(), config))

@@ -3,13 +3,15 @@
 //! A schedule has a fault phase and a healing phase. In the healing phase all faults are repaired
 //! and the ensemble must recover: one leader, every server serving, and every acknowledged write on
 //! every server. All invariants are checked after every step. Only faults that a correct ensemble
-//! must survive are injected, so synced data that the ensemble relies on is never destroyed.
+//! must survive are injected: a quorum of voters always keeps its synced data and its member list.
 //!
 //! [`shrink`] minimizes a failing schedule. The method follows swarm testing (Groce et al., 2012)
 //! and TigerBeetle's simulator.
 
 mod coverage;
 mod healing;
+mod incidents;
+mod remedies;
 mod rolling_restart;
 mod schedule;
 mod shrink;
@@ -36,6 +38,7 @@ use crate::script::ast::Given;
 use crate::step::Step;
 use crate::world::World;
 use healing::Healing;
+use incidents::{Demand, Incidents};
 use site_faults::SiteFaults;
 use swarm::Swarm;
 use workload::Workload;
@@ -147,6 +150,7 @@ struct FuzzRun {
     scheduler: Random,
     swarm: Swarm,
     site_faults: SiteFaults,
+    incidents: Incidents,
     load: Workload,
 }
 
@@ -173,9 +177,13 @@ impl FuzzRun {
     /// Creates a run, and returns it with its initial configuration.
     fn new(plan: &FuzzParams) -> (FuzzRun, Vec<Given>) {
         let mut prng = Prng::new(plan.seed);
-        let swarm = Swarm::generate(&mut prng, plan);
+        let mut swarm = Swarm::generate(&mut prng, plan);
         let load = Workload::generate(&mut prng, plan);
         let mut given = swarm.initial_config(&mut prng, plan);
+        let incidents = Incidents::new(plan, swarm.requires_timely_delivery(), &mut given);
+        if incidents.disables_voters() {
+            swarm.disable_log_holes();
+        }
         let mut site_faults = SiteFaults::new(plan, swarm.requires_timely_delivery());
         given.extend(site_faults.initial_config(plan.servers));
         given.push(Given::Clients(load.names()));
@@ -183,41 +191,60 @@ impl FuzzRun {
         let world = Schedule { given: given.clone(), steps: Vec::new() }.headless_world();
         let coverage = Coverage::new(world.config());
         let execution = Execution { world, steps: Vec::new(), coverage };
-        (FuzzRun { execution, prng, scheduler, swarm, site_faults, load }, given)
+        (FuzzRun { execution, prng, scheduler, swarm, site_faults, incidents, load }, given)
     }
 
     /// Runs the fault phase, which mixes client operations with faults.
     fn run_fault_phase(&mut self) -> Result<(), Failure> {
         let servers: Vec<ServerId> = self.execution.world.nodes().map(|(sid, _)| sid).collect();
+        for fault in self.incidents.initial_faults() {
+            self.execution.apply(Step::Fault(fault))?;
+        }
         for server in self.swarm.initial_servers(&mut self.prng, &servers) {
             self.execution.apply(Step::Fault(Fault::Start { server }))?;
         }
         for step in self.load.connect_all(&mut self.prng, &self.execution.world) {
             self.execution.apply(step)?;
         }
-        while self.execution.world.steps() < self.swarm.fault_phase_steps {
-            let Execution { world, coverage, .. } = &mut self.execution;
-            let fault = self.swarm.next_fault(&mut self.prng, world, coverage);
-            let fault = match fault {
-                Some(fault) => Some(self.site_faults.step_for(fault, world, coverage)),
-                None => self.site_faults.next_step(world, coverage),
-            };
-            let step = match fault {
-                Some(fault) => Some(fault),
-                None => match self.load.next_operation(&mut self.prng, &self.execution.world) {
-                    Some(act) => Some(act),
-                    None if self.swarm.requires_timely_delivery() => {
-                        Fifo.choose(self.execution.world.event_queue())
-                    }
-                    None => self.scheduler.choose(self.execution.world.event_queue()),
-                },
-            };
+        while self.execution.world.steps() < self.swarm.fault_phase_steps
+            || self.incidents.is_active()
+        {
             // No step is scheduled while all servers are down. A later iteration may restart a
             // server.
-            if let Some(step) = step {
+            if let Some(step) = self.next_step() {
                 self.execution.apply(step)?;
             }
         }
         Ok(())
+    }
+
+    /// Chooses a fault, a client operation or a scheduled step.
+    fn next_step(&mut self) -> Option<Step> {
+        let Execution { world, coverage, .. } = &mut self.execution;
+        let demand = self.incidents.next(world, coverage);
+        if let Demand::Fault(fault) = demand {
+            self.swarm.cancel_queued_faults();
+            return Some(Step::Fault(fault));
+        }
+        let is_calm = self.incidents.is_calm();
+        if !is_calm {
+            let fault = self.swarm.next_fault(&mut self.prng, world, coverage);
+            let step = match fault.filter(|fault| self.incidents.allows(*fault)) {
+                Some(fault) => Some(self.site_faults.step_for(fault, world, coverage)),
+                None => self.site_faults.next_step(world, coverage),
+            };
+            if step.is_some() {
+                return step;
+            }
+        }
+        let operation = match demand {
+            Demand::Writes => self.load.next_write(&mut self.prng, world),
+            Demand::Nothing => self.load.next_operation(&mut self.prng, world),
+            Demand::NoRequests | Demand::Fault(_) => None,
+        };
+        operation.or_else(|| match is_calm || self.swarm.requires_timely_delivery() {
+            true => Fifo.choose(world.event_queue()),
+            false => self.scheduler.choose(world.event_queue()),
+        })
     }
 }

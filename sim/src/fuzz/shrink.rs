@@ -8,6 +8,7 @@
 
 use zablab_core::process::PortKind;
 use zablab_core::sorted::SortedSet;
+use zablab_core::types::ServerId;
 
 use super::coverage::{Coverage, unexpected_stop};
 use super::healing::Healing;
@@ -43,7 +44,7 @@ pub struct ShrinkResult {
 /// Minimizes the schedule of a failed run. Returns `None` if the run did not fail.
 pub fn shrink(report: &FuzzReport) -> Option<ShrinkResult> {
     let failure = report.failure.clone()?;
-    let shrinker = match requires_timely_delivery(&report.schedule) {
+    let shrinker = match depends_on_every_step(&report.schedule) {
         true => None,
         false => Shrinker::new(report, &failure),
     };
@@ -68,11 +69,11 @@ pub fn shrink(report: &FuzzReport) -> Option<ShrinkResult> {
     Some(ShrinkResult { schedule: Schedule { given, steps }, failure: shrinker.failure, healing })
 }
 
-/// Returns true if the invariants hold only when messages are not delayed, which is the case while
-/// servers have different configuration files. Removing a step from such a schedule would delay
-/// other messages.
-fn requires_timely_delivery(schedule: &Schedule) -> bool {
-    schedule.steps.iter().any(|step| matches!(step, Step::Fault(Fault::ZooCfg { .. })))
+/// Returns true if removing a step could make a correct ensemble fail. Changing a member list is
+/// safe only in certain states and without delayed messages, and so is restoring a backup.
+fn depends_on_every_step(schedule: &Schedule) -> bool {
+    let mut faults = schedule.steps.iter().filter_map(Step::fault);
+    faults.any(|fault| matches!(fault, Fault::ZooCfg { .. } | Fault::RestoreDisk { .. }))
 }
 
 /// A step that does not depend on connection ids or sequence numbers.
@@ -82,6 +83,9 @@ enum PortableStep {
     Plain(Step),
     /// An operation on a connection.
     RouteOp(Route, RouteOp),
+    /// A [`Fault::LoseSectors`], which is a power failure if the server runs and otherwise damages
+    /// synced data. It must not turn from one into the other.
+    LoseSectors { fault: Fault, server: ServerId, is_up: bool },
 }
 
 /// One direction of a connection, identified by its endpoints.
@@ -171,6 +175,10 @@ impl PortableStep {
             Step::Fault(Fault::Reset { link }) => {
                 on(HalfConnectionId { link, to: Side::Acceptor }, RouteOp::Reset)
             }
+            Step::Fault(fault @ Fault::LoseSectors { server, .. }) => {
+                let is_up = world.role(server).is_some();
+                Some(PortableStep::LoseSectors { fault, server, is_up })
+            }
             _ => None,
         };
         portable.unwrap_or_else(|| PortableStep::Plain(step.clone()))
@@ -180,6 +188,9 @@ impl PortableStep {
     fn step(&self, world: &World) -> Option<Step> {
         let (route, what) = match self {
             PortableStep::Plain(step) => return world.can_apply(step).then(|| step.clone()),
+            PortableStep::LoseSectors { fault, server, is_up } => {
+                return (world.role(*server).is_some() == *is_up).then_some(Step::Fault(*fault));
+            }
             PortableStep::RouteOp(route, what) => (route, what),
         };
         let (id, link) = route.link(world)?;
@@ -206,6 +217,7 @@ impl PortableStep {
     fn involves(&self, host: Host) -> bool {
         match self {
             PortableStep::RouteOp(route, _) => route.involves(host),
+            PortableStep::LoseSectors { server, .. } => host == Host::Server(*server),
             PortableStep::Plain(Step::TemporaryFault { fault, .. }) => {
                 PortableStep::Plain(Step::Fault(*fault)).involves(host)
             }
@@ -219,7 +231,6 @@ impl PortableStep {
                 Step::Fault(
                     Fault::Crash { server, .. }
                     | Fault::PowerOff { server, .. }
-                    | Fault::LoseSectors { server, .. }
                     | Fault::Start { server }
                     | Fault::SlowDisk { server, .. }
                     | Fault::FailDisk { server },
@@ -391,7 +402,7 @@ impl Shrinker {
                 PortableStep::Plain(Step::Act { client, .. }) => {
                     _ = hosts.insert(Host::Client(*client))
                 }
-                PortableStep::Plain(_) => {}
+                PortableStep::Plain(_) | PortableStep::LoseSectors { .. } => {}
             }
         }
         let start = self.checkpoints.first().map(|(_, world)| world);
@@ -433,10 +444,15 @@ impl Shrinker {
                 self.given[position],
                 Given::Servers(_) | Given::Clients(_) | Given::Seed(_) | Given::Bug(_)
             );
+            // These lines select the fault model, and make it safe to wipe a voter.
+            let bounds_faults = match &self.given[position] {
+                Given::Revision(_) => self.checkpoints[0].1.config().timing.has_extended_faults(),
+                given => matches!(given, Given::Autocreate(_) | Given::Log { .. }),
+            };
             // A latency is invalid without its sites.
             let is_referenced = matches!(self.given[position], Given::Site(..))
                 && self.given.iter().any(|given| matches!(given, Given::Latency(..)));
-            let needed = needed || is_referenced;
+            let needed = needed || bounds_faults || is_referenced;
             let mut given = self.given.clone();
             given.remove(position);
             if needed || !self.try_with_config(given, self.portable_steps.clone()) {
@@ -450,7 +466,9 @@ impl Shrinker {
 fn step_variant_name(portable: &PortableStep) -> String {
     let text = match portable {
         PortableStep::RouteOp(_, what) => format!("{what:?}"),
-        PortableStep::Plain(Step::Fault(fault)) => format!("{fault:?}"),
+        PortableStep::Plain(Step::Fault(fault)) | PortableStep::LoseSectors { fault, .. } => {
+            format!("{fault:?}")
+        }
         PortableStep::Plain(step) => format!("{step:?}"),
     };
     text.split(' ').next().unwrap_or_default().to_owned()

@@ -244,6 +244,14 @@ impl Swarm {
         servers.iter().filter(starts).copied().collect()
     }
 
+    /// Disables the faults that can leave a hole in a log. A server that discards complete records
+    /// at recovery may need all voters for its next election.
+    pub(super) fn disable_log_holes(&mut self) {
+        let leaves_hole = |kind| matches!(kind, FaultKind::LoseSectors | FaultKind::FailDisk);
+        self.weights.retain(|(kind, _)| !leaves_hole(*kind));
+        self.total = self.weights.iter().map(|(_, weight)| weight).sum();
+    }
+
     /// Returns true if steps must run in due order, without random reordering.
     pub(super) fn requires_timely_delivery(&self) -> bool {
         self.rolling_restart.is_some()
@@ -292,6 +300,11 @@ impl Swarm {
             coverage.increment(Kind::Drawn(name));
         }
         Some(fault)
+    }
+
+    /// Drops the rest of a compound fault, whose preconditions another fault may have changed.
+    pub(super) fn cancel_queued_faults(&mut self) {
+        self.queued_faults.clear();
     }
 
     /// Returns true if this kind of fault is enabled.
@@ -357,7 +370,10 @@ impl Swarm {
             }
             FaultKind::PowerOffAll => {
                 let loses_sectors = self.is_enabled(FaultKind::LoseSectors);
-                let power_off = |server| match loses_sectors {
+                // From revision 3 on, a stopped server would lose synced sectors.
+                let may_damage = world.config().timing.has_extended_faults();
+                let is_safe = |server| !may_damage || world.role(server).is_some();
+                let power_off = |server| match loses_sectors && is_safe(server) {
                     true => lose_sectors(prng, server),
                     false => {
                         Fault::PowerOff { server, keep: random_crash_outcome(prng, world, server) }
@@ -541,9 +557,9 @@ mod tests {
         ("Calm", "only ends `trouble`"),
         ("Duplicate", "affects datagrams only; fuzzed ensembles use TCP"),
         ("Forge", "a Byzantine fault, and affects datagrams only"),
-        ("Myid", "a misconfiguration: an ensemble need not survive duplicate server ids"),
-        ("RestoreDisk", "revokes promises and acknowledgements, which Zab relies on"),
-        ("CopyDisk", "has no effect without `restore-disk`"),
+        ("Myid", "an operator mistake, which `Incidents` generates"),
+        ("RestoreDisk", "only safe in certain states, which `Incidents` waits for"),
+        ("CopyDisk", "has no effect without `restore-disk`, which `Incidents` generates"),
     ];
 
     #[test]

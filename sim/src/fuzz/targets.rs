@@ -36,6 +36,19 @@ fn is_not_yet_added(world: &World, sid: ServerId, node: &Node) -> bool {
         && node.membership().ensemble == given.membership(sid).ensemble
 }
 
+/// Returns the leader under which all of `servers` are serving, if there is one.
+pub(super) fn common_leader(
+    world: &World,
+    servers: impl Iterator<Item = ServerId>,
+) -> Option<ServerId> {
+    let mut leaders = servers.map(|sid| {
+        let process = world.node(sid)?.process()?;
+        process.leader().filter(|_| process.is_serving())
+    });
+    let leader = leaders.next()??;
+    leaders.all(|other| other == Some(leader)).then_some(leader)
+}
+
 /// Returns the paused servers and clients.
 pub(super) fn paused_hosts(world: &World) -> impl Iterator<Item = Host> + '_ {
     let servers = world.nodes().map(|(sid, _)| Host::Server(sid));

@@ -30,6 +30,11 @@ const SHARED_ZNODES: u64 = 3;
 /// If reconfiguration is enabled, a request is a reconfig with probability 1/N.
 const RECONFIG_ONE_IN: u64 = 12;
 
+/// During a burst of writes, a step is a write with probability 1/N.
+const BURST_ONE_IN: u64 = 3;
+/// The number of unanswered requests at which a client pauses its burst.
+const BURST_PENDING_MAX: usize = 24;
+
 /// The client workload of one run.
 #[derive(Clone, Debug)]
 pub(super) struct Workload {
@@ -97,6 +102,21 @@ impl Workload {
             2 => Some(Step::Act { client, op: Arc::new(ClientOp::Close) }),
             _ => Some(self.connect(prng, world, client)),
         }
+    }
+
+    /// Randomly returns a write, at a rate that fills batches of several sectors.
+    pub(super) fn next_write(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
+        if prng.below(BURST_ONE_IN) > 0 {
+            return None;
+        }
+        let client = ClientId(1 + prng.below(u64::from(self.clients)) as u32);
+        if world.client(client).is_none_or(|client| client.needs_session() || client.away) {
+            return Some(self.connect(prng, world, client));
+        }
+        if world.client(client).is_some_and(|client| client.pending() >= BURST_PENDING_MAX) {
+            return None;
+        }
+        Some(Step::Act { client, op: Arc::new(ClientOp::Request(self.create_permanent_znode())) })
     }
 
     /// Returns the next steps of the idle final-write clients. Each client writes through its own
@@ -204,12 +224,14 @@ fn has_written(client: &Client) -> bool {
     client.history().iter().any(|call| created_path(call).is_some())
 }
 
-/// Checks that every acknowledged create of a never-deleted znode is visible on every server.
+/// Checks that every acknowledged create of a never-deleted znode is visible on every server. Creates
+/// that a server outside the ensemble acknowledged are exempt.
 ///
 /// # Errors
 /// Returns the first missing znode.
 pub(super) fn check_no_lost_writes(world: &World) -> Result<(), Failure> {
     let calls = world.clients().flat_map(|(_, client)| client.history());
+    let calls = calls.filter(|call| !world.checker().is_foreign_call(call.id));
     let made: SortedSet<&Path> = calls.filter_map(created_path).collect();
     for path in made.into_iter().filter(|path| path.starts_with(PERMANENT_PREFIX)) {
         for (server, node) in targets::members(world) {

@@ -366,6 +366,8 @@ fn check_committed_on_quorum(shadow_state: &ShadowState, id: ServerId, report: &
         .servers()
         .filter(|(_, server)| holds(server.durable.history) || holds(server.wiped))
         .map(|(holder, _)| holder);
+    // An excluded server may have acknowledged any transaction.
+    let holding = holding.chain(shadow_state.excluded.keys().copied());
     if order != History::EMPTY && !shadow_state.is_quorum(holding.clone()) {
         let holding: Vec<ServerId> = holding.collect();
         let (last, voters) =

@@ -18,7 +18,7 @@ use crate::sim_config::Timing;
 
 /// The factor applied to all time limits, in percent. It allows for 10% clock drift in either
 /// direction, and for tick granularity.
-const SLACK_PERCENT: u64 = 130;
+pub(super) const SLACK_PERCENT: u64 = 130;
 
 /// The number of maximum notification timeouts that an undisturbed election may take. Within the
 /// first, every LOOKING server has broadcast its vote. Within the second, servers that missed the
@@ -255,7 +255,7 @@ impl LivenessChecker {
         limit_ms: u64,
         report: &mut ViolationLog,
     ) {
-        if !facts.can_lead(self.up.iter().copied()) {
+        if !facts.can_elect(self.up.iter().copied()) {
             return;
         }
         let leads = |id: &&ServerId| facts.server(**id).leading.is_some() && facts.is_serving(**id);

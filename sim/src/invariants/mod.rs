@@ -11,14 +11,18 @@
 //! `clients`, `reads` and `acl` (K: client replies), `watches` (W: notifications) and `trees` (Z16:
 //! replica state). They share the state in `shadow`, and keep any extra state themselves. `paxos`
 //! (X) has its own state and hooks. `oracle` has independent implementations of the vote order, the
-//! quorum rule and the ACL check. Properties that depend on wall-clock time are not checked.
+//! quorum rule and the ACL check. `applying` limits how long a hung disk may freeze a server, and
+//! `exclusion` decides which misconfigured servers are not checked. Properties that depend on
+//! wall-clock time are not checked.
 //!
 //! Sources: Junqueira, Reed and Serafini 2011, and Apache ZooKeeper's TLA+ specifications.
 
 mod acl;
+mod applying;
 mod broadcast;
 mod clients;
 mod election;
+mod exclusion;
 mod histories;
 mod liveness;
 mod local;
@@ -47,10 +51,13 @@ use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{Request, WatcherType};
 
 use crate::client::{Call, Outcome};
+use crate::disk::DeletedRecord;
 use crate::ids::ClientId;
+use applying::ApplyChecker;
 use broadcast::BroadcastChecker;
 use clients::ClientChecker;
 use election::ElectionChecker;
+use exclusion::ForeignReplies;
 use histories::History;
 use liveness::LivenessChecker;
 use shadow::ShadowState;
@@ -58,6 +65,7 @@ use streams::StreamChecker;
 use trees::TreeChecker;
 use watches::WatchChecker;
 
+pub(crate) use exclusion::Exclusion;
 pub use liveness::TimeLimits;
 
 #[doc(hidden)]
@@ -127,7 +135,7 @@ invariants! {
     Z14 "Transactions with the same zxid have the same content.",
     Z15 "Logs, and the proposals that a leader sends to a learner, have no gaps.",
     Z16 "A serving tree contains the adopted history, and equal histories produce equal trees.",
-    Z17 "Recovery restores all durable writes, and only data that was written.",
+    Z17 "Recovery restores exactly what was written durably, and discarded records are copied.",
     L1 "A server's acceptedEpoch is durable before it sends LEADERINFO or ACKEPOCH.",
     L2 "The epoch and its history are durable before NEWLEADER is acknowledged.",
     L3 "An epoch's history is durable before currentEpoch is set to that epoch.",
@@ -153,7 +161,7 @@ invariants! {
     K10 "The fields of a znode's stat are consistent.",
     K11 "Sequence numbers of sequential znodes increase under each parent.",
     K12 "Every server enforces the current ACLs at all times.",
-    Q1 "A leader that has lost contact with its quorum stops answering clients.",
+    Q1 "A server stops serving if it leads without a quorum or cannot apply commits.",
     W1 "A client receives a watch notification before it can see the change.",
     W2 "Watch notifications arrive in the order of the changes.",
     W3 "A watch fires once, for a change made after the watch was set.",
@@ -205,6 +213,10 @@ struct ViolationLog {
     /// True during an event of a server that is catching up on transactions from before the
     /// recording. Their order is unknown.
     lacks_history: bool,
+    /// True once a client has talked to an excluded server. Its history then mixes two ensembles.
+    has_foreign_replies: bool,
+    /// True once a server with a wrong `myid` has led the ensemble. Its commits are unknown.
+    lacks_order: bool,
 }
 
 impl ViolationLog {
@@ -236,7 +248,11 @@ impl ViolationLog {
         explanation: String,
     ) {
         let is_checked = match invariant {
+            // Z17 names a record only if it was deleted without a copy.
+            _ if self.lacks_order => invariant == Invariant::Z17 && record.is_some(),
             Invariant::Z3 | Invariant::Z4 => !self.lacks_history,
+            Invariant::W1 | Invariant::W2 | Invariant::W3 if self.has_foreign_replies => false,
+            _ if self.has_foreign_replies && invariant.is_checked_at_end() => false,
             _ => !self.is_recording || invariant.is_checked_in_recordings(),
         };
         if is_checked && self.found.iter().all(|violation| violation.invariant != invariant) {
@@ -268,7 +284,11 @@ pub struct Checker {
     trees: TreeChecker,
     watches: WatchChecker,
     liveness: LivenessChecker,
+    applying: ApplyChecker,
     paxos: paxos::PaxosChecker,
+    foreign: ForeignReplies,
+    /// True if the fault model is that of revision 3 or later.
+    has_extended_faults: bool,
     report: ViolationLog,
 }
 
@@ -284,7 +304,10 @@ impl Checker {
             trees: TreeChecker::default(),
             watches: WatchChecker::default(),
             liveness: LivenessChecker::new(limits),
+            applying: ApplyChecker::new(limits),
             paxos: paxos::PaxosChecker::default(),
+            foreign: ForeignReplies::default(),
+            has_extended_faults: false,
             report: ViolationLog::default(),
         }
     }
@@ -300,6 +323,13 @@ impl Checker {
     #[must_use]
     pub fn with_sync_quorum(mut self, sync_quorum: bool) -> Self {
         self.clients.set_sync_quorum(sync_quorum);
+        self
+    }
+
+    /// Sets whether the fault model includes hung disks and operator mistakes.
+    #[must_use]
+    pub(crate) fn with_extended_faults(mut self, has_extended_faults: bool) -> Self {
+        self.has_extended_faults = has_extended_faults;
         self
     }
 
@@ -390,13 +420,19 @@ impl Checker {
 
     /// Returns true if the servers in `up` can elect a leader without any others.
     pub fn can_lead(&self, up: &[ServerId]) -> bool {
-        self.shadow_state.can_lead(up.iter().copied())
+        self.shadow_state.can_elect(up.iter().copied())
     }
 
     /// Returns true if the server's recovery must match its recorded writes. This is false before
     /// its first start, and after its disk was tampered with.
     pub fn is_disk_trusted(&self, server: ServerId) -> bool {
         self.shadow_state.has_server(server) && self.shadow_state.server(server).known
+    }
+
+    /// Returns true if the server's disk was corrupted since it was last wiped. Recovery does not
+    /// read every file, so the damage can stop the server long after a successful start.
+    pub(crate) fn is_disk_damaged(&self, server: ServerId) -> bool {
+        self.shadow_state.has_server(server) && self.shadow_state.server(server).is_damaged
     }
 
     /// Sets the step number for violations that the following hooks report.
@@ -408,6 +444,7 @@ impl Checker {
     /// latter matters because a paused server cannot notice its timeouts.
     pub fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
         self.liveness.on_time(now, on_time_since);
+        self.applying.on_time(now, on_time_since);
     }
 
     /// Called periodically while communication between servers is disrupted.
@@ -418,12 +455,19 @@ impl Checker {
     /// Called periodically with the start of the current stable period, in which all messages
     /// arrive promptly and no server starts or stops.
     pub fn on_stable(&mut self, since: MonoTime) {
-        self.liveness.on_stable(&self.shadow_state, since, &mut self.report);
+        self.applying.check(&self.shadow_state, &mut self.report);
+        // A server with a wrong id can keep the id's owner out of the ensemble.
+        if self.shadow_state.excluded.values().all(|why| *why != Exclusion::Myid) {
+            self.liveness.on_stable(&self.shadow_state, since, &mut self.report);
+        }
     }
 
     /// Called when a server starts, with its recovered state. Any state is valid at the first
     /// start. Later it must be consistent with the writes before the crash (Z17).
     pub fn on_start(&mut self, server: ServerId, recovered: &Recovered) {
+        if self.is_excluded(server) {
+            return;
+        }
         self.liveness.on_up(server);
         let explained = self.shadow_state.start(server, recovered);
         local::check_start(&self.shadow_state, server, &mut self.report);
@@ -439,11 +483,16 @@ impl Checker {
 
     /// Called with the configuration that a server starts with.
     pub fn on_config(&mut self, server: ServerId, membership: &Membership, may_change: bool) {
-        self.shadow_state.on_config(server, membership, may_change);
+        if !self.is_excluded(server) {
+            self.shadow_state.on_config(server, membership, may_change);
+        }
     }
 
     /// Called when a running server receives the result of a `Reload`.
     pub fn on_reload(&mut self, server: ServerId, recovered: &Recovered) {
+        if self.is_excluded(server) {
+            return;
+        }
         self.shadow_state.register(server);
         let explained = self.shadow_state.reload(server, recovered);
         self.broadcast.on_recovered(
@@ -457,6 +506,9 @@ impl Checker {
 
     /// Called when a server issues a write (`Effect::Persist`).
     pub fn on_persist_issued(&mut self, server: ServerId, ticket: WriteSeq, write: &Write) {
+        if self.is_excluded(server) {
+            return;
+        }
         self.shadow_state.register(server);
         self.broadcast.before_write(&self.shadow_state, server, write, &mut self.report);
         if let Some(conflict) = self.shadow_state.issue(server, ticket, write) {
@@ -471,6 +523,9 @@ impl Checker {
 
     /// Called when a server's writes up to `through` have become durable.
     pub fn on_durable(&mut self, server: ServerId, through: WriteSeq) {
+        if self.is_excluded(server) {
+            return;
+        }
         while let Some(change) = self.shadow_state.mark_next_durable(server, through) {
             local::check_durable_change(&self.shadow_state, server, change, &mut self.report);
             self.broadcast.on_durable(&self.shadow_state, server, change, &mut self.report);
@@ -493,7 +548,19 @@ impl Checker {
     /// Called when a stopped server's disk is wiped. This is outside Zab's fault model, so the lost
     /// transactions still count as stored.
     pub fn on_wiped(&mut self, server: ServerId) {
+        let is_remedy = self.is_excluded(server) || self.is_disk_damaged(server);
+        self.shadow_state.end_exclusion(server);
         self.shadow_state.wipe(server);
+        if is_remedy && self.has_extended_faults {
+            self.shadow_state.forget_promise(server);
+        }
+    }
+
+    /// Called when a server has deleted a durable log record that no other file contains (Z17).
+    pub(crate) fn on_record_deleted(&mut self, server: ServerId, record: &DeletedRecord) {
+        let DeletedRecord { file, zxid } = record;
+        let why = format!("server {server} deleted {zxid:?} from {file} without keeping a copy");
+        self.report.violation_at(Invariant::Z17, &[server], *zxid, why);
     }
 
     /// Called when a byte on a disk is corrupted. Recovery may then find less than was durable, and
@@ -510,6 +577,9 @@ impl Checker {
 
     /// Called for each trace event of a server.
     pub fn on_event(&mut self, server: ServerId, event: &Event) {
+        if self.is_excluded(server) {
+            return self.on_excluded_event(server, event);
+        }
         self.shadow_state.register(server);
         let known = self.report.found.len();
         self.report.lacks_history =
@@ -520,6 +590,9 @@ impl Checker {
         self.elections.on_event(&self.shadow_state, server, event, &mut self.report);
         self.streams.on_event(&self.shadow_state, server, event, &mut self.report);
         self.liveness.on_event(&self.shadow_state, server, event, &mut self.report);
+        if self.has_extended_faults {
+            self.applying.on_event(&self.shadow_state, server, event);
+        }
         self.shadow_state.on_event(server, event);
         self.broadcast.after_event(&self.shadow_state, server, event, &mut self.report);
         self.report.lacks_history = false;
@@ -550,7 +623,9 @@ impl Checker {
 
     /// Called with a server's state after it has applied a transaction or started serving.
     pub fn on_state(&mut self, server: ServerId, database: &Database) {
-        self.trees.check_state(&self.shadow_state, server, database, &mut self.report);
+        if !self.is_excluded(server) {
+            self.trees.check_state(&self.shadow_state, server, database, &mut self.report);
+        }
     }
 
     /// Called when a client sends a request.
@@ -572,6 +647,10 @@ impl Checker {
 
     /// Called when a client's call returns.
     pub fn on_client_return(&mut self, client: ClientId, call: CallId, outcome: &Outcome) {
+        if self.foreign.is_receiving {
+            self.foreign.calls.insert(call);
+            return;
+        }
         self.clients.on_return(&self.shadow_state, call, outcome, &mut self.report);
         self.watches.on_return(client, call, outcome, &mut self.report);
     }

@@ -14,6 +14,7 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::types::{Epoch, Epochs, ServerId, WriteSeq, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
+use super::exclusion::Exclusion;
 use super::histories::{History, HistoryTree, LogConflict, hash_record};
 use super::oracle;
 
@@ -63,6 +64,11 @@ pub(super) struct ServerShadow {
     /// True if recovery must match the recorded writes. False before the first start, and after the
     /// disk was tampered with.
     pub(super) known: bool,
+    /// True from the corruption of the disk until it is wiped.
+    pub(super) is_damaged: bool,
+    /// True from a restricted vote until the server serves again. Recovery has discarded records
+    /// that it may have acknowledged.
+    withholds_vote: bool,
     /// The number of leadership terms so far.
     term_count: u32,
     /// The state that survives any crash.
@@ -150,6 +156,8 @@ pub(super) struct ShadowState {
     committed: Vec<History>,
     /// Every server that was ever started.
     servers: SortedMap<ServerId, ServerShadow>,
+    /// The servers whose last process was not checked. Their shadow state is stale.
+    pub(super) excluded: SortedMap<ServerId, Exclusion>,
     /// The history with which a leader began an epoch (`I_e`).
     initial: SortedMap<(ServerId, Epoch), History>,
 }
@@ -167,6 +175,7 @@ impl ShadowState {
             histories: HistoryTree::new(),
             committed: vec![History::EMPTY],
             servers: SortedMap::new(),
+            excluded: SortedMap::new(),
             initial: SortedMap::new(),
         }
     }
@@ -231,6 +240,16 @@ impl ShadowState {
         let is_match = |id: ServerId| self.is_quorum_of(id, up.clone());
         let others = self.servers.keys().copied().filter(|_| self.files_differ);
         self.is_quorum(up.clone()) && up.clone().chain(others).all(is_match)
+    }
+
+    /// Like [`ShadowState::can_lead`], but a server that withholds its vote counts only if all of
+    /// its voters are up.
+    pub(super) fn can_elect(&self, up: impl Iterator<Item = ServerId> + Clone) -> bool {
+        let votes = |id: &ServerId| {
+            !self.servers.get(id).is_some_and(|server| server.withholds_vote)
+                || self.quorums_of(*id).voters().all(|voter| up.clone().any(|up| up == voter))
+        };
+        self.can_lead(up.clone()) && self.can_lead(up.clone().filter(votes))
     }
 
     /// Records the configurations that a server starts with. `may_change` is true if
@@ -366,6 +385,9 @@ impl ShadowState {
 
     /// Records a server start. Returns false if no crash could have produced the recovered state.
     pub(super) fn start(&mut self, id: ServerId, recovered: &Recovered) -> bool {
+        if self.servers.get(&id).is_some_and(|server| server.is_damaged && !server.known) {
+            self.count_as_stored(id);
+        }
         let histories = &mut self.histories;
         let server = self.servers.entry(id).or_default();
         let last = recovered.database.last_zxid;
@@ -467,8 +489,9 @@ impl ShadowState {
     /// Records that a stopped server's disk was wiped.
     pub(super) fn wipe(&mut self, id: ServerId) {
         let votes = self.quorums.is_voter(id);
+        self.count_as_stored(id);
         let server = self.server_mut(id);
-        server.wiped = server.durable.history;
+        server.is_damaged = false;
         server.durable = DurableState::default();
         server.pending.clear();
         // No quorum depends on the promise of a non-voter.
@@ -479,9 +502,53 @@ impl ShadowState {
 
     /// Records that durable data was corrupted, so recovery may find only part of it.
     pub(super) fn damage(&mut self, id: ServerId) {
+        self.count_as_stored(id);
         let server = self.server_mut(id);
-        server.wiped = server.durable.history;
+        server.is_damaged = true;
         server.known = false;
+    }
+
+    /// Keeps counting a server's durable history as stored after its disk has lost it. The history
+    /// of an earlier loss is kept instead if it has more committed or later transactions.
+    fn count_as_stored(&mut self, id: ServerId) {
+        let ServerShadow { durable, wiped, .. } = *self.server_mut(id);
+        let rank = |history| {
+            (self.histories.len(self.committed_prefix(history)), self.histories.last(history))
+        };
+        if rank(durable.history) >= rank(wiped) {
+            self.server_mut(id).wiped = durable.history;
+        }
+    }
+
+    /// Releases a server from the promise that it lost with its disk.
+    pub(super) fn forget_promise(&mut self, id: ServerId) {
+        self.server_mut(id).promised = Epoch(0);
+    }
+
+    /// Returns true unless the server is excluded, or its disk was wiped and is still empty.
+    pub(super) fn is_intact(&self, id: ServerId) -> bool {
+        let is_erased = |server: &ServerShadow| {
+            server.durable == DurableState::default() && server.wiped != History::EMPTY
+        };
+        !self.excluded.contains_key(&id) && !self.servers.get(&id).is_some_and(is_erased)
+    }
+
+    /// Resumes checking a stopped server. Its disk is unknown until its next start.
+    pub(super) fn end_exclusion(&mut self, id: ServerId) {
+        if self.excluded.remove(&id).is_some() {
+            // The server may have acknowledged anything that the latest leader has proposed.
+            let leaders = self.servers.values().filter(|server| server.leading.is_some());
+            let proposed = leaders.map(|leader| leader.state_after_issued_writes().history);
+            let acknowledged = proposed
+                .filter(|history| self.histories.is_prefix(self.committed(), *history))
+                .max_by_key(|history| self.histories.last(*history))
+                .unwrap_or(self.committed());
+            let server = self.server_mut(id);
+            server.known = false;
+            server.adopting = None;
+            server.wiped = acknowledged;
+            server.pending.clear();
+        }
     }
 
     /// Records that a stopped server's disk was replaced.
@@ -502,6 +569,7 @@ impl ShadowState {
                 let server = self.server_mut(id);
                 server.tree = server.state_after_issued_writes().history;
             }
+            Event::VoteWithheld { .. } => self.server_mut(id).withholds_vote = true,
             Event::ConfigSeen { version } => self.apply_config(id, version.0, false),
             Event::ConfigActivated { version } => self.apply_config(id, version.0, true),
             Event::EpochProposed { epoch } => {
@@ -602,6 +670,7 @@ impl ShadowState {
     fn start_serving(&mut self, id: ServerId) {
         let server = self.server_mut(id);
         server.serving = true;
+        server.withholds_vote = false;
         server.delivered = server.tree;
     }
 

@@ -46,6 +46,9 @@ impl World {
             return;
         };
         let conn = running.next_conn();
+        if let (Host::Server(sid), Host::Client(_)) = (host, from) {
+            self.checker.on_client_accepted(sid, lane.link);
+        }
         self.net.accept(self.now, lane.link, conn);
         self.record(Some(host), EventKind::ConnectionOpened { lane, peer: from });
         if let Host::Server(sid) = host {
@@ -191,8 +194,8 @@ impl World {
             None => {}
             Some(ActiveIo::Writes { first, through, what }) => {
                 let failed = if std::mem::take(&mut node.sync_fails) {
-                    node.disk.fail_sync();
                     running.io.abandon_batch();
+                    self.fail_sync(sid);
                     Some(String::from("the sync failed"))
                 } else {
                     running.io.finish(&mut node.disk).err().map(|full| full.to_string())
@@ -330,6 +333,7 @@ impl World {
     /// Finishes a server's step: halts the process if requested, starts queued disk IO, and
     /// reschedules its timers.
     pub(super) fn finish_server_step(&mut self, sid: ServerId) {
+        self.report_deleted_record(sid);
         if self.net.is_paused(Host::Server(sid)) {
             return self.reschedule_server(sid);
         }
@@ -411,6 +415,9 @@ impl World {
         }
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| !node.is_up()) else { return };
         self.moved_bytes += node.disk.size();
+        if self.config.timing.has_extended_faults() {
+            node.disk.require_copies();
+        }
         let started = IoQueue::start(&mut node.disk, self.bugs, node.config.revision);
         let started = started.map_err(|why| why.to_string());
         let started = started.and_then(|(io, recovered)| {
@@ -426,6 +433,7 @@ impl World {
         };
         node.starts += 1;
         node.clock.restart(self.now);
+        self.checker.on_membership(sid, &membership, self.config.timing.reconfig);
         self.checker.on_start(sid, &recovered);
         self.checker.on_config(sid, &membership, self.config.timing.reconfig);
         let notes = recovered.notes.clone();
@@ -465,10 +473,12 @@ impl World {
         }
     }
 
-    /// Simulates a power failure during a sync.
+    /// Simulates a power failure during a sync, or damage to the disk of a stopped server.
     pub(super) fn lose_sectors(&mut self, sid: ServerId, mask: u32, syncs: u32) {
         self.power_off(sid);
-        let Some(node) = self.nodes.get_mut(&sid).filter(|node| node.is_up()) else { return };
+        let Some(node) = self.nodes.get_mut(&sid).filter(|node| node.is_up()) else {
+            return self.zero_sectors(sid, mask, syncs);
+        };
         let lost = node.disk.lose_sectors(mask, syncs);
         // No unsynced changes remain, so there is no prefix to keep.
         let keep = CrashOutcome::NOTHING;

@@ -53,8 +53,8 @@ pub(crate) struct Options {
     /// Inject a known bug into the servers. Can be repeated.
     #[arg(long = "bug", value_name = "NAME")]
     bugs: Vec<Bug>,
-    /// Faults to inject: all, none, or a comma-separated list of names. "all" omits sites
-    /// and durations: use all,sites,durations to add them.
+    /// Faults to inject: all, none, or a comma-separated list of names. "all" omits sites,
+    /// durations, damage-voter, hang-disk, interrupt-sync and mistakes; add them by name.
     #[arg(long, value_name = "LIST", default_value = "all")]
     faults: FaultSet,
     /// Number of worker threads.
@@ -65,7 +65,7 @@ pub(crate) struct Options {
     #[arg(long, alias = "at-least", value_name = "N", default_value_t = 0)]
     min_coverage: u64,
     /// Directory for the first failing schedule, saved as a `.zlab` file for `replay` and the lab.
-    /// The schedule is minimized first, unless it edits zoo.cfg.
+    /// The schedule is minimized first, unless it edits zoo.cfg or restores a backup.
     #[arg(long, value_name = "DIR", default_value = ".", value_parser = parse_directory)]
     out: PathBuf,
     /// Base URL of the lab, used to print a link to the failure. No request is sent to it.

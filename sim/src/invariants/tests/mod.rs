@@ -2,6 +2,7 @@
 //! ones.
 
 mod acl;
+mod applying;
 mod broadcast;
 mod clients;
 mod election;

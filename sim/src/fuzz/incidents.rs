@@ -1,0 +1,369 @@
+//! Incidents: sequences of faults that independent random faults would hardly ever produce.
+//!
+//! An incident is a list of stages, such as "stop a follower, commit some writes, damage a disk,
+//! restart two servers". Random faults continue during some incidents and pause during others.
+//! Incidents are enabled by name, need the latest revision, and use their own random numbers.
+
+mod damage;
+mod disks;
+mod mistakes;
+
+use std::collections::VecDeque;
+
+use zablab_core::config::Revision;
+use zablab_core::prng::Prng;
+use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
+
+use super::coverage::{Coverage, Kind};
+use super::{FuzzParams, targets};
+use crate::fault::{CrashOutcome, Fault, ServerSet};
+use crate::script::ast::{Given, ServerSelector};
+use crate::world::World;
+use mistakes::Mistake;
+
+/// Corrupts the synced data of a minority of the voters.
+pub(super) const DAMAGE_VOTER: Kind = Kind::Drawn("damage-voter");
+/// Stalls a disk for several times syncLimit.
+pub(super) const HANG_DISK: Kind = Kind::Drawn("hang-disk");
+/// Interrupts the sync of a large batch, by a disk error or a power failure of all servers.
+pub(super) const INTERRUPT_SYNC: Kind = Kind::Drawn("interrupt-sync");
+/// Gives servers a wrong member list, a wrong `myid` or an old backup.
+pub(super) const MISTAKES: Kind = Kind::Drawn("mistakes");
+/// All kinds of incident.
+pub(super) const INCIDENTS: [Kind; 4] = [DAMAGE_VOTER, HANG_DISK, INTERRUPT_SYNC, MISTAKES];
+
+/// Separates this generator's sequence from that of the run's main generator.
+const SEED_MASK: u64 = 0x1c1d_1c1d_1c1d_1c1d;
+/// The number of steps after which a stage stops waiting for its condition.
+const PATIENCE_STEPS: u64 = 1500;
+
+/// One stage of an incident.
+#[derive(Clone, Copy, Debug)]
+enum Stage {
+    Inject(Fault),
+    /// Pauses random faults and message reordering, or resumes them.
+    Calm(bool),
+    /// Keeps random faults from starting these servers.
+    KeepDown(ServerSet),
+    /// Heals the network, and resumes or starts every server.
+    Repair,
+    /// Lets this many steps pass.
+    Run(u64),
+    /// Waits until a leader is established.
+    AwaitLeader,
+    /// Sends writes until this many more transactions are committed.
+    Commit(usize),
+    /// Lets this many milliseconds pass without client requests.
+    Idle(u64),
+    /// Corrupts synced data on a server's disk.
+    Damage(ServerId),
+    /// Stalls the disk of a server in a random role, and adds the stages that end the stall.
+    Hang,
+    /// Sends writes until a large batch is being synced, then fails that sync.
+    FailSync,
+    /// Sends writes until most servers are syncing a large batch, then powers all servers off.
+    PowerOffAll,
+    /// Waits until the other servers have a leader, then gives these servers a short member list.
+    ShortenList {
+        servers: ServerSet,
+        names: ServerSet,
+    },
+    /// Waits until all servers have the same log, then restores this server's backup.
+    Restore(ServerId),
+}
+
+/// What an incident wants from the next step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Demand {
+    /// This fault.
+    Fault(Fault),
+    /// A high rate of writes.
+    Writes,
+    /// No client requests.
+    NoRequests,
+    /// The usual workload.
+    Nothing,
+}
+
+/// The outcome of a stage for one step.
+enum Progress {
+    /// The stage continues.
+    Waiting(Demand),
+    /// The stage is over, and these stages follow it.
+    Done(Vec<Stage>),
+}
+
+/// The kind of incident that a run repeats, with the servers that it affects.
+#[derive(Clone, Debug)]
+enum Incident {
+    DamageVoters(Vec<ServerId>),
+    HangDisk,
+    InterruptSync,
+    Mistake(Mistake),
+}
+
+/// The state of the world when the current stage began.
+#[derive(Clone, Copy, Debug, Default)]
+struct StageStart {
+    time: MonoTime,
+    committed: usize,
+}
+
+/// Generates the incidents of one run.
+#[derive(Clone, Debug)]
+pub(super) struct Incidents {
+    prng: Prng,
+    incident: Option<Incident>,
+    stages: VecDeque<Stage>,
+    start: StageStart,
+    /// The number of steps in the current stage so far.
+    waited: u64,
+    is_calm: bool,
+    kept_down: ServerSet,
+}
+
+impl Incidents {
+    /// Chooses the run's kind of incident, if any, and adapts the initial configuration to it. A
+    /// rolling restart tolerates only its own faults, so it has no incidents.
+    pub(super) fn new(
+        plan: &FuzzParams,
+        is_rolling_restart: bool,
+        given: &mut Vec<Given>,
+    ) -> Incidents {
+        let mut prng = Prng::new(plan.seed ^ SEED_MASK);
+        let enabled: Vec<Kind> =
+            INCIDENTS.into_iter().filter(|kind| plan.faults.contains(*kind)).collect();
+        let has_incident = !is_rolling_restart && prng.below(5) > 0;
+        let kind = pick(&mut prng, &enabled).filter(|_| has_incident);
+        let incident = kind.and_then(|kind| Incident::generate(kind, &mut prng, plan, given));
+        if incident.is_some() {
+            given.retain(|given| !matches!(given, Given::Revision(_)));
+            given.push(Given::Revision(Revision::LATEST));
+        }
+        Incidents {
+            prng,
+            incident,
+            stages: VecDeque::new(),
+            start: StageStart::default(),
+            waited: 0,
+            is_calm: false,
+            kept_down: ServerSet::default(),
+        }
+    }
+
+    /// Returns the faults to inject before any server starts.
+    pub(super) fn initial_faults(&self) -> Vec<Fault> {
+        match &self.incident {
+            Some(Incident::Mistake(mistake)) => mistake.initial_faults(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns true if the incident may disable a minority of the voters until an operator repairs
+    /// them. The other voters must then be able to elect a leader on their own.
+    pub(super) fn disables_voters(&self) -> bool {
+        matches!(self.incident, Some(Incident::DamageVoters(_) | Incident::Mistake(_)))
+    }
+
+    /// Returns true while an incident is unfinished.
+    pub(super) fn is_active(&self) -> bool {
+        !self.stages.is_empty()
+    }
+
+    /// Returns true while random faults are paused and steps must run in due order.
+    pub(super) fn is_calm(&self) -> bool {
+        self.is_calm
+    }
+
+    /// Returns false if a random fault would disturb the incident's restart order.
+    pub(super) fn allows(&self, fault: Fault) -> bool {
+        !matches!(fault, Fault::Start { server } if self.kept_down.contains(server))
+    }
+
+    /// Advances the current incident by one step, or begins the next incident.
+    pub(super) fn next(&mut self, world: &World, coverage: &mut Coverage) -> Demand {
+        if self.stages.is_empty() {
+            let Some(incident) = &self.incident else { return Demand::Nothing };
+            coverage.increment(incident.kind());
+            self.stages = incident.stages(&mut self.prng, world).into();
+        }
+        while let Some(stage) = self.stages.front().copied() {
+            if self.waited == 0 {
+                let committed = world.checker().committed_count();
+                self.start = StageStart { time: world.now(), committed };
+            }
+            let following = match self.run_stage(stage, world) {
+                Progress::Waiting(demand) if self.waited < PATIENCE_STEPS => {
+                    self.waited += 1;
+                    return demand;
+                }
+                Progress::Waiting(_) => Vec::new(),
+                Progress::Done(following) => following,
+            };
+            self.waited = 0;
+            self.stages.pop_front();
+            following.into_iter().rev().for_each(|stage| self.stages.push_front(stage));
+            if let Stage::Inject(fault) = stage {
+                return Demand::Fault(fault);
+            }
+        }
+        Demand::Nothing
+    }
+
+    fn run_stage(&mut self, stage: Stage, world: &World) -> Progress {
+        let wait_until = |is_done: bool, demand| match is_done {
+            true => Progress::Done(Vec::new()),
+            false => Progress::Waiting(demand),
+        };
+        let wait_for = |stages: Option<Vec<Stage>>, demand| {
+            stages.map_or(Progress::Waiting(demand), Progress::Done)
+        };
+        let prng = &mut self.prng;
+        match stage {
+            Stage::Inject(_) => Progress::Done(Vec::new()),
+            Stage::Calm(is_calm) => {
+                self.is_calm = is_calm;
+                Progress::Done(Vec::new())
+            }
+            Stage::KeepDown(servers) => {
+                self.kept_down = servers;
+                Progress::Done(Vec::new())
+            }
+            Stage::Repair => Progress::Done(repair(world)),
+            Stage::Run(steps) => wait_until(self.waited >= steps, Demand::Nothing),
+            Stage::AwaitLeader => wait_until(has_leader(world), Demand::NoRequests),
+            Stage::Commit(count) => {
+                let committed = world.checker().committed_count() - self.start.committed;
+                let demand = if has_leader(world) { Demand::Writes } else { Demand::NoRequests };
+                wait_until(committed >= count, demand)
+            }
+            Stage::Idle(ms) => {
+                wait_until(world.now() >= self.start.time.plus_ms(ms), Demand::NoRequests)
+            }
+            Stage::Damage(server) => {
+                let fault = damage::choose_damage(prng, world, server);
+                Progress::Done(fault.map(Stage::Inject).into_iter().collect())
+            }
+            Stage::Hang => Progress::Done(disks::hang(prng, world)),
+            Stage::FailSync => wait_for(disks::fail_sync(prng, world), Demand::Writes),
+            Stage::PowerOffAll => wait_for(disks::power_off_all(prng, world), Demand::Writes),
+            Stage::ShortenList { servers, names } => {
+                wait_for(mistakes::shorten_list(world, servers, names), Demand::NoRequests)
+            }
+            Stage::Restore(server) => {
+                wait_for(mistakes::restore(world, server), Demand::NoRequests)
+            }
+        }
+    }
+}
+
+impl Incident {
+    /// Returns `None` if the ensemble is too small for this kind of incident.
+    fn generate(
+        kind: Kind,
+        prng: &mut Prng,
+        plan: &FuzzParams,
+        given: &mut Vec<Given>,
+    ) -> Option<Incident> {
+        match kind {
+            HANG_DISK => return Some(Incident::HangDisk),
+            INTERRUPT_SYNC => return Some(Incident::InterruptSync),
+            _ if plan.servers < 3 => return None,
+            _ => {}
+        }
+        // The affected servers must remain a minority, so the membership is fixed and has at least
+        // three voters.
+        given.retain(|given| match given {
+            Given::Reconfig(_) | Given::SkipAcl(_) | Given::Joining(_) => false,
+            Given::Observers(_) => plan.servers > 3,
+            _ => true,
+        });
+        // The remedy is to wipe a server, which is safe only with `db.autocreate=false`.
+        given.push(Given::Autocreate(false));
+        if kind == MISTAKES {
+            return Some(Incident::Mistake(Mistake::generate(prng, plan.servers, given)));
+        }
+        given.push(initial_log(ServerSelector::All, Epoch(1)));
+        Some(Incident::DamageVoters(choose_minority(prng, voter_count(plan.servers, given))))
+    }
+
+    fn kind(&self) -> Kind {
+        match self {
+            Incident::DamageVoters(_) => DAMAGE_VOTER,
+            Incident::HangDisk => HANG_DISK,
+            Incident::InterruptSync => INTERRUPT_SYNC,
+            Incident::Mistake(_) => MISTAKES,
+        }
+    }
+
+    /// Generates one occurrence. Two of three begin with a healthy ensemble and no other faults.
+    fn stages(&self, prng: &mut Prng, world: &World) -> Vec<Stage> {
+        let mut stages = vec![Stage::Run(prng.below(500))];
+        if prng.below(3) > 0 {
+            stages.extend([Stage::Calm(true), Stage::Repair, Stage::AwaitLeader]);
+        }
+        stages.extend(match self {
+            Incident::DamageVoters(victims) => damage::stages(prng, world, victims),
+            Incident::HangDisk => vec![Stage::Commit(1), Stage::Hang],
+            Incident::InterruptSync => disks::interrupt_sync(prng, world),
+            Incident::Mistake(mistake) => mistake.stages(prng, world),
+        });
+        stages.extend([Stage::KeepDown(ServerSet::default()), Stage::Calm(false)]);
+        stages.push(Stage::Run(prng.below(300)));
+        stages
+    }
+}
+
+fn repair(world: &World) -> Vec<Stage> {
+    let resumes = targets::paused_hosts(world).map(|host| Fault::Resume { host });
+    let full = world.nodes().filter(|(_, node)| node.disk().is_limited());
+    let frees = full.map(|(server, _)| Fault::FreeDisk { server });
+    let starts = targets::restartable_servers(world).map(|server| Fault::Start { server });
+    let faults = [Fault::HealAll].into_iter().chain(resumes).chain(frees).chain(starts);
+    faults.map(Stage::Inject).collect()
+}
+
+/// Returns true if a correctly configured server is serving.
+fn has_leader(world: &World) -> bool {
+    world.nodes().any(|(sid, node)| {
+        node.process().is_some_and(|process| process.is_serving())
+            && world.checker().exclusion(sid).is_none()
+    })
+}
+
+/// Gives servers a history, without which they would not vote under `db.autocreate=false`.
+fn initial_log(at: ServerSelector, epoch: Epoch) -> Given {
+    Given::Log { at, first: Zxid::new(epoch, 1), last: Zxid::new(epoch, 1), txn: None }
+}
+
+/// Returns the number of voters. A generated configuration has at most one observer, which is last.
+fn voter_count(servers: u32, given: &[Given]) -> u32 {
+    servers - u32::from(given.iter().any(|given| matches!(given, Given::Observers(_))))
+}
+
+/// Chooses at least one of the first `voters` servers, and leaves a quorum of them.
+fn choose_minority(prng: &mut Prng, voters: u32) -> Vec<ServerId> {
+    let mut servers = shuffled(prng, (1..=i64::from(voters)).map(ServerId));
+    servers.truncate(1 + prng.below(u64::from(voters - 1) / 2) as usize);
+    servers
+}
+
+fn shuffled(prng: &mut Prng, servers: impl Iterator<Item = ServerId>) -> Vec<ServerId> {
+    let mut servers: Vec<ServerId> = servers.collect();
+    for at in (1..servers.len()).rev() {
+        servers.swap(at, prng.below(at as u64 + 1) as usize);
+    }
+    servers
+}
+
+fn pick<T: Copy>(prng: &mut Prng, items: &[T]) -> Option<T> {
+    items.get(prng.below(items.len().max(1) as u64) as usize).copied()
+}
+
+fn crash(server: ServerId) -> Stage {
+    Stage::Inject(Fault::Crash { server, keep: CrashOutcome::ALL })
+}
+
+fn start(server: ServerId) -> Stage {
+    Stage::Inject(Fault::Start { server })
+}

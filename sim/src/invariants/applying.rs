@@ -1,0 +1,72 @@
+//! Invariant Q1 for hung disks: a server stops serving when a transaction that it knows to be
+//! committed has stayed unapplied for syncLimit. Otherwise its clients would read frozen data and
+//! miss notifications without limit. Checked from revision 3 on.
+
+use std::collections::VecDeque;
+
+use zablab_core::sorted::SortedMap;
+use zablab_core::trace::Event;
+use zablab_core::types::{MonoTime, ServerId, Zxid};
+
+use super::liveness::SLACK_PERCENT;
+use super::shadow::ShadowState;
+use super::{Invariant, TimeLimits, ViolationLog};
+
+/// Tracks the transactions that each serving server has committed but not applied.
+#[derive(Clone, Debug)]
+pub(super) struct ApplyChecker {
+    /// syncLimit, plus one tick for the server's timer, plus the allowance for clock drift.
+    limit_ms: u64,
+    now: MonoTime,
+    /// The time since which no server was paused and no timer was late.
+    on_time_since: MonoTime,
+    /// The commit time of each unapplied transaction, oldest first.
+    unapplied: SortedMap<ServerId, VecDeque<(Zxid, MonoTime)>>,
+}
+
+impl ApplyChecker {
+    pub(super) fn new(limits: TimeLimits) -> ApplyChecker {
+        ApplyChecker {
+            limit_ms: (limits.sync_ticks + 1) * limits.tick_ms * SLACK_PERCENT / 100,
+            now: MonoTime(0),
+            on_time_since: MonoTime(0),
+            unapplied: SortedMap::new(),
+        }
+    }
+
+    pub(super) fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
+        (self.now, self.on_time_since) = (now, on_time_since);
+    }
+
+    pub(super) fn on_event(&mut self, shadow_state: &ShadowState, id: ServerId, event: &Event) {
+        match event {
+            Event::Committed { zxid } if shadow_state.is_serving(id) => {
+                self.unapplied.entry(id).or_default().push_back((*zxid, self.now));
+            }
+            Event::Applied { zxid, .. } => {
+                let Some(unapplied) = self.unapplied.get_mut(&id) else { return };
+                while unapplied.front().is_some_and(|(oldest, _)| oldest <= zxid) {
+                    unapplied.pop_front();
+                }
+            }
+            Event::RoleChanged { .. } => _ = self.unapplied.remove(&id),
+            _ => {}
+        }
+    }
+
+    /// Checks the oldest unapplied transaction of each server.
+    pub(super) fn check(&self, shadow_state: &ShadowState, report: &mut ViolationLog) {
+        for (id, unapplied) in &self.unapplied {
+            let Some((zxid, committed_at)) = unapplied.front().copied() else { continue };
+            let deadline = committed_at.max(self.on_time_since).plus_ms(self.limit_ms);
+            if self.now > deadline && shadow_state.is_serving(*id) {
+                let why = format!(
+                    "server {id} is still serving, although the committed transaction {zxid:?} \
+                     has been unapplied for more than {} ms",
+                    self.limit_ms
+                );
+                report.violation_at(Invariant::Q1, &[*id], zxid, why);
+            }
+        }
+    }
+}
