@@ -63,7 +63,7 @@ pub enum Event {
     /// The server left a role.
     RoleLeft { role: Role, why: RoleExitReason },
     /// The server left a role because it had waited `waited_ms` for its own disk. `limit_ms` is
-    /// syncLimit in the broadcast phase, and initLimit before. No `RoleLeft` accompanies this event.
+    /// syncLimit in the broadcast phase, and initLimit before. This event replaces `RoleLeft`.
     DiskTimedOut { role: Role, phase: Phase, waited_ms: u64, limit_ms: u64 },
     // Discovery and synchronization.
     /// The leader chose a new epoch.

@@ -153,6 +153,24 @@ impl FastElection {
         self.restriction.as_ref().is_some_and(|restriction| restriction.applies_to(vote))
     }
 
+    /// Returns whether `vote` credits this server with transactions that its recovery discarded. A
+    /// peer can still hold such a vote from before the restart.
+    fn overstates_own_history(&self, vote: &Vote) -> bool {
+        vote.leader == self.me
+            && self.may_lack_commits(&self.own)
+            && (vote.peer_epoch, vote.zxid) > (self.own.peer_epoch, self.own.zxid)
+    }
+
+    /// Returns whether a restricted vote allows the proposal to win with the support of `agree`.
+    /// A settled server's vote does not count, because it may be older than that server's log.
+    fn is_restriction_met(&self, agree: &[ServerId]) -> bool {
+        let is_looking = |sid: ServerId| {
+            self.votes.received.get(&sid).is_some_and(|ballot| ballot.state == PeerState::Looking)
+        };
+        !self.may_lack_commits(&self.votes.proposal)
+            || self.quorums.voters().all(|sid| agree.contains(&sid) && is_looking(sid))
+    }
+
     /// Returns the local quorums, followed by those of connected peers. While the servers'
     /// configurations differ, all of them determine which candidates are eligible; otherwise the
     /// best candidate might never reach a quorum.
@@ -186,7 +204,7 @@ impl FastElection {
         let mut effects = Vec::new();
         let was_withheld = self.withholds_vote();
         if let Some(restriction) = &mut self.restriction {
-            restriction.on_notification(from, ballot.state);
+            restriction.on_notification(from, &ballot);
         }
         let verdict = self.process_vote(policy, now, from, ballot, &mut effects, out);
         if was_withheld && !self.withholds_vote() && !effects.contains(&ElectionEffect::SendToAll) {
@@ -220,6 +238,7 @@ impl FastElection {
         match ballot.state {
             // A ZooKeeper server that has lost its data votes with the zxid -1 (ZOOKEEPER-261).
             PeerState::Looking if ballot.vote.zxid.to_wire() < 0 => VoteOutcome::Ignored,
+            PeerState::Looking if self.overstates_own_history(&ballot.vote) => VoteOutcome::Ignored,
             PeerState::Looking => {
                 self.process_looking_vote(policy, now, from, ballot, effects, out)
             }
@@ -281,6 +300,9 @@ impl FastElection {
         out: &mut Output<Effect>,
     ) {
         self.votes.received.clear();
+        if let Some(restriction) = &mut self.restriction {
+            restriction.on_new_round(vote.election_epoch);
+        }
         self.own.election_epoch = vote.election_epoch;
         let newer = self.compare_votes(policy, &vote, &self.own).0.is_gt();
         let best = if newer { vote } else { self.own };
@@ -296,9 +318,8 @@ impl FastElection {
         out: &mut Output<Effect>,
     ) {
         let agree = self.agreeing_voters();
-        let is_unanimous = agree.len() == self.quorums.voters().len();
         if !self.quorums.is_quorum(policy, agree.iter().copied())
-            || self.may_lack_commits(&self.votes.proposal) && !is_unanimous
+            || !self.is_restriction_met(&agree)
         {
             if self.votes.is_deciding() || !policy.asks_on_time {
                 self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
@@ -306,7 +327,7 @@ impl FastElection {
             return;
         }
         // A peer with a different configuration may know of more voters.
-        let all = is_unanimous && self.peer_quorums.is_empty();
+        let all = agree.len() == self.quorums.voters().len() && self.peer_quorums.is_empty();
         if all || !policy.waits_for_better_votes {
             // All voters agree, so no better vote can arrive.
             effects.push(ElectionEffect::Elected(self.votes.proposal));
@@ -396,7 +417,8 @@ impl FastElection {
 
     fn leader_confirms(&self, votes: &SortedMap<ServerId, PeerVote>, vote: &Vote) -> bool {
         if vote.leader == self.me {
-            return vote.election_epoch == self.round();
+            // Its former followers may not have noticed that this server restarted with less.
+            return vote.election_epoch == self.round() && !self.may_lack_commits(&self.own);
         }
         votes.get(&vote.leader).is_some_and(|ballot| ballot.state == PeerState::Leading)
     }

@@ -4,10 +4,11 @@
 //! committed transaction. It therefore accepts a candidate that lacks them only if all voters
 //! agree, because then no better history exists. See `docs/develop/decisions/0014-damaged-logs.md`.
 
+use super::PeerVote;
 use crate::quorum::Quorums;
-use crate::sorted::SortedSet;
+use crate::sorted::SortedMap;
 use crate::storage::mark::HistoryMark;
-use crate::types::ServerId;
+use crate::types::{ElectionEpoch, ServerId};
 use crate::wire::election::{PeerState, Vote};
 
 /// The restriction during one election.
@@ -15,21 +16,27 @@ use crate::wire::election::{PeerState, Vote};
 pub(super) struct RestrictedVote {
     /// The end of the history that this server had before recovery.
     discarded: HistoryMark,
-    /// The servers whose latest notification was LOOKING.
-    looking: SortedSet<ServerId>,
+    me: ServerId,
+    /// The servers whose latest notification was LOOKING, and its round.
+    looking: SortedMap<ServerId, ElectionEpoch>,
 }
 
 impl RestrictedVote {
     pub(super) fn new(me: ServerId, discarded: HistoryMark) -> RestrictedVote {
-        RestrictedVote { discarded, looking: SortedSet::from([me]) }
+        RestrictedVote { discarded, me, looking: SortedMap::new() }
     }
 
     /// Records a server's state, whether or not its notification names a candidate.
-    pub(super) fn on_notification(&mut self, from: ServerId, state: PeerState) {
-        match state {
-            PeerState::Looking => _ = self.looking.insert(from),
-            _ => self.looking.retain(|sid| *sid != from),
-        }
+    pub(super) fn on_notification(&mut self, from: ServerId, ballot: &PeerVote) {
+        match ballot.state {
+            PeerState::Looking => self.looking.insert(from, ballot.vote.election_epoch),
+            _ => self.looking.remove(&from),
+        };
+    }
+
+    /// Forgets the servers that have not entered a new round, because they may have failed.
+    pub(super) fn on_new_round(&mut self, round: ElectionEpoch) {
+        self.looking.retain(|_, seen_in| *seen_in >= round);
     }
 
     /// Returns whether the candidate's history ends before the discarded transactions do.
@@ -40,6 +47,7 @@ impl RestrictedVote {
     /// Returns whether `proposal` must not be sent yet. Until all voters take part, it would only
     /// make a peer lead with a quorum that this server then refuses to join.
     pub(super) fn withholds(&self, proposal: &Vote, quorums: &Quorums) -> bool {
-        self.applies_to(proposal) && !quorums.voters().all(|sid| self.looking.contains(&sid))
+        let takes_part = |sid| sid == self.me || self.looking.contains_key(&sid);
+        self.applies_to(proposal) && !quorums.voters().all(takes_part)
     }
 }

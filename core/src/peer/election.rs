@@ -152,6 +152,12 @@ impl Peer {
             self.adopt_newer_configs(ctx, notification);
         }
         self.record_peer_config(ctx, from, if is_foreign { &[] } else { &notification.config });
+        if is_foreign
+            && matches!(&self.role, RoleState::Looking(it) if it.proposal().leader == from)
+        {
+            // The other servers ignore votes for this candidate, so the proposal can never win.
+            self.start_election(ctx);
+        }
         // ZooKeeper reports the round -1 under a designated leader (`QuorumPeer.updateVote`).
         let round = notification.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
         let vote = Vote { election_epoch: ElectionEpoch(round), ..notification.vote };

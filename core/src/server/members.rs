@@ -249,8 +249,8 @@ impl Context<'_> {
         self.members.recorded_configs().chain(own)
     }
 
-    /// Returns whether a leader's configuration lacks a quorum of one of
-    /// [`Context::history_configs`], and reports it. Dynamic reconfiguration may replace every voter.
+    /// Returns whether a leader's static configuration lacks a quorum of one of
+    /// [`Context::history_configs`], and reports it. A dynamic one may have replaced every voter.
     pub(crate) fn refuses_leader_config(&mut self, leader: ServerId, config: &Ensemble) -> bool {
         let members = &self.members;
         let ignored = self.history_configs().find(|own| !members.has_quorum_of(config, own));

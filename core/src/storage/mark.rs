@@ -13,10 +13,7 @@ use super::names::FileId;
 use super::ops::FileOp;
 use crate::types::{Epoch, Zxid};
 
-/// The name of the file in the log directory that records a synced transaction.
-pub const DURABLE_ZXID: &str = "durableZxid";
-/// The name of the file in the data directory that records the last discarded transaction.
-pub const DISCARDED_ZXID: &str = "discardedZxid";
+pub use super::names::{DISCARDED_ZXID, DURABLE_ZXID};
 
 /// The end of a history. Marks are ordered like votes: by `currentEpoch`, then by zxid.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]

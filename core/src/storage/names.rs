@@ -6,7 +6,6 @@ use alloc::format;
 use alloc::string::String;
 
 use super::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
-use super::mark::{DISCARDED_ZXID, DURABLE_ZXID};
 use crate::config::Compression;
 use crate::config::dynamic::STATIC_FILE;
 use crate::types::Zxid;
@@ -14,6 +13,10 @@ use crate::types::Zxid;
 #[doc(hidden)]
 pub use crate::compat::storage_names::*;
 
+/// The name of the file in the log directory that records a synced transaction.
+pub const DURABLE_ZXID: &str = "durableZxid";
+/// The name of the file in the data directory that records the last discarded transaction.
+pub const DISCARDED_ZXID: &str = "discardedZxid";
 /// The name prefix of the marker file for a snapshot installation in progress.
 const SYNCING_PREFIX: &str = "syncing.";
 /// The name prefix of the marker file for a truncation in progress.

@@ -17,7 +17,7 @@ use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
 use super::error::RecoverError;
 use super::files::StorageWriter;
 use super::listing::Listing;
-use super::mark::HistoryMark;
+use super::mark::{DURABLE_ZXID, HistoryMark};
 use super::names::{FileId, FileKind, StorageDir};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
 use super::read::{ReadFile, read_to_end};
@@ -269,7 +269,9 @@ impl DataFiles {
         let mut found = DataFiles::default();
         for file in files {
             let kind = FileKind::from_name(&file.name);
-            if kind != FileKind::Other && file.folder != StorageDir::for_file_name(&file.name) {
+            // An operator who moves the logs to another directory may leave their mark behind.
+            let is_needed = kind != FileKind::Other && file.name != DURABLE_ZXID;
+            if is_needed && file.folder != StorageDir::for_file_name(&file.name) {
                 return Err(RecoverError::Misplaced { file: file.clone() });
             }
             match kind {

@@ -47,7 +47,7 @@ fn a_leader_steps_down_when_a_commit_stays_unapplied_for_sync_limit() {
     assert_eq!(server.view().role, Role::Looking);
 }
 
-/// Each second, the leader commits a transaction, and the disk completes one every `period` seconds.
+/// The leader commits a transaction each second, and the disk completes one per `period` seconds.
 fn follow_with_slow_disk(period: u32) -> Server {
     let (mut server, conn) = Server::serving_follower();
     server.disk_stalled = true;

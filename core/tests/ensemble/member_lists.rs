@@ -27,7 +27,13 @@ impl Server {
     /// Delivers a notification on a new connection from `from`.
     pub(super) fn notify(&mut self, from: i64, notification: &Notification) -> Vec<Effect> {
         let conn = self.accept(PortKind::Election);
-        self.bytes(conn, initial_message(from, &format!("host{from}")));
+        let effects = self.bytes(conn, initial_message(from, &format!("host{from}")));
+        let sent = effects.iter().map(|effect| match effect {
+            Effect::Send { message, .. } => message.size() as u64,
+            _ => 0,
+        });
+        // A link sends its next notification only once the previous one has been flushed.
+        self.handle_input(Input::Drained { conn, through: sent.sum() });
         self.bytes(conn, notification.encode())
     }
 
@@ -113,4 +119,15 @@ fn newleader_with_a_foreign_list_is_refused() {
     server.packet(conn, PacketKind::NewLeader, epoch, Some(list(&[3]).to_text().into()));
     assert!(server.has_ignored(3, &[3]));
     assert_eq!((server.view().role, server.view().epochs.current), (Role::Looking, Epoch(1)));
+}
+
+#[test]
+fn a_candidate_that_turns_out_to_be_foreign_loses_the_vote() {
+    let five = format!("{ZOO_CFG}server.4=four:2888:3888\nserver.5=five:2888:3888\n");
+    let (mut server, _) = Server::start_on(history(None), &five, 1);
+    let candidate = |server: &Server| server.view().vote.map(|vote| vote.leader.0);
+    server.hear(5, PeerState::Looking, 5, &list(&[1, 2, 3, 4, 5]));
+    assert_eq!(candidate(&server), Some(5));
+    server.hear(5, PeerState::Leading, 5, &list(&[5]));
+    assert_eq!(candidate(&server), Some(1));
 }

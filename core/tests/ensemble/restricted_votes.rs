@@ -27,6 +27,15 @@ fn vote(state: PeerState, leader: i64, zxid: Zxid) -> Notification {
     Notification::new(state, vote, Bytes::new())
 }
 
+/// Returns whether any notification among `effects` proposes a server.
+fn names_candidate(effects: &[Effect]) -> bool {
+    effects.iter().any(|effect| match effect {
+        // The candidate's id follows the frame length and the state.
+        Effect::Send { message, .. } => message.clone().into_bytes()[8..15] == [0; 7],
+        _ => false,
+    })
+}
+
 #[test]
 fn a_quorum_is_enough_only_for_a_candidate_with_the_discarded_transactions() {
     for (zxid, leader) in [(LAST, None), (Zxid(DISCARDED.0 - 1), None), (DISCARDED, Some(2))] {
@@ -48,14 +57,6 @@ fn its_own_vote_does_not_confirm_a_leader() {
 
 #[test]
 fn it_names_no_candidate_until_all_voters_take_part() {
-    let names_candidate = |effects: &[Effect]| {
-        let real = vote(PeerState::Looking, 2, LAST).encode();
-        effects.iter().any(|effect| match effect {
-            // Compare the state and the vote, between the frame length and the configuration.
-            Effect::Send { message, .. } => message.clone().into_bytes()[4..40] == real[4..40],
-            _ => false,
-        })
-    };
     let mut server = damaged();
     assert!(!names_candidate(&server.notify(2, &vote(PeerState::Looking, 2, LAST))));
     let abstention = Vote::without_candidate(ElectionEpoch(1));
@@ -64,4 +65,33 @@ fn it_names_no_candidate_until_all_voters_take_part() {
     assert_eq!(server.outcome(), None);
     server.notify(3, &vote(PeerState::Looking, 2, LAST));
     assert_eq!(server.outcome(), Some(2), "all voters agree");
+}
+
+#[test]
+fn votes_from_before_its_restart_do_not_make_it_the_leader() {
+    let stale = [
+        (PeerState::Following, Zxid::new(Epoch(0), 3)),
+        (PeerState::Following, LAST),
+        (PeerState::Looking, DISCARDED),
+    ];
+    for (state, zxid) in stale {
+        let mut server = damaged();
+        for _ in 0..2 {
+            server.notify(2, &vote(state, 1, zxid));
+            server.notify(3, &vote(state, 1, zxid));
+            assert_eq!(server.outcome(), None, "{state:?} {zxid}");
+        }
+    }
+}
+
+/// Otherwise the other servers would keep electing a server that cannot accept.
+#[test]
+fn a_new_round_waits_for_all_voters_again() {
+    let mut server = damaged();
+    let older = Zxid(LAST.0 - 1);
+    assert!(!names_candidate(&server.notify(2, &vote(PeerState::Looking, 2, older))));
+    assert!(names_candidate(&server.notify(3, &vote(PeerState::Looking, 3, older))));
+    let mut next_round = vote(PeerState::Looking, 2, older);
+    next_round.vote.election_epoch = ElectionEpoch(2);
+    assert!(!names_candidate(&server.notify(2, &next_round)));
 }

@@ -169,3 +169,12 @@ fn truncation_keeps_every_record_wherever_it_is_interrupted() {
         assert!((1..=6).all(|zxid| dir.has_record(Zxid(zxid))), "after {done}");
     }
 }
+
+#[test]
+fn a_mark_that_was_not_moved_with_the_logs_is_ignored() {
+    let dir = hundred_records();
+    let mut files = dir.list();
+    files.push(FileId { folder: StorageDir::Data, name: "durableZxid".into() });
+    let verified = recover_verified(&files, &mut dir.reader(), FilesConfig::default()).unwrap();
+    assert_eq!(verified.recovery.recovered.database.last_zxid, Zxid(100));
+}
