@@ -11,6 +11,7 @@ use crate::config::{Config, Membership, Whitelist};
 use crate::injected_bugs::InjectedBugs;
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
+use crate::request::clients::Refusal;
 use crate::server::Server;
 use crate::server::history::History;
 use crate::storage::{Recovered, RecoverySummary};
@@ -18,7 +19,7 @@ use crate::streams::Streams;
 use crate::trace::Role;
 use crate::tree::{Database, Watch};
 use crate::types::{ConnId, ElectionEpoch, MonoTime, Now, Path, ServerId, SessionId, Zxid};
-use crate::view::{ConnectionStats, ServerView, Stats, TimerKind};
+use crate::view::{ConnectionStats, LearnerView, ServerView, Stats, TimerKind};
 
 /// A ZooKeeper server as a sans-IO state machine.
 #[derive(Clone, Debug, Hash)]
@@ -115,6 +116,17 @@ impl Endpoint {
     /// Returns every watch with its session, sorted by path.
     pub fn watches(&self) -> impl Iterator<Item = (SessionId, Watch)> {
         self.server.clients.watches()
+    }
+
+    /// Returns the client connections refused since the last call, other than for a failed login.
+    /// None are collected before the first call.
+    pub fn take_refusals(&mut self) -> Vec<Refusal> {
+        self.server.clients.take_refusals()
+    }
+
+    /// Returns the connected learners, if this server is the leader.
+    pub fn learners(&self) -> Vec<LearnerView> {
+        self.peer.learners()
     }
 
     /// Resets the statistics of every client connection.

@@ -203,8 +203,8 @@ pub const SNAP_BYTES: u64 = 4 << 30;
 pub const SNAPSHOTS_KEPT_MIN: usize = 3;
 /// The number of old histories kept on disk after a leader's snapshot has replaced them.
 ///
-/// Runtime limit (disks): Replaced histories (`replaced.*`) kept on disk. The oldest one is
-/// removed.
+/// Runtime limit (disks): Histories that a leader's snapshot has replaced (`replaced.*`). The
+/// oldest one is removed; the discarded ends of logs are never removed.
 pub const REPLACED_KEPT: usize = 2;
 /// The interval between two scans for znodes to reap, in ms (`znode.container.checkIntervalMs`).
 ///

@@ -12,6 +12,7 @@ use crate::conn_map::ConnMap;
 use crate::limits::HANDSHAKE_MESSAGE_MAX;
 use crate::peer::Peer;
 use crate::process::{Effect, Output, PortKind};
+use crate::request::clients::RefusalCause;
 use crate::server::Context;
 use crate::sorted::SortedSet;
 use crate::storage::snapshot::{SnapStreamDecoder, SnapshotError};
@@ -209,6 +210,8 @@ impl Streams {
                     false => "(see jute.maxbuffer)",
                 };
                 let why = format!("{error} {limit}");
+                let FrameError::BadLength { length, max } = error;
+                ctx.clients.record_refusal(conn, RefusalCause::FrameLength { length, max });
                 ctx.milestone(Event::ClientRefused { conn, why });
                 self.disconnect(peer, ctx, conn);
                 return false;

@@ -38,16 +38,11 @@ pub struct Counters {
 }
 
 /// A summary of durations in milliseconds, like ZooKeeper's `AvgMinMaxCounter`.
-#[derive(Debug)]
-pub struct Summary {
-    count: AtomicU64,
-    sum_ms: AtomicU64,
-    min_ms: AtomicU64,
-    max_ms: AtomicU64,
-}
+#[derive(Debug, Default)]
+pub struct Summary(Mutex<SummaryValues>);
 
 /// The values of a [`Summary`] at one point in time; all zero if it has no samples.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct SummaryValues {
     /// The number of samples.
     pub count: u64,
@@ -75,10 +70,10 @@ impl Counters {
             response_last: AtomicI64::new(-1),
             response_min: AtomicI64::new(-1),
             response_max: AtomicI64::new(-1),
-            fsync: Summary::new(),
-            snapshot: Summary::new(),
-            db_init: Summary::new(),
-            election: Summary::new(),
+            fsync: Summary::default(),
+            snapshot: Summary::default(),
+            db_init: Summary::default(),
+            election: Summary::default(),
             quota_errors: Mutex::default(),
         }
     }
@@ -98,7 +93,12 @@ impl Counters {
 
     /// Returns the last, minimum and maximum client response size.
     pub fn response_sizes(&self) -> [i64; 3] {
-        [&self.response_last, &self.response_min, &self.response_max].map(|size| size.load(Relaxed))
+        let sizes = [&self.response_last, &self.response_min, &self.response_max];
+        match sizes.map(|size| size.load(Relaxed)) {
+            // The core thread may be in the middle of an update.
+            [last, min, max] if last.min(min) < 0 => [last.max(max); 3],
+            [last, min, max] => [last, min.min(last), max.max(last)],
+        }
     }
 
     /// Resets the response size statistics.
@@ -129,34 +129,19 @@ impl Counters {
 }
 
 impl Summary {
-    fn new() -> Summary {
-        Summary {
-            count: AtomicU64::new(0),
-            sum_ms: AtomicU64::new(0),
-            min_ms: AtomicU64::new(u64::MAX),
-            max_ms: AtomicU64::new(0),
-        }
-    }
-
     /// Adds a sample, truncated to whole milliseconds as in ZooKeeper.
     pub fn add(&self, elapsed: Duration) {
         let ms = u64::try_from(elapsed.as_millis()).unwrap_or(u64::MAX);
-        self.count.fetch_add(1, Relaxed);
-        self.sum_ms.fetch_add(ms, Relaxed);
-        self.min_ms.fetch_min(ms, Relaxed);
-        self.max_ms.fetch_max(ms, Relaxed);
+        let mut values = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        values.min_ms = if values.count == 0 { ms } else { values.min_ms.min(ms) };
+        values.max_ms = values.max_ms.max(ms);
+        values.sum_ms = values.sum_ms.saturating_add(ms);
+        values.count += 1;
     }
 
     /// Returns the current values of the summary.
     pub fn read(&self) -> SummaryValues {
-        let count = self.count.load(Relaxed);
-        let min_ms = if count == 0 { 0 } else { self.min_ms.load(Relaxed) };
-        SummaryValues {
-            count,
-            sum_ms: self.sum_ms.load(Relaxed),
-            min_ms,
-            max_ms: self.max_ms.load(Relaxed),
-        }
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

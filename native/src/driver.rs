@@ -2,8 +2,9 @@
 //!
 //! Inputs are processed in batches. Effects are dispatched right after the input that caused them,
 //! but socket writes and log writes are coalesced and flushed at the end of the batch. The thread
-//! never blocks on a client, and waits for the disk only in an [inline commit](inline_commit), from
-//! which a [`standby`] thread takes over if it stalls.
+//! never blocks on a client or a log line. It waits for the disk in an
+//! [inline commit](inline_commit), from which a [`standby`] thread takes over if it stalls, and
+//! when it appends to the recording of `zablab up`.
 //!
 //! Between batches, the same thread reads from its sockets, because waking another thread costs
 //! more than processing most requests.
@@ -11,6 +12,7 @@
 mod attached;
 mod client_faults;
 mod inline_commit;
+mod reporting;
 mod standby;
 
 use std::collections::BTreeMap;
@@ -23,7 +25,7 @@ use bytes::Bytes;
 use rustc_hash::FxHashMap;
 use tokio::runtime::Builder;
 use tokio::task::{AbortHandle, JoinSet, spawn_blocking, yield_now};
-use tokio::time::{Instant, Sleep, sleep};
+use tokio::time::{Instant, Sleep, sleep, timeout};
 use tracing::{Level, warn};
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
@@ -43,14 +45,16 @@ use crate::inbox::{Event, EventReceiver, Inbox};
 use crate::live::attach::Attachment;
 use crate::live::client_faults::filter::{Filter, SendVerdict};
 use crate::live::recorder::Recorder;
-use crate::logging::AuditLog;
+use crate::logging::{self, AuditLog};
 use crate::net::{Connection, ConnectionContext, FlushResult, Network};
 use crate::status::{Status, StatusQuery};
-use crate::storage::{Job, LogThread};
+use crate::storage::{FilesLock, Job, LogThread};
 use crate::systemd;
 
 /// A batch is flushed early at this many log jobs, so that disk IO overlaps with processing.
 const JOBS_MAX: usize = 128;
+/// A shutdown that waits this long for the disk logs a warning.
+const STOP_WARNING_DELAY: Duration = Duration::from_secs(2);
 /// The line that `serve --announce` prints once all ports are open.
 pub const ANNOUNCEMENT: &str = "listening";
 
@@ -58,6 +62,8 @@ pub const ANNOUNCEMENT: &str = "listening";
 pub struct Driver {
     endpoint: Endpoint,
     out: Output<Effect>,
+    /// Whether the log level includes all events.
+    is_debug: bool,
     event_logger: EventLogger,
     audit: Option<AuditLog>,
     recorder: Recorder,
@@ -111,6 +117,8 @@ enum ConnectionSlot {
         connection: Box<Connection>,
         dirty: bool,
         reported: u64,
+        /// The number of chunks received, counted only during the handshake.
+        chunks: u8,
         is_secure: bool,
         filter: Option<Box<Filter>>,
     },
@@ -130,10 +138,9 @@ impl Driver {
         let clock = Clock { started: Instant::now() };
         Driver {
             endpoint,
-            // Tracing every event adds about 10% to a write (0.6 of 7 µs), so it is enabled only at
-            // debug level. Major events are always emitted.
-            out: Output::new(tracing::enabled!(Level::DEBUG)),
-            event_logger: EventLogger::default(),
+            out: Output::new(false),
+            is_debug: tracing::enabled!(Level::DEBUG),
+            event_logger: EventLogger::new(Arc::clone(&config)),
             audit: None,
             recorder: Recorder::default(),
             now: clock.now(),
@@ -202,14 +209,17 @@ impl Driver {
     async fn serve(mut self) -> ExitReason {
         let mut batch = Vec::new();
         let mut timer = pin!(sleep(Duration::ZERO));
+        // The first call makes the core collect refusals.
+        self.endpoint.take_refusals();
         self.handle(Input::Start);
         loop {
             self.finish_batch();
             if let Some(exit_reason) = self.exit_reason.take() {
-                return self.shut_down(exit_reason);
+                return self.shut_down(exit_reason).await;
             }
             self.wait(timer.as_mut(), &mut batch).await;
             self.now = self.clock.now();
+            self.event_logger.delays.check(self.now.mono);
             self.recorder.set_time(self.now);
             for event in batch.drain(..) {
                 self.handle_event(event);
@@ -223,11 +233,12 @@ impl Driver {
         }
     }
 
-    /// Waits for events or for the core's next deadline.
+    /// Waits for events, for the core's next deadline or for the next check for delays.
     async fn wait(&mut self, mut timer: Pin<&mut Sleep>, batch: &mut Vec<Event>) {
-        let deadline = self.endpoint.deadline().map(|deadline| self.clock.instant(deadline));
-        let is_due = deadline.is_some_and(|deadline| deadline <= Instant::now());
-        if is_due || !self.dirty.is_empty() || !self.jobs.is_empty() {
+        let check = self.event_logger.delays.next_check();
+        let deadline =
+            self.clock.instant(self.endpoint.deadline().map_or(check, |it| it.min(check)));
+        if deadline <= Instant::now() || !self.dirty.is_empty() || !self.jobs.is_empty() {
             // Poll the sockets first, so that no connection is starved or times out with data
             // pending.
             yield_now().await;
@@ -235,13 +246,13 @@ impl Driver {
                 return;
             }
         }
-        if let Some(deadline) = deadline.filter(|deadline| *deadline != timer.deadline()) {
+        if deadline != timer.deadline() {
             timer.as_mut().reset(deadline);
         }
         tokio::select! {
             biased;
             () = self.events.wait(batch) => {}
-            () = timer, if deadline.is_some() => {}
+            () = timer => {}
         }
     }
 
@@ -274,6 +285,7 @@ impl Driver {
                     connection,
                     dirty: false,
                     reported: 0,
+                    chunks: 0,
                     is_secure,
                     filter: self.new_filter(port),
                 };
@@ -298,11 +310,16 @@ impl Driver {
             return;
         }
         self.is_ready = true;
-        systemd::notify_ready();
-        if self.announces {
-            // The parent process may have closed the pipe.
-            let _ = writeln!(io::stdout(), "{ANNOUNCEMENT}");
-        }
+        let announces = self.announces;
+        // Each of these steps can block.
+        spawn_blocking(move || {
+            logging::flush();
+            systemd::notify_ready();
+            if announces {
+                // The parent process may have closed the pipe.
+                let _ = writeln!(io::stdout(), "{ANNOUNCEMENT}");
+            }
+        });
     }
 
     /// Returns whether `input` should be delivered to the core. Drops inputs from connections that
@@ -336,24 +353,29 @@ impl Driver {
     fn handle(&mut self, input: Input) {
         self.recorder.input(&input);
         self.input_conn = if let Input::Bytes { conn, .. } = &input { Some(*conn) } else { None };
+        self.out.traced = self.should_trace();
+        self.event_logger.before_input(&input, &self.endpoint);
         self.endpoint.handle(self.now, input, &mut self.out);
         self.recorder.effects(&self.out.effects);
+        self.report_events();
         let mut effects = std::mem::take(&mut self.out.effects);
         for effect in effects.drain(..) {
             self.run_effect(effect);
         }
         self.out.effects = effects;
-        for event in self.out.events.drain(..) {
-            self.reporter.record_event(self.now.mono, &event);
-            self.event_logger.record(self.now.mono, &event);
-        }
     }
 
     fn run_effect(&mut self, effect: Effect) {
         match effect {
             Effect::Send { conn, message } => self.send(conn, message),
-            Effect::Persist { ticket, write } => self.jobs.push(Job::Write { ticket, write }),
-            Effect::Reload { ticket } => self.jobs.push(Job::Reload { ticket }),
+            Effect::Persist { ticket, write } => {
+                self.event_logger.delays.write_submitted(ticket, self.now.mono);
+                self.jobs.push(Job::Write { ticket, write });
+            }
+            Effect::Reload { ticket } => {
+                self.event_logger.delays.write_submitted(ticket, self.now.mono);
+                self.jobs.push(Job::Reload { ticket });
+            }
             Effect::Snapshot { state } => self.jobs.push(Job::Snapshot { state }),
             Effect::SendSnapshot { conn, state } => {
                 if let Some(ConnectionSlot::Open { connection, .. }) =
@@ -535,8 +557,8 @@ impl Driver {
             FlushResult::Complete(through) => Some(Input::Drained { conn, through }),
             FlushResult::Partial => None,
             FlushResult::Closed => Some(Input::ConnDown { conn }),
-            FlushResult::TooSlow => {
-                warn!("closing the connection to {}: it reads too slowly", connection.remote());
+            FlushResult::TooSlow { queued, limit } => {
+                self.report_slow_reader(conn, queued, limit);
                 Some(Input::ConnDown { conn })
             }
         }
@@ -546,14 +568,30 @@ impl Driver {
         self.exit_reason.get_or_insert(exit_reason);
     }
 
-    fn shut_down(mut self, exit_reason: ExitReason) -> ExitReason {
+    /// Closes all sockets, and then waits for the queued writes.
+    async fn shut_down(mut self, exit_reason: ExitReason) -> ExitReason {
         self.listeners.clear();
-        self.connections.clear();
-        self.log.finish();
-        self.standby.stop();
+        for slot in std::mem::take(&mut self.connections).into_values() {
+            if let ConnectionSlot::Opening(task) = slot {
+                task.abort();
+            }
+        }
+        // Queued events may own new connections.
+        drop(self.events);
         if let Some(audit) = self.audit {
             audit.finish(self.endpoint.audit());
         }
+        FilesLock::cancel_waits();
+        // The sockets close when their aborted tasks run, so this thread must not block.
+        let mut finished = spawn_blocking(move || self.log.finish());
+        let mut interval = STOP_WARNING_DELAY;
+        while timeout(interval, &mut finished).await.is_err() {
+            let pending = self.event_logger.delays.describe_overdue_write(self.clock.now().mono);
+            let pending = pending.unwrap_or_else(|| "the log thread is busy".into());
+            warn!("closed all connections, but cannot stop yet: {pending}");
+            interval *= 2;
+        }
+        self.standby.stop();
         exit_reason
     }
 }

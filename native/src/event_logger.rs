@@ -1,25 +1,73 @@
 //! Writes the core's events to the server log, one line per event.
 //!
 //! Major events (role, phase and history changes) are logged by default, and all others at `debug`
-//! level.
+//! level. A line about a refusal or a timeout names the other party, the limit and the values.
+
+mod clients;
+mod delays;
+mod peers;
+
+use std::net::SocketAddr;
+use std::sync::Arc;
 
 use tracing::{debug, error, info, warn};
-use zablab_core::trace::{Event, Phase};
+use zablab_core::config::ServerConfig;
+use zablab_core::endpoint::Endpoint;
+use zablab_core::process::{Input, Process};
+use zablab_core::trace::{Event, Role, RoleExitReason};
 use zablab_core::types::{MonoTime, ServerId};
+
+pub use self::clients::{log_refusal, log_slow_reader};
+pub use self::delays::OwnDelays;
+use self::peers::PeerContext;
 
 /// The interval in milliseconds during which repeated warnings are counted instead of logged.
 const REPEAT_INTERVAL_MS: u64 = 100;
 
 /// Logs core events and rate-limits repeated warnings.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct EventLogger {
+    config: Arc<ServerConfig>,
+    /// The pauses and pending writes of this server, which can explain a timeout.
+    pub delays: OwnDelays,
+    peers: PeerContext,
     quotas: RateLogger,
     packets: RateLogger,
 }
 
 impl EventLogger {
-    /// Logs an event.
-    pub fn record(&mut self, now: MonoTime, event: &Event) {
+    /// Creates the logger of a server that has not started yet.
+    pub fn new(config: Arc<ServerConfig>) -> EventLogger {
+        EventLogger {
+            delays: OwnDelays::new(config.core.sync_limit_ms(), config.data_log_dir.clone()),
+            config,
+            peers: PeerContext::default(),
+            quotas: RateLogger::default(),
+            packets: RateLogger::default(),
+        }
+    }
+
+    /// Observes an input before the core handles it.
+    pub fn before_input(&mut self, input: &Input, endpoint: &Endpoint) {
+        match input {
+            Input::Tick => return self.peers.before_tick(endpoint.learners()),
+            Input::Persisted { through: ticket } | Input::Reloaded { ticket, .. } => {
+                self.delays.write_completed(*ticket);
+            }
+            _ => {}
+        }
+        self.peers.before_other_input();
+    }
+
+    /// Logs an event. `remote` is the sender of the data that caused it, if any.
+    pub fn record(
+        &mut self,
+        now: MonoTime,
+        event: &Event,
+        endpoint: &Endpoint,
+        remote: Option<SocketAddr>,
+    ) {
+        let config = &self.config.core;
         match event {
             Event::QuotaExceeded(over) => {
                 for line in self.quotas.lines(now, over.to_string()) {
@@ -27,17 +75,50 @@ impl EventLogger {
                 }
             }
             Event::UnexpectedPacket { from, phase, why } => {
-                let from = match from.is_valid() {
-                    true => format!("server {from}"),
-                    false => String::from("an unidentified peer"),
-                };
+                let from = describe_peer(*from, remote);
                 let warning = format!("unexpected packet from {from} in phase {phase:?}: {why}");
                 for line in self.packets.lines(now, warning) {
                     warn!("{line}");
                 }
             }
+            Event::RoleLeft { role, why } => {
+                let reason = self.peers.explain_exit(*why, config, &endpoint.view());
+                log_role_exit(*role, *why, self.delays.explain_exit(now, *why, reason));
+            }
+            Event::DiskTimedOut { role, phase, waited_ms, .. } => {
+                let reason = peers::explain_disk_timeout(*phase, *waited_ms, config);
+                warn!("no longer {role:?}: {reason}; check {}", self.config.data_log_dir);
+            }
+            Event::LearnerRefused { learner, why } => {
+                let reason = self.peers.explain_rejection(*learner, *why, config, endpoint);
+                let reason = self.delays.explain_rejection(now, *why, reason);
+                warn!("disconnected {}: {reason}", describe_peer(*learner, remote));
+            }
+            Event::SessionExpired { session } => match endpoint.database().sessions.get(session) {
+                Some(ms) => info!("session {session} has expired: no heartbeat within {ms} ms"),
+                None => info!("session {session} has expired"),
+            },
             event => log_event(event),
         }
+        self.peers.observe(event);
+    }
+}
+
+fn log_role_exit(role: Role, why: RoleExitReason, reason: String) {
+    match why {
+        RoleExitReason::Synced | RoleExitReason::Reconfigured => {
+            info!("no longer {role:?}: {reason}");
+        }
+        _ => warn!("no longer {role:?}: {reason}"),
+    }
+}
+
+/// Names a peer. The port is omitted, because it is usually ephemeral.
+fn describe_peer(id: ServerId, remote: Option<SocketAddr>) -> String {
+    let name = if id.is_valid() { format!("server {id}") } else { "an unidentified peer".into() };
+    match remote {
+        Some(remote) => format!("{name} at {}", remote.ip()),
+        None => name,
     }
 }
 
@@ -90,32 +171,19 @@ fn log_event(event: &Event) {
         }
         Event::RoleChanged { role, leader: None } => info!("role: {role:?}"),
         Event::PhaseEntered { phase } => info!("phase: {phase:?}"),
-        Event::RoleLeft { role, why } => warn!("no longer {role:?}: {why:?}"),
-        Event::DiskTimedOut { role, phase, waited_ms, limit_ms } => {
-            let key = if *phase == Phase::Broadcast { "syncLimit" } else { "initLimit" };
-            warn!(
-                "no longer {role:?}: this server has waited {waited_ms} ms for its own disk \
-                 ({key} is {limit_ms} ms)"
-            );
-        }
         Event::VoteWithheld { last, discarded } => warn!(
             "this server's log ends at {last}, and recovery discarded transactions up to \
-             {discarded}: it votes for a leader that lacks them only if all voters are running"
+             {discarded} (see discardedZxid): it votes for a leader that lacks them only if all \
+             voters are running"
         ),
-        Event::PeerIgnored { peer, peer_voters, own_voters } => {
-            let list = |sids: &[ServerId]| {
-                sids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
-            };
-            warn!(
-                "not following server {peer}: its member list has the voters [{}], and no quorum \
-                 of this server's list [{}] supports it; compare the server.N lines",
-                list(peer_voters),
-                list(own_voters)
-            );
-        }
+        Event::PeerIgnored { peer, peer_voters, own_voters } => warn!(
+            "not following server {peer}: its member list has the voters {{{}}}, and no quorum of \
+             this server's list {{{}}} supports it; compare the server.N lines",
+            peers::list(peer_voters),
+            peers::list(own_voters)
+        ),
         Event::EpochProposed { epoch } => info!("proposed new epoch {epoch}"),
         Event::Established { epoch } => info!("established leadership in epoch {epoch}"),
-        Event::LearnerRefused { learner, why } => warn!("refused learner {learner}: {why:?}"),
         Event::SyncChosen { learner, peer_last, mode, to, entries } => info!(
             "syncing server {learner} from {peer_last} to {to} using {mode:?} ({entries} entries)"
         ),
@@ -129,18 +197,15 @@ fn log_event(event: &Event) {
         Event::LeaderDesignated { leader } => {
             info!("designated server {leader} as the next leader")
         }
-        // A separate call site has its own rate limit, so other refusals cannot suppress these
-        // lines.
+        // Other refusals go through `log_refusal`, so they cannot use up this line's rate limit.
         Event::ClientRefused { conn, why } if event.is_failed_login() => {
             warn!("refused client connection {conn}: {why}");
         }
-        Event::ClientRefused { conn, why } => info!("refused client connection {conn}: {why}"),
         Event::ReadOnlyBegan => warn!("no leader: serving reads to read-only clients"),
         Event::ReadOnlyEnded => info!("leaving read-only mode and disconnecting its clients"),
         Event::LocalSessionEnded { session, expired: true } => {
             info!("local session {session} has expired");
         }
-        Event::SessionExpired { session } => info!("session {session} has expired"),
         Event::Halted { why } => error!("{why}"),
         other => debug!("{other:?}"),
     }

@@ -16,6 +16,7 @@ mod driver;
 mod dump;
 mod event_logger;
 mod failure;
+mod file_system;
 mod in_use;
 mod inbox;
 mod live;
@@ -33,7 +34,6 @@ mod testing;
 mod text;
 mod version;
 
-use std::io::{self, Write};
 use std::process::ExitCode;
 
 use clap::Parser;
@@ -45,23 +45,22 @@ static ALLOCATOR: MiMalloc = MiMalloc;
 
 fn main() -> ExitCode {
     let cli = cli::Cli::parse();
-    if let Err(error) = logging::init(cli.log, cli.log_file()) {
+    if !cli.is_server() {
+        logging::init_for_tool(cli.log);
+    } else if let Err(error) = logging::init_for_server(cli.log, cli.log_file()) {
         eprintln!("zablab: cannot write the log: {error}");
         return ExitCode::FAILURE;
     }
     let has_log_file = cli.log_file().is_some();
-    match cli::run(cli) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(failure) => {
-            if !failure.message.is_empty() {
-                if has_log_file {
-                    // Standard error may point to a rotated log file by now.
-                    tracing::error!("{}", failure.message);
-                }
-                // On a full disk `eprintln!` would panic, and change the exit code.
-                let _ = writeln!(io::stderr(), "zablab: {}", failure.message);
-            }
-            ExitCode::from(failure.code)
-        }
+    let result = cli::run(cli);
+    let message = result.as_ref().err().map(|it| &it.message).filter(|it| !it.is_empty());
+    if let Some(message) = message.filter(|_| has_log_file) {
+        // Standard error may point to a rotated log file by now.
+        tracing::error!("{message}");
     }
+    logging::flush();
+    if let Some(message) = message {
+        logging::print_last_line(format!("zablab: {message}"));
+    }
+    result.map_or_else(|failure| ExitCode::from(failure.code), |()| ExitCode::SUCCESS)
 }

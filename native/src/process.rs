@@ -35,6 +35,24 @@ impl Process {
         entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok().map(Process))
     }
 
+    /// Returns the process that holds a `flock` on `file`.
+    pub fn holding_lock(file: &fs::File) -> Option<Process> {
+        // Only the inode is compared, because btrfs and overlayfs report another device here.
+        let inode = format!(":{}", file.metadata().ok()?.ino());
+        let holder = |line: &str| match line.split_whitespace().collect::<Vec<_>>()[..] {
+            [_, "FLOCK", _, _, pid, id, ..] if id.ends_with(&inode) => pid.parse().ok(),
+            _ => None,
+        };
+        let locks = fs::read_to_string("/proc/locks").ok()?;
+        locks.lines().filter_map(holder).find(|pid| *pid != 0).map(Process)
+    }
+
+    /// Returns whether `/proc` confirms that the process has `path` open for writing.
+    pub fn writes_to(self, path: &Path) -> bool {
+        let files = Vec::from_iter(path.canonicalize());
+        self.find_open_for_writing(&files).is_ok_and(|found| found.is_some())
+    }
+
     /// Returns whether `/proc` confirms that this process does not exist.
     pub fn is_absent(self) -> bool {
         Path::new("/proc/self").exists() && !self.entry("stat").exists()

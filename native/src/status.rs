@@ -126,12 +126,13 @@ impl Status {
         self.view.clients.iter().map(|client| client.outstanding).sum()
     }
 
-    /// Returns the minimum, average and maximum request latency in milliseconds.
+    /// Returns the minimum, average and maximum request latency in milliseconds. The minimum is
+    /// rounded down and the maximum up, so that the exact average lies between them.
     pub fn latency(&self) -> (u64, Mean, u64) {
         let stats = &self.view.stats;
         let mean =
             Mean::from_sum_and_count(stats.latency_total_us, stats.requests.saturating_mul(1000));
-        (stats.latency_min_us / 1000, mean, stats.latency_max_us / 1000)
+        (stats.latency_min_us / 1000, mean, stats.latency_max_us.div_ceil(1000))
     }
 
     /// Returns the synced learners that have the given role.
@@ -194,6 +195,13 @@ impl Details {
         let total = self.watches.iter().map(|(_, sessions)| sessions.len()).sum();
         (self.watches_by_session().len(), self.watches.len(), total)
     }
+}
+
+/// Returns the minimum, average and maximum latency of a connection in whole milliseconds. The
+/// bounds are rounded as in [`Status::latency`].
+pub fn connection_latency(times: &ConnectionStats) -> (u64, u64, u64) {
+    let mean_us = times.total_us.checked_div(times.replies).unwrap_or(0);
+    (times.min_us / 1000, mean_us / 1000, times.max_us.div_ceil(1000))
 }
 
 /// Groups the values by key.

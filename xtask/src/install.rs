@@ -37,6 +37,15 @@ pub fn install_curl() -> Result {
     }
 }
 
+/// Installs strace, which injects disk faults. Without it, the tests that need it are skipped.
+pub fn install_strace() {
+    if !succeeds(Command::new("strace").arg("--version"))
+        && let Err(advice) = apt_install(&["strace"], "strace")
+    {
+        eprintln!("skipping the disk fault tests: {advice}");
+    }
+}
+
 /// Installs Chromium and a Chinese font, unless `CHROMIUM` names another browser.
 pub fn install_chromium() -> Result {
     if std::env::var_os("CHROMIUM").is_some() || all_exist(&[page::CHROMIUM, CJK_FONT]) {

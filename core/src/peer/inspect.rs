@@ -189,7 +189,7 @@ impl Peer {
         Some(PendingQuorumView { what, counted, need })
     }
 
-    fn learners(&self) -> Vec<LearnerView> {
+    pub(crate) fn learners(&self) -> Vec<LearnerView> {
         match &self.role {
             RoleState::Leading(leader) => leader.learner_views(),
             _ => Vec::new(),

@@ -12,6 +12,7 @@ mod bugs;
 mod handshake;
 mod inspect;
 mod local;
+mod refusals;
 
 use alloc::collections::VecDeque;
 use alloc::string::String;
@@ -23,6 +24,7 @@ use core::iter;
 use self::auth::NonceGenerator;
 use self::backpressure::Backpressure;
 use self::handshake::refuse;
+pub use self::refusals::{Refusal, RefusalCause};
 use crate::config::{AuthConfig, Config, FeatureFlags, Membership, SessionConfig};
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Output};
@@ -127,6 +129,8 @@ pub struct Clients {
     throttled: bool,
     /// The most recently allocated session id, if any.
     last_session: Option<SessionId>,
+    /// The refusals that the driver has not taken yet, or `None` if it does not take them.
+    refusals: Option<Vec<Refusal>>,
     #[cfg(feature = "audit")]
     pub(crate) audit: super::audit::Audit,
 }
@@ -229,6 +233,7 @@ impl Clients {
             outstanding_bytes: 0,
             throttled: false,
             last_session: None,
+            refusals: None,
             #[cfg(feature = "audit")]
             audit: super::audit::Audit::default(),
         }
@@ -292,6 +297,7 @@ impl Clients {
         let address = remote_host(&remote);
         let same = self.by_address.get(address).copied().unwrap_or(0);
         if self.max_per_address > 0 && same >= self.max_per_address {
+            self.record_refusal(conn, RefusalCause::TooManyConnections);
             refuse(conn, "too many connections from this address", out);
             return;
         }
@@ -383,6 +389,7 @@ impl Clients {
         // On SessionMoved, close the old connection without replying.
         if applied.error == ErrorCode::SessionMoved.to_wire() {
             if asked.is_some() {
+                self.record_refusal(conn, RefusalCause::SessionMoved);
                 self.disconnect(conn, ctx.out);
             }
             return;
@@ -423,6 +430,7 @@ impl Clients {
         let mut upstream = Vec::with_capacity(2);
         upstream.extend(self.touch(ctx.now.mono, params));
         let Ok((RequestHeader { xid, op }, body)) = RequestHeader::decode(frame) else {
+            self.record_refusal(conn, RefusalCause::Malformed);
             self.disconnect(conn, ctx.out);
             return upstream;
         };
@@ -439,6 +447,7 @@ impl Clients {
                 let code = ErrorCode::Unimplemented.to_wire();
                 let reply = reply_message(xid, NO_ZXID, code, &Response::Empty);
                 self.send(ctx, conn, reply);
+                self.record_refusal(conn, RefusalCause::UnknownOperation(op));
                 self.disconnect(conn, ctx.out);
                 return upstream;
             }

@@ -16,6 +16,8 @@ use crate::live::HOST;
 const QUORUM_PORT_OFFSET: u16 = 1000;
 /// The offset of a server's election port from its client port.
 const ELECTION_PORT_OFFSET: u16 = 2000;
+/// The name of a server's directory, without its id.
+const DIR_PREFIX: &str = "server-";
 /// The accepted values of `--tick-time`, in milliseconds.
 const TICK_TIMES_MS: RangeInclusive<u32> = 10..=600_000;
 
@@ -143,11 +145,16 @@ fn members(args: &UpArgs, data: &Path) -> Result<Vec<Member>, String> {
             client_port,
             quorum_port: client_port + QUORUM_PORT_OFFSET,
             election_port: client_port + ELECTION_PORT_OFFSET,
-            dir: data.join(format!("server-{id}")),
+            dir: data.join(format!("{DIR_PREFIX}{id}")),
             tick_ms: args.tick_time,
         }
     };
     Ok((1..=count).map(member).collect())
+}
+
+/// Returns the id of the server whose directory has this name.
+pub fn server_id(dir_name: &str) -> Option<u16> {
+    dir_name.strip_prefix(DIR_PREFIX)?.parse().ok()
 }
 
 /// Writes every server's `zoo.cfg` and `myid`, and keeps existing data.
@@ -203,7 +210,7 @@ fn zoo_cfg(member: &Member, members: &[Member]) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use clap::{Args, Command, FromArgMatches};
     use zablab_core::config::{PeerRole, ServerConfig};
     use zablab_core::types::ServerId;
@@ -211,7 +218,7 @@ mod tests {
     use super::*;
     use crate::testing::TempDir;
 
-    fn members(
+    pub fn members(
         servers: u16,
         observers: u16,
         client_port: u16,

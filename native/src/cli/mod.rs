@@ -9,6 +9,7 @@ mod serve;
 mod temporary;
 mod test_command;
 mod up;
+mod voters;
 
 use std::ffi::OsString;
 use std::io::{self, Write};
@@ -125,7 +126,7 @@ impl ConfigArgs {
 /// Arguments of `up`.
 #[derive(Debug, Args)]
 pub struct UpArgs {
-    /// Number of voting servers.
+    /// Number of voting servers. It cannot be changed for existing data.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=99))]
     pub servers: u16,
     /// Number of observers; their ids follow those of the voters.
@@ -211,6 +212,11 @@ pub struct ClientArgs {
 }
 
 impl Cli {
+    /// Returns whether the command runs a server in this process.
+    pub fn is_server(&self) -> bool {
+        matches!(self.command, Command::Serve(_))
+    }
+
     /// Returns the path of the log file, or `None` to log to standard error.
     pub fn log_file(&self) -> Option<&Path> {
         match &self.command {
@@ -228,6 +234,8 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
     match cli.command {
         Command::Serve(args) => serve::serve(&args.config.path()?, &args).inspect_err(|failure| {
             if args.announce_failure {
+                // `start` refers its user to the log.
+                crate::logging::flush();
                 // The write fails if `start` has already exited after a successful startup.
                 let _ = writeln!(io::stdout(), "{}", failure.message);
             }

@@ -17,7 +17,7 @@ use zablab_core::config::{HostPort, LISTEN_BACKLOG};
 
 use super::interrupt::Interrupt;
 use super::layout::{self, Layout, Member};
-use super::{UpArgs, test_command};
+use super::{UpArgs, test_command, voters};
 use crate::admin::page::{self, Page};
 use crate::admin::{client, http};
 use crate::failure::Failure;
@@ -35,8 +35,8 @@ const START_TIMEOUT: Duration = Duration::from_secs(60);
 /// Runs an ensemble until it is interrupted, or until the command in `args` has ended.
 ///
 /// # Errors
-/// The arguments are invalid, a port or data directory is in use, or a server does not start.
-/// A command that fails passes on its exit code.
+/// The arguments are invalid, a port or data directory is in use, the data belongs to other voters,
+/// or a server does not start. A command that fails passes on its exit code.
 pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
     test_command::check_arguments(args).map_err(Failure::config)?;
     let layout = Layout::new(args)?;
@@ -50,6 +50,7 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
         records: !args.no_record,
     };
     members.iter().try_for_each(require_unused)?;
+    voters::require_unchanged(&layout.data, members)?;
     files::require_replaceable(&layout.data)?;
     // Suppress the message about the raised file limit, which is meant for server logs.
     with_default(NoSubscriber::new(), descriptors::raise_limit);

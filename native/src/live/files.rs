@@ -1,6 +1,6 @@
 //! The files through which servers and `zablab fault` find a running `zablab up`.
 
-use std::fs::{self, File, OpenOptions, TryLockError};
+use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
@@ -15,6 +15,8 @@ use super::protocol::encode;
 use super::recorder::Recording;
 use crate::admin::secret_files::{ATTACH_FILE, CONTROL_FILE, RECORDING_FILE};
 use crate::failure::Failure;
+use crate::file_system::{LockOutcome, probe_lock, try_lock};
+use crate::process::Process;
 
 /// The version of [`ControlInfo`].
 pub const CONTROL_VERSION: u32 = 1;
@@ -126,7 +128,11 @@ impl AttachInfo {
         path.symlink_metadata().ok()?;
         let ignore = |error: &io::Error| warn!("ignoring {}: {error}", path.display());
         let file = open_owned(&path).inspect_err(ignore).ok()?;
-        let is_locked = matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock));
+        let is_locked = match probe_lock(&file).ok()? {
+            LockOutcome::Acquired => false,
+            LockOutcome::Busy => true,
+            LockOutcome::Unsupported => Process::all().any(|process| process.writes_to(&path)),
+        };
         serde_json::from_reader(is_locked.then(|| io::BufReader::new(file))?).ok()
     }
 }
@@ -145,7 +151,10 @@ impl PrivateFile {
             let mut file =
                 OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
             file.write_all(text.as_bytes())?;
-            file.lock()?;
+            if try_lock(&file, path)? == LockOutcome::Busy {
+                // A starting server is probing the lock.
+                file.lock()?;
+            }
             Ok(file)
         };
         let failed = |error| Failure::general(format!("cannot write {}: {error}", path.display()));

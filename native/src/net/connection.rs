@@ -55,8 +55,8 @@ pub enum FlushResult {
     Complete(u64),
     /// The writer task holds the remaining data and will report its progress.
     Partial,
-    /// The queued data exceeds the connection's limit.
-    TooSlow,
+    /// The queued data exceeds the connection's limit. Both are in bytes.
+    TooSlow { queued: u64, limit: u64 },
     /// The connection is closed.
     Closed,
 }
@@ -89,6 +89,7 @@ impl Connection {
         let is_client = port == PortKind::Client;
         let reader = Reader {
             conn,
+            remote,
             stream: Arc::clone(&stream),
             may_read,
             inbox: inbox.clone(),
@@ -164,7 +165,8 @@ impl Connection {
             PortKind::Client => CLIENT_QUEUE_BYTES_MAX,
             PortKind::Quorum | PortKind::Election => LEARNER_QUEUE_BYTES_MAX,
         };
-        if self.queued - drained > limit { FlushResult::TooSlow } else { FlushResult::Partial }
+        let queued = self.queued - drained;
+        if queued > limit { FlushResult::TooSlow { queued, limit } } else { FlushResult::Partial }
     }
 
     /// Records that the core has identified the peer.
@@ -369,11 +371,11 @@ mod tests {
         for _ in 0..2 * (CLIENT_QUEUE_BYTES_MAX >> 20) {
             ours.send(piece.clone());
             flushed = ours.flush();
-            if flushed == FlushResult::TooSlow {
+            if matches!(flushed, FlushResult::TooSlow { .. }) {
                 break;
             }
         }
-        assert_eq!(flushed, FlushResult::TooSlow);
+        assert!(matches!(flushed, FlushResult::TooSlow { .. }), "{flushed:?}");
         drop(theirs);
     }
 }

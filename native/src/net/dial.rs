@@ -9,15 +9,15 @@ use socket2::SockRef;
 use tokio::net::{TcpSocket, TcpStream};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
-use tracing::{debug, warn};
+use tracing::warn;
 use zablab_core::config::{HostPort, Login};
 use zablab_core::limits::ELECTION_CONNECT_MS;
 use zablab_core::process::{Input, PortKind};
-use zablab_core::types::ConnId;
+use zablab_core::types::{ConnId, ServerId};
 use zablab_core::wire::election::InitialMessage;
 
 use super::port::resolve;
-use super::{Connector, HANDSHAKE_TIMEOUT, Stream, sasl};
+use super::{Connector, HANDSHAKE_TIMEOUT, Stream, handshake_timed_out, sasl};
 use crate::inbox::{Event, Inbox};
 
 /// The retry delays in milliseconds for a refused quorum connection. The leader and its followers
@@ -30,6 +30,8 @@ const CONNECTION_ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 #[derive(Debug)]
 pub struct Dialer {
     pub(super) port: PortKind,
+    /// The id of the target server, for the log.
+    pub(super) server: Option<ServerId>,
     /// All addresses of the target server.
     pub(super) addrs: Vec<HostPort>,
     /// How long to wait for one address before also trying the next.
@@ -70,10 +72,16 @@ impl Dialer {
         if let Some((addr, socket, remote)) = self.connect_any().await {
             match self.handshake(socket, &addr.host).await {
                 Ok(stream) => return inbox.send(Event::Connected { conn, port, stream, remote }),
-                Err(error) => warn!("the handshake with {addr} ({port:?} port) failed: {error}"),
+                Err(error) => warn!("the handshake with {} failed: {error}", self.target(&addr)),
             }
         }
         inbox.send(Event::Input(Input::ConnDown { conn }));
+    }
+
+    /// Names the port at `addr` for the log.
+    fn target(&self, addr: &HostPort) -> String {
+        let server = self.server.map(|id| format!("server {id} at ")).unwrap_or_default();
+        format!("{server}{addr} ({:?} port)", self.port)
     }
 
     /// Connects to the first address that accepts. The attempts overlap, because an unreachable
@@ -81,7 +89,8 @@ impl Dialer {
     async fn connect_any(&self) -> Option<Connected> {
         let mut attempts = JoinSet::new();
         for addr in &self.addrs {
-            attempts.spawn(try_connect(addr.clone(), self.port, self.observer.clone()));
+            let (target, observer) = (self.target(addr), self.observer.clone());
+            attempts.spawn(try_connect(addr.clone(), target, self.port, observer));
             if let Ok(Some(Ok(Some(answer)))) =
                 timeout(self.attempt_delay, attempts.join_next()).await
             {
@@ -106,21 +115,24 @@ impl Dialer {
             HANDSHAKE_TIMEOUT,
             sasl::authenticate_outgoing(stream, login, self.initial_message.as_ref()),
         )
-        .await?
+        .await
+        .map_err(|_| handshake_timed_out())?
     }
 }
 
 async fn try_connect(
     addr: HostPort,
+    target: String,
     port: PortKind,
     observer: Option<BindObserver>,
 ) -> Option<Connected> {
     let opening = open_with_retries(&addr, port, observer.as_ref());
     let opened = timeout(Duration::from_millis(ELECTION_CONNECT_MS), opening).await;
-    match opened.unwrap_or_else(|elapsed| Err(elapsed.into())) {
+    let timed_out = |_| Err(io::Error::other(format!("no answer within {ELECTION_CONNECT_MS} ms")));
+    match opened.unwrap_or_else(timed_out) {
         Ok((socket, remote)) => Some((addr, socket, remote)),
         Err(error) => {
-            debug!("cannot connect to {addr} ({port:?} port): {error}");
+            warn!("cannot connect to {target}: {error}");
             None
         }
     }

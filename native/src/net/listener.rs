@@ -18,8 +18,8 @@ use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 
 use super::{
-    ACCEPT_RETRY_DELAY, AcceptMode, BIND_RETRY_DELAY, BoundPort, ConnectionLimiter,
-    HANDSHAKE_TIMEOUT, Permit, Stream, bind, sasl,
+    ACCEPT_RETRY_DELAY, AcceptMode, BIND_RETRY_DELAY, BoundPort, ConnectionLimiter, EVICTED,
+    HANDSHAKE_TIMEOUT, Permit, Stream, bind, handshake_timed_out, sasl,
 };
 use crate::inbox::{Event, Inbox};
 
@@ -34,8 +34,8 @@ pub struct Listener {
     pub(super) retry_s: Option<u32>,
     pub(super) backlog: i32,
     pub(super) keep_alive: bool,
-    /// One permit per connection, if this port has its own connection limit.
-    pub(super) limit: Option<Arc<Semaphore>>,
+    /// One permit per connection, if this port has its own connection limit, and that limit.
+    pub(super) limit: Option<(Arc<Semaphore>, u32)>,
     pub(super) accept_mode: AcceptMode,
     pub(super) auth: Option<Arc<QuorumAuth>>,
     /// The process-wide connection limits.
@@ -114,7 +114,7 @@ impl Listener {
                     self.limiter.wait_for_evictions(self.port).await;
                     match self.admit(&socket, remote) {
                         Ok(place) => self.handle_connection(socket, remote, place, &inbox),
-                        Err(error) => info!("refused connection from {remote}: {error}"),
+                        Err(error) => warn!("refused connection from {remote} to {addr}: {error}"),
                     }
                 }
                 Err(error) => {
@@ -128,8 +128,11 @@ impl Listener {
     fn admit(&self, socket: &TcpStream, remote: SocketAddr) -> io::Result<Permit> {
         socket.set_nodelay(true)?;
         SockRef::from(socket).set_keepalive(self.keep_alive)?;
-        let permit = self.limit.clone().map(Semaphore::try_acquire_owned).transpose();
-        let permit = permit.map_err(|_| io::Error::other("the port has reached maxCnxns"))?;
+        let acquire = |(permits, max): (Arc<Semaphore>, u32)| {
+            let full = |_| io::Error::other(format!("the port has reached maxCnxns={max}"));
+            permits.try_acquire_owned().map_err(full)
+        };
+        let permit = self.limit.clone().map(acquire).transpose()?;
         let place = self.limiter.admit(self.port, remote.ip());
         let full = || io::Error::other("out of file descriptors (see ulimit -n)");
         Ok(place.ok_or_else(full)?.with_port_permit(permit))
@@ -148,12 +151,14 @@ impl Listener {
         }
         let (listener, inbox) = (Arc::clone(self), to.clone());
         self.handshake_runtime.spawn(async move {
+            let deadline = Instant::now() + HANDSHAKE_TIMEOUT;
             let let_in = tokio::select! {
                 biased;
                 let_in = listener.handshake(socket, remote) => let_in,
-                () = place.expired(Instant::now() + HANDSHAKE_TIMEOUT) => {
-                    Err(io::Error::new(io::ErrorKind::TimedOut, "handshake timed out"))
-                }
+                () = place.expired(deadline) => Err(match Instant::now() < deadline {
+                    true => io::Error::other(EVICTED),
+                    false => handshake_timed_out(),
+                }),
             };
             match let_in {
                 Ok(stream) => {
@@ -164,8 +169,12 @@ impl Listener {
                     let line = format!("refused connection from {remote}: {error} ({port:?} port)");
                     if error.kind() == io::ErrorKind::PermissionDenied {
                         warn!("{line}");
-                    } else {
+                    } else if error.kind() == io::ErrorKind::UnexpectedEof {
+                        // Health checks connect and close without a handshake.
                         info!("{line}");
+                    } else {
+                        // A separate call site, so that scanners cannot hide failed logins.
+                        warn!("{line}");
                     }
                 }
             }

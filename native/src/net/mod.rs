@@ -31,10 +31,13 @@ pub use tls::{
     AcceptMode, Acceptor, ClientFiles, Connector, require_valid_dates, verify_client_chain,
 };
 
+use std::io;
 use std::time::Duration;
 
 /// The maximum number of bytes per read.
 pub const READ_CHUNK_MAX: usize = 128 * 1024;
+/// The reason for evicting an unidentified connection.
+const EVICTED: &str = "too many connections have not completed their handshake (see ulimit -n)";
 /// The delay between attempts to bind a port.
 const BIND_RETRY_DELAY: Duration = Duration::from_millis(200);
 /// The handshake timeout; equal to Netty's default.
@@ -58,3 +61,9 @@ const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to read and discard data after closing the write side. Closing a socket with unread
 /// data sends a reset, which can make the peer lose the last reply.
 const LINGER_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// Returns the error for a handshake that exceeds [`HANDSHAKE_TIMEOUT`].
+fn handshake_timed_out() -> io::Error {
+    let seconds = HANDSHAKE_TIMEOUT.as_secs();
+    io::Error::new(io::ErrorKind::TimedOut, format!("handshake timed out after {seconds} s"))
+}

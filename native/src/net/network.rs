@@ -96,8 +96,13 @@ impl Network {
     pub fn dialer(&self, port: PortKind, addr: HostPort, members: &Membership) -> Dialer {
         let ensembles = members.ensemble.iter().chain(&members.next);
         let own_entry = members.own.as_ref().filter(|_| port == PortKind::Election);
+        let mut entries = ensembles.clone().flat_map(|ensemble| ensemble.servers.iter());
+        let has_addr = |entry: &ServerEntry| {
+            entry.quorum_addrs().chain(entry.election_addrs()).any(|it| *it == addr)
+        };
         Dialer {
             port,
+            server: entries.find(|(_, entry)| has_addr(entry)).map(|(id, _)| *id),
             addrs: all_addrs(ensembles.flat_map(|ensemble| ensemble.servers.values()), addr),
             attempt_delay: Duration::from_millis(self.sockets.head_start_ms.into()),
             keep_alive: self.sockets.server_keep_alive,
@@ -115,7 +120,7 @@ impl Network {
             retry_s: Some(BIND_RETRY_S),
             backlog: self.sockets.client_backlog,
             keep_alive: self.sockets.client_keep_alive,
-            limit: self.sockets.max_cnxns.map(|max| Arc::new(Semaphore::new(max as usize))),
+            limit: self.sockets.max_cnxns.map(|max| (Arc::new(Semaphore::new(max as usize)), max)),
             accept_mode,
             auth: None,
             limiter: Arc::clone(&self.limiter),

@@ -3,17 +3,18 @@
 use std::cell::RefCell;
 use std::future::pending;
 use std::io;
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
 use tokio::sync::watch;
 use tokio::time::Instant;
-use tracing::debug;
+use tracing::{debug, info};
 use zablab_core::process::Input;
 use zablab_core::types::ConnId;
 
-use super::{IDENTIFY_TIMEOUT_FACTOR, READ_CHUNK_MAX, Stream};
+use super::{EVICTED, IDENTIFY_TIMEOUT_FACTOR, READ_CHUNK_MAX, Stream};
 use crate::counters::Counters;
 use crate::inbox::{Event, Inbox};
 
@@ -25,6 +26,7 @@ thread_local! {
 
 pub struct Reader {
     pub conn: ConnId,
+    pub remote: SocketAddr,
     pub stream: Arc<Stream>,
     pub may_read: watch::Receiver<bool>,
     pub inbox: Inbox,
@@ -56,6 +58,7 @@ impl Reader {
                 ready = self.stream.readable() => ready?,
                 _ = self.may_read.changed() => continue,
                 () = permit_expired(&self.stream, idle_deadline) => {
+                    self.log_expiry(is_client, idle_deadline);
                     return Err(io::ErrorKind::TimedOut.into());
                 }
             }
@@ -75,6 +78,17 @@ impl Reader {
                 tokio::task::yield_now().await;
             }
         }
+    }
+
+    /// Logs that an unidentified connection has timed out or was evicted.
+    fn log_expiry(&self, is_client: bool, deadline: Instant) {
+        let (remote, ms) = (self.remote, self.idle_timeout.as_millis());
+        let why = match is_client {
+            _ if Instant::now() < deadline => EVICTED.into(),
+            true => format!("no connect request within nio.sessionlessCnxnTimeout={ms} ms"),
+            false => format!("it did not identify itself as a server within {ms} ms"),
+        };
+        info!("closing the connection from {remote}: {why}");
     }
 
     /// Reads the available data into a buffer with little spare capacity, because the core may

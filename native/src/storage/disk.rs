@@ -13,8 +13,10 @@ use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use super::compression::Compressor;
 use super::direct::DirectAppender;
+use super::files_lock::FilesLock;
 use super::owner::{create_dirs, create_new};
 use super::{SYNC_WARN_THRESHOLD, create_with_same_permissions};
+use crate::file_system::sync_dir;
 use crate::version::VERSION_DIR;
 
 /// The lock file in `dataDir` used by [`Disk::lock_files`].
@@ -238,7 +240,8 @@ impl Disk {
             }
             FileOp::SyncFolder(folder) => {
                 let path = self.dir_path(folder).to_path_buf();
-                File::open(&path).and_then(|dir| dir.sync_all()).map_err(disk_error("sync", path))
+                let synced = File::open(&path).and_then(|dir| sync_dir(&dir, &path));
+                synced.map_err(disk_error("sync", path))
             }
         }
     }
@@ -275,21 +278,13 @@ impl Disk {
     }
 
     /// Acquires the lock that serializes purges with log truncation and snapshot installation.
-    /// Blocks until it is available, and holds it until the returned file is dropped.
+    /// Blocks until it is available, and holds it until the result is dropped.
     ///
     /// # Errors
     /// Fails if the lock file cannot be opened or locked.
-    pub fn lock_files(&self) -> Result<File, DiskError> {
+    pub fn lock_files(&self) -> Result<FilesLock, DiskError> {
         let path = self.data.with_file_name(FILES_LOCK);
-        let opened = match create_new(&path) {
-            // Fall back to read-only access, which is enough for locking except on NFS.
-            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
-                OpenOptions::new().append(true).open(&path).or_else(|_| File::open(&path))
-            }
-            created => created,
-        };
-        let locked = opened.and_then(|file| file.lock().map(|()| file));
-        locked.map_err(disk_error("lock", path))
+        FilesLock::acquire(&path).map_err(disk_error("lock", path))
     }
 
     /// Returns the disk space used by `files`, in bytes. A preallocated log is a sparse file,
@@ -331,7 +326,10 @@ impl Disk {
 fn warn_if_slow(operation: &str, file: &FileId, began: Instant) {
     let took = began.elapsed();
     if took > SYNC_WARN_THRESHOLD {
-        warn!("{operation} {file} took {} ms", took.as_millis());
+        let (ms, limit_ms) = (took.as_millis(), SYNC_WARN_THRESHOLD.as_millis());
+        warn!(
+            "{operation} {file} took {ms} ms, more than {limit_ms} ms; this server's disk is slow"
+        );
     }
 }
 

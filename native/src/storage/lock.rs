@@ -4,8 +4,10 @@
 //! the process exits for any reason, so it never goes stale. A killed process keeps the lock until
 //! its memory has been reclaimed, so a new server waits a few seconds for it. The file contains the
 //! holder's pid, which `zablab stop` compares with the pid file before sending a signal.
+//!
+//! On a file system without locks, that process counts as the holder while it has the file open.
 
-use std::fs::{File, OpenOptions, TryLockError};
+use std::fs::{File, OpenOptions};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
@@ -14,6 +16,8 @@ use std::time::{Duration, Instant};
 use tracing::info;
 
 use super::owner::create_new;
+use crate::file_system::{LockOutcome, probe_lock, try_lock};
+use crate::process::Process;
 
 /// The name of the lock file in `dataDir`.
 const LOCK_FILE: &str = "zablab.lock";
@@ -40,10 +44,11 @@ impl DataLock {
         let path = lock_path(data_dir);
         let failed = |error: io::Error| format!("cannot lock {}: {error}", path.display());
         let mut file = open_or_create(data_dir).map_err(failed)?;
-        let locked = retry_until_released(data_dir, is_served, || match file.try_lock() {
-            Ok(()) => Some(Ok(())),
-            Err(TryLockError::WouldBlock) => None,
-            Err(TryLockError::Error(error)) => Some(Err(failed(error))),
+        let locked = retry_until_released(data_dir, is_served, || match try_lock(&file, &path) {
+            Ok(LockOutcome::Acquired) => Some(Ok(())),
+            Ok(LockOutcome::Busy) => None,
+            Ok(LockOutcome::Unsupported) => holder_pid(data_dir).is_none().then_some(Ok(())),
+            Err(error) => Some(Err(failed(error))),
         });
         locked.unwrap_or_else(|| {
             let (dir, pid) = (data_dir.display(), holder_label(data_dir));
@@ -73,21 +78,27 @@ fn open_or_create(data_dir: &Path) -> io::Result<File> {
 
 /// Returns the pid of the process that holds a data directory's lock, if any.
 pub fn holder_pid(data_dir: &Path) -> Option<u32> {
-    let mut file = File::open(data_dir.join(LOCK_FILE)).ok()?;
-    match file.try_lock_shared() {
-        Err(TryLockError::WouldBlock) => {
-            let mut pid = String::new();
-            file.read_to_string(&mut pid).ok()?;
-            pid.trim().parse().ok()
-        }
-        Ok(()) | Err(TryLockError::Error(_)) => None,
+    let path = lock_path(data_dir);
+    let file = File::open(&path).ok()?;
+    match probe_lock(&file).ok()? {
+        LockOutcome::Acquired => None,
+        LockOutcome::Busy => read_pid(file),
+        // An earlier server may have had this process's pid, as is usual in a container.
+        LockOutcome::Unsupported => read_pid(file)
+            .filter(|pid| *pid != std::process::id() && Process(*pid).writes_to(&path)),
     }
+}
+
+fn read_pid(mut file: File) -> Option<u32> {
+    let mut pid = String::new();
+    file.read_to_string(&mut pid).ok()?;
+    pid.trim().parse().ok()
 }
 
 /// Returns whether the data directory is unlocked, or `false` if that cannot be determined.
 pub fn is_free(data_dir: &Path) -> bool {
     match File::open(data_dir.join(LOCK_FILE)) {
-        Ok(file) => file.try_lock_shared().is_ok(),
+        Ok(file) => matches!(probe_lock(&file), Ok(LockOutcome::Acquired)),
         Err(error) => error.kind() == io::ErrorKind::NotFound,
     }
 }

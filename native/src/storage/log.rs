@@ -5,7 +5,6 @@
 //! failed sync, so nothing is retried.
 
 use std::collections::VecDeque;
-use std::fs::File;
 use std::sync::Arc;
 use std::sync::mpsc::Receiver;
 use std::time::Instant;
@@ -20,6 +19,7 @@ use zablab_core::types::{WriteSeq, Zxid};
 
 use super::commit_stats::CommitStats;
 use super::durable_mark::MarkSchedule;
+use super::files_lock::FilesLock;
 use super::purge::purge_replaced_files;
 use super::snapshot::SnapshotThread;
 use super::{Disk, DiskError, Job, open};
@@ -44,7 +44,7 @@ pub struct Log {
     snapshots_running: usize,
     /// The file lock, held while a batch truncates or replaces the history; see
     /// [`Disk::lock_files`].
-    files_lock: Option<File>,
+    files_lock: Option<FilesLock>,
     inbox: Inbox,
     stats: Arc<CommitStats>,
     counters: Arc<Counters>,

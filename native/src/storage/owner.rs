@@ -6,6 +6,8 @@ use std::io;
 use std::os::unix::fs::{MetadataExt, fchown};
 use std::path::Path;
 
+use crate::file_system::sync_dir;
+
 /// If root owns `created`, gives it the owner and group of `model`.
 pub fn copy_owner(created: &File, model: &Path) {
     let (Ok(created_as), Ok(model)) = (created.metadata(), fs::metadata(model)) else { return };
@@ -47,7 +49,7 @@ pub fn create_dirs(path: &Path) -> io::Result<()> {
     match File::open(parent) {
         // A directory can be writable without being readable.
         Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Ok(()),
-        opened => opened?.sync_all(),
+        opened => sync_dir(&opened?, parent),
     }
 }
 

@@ -6,7 +6,7 @@ use std::sync::mpsc::Receiver;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use super::ensemble::{Ensemble, spawn_line_reader};
+use super::ensemble::{Ensemble, STARTUP_TIMEOUT, spawn_line_reader};
 use super::tools::{TempDir, four_letter, free_ports, wait_for, zablab};
 
 /// The timeout for one command, long enough to cover an election.
@@ -118,10 +118,11 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("listquota /a", &["\"countHardLimit\":4", "\"used\":{\"bytes\":3,\"count\":4}"]);
     client.expect("setquota -b 4 /a", &["\"warnings\":[]"]);
     client.expect("set /a three", &[done]);
-    let log = ensemble.log(ensemble.leader());
+    let log = || ensemble.log(ensemble.leader());
     for warning in ["current count=5, hardCountLimit=4", "current bytes=5, softByteLimit=4"] {
         let line = format!("WARN Quota exceeded: /a [{warning}]");
-        assert!(log.contains(&line), "{line:?} not found in\n{log}");
+        let logged = wait_for(STARTUP_TIMEOUT, || log().contains(&line).then_some(()));
+        assert!(logged.is_some(), "{line:?} not found in\n{}", log());
     }
     client.expect("setquota -n 9 /a/4", &["has a parent /a which has a quota"]);
     client.expect("delquota /a", &[done]);

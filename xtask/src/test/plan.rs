@@ -27,6 +27,10 @@ pub const TASKS: &[Task] = &[
     setup("npm", &[], |_| page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())),
     setup("ruff", &[], |_| install::install_ruff()),
     setup("curl", &[], |_| install::install_curl()),
+    setup("strace", &[], |_| {
+        install::install_strace();
+        Ok(())
+    }),
     setup("chromium", &[], |_| install::install_chromium()),
     setup("clients", &[], |_| install::interop_clients()),
     setup("module", &[], |_| wasm::build()),
@@ -37,7 +41,7 @@ pub const TASKS: &[Task] = &[
         tests.env("ZABLAB", rust::server_binary()?);
         it.run_tests([tests])
     }),
-    task("process", "process", &["build", "curl"], rust::process),
+    task("process", "process", &["build", "curl", "strace"], rust::process),
     task("sim", "sim", &["build"], rust::simulator),
     task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([npm("test")])),
     task("unit", "unit", &["build"], rust::unit),

@@ -24,10 +24,10 @@ const LAYERS: [(&str, &str); 3] = [
     ),
     (
         "native/src",
-        "testing text failure version date counters descriptors process systemd event_logger \
-         status net::limiter net::tls_error net::gate net::stream inbox net storage logging \
-         config_file script_variables in_use data_dir preflight shell admin dump bench live \
-         admin::http driver cli",
+        "testing text failure version date counters descriptors file_system process systemd \
+         event_logger status net::limiter net::tls_error net::gate net::stream inbox net storage \
+         logging config_file script_variables in_use data_dir preflight shell admin dump bench \
+         live admin::http driver cli",
     ),
 ];
 

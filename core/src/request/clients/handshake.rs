@@ -10,7 +10,9 @@ use alloc::vec;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use super::{ClientContext, Clients, ServiceLevel, SessionParams, SessionState, UpstreamAction};
+use super::{
+    ClientContext, Clients, RefusalCause, ServiceLevel, SessionParams, SessionState, UpstreamAction,
+};
 use crate::process::{Effect, Output};
 use crate::request::{Origin, Request};
 use crate::trace::Event;
@@ -36,12 +38,7 @@ impl Clients {
         if reply.valid {
             self.attach(ctx, conn, params, true);
         } else {
-            self.reject_expired(
-                ctx,
-                conn,
-                params.supports_read_only,
-                "the session has expired or was closed",
-            );
+            self.reject_expired(ctx, conn, params);
         }
     }
 
@@ -52,21 +49,28 @@ impl Clients {
         frame: Bytes,
     ) -> Vec<UpstreamAction> {
         let request = match ConnectRequest::decode(frame) {
-            Ok(_) if self.service == ServiceLevel::None => {
-                return self.reject_connection(conn, "not serving", ctx.out);
+            Ok(request) if self.service == ServiceLevel::None => {
+                return self.reject_unavailable(conn, request.session, "not serving", ctx.out);
             }
             Ok(request) => request,
-            Err(_) => return self.reject_connection(conn, "malformed connect request", ctx.out),
+            Err(_) => {
+                self.record_refusal(conn, RefusalCause::Malformed);
+                return self.reject_connection(conn, "malformed connect request", ctx.out);
+            }
         };
         if self.service == ServiceLevel::ReadOnly && request.read_only != Some(true) {
-            return self.reject_connection(
+            return self.reject_unavailable(
                 conn,
+                request.session,
                 "the server is read-only and the client does not allow that mode",
                 ctx.out,
             );
         }
         if request.last_zxid_seen > ctx.last_processed {
             // The client has seen a later zxid, so reads from this server would go back in time.
+            let (client, server) = (request.last_zxid_seen, ctx.last_processed);
+            let cause = RefusalCause::LaterZxid { client, server };
+            self.record_session_refusal(conn, request.session, cause);
             return self.reject_connection(conn, "the client has seen a later zxid", ctx.out);
         }
         let timeout_ms = request.timeout_ms.clamp(self.min_timeout_ms, self.max_timeout_ms);
@@ -122,7 +126,7 @@ impl Clients {
         conn: ConnId,
         params: SessionParams,
     ) -> Vec<UpstreamAction> {
-        let SessionParams { session, timeout_ms, supports_read_only: knows_read_only } = params;
+        let SessionParams { session, timeout_ms, .. } = params;
         if self.local.is_alive(session) {
             self.local.touch(session, timeout_ms, ctx.now.mono);
             self.attach(ctx, conn, params, true);
@@ -130,16 +134,12 @@ impl Clients {
         }
         if self.service == ServiceLevel::ReadOnly {
             if self.is_known_expired(session, ctx.database) {
-                self.reject_expired(
-                    ctx,
-                    conn,
-                    knows_read_only,
-                    "the session has expired or was closed",
-                );
+                self.reject_expired(ctx, conn, params);
                 return Vec::new();
             }
-            return self.reject_connection(
+            return self.reject_unavailable(
                 conn,
+                session,
                 "cannot validate the session without a leader",
                 ctx.out,
             );
@@ -218,15 +218,22 @@ impl Clients {
     }
 
     /// Sends a session-expired response and closes the connection.
-    fn reject_expired(
+    fn reject_expired(&mut self, ctx: &mut ClientContext, conn: ConnId, params: SessionParams) {
+        self.send_expired(ctx, conn, params.supports_read_only);
+        self.record_session_refusal(conn, params.session, RefusalCause::SessionExpired);
+        self.reject_connection(conn, "the session has expired or was closed", ctx.out);
+    }
+
+    /// Closes a connection that the server cannot serve in its current state.
+    fn reject_unavailable(
         &mut self,
-        ctx: &mut ClientContext,
         conn: ConnId,
-        knows_read_only: bool,
+        session: SessionId,
         why: &str,
-    ) {
-        self.send_expired(ctx, conn, knows_read_only);
-        self.reject_connection(conn, why, ctx.out);
+        out: &mut Output<Effect>,
+    ) -> Vec<UpstreamAction> {
+        self.record_session_refusal(conn, session, RefusalCause::Unavailable(why.into()));
+        self.reject_connection(conn, why, out)
     }
 
     fn send_expired(&mut self, ctx: &mut ClientContext, conn: ConnId, knows_read_only: bool) {

@@ -7,7 +7,7 @@ use zablab_core::types::{Path, SessionId};
 use zablab_core::view::{ClientView, ConnectionStats};
 
 use super::server;
-use crate::status::{Status, group_by_key, op_abbreviation};
+use crate::status::{Status, connection_latency, group_by_key, op_abbreviation};
 
 /// The value of Java's `SelectionKey.OP_READ`, reported as `interest_ops`.
 const OP_READ: u8 = 1;
@@ -55,9 +55,10 @@ fn connection_details(client: &ClientView, times: &ConnectionStats) -> Value {
     fields["last_zxid"] = client.last_zxid.to_wire().into();
     fields["last_response_time"] = times.last_reply_ms.into();
     fields["last_latency"] = (times.last_us / 1000).into();
-    fields["min_latency"] = (times.min_us / 1000).into();
-    fields["avg_latency"] = (times.total_us.checked_div(times.replies).unwrap_or(0) / 1000).into();
-    fields["max_latency"] = (times.max_us / 1000).into();
+    let (min, mean, max) = connection_latency(times);
+    fields["min_latency"] = min.into();
+    fields["avg_latency"] = mean.into();
+    fields["max_latency"] = max.into();
     fields
 }
 

@@ -8,7 +8,7 @@ use zablab_core::types::{SessionId, WallMs};
 use zablab_core::view::{ClientView, ConnectionStats};
 
 use crate::date::format_date;
-use crate::status::{Status, group_by_key, op_abbreviation};
+use crate::status::{Status, connection_latency, group_by_key, op_abbreviation};
 
 /// Writes the output of `cons`.
 pub fn connections(text: &mut String, status: &Status, requester: &str) -> fmt::Result {
@@ -36,10 +36,9 @@ fn write_session_stats(
     if let Some(cxid) = times.last_cxid {
         write!(text, ",lcxid=0x{:x}", cxid.0)?;
     }
-    let mean_us = times.total_us.checked_div(times.replies).unwrap_or(0);
     let zxid = client.last_zxid;
     write!(text, ",lzxid={zxid},lresp={},llat={}", times.last_reply_ms, times.last_us / 1000)?;
-    let (min, mean, max) = (times.min_us / 1000, mean_us / 1000, times.max_us / 1000);
+    let (min, mean, max) = connection_latency(times);
     write!(text, ",minlat={min},avglat={mean},maxlat={max}")
 }
 

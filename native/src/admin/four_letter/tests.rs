@@ -134,7 +134,7 @@ fn srvr_output_on_leader() {
         render(FourLetterCommand::Srvr, &status(ENSEMBLE, view(Role::Leading)), "127.0.0.1:1");
     let version = full_version();
     let expected = format!(
-        "Zookeeper version: {version}\nLatency min/avg/max: 4/41.8571/98\n\
+        "Zookeeper version: {version}\nLatency min/avg/max: 4/41.8571/99\n\
          Received: 12\nSent: 13\n\
          Connections: 2\nOutstanding: 2\nZxid: 0x100000007\nMode: leader\nNode count: 10\n\
          Proposal sizes last/min/max: 36/36/323\n"
@@ -279,6 +279,18 @@ fn formats_averages_like_zookeeper() {
 }
 
 #[test]
+fn the_average_latency_lies_between_the_minimum_and_the_maximum() {
+    for (us, expected) in [(351, "0/0.351/1"), (17_519, "17/17.519/18"), (2000, "2/2.0/2")] {
+        let mut view = view(Role::Standalone);
+        let stats = &mut view.stats;
+        stats.requests = 1;
+        [stats.latency_min_us, stats.latency_total_us, stats.latency_max_us] = [us; 3];
+        let text = render(FourLetterCommand::Srvr, &status(STANDALONE, view), "127.0.0.1:9");
+        assert!(text.contains(&format!("Latency min/avg/max: {expected}\n")), "{text}");
+    }
+}
+
+#[test]
 fn listing_commands_match_zookeeper_output() {
     let mut view = view(Role::Standalone);
     view.sessions[0].expires_at_ms = Some(48_000);
@@ -287,7 +299,7 @@ fn listing_commands_match_zookeeper_output() {
     assert_eq!(
         rendered(FourLetterCommand::Cons),
         " /127.0.0.1:57502[1](queued=2,recved=5,sent=3,sid=0x1,lop=SETD,est=1795382361000,\
-         to=4000,lcxid=0x1f,lzxid=0x100000007,lresp=43000,llat=1,minlat=0,avglat=3,maxlat=9)\n \
+         to=4000,lcxid=0x1f,lzxid=0x100000007,lresp=43000,llat=1,minlat=0,avglat=3,maxlat=10)\n \
          /127.0.0.1:9[0](queued=0,recved=1,sent=0)\n\n"
     );
     assert_eq!(

@@ -294,6 +294,5 @@ fn holds_lock(pid: u32, server: &ServerSpec) -> bool {
     if Process(std::process::id()).is_stopped().is_none() {
         return storage::holder_pid(&server.data_dir) == Some(pid);
     }
-    let Ok(lock) = storage::lock_path(&server.data_dir).canonicalize() else { return false };
-    Process(pid).find_open_for_writing(&[lock]).is_ok_and(|found| found.is_some())
+    Process(pid).writes_to(&storage::lock_path(&server.data_dir))
 }

@@ -17,8 +17,8 @@ use super::host::HostCheck;
 use super::reload::Reloadable;
 use super::trust::TrustVerifier;
 use super::{checks, context, store};
-use crate::net::HANDSHAKE_TIMEOUT;
 use crate::net::stream::Stream;
+use crate::net::{HANDSHAKE_TIMEOUT, handshake_timed_out};
 
 /// The PEM files of a client.
 #[derive(Clone, Debug)]
@@ -34,7 +34,9 @@ pub struct ClientFiles {
 /// Performs TLS handshakes on outgoing connections.
 #[derive(Debug)]
 pub struct Connector {
-    config: Reloadable<ClientConfig>,
+    builder: ConfigBuilder<ClientConfig, WantsVerifier>,
+    trust: Reloadable<TrustVerifier>,
+    identity: Option<Reloadable<CertifiedKey>>,
     host_check: HostCheck,
 }
 
@@ -56,8 +58,8 @@ impl Connector {
                 Some(read_store(key, |key| store::identity_with_chain(chain, key))?)
             }
         };
-        let config = Reloadable::fixed(client_config(builder, trust, identity));
-        Ok(Connector { config, host_check: HostCheck::DialedHost })
+        let (trust, identity) = (Reloadable::fixed(trust), identity.map(Reloadable::fixed));
+        Ok(Connector { builder, trust, identity, host_check: HostCheck::DialedHost })
     }
 
     /// Creates a client's connector from the `zookeeper.ssl.*` properties.
@@ -67,13 +69,13 @@ impl Connector {
     pub fn from_properties(tls: &ClientTls) -> Result<Connector, String> {
         let identity = tls.has_key_store.then(|| context::identity(&tls.context)).transpose()?;
         let builder = context::builder(&tls.context, ClientConfig::builder_with_provider)?;
-        let config = client_config(builder, context::load_trust_store(&tls.context)?, identity);
+        let trust = Reloadable::fixed(context::load_trust_store(&tls.context)?);
         let host_check = if tls.is_fips_mode && tls.context.checks_servers {
             HostCheck::Https
         } else {
             HostCheck::for_servers(&tls.context)
         };
-        Ok(Connector { config: Reloadable::fixed(config), host_check })
+        Ok(Connector { builder, trust, identity: identity.map(Reloadable::fixed), host_check })
     }
 
     /// Creates a server's connector for connections to its peers.
@@ -81,16 +83,14 @@ impl Connector {
     /// # Errors
     /// The error names the invalid file or configuration key.
     pub fn for_peers(tls: &TlsContext) -> Result<Connector, String> {
-        let config = Reloadable::load(tls, |tls| {
-            let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
+        let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
+        let trust = Reloadable::load(tls, context::load_trust_store)?;
+        let identity = Reloadable::load(tls, |tls| {
             checks::check_own_certificate(tls)?;
-            Ok(client_config(
-                builder,
-                context::load_trust_store(tls)?,
-                Some(context::identity(tls)?),
-            ))
+            context::identity(tls)
         })?;
-        Ok(Connector { config, host_check: HostCheck::for_servers(tls) })
+        let host_check = HostCheck::for_servers(tls);
+        Ok(Connector { builder, trust, identity: Some(identity), host_check })
     }
 
     /// Performs the TLS handshake and verifies the server's certificate against `host`.
@@ -101,7 +101,7 @@ impl Connector {
         let address = socket.peer_addr()?.ip().to_canonical();
         // The name is used only for SNI, which does not accept every resolvable host name.
         let name = ServerName::try_from(host.to_owned()).unwrap_or(address.into());
-        let session = ClientConnection::new(self.config.get(), name);
+        let session = ClientConnection::new(Arc::new(self.config()), name);
         let stream = Stream::new_tls(socket, session.map_err(io::Error::other)?);
         let handshake = async {
             stream.handshake().await?;
@@ -109,29 +109,28 @@ impl Connector {
             self.host_check.verify(&certificate, host, address).await
         };
         // Callers treat `InvalidData` as a TLS failure that a retry cannot fix.
-        timeout(HANDSHAKE_TIMEOUT, handshake).await?.map_err(|error| match error.kind() {
+        let outcome = timeout(HANDSHAKE_TIMEOUT, handshake).await;
+        outcome.map_err(|_| handshake_timed_out())?.map_err(|error| match error.kind() {
             io::ErrorKind::PermissionDenied => io::Error::new(io::ErrorKind::InvalidData, error),
             _ => error,
         })?;
         Ok(stream)
     }
-}
 
-/// Builds the rustls configuration. [`TrustVerifier`] does not check host names;
-/// [`Connector::connect`] does so before any data is sent.
-fn client_config(
-    builder: ConfigBuilder<ClientConfig, WantsVerifier>,
-    trust: TrustVerifier,
-    identity: Option<CertifiedKey>,
-) -> ClientConfig {
-    let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(trust));
-    let mut config = match identity {
-        Some(identity) => builder.with_client_cert_resolver(context::cert_resolver(identity)),
-        None => builder.with_no_client_auth(),
-    };
-    // A resumed session would skip the validation of the certificate.
-    config.resumption = Resumption::disabled();
-    config
+    /// Returns the configuration for one connection, with the current contents of both stores.
+    /// [`TrustVerifier`] does not check host names; [`Connector::connect`] does so before any data
+    /// is sent.
+    fn config(&self) -> ClientConfig {
+        let builder = self.builder.clone().dangerous();
+        let builder = builder.with_custom_certificate_verifier(self.trust.get());
+        let mut config = match &self.identity {
+            Some(it) => builder.with_client_cert_resolver(context::cert_resolver(it.get())),
+            None => builder.with_no_client_auth(),
+        };
+        // A resumed session would skip the validation of the certificate.
+        config.resumption = Resumption::disabled();
+        config
+    }
 }
 
 fn read_store<T>(path: &Path, read: impl FnOnce(&Store) -> Result<T, String>) -> Result<T, String> {

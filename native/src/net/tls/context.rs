@@ -37,7 +37,7 @@ pub fn identity(tls: &TlsContext) -> Result<CertifiedKey, String> {
 }
 
 /// Returns a certificate resolver that always presents `identity`.
-pub fn cert_resolver(identity: CertifiedKey) -> Arc<SingleCertAndKey> {
+pub fn cert_resolver(identity: Arc<CertifiedKey>) -> Arc<SingleCertAndKey> {
     Arc::new(identity.into())
 }
 
@@ -45,13 +45,7 @@ pub fn cert_resolver(identity: CertifiedKey) -> Arc<SingleCertAndKey> {
 pub fn load_trust_store(tls: &TlsContext) -> Result<TrustVerifier, String> {
     let store = tls.require_trust_store().map_err(|error| error.to_string())?;
     let trust = store::certificates(store).and_then(TrustVerifier::new);
-    trust.map_err(|error| store_error(tls, "trustStore", store, &error))
-}
-
-/// Loads the trust store, returning `None` if it is readable but has no usable certificate.
-pub fn load_optional_trust_store(tls: &TlsContext) -> Result<Option<TrustVerifier>, String> {
-    let store = tls.require_trust_store().map_err(|error| error.to_string())?;
-    let trust = store::optional_certificates(store).map(|it| TrustVerifier::new(it).ok());
+    let trust = trust.map(|trust| trust.with_client_auth(tls.client_auth));
     trust.map_err(|error| store_error(tls, "trustStore", store, &error))
 }
 

@@ -1,15 +1,20 @@
-//! Reloads key stores and trust stores when they change on disk. Only new connections are affected.
+//! Reloads a key store or a trust store when it changes on disk. Only new connections are affected.
 //!
-//! Files are compared by content, which detects in-place writes, renames and symlink swaps such as
-//! those made by Kubernetes.
+//! Each store is watched on its own, so that an invalid one cannot hold back the other. Files are
+//! compared by content, which detects in-place writes, renames and symlink swaps such as those made
+//! by Kubernetes.
 
 use std::sync::Arc;
 use std::time::Duration;
 use std::{fs, iter, thread};
 
+use rustls::sign::CertifiedKey;
 use tokio::sync::watch;
-use tracing::{info, warn};
-use zablab_core::config::TlsContext;
+use tracing::{error, info, warn};
+use zablab_core::config::{Store, TlsContext};
+
+use super::checks;
+use super::trust::TrustVerifier;
 
 /// The interval at which the files are checked for changes.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -18,11 +23,48 @@ type Load<T> = fn(&TlsContext) -> Result<T, String>;
 /// The contents of each file, or `None` if it is unreadable.
 type Contents = Vec<Option<Vec<u8>>>;
 
-/// The value most recently loaded from valid stores.
+/// A value that is loaded from one store.
+pub trait FromStore: Sized + Send + Sync + 'static {
+    /// The store's name in configuration keys.
+    const NAME: &str;
+
+    /// Returns the store that the value is loaded from.
+    fn store(tls: &TlsContext) -> Option<&Store>;
+
+    /// Returns the value to use while the store is invalid, or `None` to keep the previous one.
+    fn fallback(tls: &TlsContext) -> Option<Self>;
+}
+
+impl FromStore for CertifiedKey {
+    const NAME: &str = "keyStore";
+
+    fn store(tls: &TlsContext) -> Option<&Store> {
+        Some(&tls.key_store)
+    }
+
+    fn fallback(_: &TlsContext) -> Option<CertifiedKey> {
+        None
+    }
+}
+
+impl FromStore for TrustVerifier {
+    const NAME: &str = "trustStore";
+
+    fn store(tls: &TlsContext) -> Option<&Store> {
+        tls.trust_store.as_ref()
+    }
+
+    /// Trusts nobody, because the change may have been meant to remove a certificate.
+    fn fallback(tls: &TlsContext) -> Option<TrustVerifier> {
+        Some(TrustVerifier::empty().with_client_auth(tls.client_auth))
+    }
+}
+
+/// The current value of a store.
 #[derive(Debug)]
 pub struct Reloadable<T>(watch::Receiver<Arc<T>>);
 
-impl<T: Send + Sync + 'static> Reloadable<T> {
+impl<T: FromStore> Reloadable<T> {
     /// Creates a value that is never reloaded.
     pub fn fixed(value: T) -> Reloadable<T> {
         Reloadable(watch::channel(Arc::new(value)).1)
@@ -59,46 +101,64 @@ pub struct Watcher<T> {
     tls: TlsContext,
     load: Load<T>,
     seen: Contents,
+    /// The number of consecutive polls that failed to load the store.
+    failures: u32,
     latest: watch::Sender<Arc<T>>,
 }
 
-impl<T> Watcher<T> {
+impl<T: FromStore> Watcher<T> {
     /// Performs the initial load.
     pub fn new(tls: &TlsContext, load: Load<T>) -> Result<(Watcher<T>, Reloadable<T>), String> {
         // Read the contents before loading, so that a change in between is not missed.
-        let seen = read_store_files(tls);
+        let seen = read_files(T::store(tls));
         let (latest, current) = watch::channel(Arc::new(load(tls)?));
-        Ok((Watcher { tls: tls.clone(), load, seen, latest }, Reloadable(current)))
+        Ok((Watcher { tls: tls.clone(), load, seen, failures: 0, latest }, Reloadable(current)))
     }
 
-    /// Reloads the value if a file has changed. A partially written file is retried when it changes
-    /// again.
+    /// Reloads the value if a file has changed or the last attempt failed.
     pub fn poll(&mut self) {
-        let now = read_store_files(&self.tls);
-        if now == self.seen {
+        let now = read_files(T::store(&self.tls));
+        let has_changed = now != self.seen;
+        if !has_changed && self.failures == 0 {
             return;
         }
         self.seen = now;
         match (self.load)(&self.tls) {
-            Ok(loaded) => {
-                self.latest.send_replace(Arc::new(loaded));
-                let effect = if self.tls.reloads {
-                    " and were reloaded"
-                } else {
-                    "; without client.certReload, only removals from the trust store apply"
-                };
-                info!(
-                    "the TLS stores configured by {} have changed{effect}",
-                    self.tls.side.key("*")
-                );
+            Ok(loaded) => self.accept(loaded),
+            Err(error) => self.reject(&error, has_changed),
+        }
+    }
+
+    fn accept(&mut self, loaded: T) {
+        self.failures = 0;
+        self.latest.send_replace(Arc::new(loaded));
+        let key = self.tls.side.key(T::NAME);
+        if self.tls.reloads {
+            info!("{key} has changed and was reloaded");
+            checks::log_warnings(&self.tls);
+        } else {
+            info!("{key} has changed; without client.certReload, only removals apply");
+        }
+    }
+
+    /// Handles an invalid store. The first failure is tolerated, because the file may be only
+    /// partially written.
+    fn reject(&mut self, error: &str, has_changed: bool) {
+        self.failures = self.failures.saturating_add(1);
+        if self.failures == 1 || (self.failures > 2 && !has_changed) {
+            return;
+        }
+        match T::fallback(&self.tls) {
+            Some(fallback) => {
+                self.latest.send_replace(Arc::new(fallback));
+                error!("{error}; rejecting all certificates until the store is valid");
             }
-            Err(error) => warn!("{error}; keeping the previous certificates"),
+            None => warn!("{error}; keeping the previous key and certificate"),
         }
     }
 }
 
-fn read_store_files(tls: &TlsContext) -> Contents {
-    let stores = iter::once(&tls.key_store).chain(&tls.trust_store);
-    let paths = stores.flat_map(|store| iter::once(&store.location).chain(&store.password_path));
+fn read_files(store: Option<&Store>) -> Contents {
+    let paths = store.into_iter().flat_map(|it| iter::once(&it.location).chain(&it.password_path));
     paths.map(|path| fs::read(path).ok()).collect()
 }

@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::server::NoServerSessionStorage;
-use rustls::{ServerConfig, ServerConnection};
+use rustls::sign::CertifiedKey;
+use rustls::{ConfigBuilder, ServerConfig, ServerConnection, WantsVerifier};
 use tokio::net::TcpStream;
 use zablab_core::config::{ClientAuth, Store, TlsContext, TlsSide};
 
@@ -25,10 +26,13 @@ const HANDSHAKE_RECORD: u8 = 22;
 /// Performs TLS handshakes on incoming connections.
 #[derive(Debug)]
 pub struct Acceptor {
-    config: Reloadable<ServerConfig>,
-    /// The current on-disk trust store, if `config` is not reloaded. ZooKeeper 3.9 rereads it for
+    builder: ConfigBuilder<ServerConfig, WantsVerifier>,
+    identity: Reloadable<CertifiedKey>,
+    /// The trust store, unless client certificates are not requested.
+    trust: Option<Reloadable<TrustVerifier>>,
+    /// The current on-disk trust store, if `trust` is not reloaded. ZooKeeper 3.9 rereads it for
     /// every client, so removing a certificate takes effect without a restart.
-    latest_trust: Option<Reloadable<Option<TrustVerifier>>>,
+    latest_trust: Option<Reloadable<TrustVerifier>>,
     host_check: HostCheck,
 }
 
@@ -63,13 +67,35 @@ impl Acceptor {
     /// # Errors
     /// The error names the invalid file or configuration key.
     pub fn load(tls: &TlsContext) -> Result<Acceptor, String> {
-        let config = Reloadable::load(tls, server_config)?;
-        let is_watched =
-            tls.side == TlsSide::Client && !tls.reloads && tls.client_auth != ClientAuth::None;
-        let latest_trust = is_watched
-            .then(|| Reloadable::watch(tls, context::load_optional_trust_store))
-            .transpose()?;
-        Ok(Acceptor { config, latest_trust, host_check: HostCheck::for_clients(tls) })
+        let builder = context::builder(tls, ServerConfig::builder_with_provider)?;
+        let verifies = tls.client_auth != ClientAuth::None;
+        let trust =
+            verifies.then(|| Reloadable::load(tls, context::load_trust_store)).transpose()?;
+        let identity = Reloadable::load(tls, |tls| {
+            let identity = context::identity(tls)?;
+            context::check_suites(tls, &identity).map(|()| identity)
+        })?;
+        let is_watched = verifies && tls.side == TlsSide::Client && !tls.reloads;
+        let latest_trust =
+            is_watched.then(|| Reloadable::watch(tls, context::load_trust_store)).transpose()?;
+        checks::log_warnings(tls);
+        let host_check = HostCheck::for_clients(tls);
+        Ok(Acceptor { builder, identity, trust, latest_trust, host_check })
+    }
+
+    /// Returns the configuration for one connection, with the current contents of both stores.
+    fn config(&self) -> ServerConfig {
+        let builder = match &self.trust {
+            Some(trust) => self.builder.clone().with_client_cert_verifier(trust.get()),
+            None => self.builder.clone().with_no_client_auth(),
+        };
+        let mut config = builder.with_cert_resolver(context::cert_resolver(self.identity.get()));
+        // A resumed session would skip validation of a certificate that has since expired. Also, a
+        // peer that only asks to be connected back closes immediately, and an unread session ticket
+        // would reset its connection before its initial message is read.
+        config.session_storage = Arc::new(NoServerSessionStorage {});
+        config.send_tls13_tickets = 0;
+        config
     }
 
     async fn accept_unified(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
@@ -82,18 +108,14 @@ impl Acceptor {
     }
 
     async fn accept_tls(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
-        let session = ServerConnection::new(self.config.get()).map_err(io::Error::other)?;
+        let session = ServerConnection::new(Arc::new(self.config())).map_err(io::Error::other)?;
         let stream = Stream::new_tls(socket, session);
         stream.handshake().await?;
         // The handshake has verified that the certificate is trusted and that the client has its
         // key.
         let Some(certificate) = stream.certificate() else { return Ok(stream) };
         if let Some(trust) = &self.latest_trust {
-            let outcome = match &*trust.get() {
-                Some(trust) => verify_chain(&stream.chain(), trust),
-                None => Err("the store has no usable certificate".into()),
-            };
-            outcome.map_err(|reason| {
+            verify_chain(&stream.chain(), &trust.get()).map_err(|reason| {
                 let reason = format!(
                     "the client certificate is not trusted by the current ssl.trustStore: {reason}"
                 );
@@ -119,27 +141,4 @@ fn verify_chain(chain: &[CertificateDer<'_>], trust: &TrustVerifier) -> Result<(
     let (leaf, intermediates) = chain.split_first().ok_or("no client certificate")?;
     let outcome = trust.validate(leaf, intermediates, UnixTime::now(), Role::Client);
     outcome.map_err(|error| describe_certificate_error(&error))
-}
-
-fn server_config(tls: &TlsContext) -> Result<ServerConfig, String> {
-    let builder = context::builder(tls, ServerConfig::builder_with_provider)?;
-    let builder = match tls.client_auth {
-        ClientAuth::None => builder.with_no_client_auth(),
-        ClientAuth::Want => builder.with_client_cert_verifier(Arc::new(
-            context::load_trust_store(tls)?.allow_unauthenticated(),
-        )),
-        ClientAuth::Need => {
-            builder.with_client_cert_verifier(Arc::new(context::load_trust_store(tls)?))
-        }
-    };
-    let identity = context::identity(tls)?;
-    context::check_suites(tls, &identity)?;
-    let mut config = builder.with_cert_resolver(context::cert_resolver(identity));
-    // A resumed session would skip validation of a certificate that has since expired. Also, a peer
-    // that only asks to be connected back closes immediately, and an unread session ticket would
-    // reset its connection before its initial message is read.
-    config.session_storage = Arc::new(NoServerSessionStorage {});
-    config.send_tls13_tickets = 0;
-    checks::log_warnings(tls);
-    Ok(config)
 }

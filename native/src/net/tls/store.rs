@@ -63,11 +63,6 @@ pub fn certificates(store: &Store) -> Result<Chain, String> {
     }
 }
 
-/// Reads a trust store that may have no certificates.
-pub fn optional_certificates(store: &Store) -> Result<Chain, String> {
-    read(store).map(|entries| entries.trusted)
-}
-
 /// Reads the private key and certificate chain of a key store.
 pub fn identity(store: &Store) -> Result<CertifiedKey, String> {
     certified_key(first_key(store)?)

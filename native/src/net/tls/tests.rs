@@ -310,12 +310,18 @@ fn vector(name: &str) -> Store {
 /// Connects one server to another as `host`. Returns the authenticated subject, or the errors of
 /// both sides.
 async fn connect_peers(from: &TlsContext, to: &TlsContext, host: &str) -> Result<String, String> {
+    handshake(&Connector::for_peers(from).expect("invalid stores"), &tls_mode(to), host).await
+}
+
+async fn handshake(
+    connector: &Connector,
+    accept_mode: &AcceptMode,
+    host: &str,
+) -> Result<String, String> {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let addr = listener.local_addr().expect("no local address");
     let calling = TcpStream::connect(addr).await.expect("connect failed");
     let (called, remote) = listener.accept().await.expect("accept failed");
-    let (connector, accept_mode) =
-        (Connector::for_peers(from).expect("invalid stores"), tls_mode(to));
     match tokio::join!(connector.connect(calling, host), accept_mode.accept(called, remote.ip())) {
         (Ok(_), Ok(stream)) => Ok(stream.subject().expect("no client certificate").to_owned()),
         (calling, called) => Err(format!("{:?} {:?}", calling.err(), called.err())),
@@ -378,7 +384,8 @@ async fn rejects_certificate_with_wrong_key() {
         let chain = context::identity(&tls).expect("invalid key store").cert;
         let key = store::identity(&vector("version-1.pem")).expect("invalid key store").key;
         let mut config = authority.client(None, version);
-        config.client_auth_cert_resolver = context::cert_resolver(CertifiedKey::new(chain, key));
+        config.client_auth_cert_resolver =
+            context::cert_resolver(Arc::new(CertifiedKey::new(chain, key)));
         let (refused, _caller) = accept_one(&tls_mode(&tls), probe_client(config)).await;
         let said = refused.expect_err("the key does not match").to_string();
         assert!(said.contains("bad signature"), "{said}");
@@ -509,6 +516,53 @@ fn reloads_store_only_when_fully_written() {
     watcher.poll();
     let expected = CertificateDer::from_pem_slice(renewed.as_bytes()).expect("invalid PEM");
     assert_eq!(current.get().cert, [expected]);
+}
+
+#[test]
+fn an_invalid_trust_store_rejects_every_certificate() {
+    let authority = Authority::new();
+    let bob = authority.identity("bob", "10.0.0.1");
+    let bob = CertificateDer::from_pem_slice(bob.as_bytes()).expect("invalid PEM");
+    let watched = Watcher::new(&authority.server(), context::load_trust_store);
+    let (mut watcher, current) = watched.expect("invalid stores");
+    let mut trusts_after_poll = || {
+        watcher.poll();
+        current.get().validate(&bob, &[], UnixTime::now(), certificate::Role::Client).is_ok()
+    };
+    for invalid in [Some(""), Some(&authority.pem[..100]), None] {
+        let path = authority.file("roots.pem", invalid.unwrap_or_default()).location;
+        if invalid.is_none() {
+            fs::remove_file(path).expect("the file exists");
+        }
+        assert!(trusts_after_poll(), "the file may be partially written");
+        assert!(!trusts_after_poll(), "{invalid:?}");
+        authority.file("roots.pem", &authority.pem);
+        assert!(trusts_after_poll());
+    }
+}
+
+#[tokio::test]
+async fn an_invalid_key_store_does_not_block_a_removal_in_either_direction() {
+    let [own, removed] = [(); 2].map(|()| Authority::new());
+    let (ours, theirs) = (TlsContext { reloads: true, ..own.server() }, removed.server());
+    for authority in [&own, &removed] {
+        authority.file("roots.pem", &format!("{}{}", own.pem, removed.pem));
+    }
+    let side = |tls| (Connector::for_peers(tls).expect("invalid stores"), tls_mode(tls));
+    let (ours, theirs) = (side(&ours), side(&theirs));
+    let connects = async |from: &(Connector, _), to: &(_, AcceptMode)| {
+        handshake(&from.0, &to.1, "127.0.0.1").await.is_ok()
+    };
+    assert!(connects(&ours, &theirs).await && connects(&theirs, &ours).await);
+    own.file("server.pem", "invalid");
+    own.file("roots.pem", &own.pem);
+    let removal = async {
+        while connects(&ours, &theirs).await || connects(&theirs, &ours).await {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(30), removal).await.expect("the removal applies");
+    assert!(connects(&ours, &ours).await, "the previous key remains in use");
 }
 
 #[tokio::test]

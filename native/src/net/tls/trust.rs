@@ -5,6 +5,7 @@ use rustls::crypto::{WebPkiSupportedAlgorithms, ring, verify_tls13_signature_wit
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::danger::{ClientCertVerified, ClientCertVerifier};
 use rustls::{CertificateError, DigitallySignedStruct, DistinguishedName, Error, SignatureScheme};
+use zablab_core::config::ClientAuth;
 
 use super::certificate::{Certificate, Role};
 use super::path;
@@ -46,20 +47,24 @@ impl TrustVerifier {
         if unusable.len() == certificates.len() {
             return Err(format!("no usable certificate: {}", unusable.join("; ")));
         }
-        let algorithms = ring::default_provider().signature_verification_algorithms;
-        Ok(TrustVerifier {
-            certificates,
-            anchors,
-            issuers,
-            unusable,
-            algorithms,
-            is_mandatory: true,
-        })
+        Ok(TrustVerifier { certificates, anchors, issuers, unusable, ..TrustVerifier::empty() })
     }
 
-    /// Makes client certificates optional.
-    pub fn allow_unauthenticated(self) -> TrustVerifier {
-        TrustVerifier { is_mandatory: false, ..self }
+    /// Creates a verifier that rejects every certificate.
+    pub fn empty() -> TrustVerifier {
+        TrustVerifier {
+            certificates: Vec::new(),
+            anchors: Vec::new(),
+            issuers: Vec::new(),
+            unusable: Vec::new(),
+            algorithms: ring::default_provider().signature_verification_algorithms,
+            is_mandatory: true,
+        }
+    }
+
+    /// Sets whether clients must present a certificate.
+    pub fn with_client_auth(self, client_auth: ClientAuth) -> TrustVerifier {
+        TrustVerifier { is_mandatory: client_auth != ClientAuth::Want, ..self }
     }
 
     /// Returns an error message for each certificate in the store whose key is not supported.

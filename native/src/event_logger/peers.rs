@@ -1,0 +1,189 @@
+//! Explains why a server left its role or disconnected a learner.
+//!
+//! The core has discarded the state of the role or the learner by then, so the values come from
+//! earlier events.
+
+use zablab_core::config::Config;
+use zablab_core::endpoint::Endpoint;
+use zablab_core::process::Process;
+use zablab_core::trace::{Event, LearnerRejection, Phase, RoleExitReason};
+use zablab_core::types::{ServerId, Zxid};
+use zablab_core::view::{LearnerView, ServerView};
+
+/// The facts about other servers that the explanations need.
+#[derive(Debug, Default)]
+pub struct PeerContext {
+    leader: Option<ServerId>,
+    phase: Option<Phase>,
+    /// The leader's learners, if the current input is a tick.
+    learners: Option<Vec<LearnerView>>,
+    /// The zxid of the last packet in the current input, if that input is traced.
+    packet_zxid: Option<Zxid>,
+}
+
+impl PeerContext {
+    /// Records the learners that the coming tick may time out.
+    pub fn before_tick(&mut self, learners: Vec<LearnerView>) {
+        (self.learners, self.packet_zxid) = (Some(learners), None);
+    }
+
+    /// Forgets the facts about the previous input.
+    pub fn before_other_input(&mut self) {
+        (self.learners, self.packet_zxid) = (None, None);
+    }
+
+    /// Updates the facts from an event.
+    pub fn observe(&mut self, event: &Event) {
+        match event {
+            Event::RoleChanged { leader, .. } => (self.leader, self.phase) = (*leader, None),
+            Event::PhaseEntered { phase } => self.phase = Some(*phase),
+            Event::PacketReceived { zxid, .. } => self.packet_zxid = Some(*zxid),
+            Event::LearnerRefused { learner, .. } => {
+                self.learners.iter_mut().for_each(|all| all.retain(|it| it.sid != *learner));
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the reason for leaving a role as a clause.
+    pub fn explain_exit(&self, why: RoleExitReason, config: &Config, own: &ServerView) -> String {
+        let leader = match self.leader {
+            Some(leader) => format!("the leader, server {leader},"),
+            None => "the leader".into(),
+        };
+        let (init_limit, sync_limit) = (init_limit(config), sync_limit(config));
+        match why {
+            RoleExitReason::LeaderUnreachable => {
+                format!("{leader} did not accept a connection on its quorum port")
+            }
+            RoleExitReason::LeaderLost => {
+                format!("the connection to {leader} was closed; see that server's log")
+            }
+            RoleExitReason::LeaderSilent if self.phase == Some(Phase::Broadcast) => {
+                format!("{leader} sent nothing within {sync_limit}")
+            }
+            RoleExitReason::LeaderSilent => {
+                format!("synchronization with {leader} made no progress within {init_limit}")
+            }
+            RoleExitReason::OldEpoch => {
+                let epoch = self.packet_zxid.map(|zxid| format!("epoch {}", zxid.epoch()));
+                let epoch = epoch.unwrap_or_else(|| "an older epoch".into());
+                let accepted = own.epochs.accepted;
+                format!("{leader} proposed {epoch}, but this server's acceptedEpoch is {accepted}")
+            }
+            RoleExitReason::ProtocolError => format!("{leader} violated the protocol"),
+            RoleExitReason::NoQuorumInTime => {
+                format!("no quorum synchronized within {init_limit}{}", self.list_learners())
+            }
+            RoleExitReason::QuorumLost => {
+                format!("no quorum responded within {sync_limit}{}", self.list_learners())
+            }
+            RoleExitReason::CounterUsedUp => {
+                format!("the zxid counter is exhausted at {}", own.last_logged)
+            }
+            RoleExitReason::CannotCut => {
+                let zxid = self.packet_zxid.map(|zxid| format!(" at {zxid}")).unwrap_or_default();
+                let last = own.last_logged;
+                format!(
+                    "this server's log, which ends at {last}, cannot be truncated to match the \
+                     history of {leader}{zxid} without a snapshot"
+                )
+            }
+            RoleExitReason::Synced => format!("{leader} has restored this server's history"),
+            RoleExitReason::Reconfigured => {
+                "a reconfiguration changed this server's role or the leader".into()
+            }
+        }
+    }
+
+    /// Returns the reason for disconnecting a learner as a clause.
+    pub fn explain_rejection(
+        &self,
+        learner: ServerId,
+        why: LearnerRejection,
+        config: &Config,
+        endpoint: &Endpoint,
+    ) -> String {
+        let membership = endpoint.membership();
+        let ensemble = membership.ensemble.as_ref();
+        match why {
+            LearnerRejection::MoreRecent => {
+                let zxid = self.packet_zxid.map(|zxid| format!(" (last zxid {zxid})"));
+                let ServerView { epochs, last_logged, .. } = endpoint.view();
+                format!(
+                    "its history{} is more recent than this leader's (currentEpoch {}, last zxid \
+                     {last_logged})",
+                    zxid.unwrap_or_default(),
+                    epochs.current
+                )
+            }
+            LearnerRejection::Unknown if learner == membership.me => {
+                "it has this server's id; check its myid file".into()
+            }
+            LearnerRejection::Unknown => {
+                let ids = ensemble.iter().flat_map(|it| it.servers.keys());
+                let ids: Vec<ServerId> = ids.copied().collect();
+                match ids.contains(&learner) {
+                    true => {
+                        "a server with this id is already connected; check the myid files".into()
+                    }
+                    false => {
+                        format!("its id is not in the server.N lines, which list {}", list(&ids))
+                    }
+                }
+            }
+            LearnerRejection::NewerConfig => format!(
+                "its configuration is newer than this leader's version {:#x}",
+                ensemble.map_or(0, |it| it.version)
+            ),
+            LearnerRejection::ProtocolError => "it violated the protocol".into(),
+            LearnerRejection::TooSlow => self.explain_timeout(learner, config),
+        }
+    }
+
+    fn explain_timeout(&self, learner: ServerId, config: &Config) -> String {
+        // Only a tick times learners out.
+        let Some(learners) = &self.learners else {
+            return "the transactions that it lacks have left this leader's log; it will receive a \
+                    snapshot"
+                .into();
+        };
+        match learners.iter().find(|it| it.sid == learner && it.synced) {
+            Some(LearnerView { last_acked, .. }) => format!(
+                "it did not respond or acknowledge a proposal within {}; its last ACK was for \
+                 {last_acked}",
+                sync_limit(config)
+            ),
+            None => format!("it did not synchronize within {}", init_limit(config)),
+        }
+    }
+
+    fn list_learners(&self) -> String {
+        let Some(learners) = &self.learners else { return String::new() };
+        let ids: Vec<ServerId> = learners.iter().map(|it| it.sid).collect();
+        format!("; connected servers: {}", list(&ids))
+    }
+}
+
+/// Returns the reason for leaving a role after a wait for this server's own disk, as a clause.
+pub fn explain_disk_timeout(phase: Phase, waited_ms: u64, config: &Config) -> String {
+    let (wait, limit) = match phase {
+        Phase::Broadcast => ("a committed transaction", sync_limit(config)),
+        _ => ("the synchronization", init_limit(config)),
+    };
+    format!("{wait} has waited {waited_ms} ms for this server's own disk, and the limit is {limit}")
+}
+
+/// Formats server ids as `1, 2, 3`.
+pub fn list(ids: &[ServerId]) -> String {
+    let ids: Vec<String> = ids.iter().map(ToString::to_string).collect();
+    if ids.is_empty() { "none".into() } else { ids.join(", ") }
+}
+
+fn init_limit(config: &Config) -> String {
+    format!("initLimit={} ({} ms)", config.init_limit, config.init_limit_ms())
+}
+
+fn sync_limit(config: &Config) -> String {
+    format!("syncLimit={} ({} ms)", config.sync_limit, config.sync_limit_ms())
+}

@@ -1,0 +1,80 @@
+//! Stalled and limited file systems, simulated with `strace`. Without it, these tests do nothing.
+
+use std::fs::{self, File};
+use std::io::Read;
+use std::process::{Command, Stdio};
+
+use super::control::Standalone;
+use super::ensemble::{STARTUP_TIMEOUT, signal};
+use super::logging::{connect, wait_for_line};
+use super::tools::{ChildProcess, TempDir, finish, mode, wait_for, zablab};
+
+/// Returns a command that runs `zablab` with these `strace` options, if `strace` works here.
+fn traced(options: &[&str]) -> Option<Command> {
+    let strace = || {
+        let mut strace = Command::new("strace");
+        strace.args(["-D", "-f", "-qq", "-o", "/dev/null"]).args(options);
+        strace
+    };
+    if !strace().arg("true").stderr(Stdio::null()).status().is_ok_and(|it| it.success()) {
+        eprintln!("skipped: strace is unavailable");
+        return None;
+    }
+    let mut command = strace();
+    command.arg(zablab());
+    Some(command)
+}
+
+#[test]
+fn a_stalled_sync_is_logged_and_does_not_keep_sockets_open_at_shutdown() {
+    let server = Standalone::new("nio.sessionlessCnxnTimeout=600000\n");
+    let (data, log) = (server.folder.path().join("data"), server.folder.path().join("log"));
+    let stalled = data.join("version-2/log.1").display().to_string();
+    let stall = ["-P", &stalled, "-etrace=fdatasync", "-einject=fdatasync:delay_enter=600000000"];
+    let Some(mut serve) = traced(&stall) else { return };
+    serve.arg("serve").arg(server.config()).stderr(File::create(&log).expect("a new file"));
+    let _process = ChildProcess::start(&mut serve);
+    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should start");
+    let (mut client, _) = connect(server.port, 0);
+    wait_for_line(&log, &["WARN", "this server's own disk", "has been pending for"]);
+    let pid = fs::read_to_string(data.join("zablab.lock")).expect("the file exists");
+    signal("TERM", pid.parse().expect("a pid"));
+    assert_eq!(client.read(&mut [0]).ok(), Some(0), "the socket should be closed");
+}
+
+#[test]
+fn up_runs_without_locks_and_directory_syncs() {
+    let inject =
+        ["-etrace=flock,fsync", "-einject=flock:error=ENOLCK", "-einject=fsync:error=EINVAL"];
+    let Some(mut up) = traced(&inject) else { return };
+    let tmp = TempDir::new();
+    let script = r#"set -e; zablab cli --server "$ZABLAB_SERVERS" create /a
+        cd "${ZABLAB_CONTROL%/*}/server-1"; zablab purge zoo.cfg; zablab status zoo.cfg
+        zablab dump zoo.cfg --repair-to ../copy || true; cat server.log"#;
+    up.args(["up", "--temporary", "--servers", "1", "--", "sh", "-c", script]);
+    up.env("TMPDIR", tmp.path());
+    let output = finish(up, "", STARTUP_TIMEOUT);
+    for part in ["Created /a", "does not support locking", "is in use by process"] {
+        assert!(output.contains(part), "{part} not found in\n{output}");
+    }
+    assert_eq!(output.matches("does not support syncing").count(), 1, "{output}");
+}
+
+/// After a failed sync, the page cache can contain records that never reached the disk.
+#[test]
+fn recovery_drops_the_cached_pages_of_the_newest_log_before_reading_it() {
+    let server = Standalone::new("preAllocSize=64\n");
+    server.expect("start", 0);
+    server.cli("create /a\n");
+    server.expect("stop", 0);
+    let path = |name: &str| server.folder.path().join(name).display().to_string();
+    let (log, trace) = (path("data/version-2/log.1"), path("trace"));
+    let Some(mut serve) = traced(&["-P", &log, "-etrace=/fadvise|pread", "-o", &trace]) else {
+        return;
+    };
+    let _process = ChildProcess::start(serve.arg("serve").arg(server.config()));
+    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should start");
+    let calls = fs::read_to_string(trace).expect("strace writes its output");
+    let (_, after) = calls.rsplit_once("POSIX_FADV_DONTNEED").expect("the pages are dropped");
+    assert!(after.contains("ZKLG"), "{calls}");
+}

@@ -1,0 +1,96 @@
+//! What a server logs about refusals and delays, and that a stalled log does not stop it.
+
+use std::fs::{self, File};
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use super::control::Standalone;
+use super::ensemble::{Ensemble, STARTUP_TIMEOUT, signal};
+use super::tools::{ChildProcess, mode, wait_for, zablab};
+
+/// Waits for a line in the file at `path` that contains all `parts`.
+#[track_caller]
+pub fn wait_for_line(path: &Path, parts: &[&str]) {
+    let log = || fs::read_to_string(path).unwrap_or_default();
+    let is_match = |line: &str| parts.iter().all(|part| line.contains(part));
+    let found = wait_for(STARTUP_TIMEOUT, || log().lines().any(is_match).then_some(()));
+    assert!(found.is_some(), "{parts:?} not found in\n{}", log());
+}
+
+/// Connects and sends a connect request for a new session. Returns the socket and its address.
+pub fn connect(port: u16, last_zxid: i64) -> (TcpStream, String) {
+    let mut socket = TcpStream::connect(("127.0.0.1", port)).expect("the server listens");
+    socket.set_read_timeout(Some(STARTUP_TIMEOUT)).expect("a valid timeout");
+    let [length, version, timeout, password_length] = [44, 0, 30_000, 16].map(i32::to_be_bytes);
+    let zxid = last_zxid.to_be_bytes();
+    let request = [&length[..], &version, &zxid, &timeout, &[0; 8], &password_length, &[0; 16]];
+    socket.write_all(&request.concat()).expect("write failed");
+    let address = socket.local_addr().expect("the socket is bound").to_string();
+    (socket, address)
+}
+
+fn serve(server: &Standalone, level: &str, log: impl Into<Stdio>) -> ChildProcess {
+    let mut command = Command::new(zablab());
+    command.args(["--log", level, "serve"]).arg(server.config()).stderr(log);
+    ChildProcess::start(&mut command).0
+}
+
+#[test]
+fn refusals_name_the_client_the_limit_and_the_values() {
+    let server = Standalone::new("maxClientCnxns=1\njute.maxbuffer=4096\n");
+    server.expect("start", 0);
+    let log = server.folder.path().join("data/zablab.log");
+    let (_ahead, address) = connect(server.port, 0x5_0000_0007);
+    wait_for_line(&log, &["WARN", &address, "zxid 0x500000007", "last zxid is 0x0"]);
+    let (mut first, first_address) = connect(server.port, 0);
+    first.read_exact(&mut [0; 40]).expect("a connect response");
+    let (_second, address) = connect(server.port, 0);
+    wait_for_line(&log, &["WARN", &address, "maxClientCnxns=1"]);
+    first.write_all(&5000_i32.to_be_bytes()).expect("write failed");
+    wait_for_line(&log, &["WARN", &first_address, "session 0x", "5000", "jute.maxbuffer=4096"]);
+}
+
+#[test]
+fn a_paused_server_blames_itself_and_its_peers_name_it() {
+    let ensemble = Ensemble::with_options(3, &["--tick-time", "200ms"]);
+    let (leader, follower) = (ensemble.leader(), ensemble.follower());
+    let log = |id| ensemble.server_dir(id).join("server.log");
+    signal("STOP", ensemble.pid(follower));
+    let disconnected = format!("disconnected server {follower}");
+    wait_for_line(&log(leader), &["WARN", &disconnected, "syncLimit=5 (1000 ms)"]);
+    signal("CONT", ensemble.pid(follower));
+    wait_for_line(&log(follower), &["WARN no longer Following: this server did not run for"]);
+}
+
+/// The server log is a pipe and the audit log a FIFO. Neither is read until the end.
+#[test]
+fn stalled_logs_do_not_block_requests() {
+    let server = Standalone::new("audit.enable=true\n");
+    let fifo = server.folder.path().join("data/zookeeper_audit.log");
+    assert!(Command::new("mkfifo").arg(&fifo).status().is_ok_and(|status| status.success()));
+    let _audit = File::options().read(true).write(true).open(&fifo).expect("the FIFO exists");
+    let (_log, log_writer) = std::io::pipe().expect("a pipe");
+    let _process = serve(&server, "debug", log_writer);
+    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should start");
+    // Both logs quote the paths, which exceed the capacity of a pipe.
+    let name = "n".repeat(20_000);
+    let creates: String = (0..8).map(|n| format!("create /{name}{n}\n")).collect();
+    assert_eq!(server.cli(&creates).matches("Created").count(), 8);
+}
+
+#[test]
+fn a_wait_for_the_files_lock_names_the_holder() {
+    let server = Standalone::new("");
+    let path = server.folder.path().join("data/zablab.files.lock");
+    drop(File::create(&path).expect("directory is writable"));
+    let held = File::open(&path).expect("the file exists");
+    held.lock().expect("the lock is free");
+    let log = server.folder.path().join("log");
+    let _process = serve(&server, "info", File::create(&log).expect("directory is writable"));
+    let holder = format!("process {} holds it", std::process::id());
+    wait_for_line(&log, &["WARN", "zablab.files.lock", &holder]);
+    held.unlock().expect("the lock is held");
+    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should start");
+}
