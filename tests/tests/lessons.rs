@@ -196,7 +196,8 @@ fn syncs_chosen(played: &CompletedRun) -> BTreeMap<ServerId, [u64; 3]> {
         match event.what {
             EventKind::Started { .. } => drop(chosen.insert(sid, [0; 3])),
             EventKind::Core(Event::SyncChosen { mode, .. }) => {
-                chosen.entry(sid).or_default()[mode as usize] += 1;
+                // With `given established`, a server starts and counts before the trace begins.
+                chosen.entry(sid).and_modify(|counts| counts[mode as usize] += 1);
             }
             _ => {}
         }

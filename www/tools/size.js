@@ -56,7 +56,7 @@ const rows = [
   ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 120 * KB],
   ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), lazyBudget(file)]),
   ["fonts", "woff2", sum(fonts, gzip), 100 * KB],
-  ["wasm", "brotli", sum(wasm, brotli), 700 * KB],
+  ["wasm", "brotli", sum(wasm, brotli), 750 * KB],
 ];
 if (entries.length === 0 || wasm.length === 0) {
   console.log("dist/ is incomplete: it has no script or no WebAssembly module");

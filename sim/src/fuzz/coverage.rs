@@ -12,7 +12,6 @@ use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::Failure;
-use super::incidents::INCIDENTS;
 use crate::disk::Disk;
 use crate::fault::Fault;
 use crate::ids::Host;
@@ -127,6 +126,17 @@ impl FaultSet {
         self.0 & bit(fault) != 0
     }
 }
+
+/// Corrupts the synced data of a minority of the voters.
+pub(super) const DAMAGE_VOTER: Kind = Kind::Drawn("damage-voter");
+/// Stalls a disk for several times syncLimit.
+pub(super) const HANG_DISK: Kind = Kind::Drawn("hang-disk");
+/// Interrupts the sync of a large batch, by a disk error or a power failure of all servers.
+pub(super) const INTERRUPT_SYNC: Kind = Kind::Drawn("interrupt-sync");
+/// Gives servers a wrong member list, a wrong `myid` or an old backup.
+pub(super) const MISTAKES: Kind = Kind::Drawn("mistakes");
+/// All kinds of incident.
+pub(super) const INCIDENTS: [Kind; 4] = [DAMAGE_VOTER, HANG_DISK, INTERRUPT_SYNC, MISTAKES];
 
 const FIRST_INCIDENT_BIT: u64 = 1 << 56;
 const INCIDENT_BITS: u64 = ((1 << INCIDENTS.len()) - 1) * FIRST_INCIDENT_BIT;
@@ -362,7 +372,7 @@ pub(crate) fn unexpected_stop(world: &World, events: &[TraceEvent]) -> Option<Fa
     })
 }
 
-/// Returns true if the server's disk is full or damaged, or the server was removed from the ensemble.
+/// Returns true if the server's disk is full or damaged, or it was removed from the ensemble.
 fn is_allowed_to_stop(world: &World, server: ServerId) -> bool {
     let is_damaged =
         world.config().timing.has_extended_faults() && world.checker().is_disk_damaged(server);

@@ -14,23 +14,14 @@ use zablab_core::config::Revision;
 use zablab_core::prng::Prng;
 use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
 
-use super::coverage::{Coverage, Kind};
+use super::coverage::{
+    Coverage, DAMAGE_VOTER, HANG_DISK, INCIDENTS, INTERRUPT_SYNC, Kind, MISTAKES,
+};
 use super::{FuzzParams, targets};
 use crate::fault::{CrashOutcome, Fault, ServerSet};
 use crate::script::ast::{Given, ServerSelector};
 use crate::world::World;
 use mistakes::Mistake;
-
-/// Corrupts the synced data of a minority of the voters.
-pub(super) const DAMAGE_VOTER: Kind = Kind::Drawn("damage-voter");
-/// Stalls a disk for several times syncLimit.
-pub(super) const HANG_DISK: Kind = Kind::Drawn("hang-disk");
-/// Interrupts the sync of a large batch, by a disk error or a power failure of all servers.
-pub(super) const INTERRUPT_SYNC: Kind = Kind::Drawn("interrupt-sync");
-/// Gives servers a wrong member list, a wrong `myid` or an old backup.
-pub(super) const MISTAKES: Kind = Kind::Drawn("mistakes");
-/// All kinds of incident.
-pub(super) const INCIDENTS: [Kind; 4] = [DAMAGE_VOTER, HANG_DISK, INTERRUPT_SYNC, MISTAKES];
 
 /// Separates this generator's sequence from that of the run's main generator.
 const SEED_MASK: u64 = 0x1c1d_1c1d_1c1d_1c1d;

@@ -60,6 +60,11 @@ impl RollingRestart {
             return None;
         }
         if self.todo.is_empty() {
+            // A removed leader's followers may not have noticed its exit. The previous change is
+            // complete only once a leader with the new list is established.
+            world
+                .nodes()
+                .find(|(sid, node)| node.process().is_some_and(|it| it.leader() == Some(*sid)))?;
             let size = self.sizes.pop()?;
             let before = std::mem::replace(&mut self.names, first_servers(size));
             self.todo = restart_order(prng, before, self.names);

@@ -224,8 +224,8 @@ fn has_written(client: &Client) -> bool {
     client.history().iter().any(|call| created_path(call).is_some())
 }
 
-/// Checks that every acknowledged create of a never-deleted znode is visible on every server. Creates
-/// that a server outside the ensemble acknowledged are exempt.
+/// Checks that every acknowledged create of a never-deleted znode is visible on every server.
+/// Creates that a server outside the ensemble acknowledged are exempt.
 ///
 /// # Errors
 /// Returns the first missing znode.

@@ -6,8 +6,8 @@
 //! excluded server or discarding a write for it is a violation.
 //!
 //! A server with a wrong `myid` is also ignored, because its peers know it by another id. Its
-//! replies are still checked. If it becomes the leader, the committed order is unknown from then on,
-//! and only the copies of deleted records are checked.
+//! replies are still checked. If it becomes the leader, the committed order is unknown from then
+//! on, and only the copies of deleted records are checked.
 
 use zablab_core::client::CallId;
 use zablab_core::config::Membership;
@@ -89,7 +89,7 @@ impl Checker {
         }
     }
 
-    /// Called with a connection before its client handles input from it, and with `None` afterwards.
+    /// Called with a connection before its client handles input from it, then with `None`.
     pub(crate) fn set_client_link(&mut self, link: Option<LinkId>) {
         self.foreign.is_receiving = link.is_some_and(|link| self.foreign.links.contains(&link));
         self.report.has_foreign_replies |= self.foreign.is_receiving;

@@ -11,8 +11,12 @@ use crate::released::folder;
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 #[test]
-fn ensemble_starts_on_data_from_released_version() {
-    let released = folder("2f6717f");
+fn ensemble_starts_on_data_from_released_versions() {
+    ["2f6717f", "c064ce7c"].into_iter().for_each(assert_data_opens);
+}
+
+fn assert_data_opens(commit: &str) {
+    let released = folder(commit);
     let lines = "extendedTypesEnabled=true\nsnapCount=40\npreAllocSize=1\n";
     let mut ensemble = Ensemble::configured(3, lines);
     for id in ensemble.ids() {

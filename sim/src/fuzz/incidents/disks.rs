@@ -39,7 +39,7 @@ pub(super) fn interrupt_sync(prng: &mut Prng, world: &World) -> Vec<Stage> {
     stages
 }
 
-/// Fails a sync of several sectors and restarts the server. Returns `None` if there is no such sync.
+/// Fails a sync of several sectors and restarts the server. Returns `None` if there is none.
 pub(super) fn fail_sync(prng: &mut Prng, world: &World) -> Option<Vec<Stage>> {
     let server = pick(prng, &large_batch_writers(world))?;
     Some(vec![

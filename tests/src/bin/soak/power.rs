@@ -2,8 +2,8 @@
 //!
 //! SIGKILL alone loses no written data, and the sync point is not visible from outside. However, a
 //! follower cannot have acknowledged records that it wrote while its outgoing traffic was blocked,
-//! so they can safely be treated as unsynced. The server did sync them, so its `durableZxid` file is
-//! rolled back with the log. Otherwise the loss would look like damage to synced data.
+//! so they can safely be treated as unsynced. The server did sync them, so its `durableZxid` file
+//! is rolled back with the log. Otherwise the loss would look like damage to synced data.
 
 use std::fs::{self, OpenOptions};
 use std::io;

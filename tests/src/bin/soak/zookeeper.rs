@@ -1,4 +1,4 @@
-//! Apache ZooKeeper as a member of the ensemble (`--zookeeper`) or as the reference (`--reference`).
+//! Apache ZooKeeper as an ensemble member (`--zookeeper`) or as the reference (`--reference`).
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

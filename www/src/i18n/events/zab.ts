@@ -73,11 +73,7 @@ export const ZAB_EVENTS: EventDescribers = {
     key: `event.DiskTimedOut.${line["phase"] === "Broadcast" ? "serving" : "joining"}`,
   }),
   VoteWithheld: simple((line) => ({ discarded: zxidText(line["discarded"]) })),
-  PeerIgnored: simple((line, builder) => ({
-    peer: builder.host(line["peer"]),
-    theirs: builder.hostList(line["peer_voters"]),
-    ours: builder.hostList(line["own_voters"]),
-  })),
+  PeerIgnored: simple((line, builder) => ({ peer: builder.host(line["peer"]) })),
   EpochProposed: epoch,
   AcceptedEpochSet: epoch,
   CurrentEpochSet: epoch,
