@@ -182,7 +182,7 @@ fn recover_with(
         let name = file.replaced_name(last);
         repairs.push(FileOp::Rename(file, name));
     }
-    found.sync_recovered_files(&loaded, &mut repairs);
+    found.sync_recovered_files(&loaded, read, &mut repairs)?;
     let mut summary = RecoverySummary { discarded: None, replayed: loaded.replayed };
     let mark = marks.is_some().then(|| HistoryMark::new(epochs.current, last));
     if let Some((marks, end)) = marks.zip(mark) {
@@ -375,11 +375,27 @@ impl DataFiles {
     }
 
     /// Makes the recovered state durable, since it may exist only in the page cache.
-    fn sync_recovered_files(&self, loaded: &ReplayResult, ops: &mut Vec<FileOp>) {
+    ///
+    /// After a failed sync, Linux keeps the unwritten pages and marks them clean, so another sync
+    /// does nothing (<https://wiki.postgresql.org/wiki/Fsync_Errors>). The last batch is therefore
+    /// written again. Dropping the pages instead can leave the file unreadable on ext4.
+    fn sync_recovered_files(
+        &self,
+        loaded: &ReplayResult,
+        read: &mut ReadFile<'_>,
+        ops: &mut Vec<FileOp>,
+    ) -> Result<(), RecoverError> {
+        if let Some((log, range)) = &loaded.unconfirmed {
+            let records = read(log, range.start, (range.end - range.start) as usize);
+            let records =
+                records.map_err(|error| RecoverError::Read { file: log.clone(), error })?;
+            ops.push(FileOp::WriteAt(log.clone(), range.start, records));
+        }
         let epochs = self.accepted.iter().chain(self.current.iter());
         ops.extend(loaded.files_read.iter().chain(epochs).cloned().map(FileOp::Sync));
         ops.push(FileOp::SyncFolder(StorageDir::Data));
         ops.push(FileOp::SyncFolder(StorageDir::Log));
+        Ok(())
     }
 
     /// Keeps what [`DataFiles::repair`] would otherwise delete from the history.

@@ -7,6 +7,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
+use core::ops::Range;
 
 use super::digests::DigestCheck;
 use super::error::RecoverError;
@@ -15,7 +16,8 @@ use super::names::FileId;
 use super::read::ReadFile;
 use super::snapshot::{self, Snapshot, SnapshotError};
 use super::txnlog::{
-    Damage, HEADER_LEN, LogCorruption, LogScanner, Record, ScanError, ScanResult, UnsyncedTail,
+    BATCH_SPAN, Damage, HEADER_LEN, LogCorruption, LogScanner, Record, ScanError, ScanResult,
+    UnsyncedTail,
 };
 use crate::committed_log::CommittedLog;
 use crate::limits::COMMITTED_LOG_LEN;
@@ -34,6 +36,9 @@ pub(super) struct ReplayResult {
     /// The last transaction that is discarded although it was completely written, if any. It may
     /// have been acknowledged.
     pub(super) discarded: Option<Zxid>,
+    /// The records in the newest log whose sync may have failed: the last batch, unless the
+    /// evidence shows that it was synced.
+    pub(super) unconfirmed: Option<(FileId, Range<u64>)>,
     /// The number and total size of the replayed transactions.
     pub(super) replayed: (u64, u64),
     /// The files that were read.
@@ -150,6 +155,7 @@ impl Replay {
                 notes,
                 truncations: Vec::new(),
                 discarded: None,
+                unconfirmed: None,
                 replayed: (0, 0),
                 files_read: Vec::new(),
                 warnings: Vec::new(),
@@ -243,6 +249,13 @@ impl Replay {
                             file: file.clone(),
                             why,
                         });
+                    }
+                    if log.next.is_none() && self.synced.through.is_some_and(|it| it < record.zxid)
+                    {
+                        let unconfirmed = &mut self.loaded.unconfirmed;
+                        let (_, range) =
+                            unconfirmed.get_or_insert_with(|| (file.clone(), end..end));
+                        *range = range.start.max(end.saturating_sub(BATCH_SPAN))..scan.offset();
                     }
                     self.record(file, record)?;
                 }

@@ -178,3 +178,19 @@ fn a_mark_that_was_not_moved_with_the_logs_is_ignored() {
     let verified = recover_verified(&files, &mut dir.reader(), FilesConfig::default()).unwrap();
     assert_eq!(verified.recovery.recovered.database.last_zxid, Zxid(100));
 }
+
+/// After a failed sync, records may be only in the page cache, where a sync does not reach them.
+#[test]
+fn records_beyond_the_mark_are_written_again_before_the_mark_covers_them() {
+    let dir = hundred_records().synced_through(Zxid(97));
+    let mut on_disk = dir.clone().edited("log.1", |log| log[16 + 97 * record_len()..].fill(0));
+    for op in dir.recover().unwrap().recovery.repairs {
+        on_disk = on_disk.after(&[op]);
+        on_disk.recover().expect("the mark is never ahead of the disk");
+    }
+    assert_eq!(on_disk.last_zxid(), Zxid(100));
+    let repairs = on_disk.recover().unwrap().recovery.repairs;
+    assert!(
+        !repairs.iter().any(|op| matches!(op, FileOp::WriteAt(file, ..) if *file == id("log.1")))
+    );
+}

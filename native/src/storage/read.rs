@@ -8,9 +8,9 @@ use bytes::Bytes;
 use zablab_core::config::Compression;
 use zablab_core::storage::{FileId, ReadError, StorageDir};
 
+use super::Disk;
 use super::compression::decompress;
 use super::disk::require_regular_file;
-use super::{Disk, DiskError};
 use crate::text;
 
 /// A file reader that keeps the last file open for subsequent reads.
@@ -29,25 +29,6 @@ impl Disk {
     /// Returns a reader for this disk's files.
     pub fn reader(&self) -> Reader<'_> {
         Reader { disk: self, open: None }
-    }
-
-    /// Makes the next reads of `file` come from the disk. After a failed sync, Linux keeps the
-    /// unwritten pages in its cache and marks them clean, so they look durable to the next process
-    /// (<https://wiki.postgresql.org/wiki/Fsync_Errors>).
-    ///
-    /// # Errors
-    /// Fails if the file cannot be synced.
-    pub(super) fn drop_cached_pages(&self, file: &FileId) -> Result<(), DiskError> {
-        // Recovery reports an unreadable log itself.
-        let Ok(opened) = File::open(self.path(file)) else { return Ok(()) };
-        // Only clean pages can be dropped.
-        let failed = |source| DiskError { operation: "sync", path: self.path(file), source };
-        opened.sync_data().map_err(failed)?;
-        #[cfg(target_os = "linux")]
-        if let Err(error) = rustix::fs::fadvise(&opened, 0, None, rustix::fs::Advice::DontNeed) {
-            tracing::warn!("cannot drop the cached pages of {file}: {error}");
-        }
-        Ok(())
     }
 }
 

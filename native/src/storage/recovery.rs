@@ -117,11 +117,6 @@ fn open_with_mode(
     let began = Instant::now();
     let _lock = disk.lock_files()?;
     let files = disk.list()?;
-    if let Some(newest) =
-        files.iter().filter(|file| file.log_start().is_some()).max_by_key(|file| file.log_start())
-    {
-        disk.drop_cached_pages(newest)?;
-    }
     let verified = inspect(disk, &files, config, standalone)?;
     let VerifiedRecovery { recovery, warnings, .. } = &verified;
     for note in recovery.recovered.notes.iter().chain(&replaced_summary(disk, &files)) {

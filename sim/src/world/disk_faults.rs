@@ -24,7 +24,7 @@ impl World {
     }
 
     /// Applies a failed sync to a server's disk. The restarted server reads only what reached the
-    /// disk, because the real server drops its page cache before recovery.
+    /// disk, because the page cache is not simulated.
     pub(super) fn fail_sync(&mut self, sid: ServerId) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         if self.config.timing.has_extended_faults() {

@@ -59,22 +59,3 @@ fn up_runs_without_locks_and_directory_syncs() {
     }
     assert_eq!(output.matches("does not support syncing").count(), 1, "{output}");
 }
-
-/// After a failed sync, the page cache can contain records that never reached the disk.
-#[test]
-fn recovery_drops_the_cached_pages_of_the_newest_log_before_reading_it() {
-    let server = Standalone::new("preAllocSize=64\n");
-    server.expect("start", 0);
-    server.cli("create /a\n");
-    server.expect("stop", 0);
-    let path = |name: &str| server.folder.path().join(name).display().to_string();
-    let (log, trace) = (path("data/version-2/log.1"), path("trace"));
-    let Some(mut serve) = traced(&["-P", &log, "-etrace=/fadvise|pread", "-o", &trace]) else {
-        return;
-    };
-    let _process = ChildProcess::start(serve.arg("serve").arg(server.config()));
-    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should start");
-    let calls = fs::read_to_string(trace).expect("strace writes its output");
-    let (_, after) = calls.rsplit_once("POSIX_FADV_DONTNEED").expect("the pages are dropped");
-    assert!(after.contains("ZKLG"), "{calls}");
-}

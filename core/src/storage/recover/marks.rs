@@ -75,10 +75,7 @@ impl StoredMarks {
             None => ops.push(FileOp::Remove(FileId::discarded_mark())),
         }
         match self.durable {
-            // The mark may be only in the page cache, above a higher one on disk.
-            DurableFile::Valid(mark) if mark == end => {
-                ops.push(FileOp::Sync(FileId::durable_mark()));
-            }
+            // Even an equal mark may be only in the page cache, above a higher one on disk.
             DurableFile::Valid(_) => end.overwrite_durably(ops),
             DurableFile::Missing | DurableFile::Invalid => {
                 if self.durable == DurableFile::Invalid {

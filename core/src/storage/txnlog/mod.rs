@@ -26,6 +26,9 @@ pub const SECTOR_LEN: u64 = 512;
 pub const BATCH_MAX: usize = 1000;
 /// The size in bytes at which a batch stops accepting more records.
 pub const BATCH_BYTES_MAX: usize = 16 << 20;
+/// The maximum distance in the log from the first record of a batch to its last. A batch ends with
+/// the record that reaches the size limit.
+pub(super) const BATCH_SPAN: u64 = (BATCH_BYTES_MAX + BATCH_MAX * (RECORD_HEADER_LEN + 1)) as u64;
 /// The length in bytes of a log's header.
 pub const HEADER_LEN: u64 = 16;
 /// The type code of an error transaction, which is the last field of its `TxnHeader`.

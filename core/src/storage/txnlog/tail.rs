@@ -7,7 +7,7 @@
 use bytes::Bytes;
 
 use super::{
-    BATCH_BYTES_MAX, BATCH_MAX, Damage, LogCorruption, LogScanner, RECORD_HEADER_LEN, SECTOR_LEN,
+    BATCH_MAX, BATCH_SPAN, Damage, LogCorruption, LogScanner, RECORD_HEADER_LEN, SECTOR_LEN,
     ScanError, ScanResult, split_record_header, txn_len,
 };
 use crate::storage::read::{ReadError, is_zero};
@@ -56,11 +56,9 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
                 // Count records by the difference of their zxids, which includes the lost ones.
                 let same_epoch = before != Zxid::ZERO && record.zxid.epoch() == before.epoch();
                 let distance = if same_epoch { record.zxid.0.saturating_sub(before.0) } else { 0 };
-                // A batch ends with the record that reaches the size limit.
-                let span = BATCH_BYTES_MAX + BATCH_MAX * (RECORD_HEADER_LEN + 1);
                 if tail.records >= BATCH_MAX
                     || distance > BATCH_MAX as u64
-                    || record.offset - corrupt.offset > span as u64
+                    || record.offset - corrupt.offset > BATCH_SPAN
                 {
                     return Ok(None);
                 }
