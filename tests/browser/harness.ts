@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
-import type { Browser, BrowserContext, Frame, Page } from "playwright-core";
+import type { Browser, BrowserContext, Frame, Page, Request } from "playwright-core";
 import { onTestFailed, onTestFinished } from "vitest";
 import type { TestContext } from "vitest";
 
@@ -189,19 +189,21 @@ const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "f
   const requests: string[] = [];
   const faults: string[] = [];
   context.on("request", (request) => requests.push(request.url()));
-  // Chromium may report a fully read stream, such as the module, as aborted.
-  const answered = new Set<string>();
+  // Chromium may report an answered request as aborted: the streamed module, or one without a body.
+  const answered = new Set<Request>();
   context.on("requestfailed", (request) => {
-    const read = request.url().endsWith(".wasm") && answered.has(request.url());
+    const read =
+      answered.has(request) && (request.url().endsWith(".wasm") || request.method() === "HEAD");
     // Chromium requests the icon again on each URL change, and aborts the previous request.
     const isIcon = request.url().endsWith("/icon.svg");
     // The live page ends its streams by aborting them.
     const isStream = new URL(request.url()).pathname.startsWith("/live/");
     if ((read || isIcon || isStream) && request.failure()?.errorText === "net::ERR_ABORTED") return;
-    faults.push(`${request.url()}: ${request.failure()?.errorText ?? "failed"}`);
+    const reason = request.failure()?.errorText ?? "failed";
+    faults.push(`${request.method()} ${request.url()}: ${reason}`);
   });
   context.on("response", (response) => {
-    if (response.ok()) answered.add(response.url());
+    if (response.ok()) answered.add(response.request());
     if (response.status() >= 400) faults.push(`${response.url()}: ${response.status()}`);
   });
   page.on("pageerror", (error) => faults.push(`uncaught: ${error.stack ?? error.message}`));
