@@ -48,6 +48,12 @@ impl Revision {
         self.0 >= 3
     }
 
+    /// Returns whether a peer's two election addresses alternate with every connection attempt, and
+    /// not only after a failed one.
+    pub(crate) fn alternates_election_addresses(self) -> bool {
+        self.0 >= 3
+    }
+
     /// Returns whether a server leaves its role when a commit stays unapplied for syncLimit.
     pub(crate) fn limits_apply_lag(self) -> bool {
         self.0 >= 3

@@ -214,6 +214,16 @@ impl ElectionConnections {
         link.flush(out);
     }
 
+    /// Makes the attempt after the successful one on `conn` use the peer's other address, if it has
+    /// one. An advertised address can belong to a server that had the peer's id only by mistake,
+    /// and that accepts every connection.
+    pub(crate) fn switch_address(&mut self, conn: ConnId) {
+        let is_dialing = |link: &&mut PeerLink| link.state == LinkState::Dialing(conn);
+        if let Some(link) = self.links.values_mut().find(is_dialing) {
+            link.dial_advertised = !link.dial_advertised && link.advertised.is_some();
+        }
+    }
+
     /// Handles a failed or closed connection and returns the peer's id. The next message
     /// reconnects.
     pub fn on_disconnected(&mut self, conn: ConnId) -> Option<ServerId> {

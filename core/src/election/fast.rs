@@ -161,14 +161,8 @@ impl FastElection {
             && (vote.peer_epoch, vote.zxid) > (self.own.peer_epoch, self.own.zxid)
     }
 
-    /// Returns whether a restricted vote allows the proposal to win with the support of `agree`.
-    /// A settled server's vote does not count, because it may be older than that server's log.
-    fn is_restriction_met(&self, agree: &[ServerId]) -> bool {
-        let is_looking = |sid: ServerId| {
-            self.votes.received.get(&sid).is_some_and(|ballot| ballot.state == PeerState::Looking)
-        };
-        !self.may_lack_commits(&self.votes.proposal)
-            || self.quorums.voters().all(|sid| agree.contains(&sid) && is_looking(sid))
+    fn is_restriction_met(&self) -> bool {
+        self.restriction.as_ref().is_none_or(|it| it.permits(&self.votes.proposal, &self.quorums))
     }
 
     /// Returns the local quorums, followed by those of connected peers. While the servers'
@@ -318,9 +312,7 @@ impl FastElection {
         out: &mut Output<Effect>,
     ) {
         let agree = self.agreeing_voters();
-        if !self.quorums.is_quorum(policy, agree.iter().copied())
-            || !self.is_restriction_met(&agree)
-        {
+        if !self.quorums.is_quorum(policy, agree.iter().copied()) || !self.is_restriction_met() {
             if self.votes.is_deciding() || !policy.asks_on_time {
                 self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
             }

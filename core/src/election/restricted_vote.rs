@@ -19,19 +19,23 @@ pub(super) struct RestrictedVote {
     me: ServerId,
     /// The servers whose latest notification was LOOKING, and its round.
     looking: SortedMap<ServerId, ElectionEpoch>,
+    /// The last vote that each server cast while it was LOOKING.
+    cast: SortedMap<ServerId, Vote>,
 }
 
 impl RestrictedVote {
     pub(super) fn new(me: ServerId, discarded: HistoryMark) -> RestrictedVote {
-        RestrictedVote { discarded, me, looking: SortedMap::new() }
+        RestrictedVote { discarded, me, looking: SortedMap::new(), cast: SortedMap::new() }
     }
 
     /// Records a server's state, whether or not its notification names a candidate.
     pub(super) fn on_notification(&mut self, from: ServerId, ballot: &PeerVote) {
-        match ballot.state {
-            PeerState::Looking => self.looking.insert(from, ballot.vote.election_epoch),
-            _ => self.looking.remove(&from),
-        };
+        if ballot.state == PeerState::Looking {
+            self.looking.insert(from, ballot.vote.election_epoch);
+            self.cast.insert(from, ballot.vote);
+        } else {
+            self.looking.remove(&from);
+        }
     }
 
     /// Forgets the servers that have not entered a new round, because they may have failed.
@@ -42,6 +46,13 @@ impl RestrictedVote {
     /// Returns whether the candidate's history ends before the discarded transactions do.
     pub(super) fn applies_to(&self, vote: &Vote) -> bool {
         (vote.peer_epoch, vote.zxid) < (self.discarded.epoch, self.discarded.zxid)
+    }
+
+    /// Returns whether `proposal` may win. The vote that a server reports as leader or follower
+    /// does not make it unanimous, because that vote may be older than the server's log.
+    pub(super) fn permits(&self, proposal: &Vote, quorums: &Quorums) -> bool {
+        !self.applies_to(proposal)
+            || quorums.voters().all(|sid| self.cast.get(&sid) == Some(proposal))
     }
 
     /// Returns whether `proposal` must not be sent yet. Until all voters take part, it would only

@@ -96,6 +96,9 @@ impl Peer {
     /// Handles an established outgoing election connection.
     pub fn on_election_connected(&mut self, ctx: &mut Context, conn: ConnId) {
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
+            if ctx.config.revision.alternates_election_addresses() {
+                connections.switch_address(conn);
+            }
             connections.on_connected(conn, ctx.out);
         }
     }
@@ -147,7 +150,8 @@ impl Peer {
     ) {
         let ElectionTransport::Tcp(connections) = &self.transport else { return };
         let Some(from) = connections.peer_of(conn) else { return };
-        let is_foreign = self.foreign_peers.classify(ctx, from, &notification.config);
+        let is_looking = matches!(self.role, RoleState::Looking(_));
+        let is_foreign = self.foreign_peers.classify(ctx, from, &notification.config, is_looking);
         if !is_foreign {
             self.adopt_newer_configs(ctx, notification);
         }

@@ -131,3 +131,33 @@ fn a_candidate_that_turns_out_to_be_foreign_loses_the_vote() {
     server.hear(5, PeerState::Leading, 5, &list(&[5]));
     assert_eq!(candidate(&server), Some(1));
 }
+
+#[test]
+fn survivors_with_a_shorter_list_do_not_vote_for_a_lost_server_that_returns() {
+    let seven = list(&[1, 2, 3, 4, 5, 6, 7]);
+    let (mut server, _) = Server::start_on(history(Some(&[1, 2, 3])), ZOO_CFG, 1);
+    server.hear(7, PeerState::Looking, 7, &seven);
+    server.hear(2, PeerState::Looking, 7, &list(&[1, 2, 3]));
+    assert_eq!(server.outcome(), None);
+    assert!(server.has_ignored(7, &[1, 2, 3, 4, 5, 6, 7]));
+}
+
+#[test]
+fn an_address_that_was_advertised_by_mistake_is_not_used_forever() {
+    let (mut server, _) = Server::start(1);
+    let impostor = server.accept(PortKind::Election);
+    server.bytes(impostor, initial_message(3, "two"));
+    server.handle_input(Input::ConnDown { conn: impostor });
+    let mut hosts = Vec::new();
+    for _ in 0..2 {
+        let mut effects = server.wait_ms(60_000);
+        effects.retain(|effect| matches!(effect, Effect::Connect { .. }));
+        let [(conn, host)] = dialed(&effects, PortKind::Election)[..] else {
+            panic!("{effects:?}")
+        };
+        hosts.push(host.to_owned());
+        server.open_connection(conn, PortKind::Election);
+        server.handle_input(Input::ConnDown { conn });
+    }
+    assert_eq!(hosts, ["two", "three"]);
+}

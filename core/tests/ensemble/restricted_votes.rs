@@ -95,3 +95,12 @@ fn a_new_round_waits_for_all_voters_again() {
     next_round.vote.election_epoch = ElectionEpoch(2);
     assert!(!names_candidate(&server.notify(2, &next_round)));
 }
+
+#[test]
+fn a_voter_that_decides_before_the_last_vote_arrives_still_counts() {
+    let mut server = damaged();
+    server.notify(2, &vote(PeerState::Looking, 1, LAST));
+    server.notify(2, &vote(PeerState::Following, 1, LAST));
+    server.notify(3, &vote(PeerState::Looking, 1, LAST));
+    assert_eq!(server.outcome(), Some(1));
+}
