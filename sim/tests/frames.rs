@@ -329,26 +329,6 @@ fn every_step_has_description() {
     }
 }
 
-/// Checks the fixture that the web UI's tests use. `REWRITE=1` regenerates it.
-#[test]
-fn frame_fixture_is_up_to_date() {
-    let frames: Vec<String> = record_run(ELECTION).frames.iter().map(json_of).collect();
-    check_fixture("election.json", &format!("{{\"frames\":[\n{}\n]}}\n", frames.join(",\n")));
-}
-
-fn json_of(value: &impl serde::Serialize) -> String {
-    serde_json::to_string(value).expect("value serializes to JSON")
-}
-
-fn check_fixture(name: &str, fresh: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www/tests/fixtures").join(name);
-    if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(&path, fresh).expect("file is writable");
-    }
-    let found = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(found == fresh, "{} is out of date: run this test with REWRITE=1", path.display());
-}
-
 /// Returns all lesson and scenario scripts, keyed by their path relative to `lessons/`.
 fn lessons() -> BTreeMap<String, String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
@@ -377,26 +357,9 @@ fn key_of(item: &NarrationItem) -> &str {
     &item.tells
 }
 
-/// Returns the kind of a narration item: its message code, or the variant names in an event.
-fn kind(narration: &Narration) -> String {
-    let Narration::Event(event) = narration else {
-        let Narration::Beat(beat) = narration else { unreachable!("expected a narration item") };
-        return key_of(beat).to_owned();
-    };
-    let words = trace_json::encode(event);
-    let words = words.split(|one: char| !one.is_ascii_alphabetic());
-    words
-        .filter(|word| word.starts_with(|one: char| one.is_ascii_uppercase()))
-        .collect::<Vec<_>>()
-        .join(" ")
-}
-
-/// Checks the narration fixture. It contains the full narration of two introductory lessons, for
-/// review, and one example of each kind of sentence, for the web UI's tests. `REWRITE=1`
-/// regenerates it.
 #[test]
-fn narration_fixture_is_up_to_date() {
-    let (mut first, mut kinds) = (Vec::new(), BTreeMap::new());
+fn narration_of_every_lesson_matches_the_state() {
+    let mut keys = BTreeSet::new();
     let (mut compared, mut wrong) = (0, Vec::new());
     for (name, text) in lessons() {
         let frames = record_run(&text).frames;
@@ -417,8 +380,8 @@ fn narration_fixture_is_up_to_date() {
             Some((number("have")?, number("need")?, number("all")?))
         };
         for narration in frames.iter().flat_map(narration_of) {
-            kinds.entry(kind(narration)).or_insert_with(|| json_of(narration));
             let Narration::Beat(beat) = narration else { continue };
+            keys.insert(key_of(beat).to_owned());
             let Some((have, need, all)) = of_quorum(beat) else { continue };
             // The sentence reports either a missing quorum or a majority.
             let is_missing = ["vote.own", "votes.count", "count", "acked", "acked.self"];
@@ -428,13 +391,6 @@ fn narration_fixture_is_up_to_date() {
                 have >= need && 2 * have > all
             };
             assert!(is_true || (need == 1 && key_of(beat) == "vote.own"), "{name}: {beat:?}");
-        }
-        let is_this_lesson = |id: &&str| name == format!("course/{id}/script.txt");
-        if let Some(lesson) = ["leader-election", "write-path"].into_iter().find(is_this_lesson) {
-            let moments =
-                frames.iter().filter(|frame| !frame.noise && !narration_of(frame).is_empty());
-            let moments: Vec<String> = moments.map(|frame| json_of(&narration_of(frame))).collect();
-            first.push(format!("\"{lesson}\":[\n{}\n]", moments.join(",\n")));
         }
     }
     assert!(wrong.is_empty(), "{} of {compared} are false:\n{}", wrong.len(), wrong.join("\n"));
@@ -449,14 +405,8 @@ fn narration_fixture_is_up_to_date() {
         "started.harmed",
         "started.digest",
     ] {
-        assert!(kinds.contains_key(code), "{code}");
+        assert!(keys.contains(code), "{code}");
     }
-    let kinds: Vec<String> = kinds.into_values().collect();
-    let lessons = format!("\"lessons\":{{{}}}", first.join(",\n"));
-    check_fixture(
-        "narration.json",
-        &format!("{{{lessons},\n\"kinds\":[\n{}\n]}}\n", kinds.join(",\n")),
-    );
 }
 
 #[test]

@@ -3,15 +3,15 @@
 import { readdir, readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
 
-import type { ClientFrame, MessageFrame, Narration } from "../src/core/types";
+import type { ClientFrame, MessageFrame } from "../src/core/types";
 import { captionFor, type Scene, sentencesFor } from "../src/i18n/caption";
 import { LANGUAGES } from "../src/i18n/language";
 import { NARRATED_EVENTS } from "../src/i18n/narrate";
 import { isKey, loadBundles, setLanguage } from "../src/i18n/t.svelte";
-import { kinds, lessons } from "./fixtures/narration.json";
 import { styleDefects } from "./support/captions";
 import { at, EVENTS } from "./support/events";
 import { line } from "./support/frames";
+import { playedFrames } from "./support/real";
 
 const client = { host: "c1", name: "alice", session: "0x1f" } as ClientFrame;
 const EMPTY: Scene = { servers: [], clients: [], flights: [] };
@@ -40,10 +40,9 @@ test("every narration key in the simulator's sources has a message", async () =>
 });
 
 describe.each(LANGUAGES)("in %s", (language) => {
-  test("every event and narration item has a short sentence that begins with the actor", async () => {
+  test("every event has a short sentence that begins with the actor", async () => {
     await setLanguage(language);
-    const items = [...EVENTS, ...(kinds as unknown as Narration[])];
-    const texts = items.map((item) => captionFor(EMPTY, [item]).text);
+    const texts = EVENTS.map((item) => captionFor(EMPTY, [item]).text);
     expect(texts.flatMap((text) => styleDefects(text, language, HOSTS))).toEqual([]);
   });
 
@@ -62,11 +61,13 @@ describe.each(LANGUAGES)("in %s", (language) => {
     expect(texts.flatMap((text) => styleDefects(text, language, HOSTS))).toEqual([]);
   });
 
-  test.each(Object.entries(lessons))("the captions of %s are as recorded", async (id, steps) => {
+  test.each(["leader-election", "write-path"])("the captions of %s are as recorded", async (id) => {
     await setLanguage(language);
-    const captions = (steps as unknown as Narration[][]).map(
-      (items) => captionFor(EMPTY, items).text,
-    );
+    const script = new URL(`../../lessons/course/${id}/script.txt`, import.meta.url);
+    const frames = await playedFrames(await readFile(script, "utf8"));
+    const captions = frames
+      .filter(({ noise, told }) => !noise && told.length > 0)
+      .map(({ told }) => captionFor(EMPTY, told).text);
     await expect(`${captions.join("\n")}\n`).toMatchFileSnapshot(
       `fixtures/captions/${id}.${language}.txt`,
     );

@@ -8,7 +8,11 @@ import { logTable, uncommittedInTree } from "../src/inspector/details/logs";
 import { truncatedAt } from "../src/inspector/details/truncated";
 import { tallyRows } from "../src/inspector/details/votes";
 import { BranchRecord } from "../src/model/record";
-import { ELECTION, frame, server } from "./support/frames";
+import election from "./fixtures/election.txt?raw";
+import { frame, server } from "./support/frames";
+import { playedFrames } from "./support/real";
+
+const ELECTION = await playedFrames(election);
 
 const entry = (zxid: Zxid, state: LogEntry["state"] = "applied"): LogEntry => ({
   zxid,

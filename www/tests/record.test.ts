@@ -3,7 +3,11 @@ import { describe, expect, test } from "vitest";
 import type { ClientFrame, Frame, ServerFrame } from "../src/core/types";
 import { pictureAt } from "../src/model/picture";
 import { BranchRecord, GapError } from "../src/model/record";
-import { delivered, ELECTION, flight, frame, lost, server, shown } from "./support/frames";
+import election from "./fixtures/election.txt?raw";
+import { delivered, flight, frame, lost, server, shown } from "./support/frames";
+import { playedFrames } from "./support/real";
+
+const ELECTION = await playedFrames(election);
 
 const DRAWN = { heartbeats: false, reducedMotion: false };
 

@@ -1,8 +1,5 @@
-// Frame builders, and the frames of a recorded election.
+// Frame builders.
 import type { NarrationItem, MessageFrame, MessageEnd, Frame, ServerFrame, TraceLine } from "../../src/core/types";
-import recorded from "../fixtures/election.json";
-
-export const ELECTION = (recorded as unknown as { frames: Frame[] }).frames;
 
 export function frame(position: number, at_us: number, more: Partial<Frame> = {}): Frame {
   return {

@@ -2,19 +2,37 @@
 import { readFile } from "node:fs/promises";
 
 import type { FromWorker, Port } from "../../src/core/client";
+import type { Done, Frame, Request } from "../../src/core/types";
 import init, { Core } from "../../src/core/wasm/zablab_wasm.js";
 
 /** Loads the module. Await it before creating a port. */
 export const loadCore = async (): Promise<void> => {
-  await init({ module_or_path: await readFile(new URL("../../src/core/wasm/zablab_wasm_bg.wasm", import.meta.url)) });
+  await init({
+    module_or_path: await readFile(
+      new URL("../../src/core/wasm/zablab_wasm_bg.wasm", import.meta.url),
+    ),
+  });
 };
 
 /** A port whose simulator responds immediately. */
 export function realPort(core = new Core()): Port {
   let receive: (message: FromWorker) => void = () => undefined;
   return {
-    send: (request) => queueMicrotask(() => receive({ is: "answer", answer: core.handle(request) })),
-    listen(received) { receive = received; },
+    send: (request) =>
+      queueMicrotask(() => receive({ is: "answer", answer: core.handle(request) })),
+    listen(received) {
+      receive = received;
+    },
     close: () => undefined,
   };
+}
+
+/** Plays a script, and returns the frames from its initial state to its last step. */
+export async function playedFrames(played: string): Promise<Frame[]> {
+  await loadCore();
+  const core = new Core();
+  const ask = (request: Request): Done => core.handle({ v: 1, id: 1, ...request }) as Done;
+  const { view, frames } = ask({ do: "open", played });
+  const rest = ask({ do: "frames", branch: 0, from: 0, to: view.length }).frames;
+  return [...frames.slice(0, 1), ...rest];
 }
