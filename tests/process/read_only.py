@@ -4,6 +4,8 @@ write: a znode is made. read: HOSTS is a server without a leader, which serves r
 that asks for no more, and nothing to another one. return: such a client is connected, says so,
 and writes when there is a leader again.
 """
+import socket
+import struct
 import sys
 import time
 
@@ -14,10 +16,11 @@ from kazoo.protocol.states import KeeperState
 
 WAIT_SECONDS = 60
 REFUSED_SECONDS = 5
+SESSION_SECONDS = 6
 
 
 def connect(hosts, read_only=False, seconds=WAIT_SECONDS):
-    client = KazooClient(hosts=hosts, timeout=10, read_only=read_only)
+    client = KazooClient(hosts=hosts, timeout=SESSION_SECONDS, read_only=read_only)
     client.start(timeout=seconds)
     return client
 
@@ -36,6 +39,16 @@ def refused(zk, call, *arguments):
     raise AssertionError(f"{call.__name__}{arguments} was done without a leader")
 
 
+def wait_for_idle_session_to_expire(address: str) -> None:
+    """Opens a read-only session that sends no pings, and waits until the server closes it."""
+    host, port = address.rsplit(":", 1)
+    request = struct.pack(">iqiqi16s?", 0, 0, SESSION_SECONDS * 1000, 0, 16, b"", True)
+    with socket.create_connection((host, int(port)), timeout=WAIT_SECONDS) as connection:
+        connection.sendall(struct.pack(">i", len(request)) + request)
+        response = connection.makefile("rb").read()
+    assert struct.unpack_from(">iii", response)[2] == SESSION_SECONDS * 1000, response
+
+
 def read(hosts):
     zk = connect(hosts, read_only=True)
     assert zk.client_state == KeeperState.CONNECTED_RO, zk.client_state
@@ -47,9 +60,9 @@ def read(hosts):
     refused(zk, zk.set, "/read-only", b"two")
     refused(zk, zk.delete, "/read-only")
     refused(zk, zk.sync, "/")
-    # Longer than its timeout: pings keep the session.
+    # Pings keep this session alive while a newer one with the same timeout expires.
     session = zk.client_id
-    time.sleep(12)
+    wait_for_idle_session_to_expire(hosts)
     assert zk.client_state == KeeperState.CONNECTED_RO, zk.client_state
     assert zk.client_id == session and zk.get("/read-only")[0] == b"one"
     zk.stop()

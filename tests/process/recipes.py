@@ -142,7 +142,7 @@ def barriers(clients):
     other = second.Barrier("/recipes/barrier")
     until("the barrier is seen", lambda: second.exists("/recipes/barrier"))
     waiting = in_background(lambda: other.wait(WAIT_SECONDS))
-    time.sleep(0.2)
+    until("the watch is set", lambda: "/recipes/barrier" in second.command(b"wchp"))
     assert waiting.is_waiting()
     barrier.remove()
     assert waiting()
