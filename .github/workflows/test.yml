@@ -37,3 +37,14 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
       - run: cargo xtask portable
+
+  dependencies:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/toolchain
+      - run: cargo install --locked cargo-deny@0.19.0
+      - run: cargo deny --locked check
