@@ -3,8 +3,8 @@
 
 use crate::client::{CallError, CallId, Chroot, Session};
 use crate::config::{
-    Compression, Config, ConfigError, ElectionAlg, Ensemble, HostPort, Login, Password, PeerRole,
-    ServerEntry, Store, TlsContext,
+    Compression, Config, ConfigError, ElectionAlg, Ensemble, HostPort, Login, Membership, Password,
+    PeerRole, ServerEntry, Store, TlsContext,
 };
 use crate::election::auth_fast::AuthFastElection;
 use crate::election::connections::ElectionConnections;
@@ -450,6 +450,9 @@ impl ElectionConnections {
 
 impl Endpoint {
     methods! {
+        with_injected_bugs = fn with_policy(membership: Membership, config: Config, recovered:
+            Recovered, seed: u64, bugs: InjectedBugs) -> Endpoint;
+        injected_bugs = fn policy(self: &Self) -> &InjectedBugs;
         advances_on_timer = fn goes_on_by_timer(self: &Self) -> bool;
         connection_stats = fn client_times(self: &Self) -> Vec<(ConnId, ConnectionStats)>;
         reset_connection_stats = fn reset_client_times(self: &mut Self);
@@ -574,6 +577,7 @@ impl PeerConfigs {
 
 impl Pipeline {
     methods! {
+        with_injected_bugs = fn with_policy(self: Self, bugs: &InjectedBugs) -> Pipeline;
         is_zxid_exhausted = fn is_used_up(self: &Self) -> bool;
         next_reap_request = fn take_reaped(
             self: &mut Self, now: Now, applied: &Database) -> Option<Request>;

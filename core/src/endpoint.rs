@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 use crate::config::{Config, Membership, Whitelist};
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{InjectedBugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
 use crate::request::clients::Refusal;
@@ -37,19 +37,25 @@ impl Endpoint {
         recovered: Recovered,
         seed: u64,
     ) -> Endpoint {
-        Endpoint::with_policy(membership, config, recovered, seed, InjectedBugs::CORRECT)
+        Endpoint::with_injected_bugs(membership, config, recovered, seed, InjectedBugs::CORRECT)
     }
 
     /// Creates a server that may have injected bugs, for simulations.
-    pub fn with_policy(
+    pub fn with_injected_bugs(
         membership: Membership,
         config: Config,
         recovered: Recovered,
         seed: u64,
-        policy: InjectedBugs,
+        bugs: InjectedBugs,
     ) -> Endpoint {
-        let server = Server::new(membership, config, recovered, seed, policy);
+        let server = Server::new(membership, config, recovered, seed, bugs);
         Endpoint { peer: Peer::new(&server), server, streams: Streams::default() }
+    }
+
+    /// Disables the given safeguards and enables all others, for simulations. Must be called before
+    /// [`Input::Start`].
+    pub fn set_disabled_safeguards(&mut self, safeguards: impl IntoIterator<Item = Safeguard>) {
+        self.server.store.disabled_safeguards = safeguards.into_iter().collect();
     }
 
     /// Applies the findings of [`crate::storage::recover_verified`]: restricts the vote after
@@ -158,7 +164,7 @@ impl Endpoint {
     }
 
     /// Returns the injected-bug settings.
-    pub fn policy(&self) -> &InjectedBugs {
+    pub fn injected_bugs(&self) -> &InjectedBugs {
         &self.server.policy
     }
 

@@ -8,7 +8,7 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, InjectedBugs};
 use crate::sorted::{SortedMap, SortedSet, sort};
 use crate::types::ServerId;
 
@@ -112,16 +112,16 @@ impl Quorums {
     /// Returns whether `servers`, which must be distinct, form a quorum. Non-voters are ignored.
     pub fn is_quorum(
         &self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         servers: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
-        let is_next = |next: &Quorums| next.is_active_quorum(policy, servers.clone());
+        let is_next = |next: &Quorums| next.is_active_quorum(bugs, servers.clone());
         if !self.former.iter().all(is_next) {
             return false;
         }
         match &self.next {
-            Some(next) if !policy.reconfigures_by_both => is_next(next),
-            next => next.as_deref().is_none_or(is_next) && self.is_active_quorum(policy, servers),
+            Some(next) if bugs.has(Bug::NewQuorumOnly) => is_next(next),
+            next => next.as_deref().is_none_or(is_next) && self.is_active_quorum(bugs, servers),
         }
     }
 
@@ -129,7 +129,7 @@ impl Quorums {
     /// joining an established leader.
     pub fn is_active_quorum(
         &self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         servers: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
         let has = |group: GroupId, whole: u64| {
@@ -137,7 +137,7 @@ impl Quorums {
             let own = voter_weights
                 .filter(|member| member.group == group)
                 .map(|member| u64::from(member.weight));
-            own.sum::<u64>() >= policy.majority(whole)
+            own.sum::<u64>() >= bugs.majority(whole)
         };
         let having = self.groups.iter().filter(|(group, whole)| has(**group, **whole)).count();
         self.is_group_majority(having)
@@ -145,13 +145,13 @@ impl Quorums {
 
     /// Returns the size of the smallest quorum that contains `counted`, or of the smallest quorum
     /// overall if `counted` already is one. For joint configurations the result is a lower bound.
-    pub fn quorum_size(&self, policy: &InjectedBugs, counted: &[ServerId]) -> usize {
+    pub fn quorum_size(&self, bugs: &InjectedBugs, counted: &[ServerId]) -> usize {
         let counted: SortedSet<ServerId> =
             counted.iter().copied().filter(|sid| self.is_voter(*sid)).collect();
         let lacking = |counted: &SortedSet<ServerId>| {
             let others = self.next.as_deref().into_iter().chain(&self.former);
-            let others = others.map(|other| other.missing(policy, counted)).max();
-            self.missing(policy, counted).max(others.unwrap_or(0))
+            let others = others.map(|other| other.missing(bugs, counted)).max();
+            self.missing(bugs, counted).max(others.unwrap_or(0))
         };
         match lacking(&counted) {
             0 => lacking(&SortedSet::new()),
@@ -160,7 +160,7 @@ impl Quorums {
     }
 
     /// Returns the minimum number of additional servers needed for a quorum.
-    fn missing(&self, policy: &InjectedBugs, counted: &SortedSet<ServerId>) -> usize {
+    fn missing(&self, bugs: &InjectedBugs, counted: &SortedSet<ServerId>) -> usize {
         let of_group = |group: GroupId, whole: u64| {
             let voter_weights =
                 self.voter_weights.iter().filter(|(_, member)| member.group == group);
@@ -171,7 +171,7 @@ impl Quorums {
             let mut rest: Vec<u64> = outside.iter().map(weight).collect();
             sort(&mut rest);
             let mut lacking = 0;
-            while have < policy.majority(whole)
+            while have < bugs.majority(whole)
                 && let Some(next) = rest.pop()
             {
                 have += next;

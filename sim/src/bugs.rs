@@ -1,13 +1,14 @@
 //! Injectable bugs, used for teaching and to verify that the invariant checker detects them.
 //!
-//! Most bugs change a decision in the server ([`BugSet::policy`]). M10, M12, M15, M17, M26 and M47
-//! change the simulated disk or the handling of its errors (`crate::io`). Failures that any real
-//! disk or network can have are modeled as faults instead ([`crate::Fault`]).
+//! Most bugs change a decision in the server ([`BugSet::to_injected_bugs`]). M10, M12, M15, M17,
+//! M26 and M47 change the simulated disk or the handling of its errors (`crate::io`). Failures that
+//! any real disk or network can have are modeled as faults instead ([`crate::Fault`]).
 
 use std::fmt;
 use std::str::FromStr;
 
-use zablab_core::injected_bugs::{InjectedBugs, VoteOrder};
+use zablab_core::config::Revision;
+use zablab_core::injected_bugs::{InjectedBugs, Safeguard, VoteOrder};
 use zablab_core::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use zablab_core::paxos::PaxosRules;
 
@@ -275,6 +276,18 @@ impl BugSet {
             tells_what_was_missed: !contains(Bug::M39),
             headers_say_last_applied: !contains(Bug::M27),
         }
+    }
+
+    /// Returns the safeguards that would hide these bugs, which their servers therefore disable.
+    pub(crate) fn disabled_safeguards(self, revision: Revision) -> impl Iterator<Item = Safeguard> {
+        let disabled_by = move |bug| match bug {
+            // Stored runs replay as they were recorded.
+            _ if revision.number() < 3 => Safeguard::ALL,
+            Bug::M04 => &[Safeguard::IrregularAckTolerance],
+            Bug::M42 => &[Safeguard::TxnSizeLimit],
+            _ => &[],
+        };
+        self.iter().flat_map(disabled_by).copied()
     }
 
     /// Returns the order in which servers with these bugs compare votes.

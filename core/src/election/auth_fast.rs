@@ -72,7 +72,7 @@ impl AuthFastElection {
     /// Processes a vote from `from`, which may be this server.
     pub fn on_notification(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -85,10 +85,10 @@ impl AuthFastElection {
         } else {
             match ballot.state {
                 PeerState::Looking => {
-                    self.process_looking_vote(policy, now, from, ballot, &mut effects, out)
+                    self.process_looking_vote(bugs, now, from, ballot, &mut effects, out)
                 }
                 PeerState::Following | PeerState::Leading => {
-                    self.process_established_vote(policy, from, ballot, &mut effects)
+                    self.process_established_vote(bugs, from, ballot, &mut effects)
                 }
                 PeerState::Observing => VoteOutcome::Ignored,
             }
@@ -100,7 +100,7 @@ impl AuthFastElection {
 
     fn process_looking_vote(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -128,14 +128,14 @@ impl AuthFastElection {
             VoteOutcome::Kept(reason)
         };
         self.votes.received.insert(from, ballot);
-        self.tally(policy, now, effects, out);
+        self.tally(bugs, now, effects, out);
         verdict
     }
 
     /// Ends the election if all voters have voted, or starts `finalizeWait` if a quorum agrees.
     fn tally(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         now: MonoTime,
         effects: &mut Vec<ElectionEffect>,
         out: &mut Output<Effect>,
@@ -145,7 +145,7 @@ impl AuthFastElection {
             return;
         }
         let voters = self.agreeing_voters();
-        if !self.quorums.is_quorum(policy, voters.iter().copied()) {
+        if !self.quorums.is_quorum(bugs, voters.iter().copied()) {
             self.votes.wait_for_votes(next_deadline(now));
             return;
         }
@@ -158,14 +158,14 @@ impl AuthFastElection {
     /// quorum of such servers agrees.
     fn process_established_vote(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         from: ServerId,
         ballot: PeerVote,
         effects: &mut Vec<ElectionEffect>,
     ) -> VoteOutcome {
         self.votes.out_of_election.insert(from, ballot);
         let agreeing_voters = voters_for(&self.votes.out_of_election, &ballot.vote);
-        if self.quorums.is_quorum(policy, agreeing_voters) {
+        if self.quorums.is_quorum(bugs, agreeing_voters) {
             self.votes.join(ballot.vote, effects);
         }
         VoteOutcome::OutOfElection

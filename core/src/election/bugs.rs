@@ -11,7 +11,7 @@ use crate::wire::election::Vote;
 /// M53 to M55: replaces `correct`, the result of comparing `a` with `b`, by the result under a
 /// wrong order of the fields. A candidate's eligibility still comes first.
 pub(super) fn inject_vote_order(
-    policy: &InjectedBugs,
+    bugs: &InjectedBugs,
     a: &Vote,
     b: &Vote,
     correct: (Ordering, VoteReason),
@@ -19,7 +19,7 @@ pub(super) fn inject_vote_order(
     let epoch = (a.peer_epoch.cmp(&b.peer_epoch), VoteReason::Epoch);
     let zxid = (a.zxid.cmp(&b.zxid), VoteReason::Zxid);
     let id = (a.leader.cmp(&b.leader), VoteReason::Sid);
-    let fields = match policy.vote_order {
+    let fields = match bugs.vote_order {
         VoteOrder::EpochZxidId => return correct,
         VoteOrder::ZxidEpochId => [zxid, epoch, id],
         VoteOrder::EpochIdZxid => [epoch, id, zxid],

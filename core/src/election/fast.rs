@@ -13,7 +13,7 @@ use super::restricted_vote::RestrictedVote;
 use super::vote_order::compare;
 use super::votes::{Votes, Wait};
 use super::{ElectionEffect, PeerVote};
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, InjectedBugs};
 use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION_INTERVAL_MIN_MS};
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
@@ -189,7 +189,7 @@ impl FastElection {
     /// Processes a notification from `from`, which may be this server.
     pub fn on_notification(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -200,7 +200,7 @@ impl FastElection {
         if let Some(restriction) = &mut self.restriction {
             restriction.on_notification(from, &ballot);
         }
-        let verdict = self.process_vote(policy, now, from, ballot, &mut effects, out);
+        let verdict = self.process_vote(bugs, now, from, ballot, &mut effects, out);
         if was_withheld && !self.withholds_vote() && !effects.contains(&ElectionEffect::SendToAll) {
             effects.insert(0, ElectionEffect::SendToAll);
         }
@@ -215,7 +215,7 @@ impl FastElection {
 
     fn process_vote(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -225,7 +225,7 @@ impl FastElection {
         let is_voter = |sid: ServerId| self.all_quorums().any(|quorums| quorums.is_voter(sid));
         let is_settled = matches!(ballot.state, PeerState::Following | PeerState::Leading);
         // A server that already has a leader may use a configuration that is not known here yet.
-        let is_heard = is_settled && policy.hears_strangers;
+        let is_heard = is_settled && !bugs.has(Bug::UnlistedPeersRejected);
         if !(is_heard || is_voter(from) && is_voter(ballot.vote.leader)) {
             return VoteOutcome::NotVoter;
         }
@@ -233,14 +233,12 @@ impl FastElection {
             // A ZooKeeper server that has lost its data votes with the zxid -1 (ZOOKEEPER-261).
             PeerState::Looking if ballot.vote.zxid.to_wire() < 0 => VoteOutcome::Ignored,
             PeerState::Looking if self.overstates_own_history(&ballot.vote) => VoteOutcome::Ignored,
-            PeerState::Looking => {
-                self.process_looking_vote(policy, now, from, ballot, effects, out)
-            }
+            PeerState::Looking => self.process_looking_vote(bugs, now, from, ballot, effects, out),
             PeerState::Following | PeerState::Leading => {
                 if let Some(dropped_by) = &mut self.dropped_by {
                     dropped_by.insert(from);
                 }
-                self.process_established_vote(policy, from, ballot, effects)
+                self.process_established_vote(bugs, from, ballot, effects)
             }
             PeerState::Observing => VoteOutcome::Ignored,
         }
@@ -248,7 +246,7 @@ impl FastElection {
 
     fn process_looking_vote(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -258,13 +256,13 @@ impl FastElection {
         let vote = ballot.vote;
         let was_dropped = self.dropped_by.as_mut().is_some_and(|peers| peers.remove(&from));
         let verdict = if vote.election_epoch > self.round() {
-            self.join_round(policy, vote, effects, out);
+            self.join_round(bugs, vote, effects, out);
             VoteOutcome::JoinedRound
         } else if vote.election_epoch < self.round() {
             effects.push(ElectionEffect::SendTo(from));
             return VoteOutcome::OlderRound;
         } else {
-            let (order, reason) = self.compare_votes(policy, &vote, &self.votes.proposal);
+            let (order, reason) = self.compare_votes(bugs, &vote, &self.votes.proposal);
             if order.is_gt() {
                 self.votes.propose(vote, reason, effects, out);
                 VoteOutcome::Adopted(reason)
@@ -276,19 +274,19 @@ impl FastElection {
             }
         };
         self.votes.received.insert(from, ballot);
-        self.tally(policy, now, effects, out);
+        self.tally(bugs, now, effects, out);
         verdict
     }
 
-    fn compare_votes(&self, policy: &InjectedBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
-        inject_vote_order(policy, a, b, compare(|sid| self.is_electable(sid), a, b))
+    fn compare_votes(&self, bugs: &InjectedBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
+        inject_vote_order(bugs, a, b, compare(|sid| self.is_electable(sid), a, b))
     }
 
     /// Joins a newer round and discards the old round's votes. `vote` is compared with this
     /// server's *initial* vote, not with the one adopted in the old round.
     fn join_round(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         vote: Vote,
         effects: &mut Vec<ElectionEffect>,
         out: &mut Output<Effect>,
@@ -298,7 +296,7 @@ impl FastElection {
             restriction.on_new_round(vote.election_epoch);
         }
         self.own.election_epoch = vote.election_epoch;
-        let newer = self.compare_votes(policy, &vote, &self.own).0.is_gt();
+        let newer = self.compare_votes(bugs, &vote, &self.own).0.is_gt();
         let best = if newer { vote } else { self.own };
         self.votes.propose(best, VoteReason::Round, effects, out);
     }
@@ -306,21 +304,21 @@ impl FastElection {
     /// Counts the votes for the proposal, and ends the election or starts `finalizeWait`.
     fn tally(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         now: MonoTime,
         effects: &mut Vec<ElectionEffect>,
         out: &mut Output<Effect>,
     ) {
         let agree = self.agreeing_voters();
-        if !self.quorums.is_quorum(policy, agree.iter().copied()) || !self.is_restriction_met() {
-            if self.votes.is_deciding() || !policy.asks_on_time {
+        if !self.quorums.is_quorum(bugs, agree.iter().copied()) || !self.is_restriction_met() {
+            if self.votes.is_deciding() || bugs.has(Bug::VoteResetsTimer) {
                 self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
             }
             return;
         }
         // A peer with a different configuration may know of more voters.
         let all = agree.len() == self.quorums.voters().len() && self.peer_quorums.is_empty();
-        if all || !policy.waits_for_better_votes {
+        if all || bugs.has(Bug::NoFinalizeWait) {
             // All voters agree, so no better vote can arrive.
             effects.push(ElectionEffect::Elected(self.votes.proposal));
             return;
@@ -333,7 +331,7 @@ impl FastElection {
     /// leader.
     fn process_established_vote(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         from: ServerId,
         ballot: PeerVote,
         effects: &mut Vec<ElectionEffect>,
@@ -341,13 +339,13 @@ impl FastElection {
         let vote = ballot.vote;
         if vote.election_epoch == self.round() {
             self.votes.received.insert(from, ballot);
-            if self.is_confirmed(policy, &self.votes.received, &ballot) {
+            if self.is_confirmed(bugs, &self.votes.received, &ballot) {
                 self.votes.join(vote, effects);
                 return VoteOutcome::OutOfElection;
             }
         }
         self.votes.out_of_election.insert(from, ballot);
-        if self.is_confirmed(policy, &self.votes.out_of_election, &ballot) {
+        if self.is_confirmed(bugs, &self.votes.out_of_election, &ballot) {
             self.votes.join(vote, effects);
         }
         VoteOutcome::OutOfElection
@@ -355,18 +353,18 @@ impl FastElection {
 
     fn is_confirmed(
         &self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         votes: &SortedMap<ServerId, PeerVote>,
         claim: &PeerVote,
     ) -> bool {
         // A LOOKING vote, such as this server's own, may come from a log that has lost records.
         let counts_looking = !self.may_lack_commits(&claim.vote);
         let is_same = |ballot: &PeerVote| {
-            is_same_leader(policy, ballot, claim)
+            is_same_leader(bugs, ballot, claim)
                 && (counts_looking || ballot.state != PeerState::Looking)
         };
         let agree = votes.iter().filter(|(_, ballot)| is_same(ballot)).map(|(sid, _)| *sid);
-        let is_quorum = |of: &Quorums| of.is_active_quorum(policy, agree.clone());
+        let is_quorum = |of: &Quorums| of.is_active_quorum(bugs, agree.clone());
         // Unlike ZooKeeper, ignore a proposed configuration here: a server that alone has seen it
         // could never rejoin. The leader checks its own quorum. A leader with a different
         // configuration has every committed transaction only if a quorum of the previous
@@ -378,25 +376,25 @@ impl FastElection {
                         self.previous_quorums.contains(quorums)
                             || self.previous_quorums.iter().all(is_quorum)
                     }
-                    false => self.joins_before_revision_3(policy, &claim.vote, agree.clone()),
+                    false => self.joins_before_revision_3(bugs, &claim.vote, agree.clone()),
                 }
         };
         (is_quorum(&self.quorums)
             || self.peer_quorums.get(&claim.vote.leader).is_some_and(by_its_own))
-            && (self.leader_confirms(votes, &claim.vote) || !policy.asks_the_leader)
+            && (self.leader_confirms(votes, &claim.vote) || bugs.has(Bug::NoLeaderCheck))
     }
 
     /// The rule of stored runs for joining a leader with a different configuration. It is unsafe:
     /// neither a later epoch nor this server's own support shows that the leader has its history.
     fn joins_before_revision_3(
         &self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         claim: &Vote,
         supporters: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
         let with_me = supporters.filter(|sid| *sid != self.me).chain([self.me]);
         claim.peer_epoch > self.own.peer_epoch
-            || self.previous_quorums.iter().all(|of| of.is_active_quorum(policy, with_me.clone()))
+            || self.previous_quorums.iter().all(|of| of.is_active_quorum(bugs, with_me.clone()))
     }
 
     /// Returns whether `leader` has itself reported the LEADING state.
@@ -418,9 +416,9 @@ impl FastElection {
 
 /// Returns whether two votes choose the same leader. Members of an established ensemble may differ
 /// in zxid and round, so only their leader and epoch are compared (ZOOKEEPER-1805).
-fn is_same_leader(policy: &InjectedBugs, a: &PeerVote, b: &PeerVote) -> bool {
+fn is_same_leader(bugs: &InjectedBugs, a: &PeerVote, b: &PeerVote) -> bool {
     let is_looking = a.state == PeerState::Looking || b.state == PeerState::Looking;
-    if is_looking || !policy.joins_by_leader_and_epoch {
+    if is_looking || bugs.has(Bug::FullVoteComparison) {
         a.vote == b.vote
     } else {
         a.vote.leader == b.vote.leader && a.vote.peer_epoch == b.vote.peer_epoch

@@ -3,6 +3,7 @@
 //! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use super::{Peer, RoleState};
+use crate::injected_bugs::Bug;
 use crate::request::Request;
 use crate::server::Context;
 use crate::txn::{LogRecord, Txn, TxnHeader};
@@ -13,7 +14,7 @@ impl Peer {
     /// M28: logs the end of a local session during an election. A server must not write to its log
     /// without a leader (ZOOKEEPER-3526).
     pub(super) fn inject_logged_local_close(&self, ctx: &mut Context, session: SessionId) {
-        if !matches!(self.role, RoleState::Looking(_)) || ctx.policy.read_only_logs_nothing {
+        if !matches!(self.role, RoleState::Looking(_)) || !ctx.has_bug(Bug::ReadOnlyServerLogs) {
             return;
         }
         let last = ctx.store.pending().back().map_or(Zxid::ZERO, LogRecord::zxid);

@@ -340,10 +340,10 @@ impl Peer {
                 ctx.event(|| Event::NotificationReceived { from, state, vote, verdict });
             }
             RoleState::Looking(Election::Fast(election)) => {
-                return election.on_notification(ctx.policy, now, from, ballot, ctx.out);
+                return election.on_notification(ctx.bugs(), now, from, ballot, ctx.out);
             }
             RoleState::Looking(Election::Pushing(election)) => {
-                return election.on_notification(ctx.policy, now, from, ballot, ctx.out);
+                return election.on_notification(ctx.bugs(), now, from, ballot, ctx.out);
             }
             RoleState::Leading(_) | RoleState::Learning(_) => {
                 // Over UDP no reply is needed, because the ACK already contained this server's

@@ -22,6 +22,7 @@ use self::disk_timeout::DiskWaits;
 use self::election::ElectionTransport;
 use self::foreign_peers::ForeignPeers;
 use crate::election::{Election, PeerVote};
+use crate::injected_bugs::Bug;
 use crate::limits::QUORUM_PACKET_MAX;
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
@@ -100,7 +101,7 @@ impl Peer {
     pub fn detect_pause(&mut self, ctx: &mut Context) {
         let before = core::mem::replace(&mut self.last_input_at, ctx.now.mono);
         let timed_out = ctx.now.mono >= before.plus_ms(ctx.config.sync_limit_ms());
-        if !timed_out || !ctx.policy.notices_a_standstill || self.phase() != Phase::Broadcast {
+        if !timed_out || ctx.has_bug(Bug::NoPauseDetection) || self.phase() != Phase::Broadcast {
             return;
         }
         match &self.role {
@@ -166,7 +167,7 @@ impl Peer {
         ctx.clients.stop_serving(ctx.out);
         *ctx.vote = None;
         let through = ctx.store.last_issued();
-        if ctx.store.is_durable(through) || !ctx.policy.waits_for_the_log_writer {
+        if ctx.store.is_durable(through) || ctx.has_bug(Bug::ElectionBeforeFsync) {
             self.start_election(ctx);
         } else {
             self.enter_role(ctx, RoleState::Settling { through });

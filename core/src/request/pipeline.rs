@@ -10,7 +10,7 @@ mod bugs;
 use alloc::vec::Vec;
 
 use crate::config::FeatureFlags;
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, InjectedBugs};
 use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use crate::process::{Effect, Output};
 use crate::request::prep::{PrepContext, prep};
@@ -85,9 +85,9 @@ impl Pipeline {
     }
 
     /// Applies the given bug injection settings.
-    pub fn with_policy(mut self, policy: &InjectedBugs) -> Pipeline {
-        self.max_close_session_bytes = policy.closing_list_max;
-        self.next_sequence = (!policy.numbers_by_the_tree).then_some(0);
+    pub fn with_injected_bugs(mut self, bugs: &InjectedBugs) -> Pipeline {
+        self.max_close_session_bytes = bugs.closing_list_max;
+        self.next_sequence = bugs.has(Bug::LocalSequenceCounter).then_some(0);
         self
     }
 
@@ -278,14 +278,14 @@ mod tests {
 
     /// Expires the session. Returns the PROPOSAL as a follower decodes it, and the number of
     /// remaining ephemerals.
-    fn end_session(policy: &InjectedBugs) -> (Option<QuorumPacket>, u64) {
+    fn end_session(bugs: &InjectedBugs) -> (Option<QuorumPacket>, u64) {
         let sessions = SessionTracker::new(2000, [(SESSION, 4000)].into_iter(), NOW.mono);
         let last = Zxid::new(Epoch(1), 1);
         let reaper = Reaper::new(crate::config::ReaperConfig::default(), MonoTime(0));
         let applied = with_long_ephemerals();
         let pipeline =
             Pipeline::new(applied.clone(), last, sessions, FeatureFlags::default(), reaper);
-        let mut pipeline = pipeline.with_policy(policy);
+        let mut pipeline = pipeline.with_injected_bugs(bugs);
         let record = pipeline.prepare(
             NOW,
             &Request::expire_session(SESSION),

@@ -3,15 +3,31 @@
 //! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use super::Context;
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, InjectedBugs, Safeguard};
 use crate::quorum::Quorums;
 use crate::tree::{Database, PageMap};
 use crate::types::{ServerId, SessionId};
 
-impl Context<'_> {
+impl<'a> Context<'a> {
+    /// Returns the injected bugs.
+    pub(crate) fn bugs(&self) -> &'a InjectedBugs {
+        self.policy
+    }
+
+    /// Returns whether `bug` is injected.
+    #[inline(always)]
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
+        self.policy.has(bug)
+    }
+
+    /// Returns whether `safeguard` is enabled, as it always is in a real server.
+    pub(crate) fn uses(&self, safeguard: Safeguard) -> bool {
+        !self.store.disabled_safeguards.contains(&safeguard)
+    }
+
     /// M25: saves the sessions before a transaction for [`Context::inject_torn_snapshot`].
     pub(super) fn prepare_torn_snapshot(&self) -> Option<PageMap<SessionId, i32>> {
-        (!self.policy.snapshot_holds_its_zxid).then(|| self.store.database().sessions.clone())
+        self.has_bug(Bug::TornSnapshot).then(|| self.store.database().sessions.clone())
     }
 
     /// M25: takes a due snapshot with the tree after a transaction and the sessions before it.
@@ -31,12 +47,12 @@ impl Quorums {
     /// without this bug.
     pub(super) fn inject_observer_votes(
         &self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         servers: impl Iterator<Item = ServerId>,
     ) -> Option<bool> {
-        if policy.only_voters_count {
+        if !bugs.has(Bug::ObserversCounted) {
             return None;
         }
-        Some(servers.count() as u64 >= policy.majority(self.voters().len() as u64))
+        Some(servers.count() as u64 >= bugs.majority(self.voters().len() as u64))
     }
 }

@@ -14,7 +14,7 @@ use bytes::Bytes;
 use super::Context;
 use super::peer_configs::PeerConfigs;
 use crate::config::{Ensemble, Membership, PeerRole, ServerEntry};
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, InjectedBugs};
 use crate::process::{Effect, PortKind};
 use crate::quorum::Quorums;
 use crate::storage::{ActiveConfig, Write};
@@ -43,7 +43,7 @@ pub struct Members {
     /// Whether this server has been a member of a committed configuration. If not, the file on disk
     /// is still the operator's initial configuration.
     was_member: bool,
-    policy: InjectedBugs,
+    bugs: InjectedBugs,
 }
 
 /// Returns the configuration in a transaction, if it is a reconfiguration.
@@ -64,7 +64,7 @@ impl Members {
     pub fn new(
         membership: Membership,
         reconfig_enabled: bool,
-        policy: InjectedBugs,
+        bugs: InjectedBugs,
         led_by: Vec<Ensemble>,
     ) -> Members {
         let was_member = membership.ensemble.as_ref().is_some_and(|ensemble| ensemble.version > 0);
@@ -81,7 +81,7 @@ impl Members {
             peer_configs: PeerConfigs::default(),
             reconfig_enabled,
             was_member,
-            policy,
+            bugs,
         };
         if members.tracks_previous_configs() {
             members.epoch_configs = led_by;
@@ -154,8 +154,8 @@ impl Members {
     /// Returns whether the voters among `servers`, which must be distinct, form a quorum.
     pub fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
         self.quorums
-            .inject_observer_votes(&self.policy, servers.clone())
-            .unwrap_or_else(|| self.quorums.is_quorum(&self.policy, servers))
+            .inject_observer_votes(&self.bugs, servers.clone())
+            .unwrap_or_else(|| self.quorums.is_quorum(&self.bugs, servers))
     }
 
     /// Returns the former configurations in which the next leader also needs a quorum: the one of
@@ -171,7 +171,7 @@ impl Members {
         self.epoch_configs.iter().filter(move |former| {
             let former = former.quorums();
             own.as_ref()
-                .is_some_and(|own| former != *own && former.is_quorum(&self.policy, own.voters()))
+                .is_some_and(|own| former != *own && former.is_quorum(&self.bugs, own.voters()))
         })
     }
 
@@ -184,7 +184,7 @@ impl Members {
     /// Returns whether the voters of `config` include a quorum of `other`. If not, a leader with
     /// `config` is elected without regard to what `other` has committed.
     pub(crate) fn has_quorum_of(&self, config: &Ensemble, other: &Ensemble) -> bool {
-        other.quorums().is_quorum(&self.policy, config.quorums().voters())
+        other.quorums().is_quorum(&self.bugs, config.quorums().voters())
     }
 
     /// Returns the configurations used in the most recent epochs.
@@ -193,7 +193,7 @@ impl Members {
     }
 
     fn tracks_previous_configs(&self) -> bool {
-        !self.reconfig_enabled && self.policy.hears_strangers
+        !self.reconfig_enabled && !self.bugs.has(Bug::UnlistedPeersRejected)
     }
 
     fn update_quorums(&mut self) {
@@ -211,7 +211,7 @@ impl Members {
 
     /// Returns whether servers outside the local configuration are accepted.
     pub fn accepts_unknown_peers(&self) -> bool {
-        self.reconfig_enabled || self.policy.hears_strangers
+        self.reconfig_enabled || !self.bugs.has(Bug::UnlistedPeersRejected)
     }
 
     /// Records the configuration that a peer reported, and returns whether anything changed.
@@ -221,7 +221,7 @@ impl Members {
             return false;
         }
         let Some(own) = &self.membership.ensemble else { return false };
-        self.peer_configs.record(&self.policy, from, own, reported)
+        self.peer_configs.record(&self.bugs, from, own, reported)
     }
 
     /// Forgets the configuration of a disconnected peer.

@@ -19,7 +19,7 @@ use alloc::format;
 use alloc::string::String;
 
 use crate::config::{Config, Membership};
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, InjectedBugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::request::clients::{ClientContext, ClientRules, Clients};
@@ -99,12 +99,12 @@ impl Server {
         config: Config,
         recovered: Recovered,
         seed: u64,
-        policy: InjectedBugs,
+        bugs: InjectedBugs,
     ) -> Server {
         let mut prng = Prng::new(seed);
         let clients = Clients::new(&config, &membership);
         let led_by = recovered.led_by.clone();
-        let store = Store::new(&config, policy, recovered, &mut prng);
+        let store = Store::new(&config, bugs, recovered, &mut prng);
         let stats = Stats {
             proposal_size_last: -1,
             proposal_size_min: -1,
@@ -112,9 +112,9 @@ impl Server {
             ..Stats::default()
         };
         Server {
-            members: Members::new(membership, config.rules.reconfig, policy, led_by),
+            members: Members::new(membership, config.rules.reconfig, bugs, led_by),
             config,
-            policy,
+            policy: bugs,
             store,
             clients,
             handover: Handover::default(),
@@ -180,12 +180,6 @@ impl Context<'_> {
 
 /// Reporting of peers' protocol errors.
 impl Context<'_> {
-    /// Returns whether this simulated server has an injected bug. Such a server neither tolerates
-    /// irregular packets nor backs off, so that the invariants can detect the bug's consequences.
-    pub(crate) fn has_injected_bug(&self) -> bool {
-        !self.policy.checks_itself
-    }
-
     /// Logs a packet that is ignored.
     pub(crate) fn report_ignored(&mut self, from: ServerId, phase: Phase, what: &str) {
         self.milestone(Event::UnexpectedPacket { from, phase, why: format!("{what}; ignored") });
@@ -200,7 +194,7 @@ impl Context<'_> {
         what: &str,
         backs_off: bool,
     ) {
-        if self.has_injected_bug() {
+        if !self.uses(Safeguard::Backoff) {
             return;
         }
         let mut why = format!("{what}; closing the connection");
@@ -249,7 +243,8 @@ impl Context<'_> {
             self.answer_syncs(syncs);
             let torn = self.prepare_torn_snapshot();
             // An injected bug answers reads, which can set watches, before it fires the watches.
-            let lists_changes = self.clients.needs_changes() || !self.policy.events_precede_replies;
+            let lists_changes =
+                self.clients.needs_changes() || self.has_bug(Bug::ReplyBeforeWatchEvents);
             let Some(AppliedTxn { header, op, ends_session, ref applied }) =
                 self.store.apply_next(limit, lists_changes)
             else {
@@ -303,9 +298,9 @@ impl Context<'_> {
             database: self.store.database(),
             last_processed: self.store.last_processed(),
             rules: ClientRules {
-                events_first: self.policy.events_precede_replies,
-                tells_missed: self.policy.tells_what_was_missed,
-                last_applied: self.policy.headers_say_last_applied,
+                events_first: !self.has_bug(Bug::ReplyBeforeWatchEvents),
+                tells_missed: !self.has_bug(Bug::MissedWatchEventsLost),
+                last_applied: !self.has_bug(Bug::StaleHeaderZxid),
             },
             stats: self.stats,
             out: self.out,

@@ -37,7 +37,7 @@ impl PeerConfigs {
     /// Records the configuration that a peer reported. Returns whether anything changed.
     pub fn record(
         &mut self,
-        policy: &InjectedBugs,
+        bugs: &InjectedBugs,
         from: ServerId,
         own: &Ensemble,
         peer_config: Option<Ensemble>,
@@ -47,7 +47,7 @@ impl PeerConfigs {
         let peer_config = peer_config
             .filter(differs)
             .map(|config| PeerConfig { quorums: config.quorums(), config });
-        match peer_config.filter(|peer| is_same_ensemble(policy, &own.quorums(), &peer.quorums)) {
+        match peer_config.filter(|peer| is_same_ensemble(bugs, &own.quorums(), &peer.quorums)) {
             Some(peer) => self.by_server.insert(from, peer.clone()) != Some(peer),
             None => self.forget(from),
         }
@@ -92,10 +92,10 @@ impl PeerConfigs {
 
 /// Returns whether two configurations describe the same ensemble: their common voters must be a
 /// quorum of one of them. This filters out foreign ensembles that list this server by mistake.
-fn is_same_ensemble(policy: &InjectedBugs, own: &Quorums, other: &Quorums) -> bool {
+fn is_same_ensemble(bugs: &InjectedBugs, own: &Quorums, other: &Quorums) -> bool {
     let shared = own.voters().filter(|sid| other.is_voter(*sid)).collect::<Vec<_>>();
     let shared = || shared.iter().copied();
-    own.is_quorum(policy, shared()) || other.is_quorum(policy, shared())
+    own.is_quorum(bugs, shared()) || other.is_quorum(bugs, shared())
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 use super::durability::Durability;
 use super::history::History;
 use crate::config::Config;
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, InjectedBugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::storage::{Recovered, Write};
@@ -40,7 +40,9 @@ pub struct Store {
     /// The most recently established epoch, as `(e,0)`.
     established: Zxid,
     snapshots: SnapshotSchedule,
-    policy: InjectedBugs,
+    bugs: InjectedBugs,
+    /// The safeguards that would hide the injected bugs.
+    pub(crate) disabled_safeguards: Vec<Safeguard>,
     /// The first invariant violation since the last input.
     violation: Option<String>,
 }
@@ -84,7 +86,7 @@ impl Store {
     /// Creates the store from the recovered state.
     pub fn new(
         config: &Config,
-        policy: InjectedBugs,
+        bugs: InjectedBugs,
         recovered: Recovered,
         prng: &mut Prng,
     ) -> Store {
@@ -103,7 +105,11 @@ impl Store {
                 running: false,
                 counts_replayed,
             },
-            policy,
+            bugs,
+            disabled_safeguards: match bugs.has(Bug::NoHaltOnViolation) {
+                true => Safeguard::ALL.to_vec(),
+                false => Vec::new(),
+            },
             violation: None,
         }
     }
@@ -262,7 +268,7 @@ impl Store {
     /// Applies the next pending transaction, unless it is after `limit`. [`Applied::changes`] is
     /// empty unless `lists_changes` is set.
     pub(super) fn apply_next(&mut self, limit: Zxid, lists_changes: bool) -> Option<AppliedTxn> {
-        let whole = self.policy.window_has_what_was_synced;
+        let whole = !self.bugs.has(Bug::CommittedLogGap);
         let record = self.history.pop_pending(limit, whole)?;
         self.snapshots.on_applied(record);
         let (header, op) = (record.header, record.txn.op().to_wire());
@@ -337,7 +343,7 @@ impl Store {
 impl Store {
     /// Records an invariant violation unless `holds` is true.
     pub fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
-        if !holds && self.policy.checks_itself && self.violation.is_none() {
+        if !holds && !self.bugs.has(Bug::NoHaltOnViolation) && self.violation.is_none() {
             self.violation = Some(describe());
         }
     }

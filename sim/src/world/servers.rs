@@ -445,13 +445,14 @@ impl World {
         if let Some((first, last)) = preset.commit_log {
             recovered.recent.retain(|record| (first..=last).contains(&record.zxid()));
         }
-        let mut process = Endpoint::with_policy(
+        let mut process = Endpoint::with_injected_bugs(
             membership,
             node.config.clone(),
             recovered,
             seed,
             self.bugs.to_injected_bugs(),
         );
+        process.set_disabled_safeguards(self.bugs.disabled_safeguards(node.config.revision));
         process.set_recovery_summary(io.summary);
         if let Some(round) = preset.round {
             process.preset_round(round);

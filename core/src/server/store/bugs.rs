@@ -3,6 +3,7 @@
 //! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use super::Store;
+use crate::injected_bugs::Bug;
 use crate::types::Zxid;
 
 impl Store {
@@ -10,10 +11,10 @@ impl Store {
     /// those that are not durable yet, M06 all unapplied ones. Returns whether it replaced
     /// [`Store::fast_forward`].
     pub(super) fn inject_skipped_fast_forward(&mut self) -> bool {
-        if self.policy.takes_in_the_log && self.policy.waits_for_the_log_writer {
+        if !self.bugs.has(Bug::NoFastForward) && !self.bugs.has(Bug::ElectionBeforeFsync) {
             return false;
         }
-        while self.policy.takes_in_the_log
+        while !self.bugs.has(Bug::NoFastForward)
             && let Some(record) = self.history.pop_pending(self.disk.last_durable(), true)
         {
             self.database.apply(&record.header, &record.txn);

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 use super::learners::{LearnerHandler, LearnerState, Learners};
 use crate::config::PeerRole;
+use crate::injected_bugs::Bug;
 use crate::process::Effect;
 use crate::server::Context;
 use crate::trace::{Event, LearnerRejection};
@@ -49,7 +50,7 @@ impl EpochAck {
     pub(super) fn check_history(&self, ctx: &Context) -> Result<(), LearnerRejection> {
         let own = (ctx.store.epochs().current, ctx.store.last_logged());
         let is_more_recent = self.current.is_some_and(|current| (current, self.last) > own);
-        match is_more_recent && ctx.policy.refuses_more_recent {
+        match is_more_recent && !ctx.has_bug(Bug::NewerHistoryAccepted) {
             true => Err(LearnerRejection::MoreRecent),
             false => Ok(()),
         }

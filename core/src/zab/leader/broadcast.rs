@@ -13,6 +13,7 @@ use bytes::Bytes;
 use super::PacketError;
 use super::learners::{LearnerState, Learners, SyncTarget};
 use crate::config::Ensemble;
+use crate::injected_bugs::{Bug, Safeguard};
 use crate::request::Request;
 use crate::request::pipeline::Pipeline;
 use crate::request::reaper::Reaper;
@@ -89,8 +90,8 @@ impl Broadcast {
         let first = Zxid::new(epoch, 0).max(database.last_zxid);
         let reaper = Reaper::new(config.reaping, now);
         let mut pipeline = Pipeline::new(database.clone(), first, sessions, config.rules, reaper)
-            .with_policy(ctx.policy);
-        if !ctx.has_injected_bug() {
+            .with_injected_bugs(ctx.bugs());
+        if ctx.uses(Safeguard::TxnSizeLimit) {
             pipeline = pipeline.with_jute_max_buffer(config.jute_max_buffer);
         }
         if config.sessions.local {
@@ -158,7 +159,7 @@ impl Broadcast {
     ) -> Result<(), RoleExitReason> {
         let is_sync = request.op == OpCode::Sync;
         let proposes = !is_sync || ctx.config.sync_quorum;
-        if proposes && self.pipeline.is_zxid_exhausted() && ctx.policy.steps_down_at_rollover {
+        if proposes && self.pipeline.is_zxid_exhausted() && !ctx.has_bug(Bug::ZxidOverflow) {
             return Err(RoleExitReason::CounterUsedUp);
         }
         if is_sync {
@@ -327,7 +328,7 @@ impl Broadcast {
         } else {
             let is_new =
                 zxid > learner.last_acked && !learner.is_ack_for_earlier_epoch(zxid, self.epoch);
-            if ctx.has_injected_bug() && !(is_new && learner.is_ready()) {
+            if !(is_new && learner.is_ready() || ctx.uses(Safeguard::IrregularAckTolerance)) {
                 return Err(LearnerRejection::ProtocolError);
             }
             if !is_new {

@@ -7,6 +7,7 @@ use alloc::collections::VecDeque;
 use super::Leader;
 use super::broadcast::Broadcast;
 use super::learners::{LearnerHandler, Learners, SyncTarget};
+use crate::injected_bugs::Bug;
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
 use crate::server::Context;
@@ -23,7 +24,7 @@ impl Broadcast {
         learners: &mut Learners,
         zxid: Zxid,
     ) -> bool {
-        if ctx.policy.own_ack_waits_for_sync {
+        if !ctx.has_bug(Bug::OwnAckBeforeFsync) {
             return false;
         }
         self.count_ack(ctx, learners, ctx.members.me(), zxid);
@@ -37,7 +38,7 @@ impl Broadcast {
         ctx: &mut Context,
         learners: &mut Learners,
     ) -> bool {
-        if ctx.policy.commits_in_order {
+        if !ctx.has_bug(Bug::OutOfOrderCommit) {
             return false;
         }
         while let Some((_, zxid)) =
@@ -55,19 +56,19 @@ impl Context<'_> {
     /// M31: commits only the proposal that was just acknowledged, even if earlier ones are
     /// outstanding. Returns whether to skip `proposal`.
     pub(super) fn inject_out_of_order_commit(&self, proposal: Zxid, acked: Zxid) -> bool {
-        !self.policy.commits_in_order && proposal != acked
+        self.has_bug(Bug::OutOfOrderCommit) && proposal != acked
     }
 
     /// M20: reports `(e,0)` as the last logged zxid before the epoch is established.
     pub(super) fn inject_early_epoch_zxid(&mut self, epoch: Epoch) {
-        if !self.policy.leads_with_its_log {
+        if self.has_bug(Bug::EarlyEpochZxid) {
             self.store.set_last_logged(Zxid::new(epoch, 0));
         }
     }
 
     /// M09: returns whether a SNAP omits the committed transactions that are not applied yet.
     pub(super) fn inject_stale_snap(&self) -> bool {
-        !self.policy.snap_names_its_tree
+        self.has_bug(Bug::StaleSnap)
     }
 
     /// M21: defers a learner's registration for broadcast, so that it misses the transactions in
@@ -77,7 +78,7 @@ impl Context<'_> {
         deferred: &mut VecDeque<(WriteSeq, ConnId)>,
         conn: ConnId,
     ) -> bool {
-        if self.policy.registers_with_reading {
+        if !self.has_bug(Bug::LateRegistration) {
             return false;
         }
         deferred.push_back((self.store.last_issued(), conn));
@@ -86,13 +87,13 @@ impl Context<'_> {
 
     /// M37: replaces the timeout that a new leader grants to an existing session with zero.
     pub(super) fn inject_zero_timeout(&self, timeout_ms: i32) -> i32 {
-        if self.policy.renews_sessions { timeout_ms } else { 0 }
+        if self.has_bug(Bug::ZeroSessionTimeout) { 0 } else { timeout_ms }
     }
 
     /// M36: accepts a session expiry from a follower as if the leader had decided it.
     pub(super) fn inject_follower_expiry(&self, request: &mut Request) {
         let is_expiry = request.op == OpCode::CloseSession && request.cxid == Xid(0);
-        if is_expiry && !self.policy.only_the_leader_expires {
+        if is_expiry && self.has_bug(Bug::FollowerExpiresSessions) {
             *request = Request::expire_session(request.session);
         }
     }
@@ -101,19 +102,19 @@ impl Context<'_> {
 impl LearnerHandler {
     /// M18: returns whether to withhold a proposal because NEWLEADER is not acknowledged yet.
     pub(super) fn inject_missed_proposal(&self, ctx: &Context) -> bool {
-        !ctx.policy.proposes_to_all_asked && !self.is_ready()
+        ctx.has_bug(Bug::ProposalsMissedInSync) && !self.is_ready()
     }
 
     /// M18c: returns whether to withhold a commit because NEWLEADER is not acknowledged yet.
     pub(super) fn inject_missed_commit(&self, ctx: &Context) -> bool {
-        !ctx.policy.commits_to_all_asked && !self.is_ready()
+        ctx.has_bug(Bug::CommitsMissedInSync) && !self.is_ready()
     }
 }
 
 impl Learners {
     /// M43: stops accepting learners when an unidentified connection closes.
     pub(super) fn inject_stop_accepting(&self, ctx: &mut Context, conn: ConnId) {
-        if self.is_unidentified(conn) && !ctx.policy.keeps_accepting {
+        if self.is_unidentified(conn) && ctx.has_bug(Bug::AcceptorStops) {
             ctx.push(Effect::Unlisten { port: PortKind::Quorum });
         }
     }
@@ -134,7 +135,7 @@ impl Leader {
         &mut self,
         ctx: &mut Context,
     ) -> Result<(), RoleExitReason> {
-        if !ctx.policy.registers_with_reading {
+        if ctx.has_bug(Bug::LateRegistration) {
             self.on_persisted(ctx)?;
         }
         Ok(())

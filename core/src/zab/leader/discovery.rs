@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 use super::admission::{AdmittedLearner, EpochAck};
 use super::learners::{LearnerState, Learners};
 use crate::config::Ensemble;
+use crate::injected_bugs::Bug;
 use crate::server::Context;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::storage::Write;
@@ -129,7 +130,7 @@ impl Discovery {
 
 /// Returns whether an epoch write may be announced, which requires it to be durable.
 fn can_announce(ctx: &Context, ticket: WriteSeq) -> bool {
-    ctx.store.is_durable(ticket) || !ctx.policy.promise_waits_for_sync
+    ctx.store.is_durable(ticket) || ctx.has_bug(Bug::EpochSentBeforeFsync)
 }
 
 /// Chooses the new epoch once a quorum has reported its acceptedEpoch.

@@ -11,6 +11,7 @@ use alloc::vec::Vec;
 
 use super::learners::{LearnerState, Learners, SyncTarget};
 use super::sync_plan::{SyncRules, plan, prepend_older, snapshot_plan};
+use crate::injected_bugs::{Bug, Safeguard};
 use crate::limits::LOG_DIFF_BYTES_MIN;
 use crate::process::Effect;
 use crate::server::Context;
@@ -117,7 +118,7 @@ impl Learners {
             plan = snapshot_plan(applied, records);
         }
         let overflows = |record: &LogRecord| record.zxid().counter() == 0;
-        if records[plan.from..].iter().any(overflows) && !ctx.has_injected_bug() {
+        if records[plan.from..].iter().any(overflows) && ctx.uses(Safeguard::SnapAfterOverflow) {
             // Only a standalone server logs a zxid with counter 0. ZooKeeper's followers cannot
             // commit such a proposal.
             plan = snapshot_plan(applied, records);
@@ -235,5 +236,8 @@ fn database_after_applying(ctx: &Context, records: &[LogRecord]) -> Database {
 }
 
 fn sync_rules(ctx: &Context) -> SyncRules {
-    SyncRules { cross_epoch: ctx.config.cross_epoch, by_membership: ctx.policy.syncs_by_membership }
+    SyncRules {
+        cross_epoch: ctx.config.cross_epoch,
+        by_membership: !ctx.has_bug(Bug::DiffByZxidRange),
+    }
 }

@@ -17,6 +17,7 @@ mod synchronization;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
+use crate::injected_bugs::Bug;
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
 use crate::request::sessions::SessionTracker;
@@ -352,7 +353,7 @@ impl Leader {
             LeaderPhase::Synchronization(synchronization) => synchronization.until,
             LeaderPhase::Broadcast(broadcast) => {
                 self.learners.ping(ctx, broadcast.last_proposed());
-                let stays = !ctx.policy.steps_down_without_quorum;
+                let stays = ctx.has_bug(Bug::NoQuorumCheck);
                 let should_check = self.half_ticks.is_multiple_of(2) && !stays;
                 let is_lost = should_check && !self.learners.has_quorum(ctx);
                 return if is_lost { Err(RoleExitReason::QuorumLost) } else { Ok(()) };

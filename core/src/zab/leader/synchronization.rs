@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 use super::PacketError;
 use super::learners::{LearnerState, Learners, SyncTarget};
+use crate::injected_bugs::{Bug, Safeguard};
 use crate::server::Context;
 use crate::sorted::SortedSet;
 use crate::trace::{Event, LearnerRejection, Phase};
@@ -65,14 +66,16 @@ impl Synchronization {
         packet: &QuorumPacket,
     ) -> Result<(), PacketError> {
         let learner = learners.get(conn)?;
-        if learner.is_ack_for_earlier_epoch(packet.zxid, self.epoch) && !ctx.has_injected_bug() {
+        if learner.is_ack_for_earlier_epoch(packet.zxid, self.epoch)
+            && ctx.uses(Safeguard::OldAckTolerance)
+        {
             return Ok(());
         }
         if packet.zxid != Zxid::new(self.epoch, 0) || !learner.is_forwarded() {
             return Err(LearnerRejection::ProtocolError.into());
         }
         learner.progress = LearnerState::Ready;
-        if learner.votes() || !ctx.policy.only_voters_count {
+        if learner.votes() || ctx.has_bug(Bug::ObserversCounted) {
             self.acked.insert(learner.sid);
         }
         Ok(())

@@ -10,6 +10,7 @@ use super::broadcast::Broadcast;
 use super::touches::SessionTouches;
 use super::txn_update::{AckQueue, Commit, TxnUpdate, check_next, log};
 use crate::config::{Ensemble, PeerRole, ServerEntry};
+use crate::injected_bugs::Bug;
 use crate::server::Context;
 use crate::trace::{Event, Phase, RoleExitReason};
 use crate::txn::LogRecord;
@@ -53,7 +54,7 @@ impl AwaitingUpToDate {
 
     /// Acknowledges NEWLEADER if the history and currentEpoch are durable.
     pub(super) fn acknowledge(&mut self, ctx: &mut Context, leader: LeaderConnection) {
-        let waits = ctx.policy.newleader_ack_waits_for_sync;
+        let waits = !ctx.has_bug(Bug::NewLeaderAckBeforeFsync);
         let is_ready = |ticket: &mut WriteSeq| !waits || ctx.store.is_durable(*ticket);
         if self.ack_waits_for.take_if(is_ready).is_some() {
             let epoch = self.epoch;

@@ -10,6 +10,7 @@ use super::LeaderConnection;
 use super::broadcast::Broadcast;
 use super::txn_update::AckQueue;
 use crate::config::Ensemble;
+use crate::injected_bugs::Bug;
 use crate::request::Request;
 use crate::request::sessions::SessionTracker;
 use crate::server::Context;
@@ -22,35 +23,35 @@ use crate::zab::packet;
 impl Context<'_> {
     /// M07: reports a DIFF's final zxid as logged before its transactions have arrived.
     pub(super) fn inject_early_diff_zxid(&mut self, mode: SyncMode, zxid: Zxid) {
-        if mode == SyncMode::Diff && !self.policy.counts_what_is_logged {
+        if mode == SyncMode::Diff && self.has_bug(Bug::EarlyDiffZxid) {
             self.store.set_last_logged(zxid);
         }
     }
 
     /// M41: sets every ACL reference count of a received snapshot to one.
     pub(super) fn inject_wrong_acl_ref_counts(&self, snapshot: &mut Database) {
-        if !self.policy.counts_users_of_lists {
+        if self.has_bug(Bug::WrongAclRefCounts) {
             snapshot.tree.corrupt_acl_ref_counts();
         }
     }
 
     /// M08: installs a received snapshot before NEWLEADER, in memory only.
     pub(super) fn inject_early_snapshot_install(&mut self, snapshot: &Database) {
-        if !self.policy.keeps_snap_aside {
+        if self.has_bug(Bug::EarlySnapshotInstall) {
             self.store.replace_without_persisting(snapshot.clone());
         }
     }
 
     /// M01: writes currentEpoch before the synchronized history.
     pub(super) fn inject_epoch_before_history(&mut self, epoch: Epoch, config: Option<&Ensemble>) {
-        if !self.policy.history_precedes_epoch {
+        if self.has_bug(Bug::EpochBeforeHistory) {
             self.adopt_epoch(epoch, config.cloned());
         }
     }
 
     /// M14: writes currentEpoch at UPTODATE, after NEWLEADER was acknowledged.
     pub(super) fn inject_epoch_at_up_to_date(&mut self, epoch: Epoch) {
-        if !self.policy.adopts_before_ack {
+        if self.has_bug(Bug::EpochAtUpToDate) {
             self.adopt_epoch(epoch, None);
         }
     }
@@ -58,7 +59,7 @@ impl Context<'_> {
     /// M01, M14: returns whether to skip the correct write of currentEpoch, between the history
     /// and the ACK of NEWLEADER.
     pub(super) fn inject_misplaced_epoch(&self) -> bool {
-        !self.policy.history_precedes_epoch || !self.policy.adopts_before_ack
+        self.has_bug(Bug::EpochBeforeHistory) || self.has_bug(Bug::EpochAtUpToDate)
     }
 
     /// M03: treats the proposals that are outstanding at NEWLEADER as committed.
@@ -67,7 +68,7 @@ impl Context<'_> {
         proposed: &mut VecDeque<LogRecord>,
         committed: &mut Vec<LogRecord>,
     ) {
-        if !self.policy.keeps_uncommitted_aside {
+        if self.has_bug(Bug::CommitAtNewLeader) {
             committed.extend(core::mem::take(proposed));
         }
     }
@@ -79,7 +80,7 @@ impl Context<'_> {
         acks: &mut AckQueue,
         proposed: &mut VecDeque<LogRecord>,
     ) -> Result<(), RoleExitReason> {
-        if !self.policy.newleader_ack_comes_first {
+        if self.has_bug(Bug::AcksBeforeNewLeaderAck) {
             for record in core::mem::take(proposed) {
                 acks.log(self, leader, record)?;
             }
@@ -89,14 +90,14 @@ impl Context<'_> {
 
     /// M16: removes the synchronized transactions, those after `before`, from `committedLog`.
     pub(super) fn inject_committed_log_gap(&mut self, before: Zxid) {
-        if !self.policy.window_has_what_was_synced {
+        if self.has_bug(Bug::CommittedLogGap) {
             self.store.truncate_committed_log(before);
         }
     }
 
     /// M32: acknowledges a proposal before it is durable. Returns whether the bug took effect.
     pub(super) fn inject_early_ack(&mut self, leader: LeaderConnection, zxid: Zxid) -> bool {
-        if self.policy.ack_waits_for_sync {
+        if !self.has_bug(Bug::AckBeforeFsync) {
             return false;
         }
         leader.send(self, &packet::ack(zxid));
@@ -107,7 +108,7 @@ impl Context<'_> {
 impl Broadcast {
     /// M36: gives the learner its own session tracker, so that it also expires sessions.
     pub(super) fn inject_local_expiry(&mut self, ctx: &Context) {
-        if !ctx.policy.only_the_leader_expires {
+        if ctx.has_bug(Bug::FollowerExpiresSessions) {
             let sessions = &ctx.store.database().sessions;
             let known = sessions.iter().map(|(sid, timeout)| (*sid, *timeout));
             let tracker = SessionTracker::new(ctx.config.tick_time_ms, known, ctx.now.mono);

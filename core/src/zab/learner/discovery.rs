@@ -5,6 +5,7 @@
 use super::LeaderConnection;
 use super::synchronization::Synchronization;
 use crate::config::PeerRole;
+use crate::injected_bugs::Bug;
 use crate::limits::{LEARNER_CONNECT_TRIES, LEARNER_RETRY_MS};
 use crate::process::{Effect, PortKind};
 use crate::server::Context;
@@ -125,7 +126,7 @@ impl Discovery {
         if epoch > Epoch::MAX {
             return Err(RoleExitReason::ProtocolError);
         }
-        if epoch < accepted && ctx.policy.keeps_promises {
+        if epoch < accepted && !ctx.has_bug(Bug::OlderEpochAccepted) {
             return Err(RoleExitReason::OldEpoch);
         }
         if epoch <= accepted {
@@ -145,7 +146,7 @@ impl Discovery {
         leader: LeaderConnection,
     ) -> Option<Synchronization> {
         let Discovery::PersistingEpoch { epoch, ticket } = *self else { return None };
-        if !ctx.store.is_durable(ticket) && ctx.policy.promise_waits_for_sync {
+        if !ctx.store.is_durable(ticket) && !ctx.has_bug(Bug::EpochSentBeforeFsync) {
             return None;
         }
         ctx.milestone(Event::AcceptedEpochSet { epoch });

@@ -16,6 +16,7 @@ mod txn_update;
 use alloc::format;
 
 use crate::config::{Config, PeerRole};
+use crate::injected_bugs::Safeguard;
 use crate::process::Effect;
 use crate::request::Request;
 use crate::server::Context;
@@ -104,7 +105,7 @@ impl Learner {
             }
             (Synchronization(phase), Kind::Diff | Kind::Trunc | Kind::Snap) => {
                 phase.on_header(ctx, packet)?;
-                if !ctx.has_injected_bug() {
+                if ctx.uses(Safeguard::DuplicateFilter) {
                     self.duplicates.start_from(phase.last(), packet.kind == Kind::Snap);
                 }
             }
@@ -272,7 +273,7 @@ impl Learner {
 
 /// Counts a failed attempt to follow the leader of the accepted epoch.
 fn count_failed_sync(ctx: &mut Context) {
-    if ctx.has_injected_bug() {
+    if !ctx.uses(Safeguard::SnapAfterFailures) {
         return;
     }
     let (epoch, (counted, count)) = (ctx.store.epochs().accepted, ctx.handover.failed_syncs);

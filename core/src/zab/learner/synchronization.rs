@@ -14,6 +14,7 @@ use super::LeaderConnection;
 use super::awaiting_up_to_date::AwaitingUpToDate;
 use super::txn_update::{AckQueue, TxnUpdate, check_next};
 use crate::config::{ConfigError, Ensemble};
+use crate::injected_bugs::Safeguard;
 use crate::limits::{FAILED_SYNCS_MAX, HISTORY_CHUNKS_MAX};
 use crate::process::Effect;
 use crate::server::Context;
@@ -113,7 +114,8 @@ impl Synchronization {
             SyncMode::Snap => packet.zxid.epoch() <= self.epoch,
             SyncMode::Diff => !self.wants_snapshot,
             SyncMode::Trunc => {
-                !self.wants_snapshot && (packet.zxid <= self.last || ctx.has_injected_bug())
+                !self.wants_snapshot
+                    && (packet.zxid <= self.last || !ctx.uses(Safeguard::TruncCheck))
             }
         };
         if self.mode.replace(mode).is_some() || !is_possible {

@@ -3,6 +3,7 @@
 use alloc::vec::Vec;
 
 use super::LeaderConnection;
+use crate::injected_bugs::Bug;
 use crate::server::Context;
 use crate::server::handover::{TouchedSessions, UnsentTouches};
 use crate::types::{MonoTime, SessionId, Zxid};
@@ -36,7 +37,7 @@ impl SessionTouches {
     /// Saves the touches that may have been lost with the connection, to send them to the next
     /// leader.
     pub(super) fn save_unconfirmed(&mut self, ctx: &mut Context) {
-        if ctx.policy.tells_signs_of_life_at_once {
+        if !ctx.has_bug(Bug::TouchesWaitForPing) {
             let mut signs = core::mem::take(&mut self.sent_before);
             for (session, timeout_ms) in self.sent.iter().chain(self.pending.iter()) {
                 signs.insert(*session, *timeout_ms);
@@ -60,7 +61,7 @@ impl SessionTouches {
             self.sent_since = ctx.now.mono;
         }
         let is_first = self.sent.insert(session, timeout_ms).is_none();
-        if is_first && ctx.policy.tells_signs_of_life_at_once {
+        if is_first && !ctx.has_bug(Bug::TouchesWaitForPing) {
             let touched = Vec::from([(session, timeout_ms)]);
             leader.send(ctx, &packet::ping_reply(Zxid::ZERO, PingData { touched }));
         } else {

@@ -83,7 +83,8 @@ fn newer_epoch_and_leader(
 /// Fires the timers of a copy of a leader until it steps down, and returns that time.
 fn step_down_time(world: &World, sid: ServerId) -> Option<MonoTime> {
     let node = world.node(sid).filter(|_| !world.net().is_paused(Host::Server(sid)))?;
-    let mut process = node.process().filter(|it| it.policy().steps_down_without_quorum)?.clone();
+    let mut process =
+        node.process().filter(|it| it.injected_bugs().steps_down_without_quorum)?.clone();
     for _ in 0..LOOKAHEAD_TIMERS_MAX {
         let due = node.to_global_time(process.deadline()?).max(world.now());
         process.handle(node.clock().read(due), Input::Tick, &mut Output::new(false));
