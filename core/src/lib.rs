@@ -82,6 +82,7 @@ pub mod prng;
 pub mod process;
 pub mod quorum;
 pub mod quorum_auth;
+pub mod reason;
 pub mod recipes;
 #[doc(hidden)]
 pub mod recording;

@@ -12,6 +12,7 @@ use crate::conn_map::ConnMap;
 use crate::limits::HANDSHAKE_MESSAGE_MAX;
 use crate::peer::Peer;
 use crate::process::{Effect, Output, PortKind};
+use crate::reason::Reason;
 use crate::request::clients::RefusalCause;
 use crate::server::Context;
 use crate::sorted::SortedSet;
@@ -205,12 +206,11 @@ impl Streams {
                 return false;
             }
             Decoded::TooLong(error) => {
-                let limit = match self.unidentified.contains(&conn) {
-                    true => "(until a session is established)",
-                    false => "(see jute.maxbuffer)",
-                };
-                let why = format!("{error} {limit}");
                 let FrameError::BadLength { length, max } = error;
+                let why = match self.unidentified.contains(&conn) {
+                    true => format!("{error} (until a session is established)"),
+                    false => Reason::RequestTooLarge.message(&[&length, &max]),
+                };
                 ctx.clients.record_refusal(conn, RefusalCause::FrameLength { length, max });
                 ctx.milestone(Event::ClientRefused { conn, why });
                 self.disconnect(peer, ctx, conn);

@@ -39,6 +39,7 @@ use zablab_core::types::{ConnId, MonoTime, ServerId, Zxid};
 /// are re-exported, and Rust does not warn about the use of a deprecated re-export.
 macro_rules! aliases {
     ($name:ident for $($home:ident)::+: $($kind:tt $old:ident = $new:ident;)*) => {
+        #[allow(deprecated)]
         pub(crate) mod $name {
             use $($home)::+ as home;
             $(aliases!($kind $name $old $new);)*
@@ -191,6 +192,13 @@ aliases! {
     type Way = LinkDirection;
     type Witness = ViolationMessage;
     use step_words = format_step;
+}
+
+/// Formats a step with the legacy spelling of its keyword.
+#[deprecated = "use `step_text`, which writes the current keywords"]
+#[doc(hidden)]
+pub fn format_step(step: &Step, names: &crate::script::actions::ClientNames) -> String {
+    crate::legacy::keywords::to_legacy(&crate::lab::frames::step_text(step, names))
 }
 
 aliases! {

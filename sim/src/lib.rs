@@ -56,6 +56,9 @@
 //!
 //! # Modules
 //!
+//! The source has three parts: the simulated world in `simulation/`, the script language in
+//! `script/`, and the lab's back end in `lab/`. The other directories are tools built on them.
+//!
 //! | Task | Modules |
 //! | --- | --- |
 //! | Inject faults and known bugs | [`fault`], [`bugs`] |
@@ -67,42 +70,28 @@
 //! Modules that this documentation omits are implementation details.
 #![forbid(unsafe_code)]
 
-pub mod bugs;
 pub mod check;
-pub mod client;
-pub mod clock;
 mod compat;
-pub mod console;
-mod datagram;
-pub mod disk;
-pub mod event_queue;
-pub mod fault;
-#[doc(hidden)]
-pub mod fingerprint;
 pub mod formats;
 pub mod fuzz;
-pub mod ids;
 pub mod invariants;
-mod io;
 #[doc(hidden)]
 pub mod lab;
-pub mod link;
-pub mod node;
-pub mod op;
-#[doc(hidden)]
-pub mod paxos;
+mod legacy;
 pub mod recorded;
-pub mod scheduler;
 pub mod script;
-pub mod sim_config;
-pub mod sites;
-pub mod step;
-pub mod timeline;
-pub mod trace;
+mod simulation;
 #[cfg(feature = "ts")]
 #[doc(hidden)]
 pub mod typescript;
-pub mod world;
+
+pub use simulation::{
+    bugs, client, clock, console, disk, event_queue, fault, ids, link, node, op, scheduler,
+    sim_config, sites, step, timeline, trace, world,
+};
+pub(crate) use simulation::{datagram, io};
+#[doc(hidden)]
+pub use simulation::{fingerprint, paxos};
 
 pub use fault::{CrashOutcome, Fault};
 pub use ids::{ClientId, HalfConnectionId, Host, LinkId, Side};

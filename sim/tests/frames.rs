@@ -12,8 +12,7 @@ use zablab_sim::formats::trace_json;
 use zablab_sim::ids::{ClientId, HalfConnectionId, Side};
 use zablab_sim::lab::frames::{
     Frame, FrameBuilder, LogEntryState, MessageCategory, MessageId, MessageOutcome, Narration,
-    NarrationArg, NarrationItem, QuorumKind, QuorumSlotState, TimelineMark, ZnodeFrame,
-    format_step,
+    NarrationArg, NarrationItem, QuorumKind, QuorumSlotState, TimelineMark, ZnodeFrame, step_text,
 };
 use zablab_sim::link::Segment;
 use zablab_sim::script::{InitialState, parse, play};
@@ -321,10 +320,11 @@ fn log_entries_pass_through_all_states() {
 fn every_step_has_description() {
     let filmed = record_run(FIVE);
     for step in &filmed.steps {
-        assert_ne!(format_step(step, &filmed.names), "", "{step:?}");
+        assert_ne!(step_text(step, &filmed.names), "", "{step:?}");
     }
     let words: BTreeSet<_> = filmed.frames.iter().filter_map(|frame| frame.step.clone()).collect();
-    for wanted in ["start 3", "crash 3 keep 1,0,9,0", "cut 1 from 4", "heal", "c1: connect 1"] {
+    for wanted in ["start 3", "crash 3 keep 1,0,9,0", "partition 1 from 4", "heal", "c1: connect 1"]
+    {
         assert!(words.contains(wanted), "{wanted}");
     }
 }

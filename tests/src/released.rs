@@ -41,7 +41,7 @@ fn links_open_with_all_their_branches() {
         let (head, link) = line.rsplit_once(' ').expect("line ends with a link");
         let (name, expected) = head.split_once(' ').expect("line starts with a name");
         let run = zlab::from_link(link).unwrap_or_else(|error| panic!("{name}: {error}"));
-        assert_eq!(zlab::to_link(&run).expect("run encodes"), link, "{name}");
+        assert_eq!(zlab::from_link(&zlab::to_link(&run).expect("run encodes")), Ok(run), "{name}");
         let done = open(Source::Zlab(link.to_owned()));
         assert_eq!(shape(&done.view), expected, "{name}");
         assert_eq!(done.frames.len() as u64, done.view.position + 1, "{name}");

@@ -67,8 +67,8 @@ describe("a new Paxos run", () => {
     expect(supportsPreset("partitioned", alone)).toBe(false);
     expect(paxosActions(alone)).toEqual(['P1: propose "v1"']);
     expect(paxosActions({ ...PAXOS_DEFAULT, preset: "partitioned" })).toEqual([
-      "cut P2 from A3",
-      "cut P1 from A1",
+      "partition P2 from A3",
+      "partition P1 from A1",
       'P1: propose "v1"',
       'P2: propose "v2"',
     ]);

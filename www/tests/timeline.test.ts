@@ -21,13 +21,13 @@ beforeAll(() => Promise.all([loadCore(), loadBundles("timeline")]));
 test.each([
   ["hold 13o.8", "hold PROPOSAL 1:2 S3→S1"],
   ["release 13o", "release S3→S1"],
-  ["lose 13o.8", "drop PROPOSAL 1:2 S3→S1"],
+  ["drop 13o.8", "drop PROPOSAL 1:2 S3→S1"],
   ["crash 2 keep all", "crash S2"],
   ["start 1,3", "start S1, S3"],
   ["start all", "start all servers"],
-  ["cut 1 from 2", "block S1–S2"],
+  ["partition 1 from 2", "block S1–S2"],
   ["partition 1,2 from 3..5", "partition S1, S2 | S3–S5"],
-  ["cut 1->c1", "block S1→C1"],
+  ["partition 1->c1", "block S1→C1"],
   ["heal", "heal all links"],
   ["pause 3 for 1500ms", "pause S3 for 1.5 s"],
   ["c1: pause for 8s", "pause C1 for 8 s"],
@@ -38,8 +38,8 @@ test.each([
   ["c1: pause", "pause C1"],
   ["c2: connect 2,3", "connect C2"],
   ["reset 13", "reset a connection"],
-  ["elect", "force an election"],
-  ["trouble seed 7 every 2s times 5", "start random faults"],
+  ["force-election", "force an election"],
+  ["chaos seed 7 every 2s times 5", "start random faults"],
 ])("the label of `%s`", (line, label) => {
   const message = flight("13o.8", { from: "s3", to: "s1", zxid: { epoch: 1, counter: 2 } });
   expect(actionLabel(line, message, { servers: [] })).toBe(label);

@@ -20,6 +20,7 @@ use super::{
 };
 use crate::prng::Prng;
 use crate::process::{Output, Process};
+use crate::reason::Reason;
 use crate::trace::Event;
 use crate::types::{MonoTime, Now, ServerId, WriteSeq};
 
@@ -422,7 +423,7 @@ impl Process for Paxos {
             Input::Datagram { from, bytes } => self.on_datagram(now, from, &bytes, out),
             Input::Persisted { through } => self.on_persisted(now, through, out),
             Input::PersistFailed { ticket, error } => {
-                self.halt(alloc::format!("write {ticket} failed: {error}"), out);
+                self.halt(Reason::PaxosWriteFailed.message(&[&ticket, &error]), out);
             }
             Input::Tick => self.tick(now, out),
             Input::Ask(on_command) => self.on_command(now, on_command, out),

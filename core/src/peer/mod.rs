@@ -14,7 +14,6 @@ mod local;
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
-use alloc::format;
 use alloc::string::String;
 use bytes::Bytes;
 
@@ -25,6 +24,7 @@ use crate::election::{Election, PeerVote};
 use crate::injected_bugs::Bug;
 use crate::limits::QUORUM_PACKET_MAX;
 use crate::process::{Effect, PortKind};
+use crate::reason::Reason;
 use crate::request::Request;
 use crate::request::clients::UpstreamAction;
 use crate::server::{Context, Server};
@@ -156,7 +156,7 @@ impl Peer {
             RoleState::Leading(leader) => leader.stop(ctx),
             RoleState::Learning(learner) => learner.stop(ctx),
             RoleState::Standalone(_) => {
-                let why = String::from("the zxid counter of this epoch is exhausted");
+                let why = Reason::CounterExhausted.message(&[]);
                 return self.halt(ctx, why);
             }
             RoleState::New
@@ -241,7 +241,7 @@ impl Peer {
 
     /// Halts after a failed write, because the state of the disk is unknown.
     pub fn on_persist_failed(&mut self, ctx: &mut Context, ticket: WriteSeq, error: &str) {
-        self.halt(ctx, format!("disk write {ticket} failed and cannot be retried: {error}"));
+        self.halt(ctx, Reason::WriteFailed.message(&[&ticket, &error]));
     }
 
     /// Handles a completed reload, which also marks all earlier writes as durable.

@@ -28,6 +28,7 @@ pub use self::refusals::{Refusal, RefusalCause};
 use crate::config::{AuthConfig, Config, FeatureFlags, Membership, SessionConfig};
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Output};
+use crate::reason::Reason;
 use crate::request::acl::{AclChecker, initial_identities};
 use crate::request::read::{ReadContext, ReadOutcome, estimate_reply_size, read, read_cost};
 use crate::request::sasl::Exchange;
@@ -298,7 +299,7 @@ impl Clients {
         let same = self.by_address.get(address).copied().unwrap_or(0);
         if self.max_per_address > 0 && same >= self.max_per_address {
             self.record_refusal(conn, RefusalCause::TooManyConnections);
-            refuse(conn, "too many connections from this address", out);
+            refuse(conn, Reason::TooManyConnections, out);
             return;
         }
         self.by_address.insert(address.into(), same + 1);

@@ -23,6 +23,7 @@ use super::read::ReadFile;
 use super::replay::{ReplayLimit, SyncEvidence, load};
 use super::{Write, config, txnlog};
 use crate::config::{Ensemble, FilesConfig};
+use crate::reason::Reason;
 use crate::tree::Database;
 use crate::types::{Epoch, Epochs, Zxid};
 
@@ -36,7 +37,7 @@ const PREALLOCATE_MARGIN: u64 = 4096;
 #[non_exhaustive]
 pub enum WriteError {
     /// A record's zxid is not greater than the last logged zxid.
-    #[error("cannot append transaction {zxid}: its zxid does not come after {last}")]
+    #[error("{}", Reason::OutOfOrder.message(&[zxid, last]))]
     OutOfOrder {
         /// The last zxid in the log.
         last: Zxid,

@@ -25,6 +25,7 @@ use super::replay::{Replay, ReplayLimit, ReplayResult, SyncEvidence, load};
 use super::txnlog::{LogScanner, ScanError, ScanResult};
 use super::{Recovered, discarded, snapshot};
 use crate::config::{Compression, FilesConfig, Revision};
+use crate::reason::Reason;
 use crate::sorted::SortedSet;
 use crate::types::{Epoch, Epochs, Zxid};
 
@@ -366,9 +367,9 @@ impl DataFiles {
         if let Some(file) = found.filter(|_| !config.trusts_logs) {
             return Err(RecoverError::NoSnapshot { file: file.clone() });
         }
-        let mut replay = Replay::from_empty_tree(match non_empty_log {
-            Some(_) => "no snapshot found; replaying all transaction logs",
-            None => "no data found; starting with an empty database",
+        let mut replay = Replay::from_empty_tree(&match non_empty_log {
+            Some(_) => "no snapshot found; replaying all transaction logs".into(),
+            None => Reason::EmptyDisk.message(&[]),
         });
         replay.replay_logs(&self.listing, read)?;
         replay.end()

@@ -21,6 +21,7 @@ use super::txnlog::{
 };
 use crate::committed_log::CommittedLog;
 use crate::limits::COMMITTED_LOG_LEN;
+use crate::reason::Reason;
 use crate::tree::Database;
 use crate::types::{Epoch, Zxid};
 use crate::wire::txn;
@@ -183,7 +184,7 @@ impl Replay {
                     return Ok(replay);
                 }
                 Err(error) => {
-                    notes.push(format!("{file} is damaged and was skipped: {error}"));
+                    notes.push(Reason::SnapshotSkipped.message(&[file, &error]));
                     corrupt_snapshots.push((*base, file.clone(), error));
                 }
             }
@@ -377,9 +378,7 @@ impl Replay {
     }
 
     fn note_torn_tail(&mut self, file: &FileId, end: u64, damage: Damage) {
-        let note =
-            format!("{file} ends with an incomplete record ({damage}); truncated at byte {end}");
-        self.loaded.notes.push(note);
+        self.loaded.notes.push(Reason::TornRecord.message(&[file, &damage, &end]));
     }
 
     fn set_verification_error(&mut self, error: RecoverError) {
@@ -458,9 +457,7 @@ impl Replay {
         }
         // As in ZooKeeper, a mismatch does not prevent startup, because the digest may be wrong.
         if let Some(since) = digests.first_mismatch() {
-            loaded
-                .notes
-                .push(format!("the tree digest at {last} does not match the digest in the log"));
+            loaded.notes.push(Reason::DigestMismatch.message(&[&last]));
             loaded.warnings.push(format!(
                 "the digests have not matched the tree since {since}: a transaction is missing, or \
                  this server has diverged from its leader"

@@ -6,7 +6,7 @@ use zablab_core::text::{ascii_compatible, decode};
 
 use super::zlab::LINK_PREFIX;
 use crate::script::parse::{parse_line, skip_header, split_comment};
-use crate::script::typography::{split_lines, to_ascii};
+use crate::script::parsing::typography::{split_lines, to_ascii};
 
 /// The number of commands that are examined to recognize a script without a header.
 const SAMPLE_LINES: usize = 50;

@@ -11,6 +11,3 @@ pub use crate::compat::formats::*;
 #[doc(hidden)]
 #[allow(deprecated)]
 pub use crate::compat::messages;
-
-/// JavaScript's `Number.MAX_SAFE_INTEGER`.
-pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;

@@ -2,25 +2,29 @@
 //!
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 
-mod compat;
 mod decimal;
 mod writer;
 
 use std::hash::Hasher;
 
 use serde::{Deserialize, Serialize, Serializer};
+use zablab_core::config::Revision;
+use zablab_core::reason::Reason;
+use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, ServerId};
 
 use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
+use crate::legacy;
 use crate::trace::{EventKind, TraceEvent};
-pub(crate) use compat::{legacy_event, legacy_text};
 use decimal::Decimal;
 pub(crate) use writer::to_text;
 
 #[doc(hidden)]
 pub use crate::compat::formats_trace_json::*;
 
+/// JavaScript's `Number.MAX_SAFE_INTEGER`.
+pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 /// The format version written in every line.
 const VERSION: u8 = 1;
 /// Maximum line length in bytes. Fits the largest znode value encoded as an array of numbers.
@@ -91,7 +95,7 @@ pub fn nullify_unsafe_integers(value: &mut serde_json::Value) {
     match value {
         serde_json::Value::Number(number) => {
             let size = number.as_i64().map(i64::unsigned_abs).or(number.as_u64());
-            if size.is_some_and(|size| size > super::SAFE_INTEGER_MAX) {
+            if size.is_some_and(|size| size > SAFE_INTEGER_MAX) {
                 *value = serde_json::Value::Null;
             }
         }
@@ -118,15 +122,47 @@ pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
 
 /// A hash over the JSON lines of a trace, including each line's newline.
 ///
-/// Messages are hashed in their original wording, so that stored hashes stay valid.
+/// The default is the hash of protocol revisions 1 and 2, which covers the events' messages in
+/// their first wording. Later revisions hash only each message's [`Reason`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct TraceHash(Fnv);
+pub struct TraceHash {
+    state: Fnv,
+    hashes_codes: bool,
+    /// Whether the value changes if a message is reworded.
+    depends_on_wording: bool,
+}
 
 impl TraceHash {
+    /// Returns the hash of an empty trace at a protocol revision.
+    pub fn new(revision: Revision) -> TraceHash {
+        TraceHash { hashes_codes: revision.number() >= 3, ..TraceHash::default() }
+    }
+
     /// Feeds one event into the hash.
     pub fn add(&mut self, event: &TraceEvent) {
-        writer::hash_event(&compat::hashed_event(event), &mut self.0);
-        self.0.write(b"\n");
+        let is_timeout = matches!(event.what, EventKind::Core(Event::DiskTimedOut { .. }));
+        if is_timeout || !event.what.messages().is_empty() {
+            self.add_converted(event.clone());
+        } else {
+            writer::hash_event(event, &mut self.state);
+        }
+        self.state.write(b"\n");
+    }
+
+    #[cold]
+    fn add_converted(&mut self, mut event: TraceEvent) {
+        if self.hashes_codes {
+            event.what.replace_messages(|it| Reason::of(it).map_or("", Reason::name).to_owned());
+        } else {
+            self.depends_on_wording |= !legacy::messages::restore_event(&mut event.what);
+        }
+        writer::hash_event(&event, &mut self.state);
+    }
+
+    /// Returns whether a stored hash may be that of this trace. If the hash depends on a wording
+    /// that may have changed since, a different value proves nothing.
+    pub(crate) fn agrees_with(&self, stored: u64) -> bool {
+        self.value() == stored || self.depends_on_wording
     }
 
     /// Returns the hash with `events` added.
@@ -137,7 +173,7 @@ impl TraceHash {
 
     /// Returns the hash of the events added so far.
     pub fn value(&self) -> u64 {
-        self.0.finish()
+        self.state.finish()
     }
 }
 
@@ -217,7 +253,7 @@ mod tests {
     use bytes::Bytes;
     use proptest::prelude::*;
     use zablab_core::client::{CallError, CallId};
-    use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
+    use zablab_core::trace::{Role, VoteOutcome, VoteReason};
     use zablab_core::types::{
         ConnId, ElectionEpoch, Epoch, ServerId, SessionId, WriteSeq, Xid, Zxid,
     };
@@ -315,6 +351,20 @@ mod tests {
         let begin = r#"{"v":1,"seq":412,"at_us":260000,"host":"s3","event":"PacketSent","#;
         let end = r#""to":1,"kind":"Proposal","zxid":{"epoch":1,"counter":1}}"#;
         assert_eq!(encode(&event), format!("{begin}{end}"));
+    }
+
+    #[test]
+    fn new_runs_hash_the_reason_and_not_the_wording() {
+        let hash = |revision, why: String| {
+            TraceHash::new(revision).with(&[event_at(None, EventKind::Stopped { why })])
+        };
+        let new = |why| hash(Revision::LATEST, why);
+        assert_eq!(new("one wording".into()), new("another wording".into()));
+        let (full, failed) = (Reason::DiskFull.message(&[]), Reason::SyncFailed.message(&[]));
+        assert!(!new(full.clone()).agrees_with(new(failed.clone()).value()));
+        let old = |why| hash(Revision::FIRST, why);
+        assert!(!old(full).agrees_with(old(failed).value()));
+        assert!(old("another wording".into()).agrees_with(old("one wording".into()).value()));
     }
 
     #[test]

@@ -224,7 +224,7 @@ mod tests {
     fn content_matches_documented_format() {
         let content = text::write(&example());
         let head = "zablab run 1\ncore 0.1.0\ngiven servers 5\ngiven seed 7\nbranch\nstart 1..5\n\
-                    auto 153\ncrash 3\nauto 2\nstep deliver 12o.3\nstep give-up 12o\n\
+                    auto 153\ncrash 3\nauto 2\nstep deliver 12o.3\nstep tcp-timeout 12o\n\
                     step tick s2\n";
         assert!(content.starts_with(head), "{content}");
         let tail = "branch from 0 at 17\nc: create \"/猫 #\" \"\\n\"\ncursor 1 1\n\
@@ -233,17 +233,23 @@ mod tests {
     }
 
     #[test]
-    fn content_keeps_legacy_spellings() {
+    fn content_has_current_keywords_and_accepts_legacy_ones() {
         let mut run = example();
         run.given.push(Given::Window(3));
         run.branches[1]
             .moves
             .push(Move::Act(parse_action("partition 1->2").expect("a valid action")));
         let content = text::write(&run);
-        for line in ["given window 3", "cut 1->2", "step lose 12o.5"] {
-            assert!(content.lines().any(|found| found == line), "{line} in {content}");
+        let mut old = content.clone();
+        for (current, legacy) in [
+            ("given commit-log-count 3", "given window 3"),
+            ("partition 1->2", "cut 1->2"),
+            ("step drop 12o.5", "step lose 12o.5"),
+        ] {
+            assert!(content.lines().any(|line| line == current), "{current} in {content}");
+            old = old.replace(current, legacy);
         }
-        assert_eq!(text::read(&content), Ok(run));
+        assert_eq!(text::read(&old), Ok(run));
     }
 
     #[test]

@@ -86,8 +86,7 @@ impl Schedule {
     /// identically.
     pub fn trace_hash(&self) -> u64 {
         let mut world = self.headless_world();
-        let mut hash = TraceHash::default();
-        world.take_events().iter().for_each(|event| hash.add(event));
+        let mut hash = TraceHash::new(world.revision()).with(&world.take_events());
         for step in &self.steps {
             world.apply(step).iter().for_each(|event| hash.add(event));
         }
@@ -102,8 +101,7 @@ impl Schedule {
     pub fn to_zlab(&self) -> Result<zlab::RecordedRun, UnrepresentableStep> {
         let names = self.names();
         let mut world = self.headless_world();
-        let mut hash = TraceHash::default();
-        world.take_events().iter().for_each(|event| hash.add(event));
+        let mut hash = TraceHash::new(world.revision()).with(&world.take_events());
         let mut moves = Vec::new();
         for step in &self.steps {
             match (moves.last_mut(), Fifo.choose(world.event_queue()).as_ref() == Some(step)) {

@@ -9,7 +9,6 @@ use crate::lab::messages::Problem;
 use crate::script::HEADER;
 use crate::script::actions::Action;
 use crate::script::ast::Given;
-use crate::script::spelling::to_legacy;
 use crate::step::Step;
 use crate::timeline::BranchId;
 
@@ -101,7 +100,7 @@ pub(super) fn trace_lines(run: &InteractiveRun) -> String {
 /// Returns the `given` settings and the positions of the current branch's manual steps as JSON.
 /// The page uses them to repeat the branch with different settings.
 pub(super) fn export_schedule(run: &InteractiveRun) -> String {
-    let given: Vec<String> = given_lines(run).iter().map(to_legacy).collect();
+    let given: Vec<String> = given_lines(run).iter().map(Given::to_string).collect();
     let steps = (1..).zip(run.scheduled_flags(run.timeline.branch()));
     let chosen: Vec<u64> = steps.filter(|(_, auto)| !auto).map(|(position, _)| position).collect();
     serde_json::json!({ "given": given, "chosen": chosen }).to_string()

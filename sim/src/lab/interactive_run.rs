@@ -313,7 +313,7 @@ impl InteractiveRun {
     pub(super) fn hash_at(&self, branch: BranchId, position: usize) -> TraceHash {
         match self.branch_owning_step(branch, position) {
             Some((owner, place)) => self.step_infos[owner.0][place].hash,
-            None => TraceHash::default().with(&self.initial_events),
+            None => TraceHash::new(self.timeline.origin().revision()).with(&self.initial_events),
         }
     }
 

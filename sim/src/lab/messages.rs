@@ -613,7 +613,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::formats::SAFE_INTEGER_MAX;
+    use crate::formats::trace_json::SAFE_INTEGER_MAX;
     use crate::ids::{HalfConnectionId, LinkId, Side};
     use crate::script::STEPS_MAX;
 

@@ -7,14 +7,13 @@ mod completion;
 pub mod editor;
 mod exercise;
 mod export;
-mod feed;
 pub mod frames;
 mod interactive_run;
 mod lesson_answers;
+mod live;
 pub mod messages;
 mod open;
-mod replay;
-mod saved_branches;
+mod restore;
 
 use zablab_core::types::{MonoTime, ServerId};
 
@@ -28,8 +27,8 @@ use crate::lab::messages::{
 use crate::script::{ActionTarget, Failure, FaultBudget, parse_action};
 use crate::step::Step;
 use crate::timeline::BranchId;
-use feed::Feed;
 use interactive_run::InteractiveRun;
+use live::Feed;
 
 /// Maximum number of clients in a run. The page draws each one.
 pub const CLIENTS_MAX: usize = 256;
@@ -204,7 +203,7 @@ fn execute(run: &mut InteractiveRun, ask: Request) -> Result<Output, Problem> {
                 ExportFormat::Script => export::export_script(run)?,
                 ExportFormat::Jsonl => export::trace_lines(run),
                 ExportFormat::Schedule => export::export_schedule(run),
-                ExportFormat::Recording => saved_branches::save(run)?,
+                ExportFormat::Recording => live::saved_branches::save(run)?,
             };
             Ok(Output::without_frames(Payload::Data(data)))
         }
@@ -244,7 +243,7 @@ fn view(run: &InteractiveRun) -> View {
         let parent = line.parent.map(|(of, at)| Parent { branch: of.0 as u64, at: at as u64 });
         let is_action = |step: &&Step| !matches!(step, Step::Wait { .. });
         let first = line.steps.iter().find(is_action).filter(|_| parent.is_some());
-        let step = first.map(|step| crate::lab::frames::format_step(step, &run.client_names()));
+        let step = first.map(|step| crate::lab::frames::step_text(step, &run.client_names()));
         BranchView { parent, length: timeline.len(BranchId(number)) as u64, step }
     };
     View {

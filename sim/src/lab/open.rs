@@ -2,7 +2,7 @@
 
 use super::interactive_run::InteractiveRun;
 use super::messages::{Payload, Problem};
-use super::replay::{from_recording, new_run};
+use super::restore::{from_recording, new_run};
 use super::{Output, exercise, run_error};
 use crate::formats::zlab::{self, BranchPosition};
 use crate::script::ast::{Command, Script};

@@ -47,7 +47,7 @@ pub fn replay(file: &[u8], mut on_event: impl FnMut(&TraceEvent)) -> Result<Repl
     replayer.push(file, true);
     let stop = |replayer: &Replayer| replayer.stop().cloned().expect("a complete file has an end");
     let mut timeline = Timeline::from_world(replayer.open().ok_or_else(|| stop(&replayer))?);
-    let (mut hash, mut events) = (TraceHash::default(), Vec::new());
+    let (mut hash, mut events) = (TraceHash::new(timeline.origin().revision()), Vec::new());
     while replayer.advance(&mut timeline, &mut |_, _, new| events.extend_from_slice(new)).is_some()
         && replayer.stop().is_none()
     {

@@ -3,62 +3,39 @@
 //! `docs/develop/formats.md` specifies the grammar. [`mod@parse`] parses scripts, `Display` prints
 //! them, [`predicate`] evaluates predicates, and [`runner`] runs a script on a [`crate::World`].
 
-pub mod actions;
-pub(crate) mod args;
-pub mod ast;
-mod client_action;
-mod client_requests;
-pub mod completion;
-mod error;
-pub mod events;
-mod execute_action;
-pub mod exercise;
-mod failure;
-mod fault_budget;
-mod field_values;
-pub mod initial_state;
-mod lexer;
-mod message_rules;
-mod milestone;
-pub mod parse;
-mod parse_args;
-mod parse_client;
-mod parse_predicate;
-pub mod predicate;
-mod print;
-mod random_args;
-mod reconfig;
-mod recording;
-mod request_budget;
-pub mod runner;
-pub mod spelling;
-pub mod suggest;
-pub(crate) mod typography;
-pub mod value;
-pub mod vocabulary;
+pub(crate) mod execution;
+pub(crate) mod parsing;
+pub(crate) mod syntax;
 
 #[cfg(test)]
 mod tests;
 
-pub use ast::{Command, Line, Predicate, Script};
-pub use error::ParseError;
-pub(crate) use execute_action::{ActionTarget, execute_action, faults_of};
-pub use failure::Failure;
-pub(crate) use failure::check_run_limits;
-pub use fault_budget::{Allowance, FaultBudget, OverBudget};
-pub use initial_state::{InitialState, InitialStateError};
-pub(crate) use message_rules::MessageRules;
-pub use milestone::{ForReader, Milestone};
-pub use parse::{parse, parse_action, parse_predicate, parse_predict};
-pub(crate) use random_args::RandomArgs;
-pub(crate) use recording::build_recording;
-pub use recording::{Replay, open, record};
-pub(crate) use request_budget::RequestBudget;
-pub use runner::{CompletedRun, RunError, play, play_with_fingerprints, rewrite, trace_hash};
-pub(crate) use runner::{SchedulingState, ScriptRunner, ScriptScheduler, record_moves};
+pub(crate) use execution::execute_action::{ActionTarget, execute_action, faults_of};
+pub use execution::failure::Failure;
+pub(crate) use execution::failure::check_run_limits;
+pub use execution::initial_state::{InitialState, InitialStateError};
+pub(crate) use execution::message_rules::MessageRules;
+pub use execution::milestone::{ForReader, Milestone};
+pub use execution::runner::{
+    CompletedRun, RunError, play, play_with_fingerprints, rewrite, trace_hash,
+};
+pub(crate) use execution::runner::{SchedulingState, ScriptRunner, ScriptScheduler, record_moves};
+pub(crate) use execution::saved_run::build_recording;
+pub use execution::saved_run::{Replay, open, record};
+pub use execution::{events, initial_state, predicate, runner, value};
+pub use parsing::error::ParseError;
+pub use parsing::parse::{parse, parse_action, parse_predicate, parse_predict};
+pub use parsing::{completion, parse, suggest};
+pub use syntax::ast::{Command, Line, Predicate, Script, exercise};
+pub use syntax::fault_budget::{Allowance, FaultBudget, OverBudget};
+pub(crate) use syntax::random_args::RandomArgs;
+pub(crate) use syntax::request_budget::RequestBudget;
+pub use syntax::{actions, ast, vocabulary};
 
 #[doc(hidden)]
 pub use crate::compat::script::*;
+#[doc(hidden)]
+pub use crate::legacy::keywords as spelling;
 
 /// The optional first line of a script, which names the version of the format.
 pub const HEADER: &str = "zablab script 1";

@@ -3,7 +3,6 @@
 
 use zablab_sim::lab::frames::FaultsFrame;
 use zablab_sim::script::actions::FORMS;
-use zablab_sim::script::spelling::to_legacy;
 
 use super::*;
 
@@ -24,14 +23,13 @@ fn assert_replays_cleanly(lab: &mut Lab) {
 #[test]
 fn action_definitions_are_up_to_date() {
     let mut fresh = String::from(
-        "// Generated from sim/src/script/actions.rs: each action's keyword, and its arguments'\n\
+        "// Generated from sim/src/script/syntax/actions.rs: each action's keyword, and its arguments'\n\
          // prefixes, names and types. To regenerate this file:\n\
          //   REWRITE=1 cargo test --profile ci --workspace action_definitions\n\
          export const FORMS = {\n",
     );
     for form in FORMS {
-        // The page parses the lines that it builds, and knows only the legacy keywords.
-        let word = to_legacy(&form.word);
+        let word = form.word;
         fresh += &format!("  {}: {{ word: {word:?}, args: {:?} }},\n", form.name, form.args);
     }
     fresh += "} as const;\n";

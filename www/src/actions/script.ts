@@ -6,22 +6,6 @@ const LINE_MAX = 1000;
 
 export const isTooLong = (line: string): boolean => [...line].length > LINE_MAX;
 
-const CURRENT_KEYWORDS: Readonly<Record<string, string>> = {
-  cut: "partition",
-  lose: "drop",
-  tear: "torn-write",
-  double: "duplicate-all",
-  lossy: "packet-loss",
-  "copy-disk": "backup-disk",
-  oversleep: "pause-until-expired",
-  elect: "force-election",
-  trouble: "chaos",
-  calm: "stop-chaos",
-};
-
-/** Replaces a legacy keyword, as used in steps and `FORMS`, with its current spelling. */
-export const currentKeyword = (keyword: string): string => CURRENT_KEYWORDS[keyword] ?? keyword;
-
 const ESCAPES: Readonly<Record<string, string>> = {
   '"': '\\"',
   "\\": "\\\\",

@@ -1,7 +1,6 @@
 // The user's attempt at a task. It proceeds in turns: an action, some simulated time, and a pause.
 // The simulator judges every step against the goal and the task's `fail` and `advise` lines.
 import type { ActionId } from "../actions/available";
-import { currentKeyword } from "../actions/script";
 import type { HistoryEntry, LabApi } from "../model/api";
 import type { Part } from "./directives";
 import type { Player } from "./player.svelte";
@@ -42,8 +41,7 @@ export async function judge(lab: LabApi, task: Task, to: number): Promise<Verdic
 }
 
 /** The keyword of a script action. For a client or a Paxos process, it is the operation. */
-const keywordOf = (line: string): string =>
-  currentKeyword(/^(?:[\w-]+:\s*)?([\w-]+)/.exec(line)?.[1] ?? "");
+const keywordOf = (line: string): string => /^(?:[\w-]+:\s*)?([\w-]+)/.exec(line)?.[1] ?? "";
 
 export class Attempt {
   readonly task: Task;
@@ -114,8 +112,7 @@ export class Attempt {
     const back = replyOf(this.section, "fail", name)?.back ?? null;
     if (back === "all") return -1;
     const history = this.#history;
-    const keyword = back && currentKeyword(back);
-    const named = history.findLastIndex(({ line }) => keywordOf(line) === keyword);
+    const named = history.findLastIndex(({ line }) => keywordOf(line) === back);
     const index = named < 0 ? history.length - 1 : named;
     return this.#offered[index]?.first ?? index;
   }

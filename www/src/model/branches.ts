@@ -188,10 +188,10 @@ export class Branches {
   /** The partition that begins a branch. The simulator names only its first pair of servers. */
   #partitionAt(id: number, fork: number): string | null {
     const record = this.record(id);
-    if (!record) return this.#views[id]?.step?.startsWith("cut ") ? "partition" : null;
+    if (!record) return this.#views[id]?.step?.startsWith("partition ") ? "partition" : null;
     for (let position = fork + 1; ; position += 1) {
       const { step, action } = record.frame(position) ?? {};
-      if (!step || !/^(cut|wait) /.test(step)) return null;
+      if (!step || !/^(partition|wait) /.test(step)) return null;
       if (action !== undefined) return action;
     }
   }

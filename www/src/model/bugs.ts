@@ -1,4 +1,4 @@
-// The known bugs (sim/src/bugs.rs) by subject, and the ensemble that each one needs.
+// The known bugs (sim/src/simulation/bugs.rs) by subject, and the ensemble that each one needs.
 import { paxosSetup } from "./paxos-presets";
 import { type EnsembleOptions, ensembleSetup, type RunSetup } from "./presets";
 

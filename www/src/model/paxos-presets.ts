@@ -66,8 +66,8 @@ export const paxosActions = (options: PaxosOptions): string[] => {
     // Each proposer reaches a different majority.
     case "partitioned":
       return [
-        `cut P2 from A${options.acceptors}`,
-        "cut P1 from A1",
+        `partition P2 from A${options.acceptors}`,
+        "partition P1 from A1",
         'P1: propose "v1"',
         'P2: propose "v2"',
       ];

@@ -233,7 +233,7 @@ export class BranchRecord {
 
   /** The message, or a message on the half-connection, that an exact step names. */
   messageNamedBy(step: string, position: number): MessageFrame | null {
-    const name = /^(?:hold|lose|deliver|release|duplicate|retime) (\S+)/.exec(step)?.[1];
+    const name = /^(?:hold|drop|deliver|release|duplicate|retime) (\S+)/.exec(step)?.[1];
     if (name === undefined) return null;
     const lives = this.around(position).filter(({ sent }) => sent <= position);
     const isOnLane = ({ flight, end }: Life): boolean =>

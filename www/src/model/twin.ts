@@ -7,10 +7,10 @@ import { BranchRecord, type Life } from "./record";
 import type { Schedule } from "./schedule";
 
 /** The steps that the scheduler can pick. */
-const SCHEDULED = /^(deliver|give-up|tick|complete-io|complete-snapshot|planned) /;
+const SCHEDULED = /^(deliver|tcp-timeout|tick|complete-io|complete-snapshot|planned) /;
 /** A step that names a connection, half-connection or message. Their ids differ between runs. */
 const TARGETED =
-  /^(deliver|give-up|hold|lose|release|reset|duplicate|retime) (\d+)([ao])?(\.\d+)?( \d+)?$/;
+  /^(deliver|tcp-timeout|hold|drop|release|reset|duplicate|retime) (\d+)([ao])?(\.\d+)?( \d+)?$/;
 const STEPS_PER_REQUEST = 2_000;
 
 export class Twin {
@@ -85,7 +85,7 @@ export class Twin {
   /** Takes all steps that are due before a time. */
   async #reach(at_us: number): Promise<void> {
     // The random scheduler may pass that time with any step.
-    const max_steps = this.#schedule.given.includes("chooser random") ? 1 : STEPS_PER_REQUEST;
+    const max_steps = this.#schedule.given.includes("scheduler random") ? 1 : STEPS_PER_REQUEST;
     let taken = max_steps;
     while (taken === max_steps && this.#now_us < at_us)
       taken = await this.#ask({ do: "advance", until_us: at_us - 1, max_steps });

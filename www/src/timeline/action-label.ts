@@ -1,5 +1,4 @@
 // Turns script lines and scheduler steps into short labels, such as "pause C1".
-import { currentKeyword } from "../actions/script";
 import type { MessageFrame } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { isKey, t } from "../i18n/t.svelte";
@@ -9,8 +8,7 @@ import type { Picture } from "../model/picture";
 type Names = Pick<Picture, "servers">;
 
 /** The steps that the scheduler takes on its own. */
-const AUTOMATIC =
-  /^$|^(deliver|give-up|tcp-timeout|tick|complete-io|complete-snapshot|planned|wait) /;
+const AUTOMATIC = /^$|^(deliver|tcp-timeout|tick|complete-io|complete-snapshot|planned|wait) /;
 
 /** A fault with a duration. A recipe such as `lock` can also end in `for`. */
 const TEMPORARY = /^([\w-]+ .*|\S+: pause) for (\d+)(us|ms|s)$/;
@@ -61,12 +59,12 @@ export function actionLabel(line: string, message: MessageFrame | null, names: N
   const [, verb, word, quoted] = ON_SITE.exec(line) ?? [];
   if (verb) return labelFor(verb, word ?? quoted?.replace(/\\(.)/g, "$1") ?? "") ?? line;
 
-  const [first = "", ...args] = line
+  const [keyword = "", ...args] = line
     .replace(/^step (?=\D)/, "")
     .trim()
     .split(/\s+/);
-  if (first.endsWith(":")) {
-    const client = first.slice(0, -1).toUpperCase();
+  if (keyword.endsWith(":")) {
+    const client = keyword.slice(0, -1).toUpperCase();
     const [operation = "", operand = ""] = args;
     if (operation === "cli") {
       // The command's name and path, without the quotes of the script's string.
@@ -82,7 +80,6 @@ export function actionLabel(line: string, message: MessageFrame | null, names: N
     );
   }
 
-  const keyword = currentKeyword(first);
   const [subject = "", preposition, object = ""] = args;
   if (/^\d+[ao]\b/.test(subject)) {
     const target = message

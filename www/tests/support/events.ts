@@ -124,7 +124,7 @@ export const EVENTS: TraceLine[] = [
   at("VoteWithheld", { last: { epoch: 1, counter: 2 }, discarded: zxid }),
   at("PeerIgnored", { peer: 3, peer_voters: [3], own_voters: [1, 2, 3] }),
   at("UnexpectedPacket", { from: 1, phase: "Broadcast", why: "a packet of type 99; ignored" }),
-  at("ClientRefused", { conn: "0x1", why: "not serving" }),
+  at("ClientRefused", { conn: "0x1", why: "not serving", reasons: ["NotServing"] }),
   at("SessionExpired", { session: "0x1f" }),
   ...["ReadOnlyBegan", "ReadOnlyEnded"].map((event) => at(event, {})),
   ...["LocalSessionBegun", "LocalSessionUpgraded"].map((event) =>
@@ -136,7 +136,7 @@ export const EVENTS: TraceLine[] = [
   at("Replied", { session: "0x1f", xid: 1, op: 4, zxid, error: 0 }),
   at("Replied", { session: "0x1f", xid: 1, op: 77, zxid, error: -999 }),
   ...[1, 2, 3, 4, 9].map((kind) => at("WatchFired", { session: "0x1f", kind, path: "/a", zxid })),
-  at("Halted", { why: "the zxid counter of this epoch is exhausted" }),
+  at("Halted", { why: "counter exhausted", reasons: ["CounterExhausted"] }),
   ...["Crash", "PowerOff", "LoseSectors", "HoldReads", "Start", "WipeDisk", "FailDisk"].map(
     (name) => line("FaultInjected", { [name]: { server: 2 } }),
   ),
@@ -167,8 +167,8 @@ export const EVENTS: TraceLine[] = [
   line("FaultInjected", { ZooCfg: { server: 2, names: [1, 2] } }),
   ...["Pause", "Resume"].map((name) => line("FaultInjected", { [name]: { host: "s2" } })),
   at("Started", { notes: [] }),
-  at("Started", { notes: ["the disk is empty: a new history begins"] }),
-  at("StartRefused", { why: "not serving" }),
+  at("Started", { notes: ["no data found"], reasons: ["EmptyDisk"] }),
+  at("StartRefused", { why: "no space", reasons: ["DiskFull"] }),
   at("Stopped", { why: "x" }),
   ...[0, 1, 2].map((count) => at("Crashed", { keep: {}, lost: count })),
   at("DiskSynced", { through: "0x1" }),

@@ -13,32 +13,15 @@ use crate::shell::Result;
 const CRATES: [&str; 6] =
     ["core/src", "native/src", "sim/src", "tests/src", "wasm/src", "xtask/src"];
 
-/// The accepted cycles, each as one of its files and a reason. Do not add to this list.
-const ALLOWED: &[(&str, &str)] = &[(
-    "core/src/wire/client/multi.rs",
-    "a multi request contains requests, and its response contains responses",
-)];
-
-/// Returns a problem for each cycle that [`ALLOWED`] does not list, and for each stale entry.
+/// Returns a problem for each cycle.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
     let mut problems = Vec::new();
-    let mut unseen: BTreeSet<&str> = ALLOWED.iter().map(|(file, _)| *file).collect();
     for dir in CRATES {
-        let graph = ModuleGraph::read(root, dir)?;
-        for cycle in find_cycles(&graph) {
-            let known = cycle.iter().find(|file| unseen.contains(file.to_str().unwrap_or("")));
-            if let Some(known) = known {
-                unseen.remove(known.to_str().unwrap_or(""));
-                continue;
-            }
+        for cycle in find_cycles(&ModuleGraph::read(root, dir)?) {
             let names: Vec<String> = cycle.iter().map(|it| it.display().to_string()).collect();
             let message = format!("these files import each other: {}", names.join(", "));
             problems.push(Problem { path: cycle[0].clone(), line: 0, message });
         }
-    }
-    for stale in unseen {
-        let message = format!("{stale} is no longer part of a cycle; remove it from ALLOWED");
-        problems.push(Problem { path: "xtask/src/tidy/cycles.rs".into(), line: 0, message });
     }
     Ok(problems)
 }
@@ -101,6 +84,24 @@ mod tests {
         assert_eq!(cycles(&[("a", "use crate::{c, b::{self, g}};\n"), back, ("c", "")]).len(), 1);
         let in_tests = "#[cfg(test)]\nmod tests {\nuse crate::b::g;\n}\n";
         assert!(cycles(&[("a", in_tests), back]).is_empty());
+    }
+
+    #[test]
+    fn finds_every_way_to_name_another_module() {
+        for code in [
+            "fn f() { super::b::g() }\n",
+            "fn f() {\n    use super::b::g;\n}\n",
+            "use super::c;\nfn f() { c::g() }\n",
+            "use crate::p::{c as d};\nfn f() { d::g() }\n",
+            "use super::c::{self};\nfn f() { c::g() }\n",
+            "use super::c::renamed;\n",
+            "pub(super) use super::b::G;\nfn f(_: G) {}\n",
+        ] {
+            let facade = ("p::c", "pub(super) use super::b::{g, h as renamed};\n");
+            let found =
+                cycles(&[("p", ""), ("p::a", code), ("p::b", "use super::a::A;\n"), facade]);
+            assert_eq!(found, [["p::a", "p::b"].map(PathBuf::from)], "{code}");
+        }
     }
 
     #[test]

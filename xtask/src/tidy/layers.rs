@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::Problem;
-use super::module_graph::{Module, ModuleGraph, parse_module};
+use super::module_graph::{Module, ModuleGraph, expand};
 use crate::shell::Result;
 
 /// The modules of each crate, lowest layer first. A module may import only those listed before it.
@@ -11,16 +11,17 @@ use crate::shell::Result;
 const LAYERS: [(&str, &str); 3] = [
     (
         "core/src",
-        "limits sorted prng text types json injected_bugs txn quorum config wire committed_log \
+        "limits sorted prng reason text types json injected_bugs txn quorum config wire committed_log \
          tree conn_map storage paxos::proposal trace process client election view request \
          server standalone zab peer streams endpoint quorum_auth paxos recipes zkcli recording",
     ),
     (
         "sim/src",
-        "fingerprint clock bugs datagram op ids fault step event_queue disk scheduler console \
-         client paxos sites sim_config trace link invariants io node world timeline \
-         formats::trace_json script formats::zlab script::runner script::recording formats \
-         recorded lab::frames fuzz check lab typescript",
+        "simulation::{fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue,disk} \
+         simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} legacy \
+         invariants simulation::{io,node,world,timeline} simulation formats::trace_json script \
+         formats::zlab script::execution::{runner,saved_run} formats recorded lab::frames fuzz \
+         check lab typescript",
     ),
     (
         "native/src",
@@ -30,6 +31,10 @@ const LAYERS: [(&str, &str); 3] = [
          live admin::http driver cli",
     ),
 ];
+
+/// The simulator's modules that may import `legacy`, because they read stored scripts and runs.
+const READERS_OF_OLD_FORMATS: &str = "legacy formats script::{parsing,execution::{events,runner}} \
+    script::syntax::{fault_budget,vocabulary} fuzz::coverage lab::editor::document";
 
 /// Returns a problem for each import from a higher layer, and for each unlisted module.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
@@ -41,7 +46,7 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
 }
 
 fn find_layer_violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
-    let layers: Vec<Module> = layers.split_whitespace().map(parse_module).collect();
+    let layers: Vec<Module> = layers.split_whitespace().flat_map(expand).map(|it| it.0).collect();
     let layer = |module: &Module| {
         let enclosing = layers.iter().enumerate().filter(|(_, entry)| module.starts_with(entry));
         enclosing.max_by_key(|(_, entry)| entry.len()).map(|(layer, _)| layer)
@@ -57,6 +62,10 @@ fn find_layer_violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
             continue;
         };
         for imported in paths.iter().filter_map(|path| graph.defining_module(path)) {
+            if imported.first().is_some_and(|it| it == "legacy") && !reads_old_formats(importer) {
+                let message = "imports legacy, which only converts old formats".to_owned();
+                problems.push(Problem { path: path.clone(), line: 0, message });
+            }
             if layer(imported).is_some_and(|layer| layer > own) {
                 let message =
                     format!("imports {}, which is in a higher layer", imported.join("::"));
@@ -66,6 +75,10 @@ fn find_layer_violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
     }
     problems.dedup();
     problems
+}
+
+fn reads_old_formats(module: &Module) -> bool {
+    READERS_OF_OLD_FORMATS.split_whitespace().flat_map(expand).any(|it| module.starts_with(&it.0))
 }
 
 #[cfg(test)]
@@ -85,6 +98,13 @@ mod tests {
         assert_eq!(problems("a b", &files), Vec::<String>::new());
         assert_eq!(problems("b a", &files), ["b: imports a, which is in a higher layer"]);
         assert_eq!(problems("a", &files[..2]), ["b: b is missing from xtask/src/tidy/layers.rs"]);
+    }
+
+    #[test]
+    fn only_readers_of_old_formats_import_legacy() {
+        let files = |name| [("legacy", ""), (name, "use crate::legacy::f;\n")];
+        assert!(problems("legacy formats", &files("formats")).is_empty());
+        assert_eq!(problems("legacy lab", &files("lab")).len(), 1);
     }
 
     #[test]

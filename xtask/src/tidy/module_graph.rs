@@ -1,6 +1,6 @@
 //! The import graph of a crate's modules.
 //!
-//! The graph is built from `use` declarations and `crate::` paths, and follows re-exports to the
+//! The graph is built from `use` declarations and the paths in code, and follows re-exports to the
 //! defining module. It omits tests, attributes and the deprecated aliases in `compat` modules.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,19 +55,27 @@ impl ModuleGraph {
             return;
         }
         let text = without_tests(text);
-        let mut imports = BTreeSet::new();
-        for (is_public, tree) in use_declarations(&text) {
-            for path in expand(&tree) {
+        let (declarations, code) = split_use_declarations(&text);
+        let (mut imports, mut in_scope) = (BTreeSet::new(), BTreeMap::new());
+        for (is_public, tree) in declarations {
+            for (path, name) in expand(&tree) {
                 let Some(path) = self.resolve_path(module, &path) else { continue };
-                if is_public && let Some(name) = path.last() {
-                    let name = [&module[..], std::slice::from_ref(name)].concat();
-                    self.re_exports.insert(name, path);
+                if is_public {
+                    let exported = [&module[..], std::slice::from_ref(&name)].concat();
+                    self.re_exports.insert(exported, path.clone());
                 } else {
-                    imports.insert(path);
+                    imports.insert(path.clone());
                 }
+                in_scope.insert(name, path);
             }
         }
-        imports.extend(inline_paths(&text));
+        for path in inline_paths(&code) {
+            let imported = in_scope.get(&path[0]).map(|first| [first, &path[1..]].concat());
+            // A lone name in lower case may be a variable.
+            if path.len() > 1 || path[0].starts_with(char::is_uppercase) {
+                imports.extend(imported.or_else(|| self.resolve_path(module, &path)));
+            }
+        }
         self.imports.insert(module.clone(), imports);
     }
 
@@ -118,7 +126,7 @@ fn is_compat(module: &Module) -> bool {
 }
 
 /// Parses a module name such as `wire::frame`.
-pub(super) fn parse_module(name: &str) -> Module {
+fn parse_module(name: &str) -> Module {
     name.split("::").filter(|it| !it.is_empty()).map(str::to_owned).collect()
 }
 
@@ -156,31 +164,36 @@ fn without_tests(text: &str) -> String {
     lines.map(|line| format!("{line}\n")).collect()
 }
 
-/// Returns each `use` declaration: whether it is a re-export, and its use tree.
-fn use_declarations(text: &str) -> Vec<(bool, String)> {
-    let mut found = Vec::new();
+/// Returns each `use` declaration (whether it is a re-export, and its use tree), and the rest.
+fn split_use_declarations(text: &str) -> (Vec<(bool, String)>, String) {
+    let (mut found, mut code) = (Vec::new(), String::new());
     let mut rest = text;
     while let Some((line, after)) = rest.split_once('\n') {
-        let is_public = line.starts_with("pub use ") || line.starts_with("pub(crate) use ");
-        if is_public || line.starts_with("use ") {
-            let begin = rest.find("use ").map_or(0, |at| at + 4);
-            let end = rest[begin..].find(';').map_or(rest.len(), |len| begin + len);
-            found.push((is_public, rest[begin..end].to_owned()));
-            rest = &rest[end..];
-        } else {
-            rest = after;
+        let visibility = line.split_once("use ").map(|(before, _)| before.trim());
+        let is_restricted = |it: &str| it.starts_with("pub(") && it.ends_with(')');
+        match visibility.filter(|it| ["", "pub"].contains(it) || is_restricted(it)) {
+            Some(visibility) => {
+                let declaration = rest.split_once("use ").map_or("", |(_, after)| after);
+                let (tree, after) = declaration.split_once(';').unwrap_or((declaration, ""));
+                found.push((!visibility.is_empty(), tree.to_owned()));
+                rest = after;
+            }
+            None => {
+                code.extend([line, "\n"]);
+                rest = after;
+            }
         }
     }
-    found
+    (found, code)
 }
 
-/// Returns the paths in a use tree such as `a::{b, c::{self, d as e}}`.
-fn expand(tree: &str) -> Vec<Vec<String>> {
-    let segments = |path: &str| -> Vec<String> {
-        let path = path.split(" as ").next().unwrap_or("").trim();
-        path.split("::").filter(|it| !it.is_empty()).map(str::to_owned).collect()
+/// Returns the paths in a use tree such as `a::{b, c::{self, d as e}}`, each with its local name.
+pub(super) fn expand(tree: &str) -> Vec<(Vec<String>, String)> {
+    let Some((prefix, inner)) = tree.split_once('{') else {
+        let name = tree.trim().rsplit([' ', ':']).next().unwrap_or("");
+        return vec![(parse_module(tree.split(" as ").next().unwrap_or("").trim()), name.into())];
     };
-    let Some((prefix, inner)) = tree.split_once('{') else { return vec![segments(tree)] };
+    let prefix = parse_module(prefix.trim());
     let inner = inner.trim_end().strip_suffix('}').unwrap_or(inner);
     let (mut depth, mut begin, mut paths) = (0, 0, Vec::new());
     for (at, character) in inner.char_indices().chain([(inner.len(), ',')]) {
@@ -190,9 +203,11 @@ fn expand(tree: &str) -> Vec<Vec<String>> {
             ',' if depth == 0 => {
                 let part = &inner[begin..at];
                 begin = (at + 1).min(inner.len());
-                for path in expand(part).into_iter().filter(|path| !path.is_empty()) {
-                    let path = path.into_iter().filter(|it| it != "self");
-                    paths.push(segments(prefix).into_iter().chain(path).collect());
+                for (path, name) in expand(part).into_iter().filter(|(path, _)| !path.is_empty()) {
+                    let own = path.into_iter().filter(|it| it != "self");
+                    let path: Module = prefix.iter().cloned().chain(own).collect();
+                    let name = path.last().filter(|_| name == "self").cloned().unwrap_or(name);
+                    paths.push((path, name));
                 }
             }
             _ => {}
@@ -201,14 +216,10 @@ fn expand(tree: &str) -> Vec<Vec<String>> {
     paths
 }
 
-/// Returns the `crate::` paths that appear anywhere in `text`.
-fn inline_paths(text: &str) -> impl Iterator<Item = Module> {
-    let path = |after: &str| -> Module {
-        let end = after.find(|it: char| !(it.is_alphanumeric() || it == '_' || it == ':'));
-        let path = &after[..end.unwrap_or(after.len())];
-        // A trailing `::` starts a use tree, which `expand` handles.
-        if path.ends_with("::") { Module::new() } else { parse_module(path) }
-    };
-    let paths: Vec<Module> = text.split("crate::").skip(1).map(path).collect();
-    paths.into_iter().filter(|path| !path.is_empty())
+/// Returns the names and paths in `code`, outside string literals.
+fn inline_paths(code: &str) -> impl Iterator<Item = Module> {
+    let unquoted = code.lines().flat_map(|line| line.split('"').step_by(2));
+    let is_part = |it: char| it.is_alphanumeric() || it == '_' || it == ':';
+    let words = unquoted.flat_map(move |text| text.split(move |it| !is_part(it)));
+    words.map(parse_module).filter(|path| !path.is_empty())
 }

@@ -16,9 +16,10 @@ use bytes::Bytes;
 use super::{ClientContext, Clients};
 use crate::limits::{AUTH_BYTES_MAX, AUTH_IDS_MAX};
 use crate::process::{Effect, Output};
+use crate::reason::Reason;
 use crate::request::acl::authenticate;
 use crate::request::sasl::{SaslError, derive_nonce, describe_user, quote};
-use crate::trace::{Event, LOGIN_FAILED};
+use crate::trace::Event;
 use crate::txn::Id;
 use crate::types::{ConnId, Xid, Zxid};
 use crate::wire::client::{
@@ -234,7 +235,7 @@ impl Clients {
         out: &mut Output<Effect>,
     ) {
         let Some(connection) = self.connections.get(&conn) else { return };
-        let why = format!("{what} from {}{LOGIN_FAILED}{reason}", connection.remote);
+        let why = Reason::LoginFailed.message(&[&what, &connection.remote, &reason]);
         out.milestone(Event::ClientRefused { conn, why });
     }
 }

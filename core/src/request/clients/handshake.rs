@@ -5,7 +5,6 @@
 //! `ZooKeeperServer.processConnectRequest` and `ReadOnlyZooKeeperServer`.
 
 use alloc::format;
-use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -14,6 +13,7 @@ use super::{
     ClientContext, Clients, RefusalCause, ServiceLevel, SessionParams, SessionState, UpstreamAction,
 };
 use crate::process::{Effect, Output};
+use crate::reason::Reason;
 use crate::request::{Origin, Request};
 use crate::trace::Event;
 use crate::tree::Database;
@@ -50,28 +50,23 @@ impl Clients {
     ) -> Vec<UpstreamAction> {
         let request = match ConnectRequest::decode(frame) {
             Ok(request) if self.service == ServiceLevel::None => {
-                return self.reject_unavailable(conn, request.session, "not serving", ctx.out);
+                return self.reject_unavailable(conn, request.session, Reason::NotServing, ctx.out);
             }
             Ok(request) => request,
             Err(_) => {
                 self.record_refusal(conn, RefusalCause::Malformed);
-                return self.reject_connection(conn, "malformed connect request", ctx.out);
+                return self.reject_connection(conn, Reason::MalformedConnect, ctx.out);
             }
         };
         if self.service == ServiceLevel::ReadOnly && request.read_only != Some(true) {
-            return self.reject_unavailable(
-                conn,
-                request.session,
-                "the server is read-only and the client does not allow that mode",
-                ctx.out,
-            );
+            return self.reject_unavailable(conn, request.session, Reason::ReadOnly, ctx.out);
         }
         if request.last_zxid_seen > ctx.last_processed {
             // The client has seen a later zxid, so reads from this server would go back in time.
             let (client, server) = (request.last_zxid_seen, ctx.last_processed);
             let cause = RefusalCause::LaterZxid { client, server };
             self.record_session_refusal(conn, request.session, cause);
-            return self.reject_connection(conn, "the client has seen a later zxid", ctx.out);
+            return self.reject_connection(conn, Reason::ClientAhead, ctx.out);
         }
         let timeout_ms = request.timeout_ms.clamp(self.min_timeout_ms, self.max_timeout_ms);
         let knows_read_only = request.read_only.is_some();
@@ -137,12 +132,7 @@ impl Clients {
                 self.reject_expired(ctx, conn, params);
                 return Vec::new();
             }
-            return self.reject_unavailable(
-                conn,
-                session,
-                "cannot validate the session without a leader",
-                ctx.out,
-            );
+            return self.reject_unavailable(conn, session, Reason::NoLeader, ctx.out);
         }
         // Close the session's older connections. A delayed request on one of them must not follow
         // the REVALIDATE, or the leader would treat it as the client's next request.
@@ -221,7 +211,7 @@ impl Clients {
     fn reject_expired(&mut self, ctx: &mut ClientContext, conn: ConnId, params: SessionParams) {
         self.send_expired(ctx, conn, params.supports_read_only);
         self.record_session_refusal(conn, params.session, RefusalCause::SessionExpired);
-        self.reject_connection(conn, "the session has expired or was closed", ctx.out);
+        self.reject_connection(conn, Reason::SessionEnded, ctx.out);
     }
 
     /// Closes a connection that the server cannot serve in its current state.
@@ -229,10 +219,10 @@ impl Clients {
         &mut self,
         conn: ConnId,
         session: SessionId,
-        why: &str,
+        why: Reason,
         out: &mut Output<Effect>,
     ) -> Vec<UpstreamAction> {
-        self.record_session_refusal(conn, session, RefusalCause::Unavailable(why.into()));
+        self.record_session_refusal(conn, session, RefusalCause::Unavailable(why.message(&[])));
         self.reject_connection(conn, why, out)
     }
 
@@ -250,7 +240,7 @@ impl Clients {
     fn reject_connection(
         &mut self,
         conn: ConnId,
-        why: &str,
+        why: Reason,
         out: &mut Output<Effect>,
     ) -> Vec<UpstreamAction> {
         self.on_disconnected(conn, out);
@@ -282,7 +272,7 @@ fn is_reserved(session: SessionId) -> bool {
     session.0 == 0 || session.0 == i64::MIN
 }
 
-pub(super) fn refuse(conn: ConnId, why: &str, out: &mut Output<Effect>) {
-    out.milestone(Event::ClientRefused { conn, why: String::from(why) });
+pub(super) fn refuse(conn: ConnId, why: Reason, out: &mut Output<Effect>) {
+    out.milestone(Event::ClientRefused { conn, why: why.message(&[]) });
     out.push(Effect::Disconnect { conn });
 }

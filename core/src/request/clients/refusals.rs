@@ -1,7 +1,7 @@
 //! The details of refused client connections, for a server's log.
 //!
-//! They complement [`Event::ClientRefused`](crate::trace::Event::ClientRefused), whose text is part
-//! of stored traces and therefore contains no values.
+//! They complement [`Event::ClientRefused`](crate::trace::Event::ClientRefused), which has only a
+//! message.
 
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -6,7 +6,7 @@
 
 mod codes;
 mod connect;
-mod multi;
+mod multi_header;
 mod password;
 mod reply;
 mod request;
@@ -14,12 +14,13 @@ mod sasl;
 
 pub use codes::{AddWatchMode, CreateMode, ErrorCode, EventType, OpCode, WatcherType};
 pub use connect::{ConnectRequest, ConnectResponse};
-pub use multi::{MultiOp, MultiResult, ReadOp, ReadResult};
 pub use password::{PASSWORD_LEN, session_password};
+pub use reply::multi::{MultiResult, ReadResult};
 pub(crate) use reply::reply_message;
 pub use reply::{
     ClientInfo, ReplyHeader, Response, ResponseError, WatcherEvent, encode_event, encode_reply,
 };
+pub use request::multi::{MultiOp, ReadOp};
 pub use request::{
     AuthRequest, CheckVersionRequest, CreateRequest, CreateTtlRequest, DeleteRequest,
     ReconfigRequest, Request, RequestError, RequestHeader, SetAclRequest, SetDataRequest,

@@ -1,15 +1,17 @@
 //! The records of replies and watch events.
 
+pub(super) mod multi;
+
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use super::codes::{ErrorCode, EventType, OpCode};
-use super::multi::{
+use self::multi::{
     MultiResult, ReadResult, read_multi_read_results, read_results, write_multi_read_results,
     write_results,
 };
+use super::codes::{ErrorCode, EventType, OpCode};
 use super::{STATE_SYNC_CONNECTED, XID_EVENT};
 use crate::limits::{JUTE_MAX_BUFFER_MAX, JUTE_MAX_BUFFER_PEER};
 use crate::txn::{Acl, Id};

@@ -1,11 +1,13 @@
 //! The records of client requests.
 
+pub(super) mod multi;
+
 use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
+use self::multi::{MultiOp, ReadOp, read_multi, read_multi_read, write_multi, write_multi_read};
 use super::codes::{ErrorCode, OpCode};
-use super::multi::{MultiOp, ReadOp, read_multi, read_multi_read, write_multi, write_multi_read};
 use crate::limits::JUTE_MAX_BUFFER_MAX;
 use crate::txn::Acl;
 use crate::types::{Path, Xid, Zxid};

@@ -7,9 +7,9 @@ use zablab_core::types::ServerId;
 
 use crate::fault::Fault;
 use crate::ids::{HalfConnectionId, Host, LinkId};
+use crate::legacy::keywords::current_keyword;
 use crate::script::ast::Action;
 use crate::script::parse_action;
-use crate::script::spelling::{current_keyword, to_legacy};
 use crate::step::Step;
 
 /// One entry of a recorded run.
@@ -146,10 +146,9 @@ pub struct ParseStepError {
     text: String,
 }
 
-/// Formats the step for JSON, with the legacy spelling of its keyword.
 impl From<ExactStep> for String {
     fn from(step: ExactStep) -> String {
-        to_legacy(&step)
+        step.to_string()
     }
 }
 
@@ -182,13 +181,13 @@ impl Move {
     }
 }
 
-/// Formats the move as a line of `.zlab` content, with the legacy spelling of its keyword.
+/// Formats the move as a line of `.zlab` content.
 impl fmt::Display for Move {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Move::Auto(steps) => write!(f, "auto {steps}"),
-            Move::Act(action) => f.write_str(&to_legacy(action)),
-            Move::Step(exact) => write!(f, "step {}", to_legacy(exact)),
+            Move::Act(action) => action.fmt(f),
+            Move::Step(exact) => write!(f, "step {exact}"),
         }
     }
 }

@@ -5,7 +5,6 @@ use std::fmt::Write as _;
 use super::{AUTO_STEPS_MAX, BRANCHES_MAX, Branch, BranchPosition, MOVES_MAX, Move, RecordedRun};
 use crate::script::ast::{Command, Given};
 use crate::script::parse::parse_line;
-use crate::script::spelling::to_legacy;
 use crate::script::{LINE_LEN_MAX, ParseError, RequestBudget};
 
 /// The first line of the content.
@@ -20,7 +19,7 @@ pub(super) fn write(run: &RecordedRun) -> String {
         text.push('\n');
     };
     for given in &run.given {
-        line(format_args!("given {}", to_legacy(given)));
+        line(format_args!("given {given}"));
     }
     for branch in &run.branches {
         match branch.from {

@@ -2,13 +2,13 @@
 
 use super::messages::{Change, Diagnostic, Issue, IssueCode, Setup, SetupKind};
 use crate::io::InitialDiskError;
-use crate::script::args::Duration;
 use crate::script::ast::{Action, Command, Given, Line, Script};
 use crate::script::completion::example;
 use crate::script::parse::{parse_recovering, split_comment};
+use crate::script::parsing::typography::split_lines;
 use crate::script::runner::{LineOutcome, dry_run};
 use crate::script::suggest::suggest;
-use crate::script::typography::split_lines;
+use crate::script::syntax::args::Duration;
 use crate::script::{Failure, InitialStateError, LINE_LEN_MAX, ParseError, SERVERS_MAX};
 
 /// The most diagnostics in one response.

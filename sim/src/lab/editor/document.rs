@@ -3,10 +3,10 @@
 use std::fmt::{self, Display, Formatter};
 use std::ops::Range;
 
+use crate::legacy::keywords::current_keyword;
 use crate::script::ast::{Action, ClientAction, Command, Given};
 use crate::script::parse::{parse_line, parse_recovering, skip_header, split_comment};
-use crate::script::spelling::current_keyword;
-use crate::script::typography::split_lines;
+use crate::script::parsing::typography::split_lines;
 
 /// The lines of a script.
 #[derive(Debug)]

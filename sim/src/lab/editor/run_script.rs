@@ -5,8 +5,8 @@ use crate::lab::export::{check_simulated, given_lines, steps_to_moves};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::script::ast::{Action, Command, Given, ServerSelector};
+use crate::script::parsing::typography::split_lines;
 use crate::script::runner::{LineOutcome, dry_run};
-use crate::script::typography::split_lines;
 use crate::script::{HEADER, STEPS_MAX, parse};
 use crate::step::Step;
 

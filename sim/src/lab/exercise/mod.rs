@@ -11,7 +11,7 @@ use zablab_core::types::MonoTime;
 
 use super::interactive_run::InteractiveRun;
 use super::messages::{Exercise, ExportFormat, Payload, Problem, Request, StepSelection};
-use super::{Output, export, replay, run_error};
+use super::{Output, export, restore, run_error};
 use crate::formats::zlab::{self, Branch, BranchPosition, RecordedRun};
 use crate::script::ast::{Command, Given, Script};
 use crate::script::exercise::{ExerciseSetting, QUESTION_MARK, Query};
@@ -82,10 +82,10 @@ pub(super) fn open_script(
 
 /// Opens a recording that defines an exercise, at its cursor.
 pub(super) fn open_recording(file: &RecordedRun) -> Result<(InteractiveRun, Output), Problem> {
-    let (mut run, mut output) = replay::from_recording(file, false)?;
+    let (mut run, mut output) = restore::from_recording(file, false)?;
     let same_trace = output.more == Payload::Value(true);
     if file.branches.len() > 1 {
-        (run, output) = replay::from_recording(&export::current_branch(&run)?, false)?;
+        (run, output) = restore::from_recording(&export::current_branch(&run)?, false)?;
     }
     let link = zlab::to_link(&export::current_branch(&run)?)?;
     let (mut title, mut question, mut query, mut hidden) = ("", "", None, true);

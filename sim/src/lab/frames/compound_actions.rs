@@ -90,7 +90,9 @@ fn name_partition(last: &mut Frame, has_parts: bool, config: &SimConfig) {
     let site = site_of(these, config).or(site_of(those, config)).filter(|_| is_complete);
     let action = match site {
         Some(name) => format!("isolate site {}", SiteName(name.to_owned())),
-        None if has_parts => format!("cut {} from {}", server_list(these), server_list(those)),
+        None if has_parts => {
+            format!("partition {} from {}", server_list(these), server_list(those))
+        }
         None => return,
     };
     // A random fault is not an action.

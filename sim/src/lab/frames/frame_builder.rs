@@ -2,7 +2,7 @@
 
 use zablab_core::paxos::Ballot;
 use zablab_core::sorted::{SortedMap, SortedSet};
-use zablab_core::trace::{Phase, Role};
+use zablab_core::trace::Role;
 use zablab_core::tree::DataTree;
 use zablab_core::types::ServerId;
 
@@ -10,25 +10,22 @@ use super::beliefs::Beliefs;
 use super::console::Consoles;
 use super::ensemble::ensemble_frame;
 use super::faults::{self, FaultsFrame};
-use super::frame::{
-    ClientFrame, ClientState, Frame, LogEntry, MessageEnd, MessageFrame, MessageId, MessageOutcome,
-};
+use super::frame::{ClientFrame, ClientState, Frame, LogEntry, MessageId};
 use super::frame::{LogEntryState, ServerFrame, ViolationFrame};
-use super::message_decoder::{describe, describe_datagram, read_data};
+use super::messages::{held_messages, in_flight_messages, message_changes};
 use super::narration_item::{Narration, NarrationItem};
 use super::overview::{EnsembleFrame, LinkDirection};
 use super::step_context::{PreviousState, StepContext};
-use super::step_text::format_step;
+use super::step_text::step_text;
 use super::znodes::{self, Trees};
 use super::{
     client, learner_sync, log_entries, narration, server, step_context, timeline_marks, violations,
     votes,
 };
-use crate::ids::{ClientId, HalfConnectionId, Host, Side};
-use crate::link::{Link, Segment};
+use crate::ids::{ClientId, Host};
 use crate::script::actions::ClientNames;
 use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::trace::TraceEvent;
 use crate::world::World;
 
 /// Builds frames from the last observed state of a run. It must see every step, or be recreated.
@@ -159,7 +156,7 @@ impl FrameBuilder {
             (narration, noise) = (Vec::new(), false);
         }
         narration.extend(news.into_iter().map(Narration::Beat));
-        let text = format_step(step, &self.names);
+        let text = step_text(step, &self.names);
         let is_action =
             step.fault().is_some() || matches!(step, Step::Act { .. } | Step::Ask { .. });
         Frame {
@@ -342,29 +339,6 @@ fn blocked_links(world: &World) -> Vec<LinkDirection> {
     world.net().blocked_links().map(|(from, to)| LinkDirection { from, to }).collect()
 }
 
-fn half_connections(world: &World) -> impl Iterator<Item = (HalfConnectionId, &Link)> {
-    world.net().links().flat_map(|(id, link)| {
-        [Side::Opener, Side::Acceptor].map(|to| (HalfConnectionId { link: id, to }, link))
-    })
-}
-
-fn held_messages(world: &World) -> Vec<MessageId> {
-    let mut ids = Vec::new();
-    for (lane, link) in half_connections(world) {
-        let waiting = link.in_flight(lane.to).filter(|item| link.is_held(lane.to, item.seq));
-        let messages = waiting.filter(|item| matches!(item.cargo, Segment::Message(_)));
-        ids.extend(messages.map(|item| MessageId::new(lane, item.seq)));
-    }
-    ids
-}
-
-pub(super) fn in_flight_messages(world: &World) -> Vec<MessageFrame> {
-    let items = half_connections(world).flat_map(|(lane, link)| {
-        link.in_flight(lane.to).filter_map(move |item| message_frame(world, link, lane, item.seq))
-    });
-    items.collect()
-}
-
 fn new_violation_frames(world: &World, known: usize) -> Vec<ViolationFrame> {
     world.violations().iter().skip(known).map(violations::violation_frame).collect()
 }
@@ -372,88 +346,4 @@ fn new_violation_frames(world: &World, known: usize) -> Vec<ViolationFrame> {
 fn chosen_ballots_if_changed(world: &World, known: usize) -> Option<Vec<Ballot>> {
     let all = world.checker().chosen_ballots();
     (all.len() > known).then(|| all.skip(known).collect())
-}
-
-/// Returns the messages that a step sent, and those that it delivered or lost. Messages that were
-/// both sent and ended in the step are omitted, except for datagrams that were dropped when sent.
-fn message_changes(world: &World, events: &[TraceEvent]) -> (Vec<MessageFrame>, Vec<MessageEnd>) {
-    let (mut sent, mut ended) = (Vec::new(), Vec::new());
-    let mut unseen = SortedSet::new();
-    for event in events {
-        match event.what {
-            EventKind::MessageSent { lane, seq, .. } => {
-                let link = world.net().link(lane.link);
-                match link.and_then(|link| message_frame(world, link, lane, seq)) {
-                    Some(flight) => sent.push(flight),
-                    None => {
-                        unseen.insert((lane, seq));
-                    }
-                }
-            }
-            EventKind::MessageDelivered { lane, seq, .. } => {
-                ended.push((lane, seq, MessageOutcome::Delivered));
-            }
-            EventKind::MessageLost { lane, seq } => ended.push((lane, seq, MessageOutcome::Lost)),
-            _ => {}
-        }
-    }
-    let seen = ended.into_iter().filter(|(lane, seq, _)| !unseen.contains(&(*lane, *seq)));
-    let end = |(lane, seq, how)| MessageEnd { id: MessageId::new(lane, seq), how };
-    (sent, seen.map(end).collect())
-}
-
-/// Describes a message that is in flight or was dropped when sent. Returns `None` for control
-/// segments and unknown messages.
-fn message_frame(
-    world: &World,
-    link: &Link,
-    lane: HalfConnectionId,
-    seq: u64,
-) -> Option<MessageFrame> {
-    let item = link.in_flight(lane.to).find(|item| item.seq == seq);
-    let parts = match item.map(|item| &item.cargo) {
-        Some(Segment::Message(parts)) => parts.as_slice(),
-        Some(_) => return None,
-        None => std::slice::from_ref(world.dropped_datagram(lane, seq)?),
-    };
-    let described = match link.datagrams {
-        true => describe_datagram(parts),
-        false => describe(link.port, lane.to, seq, parts),
-    };
-    let to = link.end(lane.to).host;
-    let value = match to {
-        Host::Client(id) if described.kind == "reply" => world
-            .client(id)
-            .and_then(|client| read_data(parts, client.pending_calls().map(|call| &call.request))),
-        _ => described.value,
-    };
-    let from = link.end(lane.to.other()).host;
-    let is_sync_ack = described.kind == "ACK" && described.family == super::MessageCategory::Sync;
-    let acknowledges = match from {
-        Host::Server(sid) if is_sync_ack => world.view(sid).and_then(|view| match view.phase {
-            Phase::Synchronization => Some("NEWLEADER".to_owned()),
-            Phase::Broadcast => Some("UPTODATE".to_owned()),
-            Phase::Election | Phase::Discovery => None,
-        }),
-        _ => None,
-    };
-    Some(MessageFrame {
-        id: MessageId::new(lane, seq),
-        lane,
-        from,
-        to,
-        family: described.family,
-        letters: described.letters,
-        kind: described.kind,
-        reply: described.reply,
-        quiet: described.quiet,
-        zxid: described.zxid,
-        ballot: described.ballot,
-        fields: described.fields,
-        bytes: parts.iter().map(|part| part.len() as u64).sum(),
-        vote: described.vote,
-        path: described.path,
-        value,
-        acknowledges,
-    })
 }

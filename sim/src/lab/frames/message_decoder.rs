@@ -1,6 +1,6 @@
 //! Decodes messages for display, using the same codecs as the servers.
 //!
-//! [`super::frame_builder`] adds the sender and receiver.
+//! [`super::messages`] adds the sender and receiver.
 
 use bytes::Bytes;
 use zablab_core::paxos::message::Message;

@@ -20,6 +20,7 @@ mod frame_builder;
 mod learner_sync;
 mod log_entries;
 mod message_decoder;
+mod messages;
 mod narration;
 mod narration_item;
 mod overview;
@@ -49,13 +50,14 @@ pub use overview::{
     DeposedFrame, EnsembleFrame, EnsemblePhase, LinkDirection, ProcessFrame, VoteComparison,
     VoteDecision, VoteField,
 };
-pub use step_text::{format_step, step_text};
+pub use step_text::step_text;
 pub use znodes::{
     AclEntry, CommittedTreeFrame, DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind,
 };
 
 #[doc(hidden)]
-pub use crate::compat::lab_frames::*;
+#[allow(deprecated)]
+pub use crate::compat::{format_step, lab_frames::*};
 
 /// The maximum number of log entries per server in a frame.
 pub const LOG_ENTRIES_MAX: usize = 24;

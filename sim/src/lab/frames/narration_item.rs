@@ -1,6 +1,7 @@
 //! Narration items: message keys with arguments. The web UI holds the translated sentences.
 
 use serde::{Serialize, Serializer};
+use zablab_core::reason::Reason;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
 use crate::formats::trace_json;
@@ -98,7 +99,11 @@ fn serialize_args<S: Serializer>(
     out.collect_map(args.iter().map(|(name, arg)| (name, arg)))
 }
 
+/// Adds `reasons` to an event with messages: for each message, its code or null.
 fn serialize_trace_line<S: Serializer>(event: &TraceEvent, out: S) -> Result<S::Ok, S::Error> {
-    // The web UI derives its translation keys from the legacy wording of messages.
-    trace_json::js_safe_value(&trace_json::legacy_event(event)).serialize(out)
+    let mut line = trace_json::js_safe_value(event);
+    if let messages @ [_, ..] = event.what.messages() {
+        line["reasons"] = messages.iter().map(|it| Reason::of(it).map(Reason::name)).collect();
+    }
+    line.serialize(out)
 }

@@ -3,16 +3,9 @@
 use crate::fault::Fault;
 use crate::formats::zlab::ExactStep;
 use crate::script::actions::{Action, ClientNames};
-use crate::script::spelling::to_legacy;
 use crate::step::Step;
 
-/// Formats a step in the syntax of `docs/develop/formats.md`: an exact step (section 2) or an
-/// action (section 1.3). The keyword has its legacy spelling, which the page parses.
-pub fn format_step(step: &Step, names: &ClientNames) -> String {
-    to_legacy(&step_text(step, names))
-}
-
-/// Formats a step for people, as a script action or an exact step.
+/// Formats a step as a script action or an exact step.
 pub fn step_text(step: &Step, names: &ClientNames) -> String {
     match to_exact_step(step) {
         Some(exact) => exact.to_string(),

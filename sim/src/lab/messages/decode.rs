@@ -9,7 +9,7 @@ use super::{
     ExportFormat, MessageError, REQUEST_LEN_MAX, Request, RequestEnvelope, Source, StepSelection,
     TaskRange, VERSION,
 };
-use crate::formats::SAFE_INTEGER_MAX;
+use crate::formats::trace_json::SAFE_INTEGER_MAX;
 use crate::formats::zlab::ExactStep;
 use crate::lab::editor::messages::EditorTask;
 use crate::script::STEPS_MAX;

@@ -1,13 +1,8 @@
 <!-- Lists all faults by group, and shows the form of the chosen one. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("faults");
-</script>
-
 <script lang="ts">
   import { onMount, tick, untrack } from "svelte";
 
+  import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
   import { serverHost } from "../../model/hosts";
   import type { Picture } from "../../model/picture";

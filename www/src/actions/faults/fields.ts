@@ -5,7 +5,6 @@ import { formatZxid } from "../../i18n/format";
 import { isUp, scriptHost, scriptName, serverHost } from "../../model/hosts";
 import type { Picture, Selection } from "../../model/picture";
 import { canHeal, hasFault, hasSession, hostName, isPaxos } from "../queries";
-import { currentKeyword } from "../script";
 import { type FaultName, FAULTS, type Requirement, type ServerCondition } from "./catalog";
 
 type Argument = (typeof FORMS)[FaultName]["args"][number];
@@ -261,5 +260,5 @@ function argumentText(field: Field): string {
 export function faultLine(fault: FaultName, fields: readonly Field[]): string {
   const { word } = FORMS[fault];
   const args = fields.flatMap((field) => [field.prefix, argumentText(field)]);
-  return [currentKeyword(word), ...args].filter(Boolean).join(" ");
+  return [word, ...args].filter(Boolean).join(" ");
 }

@@ -86,11 +86,14 @@ export class SentenceBuilder {
     return this.has(key) ? this.text(key) : this.text("error.other", { code: name });
   }
 
-  /** Translates a reason that the core gives in English. An unknown one is quoted as it is. */
-  reason(value: unknown): string {
-    const text = textOf(value);
-    const key = `why.${text.toLowerCase().replace(/[^a-z]+/g, "-")}`;
-    return this.has(key) ? this.text(key) : text;
+  /** Translates an event's messages by their codes. Any other message is quoted in English. */
+  reasons(line: TraceLine): string[] {
+    const messages: unknown[] = Array.isArray(line["notes"]) ? line["notes"] : [line["why"]];
+    const codes: unknown[] = Array.isArray(line["reasons"]) ? line["reasons"] : [];
+    return messages.map((message, index) => {
+      const key = `reason.${textOf(codes[index])}`;
+      return this.has(key) ? this.text(key) : textOf(message);
+    });
   }
 
   finish(key: string, args: TemplateArgs): Sentence {
@@ -116,7 +119,7 @@ export const isOwnHost = (line: TraceLine, value: unknown): boolean =>
   line.host !== undefined && hostOf(value) === line.host;
 
 /** Describes an event whose `why` field is a text of the core. */
-export const withReason = simple((line, builder) => ({ why: builder.reason(line["why"]) }));
+export const withReason = simple((line, builder) => ({ why: builder.reasons(line).join("") }));
 
 /** Returns the key of a watch event, which has one message per event type. */
 export function watchKey(line: TraceLine, builder: SentenceBuilder): string {

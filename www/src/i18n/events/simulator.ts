@@ -1,4 +1,4 @@
-// Describes the simulator's events: faults, disks, messages and clients (sim/src/trace.rs).
+// Describes the simulator's events: faults, disks, messages and clients (sim/src/simulation/trace.rs).
 import type { TraceLine } from "../../core/types";
 import {
   faultOf,
@@ -85,8 +85,7 @@ const withoutArgs = simple();
 export const SIMULATOR_EVENTS: EventDescribers = {
   FaultInjected: fault,
   Started: (line, builder) => {
-    const notes = Array.isArray(line["notes"]) ? line["notes"] : [];
-    const words = notes.map((note: unknown) => builder.reason(note));
+    const words = builder.reasons(line);
     return words.length === 0
       ? { key: "event.Started" }
       : { key: "event.Started.notes", args: { notes: words.join("; ") } };

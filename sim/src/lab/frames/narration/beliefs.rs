@@ -10,7 +10,7 @@ use super::VALUE_MAX;
 use crate::ids::{ClientId, Host};
 use crate::lab::frames::beliefs::is_behind;
 use crate::lab::frames::frame::{ClaimFrame, ClientFrame, ServerFrame};
-use crate::lab::frames::frame_builder::in_flight_messages;
+use crate::lab::frames::messages::in_flight_messages;
 use crate::lab::frames::narration_item::NarrationItem;
 use crate::lab::frames::step_context::StepContext;
 use crate::world::World;

@@ -13,6 +13,7 @@ mod paxos;
 mod recorded;
 mod write;
 
+use zablab_core::reason::Reason;
 use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::OpCode;
@@ -90,7 +91,7 @@ fn narrate_event(scene: &StepContext<'_>, event: &TraceEvent) -> EventNarration 
             narrate_temporary(scene, "crash", host, FaultEffect::Down(sid))
         }
         (EventKind::StartRefused { why } | EventKind::DiskRefused { why, .. }, Some(host)) => {
-            disk::narrate_rejection(host, why)
+            disk::narrate_rejection(host, Reason::of(why))
         }
         // The server's own `Halted` event already gives the same reason.
         (EventKind::Stopped { .. }, Some(host)) if scene.has_event(host, &is_halted) => {
@@ -224,7 +225,7 @@ fn narrate_server_event(scene: &StepContext<'_>, sid: ServerId, event: &Event) -
         | Event::PhaseEntered { .. }
         | Event::PacketSent { .. } => EventNarration::Omitted,
         // Not routine: this refusal is what prevents the client from seeing older state.
-        Event::ClientRefused { why, .. } if why.ends_with("a later zxid") => {
+        Event::ClientRefused { .. } if event.reason() == Some(Reason::ClientAhead) => {
             EventNarration::Verbatim
         }
         Event::LogRead { .. }
@@ -238,7 +239,7 @@ fn narrate_server_event(scene: &StepContext<'_>, sid: ServerId, event: &Event) -
             }
             None => EventNarration::Verbatim,
         },
-        Event::Halted { why } => disk::narrate_halt(sid, why),
+        Event::Halted { .. } => disk::narrate_halt(sid, event.reason()),
         // Show all other events by default, including those added in future.
         _ => EventNarration::Verbatim,
     }

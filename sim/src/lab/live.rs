@@ -1,0 +1,135 @@
+//! Appends a recording of real servers to the first branch of a run, as its bytes arrive.
+
+pub(super) mod saved_branches;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use zablab_core::sorted::SortedMap;
+use zablab_core::types::MonoTime;
+
+use super::frames::{Frame, FrameBuilder};
+use super::interactive_run::InteractiveRun;
+use super::messages::{Problem, ProblemKind, RecordingView};
+use super::run_error;
+use crate::ids::{ClientId, Host};
+use crate::invariants::Invariant;
+use crate::recorded::Replayer;
+use crate::script::ast::SchedulerKind;
+use crate::script::{MessageRules, SchedulingState, ScriptScheduler};
+use crate::timeline::BranchId;
+use crate::world::recorded::REAL_CLIENTS_MAX;
+
+/// The number of operations that count as one step towards the work limit of a request. Most steps
+/// have three, but inputs without effects add operations and no steps.
+const OPERATIONS_PER_STEP: u64 = 16;
+
+/// The replay of a recording that may still be growing.
+#[derive(Debug, Default)]
+pub(super) struct Feed {
+    replayer: Replayer,
+    /// The builder at the end of the first branch, unless frames were skipped.
+    frame_builder: Option<FrameBuilder>,
+    /// The time of the last step.
+    until: MonoTime,
+    /// True if the last request left records to replay.
+    is_pending: bool,
+    /// The clients that have sent credentials so far.
+    credentials: Vec<Option<Host>>,
+}
+
+impl Feed {
+    /// Adds the next bytes of the recording, in base64. Creates the run as soon as its first record
+    /// is complete, and then returns its initial frame.
+    pub(super) fn push(
+        &mut self,
+        run: &mut Option<InteractiveRun>,
+        data: &str,
+        is_last: bool,
+    ) -> Result<Option<Frame>, Problem> {
+        let bytes = STANDARD.decode(data).map_err(|_| Problem {
+            kind: ProblemKind::Request,
+            ..run_error("the bytes of a recording must be in base64")
+        })?;
+        self.replayer.push(&bytes, is_last);
+        let Some(world) = run.is_none().then(|| self.replayer.open()).flatten() else {
+            return Ok(None);
+        };
+        self.is_pending = true;
+        let scheduler = ScriptScheduler::new(SchedulerKind::Fifo, 0);
+        let scheduling = SchedulingState { scheduler, rules: MessageRules::default() };
+        let new = InteractiveRun::new(Vec::new(), world, Vec::new(), SortedMap::new(), scheduling);
+        let run = run.insert(new);
+        // Reserve the real clients' ids, so that a client that a branch adds never takes one.
+        run.add_clients((1..=REAL_CLIENTS_MAX).map(|id| Host::Client(ClientId(id)).to_string()));
+        Ok(Some(run.initial_frame()))
+    }
+
+    /// Replays whole records until it has taken `max_steps` steps. Returns their frames, if wanted.
+    /// At the end of a saved file, restores its simulated branches and moves to its cursor.
+    pub(super) fn advance(
+        &mut self,
+        run: &mut InteractiveRun,
+        max_steps: u64,
+        with_frames: bool,
+    ) -> Vec<Frame> {
+        let start = run.timeline.len(BranchId::ROOT);
+        if !with_frames {
+            self.frame_builder = None;
+        } else if self.frame_builder.is_none() {
+            run.timeline.replay(BranchId::ROOT, start, start, |world, _, _| {
+                self.frame_builder = Some(run.frame_builder_at(world, start));
+            });
+        }
+        let (mut frames, mut steps) = (Vec::new(), Vec::new());
+        let mut hash = run.hash_at(BranchId::ROOT, start);
+        let mut work_left = max_steps.saturating_mul(OPERATIONS_PER_STEP);
+        self.is_pending = true;
+        while self.is_pending && work_left > 0 && (steps.len() as u64) < max_steps {
+            let work = self.replayer.advance(&mut run.timeline, &mut |world, step, events| {
+                hash = hash.with(events);
+                steps.push((hash, world.now()));
+                if let Some(clients) = world.real_clients() {
+                    self.credentials.clone_from(&clients.authenticated);
+                }
+                frames.extend(
+                    self.frame_builder.as_mut().map(|it| it.next_frame(world, step, events)),
+                );
+            });
+            self.is_pending = work.is_some();
+            work_left = work_left.saturating_sub(work.unwrap_or(0));
+            let verified = run.timeline.len(BranchId::ROOT) - start;
+            frames.truncate(verified);
+            steps.truncate(verified);
+        }
+        for (hash, at) in steps {
+            run.push_recorded_step(hash);
+            self.until = at;
+        }
+        if !self.is_pending
+            && let Some(saved) = self.replayer.take_saved_branches()
+            && let Err(problem) = saved_branches::restore(run, &saved)
+        {
+            run.jump(BranchId::ROOT, 0);
+            self.replayer.reject_saved_branches(&format!("invalid branches: {}", problem.message));
+        }
+        frames
+    }
+
+    pub(super) fn view(&self, run: Option<&InteractiveRun>) -> RecordingView {
+        let length = run.map_or(0, |run| run.timeline.len(BranchId::ROOT));
+        let hash = run.map(|run| run.hash_at(BranchId::ROOT, length)).unwrap_or_default();
+        let unchecked = Invariant::ALL.iter().filter(|it| !it.is_checked_in_recordings());
+        RecordingView {
+            bytes: self.replayer.received(),
+            pending: self.is_pending,
+            length: length as u64,
+            until_us: self.until,
+            started_ms: run.map_or(0, |run| run.timeline.origin().config().timing.wall.0),
+            hash: format!("{:016x}", hash.value()),
+            simulated: run.is_some_and(|run| run.timeline.branch() != BranchId::ROOT),
+            unchecked: unchecked.map(|invariant| invariant.id()).collect(),
+            credentials: self.credentials.clone(),
+            stop: self.replayer.stop().cloned(),
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Restores an interactive run from the content of a `.zlab` file.
+
+use super::interactive_run::InteractiveRun;
+use super::messages::{Payload, Problem, ProblemKind};
+use super::{Output, run_error};
+use crate::formats::zlab::{self, BranchPosition, Move};
+use crate::script::ast::{Command, Given, Line, Script};
+use crate::script::{InitialState, MessageRules, SchedulingState, ScriptScheduler};
+use crate::timeline::BranchId;
+use crate::world::World;
+
+/// The position at which a unit of a branch ends, in steps from the start of the run.
+type UnitEnd = usize;
+
+/// Replays a recording and opens it at its cursor. Any exercise that it defines is ignored.
+pub(super) fn from_recording(
+    file: &zlab::RecordedRun,
+    whole: bool,
+) -> Result<(InteractiveRun, Output), Problem> {
+    let command = |command| Line { number: 1, command, expected: None };
+    let given = file.given.iter().cloned().map(Command::Given);
+    // Client ids are assigned in order of appearance, so the initial state needs the actions.
+    let moves = file.branches.iter().flat_map(|branch| &branch.moves);
+    let acts = moves.filter_map(|step| match step {
+        Move::Act(act) => Some(Command::Act(act.clone())),
+        Move::Auto(_) | Move::Step(_) => None,
+    });
+    let script = Script { lines: given.chain(acts).map(command).collect() };
+    let mut run = new_run(&script, file.given.clone())?;
+    let at = replay_branches(&mut run, file, Vec::new())?;
+    let mut frames = vec![run.initial_frame()];
+    if whole {
+        frames.extend(run.frames(BranchId(file.cursor.branch), 0, at));
+    } else if at > 0 {
+        frames.push(run.current_frame());
+    }
+    let more = Payload::Value(run.hash().agrees_with(file.hash));
+    Ok((run, Output { frames, more }))
+}
+
+/// Replays the branches of `file` that `ends` does not cover yet, moves to the cursor and returns
+/// its position. For each branch, `ends` has its fork position and the end position of each unit.
+pub(super) fn replay_branches(
+    run: &mut InteractiveRun,
+    file: &zlab::RecordedRun,
+    mut ends: Vec<Vec<UnitEnd>>,
+) -> Result<usize, Problem> {
+    for branch in file.branches.iter().skip(ends.len()) {
+        let from = branch.from.and_then(|from| absolute_position(&ends, from)).unwrap_or(0);
+        if let Some(place) = branch.from {
+            run.jump(BranchId(place.branch), from);
+            run.fork();
+        }
+        ends.push(replay_moves(run, from, &branch.moves)?);
+    }
+    let at = absolute_position(&ends, file.cursor).unwrap_or(0);
+    run.jump(BranchId(file.cursor.branch), at);
+    Ok(at)
+}
+
+/// Creates a run at position 0.
+pub(super) fn new_run(script: &Script, given: Vec<Given>) -> Result<InteractiveRun, Problem> {
+    let start = InitialState::from_script(script).map_err(|(line, error)| Problem {
+        kind: ProblemKind::Syntax,
+        message: error.to_string(),
+        line: Some(line),
+        column: None,
+    })?;
+    let picker = ScriptScheduler::new(start.chooser, start.given.seed);
+    let mut world =
+        World::new(start.given, start.bugs).map_err(|error| run_error(error.to_string()))?;
+    let new_run = world.take_events();
+    let driver = SchedulingState { scheduler: picker, rules: MessageRules::default() };
+    Ok(InteractiveRun::new(given, world, new_run, start.clients, driver))
+}
+
+/// Replays `moves` from the current position, where the branch forks. Returns that position
+/// followed by the end position of each unit.
+fn replay_moves(
+    run: &mut InteractiveRun,
+    from: UnitEnd,
+    moves: &[Move],
+) -> Result<Vec<UnitEnd>, Problem> {
+    run.suspend_frames();
+    let mut ends = vec![from];
+    for step in moves {
+        match step {
+            Move::Auto(steps) => {
+                for _ in 0..*steps {
+                    run.take_scheduled_step()?;
+                    ends.push(run.timeline.position());
+                }
+            }
+            Move::Act(act) => {
+                run.replay_action(act)?;
+                ends.push(run.timeline.position());
+            }
+            Move::Step(exact) => {
+                run.replay_step(&exact.step())?;
+                ends.push(run.timeline.position());
+            }
+        }
+    }
+    Ok(ends)
+}
+
+/// Returns the absolute position of `place`, clamped to the end of its branch.
+fn absolute_position(ends: &[Vec<UnitEnd>], place: BranchPosition) -> Option<UnitEnd> {
+    let units = usize::try_from(place.position).unwrap_or(usize::MAX);
+    let own = ends.get(place.branch)?;
+    own.get(units).or(own.last()).copied()
+}

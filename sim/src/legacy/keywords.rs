@@ -1,0 +1,134 @@
+//! The legacy spellings of script keywords and fault names.
+//!
+//! Parsers accept both spellings, and everything is written in the current one. Only the fuzzer's
+//! JSON report keeps the legacy fault names, because they are its field names.
+
+/// The legacy and current spelling of each renamed action, command, setting, step and function.
+pub const KEYWORDS: &[(&str, &str)] = &[
+    ("cut", "partition"),
+    ("lose", "drop"),
+    ("tear", "torn-write"),
+    ("double", "duplicate-all"),
+    ("lossy", "packet-loss"),
+    ("copy-disk", "backup-disk"),
+    ("oversleep", "pause-until-expired"),
+    ("elect", "force-election"),
+    ("trouble", "chaos"),
+    ("calm", "stop-chaos"),
+    ("expect-broken", "expect-violation"),
+    ("chooser", "scheduler"),
+    ("window", "commit-log-count"),
+    ("give-up", "tcp-timeout"),
+    ("history-part", "sync-chunk-size"),
+    ("sync-time", "fsync-time"),
+    ("sync-jitter", "fsync-jitter"),
+    ("broken", "violated"),
+    ("oks", "successes"),
+    ("names", "child_names"),
+];
+
+/// The legacy and current name of each renamed fuzzer fault that is not in [`KEYWORDS`].
+pub const FAULT_NAMES: &[(&str, &str)] =
+    &[("cut-one-way", "partition-one-way"), ("slow-way", "delay"), ("drop-client", "crash-client")];
+
+/// Returns the current spelling of a keyword.
+pub fn current_keyword(word: &str) -> &str {
+    KEYWORDS.iter().find(|(legacy, _)| *legacy == word).map_or(word, |(_, current)| current)
+}
+
+/// Returns the current name of a fuzzer fault.
+pub fn current_fault_name(name: &str) -> &str {
+    let renamed = FAULT_NAMES.iter().find(|(legacy, _)| *legacy == name);
+    renamed.map_or_else(|| current_keyword(name), |(_, current)| current)
+}
+
+/// Formats an action, a step or a `given` setting with its leading keyword in the legacy spelling.
+pub fn to_legacy(item: &impl ToString) -> String {
+    let mut text = item.to_string();
+    let keyword_len = text.find(' ').unwrap_or(text.len());
+    if let Some((legacy, _)) = KEYWORDS.iter().find(|(_, word)| *word == &text[..keyword_len]) {
+        text.replace_range(..keyword_len, legacy);
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::formats::zlab::ExactStep;
+    use crate::fuzz::{FaultSet, Kind};
+    use crate::script::{Command, HEADER, parse};
+
+    /// One line for each entry of [`KEYWORDS`], with `_` in place of the keyword.
+    const EXAMPLES: [&str; KEYWORDS.len()] = [
+        "_ 1 from 2,3",
+        "_ 1->2 ACK",
+        "_ 1",
+        "_ 1->2",
+        "_ 1->2 20",
+        "_ 1",
+        "_ c",
+        "_",
+        "_ seed 1 every 2s times 3",
+        "_",
+        "_ Z10",
+        "given _ random",
+        "given _ 3",
+        "given _ 15s",
+        "given _ 300",
+        "given _ 5ms",
+        "given _ 1ms",
+        "expect _(Z10)",
+        "expect _(c) == 1",
+        "expect _(c) == \"a\"",
+    ];
+
+    fn command(line: &str) -> Command {
+        let mut script = parse(&format!("{HEADER}\n{line}")).expect(line);
+        script.lines.remove(0).command
+    }
+
+    #[test]
+    fn both_spellings_parse_to_the_same_command() {
+        for ((legacy, current), example) in KEYWORDS.iter().zip(EXAMPLES) {
+            let (legacy, current) = (example.replace('_', legacy), example.replace('_', current));
+            let parsed = command(&legacy);
+            assert_eq!(parsed, command(&current));
+            assert_eq!(parsed.to_string(), current);
+            match parsed {
+                Command::Act(action) => assert_eq!(to_legacy(&action), legacy),
+                Command::Given(given) => assert_eq!(format!("given {}", to_legacy(&given)), legacy),
+                _ => {}
+            }
+        }
+    }
+
+    #[test]
+    fn both_spellings_parse_to_the_same_step() {
+        for (legacy, current) in [("lose 3a.1", "drop 3a.1"), ("give-up 3a", "tcp-timeout 3a")] {
+            let step = ExactStep::try_from(legacy.to_owned()).expect(legacy);
+            assert_eq!(ExactStep::try_from(current.to_owned()), Ok(step));
+            assert_eq!(String::from(step), current);
+        }
+    }
+
+    #[test]
+    fn both_names_select_the_same_fault() {
+        for fault in Kind::faults() {
+            for name in [fault.label(), current_fault_name(fault.label())] {
+                assert_eq!(name.parse(), Ok(FaultSet::NONE.with(fault)), "{name}");
+            }
+        }
+        for (legacy, _) in FAULT_NAMES {
+            assert!(Kind::faults().any(|fault| fault.label() == *legacy), "{legacy}");
+        }
+    }
+
+    #[test]
+    fn client_names_are_not_respelled() {
+        for line in ["cut: close", "drop: close", "reset cut drop"] {
+            let parsed = command(line);
+            assert_eq!((parsed.to_string(), to_legacy(&parsed)), (line.into(), line.into()));
+        }
+    }
+}

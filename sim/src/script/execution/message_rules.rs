@@ -1,0 +1,137 @@
+//! Rules that hold or drop matching messages, including messages sent later.
+
+use zablab_core::process::PortKind;
+use zablab_core::wire::election::Notification;
+use zablab_core::wire::frame::FrameBuffer;
+use zablab_core::wire::quorum::QuorumPacket;
+
+use crate::datagram::DatagramPayload;
+use crate::fault::Fault;
+use crate::ids::{HalfConnectionId, Host, Side};
+use crate::link::{InFlightSegment, Link, Segment};
+use crate::script::syntax::args::MessageKind;
+use crate::script::vocabulary::eq_ignoring_separators;
+use crate::step::Step;
+use crate::trace::{EventKind, TraceEvent};
+use crate::world::World;
+
+/// The active rules for holding and dropping messages as they are sent.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct MessageRules {
+    pub(super) hold: Vec<Rule>,
+    pub(super) lose: Vec<Rule>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Rule {
+    pub(super) from: Host,
+    pub(super) to: Host,
+    pub(super) kind: MessageKind,
+}
+
+impl MessageRules {
+    /// Returns the hold and drop steps for the messages sent in `events`.
+    pub(crate) fn triggered_steps(&mut self, world: &World, events: &[TraceEvent]) -> Vec<Step> {
+        let mut steps = Vec::new();
+        if self.hold.is_empty() && self.lose.is_empty() {
+            return steps;
+        }
+        for event in events {
+            let EventKind::MessageSent { lane, seq, .. } = event.what else { continue };
+            let Some(link) = world.net().link(lane.link) else { continue };
+            let Some(item) = link.in_flight(lane.to).find(|item| item.seq == seq) else { continue };
+            if let Some(place) = self.lose.iter().position(|rule| rule.matches(link, lane.to, item))
+            {
+                self.lose.remove(place);
+                steps.push(Step::Fault(Fault::Lose { lane, seq }));
+            } else if !link.is_held(lane.to, seq)
+                && self.hold.iter().any(|rule| rule.matches(link, lane.to, item))
+            {
+                steps.push(Step::Fault(Fault::Hold { lane, seq }));
+            }
+        }
+        steps
+    }
+}
+
+impl Rule {
+    fn matches_direction(&self, link: &Link, to: Side) -> bool {
+        link.end(to.other()).host == self.from && link.end(to).host == self.to
+    }
+
+    pub(crate) fn matches(&self, link: &Link, to: Side, item: &InFlightSegment) -> bool {
+        let is_kind = match link.datagrams {
+            true => datagram_matches(item, &self.kind),
+            false => stream_message_matches(link.port, item, &self.kind),
+        };
+        self.matches_direction(link, to) && is_kind
+    }
+
+    /// Returns all matching datagrams in flight, and the first matching message of each connection.
+    /// Later messages on a connection are blocked by the first one.
+    pub(super) fn all_in_flight(&self, world: &World) -> Vec<(HalfConnectionId, u64)> {
+        let meant = half_connections(world).flat_map(|(lane, link)| {
+            let items =
+                link.in_flight(lane.to).filter(move |item| self.matches(link, lane.to, item));
+            let most = if link.datagrams { usize::MAX } else { 1 };
+            items.take(most).map(move |item| (lane, item.seq))
+        });
+        meant.collect()
+    }
+
+    /// Returns the first matching message in flight on each half-connection.
+    pub(super) fn first_in_flight<'a>(
+        &'a self,
+        world: &'a World,
+    ) -> impl Iterator<Item = (HalfConnectionId, u64)> + 'a {
+        half_connections(world).filter_map(|(lane, link)| {
+            let item = link.in_flight(lane.to).find(|item| self.matches(link, lane.to, item))?;
+            Some((lane, item.seq))
+        })
+    }
+}
+
+/// Returns both directions of every connection.
+pub(super) fn half_connections(world: &World) -> impl Iterator<Item = (HalfConnectionId, &Link)> {
+    world.net().links().flat_map(|(id, link)| {
+        [Side::Opener, Side::Acceptor].map(|to| (HalfConnectionId { link: id, to }, link))
+    })
+}
+
+fn stream_message_matches(port: PortKind, item: &InFlightSegment, kind: &MessageKind) -> bool {
+    let bytes = || match &item.cargo {
+        Segment::Message(parts) => {
+            let mut buffer = FrameBuffer::default();
+            parts.iter().for_each(|part| buffer.push(part.clone()));
+            Some(buffer)
+        }
+        Segment::Knock | Segment::Welcome | Segment::Closed => None,
+    };
+    match (kind, port) {
+        (MessageKind::Any, _) => true,
+        (MessageKind::Notification, PortKind::Election) => bytes().is_some_and(|mut buffer| {
+            matches!(Notification::decode(&mut buffer), Ok(Some(_))) && buffer.is_empty()
+        }),
+        (MessageKind::Packet(name), PortKind::Quorum) => bytes().is_some_and(|mut buffer| {
+            // Require the packet to fill the buffer, so that a snapshot body does not match.
+            match QuorumPacket::decode(&mut buffer) {
+                Ok(Some(packet)) if buffer.is_empty() => {
+                    eq_ignoring_separators(&format!("{:?}", packet.kind), name)
+                }
+                Ok(_) | Err(_) => false,
+            }
+        }),
+        (MessageKind::Notification | MessageKind::Packet(_) | MessageKind::Datagram(_), _) => false,
+    }
+}
+
+fn datagram_matches(item: &InFlightSegment, kind: &MessageKind) -> bool {
+    let name = match kind {
+        MessageKind::Any => return true,
+        MessageKind::Notification => "NOTIFICATION",
+        MessageKind::Packet(name) | MessageKind::Datagram(name) => name,
+    };
+    let Segment::Message(parts) = &item.cargo else { return false };
+    let content = parts.first().and_then(DatagramPayload::decode);
+    content.is_some_and(|content| eq_ignoring_separators(content.name(), name))
+}

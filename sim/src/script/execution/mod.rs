@@ -1,0 +1,12 @@
+//! Runs a script on a world, and evaluates its predicates.
+
+pub mod events;
+pub(crate) mod execute_action;
+pub(crate) mod failure;
+pub mod initial_state;
+pub(crate) mod message_rules;
+pub(crate) mod milestone;
+pub mod predicate;
+pub mod runner;
+pub(crate) mod saved_run;
+pub mod value;

@@ -1,0 +1,107 @@
+//! Records a script's run in the `.zlab` format, and replays recorded runs.
+//!
+//! See [`crate::formats::zlab`] for the file encoding.
+
+use super::execute_action::execute_action;
+use super::failure::Failure;
+use super::initial_state::InitialState;
+use super::runner::{CompletedRun, ScriptRunner};
+use crate::formats::trace_json::TraceHash;
+use crate::formats::zlab::{Branch, BranchPosition, Move, RecordedRun};
+use crate::script::ast::{Command, Line, Script};
+
+/// The result of replaying a recorded run.
+#[derive(Clone, Debug)]
+pub struct Replay {
+    /// The run up to the cursor.
+    pub played: CompletedRun,
+    /// Whether the replayed trace matches the recorded hash.
+    pub same: bool,
+}
+
+/// Records a finished script as a single branch with the cursor at its end.
+pub fn record(script: &Script, played: &CompletedRun) -> RecordedRun {
+    build_recording(script, played.moves.clone(), hash(played).value())
+}
+
+/// Builds a single-branch recording from a script's `given` lines, its moves and a trace hash.
+pub(crate) fn build_recording(script: &Script, moves: Vec<Move>, hash: u64) -> RecordedRun {
+    let given = script.lines.iter().filter_map(|line| match &line.command {
+        Command::Given(given) => Some(given.clone()),
+        _ => None,
+    });
+    let branch = Branch { from: None, moves };
+    RecordedRun {
+        core: env!("CARGO_PKG_VERSION").to_owned(),
+        given: given.collect(),
+        cursor: BranchPosition { branch: 0, position: branch.units() },
+        branches: vec![branch],
+        select: None,
+        tab: None,
+        lesson: None,
+        hash,
+    }
+}
+
+/// Replays a recorded run up to its cursor. Steps that are not enabled are skipped.
+///
+/// # Errors
+/// Fails if the initial state is invalid or an action cannot be executed.
+pub fn open(run: &RecordedRun) -> Result<Replay, Failure> {
+    let moves = moves_to_cursor(run);
+    let command = |command| Line { number: 1, command, expected: None };
+    let given = run.given.iter().cloned().map(Command::Given);
+    // Client ids are assigned in order of appearance, so the initial state needs the actions.
+    let acts = moves.iter().filter_map(|step| match step {
+        Move::Act(action) => Some(Command::Act(action.clone())),
+        Move::Auto(_) | Move::Step(_) => None,
+    });
+    let script = Script { lines: given.chain(acts).map(command).collect() };
+    let start = InitialState::from_script(&script).map_err(|(_, error)| Failure::from(error))?;
+    let mut runner = ScriptRunner::new(start, &script)?;
+    for step in &moves {
+        match step {
+            Move::Auto(steps) => (0..*steps).try_for_each(|_| runner.take_scheduled_step())?,
+            Move::Act(action) => execute_action(&mut runner, action)?,
+            Move::Step(exact) => runner.apply(&exact.step()),
+        }
+    }
+    let mut played = runner.finish();
+    played.moves = moves;
+    let same = hash(&played).agrees_with(run.hash);
+    Ok(Replay { played, same })
+}
+
+fn hash(played: &CompletedRun) -> TraceHash {
+    TraceHash::new(played.timeline.origin().revision()).with(&played.events)
+}
+
+/// Returns the moves that lead from the initial state to the cursor.
+fn moves_to_cursor(run: &RecordedRun) -> Vec<Move> {
+    let mut pieces = Vec::new();
+    let mut place = Some(run.cursor);
+    while let Some((at, branch)) = place.and_then(|at| Some((at, run.branches.get(at.branch)?))) {
+        pieces.push(branch_prefix(branch, at.position));
+        // A branch can only fork from an earlier one, so the loop terminates.
+        place = branch.from.filter(|from| from.branch < at.branch);
+    }
+    pieces.into_iter().rev().flatten().collect()
+}
+
+/// Returns the moves that cover the first `units` positions of a branch.
+fn branch_prefix(branch: &Branch, units: u64) -> Vec<Move> {
+    let mut left = units;
+    let mut moves = Vec::new();
+    for step in &branch.moves {
+        if left == 0 {
+            break;
+        }
+        let taken = step.units().min(left);
+        left -= taken;
+        moves.push(match step {
+            Move::Auto(_) => Move::Auto(taken),
+            Move::Act(_) | Move::Step(_) => step.clone(),
+        });
+    }
+    moves
+}

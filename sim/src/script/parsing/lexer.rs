@@ -1,0 +1,354 @@
+//! Splits a script line into tokens and records their columns for error messages.
+//!
+//! See [`super::parse`] for the grammar.
+
+use super::error::ParseError;
+use super::typography::{closing_quotes, to_ascii};
+use crate::script::{DURATION_MAX_US, LINE_LEN_MAX};
+
+/// A token of a script line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Token {
+    /// An identifier or keyword: letters, digits, `_` and `-`.
+    Word(String),
+    /// A number and its suffix, as in `12`, `10ms` or `12a`.
+    Number(i128, String),
+    /// A quoted string.
+    Str(String),
+    /// A znode's path.
+    Path(String),
+    /// An operator or punctuation mark.
+    Sign(&'static str),
+}
+
+/// A cursor over the tokens of one line.
+#[derive(Clone, Debug)]
+pub(crate) struct Tokens {
+    line: u32,
+    tokens: Vec<(u32, Token)>,
+    at: usize,
+    end: u32,
+    /// The variables bound by enclosing `all` and `any` quantifiers, innermost last.
+    pub(super) scope: Vec<String>,
+    /// The marks referenced by `since` so far, each with its column.
+    pub(crate) since: Vec<(u32, String)>,
+}
+
+/// The punctuation tokens. Longer operators are listed before their prefixes, so that the longest
+/// one matches.
+const PUNCTUATION: [&str; 19] = [
+    "->", "..", "==", "!=", "<=", ">=", "<", ">", "=", "(", ")", "{", "}", ",", ";", ":", "|", "*",
+    ".",
+];
+
+impl Tokens {
+    /// Tokenizes one line.
+    pub(crate) fn new(line: u32, text: &str) -> Result<Tokens, ParseError> {
+        let chars: Vec<char> = text.chars().collect();
+        if chars.len() > LINE_LEN_MAX {
+            let expected = format!("at most {LINE_LEN_MAX} characters in a line");
+            return Err(ParseError::new(line, LINE_LEN_MAX as u32 + 1, expected, "more"));
+        }
+        let plain: Vec<char> = chars.iter().copied().map(to_ascii).collect();
+        let mut tokens = Vec::new();
+        let mut at = 0;
+        while let Some(&c) = plain.get(at) {
+            if c == '#' {
+                break;
+            }
+            if c.is_whitespace() {
+                at += 1;
+                continue;
+            }
+            let column = at as u32 + 1;
+            let token = token(&plain, &chars, &mut at)
+                .map_err(|(expected, found)| ParseError::new(line, column, expected, found))?;
+            tokens.push((column, token));
+        }
+        Ok(Tokens { line, tokens, at: 0, end: at as u32 + 1, scope: Vec::new(), since: Vec::new() })
+    }
+
+    /// Returns the column at which the line's comment starts, or the column after its end.
+    pub(super) fn end_column(&self) -> u32 {
+        self.end
+    }
+
+    /// Consumes a mark name and records it, so that the script parser can check that it exists.
+    pub(crate) fn mark(&mut self) -> Result<String, ParseError> {
+        let name = self.word("a mark's name")?;
+        self.since.push((self.tokens[self.at - 1].0, name.clone()));
+        Ok(name)
+    }
+
+    /// Returns true if all tokens have been consumed.
+    pub(crate) fn is_done(&self) -> bool {
+        self.at == self.tokens.len()
+    }
+
+    /// Returns the next token without consuming it.
+    pub(crate) fn peek(&self) -> Option<&Token> {
+        self.tokens.get(self.at).map(|(_, token)| token)
+    }
+
+    /// Returns the token after the next one.
+    pub(super) fn peek_second(&self) -> Option<&Token> {
+        self.tokens.get(self.at + 1).map(|(_, token)| token)
+    }
+
+    /// Consumes the next token.
+    pub(crate) fn take(&mut self) -> Option<Token> {
+        let token = self.peek().cloned();
+        self.at += usize::from(token.is_some());
+        token
+    }
+
+    /// Returns an error located at the next token.
+    pub(crate) fn error<T>(&self, expected: impl Into<String>) -> Result<T, ParseError> {
+        let (column, found) = match self.tokens.get(self.at) {
+            Some((column, token)) => (*column, describe(token)),
+            None => (self.end, "the end of the line".to_string()),
+        };
+        Err(ParseError::new(self.line, column, expected, found))
+    }
+
+    /// Returns an error located at the most recently consumed token.
+    pub(crate) fn error_at_previous<T>(
+        &self,
+        expected: impl Into<String>,
+    ) -> Result<T, ParseError> {
+        let mut before = self.clone();
+        before.at = self.at.saturating_sub(1);
+        before.error(expected)
+    }
+
+    /// Consumes the punctuation `sign` if it is next.
+    pub(crate) fn take_punct(&mut self, sign: &str) -> bool {
+        let is_next = matches!(self.peek(), Some(Token::Sign(next)) if *next == sign);
+        self.at += usize::from(is_next);
+        is_next
+    }
+
+    /// Consumes `word` if it is next.
+    pub(crate) fn take_word(&mut self, word: &str) -> bool {
+        let is_next = matches!(self.peek(), Some(Token::Word(next)) if next == word);
+        self.at += usize::from(is_next);
+        is_next
+    }
+
+    /// Consumes the punctuation `sign`, or fails.
+    pub(crate) fn sign(&mut self, sign: &str) -> Result<(), ParseError> {
+        if self.take_punct(sign) { Ok(()) } else { self.error(format!("\"{sign}\"")) }
+    }
+
+    /// Consumes the keyword `word`, or fails.
+    pub(crate) fn keyword(&mut self, word: &str) -> Result<(), ParseError> {
+        if self.take_word(word) { Ok(()) } else { self.error(format!("\"{word}\"")) }
+    }
+
+    /// Consumes any word. `what` describes the expected word in the error.
+    pub(crate) fn word(&mut self, what: &str) -> Result<String, ParseError> {
+        match self.peek() {
+            Some(Token::Word(word)) => {
+                let word = word.clone();
+                self.at += 1;
+                Ok(word)
+            }
+            _ => self.error(what),
+        }
+    }
+
+    /// Consumes an integer in the range `min..=max`.
+    pub(crate) fn number(&mut self, what: &str, min: i128, max: i128) -> Result<i128, ParseError> {
+        match self.peek() {
+            Some(Token::Number(n, unit)) if unit.is_empty() && (min..=max).contains(n) => {
+                let n = *n;
+                self.at += 1;
+                Ok(n)
+            }
+            _ => self.error(format!("{what} from {min} to {max}")),
+        }
+    }
+
+    /// Consumes a `u32` that is at least `min`.
+    pub(crate) fn number_u32(&mut self, what: &str, min: u32) -> Result<u32, ParseError> {
+        let n = self.number(what, i128::from(min), i128::from(u32::MAX))?;
+        Ok(u32::try_from(n).expect("the range was checked"))
+    }
+
+    /// Consumes a duration and returns it in microseconds.
+    pub(crate) fn duration_us(&mut self) -> Result<u64, ParseError> {
+        let expected = "a duration up to one hour, such as 10ms or 5s";
+        let Some(Token::Number(n, unit)) = self.peek() else {
+            return self.error(expected);
+        };
+        let unit_us = match unit.as_str() {
+            "us" => 1,
+            "ms" => 1000,
+            "s" => 1_000_000,
+            "m" => 60_000_000,
+            _ => return self.error(expected),
+        };
+        match u64::try_from(n.saturating_mul(unit_us)) {
+            Ok(us) if us <= DURATION_MAX_US => {
+                self.at += 1;
+                Ok(us)
+            }
+            _ => self.error(expected),
+        }
+    }
+
+    /// Consumes a quoted string.
+    pub(crate) fn string(&mut self) -> Result<String, ParseError> {
+        match self.peek() {
+            Some(Token::Str(text)) => {
+                let text = text.clone();
+                self.at += 1;
+                Ok(text)
+            }
+            _ => self.error("a string in quotes"),
+        }
+    }
+
+    /// Consumes a bare or quoted znode path.
+    pub(crate) fn path(&mut self) -> Result<String, ParseError> {
+        match self.peek() {
+            Some(Token::Path(text) | Token::Str(text)) => {
+                let text = text.clone();
+                self.at += 1;
+                Ok(text)
+            }
+            _ => self.error("a path"),
+        }
+    }
+
+    /// Fails if any tokens remain.
+    pub(super) fn expect_end(&self) -> Result<(), ParseError> {
+        if self.is_done() { Ok(()) } else { self.error("the end of the line") }
+    }
+}
+
+fn describe(token: &Token) -> String {
+    match token {
+        Token::Word(word) => format!("\"{word}\""),
+        Token::Number(n, unit) => format!("\"{n}{unit}\""),
+        Token::Str(_) => "a string".into(),
+        Token::Path(path) => format!("\"{path}\""),
+        Token::Sign(sign) => format!("\"{sign}\""),
+    }
+}
+
+/// Descriptions of the expected input and the input found.
+type Mismatch = (String, String);
+
+/// Scans one token. `chars` is the line with ASCII punctuation. Strings and paths are user data, so
+/// they come from `written`, the unchanged line.
+fn token(chars: &[char], written: &[char], at: &mut usize) -> Result<Token, Mismatch> {
+    let c = chars[*at];
+    let next = chars.get(*at + 1).copied().unwrap_or(' ');
+    if c.is_ascii_alphabetic() {
+        return Ok(Token::Word(word(chars, at)));
+    }
+    if c.is_ascii_digit() || (c == '-' && next.is_ascii_digit()) {
+        return number(chars, at);
+    }
+    if let Some(closing) = closing_quotes(written[*at]) {
+        let start = *at;
+        return string(written, at, closing).or_else(|mismatch| {
+            // Word processors sometimes replace only one quote of a pair.
+            *at = start;
+            string(written, at, "\"”“").map_err(|_| mismatch)
+        });
+    }
+    if c == '/' {
+        *at += 1;
+        let rest = take_while(written, at, |c| !c.is_whitespace() && !"\",;(){}#".contains(c));
+        return Ok(Token::Path(format!("/{rest}")));
+    }
+    if let Some((_, sign)) = [('→', "->"), ('…', "..")].iter().find(|(symbol, _)| *symbol == c)
+    {
+        *at += 1;
+        return Ok(Token::Sign(sign));
+    }
+    for sign in PUNCTUATION {
+        if sign
+            .chars()
+            .zip(chars[*at..].iter().chain(std::iter::repeat(&' ')))
+            .all(|(a, b)| a == *b)
+        {
+            *at += sign.len();
+            return Ok(Token::Sign(sign));
+        }
+    }
+    let found = format!("\"{}\"", written[*at].escape_debug());
+    Err(("a word, a number, a string, a path or an operator".into(), found))
+}
+
+/// Scans a word. A hyphen counts only before a letter or digit, so that `c->1` is three tokens.
+fn word(chars: &[char], at: &mut usize) -> String {
+    let start = *at;
+    while let Some(&c) = chars.get(*at) {
+        let next = chars.get(*at + 1).copied().unwrap_or(' ');
+        let inner_hyphen = c == '-' && next.is_ascii_alphanumeric();
+        if !(c.is_ascii_alphanumeric() || c == '_' || inner_hyphen) {
+            break;
+        }
+        *at += 1;
+    }
+    chars[start..*at].iter().collect()
+}
+
+fn number(chars: &[char], at: &mut usize) -> Result<Token, Mismatch> {
+    let start = *at;
+    let negative = chars[*at] == '-';
+    *at += usize::from(negative);
+    let is_hex = chars[*at] == '0' && chars.get(*at + 1) == Some(&'x');
+    let (radix, digits) = if is_hex {
+        *at += 2;
+        (16, take_while(chars, at, |c| c.is_ascii_hexdigit()))
+    } else {
+        (10, take_while(chars, at, |c| c.is_ascii_digit()))
+    };
+    let suffix = take_while(chars, at, |c| c.is_ascii_alphanumeric());
+    let written: String = chars[start..*at].iter().collect();
+    // No integer in the protocol is wider than 64 bits.
+    match u64::from_str_radix(&digits, radix) {
+        Ok(n) if !negative => Ok(Token::Number(i128::from(n), suffix)),
+        Ok(n) if n <= 1 << 63 => Ok(Token::Number(-i128::from(n), suffix)),
+        Ok(_) | Err(_) => Err(("a number of at most 64 bits".into(), format!("\"{written}\""))),
+    }
+}
+
+fn string(chars: &[char], at: &mut usize, closing: &str) -> Result<Token, Mismatch> {
+    let mut text = String::new();
+    *at += 1;
+    loop {
+        let c = chars.get(*at).copied();
+        *at += 1;
+        match c {
+            None => return Err(("a closing quote".into(), "the end of the line".into())),
+            Some(c) if closing.contains(c) => return Ok(Token::Str(text)),
+            Some('\\') => {
+                let escaped = chars.get(*at).copied();
+                *at += 1;
+                match escaped {
+                    Some('n') => text.push('\n'),
+                    Some('t') => text.push('\t'),
+                    Some(c @ ('"' | '\\')) => text.push(c),
+                    Some(c) => {
+                        return Err(("one of \\\" \\\\ \\n \\t".into(), format!("\"\\{c}\"")));
+                    }
+                    None => return Err(("a closing quote".into(), "the end of the line".into())),
+                }
+            }
+            Some(c) => text.push(c),
+        }
+    }
+}
+
+fn take_while(chars: &[char], at: &mut usize, keep: impl Fn(char) -> bool) -> String {
+    let start = *at;
+    while chars.get(*at).is_some_and(|c| keep(*c)) {
+        *at += 1;
+    }
+    chars[start..*at].iter().collect()
+}

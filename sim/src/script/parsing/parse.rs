@@ -1,0 +1,584 @@
+//! The script parser. Every error reports the line, the column and the expected input.
+//!
+//! The parser does not check that servers exist; that happens when the script runs.
+
+mod exercise;
+
+use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
+use zablab_core::paxos::{Ballot, PaxosCommand, Proposal};
+use zablab_core::quorum::GroupId;
+use zablab_core::sorted::SortedSet;
+use zablab_core::types::Epoch;
+
+use crate::clock::PPM_MAX;
+use crate::paxos::{PROCESSES_PER_ROLE_MAX, parse_process_name};
+
+use super::error::ParseError;
+use super::lexer::{Token, Tokens};
+use super::parse_args::{
+    optional_string, repeat_count, server_set, server_set_prefix, sid, site_name, zxid,
+};
+use super::parse_client::client_action;
+use super::parse_predicate::{parse_literal, parse_pattern, parse_term, predicate};
+use super::typography::{split_lines, to_ascii};
+use crate::legacy::keywords::current_keyword;
+use crate::script::actions::{self, Action};
+use crate::script::ast::{
+    Command, Given, GivenTxn, Line, OutputBlock, PaxosKind, Predicate, Prediction, SchedulerKind,
+    Script,
+};
+use crate::script::syntax::args::{Duration, ServerSelector};
+use crate::script::syntax::fault_budget::FaultBudget;
+use crate::script::syntax::request_budget::{BudgetExceeded, RequestBudget};
+use crate::script::{DURATION_MAX_US, HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
+
+#[doc(hidden)]
+pub use crate::compat::script_parse::*;
+
+/// Parses a script.
+///
+/// # Errors
+/// Returns the first syntax error or exceeded limit.
+pub fn parse(text: &str) -> Result<Script, ParseError> {
+    let (script, errors) = parse_recovering(text);
+    errors.into_iter().next().map_or(Ok(script), Err)
+}
+
+/// Parses the valid lines of a script, and returns an error for each other line.
+pub(crate) fn parse_recovering(text: &str) -> (Script, Vec<ParseError>) {
+    let mut script = Script::default();
+    let too_long = |max: usize, len: usize, unit| {
+        vec![ParseError::new(1, 1, format!("at most {max} {unit}"), len.to_string())]
+    };
+    if text.len() > SCRIPT_LEN_MAX {
+        return (script, too_long(SCRIPT_LEN_MAX, text.len(), "bytes"));
+    }
+    let lines = split_lines(text);
+    if lines.len() > LINES_MAX {
+        return (script, too_long(LINES_MAX, lines.len(), "lines"));
+    }
+    let mut errors = Vec::new();
+    let mut at = skip_header(&lines).unwrap_or_else(|error| {
+        let after = error.line as usize;
+        errors.push(error);
+        after
+    });
+    let mut marks = SortedSet::from(["start".to_string()]);
+    let mut budget = RequestBudget::default();
+    while let Some(text) = lines.get(at) {
+        let number = line_number(at);
+        at += 1;
+        match parse_next_line(number, text, &script, &mut marks, &mut budget) {
+            Ok(None) => {}
+            Ok(Some(command)) => {
+                let expected = output_block(&lines, &mut at);
+                script.lines.push(Line { number, command, expected });
+            }
+            Err(error) => {
+                output_block(&lines, &mut at);
+                errors.push(error);
+            }
+        }
+    }
+    (script, errors)
+}
+
+/// Returns the index of the line after the header, or 0 if the script has no header.
+pub(crate) fn skip_header(lines: &[&str]) -> Result<usize, ParseError> {
+    for (index, line) in lines.iter().enumerate() {
+        let plain: String = line.chars().map(to_ascii).take_while(|c| *c != '#').collect();
+        let plain = plain.to_ascii_lowercase();
+        match plain.split_whitespace().collect::<Vec<_>>()[..] {
+            [] => {}
+            ["zablab", "script", "1"] => return Ok(index + 1),
+            ["zablab", "script", ..] => {
+                let (expected, found) = (format!("\"{HEADER}\""), format!("\"{}\"", line.trim()));
+                return Err(ParseError::new(line_number(index), 1, expected, found));
+            }
+            _ => return Ok(0),
+        }
+    }
+    Err(ParseError::new(1, 1, "a command", "an empty script"))
+}
+
+/// Parses the line that follows the lines in `before`. Returns `None` if it has no command.
+fn parse_next_line(
+    number: u32,
+    text: &str,
+    before: &Script,
+    marks: &mut SortedSet<String>,
+    budget: &mut RequestBudget,
+) -> Result<Option<Command>, ParseError> {
+    if text.trim() == "----" {
+        return Err(ParseError::new(number, 1, "a command before its output", "\"----\""));
+    }
+    let mut tokens = Tokens::new(number, text)?;
+    if tokens.is_done() {
+        return Ok(None);
+    }
+    let command = parse_command(&mut tokens)?;
+    let is_known = |name: &String| {
+        let mut commands = before.lines.iter().map(|line| &line.command).chain([&command]);
+        marks.contains(name)
+            || commands.any(|other| matches!(other, Command::Goal { name: n, .. } if n == name))
+    };
+    if let Some((column, name)) = tokens.since.iter().find(|(_, name)| !is_known(name)) {
+        return Err(ParseError::new(number, *column, "an earlier mark", format!("\"{name}\"")));
+    }
+    check_line_order(number, &command, before, marks)?;
+    match &command {
+        Command::Act(action) => {
+            let more =
+                |excess: BudgetExceeded| ParseError::new(number, 1, excess.to_string(), "more");
+            budget.add(action).map_err(more)?;
+        }
+        // A shorter tick rounds down to 0 ms, with which every timeout is 0.
+        Command::Given(Given::Tick(us @ 0..1000)) => {
+            let found = format!("\"{}\"", Duration(*us));
+            return Err(ParseError::new(number, 1, "a tick of at least 1ms", found));
+        }
+        _ => {}
+    }
+    Ok(Some(command))
+}
+
+/// Parses one command, without the rules that depend on other lines.
+pub(crate) fn parse_line(text: &str) -> Result<Command, ParseError> {
+    parse_command(&mut Tokens::new(1, text)?)
+}
+
+/// Splits a line into its command and its comment, which includes the `#`.
+pub(crate) fn split_comment(text: &str) -> (&str, &str) {
+    let column = Tokens::new(1, text).map_or(u32::MAX, |tokens| tokens.end_column());
+    text.split_at(text.char_indices().nth(column as usize - 1).map_or(text.len(), |(at, _)| at))
+}
+
+/// Parses a single action, as sent by the page or stored in a `.zlab` file.
+///
+/// # Errors
+/// Fails if the text is not a valid action. The error's line number is 1.
+pub fn parse_action(text: &str) -> Result<Action, ParseError> {
+    let mut tokens = Tokens::new(1, text)?;
+    match parse_command(&mut tokens)? {
+        Command::Act(action) => Ok(action),
+        _ => Err(ParseError::new(1, 1, "an action", format!("\"{text}\""))),
+    }
+}
+
+/// Parses a single predicate.
+///
+/// # Errors
+/// Fails if the text is not a valid predicate. The error's line number is 1.
+pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
+    let mut tokens = Tokens::new(1, text)?;
+    let predicate = predicate(&mut tokens)?;
+    tokens.expect_end()?;
+    Ok(predicate)
+}
+
+/// Parses a single `predict` line.
+///
+/// # Errors
+/// Fails if the text is not a valid `predict` line. The error's line number is 1.
+pub fn parse_predict(text: &str) -> Result<Prediction, ParseError> {
+    let mut tokens = Tokens::new(1, text)?;
+    match parse_command(&mut tokens)? {
+        Command::Predict(predict) => Ok(predict),
+        _ => Err(ParseError::new(1, 1, "a predict line", format!("\"{text}\""))),
+    }
+}
+
+fn line_number(index: usize) -> u32 {
+    u32::try_from(index + 1).expect("a script has at most LINES_MAX lines")
+}
+
+/// Checks the rules that span lines: `given` lines come first, and mark names are unique.
+fn check_line_order(
+    number: u32,
+    command: &Command,
+    before: &Script,
+    marks: &mut SortedSet<String>,
+) -> Result<(), ParseError> {
+    let begun = before.lines.last().is_some_and(|l| !matches!(l.command, Command::Given(_)));
+    if begun && matches!(command, Command::Given(_)) {
+        return Err(ParseError::new(number, 1, "given lines before all others", "\"given\""));
+    }
+    let is_condition = |c: &Command| matches!(c, Command::Fail { .. } | Command::Advise { .. });
+    let is_task = |l: &Line| is_condition(&l.command) || matches!(l.command, Command::Goal { .. });
+    if is_condition(command) && !before.lines.last().is_some_and(is_task) {
+        return Err(ParseError::new(number, 1, "a goal before this line", "none"));
+    }
+    if let Command::Mark(name) = command
+        && !marks.insert(name.clone())
+    {
+        return Err(ParseError::new(number, 6, "a unique mark name", format!("\"{name}\"")));
+    }
+    Ok(())
+}
+
+fn output_block(lines: &[&str], at: &mut usize) -> Option<OutputBlock> {
+    if lines.get(*at).map(|text| text.trim()) != Some("----") {
+        return None;
+    }
+    let number = line_number(*at);
+    *at += 1;
+    let mut output = Vec::new();
+    while let Some(text) = lines.get(*at) {
+        *at += 1;
+        if text.trim_end().is_empty() {
+            break;
+        }
+        output.push(text.trim_end().to_string());
+    }
+    Some(OutputBlock { number, lines: output })
+}
+
+fn parse_command(tokens: &mut Tokens) -> Result<Command, ParseError> {
+    if matches!(tokens.peek_second(), Some(Token::Sign(":"))) {
+        let client = tokens.word("a client's name")?;
+        tokens.sign(":")?;
+        if let Some(at) = parse_process_name(&client) {
+            let ask = paxos_request(tokens)?;
+            tokens.expect_end()?;
+            return Ok(Command::Act(Action::Paxos { at, ask }));
+        }
+        let op = client_action(tokens)?;
+        let action = Action::Client { client, op }.read_duration(tokens)?;
+        tokens.expect_end()?;
+        return Ok(Command::Act(action));
+    }
+    let word = tokens.word("a command")?;
+    let word = current_keyword(&word);
+    let command = match word {
+        "given" => Command::Given(parse_given(tokens)?),
+        "step" => Command::Step(tokens.number_u32("a number of steps", 1)?),
+        "run" => run(tokens)?,
+        "advance" => Command::Advance(tokens.duration_us()?),
+        "mark" => Command::Mark(tokens.word("a name")?),
+        "expect" => Command::Expect(predicate(tokens)?),
+        "expect-violation" => Command::ExpectBroken(tokens.word("an invariant's id, such as Z10")?),
+        "allow" => Command::Allow(FaultBudget::read(tokens)?),
+        "expect-unreached" => Command::ExpectUnreached,
+        "predict" => Command::Predict(parse_prediction(tokens)?),
+        "goal" => Command::Goal { name: tokens.word("a name")?, predicate: predicate(tokens)? },
+        "fail" => Command::Fail { name: tokens.word("a name")?, predicate: predicate(tokens)? },
+        "advise" => Command::Advise { name: tokens.word("a name")?, predicate: predicate(tokens)? },
+        _ => Command::Act(action(word, tokens)?.read_duration(tokens)?),
+    };
+    tokens.expect_end()?;
+    Ok(command)
+}
+
+fn run(tokens: &mut Tokens) -> Result<Command, ParseError> {
+    if tokens.take_word("for") {
+        return Ok(Command::RunFor(tokens.duration_us()?));
+    }
+    tokens.keyword("until")?;
+    if tokens.take_word("event") {
+        let pattern = parse_pattern(tokens)?;
+        let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
+        let within_us = optional_timeout(tokens)?;
+        return Ok(Command::RunUntilEvent { pattern, times, within_us });
+    }
+    let predicate = predicate(tokens)?;
+    Ok(Command::RunUntil { predicate, within_us: optional_timeout(tokens)? })
+}
+
+fn optional_timeout(tokens: &mut Tokens) -> Result<u64, ParseError> {
+    tokens.keyword("within")?;
+    tokens.duration_us()
+}
+
+pub(super) fn parse_prediction(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
+    let name = tokens.word("a name")?;
+    let (term, _) = parse_term(tokens)?;
+    tokens.keyword("after")?;
+    let after = predicate(tokens)?;
+    let within_us = optional_timeout(tokens)?;
+    let mut map = Vec::new();
+    if tokens.take_word("as") {
+        while map.is_empty() || !tokens.is_done() {
+            let value = if tokens.take_punct("*") { None } else { Some(parse_literal(tokens)?) };
+            tokens.sign("=")?;
+            map.push((value, tokens.word("an answer")?));
+        }
+    }
+    Ok(Prediction { name, term, after, within_us, map })
+}
+
+fn parse_given(tokens: &mut Tokens) -> Result<Given, ParseError> {
+    let what = tokens.word("a setting name")?;
+    if let Some(setting) = exercise::parse_setting(&what, tokens) {
+        return setting.map(Given::Exercise);
+    }
+    match current_keyword(&what) {
+        "servers" => {
+            let n = tokens.number("a number of servers", 1, i128::from(SERVERS_MAX))?;
+            Ok(Given::Servers(u32::try_from(n).expect("the range was checked")))
+        }
+        "observers" => Ok(Given::Observers(server_set(tokens)?)),
+        "standalone" => Ok(Given::Standalone),
+        "clients" => {
+            let mut names = vec![tokens.word("a client's name")?];
+            while !tokens.is_done() {
+                names.push(tokens.word("a client's name")?);
+            }
+            Ok(Given::Clients(names))
+        }
+        "seed" => {
+            let seed = tokens.number("a seed", 0, i128::from(u64::MAX))?;
+            Ok(Given::Seed(u64::try_from(seed).expect("the range was checked")))
+        }
+        "scheduler" => match tokens.word("fifo or random")?.as_str() {
+            "fifo" => Ok(Given::Chooser(SchedulerKind::Fifo)),
+            "random" => Ok(Given::Chooser(SchedulerKind::Random)),
+            _ => tokens.error_at_previous("fifo or random"),
+        },
+        "tick" => Ok(Given::Tick(tokens.duration_us()?)),
+        "min-session-timeout" => Ok(Given::MinSessionTimeout(tokens.duration_us()?)),
+        "max-session-timeout" => Ok(Given::MaxSessionTimeout(tokens.duration_us()?)),
+        "tickTime" => Ok(Given::Tick(zoo_cfg_duration_us(tokens)?)),
+        "minSessionTimeout" => Ok(Given::MinSessionTimeout(zoo_cfg_duration_us(tokens)?)),
+        "maxSessionTimeout" => Ok(Given::MaxSessionTimeout(zoo_cfg_duration_us(tokens)?)),
+        "initLimit" => Ok(Given::InitLimit(zoo_cfg_ticks(tokens)?)),
+        "syncLimit" => Ok(Given::SyncLimit(zoo_cfg_ticks(tokens)?)),
+        "established" if tokens.is_done() => Ok(Given::Established(ServerSelector::All)),
+        "established" => Ok(Given::Established(server_set(tokens)?)),
+        "init-limit" => Ok(Given::InitLimit(tokens.number_u32("ticks", 1)?)),
+        "sync-limit" => Ok(Given::SyncLimit(tokens.number_u32("ticks", 1)?)),
+        "delay" => Ok(Given::Delay(tokens.duration_us()?)),
+        "jitter" => Ok(Given::Jitter(tokens.duration_us()?)),
+        "fsync-jitter" => Ok(Given::SyncJitter(tokens.duration_us()?)),
+        "tcp-timeout" => Ok(Given::GiveUp(tokens.duration_us()?)),
+        "snap-count" => Ok(Given::SnapCount(tokens.number_u32("transactions", 1)?)),
+        "commit-log-count" => Ok(Given::Window(tokens.number_u32("transactions", 1)?)),
+        "cross-epoch" => match tokens.word("snap or trunc-diff")?.as_str() {
+            "snap" => Ok(Given::CrossEpoch(CrossEpochSync::Snap)),
+            "trunc-diff" => Ok(Given::CrossEpoch(CrossEpochSync::TruncDiff)),
+            _ => tokens.error_at_previous("snap or trunc-diff"),
+        },
+        "log-diff" => Ok(Given::LogDiff(tokens.number_u32("percent", 0)?)),
+        "sync-chunk-size" => Ok(Given::HistoryPart(tokens.number_u32("bytes", 1)?)),
+        "autocreate" => Ok(Given::Autocreate(on_off(tokens)?)),
+        "read-only-mode" => Ok(Given::ReadOnlyMode(on_off(tokens)?)),
+        "local-sessions" => Ok(Given::LocalSessions(on_off(tokens)?)),
+        "local-sessions-upgrading" => Ok(Given::LocalSessionsUpgrading(on_off(tokens)?)),
+        "reconfig" => Ok(Given::Reconfig(on_off(tokens)?)),
+        "extended-types" => Ok(Given::ExtendedTypes(on_off(tokens)?)),
+        "enforce-quota" => Ok(Given::EnforceQuota(on_off(tokens)?)),
+        "skip-acl" => Ok(Given::SkipAcl(on_off(tokens)?)),
+        "site" => {
+            let name = site_name(tokens)?;
+            tokens.sign(":")?;
+            Ok(Given::Site(name, server_set(tokens)?))
+        }
+        "latency" => {
+            Ok(Given::Latency(site_name(tokens)?, site_name(tokens)?, tokens.duration_us()?))
+        }
+        "joining" => Ok(Given::Joining(server_set(tokens)?)),
+        "sync-quorum" => Ok(Given::SyncQuorum(on_off(tokens)?)),
+        "revision" => match Revision::from_number(tokens.number_u32("a revision", 1)?) {
+            Some(revision) => Ok(Given::Revision(revision)),
+            None => tokens.error_at_previous(format!("1 to {}", Revision::LATEST.number())),
+        },
+        "election-alg" => {
+            let number = tokens.number_u32("an algorithm", 0)?;
+            match ElectionAlg::from_number(number) {
+                Some(algorithm) => Ok(Given::ElectionAlg(algorithm)),
+                None => tokens.error_at_previous("0, 1, 2 or 3"),
+            }
+        }
+        "fsync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
+        "paxos" => parse_given_paxos(tokens),
+        "bug" => Ok(Given::Bug(tokens.word("a bug id, such as M32")?)),
+        _ => parse_given_for_servers(&what, tokens),
+    }
+}
+
+/// Parses the value of a `zoo.cfg` time key: an optional `=`, then milliseconds or a duration.
+fn zoo_cfg_duration_us(tokens: &mut Tokens) -> Result<u64, ParseError> {
+    tokens.take_punct("=");
+    match tokens.peek() {
+        Some(Token::Number(_, unit)) if unit.is_empty() => {
+            let ms = tokens.number("milliseconds", 1, i128::from(DURATION_MAX_US / 1000))?;
+            Ok(ms as u64 * 1000)
+        }
+        _ => tokens.duration_us(),
+    }
+}
+
+fn zoo_cfg_ticks(tokens: &mut Tokens) -> Result<u32, ParseError> {
+    tokens.take_punct("=");
+    tokens.number_u32("ticks", 1)
+}
+
+pub(crate) fn on_off(tokens: &mut Tokens) -> Result<bool, ParseError> {
+    match tokens.word("on or off")?.as_str() {
+        "on" => Ok(true),
+        "off" => Ok(false),
+        _ => tokens.error_at_previous("on or off"),
+    }
+}
+
+/// Parses a `given` setting that applies to a set of servers.
+fn parse_given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
+    match what {
+        "group" => {
+            let at = server_set_prefix(tokens)?;
+            let group = tokens.number_u32("a group id", 0)?;
+            Ok(Given::Group(at, GroupId(i64::from(group))))
+        }
+        "weight" => {
+            let at = server_set_prefix(tokens)?;
+            Ok(Given::Weight(at, tokens.number_u32("a weight", 0)?))
+        }
+        "clock-ppm" => {
+            let at = server_set_prefix(tokens)?;
+            let ppm = tokens.number("a drift in ppm", (-PPM_MAX).into(), PPM_MAX.into())?;
+            Ok(Given::ClockPpm(at, i32::try_from(ppm).expect("the range was checked")))
+        }
+        "accepted-epoch" => {
+            let at = server_set_prefix(tokens)?;
+            Ok(Given::AcceptedEpoch(at, parse_epoch(tokens)?))
+        }
+        "current-epoch" => {
+            let at = server_set_prefix(tokens)?;
+            Ok(Given::CurrentEpoch(at, parse_epoch(tokens)?))
+        }
+        "log" => parse_given_log(tokens),
+        "snapshot" => {
+            let at = server_set_prefix(tokens)?;
+            Ok(Given::Snapshot(at, zxid(tokens)?))
+        }
+        "round" => {
+            let at = server_set_prefix(tokens)?;
+            let round = tokens.number("a round", 0, i128::from(i64::MAX))?;
+            Ok(Given::Round(at, u64::try_from(round).expect("the range was checked")))
+        }
+        "counter" => {
+            let at = server_set_prefix(tokens)?;
+            Ok(Given::Counter(at, tokens.number_u32("a counter", 0)?))
+        }
+        "commit-log" => {
+            let at = server_set_prefix(tokens)?;
+            let first = zxid(tokens)?;
+            tokens.sign("..")?;
+            Ok(Given::CommitLog(at, first, zxid(tokens)?))
+        }
+        "promised" => {
+            let at = server_set_prefix(tokens)?;
+            Ok(Given::Promised(at, parse_ballot(tokens)?))
+        }
+        "accepted" => {
+            let at = server_set_prefix(tokens)?;
+            let ballot = parse_ballot(tokens)?;
+            let value = tokens.string()?.as_str().into();
+            Ok(Given::Accepted(at, Proposal { ballot, value }))
+        }
+        _ => tokens.error_at_previous(
+            "one of servers observers standalone clients seed scheduler tick init-limit sync-limit \
+             min-session-timeout max-session-timeout established revision \
+             delay jitter fsync-time fsync-jitter tcp-timeout snap-count commit-log-count \
+             autocreate log-diff sync-chunk-size cross-epoch read-only-mode local-sessions \
+             local-sessions-upgrading sync-quorum election-alg reconfig skip-acl joining group \
+             weight clock-ppm accepted-epoch current-epoch log snapshot round counter commit-log \
+             bug paxos promised accepted site latency title question answer hide-future \
+             extended-types enforce-quota",
+        ),
+    }
+}
+
+fn parse_given_paxos(tokens: &mut Tokens) -> Result<Given, ParseError> {
+    let kind = match tokens.word("acceptors, proposers, learners or peers")?.as_str() {
+        "acceptors" => PaxosKind::Acceptors,
+        "proposers" => PaxosKind::Proposers,
+        "learners" => PaxosKind::Learners,
+        "peers" => PaxosKind::Peers,
+        _ => return tokens.error_at_previous("acceptors, proposers, learners or peers"),
+    };
+    let n = tokens.number("a number of processes", 1, i128::from(PROCESSES_PER_ROLE_MAX))?;
+    Ok(Given::Paxos(kind, u32::try_from(n).expect("the range was checked")))
+}
+
+fn parse_ballot(tokens: &mut Tokens) -> Result<Ballot, ParseError> {
+    tokens.sign("(")?;
+    let round = tokens.number_u32("a round", 1)?;
+    tokens.sign(",")?;
+    let proposer = sid(tokens)?;
+    tokens.sign(")")?;
+    Ok(Ballot { round, proposer })
+}
+
+fn paxos_request(tokens: &mut Tokens) -> Result<PaxosCommand, ParseError> {
+    match tokens.word("prepare, accept, propose or read")?.as_str() {
+        "prepare" => {
+            let named = matches!(tokens.peek(), Some(Token::Number(..)));
+            let round = if named { Some(tokens.number_u32("a round", 1)?) } else { None };
+            Ok(PaxosCommand::Prepare { round, value: tokens.string()?.as_str().into() })
+        }
+        "accept" => Ok(PaxosCommand::Accept),
+        "propose" => Ok(PaxosCommand::Propose { value: tokens.string()?.as_str().into() }),
+        "read" => Ok(PaxosCommand::Read),
+        _ => tokens.error_at_previous("prepare, accept, propose or read"),
+    }
+}
+
+fn parse_epoch(tokens: &mut Tokens) -> Result<Epoch, ParseError> {
+    let n = tokens.number("an epoch", 0, i128::from(Epoch::MAX.0))?;
+    Ok(Epoch(u32::try_from(n).expect("the range was checked")))
+}
+
+fn parse_given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
+    let at = server_set_prefix(tokens)?;
+    let first = zxid(tokens)?;
+    if tokens.take_punct("..") {
+        let at_last = tokens.clone();
+        let last = zxid(tokens)?;
+        let same_epoch = first.epoch() == last.epoch();
+        let rises = first <= last;
+        let short = rises && last.counter() - first.counter() < REPEAT_MAX;
+        if !(same_epoch && short) {
+            let expected = format!("a later zxid of the same epoch, at most {REPEAT_MAX} records");
+            return at_last.error(expected);
+        }
+        return Ok(Given::Log { at, first, last, txn: None });
+    }
+    let txn = if tokens.is_done() { None } else { Some(parse_given_txn(tokens)?) };
+    Ok(Given::Log { at, first, last: first, txn })
+}
+
+fn parse_given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
+    let what = tokens.word("create, set, delete or session")?;
+    match what.as_str() {
+        "create" => {
+            let (path, text) = (tokens.path()?, optional_string(tokens)?);
+            let is_numbered = tokens.take_word("number");
+            let number = if is_numbered { Some(sequence_number(tokens)?) } else { None };
+            Ok(GivenTxn::Create(path, text, number))
+        }
+        "set" => Ok(GivenTxn::Set(tokens.path()?, tokens.string()?)),
+        "delete" => Ok(GivenTxn::Delete(tokens.path()?)),
+        "session" => Ok(GivenTxn::Session(tokens.word("a client's name")?, tokens.duration_us()?)),
+        _ => tokens.error_at_previous("create, set, delete or session"),
+    }
+}
+
+fn action(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
+    Action::read(word, tokens)?.map_or_else(
+        || {
+            tokens.error_at_previous(format!(
+                "one of given {} step run advance mark expect expect-violation predict goal fail \
+                 advise allow expect-unreached, or the name of a client or Paxos process and \
+                 \":\"",
+                actions::keywords()
+            ))
+        },
+        Ok,
+    )
+}
+
+fn sequence_number(tokens: &mut Tokens) -> Result<i32, ParseError> {
+    // Exclude the maximum value, because the parent's `cversion` is set to this number plus one.
+    let n = tokens.number("a sequence number", 0, i128::from(i32::MAX) - 1)?;
+    Ok(i32::try_from(n).expect("the range was checked"))
+}

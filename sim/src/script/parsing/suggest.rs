@@ -1,0 +1,214 @@
+//! Suggests a valid line for one that has a syntax error.
+
+use super::completion::{ScriptWordKind, words};
+use super::error::ParseError;
+use super::parse::parse_line;
+use super::typography::{split_lines, to_ascii};
+
+/// The most repairs that one suggestion combines.
+const REPAIRS_MAX: usize = 3;
+/// The most partly repaired lines that are examined further.
+const CANDIDATES_MAX: usize = 12;
+
+/// Words that people try, and the words that scripts use for them.
+const SYNONYMS: &[(&str, &str)] = &[
+    ("kill", "crash"),
+    ("stop", "crash"),
+    ("restart", "start"),
+    ("recover", "start"),
+    ("sleep", "advance"),
+    ("suspend", "pause"),
+    ("freeze", "pause"),
+    ("split", "partition"),
+    ("assert", "expect"),
+    ("check", "expect"),
+    ("ls", "children"),
+    ("stat", "exists"),
+    ("ticktime", "tickTime"),
+    ("tick-time", "tickTime"),
+    ("electionalg", "election-alg"),
+    ("reconfigenabled", "reconfig"),
+    ("nodes", "servers"),
+    ("epoch", "current-epoch"),
+    ("zxid", "log"),
+    ("true", "on"),
+    ("false", "off"),
+    ("leader", "LEADING"),
+    ("follower", "FOLLOWING"),
+    ("observer", "OBSERVING"),
+];
+
+/// Returns a repair for the line of `script` at which parsing failed with `error`.
+pub fn suggest_for(script: &str, error: &ParseError) -> Option<String> {
+    suggest(split_lines(script).get(error.line as usize - 1)?)
+}
+
+/// Returns a similar line that parses, or `None` if `line` is valid or no repair is known.
+pub fn suggest(line: &str) -> Option<String> {
+    if line.len() > 4 * crate::script::LINE_LEN_MAX {
+        return None;
+    }
+    let mut broken = vec![(line.trim_end().to_owned(), parse_line(line).err()?)];
+    for _ in 0..REPAIRS_MAX {
+        let mut next = Vec::new();
+        for (text, error) in &broken {
+            for repaired in repairs(text, error) {
+                match parse_line(&repaired) {
+                    Ok(_) => return Some(repaired),
+                    Err(later) if later.column > error.column => next.push((repaired, later)),
+                    Err(_) => {}
+                }
+            }
+        }
+        next.truncate(CANDIDATES_MAX);
+        broken = next;
+    }
+    None
+}
+
+/// Returns possible repairs at the position of an error, most likely first.
+fn repairs(line: &str, error: &ParseError) -> Vec<String> {
+    let at = line.char_indices().nth(error.column as usize - 1).map_or(line.len(), |(at, _)| at);
+    let (head, rest) = line.split_at(at);
+    let is_word = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
+    let (word, tail) = rest.split_at(rest.find(|c| !is_word(c)).unwrap_or(rest.len()));
+    let (before, expected) = (head.trim_end(), error.expected.as_str());
+    let mut all: Vec<String> =
+        similar_words(word, expected).iter().map(|word| format!("{head}{word}{tail}")).collect();
+    let mut add = |applies: bool, repaired: String| all.extend(applies.then_some(repaired));
+    if let Some((duration, tail)) = duration(rest).filter(|_| expected.starts_with("a duration")) {
+        add(true, format!("{head}{duration}{tail}"));
+    }
+    // A bare path includes full-width punctuation, so it swallows a closing parenthesis.
+    add(expected == "\")\"", line.chars().map(to_ascii).collect());
+    let keyword = expected.strip_prefix('"').and_then(|quoted| quoted.strip_suffix('"'));
+    match keyword.filter(|keyword| !keyword.contains(' ')) {
+        Some("within") => add(true, format!("{before} within 30s {rest}")),
+        Some("until") => add(true, format!("{head}for {rest}")),
+        Some(sign @ (":" | ")")) => add(true, format!("{before}{sign} {rest}")),
+        Some(keyword) => add(true, format!("{head}{keyword} {rest}")),
+        None => {}
+    }
+    let number = word.trim_start_matches(['S', 's']);
+    add(number != word && number.parse::<u8>().is_ok(), format!("{head}{number}{tail}"));
+    add(word == "server", format!("{head}{}", tail.trim_start()));
+    add(rest.starts_with("//"), format!("{head}#{}", rest.trim_start_matches('/')));
+    if let Some(value) = rest.strip_prefix('=') {
+        add(true, format!("{head}=={value}"));
+        add(true, format!("{before} {}", value.trim_start()));
+    }
+    add(matches!(rest, ";" | "." | ","), before.to_owned());
+    add(expected == "a closing quote", format!("{line}\""));
+    add(expected == "a path", format!("{head}/{rest}"));
+    if !word.is_empty() && before.ends_with(|c: char| c.is_ascii_digit()) {
+        add(word.starts_with('-'), format!("{before}..{}", rest.trim_start_matches('-')));
+        add(word.parse::<u8>().is_ok(), format!("{before},{rest}"));
+    }
+    add(!word.is_empty() && before.contains('/'), format!("{head}\"{word}\"{tail}"));
+    add(before.is_empty(), format!("given {rest}"));
+    add(before.is_empty() && rest.contains('/'), format!("c1: {rest}"));
+    all.iter().map(|repaired| repaired.trim_end().to_owned()).collect()
+}
+
+/// Returns the expected words that `word` could be a synonym or a misspelling of, closest first.
+fn similar_words(word: &str, expected: &str) -> Vec<String> {
+    let lower = word.to_ascii_lowercase();
+    let synonyms = SYNONYMS.iter().filter(|(tried, _)| *tried == lower);
+    let mut known: Vec<String> = expected.split([' ', ',', '"']).map(String::from).collect();
+    if expected.contains("function") || expected.contains("recipe") {
+        let others = words().into_iter().filter(|word| {
+            matches!(word.kind, ScriptWordKind::Function | ScriptWordKind::Operation)
+        });
+        known.extend(others.map(|word| word.text));
+    }
+    let letters = |word: &str| word.to_ascii_lowercase().replace(['-', '_'], "").into_bytes();
+    let written = letters(word);
+    let near = (0..=written.len().min(8) / 4).flat_map(|edits| {
+        let (known, written) = (&known, &written);
+        known.iter().filter(move |other| edit_distance(written, &letters(other)) == edits)
+    });
+    let near = near.filter(|other| !other.is_empty()).cloned();
+    synonyms.map(|(_, meant)| (*meant).to_owned()).chain(near).collect()
+}
+
+/// Returns the number of insertions, deletions, substitutions and swaps between two words.
+fn edit_distance(left: &[u8], right: &[u8]) -> usize {
+    let mut rows: Vec<Vec<usize>> = vec![(0..=right.len()).collect()];
+    for (i, a) in left.iter().enumerate() {
+        let mut row = vec![i + 1];
+        for (j, b) in right.iter().enumerate() {
+            let mut best = (rows[i][j] + usize::from(a != b)).min(rows[i][j + 1].min(row[j]) + 1);
+            if i > 0 && j > 0 && *a == right[j - 1] && left[i - 1] == *b {
+                best = best.min(rows[i - 1][j - 1] + 1);
+            }
+            row.push(best);
+        }
+        rows.push(row);
+    }
+    rows[left.len()][right.len()]
+}
+
+/// Reads a duration such as `1.5 s`, `2min` or `500`, and returns its script form and the rest.
+fn duration(text: &str) -> Option<(String, &str)> {
+    let (number, rest) = split_number(text);
+    let unit = rest.trim_start();
+    let (unit, tail) = unit.split_at(unit.find(|c: char| !c.is_alphabetic()).unwrap_or(unit.len()));
+    let (us, tail) = match scale_to_us(number, unit) {
+        Some(us) => (us, tail),
+        // Without a unit, large numbers are usually milliseconds, as in `zoo.cfg`.
+        None if number.parse::<f64>().ok()? >= 100.0 => (scale_to_us(number, "ms")?, rest),
+        None => (scale_to_us(number, "s")?, rest),
+    };
+    Some((crate::script::syntax::args::Duration(us).to_string(), tail))
+}
+
+/// Splits text after its leading decimal number.
+pub(crate) fn split_number(text: &str) -> (&str, &str) {
+    text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()))
+}
+
+/// Converts a decimal number and the name of a time unit to microseconds.
+pub(crate) fn scale_to_us(number: &str, unit: &str) -> Option<u64> {
+    let unit_us = match unit.to_ascii_lowercase().as_str() {
+        "us" | "µs" => 1.0,
+        "ms" | "msec" | "milliseconds" | "毫秒" => 1e3,
+        "s" | "sec" | "secs" | "second" | "seconds" | "秒" => 1e6,
+        "m" | "min" | "minute" | "minutes" | "分钟" => 6e7,
+        "h" | "hour" | "hours" => 3.6e9,
+        _ => return None,
+    };
+    Some((number.parse::<f64>().ok()? * unit_us).round() as u64)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn common_mistakes_get_the_intended_line() {
+        for (written, intended) in [
+            ("crush 2", "crash 2"),
+            ("Kill S3 # the leader", "crash 3 # the leader"),
+            ("given tick 500", "given tick 500ms"),
+            ("given ticktime 500", "given tickTime 500"),
+            ("tickTime=500", "given tickTime=500"),
+            ("given servers = 5", "given servers 5"),
+            ("given sync_limit 2", "given sync-limit 2"),
+            ("sleep 1.5 seconds", "advance 1500ms"),
+            ("run 5s", "run for 5s"),
+            ("run until lead(3)", "run until leads(3) within 30s"),
+            ("expect role(3) = LEADER", "expect role(3) == LEADING"),
+            ("start 1-3", "start 1..3"),
+            ("start 1 2;", "start 1,2"),
+            ("create /a hello", "c1: create /a \"hello\""),
+            ("c1: set /a \"x", "c1: set /a \"x\""),
+            ("expect exists（1，/a）", "expect exists(1,/a)"),
+            ("heal // done", "heal # done"),
+        ] {
+            assert_eq!(suggest(written).as_deref(), Some(intended), "{written}");
+        }
+        for line in ["crash 3", "Buy milk", "crash 12", ""] {
+            assert_eq!(suggest(line), None, "{line}");
+        }
+    }
+}

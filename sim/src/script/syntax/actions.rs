@@ -1,0 +1,567 @@
+//! The table of script actions.
+//!
+//! Each row defines an action's syntax, its effect, and the fault that maps back to it. Parsing,
+//! printing and random generation for the fuzzer are derived from the row. To add a fault, add a
+//! variant of [`Fault`] with its effect, and a row here. `execute_action` applies the effects, and
+//! `client_action` defines the client operations.
+
+use std::fmt::{self, Display, Formatter};
+
+use zablab_core::paxos::PaxosCommand;
+use zablab_core::sorted::SortedMap;
+use zablab_core::types::{ElectionEpoch, ServerId, Tag};
+
+use super::args::{
+    Bounded, ClientName, ClockJump, Direction, Duration, FaultCount, HostName, MessageKind, Pair,
+    Percent, Ppm, Quoted, ServerDirection, ServerSelector,
+};
+use super::client_action::ClientAction;
+use super::client_requests;
+use super::random_args::RandomArgs;
+use crate::fault::{CorruptionTarget, CrashOutcome, Fault, ServerSet};
+use crate::ids::{ClientId, Host};
+use crate::paxos;
+use crate::script::FLIPPED_BYTE;
+use crate::script::parsing::error::ParseError;
+use crate::script::parsing::lexer::{Token, Tokens};
+use crate::script::parsing::parse_args::{Arg, is_direction_next};
+use crate::step::Step;
+
+#[doc(hidden)]
+pub use crate::compat::script_actions::*;
+
+/// The names of a run's clients, by id.
+pub type ClientNames = SortedMap<ClientId, String>;
+
+/// The effect of an action, before its server sets and client names are resolved.
+pub(crate) enum ActionEffect<'a> {
+    /// Injects a fault into each server of the set.
+    Each(&'a ServerSelector, Box<dyn Fn(ServerId) -> Fault + 'a>),
+    /// Injects a fault, parameterized by the second set, into each server of the first set.
+    EachNaming(&'a ServerSelector, &'a ServerSelector, fn(ServerId, ServerSet) -> Fault),
+    /// Injects a fault between each server of the first set and each server of the second.
+    Pairs(&'a ServerSelector, &'a ServerSelector, fn(Host, Host) -> Fault),
+    /// Partitions the servers from all other servers.
+    Isolate(&'a ServerSelector),
+    /// Injects a fault into one direction of a link.
+    Way(&'a Direction, Box<dyn Fn(Host, Host) -> Fault + 'a>),
+    /// Injects a single fault after checking that the listed servers exist.
+    One(Fault, Vec<ServerId>),
+    /// Advances the clock by this many microseconds.
+    Wait(u64),
+    /// Heals all network faults and clears the message rules.
+    HealAll,
+    /// Holds, drops, duplicates or delivers messages in one direction.
+    Messages(MessageOp, &'a Direction, &'a MessageKind),
+    /// Releases held messages in one direction, or in all directions.
+    Release(Option<&'a Direction>),
+    /// Resets all connections between two hosts.
+    Reset(&'a HostName, &'a HostName),
+    /// Resets all connections between a leader and its learners.
+    ResetQuorum,
+    /// Crashes servers in the middle of a disk write.
+    Tear(&'a ServerSelector),
+    /// Injects a fault into a client.
+    Client(&'a ClientName, fn(ClientId) -> Fault),
+}
+
+/// The syntax of one action, from which the page builds an input form.
+#[derive(Clone, Copy, Debug)]
+pub struct ActionSyntax {
+    /// The name of the [`Action`] variant.
+    pub name: &'static str,
+    /// The keyword that starts the line.
+    pub word: &'static str,
+    /// For each argument: its preceding keyword (or an empty string), its name and its type.
+    pub args: &'static [[&'static str; 3]],
+}
+
+/// An operation on the messages that match a rule.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum MessageOp {
+    /// Holds all matching messages, both in flight and sent later.
+    Hold,
+    /// Drops the oldest matching message in flight, or else the next one sent.
+    Lose,
+    /// Duplicates the oldest matching message in flight.
+    Duplicate,
+    /// Delivers the oldest matching message in flight immediately.
+    Deliver,
+}
+
+/// Generates the action type from a table. Each row contains, in order:
+/// * the keyword, with a guard in brackets if another row has the same keyword;
+/// * the variant and its arguments, each with an optional keyword and an optional default;
+/// * optionally `drawn`: the fuzzer's name for it, its maximum weight and its random arguments;
+/// * the effect;
+/// * optionally `is`: a fault pattern and the arguments that the fault is printed with.
+macro_rules! acts {
+    ($random:ident $names:ident $(
+        $(#[doc = $doc:literal])+
+        $word:literal $([$guard:path])? $variant:ident
+        ($($($key:literal)? $arg:ident: $type:ty $(= $usual:expr)?),*)
+        $(drawn $name:literal $most:literal $draw:tt)?
+        { $effect:expr }
+        $(is $fault:pat => $back:tt)?;
+    )*) => {
+        /// A script action: a fault, a client operation or a Paxos request.
+        #[derive(Clone, PartialEq, Eq, Debug)]
+        pub enum Action {
+            $($(#[doc = $doc])+ $variant($($type),*),)*
+            /// A client operation.
+            Client {
+                /// The client's name.
+                client: String,
+                /// The operation.
+                op: ClientAction,
+            },
+            /// A request to a Paxos process.
+            Paxos {
+                /// The process id.
+                at: ServerId,
+                /// The request.
+                ask: PaxosCommand,
+            },
+            /// A crash, power failure, pause or partition that ends after this duration.
+            For(Box<Action>, Duration),
+        }
+
+        /// The keyword of each row, including duplicates.
+        const WORDS: &[&str] = &[$($word),*];
+
+        /// The syntax of every action in the table.
+        pub const FORMS: &[ActionSyntax] = &[$(ActionSyntax {
+            name: stringify!($variant),
+            word: $word,
+            args: &[$([concat!($($key)?), stringify!($arg), stringify!($type)]),*],
+        }),*];
+
+        /// The actions that the fuzzer generates, each with its maximum weight.
+        pub(crate) const DRAWN: &[(&str, u64)] = &[$($(($name, $most),)?)*];
+
+        /// The fuzzer's name for each row of [`FORMS`], or an empty string if the fuzzer never
+        /// generates it.
+        #[cfg(test)]
+        pub(crate) const DRAWN_AS: &[&str] = &[$(concat!($($name)?)),*];
+
+        impl Action {
+            /// Parses the arguments after `word`. Returns `None` if `word` is not an action.
+            pub(crate) fn read(
+                word: &str,
+                tokens: &mut Tokens,
+            ) -> Result<Option<Action>, ParseError> {
+                match word {
+                    $($word $(if $guard(tokens))? => Ok(Some(Action::$variant(
+                        $(read_arg::<$type>(tokens, &[$($key)?], [$($usual)?])?),*
+                    ))),)*
+                    _ => Ok(None),
+                }
+            }
+
+            /// Returns the keyword of a row of the table.
+            fn word(&self) -> Option<&'static str> {
+                match self {
+                    $(Action::$variant(..) => Some($word),)*
+                    Action::Client { .. } | Action::Paxos { .. } | Action::For(..) => None,
+                }
+            }
+
+            /// Returns the effect, or `None` for client operations and Paxos requests.
+            pub(crate) fn effect(&self) -> Option<ActionEffect<'_>> {
+                match self {
+                    $(Action::$variant($($arg),*) => Some($effect),)*
+                    Action::For(action, _) => action.effect(),
+                    Action::Client { .. } | Action::Paxos { .. } => None,
+                }
+            }
+
+            fn hosts(&self) -> Vec<&HostName> {
+                match self {
+                    $(Action::$variant($($arg),*) => {
+                        let hosts: &[Vec<&HostName>] = &[$($arg.hosts()),*];
+                        hosts.concat()
+                    })*
+                    Action::Client { .. } | Action::Paxos { .. } | Action::For(..) => Vec::new(),
+                }
+            }
+
+            fn write_args(&self, f: &mut Formatter<'_>) -> fmt::Result {
+                match self {
+                    $(Action::$variant($($arg),*) => {
+                        $(write_arg(f, &[$($key)?], $arg, &[$($usual)?])?;)*
+                        Ok(())
+                    })*
+                    Action::Client { .. } | Action::Paxos { .. } | Action::For(..) => Ok(()),
+                }
+            }
+
+            /// Generates the [`DRAWN`] action `name` with random arguments, if it is applicable.
+            pub(crate) fn generate_random(
+                name: &str,
+                $random: &mut RandomArgs<'_>,
+            ) -> Option<Action> {
+                match name {
+                    $($($name => Some(Action::$variant $draw),)?)*
+                    _ => None,
+                }
+            }
+
+            /// Returns the action that injects exactly this fault, if there is one.
+            pub(crate) fn from_fault(fault: Fault, $names: &ClientNames) -> Option<Action> {
+                let client =
+                    |client, op| Action::Client { client: client_name(client, $names), op };
+                match fault {
+                    $($($fault => Some(Action::$variant $back),)?)*
+                    Fault::Pause { host: Host::Client(id) } =>
+                        Some(client(id, ClientAction::Pause)),
+                    Fault::Resume { host: Host::Client(id) } =>
+                        Some(client(id, ClientAction::Resume)),
+                    Fault::DropClient { client: id } => Some(client(id, ClientAction::Crash)),
+                    _ => None,
+                }
+            }
+        }
+    };
+}
+
+acts! { random names
+    /// Starts servers from the state on their disks.
+    "start" Start(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::Start { server })) }
+        is Fault::Start { server } => (ServerSelector::one(server));
+    /// Kills server processes. The servers' connections close, and `keep` selects which unsynced
+    /// writes survive.
+    "crash" Crash(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
+        { ActionEffect::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
+        is Fault::Crash { server, keep } => (ServerSelector::one(server), keep);
+    /// Crashes servers in the middle of a write, so that only half of it reaches the disk.
+    "torn-write" Tear(at: ServerSelector)
+        drawn "tear" 6 (ServerSelector::one(random.server))
+        { ActionEffect::Tear(at) };
+    /// Powers machines off. The machines' connections stall instead of closing.
+    "power-off" PowerOff(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
+        { ActionEffect::Each(at, Box::new(|server| Fault::PowerOff { server, keep: *keep })) }
+        is Fault::PowerOff { server, keep } => (ServerSelector::one(server), keep);
+    /// Powers machines off during an fsync, losing the dirty sectors selected by the bit mask.
+    "lose-sectors" LoseSectors(at: ServerSelector, mask: u32, "after" syncs: u32 = 0)
+        { ActionEffect::Each(
+            at,
+            Box::new(|server| Fault::LoseSectors { server, mask: *mask, syncs: *syncs }),
+        ) }
+        is Fault::LoseSectors { server, mask, syncs } => (ServerSelector::one(server), mask, syncs);
+    /// Erases the servers' disks.
+    "wipe" Wipe(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
+        is Fault::WipeDisk { server } => (ServerSelector::one(server));
+    /// Blocks traffic in one direction.
+    "partition" [is_direction_next] CutOneWay(way: Direction)
+        drawn "cut-one-way" 4 (random.direction()?)
+        { ActionEffect::Way(way, Box::new(|from, to| Fault::CutOneWay { from, to })) }
+        is Fault::CutOneWay { from, to } => (direction_between(from, to, names));
+    /// Partitions two groups of servers from each other.
+    "partition" Cut(these: ServerSelector, "from" those: ServerSelector)
+        { ActionEffect::Pairs(these, those, |a, b| Fault::Cut { a, b }) }
+        is Fault::Cut { a: Host::Server(a), b: Host::Server(b) }
+            => (ServerSelector::one(a), ServerSelector::one(b));
+    /// Partitions servers from all other servers.
+    "isolate" Isolate(at: ServerSelector)
+        { ActionEffect::Isolate(at) };
+    /// Unblocks traffic in one direction.
+    "heal" [is_direction_next] HealOneWay(way: Direction)
+        { ActionEffect::Way(way, Box::new(|from, to| Fault::HealOneWay { from, to })) }
+        is Fault::HealOneWay { from, to } => (direction_between(from, to, names));
+    /// Heals all partitions and releases all held messages.
+    "heal" [Tokens::is_done] HealAll()
+        { ActionEffect::HealAll }
+        is Fault::HealAll => ();
+    /// Heals the partition between two groups of servers.
+    "heal" Heal(these: ServerSelector, "from" those: ServerSelector)
+        { ActionEffect::Pairs(these, those, |a, b| Fault::Heal { a, b }) }
+        is Fault::Heal { a: Host::Server(a), b: Host::Server(b) }
+            => (ServerSelector::one(a), ServerSelector::one(b));
+    /// Sets the message delay in one direction.
+    "delay" Delay(way: Direction, by: Duration)
+        drawn "slow-way" 3 (random.direction()?, random.delay())
+        { ActionEffect::Way(way, Box::new(|from, to| Fault::Delay { from, to, delay_us: by.0 })) }
+        is Fault::Delay { from, to, delay_us } =>
+            (direction_between(from, to, names), Duration(delay_us));
+    /// Sets the maximum random delay added to each message in one direction.
+    "jitter" Jitter(way: Direction, most: Duration)
+        drawn "jitter" 2 (random.direction()?, random.delay())
+        { ActionEffect::Way(way,
+            Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
+        is Fault::Jitter { from, to, jitter_us } =>
+            (direction_between(from, to, names), Duration(jitter_us));
+    /// Sets the packet loss in one direction, in percent.
+    "packet-loss" Lossy(way: Direction, lost: Percent)
+        drawn "lossy" 2 (random.direction()?, random.loss())
+        { ActionEffect::Way(way,
+            Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
+        is Fault::Lossy { from, to, percent } =>
+            (direction_between(from, to, names), Bounded(percent as i32));
+    /// Holds matching messages until they are released.
+    "hold" Hold(way: Direction, kind: MessageKind)
+        { ActionEffect::Messages(MessageOp::Hold, way, kind) };
+    /// Releases all held messages.
+    "release" [Tokens::is_done] ReleaseAll()
+        { ActionEffect::Release(None) };
+    /// Releases the held messages in one direction.
+    "release" Release(way: Direction)
+        { ActionEffect::Release(Some(way)) };
+    /// Drops the next matching message and resets its connection.
+    "drop" Lose(way: Direction, kind: MessageKind)
+        { ActionEffect::Messages(MessageOp::Lose, way, kind) };
+    /// Duplicates the oldest matching datagram in flight.
+    "duplicate" Duplicate(way: Direction, kind: MessageKind)
+        { ActionEffect::Messages(MessageOp::Duplicate, way, kind) };
+    /// Duplicates every datagram in one direction until the network is healed.
+    "duplicate-all" Double(way: Direction)
+        drawn "double" 3 (random.direction()?)
+        { ActionEffect::Way(way, Box::new(|from, to| Fault::Double { from, to })) }
+        is Fault::Double { from, to } => (direction_between(from, to, names));
+    /// Delivers a vote with a spoofed sender address. The arguments are the proposed leader and its
+    /// last zxid, the election round, the tag and the echoed challenge.
+    "forge" Forge(
+        way: ServerDirection,
+        "vote" leader: ServerId,
+        zxid: Pair,
+        "round" round: u64,
+        "tag" tag: u64,
+        "challenge" challenge: u64
+    )
+        { ActionEffect::One(
+            Fault::Forge {
+                from: way.from,
+                to: way.to,
+                leader: *leader,
+                zxid: zxid.0,
+                round: ElectionEpoch(*round),
+                tag: Tag(*tag),
+                challenge: Tag(*challenge),
+            },
+            vec![way.from, way.to],
+        ) }
+        is Fault::Forge { from, to, leader, zxid, round, tag, challenge }
+            => (ServerDirection { from, to }, leader, Pair(zxid), round.0, tag.0, challenge.0);
+    /// Resets the connections between two hosts.
+    "reset" Reset(one: HostName, other: HostName)
+        { ActionEffect::Reset(one, other) };
+    /// Delivers the oldest matching message in one direction immediately.
+    "deliver" Deliver(way: Direction, kind: MessageKind = MessageKind::Any)
+        { ActionEffect::Messages(MessageOp::Deliver, way, kind) };
+    /// Sets the duration of an fsync.
+    "slow-disk" SlowDisk(at: ServerSelector, sync: Duration)
+        { ActionEffect::Each(at, Box::new(|server| Fault::SlowDisk { server, sync_us: sync.0 })) }
+        is Fault::SlowDisk { server, sync_us } => (ServerSelector::one(server), Duration(sync_us));
+    /// Stalls reads of the transaction log until all faults are healed.
+    "hold-reads" HoldReads(at: ServerSelector)
+        drawn "hold-reads" 2 (ServerSelector::one(random.server))
+        { ActionEffect::Each(at, Box::new(|server| Fault::HoldReads { server })) }
+        is Fault::HoldReads { server } => (ServerSelector::one(server));
+    /// Makes the next fsync fail.
+    "fail-disk" FailDisk(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::FailDisk { server })) }
+        is Fault::FailDisk { server } => (ServerSelector::one(server));
+    /// Limits the free disk space to this many bytes.
+    "fill-disk" FillDisk(at: ServerSelector, left: u32 = 0)
+        { ActionEffect::Each(at, Box::new(|server| Fault::FillDisk { server, left: *left })) }
+        is Fault::FillDisk { server, left } => (ServerSelector::one(server), left);
+    /// Removes the limit on free disk space.
+    "free-disk" FreeDisk(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::FreeDisk { server })) }
+        is Fault::FreeDisk { server } => (ServerSelector::one(server));
+    /// Corrupts one byte of stored data at the given offset.
+    "flip-byte" FlipByte(at: ServerSelector, of: CorruptionTarget, "at" byte: u32 = FLIPPED_BYTE)
+        { ActionEffect::Each(at,
+            Box::new(|server| Fault::FlipByte { server, of: *of, at: *byte })) }
+        is Fault::FlipByte { server, of, at } => (ServerSelector::one(server), of, at);
+    /// Takes a backup of the durable disk contents.
+    "backup-disk" CopyDisk(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::CopyDisk { server })) }
+        is Fault::CopyDisk { server } => (ServerSelector::one(server));
+    /// Restores disks from their backups.
+    "restore-disk" RestoreDisk(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::RestoreDisk { server })) }
+        is Fault::RestoreDisk { server } => (ServerSelector::one(server));
+    /// Pauses server processes.
+    "pause" Pause(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::Pause { host: Host::Server(server) })) }
+        is Fault::Pause { host: Host::Server(server) } => (ServerSelector::one(server));
+    /// Resumes paused server processes.
+    "resume" Resume(at: ServerSelector)
+        { ActionEffect::Each(at, Box::new(|server| Fault::Resume { host: Host::Server(server) })) }
+        is Fault::Resume { host: Host::Server(server) } => (ServerSelector::one(server));
+    /// Gives the servers a wrong `myid`.
+    "myid" Myid(at: ServerSelector, "is" says: ServerId)
+        { ActionEffect::Each(at, Box::new(|server| Fault::Myid { server, says: *says })) }
+        is Fault::Myid { server, says } => (ServerSelector::one(server), says);
+    /// Sets the server list in `zoo.cfg`, effective from the next start.
+    "zoo-cfg" ZooCfg(at: ServerSelector, "names" named: ServerSelector)
+        { ActionEffect::EachNaming(at, named, |server, names| Fault::ZooCfg { server, names }) }
+        is Fault::ZooCfg { server, names: named }
+            => (ServerSelector::one(server),
+                ServerSelector::List(named.iter().map(|sid| (sid, sid)).collect()));
+    /// Steps wall clocks forward or backward.
+    "jump-clock" JumpClock(at: ServerSelector, by: ClockJump)
+        drawn "jump-clock" 1 (ServerSelector::one(random.server), random.jump())
+        { ActionEffect::Each(at,
+            Box::new(|server| Fault::JumpWallClock { server, by_ms: by.ms() })) }
+        is Fault::JumpWallClock { server, by_ms }
+            => (ServerSelector::one(server), ClockJump::from_ms(by_ms));
+    /// Sets the drift of monotonic clocks, in parts per million.
+    "drift-clock" DriftClock(at: ServerSelector, fast: Ppm)
+        drawn "drift-clock" 1 (ServerSelector::one(random.server), random.drift())
+        { ActionEffect::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
+        is Fault::DriftClock { server, ppm } => (ServerSelector::one(server), Bounded(ppm));
+    /// Pauses a client for longer than its session timeout, then resumes it.
+    "pause-until-expired" Oversleep(who: ClientName)
+        drawn "oversleep" 1 (random.client()?)
+        { ActionEffect::Client(who, |client| Fault::Oversleep { client }) }
+        is Fault::Oversleep { client }
+            => (ClientName(HostName::Client(client_name(client, names))));
+    /// Forces a new election by resetting every leader's connections to its learners.
+    "force-election" Elect()
+        drawn "elect" 1 ()
+        { ActionEffect::ResetQuorum };
+    /// Stops injecting random faults.
+    "stop-chaos" Calm()
+        { ActionEffect::One(Fault::Trouble { seed: 0, every_us: 0, times: 0 }, Vec::new()) }
+        is Fault::Trouble { times: 0, .. } => ();
+    /// Injects random crashes, pauses and partitions, each for a limited time.
+    "chaos" Trouble("seed" seed: u32, "every" every: Duration, "times" times: FaultCount)
+        { ActionEffect::One(
+            Fault::Trouble { seed: *seed, every_us: every.0, times: times.0 as u32 },
+            Vec::new(),
+        ) }
+        is Fault::Trouble { seed, every_us, times }
+            => (seed, Duration(every_us), Bounded(times as i32));
+    /// Advances the clock, but not past the next scheduled step.
+    "wait" Wait(by: Duration)
+        { ActionEffect::Wait(by.0) };
+}
+
+/// Returns all action keywords, for use in error messages.
+pub(crate) fn keywords() -> String {
+    let mut keywords = WORDS.to_vec();
+    keywords.dedup();
+    keywords.join(" ")
+}
+
+fn read_arg<T: Arg>(
+    tokens: &mut Tokens,
+    key: &[&str],
+    default: impl IntoIterator<Item = T>,
+) -> Result<T, ParseError> {
+    let has_duration = matches!(tokens.peek(), Some(Token::Word(word)) if word == "for");
+    if (tokens.is_done() || has_duration)
+        && let Some(default) = default.into_iter().next()
+    {
+        return Ok(default);
+    }
+    key.iter().try_for_each(|key| tokens.keyword(key))?;
+    T::read(tokens)
+}
+
+fn write_arg<T: Arg>(f: &mut Formatter<'_>, key: &[&str], arg: &T, default: &[T]) -> fmt::Result {
+    if default.contains(arg) {
+        return Ok(());
+    }
+    key.iter().try_for_each(|key| write!(f, " {key}"))?;
+    write!(f, " {arg}")
+}
+
+impl Action {
+    /// Parses an optional `for DURATION` after a fault that can end by itself.
+    pub(crate) fn read_duration(self, tokens: &mut Tokens) -> Result<Action, ParseError> {
+        let can_end = matches!(
+            self,
+            Action::Crash(..)
+                | Action::PowerOff(..)
+                | Action::Pause(_)
+                | Action::Cut(..)
+                | Action::CutOneWay(_)
+                | Action::Isolate(_)
+                | Action::Client { op: ClientAction::Pause, .. }
+        );
+        if !can_end || !tokens.take_word("for") {
+            return Ok(self);
+        }
+        match Duration::read(tokens)? {
+            Duration(0) => tokens.error_at_previous("a duration above zero"),
+            duration => Ok(Action::For(Box::new(self), duration)),
+        }
+    }
+
+    /// Returns the names of the clients that this action mentions.
+    pub(crate) fn clients(&self) -> Vec<&str> {
+        if let Action::For(action, _) = self {
+            return action.clients();
+        }
+        if let Action::Client { client, .. } = self {
+            return vec![client];
+        }
+        let clients = self.hosts().into_iter().filter_map(|host| match host {
+            HostName::Client(name) => Some(name.as_str()),
+            HostName::Server(_) => None,
+        });
+        clients.collect()
+    }
+
+    /// Returns the action that produces exactly this step, if there is one.
+    pub(crate) fn from_step(step: &Step, names: &ClientNames) -> Option<Action> {
+        match step {
+            Step::Act { client, op } => {
+                let (client, op) =
+                    (client_name(*client, names), client_requests::op_to_action(op)?);
+                Some(Action::Client { client, op })
+            }
+            Step::Fault(fault) => Action::from_fault(*fault, names),
+            Step::TemporaryFault { fault, us } => {
+                Some(Action::For(Box::new(Action::from_fault(*fault, names)?), Duration(*us)))
+            }
+            Step::Wait { us } => Some(Action::Wait(Duration(*us))),
+            Step::Ask { server, ask } => Some(Action::Paxos { at: *server, ask: (**ask).clone() }),
+            _ => None,
+        }
+    }
+}
+
+impl Display for Action {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            Action::Client { client, op } => write!(f, "{client}: {op}"),
+            Action::For(action, duration) => write!(f, "{action} for {duration}"),
+            Action::Paxos { at, ask } => {
+                write!(f, "{}: ", paxos::process_name(*at))?;
+                match ask {
+                    PaxosCommand::Propose { value } => write!(f, "propose {}", Quoted(value)),
+                    PaxosCommand::Prepare { round: None, value } => {
+                        write!(f, "prepare {}", Quoted(value))
+                    }
+                    PaxosCommand::Prepare { round: Some(round), value } => {
+                        write!(f, "prepare {round} {}", Quoted(value))
+                    }
+                    PaxosCommand::Accept => f.write_str("accept"),
+                    PaxosCommand::Read => f.write_str("read"),
+                }
+            }
+            _ => {
+                f.write_str(self.word().unwrap_or_default())?;
+                self.write_args(f)
+            }
+        }
+    }
+}
+
+fn direction_between(from: Host, to: Host, names: &ClientNames) -> Direction {
+    let name = |host| match host {
+        Host::Server(sid) => HostName::Server(sid),
+        Host::Client(id) => HostName::Client(client_name(id, names)),
+    };
+    Direction { from: name(from), to: name(to) }
+}
+
+/// Returns the client's name, or its id (such as `c1`) if it has no name.
+pub(crate) fn client_name(id: ClientId, names: &ClientNames) -> String {
+    names.get(&id).cloned().unwrap_or_else(|| Host::Client(id).to_string())
+}

@@ -1,0 +1,481 @@
+//! The syntax tree of a script. `docs/develop/formats.md` specifies the meaning of each line.
+//!
+//! Comments and blank lines are not kept, so expected output is rewritten in the source text.
+
+#[doc(hidden)]
+pub mod exercise;
+
+use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
+use zablab_core::paxos::{Ballot, Proposal};
+use zablab_core::quorum::GroupId;
+use zablab_core::types::{Epoch, ServerId, Zxid};
+
+pub use super::actions::Action;
+pub use super::args::{Direction, HostName, MessageKind, ServerSelector, SiteName};
+pub use super::client_action::{ClientAction, Data, MultiPart, Read, Write};
+use super::fault_budget::FaultBudget;
+pub use super::reconfig::Reconfig;
+use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
+
+#[doc(hidden)]
+pub use crate::compat::script_ast::*;
+
+/// A parsed script.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Script {
+    /// The commands, in source order.
+    pub lines: Vec<Line>,
+}
+
+impl Script {
+    /// Returns the names of the events that the script counts or waits for.
+    pub(crate) fn counted_events(&self) -> Vec<String> {
+        let mut names = Vec::new();
+        for line in &self.lines {
+            match &line.command {
+                Command::RunUntil { predicate, .. }
+                | Command::Expect(predicate)
+                | Command::Goal { predicate, .. }
+                | Command::Fail { predicate, .. }
+                | Command::Advise { predicate, .. } => predicate.add_counted_events(&mut names),
+                Command::RunUntilEvent { pattern, .. } => names.push(pattern.event.clone()),
+                Command::Predict(prediction) => {
+                    prediction.after.add_counted_events(&mut names);
+                    names.extend(prediction.term.counted_event().cloned());
+                }
+                Command::Given(_)
+                | Command::Act(_)
+                | Command::Step(_)
+                | Command::RunFor(_)
+                | Command::Advance(_)
+                | Command::Mark(_)
+                | Command::Allow(_)
+                | Command::ExpectUnreached
+                | Command::ExpectBroken(_) => {}
+            }
+        }
+        names
+    }
+}
+
+/// A command with its line number and expected output.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Line {
+    /// The line number (1-based).
+    pub number: u32,
+    /// The command on this line.
+    pub command: Command,
+    /// The expected output, or `None` if the output is not checked.
+    pub expected: Option<OutputBlock>,
+}
+
+/// A block of expected output.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OutputBlock {
+    /// The line number of the `----` separator (1-based).
+    pub number: u32,
+    /// The expected output lines.
+    pub lines: Vec<String>,
+}
+
+/// A script command.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Command {
+    /// Defines part of the initial state.
+    Given(Given),
+    /// Performs an action.
+    Act(Action),
+    /// Lets the scheduler take this many steps.
+    Step(u32),
+    /// Runs until a predicate holds.
+    RunUntil {
+        /// The predicate to wait for.
+        predicate: Predicate,
+        /// The timeout in simulated microseconds.
+        within_us: u64,
+    },
+    /// Runs until matching events have occurred.
+    RunUntilEvent {
+        /// The events to wait for.
+        pattern: Pattern,
+        /// The number of matching events required.
+        times: u32,
+        /// The timeout in simulated microseconds.
+        within_us: u64,
+    },
+    /// Runs for this many simulated microseconds.
+    RunFor(u64),
+    /// Runs for this many simulated microseconds, and moves the clock to the end of that interval.
+    Advance(u64),
+    /// Names the current position.
+    Mark(String),
+    /// Asserts that a predicate holds.
+    Expect(Predicate),
+    /// Defines a lesson question, which is answered by running a copy ahead.
+    Predict(Prediction),
+    /// Defines a lesson task: a predicate that is false now and must hold before the next mark.
+    Goal {
+        /// The goal's name.
+        name: String,
+        /// The predicate that completes the goal.
+        predicate: Predicate,
+    },
+    /// Names a condition under which the preceding goal can no longer be reached.
+    Fail {
+        /// The condition's name.
+        name: String,
+        /// The predicate that ends an attempt.
+        predicate: Predicate,
+    },
+    /// Names a condition under which a student working on the preceding goal needs advice.
+    Advise {
+        /// The condition's name.
+        name: String,
+        /// The predicate under which the advice applies.
+        predicate: Predicate,
+    },
+    /// Limits the actions up to the next mark.
+    Allow(FaultBudget),
+    /// Asserts that the preceding goal has not been reached, and abandons it.
+    ExpectUnreached,
+    /// Allows violations of this invariant, and requires one by the end of the script.
+    ExpectBroken(String),
+}
+
+/// A `given` line, which defines part of a run's initial state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Given {
+    /// The number of servers, with ids starting at 1.
+    Servers(u32),
+    /// The servers that are observers.
+    Observers(ServerSelector),
+    /// A single server in standalone mode.
+    Standalone,
+    /// The client names, in id order.
+    Clients(Vec<String>),
+    /// The seed for all random choices.
+    Seed(u64),
+    /// The scheduler that picks the next step.
+    Chooser(SchedulerKind),
+    /// `tickTime`, in microseconds.
+    Tick(u64),
+    /// `initLimit`, in ticks.
+    InitLimit(u32),
+    /// `syncLimit`, in ticks.
+    SyncLimit(u32),
+    /// `minSessionTimeout`, in microseconds.
+    MinSessionTimeout(u64),
+    /// `maxSessionTimeout`, in microseconds.
+    MaxSessionTimeout(u64),
+    /// The servers that already have a leader and serve clients when the run starts.
+    Established(ServerSelector),
+    /// The base delay of every message, in microseconds.
+    Delay(u64),
+    /// The maximum random delay added to each message, in microseconds.
+    Jitter(u64),
+    /// The base duration of an fsync, in microseconds.
+    SyncTime(u64),
+    /// The maximum random time added to each fsync, in microseconds.
+    SyncJitter(u64),
+    /// The time until a sender aborts a partitioned connection, in microseconds.
+    GiveUp(u64),
+    /// `snapCount`: the number of transactions between snapshots.
+    SnapCount(u32),
+    /// `commitLogCount`: the number of committed transactions kept in memory for DIFF.
+    Window(u32),
+    /// Whether a server with an empty data directory may vote.
+    Autocreate(bool),
+    /// The maximum size of a DIFF read from the log, as a percentage of the tree size.
+    LogDiff(u32),
+    /// The approximate size in bytes of each chunk sent to a learner during synchronization.
+    HistoryPart(u32),
+    /// How to synchronize a learner whose history diverges within the leader's `committedLog`.
+    CrossEpoch(CrossEpochSync),
+    /// Whether a client's `sync` requires a quorum.
+    SyncQuorum(bool),
+    /// The protocol fixes that the servers apply.
+    Revision(Revision),
+    /// Whether reads are served without a leader.
+    ReadOnlyMode(bool),
+    /// Whether new sessions are local to their server.
+    LocalSessions(bool),
+    /// Whether local sessions can be upgraded to global sessions.
+    LocalSessionsUpgrading(bool),
+    /// The leader election algorithm.
+    ElectionAlg(ElectionAlg),
+    /// Whether dynamic reconfiguration is enabled.
+    Reconfig(bool),
+    /// Whether ACL checks are skipped.
+    SkipAcl(bool),
+    /// Whether TTL znodes are allowed.
+    ExtendedTypes(bool),
+    /// Whether hard quotas are enforced.
+    EnforceQuota(bool),
+    /// Servers that are waiting to join and appear only in their own configuration.
+    Joining(ServerSelector),
+    /// A site and its servers.
+    Site(SiteName, ServerSelector),
+    /// The one-way latency between two sites or inside one site, in microseconds.
+    Latency(SiteName, SiteName, u64),
+    /// The servers' group in a hierarchical quorum.
+    Group(ServerSelector, GroupId),
+    /// The servers' voting weight within their group.
+    Weight(ServerSelector, u32),
+    /// The servers' clock drift, in parts per million.
+    ClockPpm(ServerSelector, i32),
+    /// The `acceptedEpoch` on the servers' disks.
+    AcceptedEpoch(ServerSelector, Epoch),
+    /// The `currentEpoch` on the servers' disks.
+    CurrentEpoch(ServerSelector, Epoch),
+    /// Records in the servers' transaction logs.
+    Log {
+        /// The servers whose logs contain the records.
+        at: ServerSelector,
+        /// The first zxid.
+        first: Zxid,
+        /// The last zxid, which must be in the same epoch.
+        last: Zxid,
+        /// The transaction of a single record. By default, each record creates a znode.
+        txn: Option<GivenTxn>,
+    },
+    /// A snapshot on disk that covers the log up to this zxid.
+    Snapshot(ServerSelector, Zxid),
+    /// The initial election round (not persisted).
+    Round(ServerSelector, u64),
+    /// The initial zxid counter (not persisted).
+    Counter(ServerSelector, u32),
+    /// The initial zxid range of the `committedLog` (not persisted).
+    CommitLog(ServerSelector, Zxid, Zxid),
+    /// A setting of the exercise that the script defines.
+    Exercise(exercise::ExerciseSetting),
+    /// A bug to inject, by name.
+    Bug(String),
+    /// Runs this many Paxos processes of one kind instead of ZooKeeper servers.
+    Paxos(PaxosKind, u32),
+    /// The ballot that acceptors have promised, on disk.
+    Promised(ServerSelector, Ballot),
+    /// The proposal that acceptors have accepted, on disk. Implies a promise of its ballot.
+    Accepted(ServerSelector, Proposal),
+}
+
+/// The transaction in a `given log` record.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum GivenTxn {
+    /// Creates a persistent znode, optionally with an explicit 0-based child sequence number.
+    Create(String, String, Option<i32>),
+    /// Sets a znode's data.
+    Set(String, String),
+    /// Deletes a znode.
+    Delete(String),
+    /// Creates a session for the named client, with a timeout in microseconds.
+    Session(String, u64),
+}
+
+/// The role of Paxos processes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PaxosKind {
+    /// Acceptors, which also perform reads on request.
+    Acceptors,
+    /// Processes that only propose values.
+    Proposers,
+    /// Processes that only learn the chosen value.
+    Learners,
+    /// Processes that have all roles.
+    Peers,
+}
+
+/// The schedulers that a script can select.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SchedulerKind {
+    /// Takes the step that is due first.
+    Fifo,
+    /// Takes a random step.
+    Random,
+}
+
+/// A lesson question, defined by a `predict` line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Prediction {
+    /// The question's name.
+    pub name: String,
+    /// The term whose value determines the answer.
+    pub term: Term,
+    /// The condition under which the term is evaluated.
+    pub after: Predicate,
+    /// The timeout for the condition, in simulated microseconds.
+    pub within_us: u64,
+    /// Maps values to answer names, with `None` for `*`. If empty, the value itself is the answer.
+    pub map: Vec<(Option<Term>, String)>,
+}
+
+/// A Boolean condition on the state of a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Predicate {
+    /// Holds if any operand holds.
+    Or(Vec<Predicate>),
+    /// Holds if all operands hold.
+    And(Vec<Predicate>),
+    /// Holds if the operand does not hold.
+    Not(Box<Predicate>),
+    /// A quantifier over a set of servers.
+    Each {
+        /// True for `all`, false for `any`.
+        all: bool,
+        /// The variable's name.
+        variable: String,
+        /// The servers that the variable ranges over.
+        set: ServerSelector,
+        /// The predicate evaluated for each server.
+        body: Box<Predicate>,
+    },
+    /// A call to a Boolean function.
+    Truth(Call),
+    /// A comparison.
+    Compare(Term, Comparison, Term),
+}
+
+impl Predicate {
+    /// Returns true if evaluating the predicate requires the event history.
+    pub(crate) fn reads_events(&self) -> bool {
+        let mut names = Vec::new();
+        self.add_counted_events(&mut names);
+        !names.is_empty()
+    }
+
+    fn add_counted_events(&self, names: &mut Vec<String>) {
+        match self {
+            Predicate::Or(parts) | Predicate::And(parts) => {
+                parts.iter().for_each(|part| part.add_counted_events(names));
+            }
+            Predicate::Not(body) | Predicate::Each { body, .. } => body.add_counted_events(names),
+            Predicate::Truth(call) => names.extend(call.counted_event().cloned()),
+            Predicate::Compare(left, _, right) => {
+                names.extend(left.counted_event().cloned());
+                names.extend(right.counted_event().cloned());
+            }
+        }
+    }
+}
+
+/// A comparison operator.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
+pub enum Comparison {
+    Equal,
+    NotEqual,
+    Less,
+    LessEqual,
+    Greater,
+    GreaterEqual,
+}
+
+/// An expression that evaluates to a value.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Term {
+    /// The literal `none`.
+    None,
+    /// An integer literal.
+    Int(i128),
+    /// A string literal.
+    Str(String),
+    /// A protocol constant, such as `LEADING`.
+    Word(String),
+    /// A zxid, or a vote whose zxid is abbreviated to its counter.
+    Pair(i128, i128),
+    /// A vote: leader, epoch and counter.
+    Vote(i128, u32, u32),
+    /// A Paxos proposal: the ballot's round and the value.
+    Proposal(i128, String),
+    /// A server variable bound by `all` or `any`.
+    Variable(String),
+    /// A function call.
+    Call(Call),
+}
+
+impl Term {
+    /// Returns true if evaluating the term requires the event history.
+    pub(crate) fn reads_events(&self) -> bool {
+        self.counted_event().is_some()
+    }
+
+    fn counted_event(&self) -> Option<&String> {
+        if let Term::Call(call) = self { call.counted_event() } else { None }
+    }
+}
+
+/// A function call in a predicate.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Call {
+    /// A function of a server's state.
+    Server(ServerFn, ServerArg),
+    /// A function of a znode in a server's tree.
+    Node(NodeFn, ServerArg, String),
+    /// A function of a client's state.
+    Client(ClientFn, String),
+    /// Whether all of these servers have the same tree.
+    TreesEqual(Vec<ServerArg>),
+    /// Whether traffic from the first server to the second is blocked.
+    Blocked(ServerArg, ServerArg),
+    /// The number of events that match the pattern.
+    Count(Pattern),
+    /// Simulated milliseconds since the start.
+    Time,
+    /// A function of a Paxos process's state.
+    Paxos(PaxosFn, ServerArg),
+    /// The value that a majority of acceptors has accepted in the same ballot.
+    Chosen,
+    /// Whether this invariant has been violated.
+    Broken(String),
+    /// The number of steps taken so far.
+    Steps,
+}
+
+impl Call {
+    fn counted_event(&self) -> Option<&String> {
+        // The match is exhaustive so that adding a function forces a decision here.
+        match self {
+            Call::Count(pattern) => Some(&pattern.event),
+            Call::Server(..)
+            | Call::Node(..)
+            | Call::Client(..)
+            | Call::TreesEqual(_)
+            | Call::Blocked(..)
+            | Call::Time
+            | Call::Paxos(..)
+            | Call::Chosen
+            | Call::Broken(_)
+            | Call::Steps => None,
+        }
+    }
+}
+
+/// A server argument of a function.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ServerArg {
+    /// A literal server id.
+    Sid(ServerId),
+    /// A variable bound by `all` or `any`.
+    Variable(String),
+}
+
+/// A pattern that matches trace events.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Pattern {
+    /// The event's name.
+    pub event: String,
+    /// The conditions on the event's fields.
+    pub fields: Vec<FieldTest>,
+    /// If set, only events after this mark match.
+    pub since: Option<String>,
+}
+
+/// A condition on one field of an event.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FieldTest {
+    /// The dot-separated path of the field.
+    pub field: String,
+    /// True for `=`, false for `!=`.
+    pub equal: bool,
+    /// The alternative values to compare with.
+    pub values: Vec<Term>,
+}

@@ -1,0 +1,151 @@
+//! The `allow` line of a challenge: the actions that an attempt may use, and how often.
+//!
+//! Use is counted from the steps that lead to the current position, so going back refunds it.
+
+use std::fmt::{self, Display, Formatter};
+
+use serde::Serialize;
+
+use super::actions::{self, Action, ClientNames};
+use crate::fault::Fault;
+use crate::legacy::keywords::current_keyword;
+use crate::script::parsing::error::ParseError;
+use crate::script::parsing::lexer::Tokens;
+use crate::script::parsing::parse_client::client_action;
+use crate::step::Step;
+
+const PARTITION: &str = "partition";
+
+/// The allowed actions by keyword, each with its limit or `None` for any number of uses.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FaultBudget(Vec<(String, Option<u32>)>);
+
+/// How much of one action's allowance an attempt has used.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Allowance {
+    /// The keyword of the action or client operation.
+    pub action: String,
+    /// The number of uses allowed, or null if there is no limit.
+    pub limit: Option<u32>,
+    /// The number of uses so far.
+    pub used: u32,
+}
+
+/// The reason why a budget does not cover an attempt.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub enum OverBudget {
+    /// The `allow` line does not name the action.
+    #[error("`{action}` is not allowed in this challenge")]
+    Forbidden {
+        /// The action's keyword.
+        action: String,
+    },
+    /// The action was used more often than allowed.
+    #[error("`{action}` exceeds its fault budget of {limit}")]
+    Spent {
+        /// The action's keyword.
+        action: String,
+        /// The number of uses allowed.
+        limit: u32,
+    },
+}
+
+impl FaultBudget {
+    /// Parses the arguments of an `allow` line, such as `crash 3 start *`.
+    ///
+    /// # Errors
+    /// Fails if an action is unknown or repeated, or has no limit. The error's line number is 1.
+    pub fn parse(text: &str) -> Result<FaultBudget, ParseError> {
+        FaultBudget::read(&mut Tokens::new(1, text)?)
+    }
+
+    pub(crate) fn read(tokens: &mut Tokens) -> Result<FaultBudget, ParseError> {
+        let mut limits: Vec<(String, Option<u32>)> = Vec::new();
+        while limits.is_empty() || !tokens.is_done() {
+            let action = current_keyword(&tokens.word("an action, such as crash")?).to_owned();
+            if !is_action_keyword(&action) {
+                return tokens.error_at_previous("an action or a client operation, such as crash");
+            }
+            if limits.iter().any(|(other, _)| *other == action) {
+                return tokens.error_at_previous("each action only once");
+            }
+            let limit = match tokens.take_punct("*") {
+                true => None,
+                false => Some(tokens.number_u32("a number of uses or \"*\"", 1)?),
+            };
+            limits.push((action, limit));
+        }
+        Ok(FaultBudget(limits))
+    }
+
+    /// Counts the uses of each allowed action in `steps`. An action on several servers counts once
+    /// per server. Links that are blocked in consecutive steps count as one partition.
+    ///
+    /// # Errors
+    /// Fails at the first step that the budget does not cover.
+    pub fn charge<'a>(
+        &self,
+        steps: impl Iterator<Item = &'a Step>,
+    ) -> Result<Vec<Allowance>, OverBudget> {
+        let unused = |(action, limit): &(String, Option<u32>)| Allowance {
+            action: action.clone(),
+            limit: *limit,
+            used: 0,
+        };
+        let mut allowances: Vec<Allowance> = self.0.iter().map(unused).collect();
+        let mut in_partition = false;
+        for keyword in steps.map(keyword_of) {
+            let is_partition = keyword.as_deref() == Some(PARTITION);
+            let continues = std::mem::replace(&mut in_partition, is_partition) && is_partition;
+            let Some(action) = keyword.filter(|_| !continues) else { continue };
+            let Some(allowance) = allowances.iter_mut().find(|one| one.action == action) else {
+                return Err(OverBudget::Forbidden { action });
+            };
+            allowance.used += 1;
+            if let Some(limit) = allowance.limit.filter(|limit| allowance.used > *limit) {
+                return Err(OverBudget::Spent { action, limit });
+            }
+        }
+        Ok(allowances)
+    }
+}
+
+impl Display for FaultBudget {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        let entry = |(action, limit): &(String, Option<u32>)| match limit {
+            Some(limit) => format!("{action} {limit}"),
+            None => format!("{action} *"),
+        };
+        f.write_str(&self.0.iter().map(entry).collect::<Vec<_>>().join(" "))
+    }
+}
+
+fn is_action_keyword(word: &str) -> bool {
+    // After a known operation, the parser expects something other than an operation.
+    let expected_after = |word| {
+        let parsed = Tokens::new(1, word).and_then(|mut tokens| client_action(&mut tokens));
+        parsed.err().map(|error| error.expected)
+    };
+    actions::keywords().split(' ').any(|keyword| keyword == word)
+        || expected_after(word) != expected_after("unknown")
+}
+
+/// Returns the keyword under which a step is counted, or `None` if it only lets time pass.
+fn keyword_of(step: &Step) -> Option<String> {
+    let keyword = match step {
+        Step::Fault(Fault::Hold { .. }) => "hold",
+        Step::Fault(Fault::Release { .. }) => "release",
+        Step::Fault(Fault::Lose { .. }) => "drop",
+        Step::Fault(Fault::Reset { .. }) => "reset",
+        Step::Fault(Fault::Duplicate { .. }) => "duplicate",
+        Step::Fault(Fault::Retime { .. }) => "delay",
+        Step::Wait { .. } => return None,
+        _ => {
+            let line = Action::from_step(step, &ClientNames::new())?.to_string();
+            // A client's line starts with its name, as in `c1: create /a`.
+            return line.split(' ').find(|word| !word.ends_with(':')).map(str::to_owned);
+        }
+    };
+    Some(keyword.to_owned())
+}

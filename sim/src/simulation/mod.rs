@@ -1,0 +1,26 @@
+//! The simulated world: servers, clients, links, disks and clocks, and the steps that change them.
+//!
+//! Start at [`world`]. The crate root re-exports these modules.
+
+pub mod bugs;
+pub mod client;
+pub mod clock;
+pub mod console;
+pub(crate) mod datagram;
+pub mod disk;
+pub mod event_queue;
+pub mod fault;
+pub mod fingerprint;
+pub mod ids;
+pub(crate) mod io;
+pub mod link;
+pub mod node;
+pub mod op;
+pub mod paxos;
+pub mod scheduler;
+pub mod sim_config;
+pub mod sites;
+pub mod step;
+pub mod timeline;
+pub mod trace;
+pub mod world;
