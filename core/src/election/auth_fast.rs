@@ -10,14 +10,14 @@
 use alloc::vec::Vec;
 
 use super::vote_order::compare_without_epoch;
-use super::votes::{Votes, Wait};
+use super::votes::{VoteContext, Votes, Wait};
 use super::{ElectionEffect, PeerVote};
 use crate::injected_bugs::InjectedBugs;
 use crate::limits::PUSH_FINALIZE_WAIT_MS;
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
 use crate::sorted::SortedMap;
-use crate::trace::{Event, VoteOutcome, VoteReason};
+use crate::trace::{VoteOutcome, VoteReason};
 use crate::types::{MonoTime, ServerId};
 use crate::wire::election::{PeerState, Vote};
 
@@ -78,97 +78,68 @@ impl AuthFastElection {
         ballot: PeerVote,
         out: &mut Output<Effect>,
     ) -> Vec<ElectionEffect> {
-        let mut effects = Vec::new();
-        let is_voter = |sid: &ServerId| self.quorums.is_voter(*sid);
-        let verdict = if !is_voter(&from) || !is_voter(&ballot.vote.leader) {
-            VoteOutcome::NotVoter
-        } else {
-            match ballot.state {
-                PeerState::Looking => {
-                    self.process_looking_vote(bugs, now, from, ballot, &mut effects, out)
-                }
-                PeerState::Following | PeerState::Leading => {
-                    self.process_established_vote(bugs, from, ballot, &mut effects)
-                }
-                PeerState::Observing => VoteOutcome::Ignored,
+        let mut ctx = VoteContext { bugs, now, effects: Vec::new(), out };
+        let is_voter = |sid| self.quorums.is_voter(sid);
+        let outcome = match ballot.state {
+            _ if !is_voter(from) || !is_voter(ballot.vote.leader) => VoteOutcome::NotVoter,
+            PeerState::Looking => self.on_looking_vote(&mut ctx, from, ballot),
+            PeerState::Following | PeerState::Leading => {
+                self.on_established_vote(&mut ctx, from, ballot);
+                VoteOutcome::OutOfElection
             }
+            PeerState::Observing => VoteOutcome::Ignored,
         };
-        let PeerVote { state, vote } = ballot;
-        out.event(|| Event::NotificationReceived { from, state, vote, verdict });
-        effects
+        ctx.finish(from, ballot, outcome)
     }
 
-    fn process_looking_vote(
+    fn on_looking_vote(
         &mut self,
-        bugs: &InjectedBugs,
-        now: MonoTime,
+        ctx: &mut VoteContext,
         from: ServerId,
         ballot: PeerVote,
-        effects: &mut Vec<ElectionEffect>,
-        out: &mut Output<Effect>,
     ) -> VoteOutcome {
-        let vote = ballot.vote;
-        let (round, mine) = (self.votes.proposal.election_epoch, self.votes.proposal);
-        if vote.election_epoch < round {
+        let (vote, mine) = (ballot.vote, self.votes.proposal);
+        if vote.election_epoch < mine.election_epoch {
             return VoteOutcome::Ignored;
         }
         let (order, reason) = compare_without_epoch(&vote, &mine);
-        let better = order.is_gt();
-        let verdict = if vote.election_epoch > round {
+        let outcome = if vote.election_epoch > mine.election_epoch {
             // Unlike in FastLeaderElection, the vote adopted in the old round is kept.
             self.votes.received.clear();
-            let best = if better { vote } else { mine };
+            let best = if order.is_gt() { vote } else { mine };
             let joined = Vote { election_epoch: vote.election_epoch, ..best };
-            self.votes.propose(joined, VoteReason::Round, effects, out);
+            self.votes.propose(ctx, joined, VoteReason::Round);
             VoteOutcome::JoinedRound
-        } else if better {
-            self.votes.propose(vote, reason, effects, out);
+        } else if order.is_gt() {
+            self.votes.propose(ctx, vote, reason);
             VoteOutcome::Adopted(reason)
         } else {
             VoteOutcome::Kept(reason)
         };
         self.votes.received.insert(from, ballot);
-        self.tally(bugs, now, effects, out);
-        verdict
+        self.tally(ctx);
+        outcome
     }
 
     /// Ends the election if all voters have voted, or starts `finalizeWait` if a quorum agrees.
-    fn tally(
-        &mut self,
-        bugs: &InjectedBugs,
-        now: MonoTime,
-        effects: &mut Vec<ElectionEffect>,
-        out: &mut Output<Effect>,
-    ) {
-        if self.votes.received.len() == self.quorums.voters().len() {
-            effects.push(ElectionEffect::Elected(self.votes.proposal));
-            return;
-        }
+    fn tally(&mut self, ctx: &mut VoteContext) {
         let voters = self.agreeing_voters();
-        if !self.quorums.is_quorum(bugs, voters.iter().copied()) {
-            self.votes.wait_for_votes(next_deadline(now));
-            return;
-        }
-        if !self.votes.is_deciding() {
-            self.votes.finalize(voters, now.plus_ms(PUSH_FINALIZE_WAIT_MS), out);
+        if self.votes.received.len() == self.quorums.voters().len() {
+            self.votes.elect(ctx, self.votes.proposal);
+        } else if !self.quorums.is_quorum(ctx.bugs, voters.iter().copied()) {
+            self.votes.wait_for_votes(next_deadline(ctx.now));
+        } else if !self.votes.is_deciding() {
+            self.votes.finalize(ctx, voters, PUSH_FINALIZE_WAIT_MS);
         }
     }
 
     /// Processes a vote from a server that already leads or follows, and joins its leader once a
     /// quorum of such servers agrees.
-    fn process_established_vote(
-        &mut self,
-        bugs: &InjectedBugs,
-        from: ServerId,
-        ballot: PeerVote,
-        effects: &mut Vec<ElectionEffect>,
-    ) -> VoteOutcome {
+    fn on_established_vote(&mut self, ctx: &mut VoteContext, from: ServerId, ballot: PeerVote) {
         self.votes.out_of_election.insert(from, ballot);
-        let agreeing_voters = voters_for(&self.votes.out_of_election, &ballot.vote);
-        if self.quorums.is_quorum(bugs, agreeing_voters) {
-            self.votes.join(ballot.vote, effects);
+        if self.quorums.is_quorum(ctx.bugs, voters_for(&self.votes.out_of_election, &ballot.vote)) {
+            self.votes.elect(ctx, ballot.vote);
         }
-        VoteOutcome::OutOfElection
     }
 }
 

@@ -4,6 +4,7 @@
 
 use core::cmp::Ordering;
 
+use super::vote_order::first_difference;
 use crate::injected_bugs::{InjectedBugs, VoteOrder};
 use crate::trace::VoteReason;
 use crate::wire::election::Vote;
@@ -28,5 +29,5 @@ pub(super) fn inject_vote_order(
     if correct.1 == VoteReason::Weight || !a.leader.is_valid() || !b.leader.is_valid() {
         return correct;
     }
-    fields.into_iter().find(|(order, _)| order.is_ne()).unwrap_or(correct)
+    first_difference(&fields)
 }

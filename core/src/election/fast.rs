@@ -5,23 +5,28 @@
 //! change. Source: ZooKeeper's `FastLeaderElection.lookForLeader`. For votes from servers that
 //! already lead or follow, see ZOOKEEPER-1732, 1805 and 1818.
 
+mod membership;
+mod restricted_vote;
+
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
 use super::bugs::inject_vote_order;
-use super::restricted_vote::RestrictedVote;
-use super::vote_order::compare;
-use super::votes::{Votes, Wait};
+use super::vote_order::compare_votes;
+use super::votes::{VoteContext, Votes, Wait};
 use super::{ElectionEffect, PeerVote};
 use crate::injected_bugs::{Bug, InjectedBugs};
 use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION_INTERVAL_MIN_MS};
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
 use crate::sorted::{SortedMap, SortedSet};
-use crate::storage::mark::HistoryMark;
-use crate::trace::{Event, VoteOutcome, VoteReason};
+use crate::trace::{VoteOutcome, VoteReason};
 use crate::types::{ElectionEpoch, MonoTime, ServerId};
 use crate::wire::election::{PeerState, Vote};
+use restricted_vote::RestrictedVote;
+
+/// The latest vote of each server.
+type PeerVotes = SortedMap<ServerId, PeerVote>;
 
 /// One server's state in an ongoing Fast Leader Election.
 #[derive(Clone, Debug, Hash)]
@@ -89,14 +94,13 @@ impl FastElection {
 
     /// Returns the voters whose vote in this round equals the proposal.
     pub fn agreeing_voters(&self) -> Vec<ServerId> {
-        self.votes
-            .received
-            .iter()
-            .filter(|(sid, ballot)| {
-                self.quorums.is_voter(**sid) && ballot.vote == self.votes.proposal
-            })
-            .map(|(sid, _)| *sid)
-            .collect()
+        let agreeing = self.votes.received.iter().filter(|(_, it)| it.vote == self.votes.proposal);
+        agreeing.map(|(sid, _)| *sid).filter(|sid| self.quorums.is_voter(*sid)).collect()
+    }
+
+    /// Returns whether `leader` has itself reported the LEADING state.
+    pub fn is_led_by(&self, leader: ServerId) -> bool {
+        is_leading(&self.votes.received, leader) || is_leading(&self.votes.out_of_election, leader)
     }
 
     /// Resends the proposal, or ends the election, when the deadline expires.
@@ -116,76 +120,10 @@ impl FastElection {
             Wait::Gathering { .. } | Wait::Finalizing { .. } => None,
         }
     }
+}
 
-    /// Sets the quorums of the peers whose configuration differs from the local one.
-    pub fn set_peer_quorums(&mut self, peer_quorums: SortedMap<ServerId, Quorums>) {
-        self.peer_quorums = peer_quorums;
-    }
-
-    /// Sets the quorums of the most recent epochs that this server took part in.
-    pub fn set_previous_quorums(&mut self, previous_quorums: Vec<Quorums>) {
-        self.previous_quorums = previous_quorums;
-    }
-
-    /// Makes this server join a leader with a different configuration only if a quorum of each of
-    /// these configurations already follows that leader.
-    pub(crate) fn require_support(&mut self, previous_quorums: impl Iterator<Item = Quorums>) {
-        self.previous_quorums = previous_quorums.collect();
-        self.requires_support = true;
-    }
-
-    /// Restricts this server's vote if its history ends before `discarded`.
-    pub(crate) fn restrict_vote(&mut self, discarded: HistoryMark, out: &mut Output<Effect>) {
-        self.restriction = Some(RestrictedVote::new(self.me, discarded));
-        if self.may_lack_commits(&self.own) {
-            out.milestone(Event::VoteWithheld { last: self.own.zxid, discarded: discarded.zxid });
-        }
-    }
-
-    /// Returns whether this server's notifications must name no candidate instead of its proposal.
-    pub(crate) fn withholds_vote(&self) -> bool {
-        let restriction = self.restriction.as_ref();
-        restriction.is_some_and(|it| it.withholds(&self.votes.proposal, &self.quorums))
-    }
-
-    /// Returns whether the candidate lacks transactions that this server may have acknowledged.
-    fn may_lack_commits(&self, vote: &Vote) -> bool {
-        self.restriction.as_ref().is_some_and(|restriction| restriction.applies_to(vote))
-    }
-
-    /// Returns whether `vote` credits this server with transactions that its recovery discarded. A
-    /// peer can still hold such a vote from before the restart.
-    fn overstates_own_history(&self, vote: &Vote) -> bool {
-        vote.leader == self.me
-            && self.may_lack_commits(&self.own)
-            && (vote.peer_epoch, vote.zxid) > (self.own.peer_epoch, self.own.zxid)
-    }
-
-    fn is_restriction_met(&self) -> bool {
-        self.restriction.as_ref().is_none_or(|it| it.permits(&self.votes.proposal, &self.quorums))
-    }
-
-    /// Returns the local quorums, followed by those of connected peers. While the servers'
-    /// configurations differ, all of them determine which candidates are eligible; otherwise the
-    /// best candidate might never reach a quorum.
-    fn all_quorums(&self) -> impl Iterator<Item = &Quorums> {
-        core::iter::once(&self.quorums).chain(self.peer_quorums.values())
-    }
-
-    /// Returns whether the proposed candidate is a voter in the local or a connected peer's
-    /// configuration. A former configuration is not enough: other servers may not know the
-    /// candidate and would wait forever.
-    pub fn is_candidate_known(&self) -> bool {
-        let leader = self.votes.proposal.leader;
-        !leader.is_valid()
-            || self.quorums.is_current_or_next_voter(leader)
-            || self.peer_quorums.values().any(|quorums| quorums.is_voter(leader))
-    }
-
-    fn is_electable(&self, sid: ServerId) -> bool {
-        self.all_quorums().any(|quorums| quorums.is_electable(sid))
-    }
-
+/// Vote handling.
+impl FastElection {
     /// Processes a notification from `from`, which may be this server.
     pub fn on_notification(
         &mut self,
@@ -195,223 +133,138 @@ impl FastElection {
         ballot: PeerVote,
         out: &mut Output<Effect>,
     ) -> Vec<ElectionEffect> {
-        let mut effects = Vec::new();
+        let mut ctx = VoteContext { bugs, now, effects: Vec::new(), out };
         let was_withheld = self.withholds_vote();
         if let Some(restriction) = &mut self.restriction {
             restriction.on_notification(from, &ballot);
         }
-        let verdict = self.process_vote(bugs, now, from, ballot, &mut effects, out);
-        if was_withheld && !self.withholds_vote() && !effects.contains(&ElectionEffect::SendToAll) {
-            effects.insert(0, ElectionEffect::SendToAll);
-        }
-        out.event(|| Event::NotificationReceived {
-            from,
-            state: ballot.state,
-            vote: ballot.vote,
-            verdict,
-        });
-        effects
-    }
-
-    fn process_vote(
-        &mut self,
-        bugs: &InjectedBugs,
-        now: MonoTime,
-        from: ServerId,
-        ballot: PeerVote,
-        effects: &mut Vec<ElectionEffect>,
-        out: &mut Output<Effect>,
-    ) -> VoteOutcome {
-        let is_voter = |sid: ServerId| self.all_quorums().any(|quorums| quorums.is_voter(sid));
-        let is_settled = matches!(ballot.state, PeerState::Following | PeerState::Leading);
-        // A server that already has a leader may use a configuration that is not known here yet.
-        let is_heard = is_settled && !bugs.has(Bug::UnlistedPeersRejected);
-        if !(is_heard || is_voter(from) && is_voter(ballot.vote.leader)) {
-            return VoteOutcome::NotVoter;
-        }
-        match ballot.state {
+        let outcome = match ballot.state {
+            _ if !self.accepts(bugs, from, &ballot) => VoteOutcome::NotVoter,
             // A ZooKeeper server that has lost its data votes with the zxid -1 (ZOOKEEPER-261).
             PeerState::Looking if ballot.vote.zxid.to_wire() < 0 => VoteOutcome::Ignored,
             PeerState::Looking if self.overstates_own_history(&ballot.vote) => VoteOutcome::Ignored,
-            PeerState::Looking => self.process_looking_vote(bugs, now, from, ballot, effects, out),
+            PeerState::Looking => self.on_looking_vote(&mut ctx, from, ballot.vote),
             PeerState::Following | PeerState::Leading => {
-                if let Some(dropped_by) = &mut self.dropped_by {
-                    dropped_by.insert(from);
-                }
-                self.process_established_vote(bugs, from, ballot, effects)
+                self.on_established_vote(&mut ctx, from, ballot);
+                VoteOutcome::OutOfElection
             }
             PeerState::Observing => VoteOutcome::Ignored,
-        }
-    }
-
-    fn process_looking_vote(
-        &mut self,
-        bugs: &InjectedBugs,
-        now: MonoTime,
-        from: ServerId,
-        ballot: PeerVote,
-        effects: &mut Vec<ElectionEffect>,
-        out: &mut Output<Effect>,
-    ) -> VoteOutcome {
-        let vote = ballot.vote;
-        let was_dropped = self.dropped_by.as_mut().is_some_and(|peers| peers.remove(&from));
-        let verdict = if vote.election_epoch > self.round() {
-            self.join_round(bugs, vote, effects, out);
-            VoteOutcome::JoinedRound
-        } else if vote.election_epoch < self.round() {
-            effects.push(ElectionEffect::SendTo(from));
-            return VoteOutcome::OlderRound;
-        } else {
-            let (order, reason) = self.compare_votes(bugs, &vote, &self.votes.proposal);
-            if order.is_gt() {
-                self.votes.propose(vote, reason, effects, out);
-                VoteOutcome::Adopted(reason)
-            } else {
-                if was_dropped {
-                    effects.push(ElectionEffect::SendTo(from));
-                }
-                VoteOutcome::Kept(reason)
-            }
         };
-        self.votes.received.insert(from, ballot);
-        self.tally(bugs, now, effects, out);
-        verdict
+        let is_sent = ctx.effects.contains(&ElectionEffect::SendToAll);
+        if was_withheld && !self.withholds_vote() && !is_sent {
+            ctx.effects.insert(0, ElectionEffect::SendToAll);
+        }
+        ctx.finish(from, ballot, outcome)
     }
 
-    fn compare_votes(&self, bugs: &InjectedBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
-        inject_vote_order(bugs, a, b, compare(|sid| self.is_electable(sid), a, b))
+    /// Processes the vote of a LOOKING server: adopts it if it is better, and counts it.
+    fn on_looking_vote(
+        &mut self,
+        ctx: &mut VoteContext,
+        from: ServerId,
+        vote: Vote,
+    ) -> VoteOutcome {
+        let was_dropped = self.dropped_by.as_mut().is_some_and(|peers| peers.remove(&from));
+        let (order, reason) = self.compare(ctx.bugs, &vote, &self.votes.proposal);
+        let outcome = if vote.election_epoch < self.round() {
+            ctx.effects.push(ElectionEffect::SendTo(from));
+            return VoteOutcome::OlderRound;
+        } else if vote.election_epoch > self.round() {
+            self.join_round(ctx, vote);
+            VoteOutcome::JoinedRound
+        } else if order.is_gt() {
+            self.votes.propose(ctx, vote, reason);
+            VoteOutcome::Adopted(reason)
+        } else {
+            ctx.effects.extend(was_dropped.then_some(ElectionEffect::SendTo(from)));
+            VoteOutcome::Kept(reason)
+        };
+        self.votes.received.insert(from, PeerVote { state: PeerState::Looking, vote });
+        self.try_end_election(ctx);
+        outcome
+    }
+
+    fn compare(&self, bugs: &InjectedBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
+        inject_vote_order(bugs, a, b, compare_votes(|sid| self.is_electable(sid), a, b))
     }
 
     /// Joins a newer round and discards the old round's votes. `vote` is compared with this
     /// server's *initial* vote, not with the one adopted in the old round.
-    fn join_round(
-        &mut self,
-        bugs: &InjectedBugs,
-        vote: Vote,
-        effects: &mut Vec<ElectionEffect>,
-        out: &mut Output<Effect>,
-    ) {
+    fn join_round(&mut self, ctx: &mut VoteContext, vote: Vote) {
         self.votes.received.clear();
         if let Some(restriction) = &mut self.restriction {
             restriction.on_new_round(vote.election_epoch);
         }
         self.own.election_epoch = vote.election_epoch;
-        let newer = self.compare_votes(bugs, &vote, &self.own).0.is_gt();
-        let best = if newer { vote } else { self.own };
-        self.votes.propose(best, VoteReason::Round, effects, out);
+        let (order, _) = self.compare(ctx.bugs, &vote, &self.own);
+        let best = if order.is_gt() { vote } else { self.own };
+        self.votes.propose(ctx, best, VoteReason::Round);
     }
 
-    /// Counts the votes for the proposal, and ends the election or starts `finalizeWait`.
-    fn tally(
-        &mut self,
-        bugs: &InjectedBugs,
-        now: MonoTime,
-        effects: &mut Vec<ElectionEffect>,
-        out: &mut Output<Effect>,
-    ) {
-        let agree = self.agreeing_voters();
-        if !self.quorums.is_quorum(bugs, agree.iter().copied()) || !self.is_restriction_met() {
-            if self.votes.is_deciding() || bugs.has(Bug::VoteResetsTimer) {
-                self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
+    /// Ends the election once a quorum votes for the proposal and no better vote has arrived for
+    /// `finalizeWait` (ZooKeeper's `termPredicate`). [`FastElection::on_timer`] ends that wait.
+    fn try_end_election(&mut self, ctx: &mut VoteContext) {
+        let voters = self.agreeing_voters();
+        let has_quorum = self.quorums.is_quorum(ctx.bugs, voters.iter().copied());
+        if !has_quorum || !self.is_restriction_met() {
+            // Cancel `finalizeWait`, because the quorum was for an earlier proposal.
+            if self.votes.is_deciding() || ctx.bugs.has(Bug::VoteResetsTimer) {
+                self.votes.wait_for_votes(ctx.now.plus_ms(self.interval_ms));
             }
-            return;
-        }
-        // A peer with a different configuration may know of more voters.
-        let all = agree.len() == self.quorums.voters().len() && self.peer_quorums.is_empty();
-        if all || bugs.has(Bug::NoFinalizeWait) {
+        } else if self.is_unanimous(&voters) || ctx.bugs.has(Bug::NoFinalizeWait) {
             // All voters agree, so no better vote can arrive.
-            effects.push(ElectionEffect::Elected(self.votes.proposal));
-            return;
+            self.votes.elect(ctx, self.votes.proposal);
+        } else {
+            self.votes.finalize(ctx, voters, FINALIZE_WAIT_MS);
         }
-        self.votes.finalize(agree, now.plus_ms(FINALIZE_WAIT_MS), out);
     }
 
-    /// Processes a vote from a server that already leads or follows. This server joins only if a
-    /// quorum agrees and the leader itself confirms, so that stale votes cannot elect a dead
-    /// leader.
-    fn process_established_vote(
-        &mut self,
-        bugs: &InjectedBugs,
-        from: ServerId,
-        ballot: PeerVote,
-        effects: &mut Vec<ElectionEffect>,
-    ) -> VoteOutcome {
-        let vote = ballot.vote;
-        if vote.election_epoch == self.round() {
+    /// Processes the vote of a server that already leads or follows, and joins its leader if the
+    /// votes of this round, or those of all such servers, allow it.
+    fn on_established_vote(&mut self, ctx: &mut VoteContext, from: ServerId, ballot: PeerVote) {
+        if let Some(dropped_by) = &mut self.dropped_by {
+            dropped_by.insert(from);
+        }
+        if ballot.vote.election_epoch == self.round() {
             self.votes.received.insert(from, ballot);
-            if self.is_confirmed(bugs, &self.votes.received, &ballot) {
-                self.votes.join(vote, effects);
-                return VoteOutcome::OutOfElection;
+            if self.can_join(ctx.bugs, &self.votes.received, &ballot) {
+                return self.votes.elect(ctx, ballot.vote);
             }
         }
         self.votes.out_of_election.insert(from, ballot);
-        if self.is_confirmed(bugs, &self.votes.out_of_election, &ballot) {
-            self.votes.join(vote, effects);
+        if self.can_join(ctx.bugs, &self.votes.out_of_election, &ballot) {
+            self.votes.elect(ctx, ballot.vote);
         }
-        VoteOutcome::OutOfElection
     }
 
-    fn is_confirmed(
-        &self,
-        bugs: &InjectedBugs,
-        votes: &SortedMap<ServerId, PeerVote>,
-        claim: &PeerVote,
-    ) -> bool {
+    /// Returns whether a quorum follows the leader in `claim`, and that leader itself confirms it.
+    /// Without the confirmation, stale votes could elect a dead leader.
+    fn can_join(&self, bugs: &InjectedBugs, votes: &PeerVotes, claim: &PeerVote) -> bool {
         // A LOOKING vote, such as this server's own, may come from a log that has lost records.
         let counts_looking = !self.may_lack_commits(&claim.vote);
-        let is_same = |ballot: &PeerVote| {
-            is_same_leader(bugs, ballot, claim)
-                && (counts_looking || ballot.state != PeerState::Looking)
-        };
-        let agree = votes.iter().filter(|(_, ballot)| is_same(ballot)).map(|(sid, _)| *sid);
-        let is_quorum = |of: &Quorums| of.is_active_quorum(bugs, agree.clone());
+        let supporters = votes
+            .iter()
+            .filter(|(_, ballot)| counts_looking || ballot.state != PeerState::Looking)
+            .filter(|(_, ballot)| is_same_leader(bugs, ballot, claim))
+            .map(|(sid, _)| *sid);
         // Unlike ZooKeeper, ignore a proposed configuration here: a server that alone has seen it
-        // could never rejoin. The leader checks its own quorum. A leader with a different
-        // configuration has every committed transaction only if a quorum of the previous
-        // configurations supports it, or if it is itself one of them.
-        let by_its_own = |quorums: &Quorums| {
-            is_quorum(quorums)
-                && match self.requires_support {
-                    true => {
-                        self.previous_quorums.contains(quorums)
-                            || self.previous_quorums.iter().all(is_quorum)
-                    }
-                    false => self.joins_before_revision_3(bugs, &claim.vote, agree.clone()),
-                }
-        };
-        (is_quorum(&self.quorums)
-            || self.peer_quorums.get(&claim.vote.leader).is_some_and(by_its_own))
-            && (self.leader_confirms(votes, &claim.vote) || bugs.has(Bug::NoLeaderCheck))
+        // could never rejoin. The leader checks its own quorum.
+        let quorum_follows = self.quorums.is_active_quorum(bugs, supporters.clone())
+            || self.previous_quorums_allow(bugs, &claim.vote, supporters);
+        quorum_follows && (self.leader_confirms(votes, &claim.vote) || bugs.has(Bug::NoLeaderCheck))
     }
 
-    /// The rule of stored runs for joining a leader with a different configuration. It is unsafe:
-    /// neither a later epoch nor this server's own support shows that the leader has its history.
-    fn joins_before_revision_3(
-        &self,
-        bugs: &InjectedBugs,
-        claim: &Vote,
-        supporters: impl Iterator<Item = ServerId> + Clone,
-    ) -> bool {
-        let with_me = supporters.filter(|sid| *sid != self.me).chain([self.me]);
-        claim.peer_epoch > self.own.peer_epoch
-            || self.previous_quorums.iter().all(|of| of.is_active_quorum(bugs, with_me.clone()))
-    }
-
-    /// Returns whether `leader` has itself reported the LEADING state.
-    pub fn is_led_by(&self, leader: ServerId) -> bool {
-        let leads = |votes: &SortedMap<ServerId, PeerVote>| {
-            votes.get(&leader).is_some_and(|ballot| ballot.state == PeerState::Leading)
-        };
-        leads(&self.votes.received) || leads(&self.votes.out_of_election)
-    }
-
-    fn leader_confirms(&self, votes: &SortedMap<ServerId, PeerVote>, vote: &Vote) -> bool {
+    fn leader_confirms(&self, votes: &PeerVotes, vote: &Vote) -> bool {
         if vote.leader == self.me {
             // Its former followers may not have noticed that this server restarted with less.
             return vote.election_epoch == self.round() && !self.may_lack_commits(&self.own);
         }
-        votes.get(&vote.leader).is_some_and(|ballot| ballot.state == PeerState::Leading)
+        is_leading(votes, vote.leader)
     }
+}
+
+fn is_leading(votes: &PeerVotes, sid: ServerId) -> bool {
+    votes.get(&sid).is_some_and(|ballot| ballot.state == PeerState::Leading)
 }
 
 /// Returns whether two votes choose the same leader. Members of an established ensemble may differ

@@ -2,13 +2,21 @@
 //!
 //! Servers run [`fast`] over the TCP links in [`connections`]. ZooKeeper's two older algorithms are
 //! available in simulations only: [`polling`], and [`auth_fast`] over [`udp_messenger`].
+//!
+//! The election is phase 0 of Zab. Its rules are:
+//!
+//! | Rule | File | Function |
+//! | --- | --- | --- |
+//! | Compare two votes | `vote_order.rs` | `compare_votes` |
+//! | Adopt a better vote, or join a newer round | `fast.rs` | `on_looking_vote` |
+//! | End the election | `fast.rs` | `try_end_election` |
+//! | Join an established leader | `fast.rs` | `on_established_vote`, `can_join` |
 
 pub mod auth_fast;
 mod bugs;
 pub mod connections;
 pub mod fast;
 pub mod polling;
-mod restricted_vote;
 pub mod udp_messenger;
 pub mod vote_order;
 mod votes;

@@ -6,6 +6,29 @@ use crate::trace::VoteReason;
 use crate::types::ServerId;
 use crate::wire::election::Vote;
 
+/// Compares two votes, and returns the order with the field that decides it. The candidate with the
+/// most recent history wins: the higher epoch, then the higher zxid. The server id breaks a tie.
+pub(super) fn compare_votes(
+    is_electable: impl Fn(ServerId) -> bool,
+    a: &Vote,
+    b: &Vote,
+) -> (Ordering, VoteReason) {
+    first_difference(&[
+        // An observer proposes no candidate, and a server with weight 0 cannot lead.
+        (a.leader.is_valid().cmp(&b.leader.is_valid()), VoteReason::Sid),
+        (is_electable(a.leader).cmp(&is_electable(b.leader)), VoteReason::Weight),
+        (a.peer_epoch.cmp(&b.peer_epoch), VoteReason::Epoch),
+        (a.zxid.cmp(&b.zxid), VoteReason::Zxid),
+        (a.leader.cmp(&b.leader), VoteReason::Sid),
+    ])
+}
+
+/// Returns the first comparison of fields whose result is not equal.
+pub(super) fn first_difference(fields: &[(Ordering, VoteReason)]) -> (Ordering, VoteReason) {
+    let first = fields.iter().copied().find(|(order, _)| order.is_ne());
+    first.unwrap_or((Ordering::Equal, VoteReason::Equal))
+}
+
 /// Returns the deciding field if vote `a` beats vote `b`. Votes are ordered by the candidate's
 /// eligibility, then epoch, then zxid, then server id.
 pub fn supersedes(
@@ -13,49 +36,17 @@ pub fn supersedes(
     a: &Vote,
     b: &Vote,
 ) -> Option<VoteReason> {
-    match compare(is_electable, a, b) {
-        (Ordering::Greater, reason) => Some(reason),
-        (Ordering::Less | Ordering::Equal, _) => None,
-    }
-}
-
-/// Compares two votes as [`supersedes`] does, and also returns the deciding field.
-pub(super) fn compare(
-    is_electable: impl Fn(ServerId) -> bool,
-    a: &Vote,
-    b: &Vote,
-) -> (Ordering, VoteReason) {
-    // An observer proposes no candidate, and any real candidate beats that.
-    let named = a.leader.is_valid().cmp(&b.leader.is_valid());
-    if named.is_ne() {
-        return (named, VoteReason::Sid);
-    }
-    let by_weight = is_electable(a.leader).cmp(&is_electable(b.leader));
-    if by_weight.is_ne() {
-        return (by_weight, VoteReason::Weight);
-    }
-    let by_epoch = a.peer_epoch.cmp(&b.peer_epoch);
-    if by_epoch.is_ne() {
-        return (by_epoch, VoteReason::Epoch);
-    }
-    let by_zxid = a.zxid.cmp(&b.zxid);
-    if by_zxid.is_ne() {
-        return (by_zxid, VoteReason::Zxid);
-    }
-    let by_sid = a.leader.cmp(&b.leader);
-    if by_sid.is_ne() { (by_sid, VoteReason::Sid) } else { (by_sid, VoteReason::Equal) }
+    let (order, reason) = compare_votes(is_electable, a, b);
+    order.is_gt().then_some(reason)
 }
 
 /// Compares votes by zxid, then server id, for the older algorithms whose votes have no epoch.
 pub(super) fn compare_without_epoch(a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
     let rank = |vote: &Vote| (vote.leader.is_valid(), vote.zxid, vote.leader);
-    let reason = if a.zxid != b.zxid {
-        VoteReason::Zxid
-    } else if a.leader != b.leader {
-        VoteReason::Sid
-    } else {
-        VoteReason::Equal
-    };
+    let (_, reason) = first_difference(&[
+        (a.zxid.cmp(&b.zxid), VoteReason::Zxid),
+        (a.leader.cmp(&b.leader), VoteReason::Sid),
+    ]);
     (rank(a).cmp(&rank(b)), reason)
 }
 
@@ -92,7 +83,7 @@ mod tests {
     #[test]
     fn older_epoch_can_win_when_epochs_are_ignored() {
         let (longer, newer) = (vote(1, 1, 9), vote(2, 2, 3));
-        assert_eq!(compare(|_| true, &longer, &newer), (Ordering::Less, VoteReason::Epoch));
+        assert_eq!(compare_votes(|_| true, &longer, &newer), (Ordering::Less, VoteReason::Epoch));
         assert_eq!(compare_without_epoch(&longer, &newer), (Ordering::Greater, VoteReason::Zxid));
         assert_eq!(compare_without_epoch(&longer, &longer), (Ordering::Equal, VoteReason::Equal));
     }

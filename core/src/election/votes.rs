@@ -3,9 +3,10 @@
 use alloc::vec::Vec;
 
 use super::{ElectionEffect, PeerVote};
+use crate::injected_bugs::InjectedBugs;
 use crate::process::{Effect, Output};
 use crate::sorted::SortedMap;
-use crate::trace::{Event, VoteReason};
+use crate::trace::{Event, VoteOutcome, VoteReason};
 use crate::types::{MonoTime, ServerId};
 use crate::wire::election::Vote;
 
@@ -28,6 +29,27 @@ pub(super) enum Wait {
     Gathering { until: MonoTime },
     /// A quorum agrees; waiting for a better vote (`finalizeWait`).
     Finalizing { until: MonoTime },
+}
+
+/// The state that the handlers need to process one notification.
+pub(super) struct VoteContext<'a> {
+    pub(super) bugs: &'a InjectedBugs,
+    pub(super) now: MonoTime,
+    pub(super) effects: Vec<ElectionEffect>,
+    pub(super) out: &'a mut Output<Effect>,
+}
+
+impl VoteContext<'_> {
+    /// Traces the outcome of the notification, and returns the effects.
+    pub(super) fn finish(
+        self,
+        from: ServerId,
+        PeerVote { state, vote }: PeerVote,
+        verdict: VoteOutcome,
+    ) -> Vec<ElectionEffect> {
+        self.out.event(|| Event::NotificationReceived { from, state, vote, verdict });
+        self.effects
+    }
 }
 
 impl Votes {
@@ -55,16 +77,10 @@ impl Votes {
     }
 
     /// Changes the proposal and broadcasts it.
-    pub(super) fn propose(
-        &mut self,
-        vote: Vote,
-        reason: VoteReason,
-        effects: &mut Vec<ElectionEffect>,
-        out: &mut Output<Effect>,
-    ) {
+    pub(super) fn propose(&mut self, ctx: &mut VoteContext, vote: Vote, reason: VoteReason) {
         self.proposal = vote;
-        out.event(|| Event::VoteChanged { vote, reason });
-        effects.push(ElectionEffect::SendToAll);
+        ctx.out.event(|| Event::VoteChanged { vote, reason });
+        ctx.effects.push(ElectionEffect::SendToAll);
     }
 
     /// Waits for more votes until `until`.
@@ -72,23 +88,18 @@ impl Votes {
         self.wait = Wait::Gathering { until };
     }
 
-    /// Records that `voters` form a quorum for the proposal, and waits for a better vote until
-    /// `until`.
-    pub(super) fn finalize(
-        &mut self,
-        voters: Vec<ServerId>,
-        until: MonoTime,
-        out: &mut Output<Effect>,
-    ) {
+    /// Records that `voters` form a quorum for the proposal, and waits `ms` for a better vote.
+    pub(super) fn finalize(&mut self, ctx: &mut VoteContext, voters: Vec<ServerId>, ms: u64) {
         if !self.is_deciding() {
             let vote = self.proposal;
-            out.event(|| Event::QuorumReached { vote, voters });
+            ctx.out.event(|| Event::QuorumReached { vote, voters });
         }
-        self.wait = Wait::Finalizing { until };
+        self.wait = Wait::Finalizing { until: ctx.now.plus_ms(ms) };
     }
-    /// Ends the election by adopting the vote of an established ensemble.
-    pub(super) fn join(&mut self, vote: Vote, effects: &mut Vec<ElectionEffect>) {
+
+    /// Ends the election with `vote`.
+    pub(super) fn elect(&mut self, ctx: &mut VoteContext, vote: Vote) {
         self.proposal = vote;
-        effects.push(ElectionEffect::Elected(vote));
+        ctx.effects.push(ElectionEffect::Elected(vote));
     }
 }

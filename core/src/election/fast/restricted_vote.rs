@@ -1,0 +1,89 @@
+//! The restriction on the vote of a server whose recovery discarded complete transactions.
+//!
+//! The server may have acknowledged them, so a quorum that includes it need not contain every
+//! committed transaction. It therefore accepts a candidate that lacks them only if all voters
+//! agree, because then no better history exists. See `docs/develop/decisions/0014-damaged-logs.md`.
+
+use super::FastElection;
+use crate::election::PeerVote;
+use crate::process::{Effect, Output};
+use crate::sorted::SortedMap;
+use crate::storage::mark::HistoryMark;
+use crate::trace::Event;
+use crate::types::{ElectionEpoch, ServerId};
+use crate::wire::election::{PeerState, Vote};
+
+/// The restriction during one election.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct RestrictedVote {
+    /// The end of the history that this server had before recovery.
+    discarded: HistoryMark,
+    /// The servers whose latest notification was LOOKING, and its round.
+    looking: SortedMap<ServerId, ElectionEpoch>,
+    /// The last vote that each server cast while it was LOOKING.
+    cast: SortedMap<ServerId, Vote>,
+}
+
+impl RestrictedVote {
+    /// Records a server's state, whether or not its notification names a candidate.
+    pub(super) fn on_notification(&mut self, from: ServerId, ballot: &PeerVote) {
+        if ballot.state == PeerState::Looking {
+            self.looking.insert(from, ballot.vote.election_epoch);
+            self.cast.insert(from, ballot.vote);
+        } else {
+            self.looking.remove(&from);
+        }
+    }
+
+    /// Forgets the servers that have not entered a new round, because they may have failed.
+    pub(super) fn on_new_round(&mut self, round: ElectionEpoch) {
+        self.looking.retain(|_, seen_in| *seen_in >= round);
+    }
+}
+
+impl FastElection {
+    /// Restricts this server's vote if its history ends before `discarded`.
+    pub(crate) fn restrict_vote(&mut self, discarded: HistoryMark, out: &mut Output<Effect>) {
+        let (looking, cast) = (SortedMap::new(), SortedMap::new());
+        self.restriction = Some(RestrictedVote { discarded, looking, cast });
+        if self.may_lack_commits(&self.own) {
+            out.milestone(Event::VoteWithheld { last: self.own.zxid, discarded: discarded.zxid });
+        }
+    }
+
+    /// Returns the restriction if the candidate's history ends before the discarded transactions.
+    fn restriction_on(&self, vote: &Vote) -> Option<&RestrictedVote> {
+        let history = (vote.peer_epoch, vote.zxid);
+        self.restriction.as_ref().filter(|it| history < (it.discarded.epoch, it.discarded.zxid))
+    }
+
+    /// Returns whether the candidate lacks transactions that this server may have acknowledged.
+    pub(super) fn may_lack_commits(&self, vote: &Vote) -> bool {
+        self.restriction_on(vote).is_some()
+    }
+
+    /// Returns whether the proposal may win. The vote that a server reports as leader or follower
+    /// does not make it unanimous, because that vote may be older than the server's log.
+    pub(super) fn is_restriction_met(&self) -> bool {
+        let proposal = &self.votes.proposal;
+        self.restriction_on(proposal)
+            .is_none_or(|it| self.quorums.voters().all(|sid| it.cast.get(&sid) == Some(proposal)))
+    }
+
+    /// Returns whether this server's notifications must name no candidate instead of its proposal.
+    /// Until all voters take part, the proposal would only make a peer lead with a quorum that this
+    /// server then refuses to join.
+    pub(crate) fn withholds_vote(&self) -> bool {
+        self.restriction_on(&self.votes.proposal).is_some_and(|it| {
+            !self.quorums.voters().all(|sid| sid == self.me || it.looking.contains_key(&sid))
+        })
+    }
+
+    /// Returns whether `vote` credits this server with transactions that its recovery discarded. A
+    /// peer can still hold such a vote from before the restart.
+    pub(super) fn overstates_own_history(&self, vote: &Vote) -> bool {
+        vote.leader == self.me
+            && self.may_lack_commits(&self.own)
+            && (vote.peer_epoch, vote.zxid) > (self.own.peer_epoch, self.own.zxid)
+    }
+}
