@@ -45,7 +45,7 @@ impl DigestAlg {
     pub fn digest(self, bytes: &[u8]) -> Vec<u8> {
         match self.0 {
             Some((_, hash)) => hash(bytes),
-            None => sha1_smol::Sha1::from(bytes).digest().bytes().to_vec(),
+            None => hash::<sha1::Sha1>(bytes),
         }
     }
 

@@ -136,9 +136,8 @@ impl Exchange {
 
 /// Derives a nonce from a secret key and a counter value, which must not be reused.
 pub fn derive_nonce(secret: &[u8; 32], number: u64) -> String {
-    let mut hash = sha1_smol::Sha1::from(secret);
-    hash.update(&number.to_be_bytes());
-    STANDARD.encode(hash.digest().bytes())
+    STANDARD
+        .encode(sha1::Sha1::new_with_prefix(secret).chain_update(number.to_be_bytes()).finalize())
 }
 
 /// Quotes a peer's text for a log message: escaped, and truncated if it is long.

@@ -6,12 +6,13 @@
 use pkcs8::der::Decode;
 use pkcs8::der::asn1::AnyRef;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
-use sha1_smol::{DIGEST_LENGTH, Sha1};
+use sha1::{Digest, Sha1};
 
 use super::{Entries, KeyEntry, WRONG_PASSWORD};
 
 /// The fixed string hashed between the password and the contents in the checksum.
 const WHITENER: &[u8] = b"Mighty Aphrodite";
+const DIGEST_LENGTH: usize = 20;
 const PRIVATE_KEY: usize = 1;
 const TRUSTED_CERTIFICATE: usize = 2;
 
@@ -88,9 +89,7 @@ fn decrypt(stored: &[u8], password: &[u8]) -> Option<PrivateKeyDer<'static>> {
 }
 
 fn sha1(parts: &[&[u8]]) -> [u8; DIGEST_LENGTH] {
-    let mut hash = Sha1::new();
-    parts.iter().for_each(|part| hash.update(part));
-    hash.digest().bytes()
+    parts.iter().fold(Sha1::new(), Digest::chain_update).finalize().into()
 }
 
 #[cfg(test)]
