@@ -56,6 +56,20 @@
 //! | Encode and decode messages | [`wire`], [`txn`], [`types`] |
 //!
 //! Modules that this documentation omits are implementation details.
+//!
+//! # Reading the protocol
+//!
+//! Each main rule is one short function. `election/mod.rs` and `zab/mod.rs` list the other rules.
+//!
+//! | Rule | File | Function |
+//! | --- | --- | --- |
+//! | Compare two votes | `election/vote_order.rs` | `compare_votes` |
+//! | End the election | `election/fast.rs` | `try_end_election` |
+//! | Choose the new epoch | `zab/leader/discovery.rs` | `choose_epoch` |
+//! | Choose DIFF, TRUNC or SNAP | `zab/leader/sync_plan.rs` | `choose_sync` |
+//! | Commit a proposal | `zab/leader/broadcast.rs` | `try_commit` |
+//!
+//! On a first reading, skip `has_bug` and `inject_*`: in a real server they have no effect.
 #![cfg_attr(not(any(test, feature = "ts")), no_std)]
 #![forbid(unsafe_code)]
 

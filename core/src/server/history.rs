@@ -56,6 +56,16 @@ impl History {
         }
     }
 
+    /// Returns the first pending transaction after `zxid`.
+    pub(crate) fn pending_after(&self, zxid: Zxid) -> Option<&LogRecord> {
+        self.pending.get(self.count_through(zxid))
+    }
+
+    /// Returns the pending transaction `zxid`.
+    pub(crate) fn find_pending(&self, zxid: Zxid) -> Option<&LogRecord> {
+        self.pending.get(self.count_through(zxid).checked_sub(1)?).filter(|it| it.zxid() == zxid)
+    }
+
     /// Adds a transaction that was submitted to the log.
     pub fn push(&mut self, record: LogRecord) {
         self.pending.push_back(record);

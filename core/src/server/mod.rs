@@ -230,6 +230,16 @@ impl Context<'_> {
         self.store.replace(state);
     }
 
+    /// Advances a role's last committed zxid to `zxid`.
+    pub(crate) fn advance_commit(&mut self, last_committed: &mut Zxid, zxid: Zxid) {
+        let before = core::mem::replace(last_committed, zxid);
+        self.check_invariant(zxid > before, || {
+            format!("transaction {zxid} was committed out of order, after {before}")
+        });
+        self.event(|| Event::Committed { zxid });
+        self.stats.commits += 1;
+    }
+
     /// Applies committed transactions that are durable locally (ZOOKEEPER-4882). Each sync request
     /// is answered at its position among them, to preserve FIFO client order.
     pub fn apply_through(

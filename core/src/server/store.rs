@@ -189,12 +189,7 @@ impl Store {
 impl Store {
     /// Persists a write after all earlier ones, and returns its sequence number.
     pub fn persist(&mut self, write: Write, out: &mut Output<Effect>) -> WriteSeq {
-        if let Write::SetCurrentEpoch(epoch, _) = &write {
-            let accepted = self.epochs().accepted;
-            self.check_invariant(*epoch <= accepted, || {
-                format!("currentEpoch {epoch} would exceed acceptedEpoch {accepted} if written")
-            });
-        }
+        self.check_write(&write);
         self.disk.persist(write, out)
     }
 
@@ -346,6 +341,37 @@ impl Store {
         if !holds && !self.bugs.has(Bug::NoHaltOnViolation) && self.violation.is_none() {
             self.violation = Some(describe());
         }
+    }
+
+    /// Checks that the epochs never go back, and that a truncation leaves a snapshot to start from.
+    fn check_write(&mut self, write: &Write) {
+        let (Epochs { accepted, current }, oldest) = (self.epochs(), self.oldest_snapshot);
+        match *write {
+            Write::SetAcceptedEpoch(epoch) => self.check_invariant(epoch > accepted, || {
+                format!("acceptedEpoch would not increase from {accepted} to {epoch}")
+            }),
+            Write::SetCurrentEpoch(epoch, _) => {
+                self.check_invariant(epoch <= accepted, || {
+                    format!("currentEpoch {epoch} would exceed acceptedEpoch {accepted} if written")
+                });
+                self.check_invariant(
+                    epoch >= current || self.bugs.has(Bug::OlderEpochAccepted),
+                    || format!("currentEpoch would decrease from {current} to {epoch}"),
+                );
+            }
+            Write::Truncate { after } => self.check_invariant(after >= oldest, || {
+                format!("truncating the log to {after} would pass the oldest snapshot, {oldest}")
+            }),
+            _ => {}
+        }
+    }
+
+    /// Checks that `epoch` is the durable currentEpoch before a message relies on it.
+    pub(crate) fn check_current_epoch(&mut self, epoch: Epoch) {
+        let current = self.epochs().current;
+        self.check_invariant(epoch == current, || {
+            format!("announced epoch {epoch} while the durable currentEpoch is {current}")
+        });
     }
 
     /// Checks that a transaction is durable before it is acknowledged.

@@ -7,9 +7,9 @@ use alloc::vec::Vec;
 
 use super::learners::{LearnerHandler, LearnerState, Learners};
 use crate::config::PeerRole;
-use crate::injected_bugs::Bug;
 use crate::process::Effect;
 use crate::server::Context;
+use crate::server::store::Store;
 use crate::trace::{Event, LearnerRejection};
 use crate::types::{ConnId, Epoch, MonoTime, ServerId, Zxid};
 use crate::wire::quorum::{AckEpoch, LearnerInfo, PacketKind, QuorumPacket};
@@ -45,15 +45,10 @@ impl AdmittedLearner {
 }
 
 impl EpochAck {
-    /// Rejects a learner whose history is more recent than the leader's, because it may contain
-    /// committed transactions that the leader lacks.
-    pub(super) fn check_history(&self, ctx: &Context) -> Result<(), LearnerRejection> {
-        let own = (ctx.store.epochs().current, ctx.store.last_logged());
-        let is_more_recent = self.current.is_some_and(|current| (current, self.last) > own);
-        match is_more_recent && !ctx.has_bug(Bug::NewerHistoryAccepted) {
-            true => Err(LearnerRejection::MoreRecent),
-            false => Ok(()),
-        }
+    /// Returns whether the learner's history is more recent than the one in `store`.
+    pub(super) fn is_ahead_of(&self, store: &Store) -> bool {
+        let own = (store.epochs().current, store.last_logged());
+        self.current.is_some_and(|current| (current, self.last) > own)
     }
 }
 

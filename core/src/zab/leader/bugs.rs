@@ -50,15 +50,28 @@ impl Broadcast {
         self.apply_committed(ctx, learners);
         true
     }
+
+    /// M31: commits only the proposal that was just acknowledged, even if earlier ones are
+    /// outstanding. Returns whether it replaced [`Broadcast::try_commit`].
+    pub(super) fn inject_out_of_order_commit(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+        acked: Zxid,
+    ) -> bool {
+        if !ctx.has_bug(Bug::OutOfOrderCommit) {
+            return false;
+        }
+        let is_open = acked > self.last_committed() && self.transfer.is_none();
+        if is_open && ctx.members.is_quorum(learners.acks_of(acked)) {
+            self.commit(ctx, learners, acked);
+            self.apply_committed(ctx, learners);
+        }
+        true
+    }
 }
 
 impl Context<'_> {
-    /// M31: commits only the proposal that was just acknowledged, even if earlier ones are
-    /// outstanding. Returns whether to skip `proposal`.
-    pub(super) fn inject_out_of_order_commit(&self, proposal: Zxid, acked: Zxid) -> bool {
-        self.has_bug(Bug::OutOfOrderCommit) && proposal != acked
-    }
-
     /// M20: reports `(e,0)` as the last logged zxid before the epoch is established.
     pub(super) fn inject_early_epoch_zxid(&mut self, epoch: Epoch) {
         if self.has_bug(Bug::EarlyEpochZxid) {

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 
 use super::admission::{AdmittedLearner, EpochAck};
 use super::learners::{LearnerState, Learners};
-use crate::config::Ensemble;
+use super::reconfig::version_initial_config;
 use crate::injected_bugs::Bug;
 use crate::server::Context;
 use crate::sorted::{SortedMap, SortedSet};
@@ -65,7 +65,7 @@ impl Discovery {
         }
     }
 
-    /// Counts a learner's ACKEPOCH.
+    /// Counts a learner's ACKEPOCH, its promise to follow no earlier epoch.
     pub(super) fn on_epoch_ack(
         &mut self,
         ctx: &Context,
@@ -76,11 +76,12 @@ impl Discovery {
                 Err(LearnerRejection::ProtocolError)
             }
             Step::AwaitingEpochAcks { promised, .. } => {
-                if promise.current.is_none() {
-                    return Ok(());
+                // The election should have chosen the most recent history. If it did not, the
+                // learner may have committed transactions that this leader lacks.
+                if promise.is_ahead_of(ctx.store) && !ctx.has_bug(Bug::NewerHistoryAccepted) {
+                    return Err(LearnerRejection::MoreRecent);
                 }
-                promise.check_history(ctx)?;
-                if promise.votes {
+                if promise.votes && promise.current.is_some() {
                     promised.insert(promise.sid);
                 }
                 Ok(())
@@ -133,15 +134,14 @@ fn can_announce(ctx: &Context, ticket: WriteSeq) -> bool {
     ctx.store.is_durable(ticket) || ctx.has_bug(Bug::EpochSentBeforeFsync)
 }
 
-/// Chooses the new epoch once a quorum has reported its acceptedEpoch.
+/// Chooses the new epoch once a quorum has reported its acceptedEpoch: one more than the greatest
+/// of them (the paper's NEWEPOCH). Any two quorums intersect, so it exceeds every established one.
 fn choose_epoch(ctx: &mut Context, accepted_epochs: &SortedMap<ServerId, Epoch>) -> Option<Step> {
     if !ctx.members.is_quorum(accepted_epochs.keys().copied()) {
         return None;
     }
-    let greatest = accepted_epochs.values().copied().max().unwrap_or_default();
-    // If epochs are exhausted, no server can lead again: this and every later attempt times out
-    // after initLimit.
-    let epoch = greatest.next()?;
+    // If epochs are exhausted, no server can lead again: every attempt times out after initLimit.
+    let epoch = accepted_epochs.values().max()?.next()?;
     ctx.milestone(Event::EpochProposed { epoch });
     let ticket = ctx.persist(Write::SetAcceptedEpoch(epoch));
     Some(Step::PersistingAcceptedEpoch { epoch, ticket })
@@ -165,12 +165,7 @@ fn persist_current_epoch(ctx: &mut Context, epoch: Epoch) -> Step {
         let last_zxid = Zxid::new(epoch, counter);
         ctx.install_snapshot(Database { last_zxid, ..ctx.store.database().clone() });
     }
-    let current = ctx.members.ensemble().clone();
-    if current.version == 0 && ctx.members.next().is_none() {
-        // Give the initial configuration a version, so that it supersedes that of a server that has
-        // never joined an epoch (ZOOKEEPER-1783).
-        ctx.set_last_seen_config(Ensemble { version: Zxid::new(epoch, 0).0, ..current });
-    }
+    version_initial_config(ctx, epoch);
     let own = ctx.members.ensemble().clone();
     let ticket = ctx.adopt_epoch(epoch, Some(own));
     Step::PersistingCurrentEpoch { epoch, ticket }

@@ -7,10 +7,11 @@
 //! ZOOKEEPER-1413 for synchronization from the log.
 
 use alloc::boxed::Box;
+use alloc::format;
 use alloc::vec::Vec;
 
 use super::learners::{LearnerState, Learners, SyncTarget};
-use super::sync_plan::{SyncRules, plan, prepend_older, snapshot_plan};
+use super::sync_plan::{SyncPlan, SyncRules, choose_sync, prepend_older, snapshot_plan};
 use crate::injected_bugs::{Bug, Safeguard};
 use crate::limits::LOG_DIFF_BYTES_MIN;
 use crate::process::Effect;
@@ -19,7 +20,7 @@ use crate::storage::{LogChunk, LogRequest};
 use crate::trace::{Event, SyncMode};
 use crate::tree::Database;
 use crate::txn::LogRecord;
-use crate::types::{ConnId, Zxid};
+use crate::types::{ConnId, ServerId, Zxid};
 use crate::wire::client::OpCode;
 use crate::zab::packet;
 
@@ -36,7 +37,7 @@ impl Learners {
         let records = committed_records(ctx, target);
         let database = ctx.store.database();
         let first = records.first().map_or(database.last_zxid, LogRecord::zxid);
-        let chosen = plan(peer_last, database.last_zxid, &records, sync_rules(ctx));
+        let chosen = choose_sync(peer_last, database.last_zxid, &records, sync_rules(ctx));
         let percent = u64::from(ctx.config.log_diff_percent);
         let limit = database.tree.data_size() * percent / 100;
         // The zxid `(e,0)` belongs to no transaction, so it is never found in a log.
@@ -110,21 +111,16 @@ impl Learners {
     ) {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
         let (sid, applied) = (handler.sid, ctx.store.database().last_zxid);
-        let mut plan = plan(peer_last, applied, records, sync_rules(ctx));
-        if plan.mode == SyncMode::Trunc
-            && ctx.handover.told_to_cut.insert(sid, peer_last) == Some(peer_last)
+        let mut plan = choose_sync(peer_last, applied, records, sync_rules(ctx));
+        if is_repeated_trunc(ctx, sid, peer_last, plan) || has_overflow(ctx, &records[plan.from..])
         {
-            // The learner reconnected with the same last zxid, so the truncation failed.
-            plan = snapshot_plan(applied, records);
-        }
-        let overflows = |record: &LogRecord| record.zxid().counter() == 0;
-        if records[plan.from..].iter().any(overflows) && ctx.uses(Safeguard::SnapAfterOverflow) {
-            // Only a standalone server logs a zxid with counter 0. ZooKeeper's followers cannot
-            // commit such a proposal.
             plan = snapshot_plan(applied, records);
         }
         let entries = u32::try_from(records.len() - plan.from).unwrap_or(u32::MAX);
-        let (mode, to) = (plan.mode, plan.to);
+        let SyncPlan { mode, to, .. } = plan;
+        ctx.check_invariant(to <= target.committed, || {
+            format!("synchronizing server {sid} to transaction {to}, which is not committed")
+        });
         ctx.milestone(Event::SyncChosen { learner: sid, peer_last, mode, to, entries });
         let sent = self.send_header(ctx, conn, mode, to);
         if mode == SyncMode::Snap {
@@ -214,6 +210,19 @@ pub(super) fn committed_records(ctx: &Context, target: &SyncTarget) -> Vec<LogRe
     ctx.store.history().applied().iter().chain(unapplied).cloned().collect()
 }
 
+/// Records a TRUNC for `sid`, and returns whether the previous one was for the same last zxid,
+/// which means that it failed.
+fn is_repeated_trunc(ctx: &mut Context, sid: ServerId, peer_last: Zxid, plan: SyncPlan) -> bool {
+    plan.mode == SyncMode::Trunc
+        && ctx.handover.told_to_cut.insert(sid, peer_last) == Some(peer_last)
+}
+
+/// Returns whether a zxid has the counter 0, which only a standalone server logs. ZooKeeper's
+/// followers cannot commit such a proposal.
+fn has_overflow(ctx: &Context, records: &[LogRecord]) -> bool {
+    records.iter().any(|it| it.zxid().counter() == 0) && ctx.uses(Safeguard::SnapAfterOverflow)
+}
+
 /// Returns whether `committedLog` has advanced so far since the log was read that there is a gap
 /// between the two.
 fn has_gap(part: &LogChunk, window: &[LogRecord]) -> bool {
@@ -238,6 +247,6 @@ fn database_after_applying(ctx: &Context, records: &[LogRecord]) -> Database {
 fn sync_rules(ctx: &Context) -> SyncRules {
     SyncRules {
         cross_epoch: ctx.config.cross_epoch,
-        by_membership: !ctx.has_bug(Bug::DiffByZxidRange),
+        diff_by_range: ctx.has_bug(Bug::DiffByZxidRange),
     }
 }

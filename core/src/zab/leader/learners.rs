@@ -7,6 +7,7 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::config::PeerRole;
+use crate::injected_bugs::Safeguard;
 use crate::limits::{HANDSHAKE_MESSAGE_MAX, QUORUM_PACKET_MAX};
 use crate::process::Effect;
 use crate::server::Context;
@@ -149,6 +150,89 @@ impl LearnerHandler {
     }
 }
 
+/// ACKs during broadcast.
+impl LearnerHandler {
+    /// Answers the ACK of NEWLEADER with UPTODATE. Returns the zxid of an earlier ACK, which counts
+    /// from now on.
+    pub(super) fn on_new_leader_ack(&mut self, ctx: &mut Context, conn: ConnId) -> Option<Zxid> {
+        if self.is_ready() {
+            return None;
+        }
+        self.progress = LearnerState::Ready;
+        ctx.send(conn, self.sid, &packet::up_to_date());
+        for commit in self.deferred_commits.take().into_iter().flatten() {
+            ctx.send(conn, self.sid, &commit);
+        }
+        // Start the syncLimit timeout now, because the synchronization may have taken longer.
+        if let Some((_, since)) = &mut self.unacked
+            && ctx.config.revision.starts_sync_limit_after_newleader()
+        {
+            *since = ctx.now.mono;
+        }
+        Some(self.last_acked).filter(|acked| *acked != Zxid::ZERO)
+    }
+
+    /// Records the ACK of a proposal, and returns its zxid if it counts. Before the ACK of
+    /// NEWLEADER it does not: until the learner's currentEpoch is durable, an election could still
+    /// discard the transaction.
+    pub(super) fn on_proposal_ack(
+        &mut self,
+        ctx: &Context,
+        zxid: Zxid,
+        epoch: Epoch,
+    ) -> Result<Option<Zxid>, LearnerRejection> {
+        let is_new = zxid > self.last_acked && !self.is_ack_for_earlier_epoch(zxid, epoch);
+        let counts = is_new && self.is_ready();
+        if !counts && !ctx.uses(Safeguard::IrregularAckTolerance) {
+            return Err(LearnerRejection::ProtocolError);
+        }
+        if is_new {
+            self.last_acked = zxid;
+        }
+        Ok(counts.then_some(zxid))
+    }
+
+    /// Restarts the syncLimit timeout for the next proposal, if the awaited one is acknowledged.
+    pub(super) fn restart_ack_timeout(&mut self, now: MonoTime, last_proposed: Zxid) {
+        let acked = self.last_acked;
+        if self.unacked.is_some_and(|(oldest, _)| acked >= oldest) {
+            self.unacked = (acked < last_proposed).then(|| (Zxid(acked.0 + 1), now));
+        }
+    }
+}
+
+/// Forwarding to the learners that were sent NEWLEADER.
+impl Learners {
+    /// Sends a PROPOSAL to the followers.
+    pub(super) fn send_proposal(&mut self, ctx: &mut Context, proposal: &QuorumPacket) {
+        for (conn, handler) in &mut self.handlers {
+            let is_follower = handler.is_forwarded() && handler.receives_proposals();
+            if is_follower && !handler.inject_missed_proposal(ctx) {
+                handler.unacked.get_or_insert((proposal.zxid, ctx.now.mono));
+                handler.send(ctx, *conn, proposal);
+            }
+        }
+    }
+
+    /// Sends `commit` to the followers and `inform` to the observers.
+    pub(super) fn send_commit(
+        &mut self,
+        ctx: &mut Context,
+        commit: &QuorumPacket,
+        inform: &QuorumPacket,
+    ) {
+        for (conn, handler) in &mut self.handlers {
+            if handler.is_forwarded() && !handler.inject_missed_commit(ctx) {
+                let packet = if handler.receives_proposals() { commit } else { inform };
+                match &mut handler.deferred_commits {
+                    Some(deferred) => deferred.push(packet.clone()),
+                    None => _ = handler.send(ctx, *conn, packet),
+                }
+            }
+        }
+    }
+}
+
 /// Connection management.
 impl Learners {
     /// Registers a new learner connection.
@@ -272,8 +356,8 @@ impl Learners {
     }
 
     /// Returns the servers that have acknowledged proposal `zxid`.
-    pub(super) fn acks_of(&self, zxid: Zxid) -> Vec<ServerId> {
-        self.acked.iter().filter(|(_, acked)| **acked >= zxid).map(|(sid, _)| *sid).collect()
+    pub(super) fn acks_of(&self, zxid: Zxid) -> impl Iterator<Item = ServerId> + Clone {
+        self.acked.iter().filter(move |(_, acked)| **acked >= zxid).map(|(sid, _)| *sid)
     }
 
     /// Enlarges `committedLog` while a learner catches up. Otherwise entries could be evicted

@@ -11,6 +11,8 @@ mod catch_up;
 mod discovery;
 mod learner_sync;
 mod learners;
+mod reconfig;
+mod requests;
 mod sync_plan;
 mod synchronization;
 
@@ -129,7 +131,7 @@ impl Leader {
                 self.sync_learner(ctx, conn, packet);
             }
             (Synchronization(phase), Kind::Ack) => phase.on_ack(ctx, learners, conn, packet)?,
-            (Broadcast(phase), Kind::Ack) => phase.on_ack(ctx, learners, conn, packet)?,
+            (Broadcast(phase), Kind::Ack) => phase.on_ack(ctx, learners, conn, packet.zxid)?,
             (Broadcast(phase), Kind::Request) => phase.on_request(ctx, learners, conn, packet)?,
             (Broadcast(phase), Kind::Revalidate) => {
                 phase.on_revalidate(ctx, learners, conn, packet)?;
@@ -353,9 +355,9 @@ impl Leader {
             LeaderPhase::Synchronization(synchronization) => synchronization.until,
             LeaderPhase::Broadcast(broadcast) => {
                 self.learners.ping(ctx, broadcast.last_proposed());
-                let stays = ctx.has_bug(Bug::NoQuorumCheck);
-                let should_check = self.half_ticks.is_multiple_of(2) && !stays;
-                let is_lost = should_check && !self.learners.has_quorum(ctx);
+                let is_lost = self.half_ticks.is_multiple_of(2)
+                    && !self.learners.has_quorum(ctx)
+                    && !ctx.has_bug(Bug::NoQuorumCheck);
                 return if is_lost { Err(RoleExitReason::QuorumLost) } else { Ok(()) };
             }
         };
@@ -364,7 +366,8 @@ impl Leader {
 
     /// Steps down if the active configuration requires a different leader.
     fn step_down_if_replaced(&self, ctx: &mut Context) -> Result<(), RoleExitReason> {
-        self.broadcast().map_or(Ok(()), |broadcast| broadcast.step_down_if_replaced(ctx))
+        let transfer = self.broadcast().and_then(|broadcast| broadcast.transfer);
+        transfer.map_or(Ok(()), |transfer| transfer.step_down_if_applied(ctx))
     }
 }
 
@@ -422,15 +425,15 @@ impl Leader {
             LeaderPhase::Discovery(discovery) => discovery.pending_quorum(me),
             LeaderPhase::Synchronization(synchronization) => Some(synchronization.pending_quorum()),
             LeaderPhase::Broadcast(broadcast) => {
-                let zxid = broadcast.first_uncommitted(store)?;
-                Some((PendingQuorum::Acks { zxid }, self.learners.acks_of(zxid)))
+                let zxid = broadcast.oldest_uncommitted(store)?;
+                Some((PendingQuorum::Acks { zxid }, self.acks_of(zxid)))
             }
         }
     }
 
     /// Returns the servers that have acknowledged proposal `zxid`.
     pub fn acks_of(&self, zxid: Zxid) -> Vec<ServerId> {
-        self.learners.acks_of(zxid)
+        self.learners.acks_of(zxid).collect()
     }
 
     /// Returns a view of each learner.

@@ -5,7 +5,8 @@
 //! within the range but not in `committedLog`, the learner diverged at an epoch boundary. It then
 //! receives SNAP, as in ZooKeeper, or TRUNC to the last common transaction followed by the rest.
 //! Zab guarantees that the learner has that transaction: a transaction of epoch e is logged only
-//! after the initial history of e, which every later leader has.
+//! after the initial history of e, which every later leader has. For the same reason, the log of a
+//! learner that is ahead of the leader contains the leader's last transaction.
 
 use crate::config::CrossEpochSync;
 use crate::trace::SyncMode;
@@ -31,47 +32,37 @@ pub struct SyncPlan {
 pub struct SyncRules {
     /// How to synchronize a learner that diverged within the range of `committedLog`.
     pub cross_epoch: CrossEpochSync,
-    /// Whether DIFF requires the learner's last zxid to be in the leader's history. False only with
-    /// an injected bug.
-    pub by_membership: bool,
+    /// Whether any zxid within that range gets a DIFF. True only with an injected bug.
+    pub diff_by_range: bool,
 }
 
-/// Chooses the plan for a learner whose last logged zxid is `peer`.
+/// Chooses DIFF, TRUNC or SNAP for a learner whose last logged zxid is `peer`.
 ///
 /// `records` is the leader's recent committed history, without gaps. Records after `applied` are
 /// not yet durable on the leader. Committed records are never truncated, applied or not, because
 /// the learner's copy may be part of the quorum that committed them.
-pub fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) -> SyncPlan {
+pub fn choose_sync(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: SyncRules) -> SyncPlan {
     let last = records.last().map_or(applied, LogRecord::zxid);
-    let none = records.len();
-    if peer == QuorumPacket::NO_ZXID {
+    let diff = |from| SyncPlan { mode: SyncMode::Diff, to: last, from };
+    let trunc = |to, from| SyncPlan { mode: SyncMode::Trunc, to, from };
+    // The zxid `(e,0)` is not a log record, and does not reveal which transactions the learner has.
+    let can_truncate = peer.counter() != 0;
+    let can_truncate_diverged = can_truncate && rules.cross_epoch == CrossEpochSync::TruncDiff;
+    match records.binary_search_by_key(&peer, LogRecord::zxid) {
         // The learner has no database, or requests a snapshot.
-        return snapshot_plan(applied, records);
-    }
-    if peer == last {
-        return SyncPlan { mode: SyncMode::Diff, to: last, from: none };
-    }
-    if peer > last && peer.counter() != 0 {
-        // The learner's log must contain `last`, because its later transactions come from an epoch
-        // whose initial history this leader also has. The zxid `(e,0)`, which only ZooKeeper data
-        // can report, is not a log record and cannot be truncated.
-        return SyncPlan { mode: SyncMode::Trunc, to: last, from: none };
-    }
-    match records.binary_search_by(|record| record.zxid().cmp(&peer)) {
-        Ok(at) => SyncPlan { mode: SyncMode::Diff, to: last, from: at + 1 },
-        Err(at) => match at.checked_sub(1).map(|before| records[before].zxid()) {
-            Some(_) if !rules.by_membership => {
-                SyncPlan { mode: SyncMode::Diff, to: last, from: at }
-            }
-            // The zxid `(e,0)` does not reveal which transactions of earlier epochs the learner
-            // has.
-            Some(common)
-                if rules.cross_epoch == CrossEpochSync::TruncDiff && peer.counter() != 0 =>
-            {
-                SyncPlan { mode: SyncMode::Trunc, to: common, from: at }
-            }
-            Some(_) | None => snapshot_plan(applied, records),
-        },
+        _ if peer == QuorumPacket::NO_ZXID => snapshot_plan(applied, records),
+        // The learner is up to date.
+        _ if peer == last => diff(records.len()),
+        // The learner is ahead, with proposals that were never committed.
+        _ if peer > last && can_truncate => trunc(last, records.len()),
+        // The learner is behind, and its last transaction is in `committedLog`.
+        Ok(at) => diff(at + 1),
+        // The learner is too far behind for `committedLog`.
+        Err(0) => snapshot_plan(applied, records),
+        // The learner has diverged after `records[at - 1]`.
+        Err(at) if rules.diff_by_range => diff(at),
+        Err(at) if can_truncate_diverged => trunc(records[at - 1].zxid(), at),
+        Err(_) => snapshot_plan(applied, records),
     }
 }
 
@@ -125,13 +116,13 @@ mod tests {
     }
 
     fn plan(peer: Zxid, applied: Zxid, records: &[LogRecord]) -> SyncPlan {
-        let rules = SyncRules { cross_epoch: CrossEpochSync::Snap, by_membership: true };
-        super::plan(peer, applied, records, rules)
+        let rules = SyncRules { cross_epoch: CrossEpochSync::Snap, diff_by_range: false };
+        choose_sync(peer, applied, records, rules)
     }
 
     fn plan_with_trunc_diff(peer: Zxid, applied: Zxid, records: &[LogRecord]) -> SyncPlan {
-        let rules = SyncRules { cross_epoch: CrossEpochSync::TruncDiff, by_membership: true };
-        super::plan(peer, applied, records, rules)
+        let rules = SyncRules { cross_epoch: CrossEpochSync::TruncDiff, diff_by_range: false };
+        choose_sync(peer, applied, records, rules)
     }
 
     #[test]

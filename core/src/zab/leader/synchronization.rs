@@ -31,6 +31,9 @@ impl Synchronization {
         learners: &mut Learners,
         epoch: Epoch,
     ) -> Synchronization {
+        if !ctx.has_bug(Bug::EpochSentBeforeFsync) {
+            ctx.store.check_current_epoch(epoch);
+        }
         ctx.milestone(Event::CurrentEpochSet { epoch });
         let last = ctx.store.last_logged();
         ctx.milestone(Event::HistoryAdopted { epoch, last });

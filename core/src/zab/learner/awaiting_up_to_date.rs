@@ -54,10 +54,12 @@ impl AwaitingUpToDate {
 
     /// Acknowledges NEWLEADER if the history and currentEpoch are durable.
     pub(super) fn acknowledge(&mut self, ctx: &mut Context, leader: LeaderConnection) {
-        let waits = !ctx.has_bug(Bug::NewLeaderAckBeforeFsync);
-        let is_ready = |ticket: &mut WriteSeq| !waits || ctx.store.is_durable(*ticket);
-        if self.ack_waits_for.take_if(is_ready).is_some() {
+        let is_early = ctx.has_bug(Bug::NewLeaderAckBeforeFsync);
+        if self.ack_waits_for.take_if(|it| ctx.store.is_durable(*it) || is_early).is_some() {
             let epoch = self.epoch;
+            if !is_early && !ctx.has_bug(Bug::EpochAtUpToDate) {
+                ctx.store.check_current_epoch(epoch);
+            }
             ctx.milestone(Event::CurrentEpochSet { epoch });
             leader.send(ctx, &packet::ack(Zxid::new(epoch, 0)));
         }

@@ -4,7 +4,6 @@
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
-use alloc::format;
 
 use super::LeaderConnection;
 use super::txn_update::{AckQueue, Commit, TxnUpdate, log};
@@ -14,7 +13,7 @@ use crate::request::sessions::SessionTracker;
 use crate::request::syncs::PendingSyncs;
 use crate::server::Context;
 use crate::server::members::reconfig_of;
-use crate::trace::{Event, RoleExitReason};
+use crate::trace::RoleExitReason;
 use crate::types::{Epoch, SessionId, Xid, Zxid};
 use crate::wire::client::OpCode;
 
@@ -85,17 +84,11 @@ impl Broadcast {
         role: PeerRole,
         Commit { zxid, designated }: Commit,
     ) -> Result<(), RoleExitReason> {
-        let next = ctx.store.history().count_through(self.committed);
-        let record = ctx.store.pending().get(next).filter(|record| record.zxid() == zxid);
-        let record = record.ok_or(RoleExitReason::ProtocolError)?;
+        let record = ctx.store.history().pending_after(self.committed);
+        let record = record.filter(|it| it.zxid() == zxid).ok_or(RoleExitReason::ProtocolError)?;
         let config = designated.map(|_| reconfig_of(record).ok_or(RoleExitReason::ProtocolError));
         let config = config.transpose()?;
-        let before = core::mem::replace(&mut self.committed, zxid);
-        ctx.check_invariant(zxid > before, || {
-            format!("transaction {zxid} was committed out of order, after {before}")
-        });
-        ctx.event(|| Event::Committed { zxid });
-        ctx.stats.commits += 1;
+        ctx.advance_commit(&mut self.committed, zxid);
         self.apply_committed(ctx);
         if let Some(config) = config
             && ctx.activate(config)

@@ -273,21 +273,7 @@ impl Synchronization {
         if packet.zxid != Zxid::new(epoch, 0) || !is_complete {
             return Err(RoleExitReason::ProtocolError);
         }
-        let config = match parse_config(packet) {
-            Ok(config) => config,
-            // The configuration from NEWLEADER is required, or this server would compute quorums
-            // from a stale one.
-            Err(_) if ctx.config.rules.reconfig => return Err(RoleExitReason::ProtocolError),
-            Err(_) => None,
-        };
-        if let Some(config) = &config {
-            // The server at the leader's address need not be the one that was elected.
-            if ctx.refuses_leader_config(leader.sid, config) {
-                return Err(RoleExitReason::Reconfigured);
-            }
-            // A previously seen configuration that is not in this history will never be activated.
-            ctx.set_last_seen_config(config.clone());
-        }
+        let config = accept_config(ctx, leader, packet)?;
         ctx.inject_epoch_before_history(epoch, config.as_ref());
         if let Some(mut state) = self.incoming.take() {
             if let Some(exact) = roll_forward_fuzzy_snapshot(&state, &self.committed) {
@@ -314,6 +300,30 @@ impl Synchronization {
         awaiting.acknowledge(ctx, leader);
         Ok(awaiting)
     }
+}
+
+/// Checks and records the configuration in NEWLEADER, and returns it.
+fn accept_config(
+    ctx: &mut Context,
+    leader: LeaderConnection,
+    packet: &QuorumPacket,
+) -> Result<Option<Ensemble>, RoleExitReason> {
+    let config = match parse_config(packet) {
+        Ok(config) => config,
+        // The configuration from NEWLEADER is required, or this server would compute quorums
+        // from a stale one.
+        Err(_) if ctx.config.rules.reconfig => return Err(RoleExitReason::ProtocolError),
+        Err(_) => None,
+    };
+    if let Some(config) = &config {
+        // The server at the leader's address need not be the one that was elected.
+        if ctx.refuses_leader_config(leader.sid, config) {
+            return Err(RoleExitReason::Reconfigured);
+        }
+        // A previously seen configuration that is not in this history will never be activated.
+        ctx.set_last_seen_config(config.clone());
+    }
+    Ok(config)
 }
 
 /// Returns the snapshot with the following transactions applied, if their digests show that it is

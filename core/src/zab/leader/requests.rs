@@ -1,0 +1,144 @@
+//! Turns the requests of clients and learners into proposals, and answers those that need none.
+//!
+//! Source: ZooKeeper's `LearnerHandler.run` and `Leader.processSync`.
+
+use alloc::vec::Vec;
+
+use super::PacketError;
+use super::broadcast::Broadcast;
+use super::learners::Learners;
+use crate::injected_bugs::Bug;
+use crate::request::Request;
+use crate::request::reconfig::EnsembleState;
+use crate::server::Context;
+use crate::trace::{Event, LearnerRejection, RoleExitReason};
+use crate::types::{ConnId, ServerId};
+use crate::wire::client::OpCode;
+use crate::wire::quorum::{PingData, QuorumPacket, RevalidateReply, RevalidateRequest};
+use crate::zab::packet;
+
+impl Broadcast {
+    /// Submits a request from a local client, or one forwarded by the learner `from`.
+    ///
+    /// # Errors
+    /// `CounterUsedUp` if the zxid counter would overflow into the epoch.
+    pub(super) fn submit(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+        request: &Request,
+        from: Option<ConnId>,
+    ) -> Result<(), RoleExitReason> {
+        let is_sync = request.op == OpCode::Sync;
+        let proposes = !is_sync || ctx.config.sync_quorum;
+        if proposes && self.pipeline.is_zxid_exhausted() && !ctx.has_bug(Bug::ZxidOverflow) {
+            return Err(RoleExitReason::CounterUsedUp);
+        }
+        if is_sync {
+            let noop_txn = ctx.config.sync_quorum.then(|| self.pipeline.prepare_noop(ctx.now));
+            let after_zxid = self.pipeline.last_proposed();
+            match from {
+                Some(conn) => self.learner_syncs.push_back((after_zxid, conn)),
+                None => self.own_syncs.push(after_zxid, request.session, request.cxid),
+            }
+            if let Some(record) = noop_txn {
+                self.propose(ctx, learners, record);
+            }
+            self.release_syncs(ctx, learners);
+            return Ok(());
+        }
+        let synced: Vec<ServerId> = match request.op {
+            OpCode::Reconfig => learners.connected().chain([ctx.members.me()]).collect(),
+            _ => Vec::new(),
+        };
+        let (current, next) = (ctx.members.ensemble(), ctx.members.next());
+        let members = Some(EnsembleState { current, next, synced: &synced });
+        let applied = ctx.store.database();
+        let record = self.pipeline.prepare(ctx.now, request, applied, members, ctx.out);
+        self.propose(ctx, learners, record);
+        Ok(())
+    }
+
+    /// Answers the sync requests whose preceding proposals are all committed.
+    pub(super) fn release_syncs(&mut self, ctx: &mut Context, learners: &Learners) {
+        let committed = self.last_committed();
+        while let Some((_, conn)) =
+            self.learner_syncs.pop_front_if(|(after_zxid, _)| *after_zxid <= committed)
+        {
+            if let Some(handler) = learners.handlers.get(&conn) {
+                ctx.send(conn, handler.sid, &packet::sync());
+            }
+        }
+        ctx.answer_syncs(&mut self.own_syncs);
+    }
+
+    /// Returns the number of pending sync requests from learners.
+    pub fn pending_syncs(&self) -> usize {
+        self.learner_syncs.len()
+    }
+
+    /// Handles REQUEST, a client request forwarded by a learner.
+    pub(super) fn on_request(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+        conn: ConnId,
+        packet: &QuorumPacket,
+    ) -> Result<(), PacketError> {
+        let learner = learners.get(conn)?;
+        let request = Request::from_packet(packet, learner.sid).filter(|_| learner.is_ready());
+        let mut request = request.ok_or(LearnerRejection::ProtocolError)?;
+        ctx.inject_follower_expiry(&mut request);
+        Ok(self.submit(ctx, learners, &request, Some(conn))?)
+    }
+
+    /// Handles REVALIDATE, which a learner sends when a client reconnects with an existing session.
+    pub(super) fn on_revalidate(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+        conn: ConnId,
+        packet: &QuorumPacket,
+    ) -> Result<(), LearnerRejection> {
+        let request = packet.require_data().and_then(RevalidateRequest::decode);
+        let request = request.map_err(|_| LearnerRejection::ProtocolError)?;
+        let sid = learners.get(conn)?.sid;
+        let valid = self.pipeline.sessions.revalidate(&request, sid, ctx.now.mono);
+        let reply = RevalidateReply { session: request.session, valid };
+        ctx.send(conn, sid, &packet::revalidate_reply(&reply));
+        Ok(())
+    }
+
+    /// Handles a ping reply by touching the sessions that were active since the previous ping.
+    pub(super) fn on_ping(
+        &mut self,
+        ctx: &Context,
+        packet: &QuorumPacket,
+    ) -> Result<(), LearnerRejection> {
+        let ping_data = PingData::decode(packet.data.clone().unwrap_or_default());
+        for (session, timeout_ms) in ping_data.map_err(|_| LearnerRejection::ProtocolError)?.touched
+        {
+            self.pipeline.sessions.touch(session, timeout_ms, ctx.now.mono);
+        }
+        Ok(())
+    }
+
+    /// Closes expired sessions, and deletes empty containers and expired TTL nodes.
+    ///
+    /// # Errors
+    /// `CounterUsedUp` if the zxid counter is exhausted.
+    pub(super) fn expire_sessions_and_nodes(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+    ) -> Result<(), RoleExitReason> {
+        for session in self.pipeline.sessions.expire(ctx.now.mono) {
+            ctx.milestone(Event::SessionExpired { session });
+            self.submit(ctx, learners, &Request::expire_session(session), None)?;
+        }
+        while let Some(request) = self.pipeline.next_reap_request(ctx.now, ctx.store.database()) {
+            self.submit(ctx, learners, &request, None)?;
+        }
+        Ok(())
+    }
+}
