@@ -13,6 +13,8 @@
 mod challenges;
 #[path = "lessons/fault_budget.rs"]
 mod fault_budget;
+#[path = "lessons/injected_bugs.rs"]
+mod injected_bugs;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
