@@ -3,10 +3,8 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
   import { statusForms } from "../../stage/status";
-  import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import { serverName } from "../names";
-  import { getPanel } from "../navigation";
   import Section from "../Section.svelte";
   import { sharedSections } from "../targets";
   import AllLogs from "./AllLogs.svelte";
@@ -15,6 +13,7 @@
   import AllWatches from "./AllWatches.svelte";
   import Ballots from "./Ballots.svelte";
   import ClientDetails from "./ClientDetails.svelte";
+  import DetailsFrame from "./DetailsFrame.svelte";
   import Heading from "./Heading.svelte";
   import MessageDetails from "./MessageDetails.svelte";
   import MessageList from "./MessageList.svelte";
@@ -26,7 +25,6 @@
 
   let { lab }: { lab: LabApi } = $props();
 
-  const panel = getPanel();
   const selection = $derived(lab.selection);
   const site = $derived(
     lab.stepPicture?.faults?.sites?.find(
@@ -56,26 +54,9 @@
       return !lost && [from, to].every((host) => host === selection.a || host === selection.b);
     }) ?? [],
   );
-
-  const selectionKey = $derived(JSON.stringify(selection));
-  $effect.pre(() => {
-    void selectionKey;
-    panel()?.scrollTo({ top: 0 });
-  });
-
-  function showOverview(): void {
-    lab.select(null);
-    panel()?.focus({ preventScroll: true });
-  }
 </script>
 
-<div class="details">
-  {#if selection}
-    <button type="button" class="inspector-link back" onclick={showOverview}>
-      <Icon name="back" size={12} />{overviewTitle}
-    </button>
-  {/if}
-
+<DetailsFrame {lab} back={selection ? overviewTitle : null}>
   {#if server?.paxos}
     <ProcessDetails {lab} {server} paxos={server.paxos} />
   {:else if server}
@@ -147,26 +128,4 @@
       <MessageList {lab} {messages} />
     </Section>
   {/if}
-</div>
-
-<style>
-  .details {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.625rem;
-  }
-
-  /* In a wide panel, only the aligned logs use the whole width. */
-  .details > :global(:not([data-section="logs"])) {
-    max-width: 34rem;
-  }
-
-  .back {
-    display: flex;
-    align-items: center;
-    gap: 0.125rem;
-    margin: -0.75rem 0 -0.625rem -0.1875rem;
-    color: var(--muted);
-    font-size: var(--t-12);
-  }
-</style>
+</DetailsFrame>

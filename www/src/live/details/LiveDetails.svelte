@@ -3,13 +3,12 @@
   import { t } from "../../i18n/t.svelte";
   import AllLogs from "../../inspector/details/AllLogs.svelte";
   import AllVotes from "../../inspector/details/AllVotes.svelte";
+  import DetailsFrame from "../../inspector/details/DetailsFrame.svelte";
   import DetailsTab from "../../inspector/details/DetailsTab.svelte";
   import Heading from "../../inspector/details/Heading.svelte";
   import ServerDetails from "../../inspector/details/ServerDetails.svelte";
-  import { getPanel } from "../../inspector/navigation";
   import Section from "../../inspector/Section.svelte";
   import { statusForms } from "../../stage/status";
-  import Icon from "../../ui/Icon.svelte";
   import type { Live } from "../live.svelte";
   import ClientLists from "./ClientLists.svelte";
   import ProcessFacts from "./ProcessFacts.svelte";
@@ -18,7 +17,6 @@
 
   let { live }: { live: Live } = $props();
 
-  const panel = getPanel();
   const { lab, status, replaying } = $derived(live);
   const { selection, picture } = $derived(lab);
   const sid = $derived(selection?.kind === "server" ? selection.sid : null);
@@ -29,29 +27,12 @@
       ?.session,
   );
   const session = $derived(status?.sessions.items.find(({ id }) => id === sessionId));
-
-  const selectionKey = $derived(JSON.stringify(selection));
-  $effect.pre(() => {
-    void selectionKey;
-    panel()?.scrollTo({ top: 0 });
-  });
-
-  function showOverview(): void {
-    lab.select(null);
-    panel()?.focus({ preventScroll: true });
-  }
 </script>
 
 {#if replaying && selection && selection.kind !== "server" && selection.kind !== "client"}
   <DetailsTab {lab} />
 {:else if status}
-  <div class="details">
-    {#if server || session}
-      <button type="button" class="inspector-link back" onclick={showOverview}>
-        <Icon name="back" size={12} />{t("inspector.ensemble")}
-      </button>
-    {/if}
-
+  <DetailsFrame {lab} back={server || session ? t("inspector.ensemble") : null}>
     {#if server}
       {#if replayedServer}
         <ServerDetails {lab} server={replayedServer} />
@@ -79,23 +60,5 @@
         <AllVotes {lab} />
       </Section>
     {/if}
-  </div>
+  </DetailsFrame>
 {/if}
-
-<style>
-  .details {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.625rem;
-    max-width: 34rem;
-  }
-
-  .back {
-    display: flex;
-    align-items: center;
-    gap: 0.125rem;
-    margin: -0.75rem 0 -0.625rem -0.1875rem;
-    color: var(--muted);
-    font-size: var(--t-12);
-  }
-</style>
