@@ -48,10 +48,12 @@ pub enum Safeguard {
     SnapAfterFailures,
     /// A server logs a peer's protocol error, and delays the next synchronization with that peer.
     Backoff,
+    /// An election recovers the votes that a server dropped while it was leading or following.
+    DroppedVoteRecovery,
 }
 
 impl Safeguard {
-    /// All safeguards.
+    /// The safeguards against faulty peers, which every bug disables before revision 3.
     pub const ALL: &'static [Safeguard] = &[
         Safeguard::TxnSizeLimit,
         Safeguard::OldAckTolerance,
@@ -107,8 +109,8 @@ macro_rules! injected_bugs {
 
 injected_bugs! {
     /// Whether the server halts when an internal invariant fails. Disabled with an injected bug, so
-    /// that the simulator can observe the consequences. Disabling it also disables every
-    /// [`Safeguard`], unless [`crate::endpoint::Endpoint::set_disabled_safeguards`] is called.
+    /// that the simulator can observe the consequences. Disabling it also disables
+    /// [`Safeguard::ALL`], unless [`crate::endpoint::Endpoint::set_disabled_safeguards`] is called.
     checks_itself => NoHaltOnViolation,
 
     // Durability and write ordering.

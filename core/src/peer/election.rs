@@ -18,6 +18,7 @@ use crate::election::fast::FastElection;
 use crate::election::polling::{Candidate, PollingElection};
 use crate::election::udp_messenger::UdpMessenger;
 use crate::election::{Election, ElectionEffect, PeerVote};
+use crate::injected_bugs::Safeguard;
 use crate::limits::NOTIFICATION_QUEUE_LEN;
 use crate::process::{Effect, Output};
 use crate::server::Context;
@@ -296,7 +297,7 @@ impl Peer {
                 if let Some(discarded) = self.discarded.filter(|_| own.leader.is_valid()) {
                     election.restrict_vote(discarded, ctx.out);
                 }
-                election.set_recover_dropped_votes(ctx.config.revision.recovers_dropped_votes());
+                election.set_recover_dropped_votes(recovers_dropped_votes(ctx));
                 Election::Fast(election)
             }
             ElectionAlg::Polling => {
@@ -353,7 +354,7 @@ impl Peer {
                     if is_answered { VoteOutcome::Answered } else { VoteOutcome::Ignored };
                 ctx.event(|| Event::NotificationReceived { from, state, vote, verdict });
                 let is_voter = ctx.members.quorums().is_voter(from);
-                if is_answered && is_voter && ctx.config.revision.recovers_dropped_votes() {
+                if is_answered && is_voter && recovers_dropped_votes(ctx) {
                     self.dropped_round = self.dropped_round.max(vote.election_epoch);
                 }
                 if is_answered && let Some(vote) = *ctx.vote {
@@ -612,4 +613,8 @@ fn peer_counts_local_vote(ctx: &Context, config: &[u8]) -> bool {
 pub(super) fn parse_config(config: &[u8]) -> Option<Ensemble> {
     let config = Ensemble::parse_received(core::str::from_utf8(config).ok()?).ok()?;
     Some(config).filter(|config| !config.servers.is_empty())
+}
+
+fn recovers_dropped_votes(ctx: &Context) -> bool {
+    ctx.config.revision.recovers_dropped_votes() && ctx.uses(Safeguard::DroppedVoteRecovery)
 }

@@ -285,6 +285,7 @@ impl BugSet {
             _ if revision.number() < 3 => Safeguard::ALL,
             Bug::M04 => &[Safeguard::IrregularAckTolerance],
             Bug::M42 => &[Safeguard::TxnSizeLimit],
+            Bug::M48 => &[Safeguard::DroppedVoteRecovery],
             _ => &[],
         };
         self.iter().flat_map(disabled_by).copied()

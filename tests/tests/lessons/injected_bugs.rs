@@ -12,6 +12,7 @@ use zablab_sim::trace::TraceEvent;
 
 /// The event in which each bug's rule first shows. It is added, omitted or changed by the bug.
 const FIRST_EFFECTS: &[(&str, &[&str])] = &[
+    ("ElectionStarted", &["M48"]),
     ("VoteChanged", &["M06", "M07", "M08", "M12", "M53", "M54", "M55"]),
     ("QuorumReached", &["M24", "M30"]),
     ("Elected", &["M22", "M23"]),
@@ -49,7 +50,7 @@ const FIRST_EFFECTS: &[(&str, &[&str])] = &[
 ];
 
 /// The bugs that change no event of their scripts. M25 changes only a file, and M42 has no script.
-const NO_EFFECT: &[&str] = &["M25", "M42", "M48"];
+const NO_EFFECT: &[&str] = &["M25", "M42"];
 
 /// Runs a script at `revision` until it ends or fails, and returns its events.
 fn trace(text: &str, revision: u32) -> Vec<TraceEvent> {

@@ -24,10 +24,11 @@ impl World {
     }
 
     /// Applies a failed sync to a server's disk. The restarted server reads only what reached the
-    /// disk, because the page cache is not simulated.
-    pub(super) fn fail_sync(&mut self, sid: ServerId) {
+    /// disk, because the page cache is not simulated. A failure that a bug ignores loses the whole
+    /// batch, because the invariants treat that batch as never written.
+    pub(super) fn fail_sync(&mut self, sid: ServerId, is_reported: bool) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
-        if self.config.timing.has_extended_faults() {
+        if is_reported && self.config.timing.has_extended_faults() {
             let mask = Prng::new(process_seed(self.config.seed, sid, node.starts)).next_u64();
             node.disk.lose_sectors(mask as u32, 0);
         } else {

@@ -196,7 +196,7 @@ impl World {
             Some(ActiveIo::Writes { first, through, what }) => {
                 let failed = if std::mem::take(&mut node.sync_fails) {
                     running.io.abandon_batch();
-                    self.fail_sync(sid);
+                    self.fail_sync(sid, self.reports_failure(what));
                     Some(Reason::SyncFailed.message(&[]))
                 } else {
                     running.io.finish(&mut node.disk).err().map(|full| full.to_string())
