@@ -116,7 +116,7 @@ test("the keyboard moves through time, injects faults and sends requests", async
     ["}", /^retime/],
     ["h", /^hold/],
     ["h", /^release/],
-    ["d", /^lose/],
+    ["d", /^drop/],
   ] as const) {
     await act(key);
     expect(await lastStep(page), key).toMatch(step);
@@ -265,11 +265,11 @@ test("the mouse adds a client, causes an outage and measures it", async ({ lab }
   await acting(page, async () =>
     drag(page, await centerOf(page.locator(`[data-message="${ack}"]`)), { x: 400, y: 5 }),
   );
-  expect(await lastStep(page)).toMatch(/^lose/);
+  expect(await lastStep(page)).toMatch(/^drop/);
   await button(page, "Undo").click();
   await holds(page, "count(MessageLost) == 0");
   await button(page, "Redo").click();
-  await expect.poll(() => lastStep(page)).toMatch(/^lose/);
+  await expect.poll(() => lastStep(page)).toMatch(/^drop/);
 
   await prepare(page, ...SERVING);
   const [s1, s2, s3] = [
