@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use ts_rs::{Config, TS};
+use zablab_core::config::Revision;
 use zablab_core::paxos::{Ballot, Proposal, Stage};
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, Epochs, MonoTime, ServerId, SessionId, Zxid};
@@ -167,15 +168,18 @@ pub fn types() -> String {
     file.add::<Milestone>();
     file.add::<crate::lab::messages::Exercise>();
     file.add::<ForReader>();
-    file.text + HANDWRITTEN_TYPES + &invariants()
+    file.text + HANDWRITTEN_TYPES + &constants()
 }
 
-/// Generates the `INVARIANTS` constant.
-fn invariants() -> String {
+/// Generates the constants `REVISION` and `INVARIANTS`.
+fn constants() -> String {
+    let revision = Revision::LATEST.number();
     let row = |one: &Invariant| format!("  {one}: {},\n", !one.is_checked_at_end());
     let rows: String = Invariant::ALL.iter().map(row).collect();
     format!(
-        "\n/** All invariants: true if checked after each step, false if only at the end. */\n\
+        "\n/** The protocol revision of the real server. */\n\
+         export const REVISION = {revision};\n\
+         \n/** All invariants: true if checked after each step, false if only at the end. */\n\
          export const INVARIANTS = {{\n{rows}}} as const;\n"
     )
 }

@@ -54,3 +54,13 @@ test("an embed of 3e6f5fc opens at its step", async ({ lab }) => {
   await expectCrashedLeader(page);
   await close();
 });
+
+test("an embed of a scenario shows the same step as at c064ce7c", async ({ lab }) => {
+  const route = "?embed&step=179#/scenario/slow-leader-disk";
+  const { page, close } = await lab.open({ calm: true, route });
+  await waitFor(page, () => window.zablab.lab.cursor.position === 179);
+  const time = await page.evaluate(() => window.zablab.lab.frameAt(179)?.at_us);
+  // Today's run ends after 8 seconds.
+  expect(time).toBeGreaterThan(12_000_000);
+  await close();
+});

@@ -20,6 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use zablab_core::config::Revision;
 use zablab_core::process::Process;
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, SessionId};
@@ -34,11 +35,17 @@ const LINK_LEN_MAX: usize = 2000;
 /// The distance between two backward seeks. Every position is still visited when replaying forward.
 const STRIDE: usize = 50;
 
-fn scripts() -> Vec<PathBuf> {
+/// Returns all scripts and practice templates.
+fn script_files() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons");
     let mut found: Vec<PathBuf> =
         entries(&root).iter().flat_map(|part| entries(part)).flat_map(|it| entries(&it)).collect();
     found.retain(|path| path.extension().is_some_and(|extension| extension == "txt"));
+    found
+}
+
+fn scripts() -> Vec<PathBuf> {
+    let mut found = script_files();
     // A practice template has blanks that the web UI fills in, so the web UI's tests run it.
     found.retain(|path| !path.ends_with("practice.txt"));
     found.sort();
@@ -130,6 +137,16 @@ fn check_rewind(mut played: CompletedRun) -> Result<(), String> {
 }
 
 #[test]
+fn every_script_selects_the_revision_of_the_server() {
+    let wanted = format!("given revision {}", Revision::LATEST.number());
+    for path in script_files() {
+        let text = fs::read_to_string(&path).expect("the script can be read");
+        let found: Vec<&str> = text.lines().filter(|it| it.starts_with("given revision")).collect();
+        assert_eq!(found, [&wanted], "{}", path.display());
+    }
+}
+
+#[test]
 fn documented_example_script_passes() {
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/develop/formats.md");
     let docs = fs::read_to_string(docs).expect("formats.md is readable");
@@ -159,10 +176,10 @@ fn every_scenario_passes_and_can_be_rewound_and_shared() {
     assert!(std::env::var_os("LESSON").is_some() || !syncs.contains(&0), "{syncs:?}");
 }
 
-/// Returns the script without its `given bug` and `expect-broken` lines, or `None` if it has no
-/// bug.
+/// Returns the script without its bugs and expected violations, or `None` if it has no bug.
 fn without_bugs(text: &str) -> Option<String> {
-    let is_bug = |line: &&str| line.starts_with("given bug ") || line.starts_with("expect-broken ");
+    let prefixes = ["given bug ", "expect-broken ", "expect-violation "];
+    let is_bug = |line: &&str| prefixes.iter().any(|prefix| line.starts_with(prefix));
     let has_bug = text.lines().any(|line| line.starts_with("given bug "));
     let kept = text.lines().filter(|line| !is_bug(line)).collect::<Vec<_>>();
     has_bug.then(|| kept.join("\n") + "\n")

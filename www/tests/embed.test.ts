@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 
 import { parseCommand } from "../src/embed/messages";
 import { parseOptions } from "../src/embed/options";
+import { releasedAddress } from "../src/embed/released-runs";
 
 test("parses all parameters", () => {
   expect(
@@ -64,4 +65,12 @@ test.each([
   [{ do: "setTheme" }, "setTheme: theme"],
 ])("rejects %j", (message, why) => {
   expect(parseCommand({ zablab: 1, ...message })).toContain(why);
+});
+
+test("a scenario or bug whose steps have changed maps to its released run", () => {
+  const link = releasedAddress("#/scenario/bug-trunc-without-fsync/crash");
+  expect(link).toMatch(/^#\/lab\/z1\./);
+  expect(releasedAddress("#/bug/m47")).toBe(link);
+  for (const same of ["#/scenario/stale-read", "#/bug/M02", "#/bug/unknown"])
+    expect(releasedAddress(same)).toBe(same);
 });

@@ -7,6 +7,7 @@ import {
   paxosScript,
   supportsPreset,
 } from "../src/model/paxos-presets";
+import { SCRIPT_HEADER } from "../src/model/presets";
 import { familyOf, proposalOf } from "../src/pieces/datagrams";
 
 describe("Paxos messages", () => {
@@ -49,7 +50,7 @@ describe("a new Paxos run", () => {
   it("is written as a script", () => {
     expect(paxosScript(PAXOS_DEFAULT)).toBe(
       [
-        "zablab script 1",
+        SCRIPT_HEADER,
         "given paxos acceptors 3",
         "given paxos proposers 2",
         "given paxos learners 1",

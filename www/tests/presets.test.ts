@@ -1,13 +1,17 @@
 import { beforeAll, expect, test } from "vitest";
 
-import { EXAMPLE_NAMES } from "../src/app/examples";
+import { EXAMPLE_NAMES, EXAMPLES } from "../src/app/examples";
 import { Launcher } from "../src/app/launcher.svelte";
+import { REVISION } from "../src/core/types";
+import { TEMPLATES } from "../src/editor/templates";
+import { bugSetup } from "../src/model/bugs";
 import { Lab } from "../src/model/lab.svelte";
 import {
   actionsOf,
   DEFAULT,
   ELECTIONS,
   ensembleSetup,
+  SCRIPT_HEADER,
   scriptOf,
   SERVERS_MAX,
 } from "../src/model/presets";
@@ -23,11 +27,23 @@ function newLab(): { lab: Lab; launcher: Launcher } {
 
 test("the options become a script", () => {
   expect(scriptOf({ ...DEFAULT, servers: 5, observer: true, clients: 2 })).toBe(
-    "zablab script 1\ngiven servers 5\ngiven observers 5\ngiven seed 1\ngiven delay 10ms\ngiven sync-time 1ms\ngiven clients c1 c2\n",
+    `${SCRIPT_HEADER}\ngiven servers 5\ngiven observers 5\ngiven seed 1\ngiven delay 10ms\ngiven sync-time 1ms\ngiven clients c1 c2\n`,
   );
   expect(scriptOf({ ...DEFAULT, reconfig: true, election: 0, clients: 0 })).toBe(
-    "zablab script 1\ngiven servers 3\ngiven election-alg 0\ngiven reconfig on\ngiven skip-acl on\ngiven seed 1\ngiven delay 10ms\ngiven sync-time 1ms\n",
+    `${SCRIPT_HEADER}\ngiven servers 3\ngiven election-alg 0\ngiven reconfig on\ngiven skip-acl on\ngiven seed 1\ngiven delay 10ms\ngiven sync-time 1ms\n`,
   );
+});
+
+// A Rust test checks that `REVISION` is the server's.
+test("every new run uses the revision of the server, and its link records it", async () => {
+  const { lab } = newLab();
+  const setups = [ensembleSetup(), bugSetup("M01"), ...Object.values(EXAMPLES), ...TEMPLATES];
+  for (const { script } of setups) {
+    expect(await lab.openPlayed(script)).toBe(true);
+    const link = await lab.exportAs("zlab");
+    expect(await lab.openLink(link?.text ?? "")).toBe(true);
+    expect((await lab.exportAs("script"))?.text).toContain(`\ngiven revision ${REVISION}\n`);
+  }
 });
 
 test("the preset decides which servers start, and each client tries all servers", () => {

@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitCode, Stdio};
 use std::time::{Duration, Instant};
 
+use zablab_core::config::Revision;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Request, RequestEnvelope, Source};
 
@@ -69,8 +70,9 @@ fn compare(binary: &Path) -> Result<bool> {
 
 /// Returns the length of the timeline's outage band for a fault that directly follows a write.
 fn simulated_outage_ms(tick_ms: u32, action: &str) -> Result<f64> {
+    let revision = Revision::LATEST.number();
     let script = format!(
-        "zablab script 1\ngiven revision 2\ngiven tick {tick_ms}ms\n\
+        "zablab script 1\ngiven revision {revision}\ngiven tick {tick_ms}ms\n\
          given init-limit {INIT_LIMIT}\ngiven sync-limit {SYNC_LIMIT}\nstart all\n\
          run until leads(3) and all(s in all: serving(s)) within 10s\nc: connect 1\nrun for 1s\n\
          c: create /a\nrun until successes(c) == 1 within 1s\n{action}\nrun for 30s\n"

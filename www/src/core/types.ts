@@ -2105,6 +2105,9 @@ export type Answer =
   | ({ v: 1; id: number; ok: true } & Done)
   | { v: 1; id: number | null; ok: false; error: Problem };
 
+/** The protocol revision of the real server. */
+export const REVISION = 3;
+
 /** All invariants: true if checked after each step, false if only at the end. */
 export const INVARIANTS = {
   Z1: true,

@@ -5,13 +5,13 @@
   import { captionOf, readingTime } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
   import { Lab } from "../model/lab.svelte";
+  import { SCRIPT_HEADER } from "../model/presets";
   import Icon from "../ui/Icon.svelte";
   import Stage from "../stage/Stage.svelte";
 
   let { reduced }: { reduced: boolean } = $props();
 
-  const SCRIPT =
-    "zablab script 1\ngiven servers 3\nstart all\nrun until all(s in all: serving(s)) within 5s\n";
+  const SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\nstart all\nrun until all(s in all: serving(s)) within 5s\n`;
   const lab = new Lab();
   lab.setReading(readingTime);
   lab.setQuestion((next) => next > lab.preparedSteps);

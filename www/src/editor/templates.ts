@@ -1,11 +1,11 @@
 // The scripts that a new scenario can start from.
 import { PAXOS_PRESETS, type PaxosPreset, paxosSetup } from "../model/paxos-presets";
+import { SCRIPT_HEADER } from "../model/presets";
 
-export const NEW_SCRIPT = "zablab script 1\ngiven servers 3\n\nstart all\nc1: connect 1,2,3\n";
-export const ESTABLISHED_SCRIPT =
-  "zablab script 1\ngiven servers 3\ngiven established\n\nc1: connect 1,2,3\n";
+export const NEW_SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\n\nstart all\nc1: connect 1,2,3\n`;
+export const ESTABLISHED_SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\ngiven established\n\nc1: connect 1,2,3\n`;
 
-const SITES_SCRIPT = `zablab script 1
+const SITES_SCRIPT = `${SCRIPT_HEADER}
 given servers 5
 given site dc1: 1,2
 given site dc2: 3,4

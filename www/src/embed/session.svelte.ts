@@ -88,6 +88,8 @@ export class EmbedSession {
     const { lab } = this;
     await this.lesson?.lesson.close();
     this.lesson = null;
+    if (step !== null && address !== null && /^#\/(scenario|bug)\//.test(address))
+      address = (await import("./released-runs")).releasedAddress(address);
     if (address?.startsWith("#/lesson/")) {
       const lesson = await (await import("../lesson")).openLesson(lab, address);
       await lesson?.ready;

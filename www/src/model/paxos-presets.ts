@@ -1,5 +1,5 @@
 // Turns the options of a new Paxos run into a script. The grammar is in docs/develop/formats.md.
-import type { RunSetup } from "./presets";
+import { type RunSetup, SCRIPT_HEADER } from "./presets";
 
 export const PAXOS_PRESETS = ["one", "two", "partitioned", "quiet"] as const;
 export type PaxosPreset = (typeof PAXOS_PRESETS)[number];
@@ -40,7 +40,7 @@ export const supportsPreset = (
 
 export const paxosScript = (options: PaxosOptions): string =>
   [
-    "zablab script 1",
+    SCRIPT_HEADER,
     ...(options.peers
       ? [`given paxos peers ${options.acceptors}`]
       : [

@@ -1,4 +1,8 @@
 // Turns the options of a new ensemble into a script. The grammar is in docs/develop/formats.md.
+import { REVISION } from "../core/types";
+
+/** The first lines of every new script. Without its revision, a script runs the first protocol. */
+export const SCRIPT_HEADER = `zablab script 1\ngiven revision ${REVISION}`;
 
 /** Which servers start: all, all but the last, or none. */
 export type Preset = "together" | "late" | "down";
@@ -44,7 +48,7 @@ function clientNames(count: number): string[] {
 
 export function scriptOf(options: EnsembleOptions): string {
   return [
-    "zablab script 1",
+    SCRIPT_HEADER,
     `given servers ${options.servers}`,
     ...(options.observer && options.servers > 1 ? [`given observers ${options.servers}`] : []),
     ...(options.election === DEFAULT.election ? [] : [`given election-alg ${options.election}`]),

@@ -12,8 +12,11 @@ import { Decoration, type EditorView, keymap, MatchDecorator, ViewPlugin } from 
 
 import type { ScriptWord, ScriptWordKind } from "../../core/types";
 
-/** A comment, a string, a path or a word. */
-const TOKEN = /[#＃].*|"(?:\\.|[^"\\])*"?|“[^”]*”?|\/[^\s",;(){}#]*|[A-Za-z][\w-]*/g;
+/** The header and the revision, which are dimmed like comments because nobody needs to edit them. */
+const PREAMBLE = /^(zablab script|given revision) \d+/;
+/** A comment, a line of the preamble, a string, a path or a word. */
+const TOKEN =
+  /[#＃].*|^(?:zablab script|given revision) \d+|"(?:\\.|[^"\\])*"?|“[^”]*”?|\/[^\s",;(){}#]*|[A-Za-z][\w-]*/g;
 const HIGHLIGHTED: readonly ScriptWordKind[] = ["command", "operation", "keyword"];
 const PREDICATE = /\b(expect|until|goal|predict|fail|advise)\s/;
 
@@ -28,12 +31,12 @@ function kindsAfter(before: string): ScriptWordKind[] {
 export function highlighting(words: readonly ScriptWord[]): Extension {
   const known = new Set(words.map(({ kind, text }) => `${kind} ${text}`));
   const classOf = ({ 0: token, index, input }: RegExpExecArray): string | null => {
-    if (/^[#＃]/.test(token)) return "comment";
+    if (/^[#＃]/.test(token) || PREAMBLE.test(token)) return "comment";
     if (/^["“/]/.test(token)) return "string";
     const isKeyword = kindsAfter(input.slice(0, index)).some(
       (kind) => HIGHLIGHTED.includes(kind) && known.has(`${kind} ${token}`),
     );
-    return isKeyword || input.startsWith("zablab script") ? "keyword" : null;
+    return isKeyword ? "keyword" : null;
   };
   const matcher = new MatchDecorator({
     regexp: TOKEN,
