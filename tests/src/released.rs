@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use zablab_sim::formats::zlab;
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{Done, Request, Source, View};
+use zablab_sim::lab::messages::{Done, ExportFormat, Request, RequestEnvelope, Source, View};
 use zablab_sim::script;
 
 /// Returns the directory with the files of the release at `commit`.
@@ -73,4 +73,21 @@ fn runs_keep_their_trace_hashes() {
     for run in [zlab::decode(&read("slow-learner.zlab")), zlab::from_link(link.trim())] {
         assert!(script::open(&run.expect("run decodes")).expect("run opens").same);
     }
+}
+
+#[test]
+fn worker_responses_keep_the_legacy_keywords_unless_asked() {
+    let respond = |mut lab: Lab| {
+        let script = "given servers 3\ngiven scheduler random\npartition 1 from 2,3\n";
+        let requests = [
+            Request::Open(Source::Played(script.into())),
+            Request::Frames { branch: 0, from: 0, to: 2 },
+            Request::Export { r#as: ExportFormat::Schedule },
+        ];
+        requests.map(|ask| lab.respond(RequestEnvelope { id: 1, ask }).encode()).concat()
+    };
+    let (legacy, current) = (respond(Lab::new()), respond(Lab::with_current_keywords()));
+    assert!(current.contains("partition 1 from 2,3") && current.contains("scheduler random"));
+    let converted = current.replace("\"partition ", "\"cut ").replace("scheduler r", "chooser r");
+    assert_eq!(legacy, converted);
 }

@@ -34,6 +34,15 @@ impl Core {
         Core::default()
     }
 
+    /// Creates a simulator whose responses have today's script keywords instead of the legacy ones.
+    #[wasm_bindgen(js_name = withCurrentKeywords)]
+    pub fn with_current_keywords() -> Core {
+        std::panic::set_hook(Box::new(record_panic));
+        Core {
+            lab: Lab::with_current_keywords(),
+        }
+    }
+
     /// Executes `request` and returns the response as a JavaScript object.
     ///
     /// # Errors

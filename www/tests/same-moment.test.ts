@@ -30,7 +30,7 @@ const MOMENTS = 10;
 
 /** A lab with its own simulator. */
 class Page {
-  readonly core = new Core();
+  readonly core = Core.withCurrentKeywords();
   readonly lab = new Lab(realPort(this.core));
 
   constructor(heartbeats: boolean) {

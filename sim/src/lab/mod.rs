@@ -9,6 +9,7 @@ mod exercise;
 mod export;
 pub mod frames;
 mod interactive_run;
+mod legacy_responses;
 mod lesson_answers;
 mod live;
 pub mod messages;
@@ -43,6 +44,8 @@ pub struct Lab {
     hidden_exercise: Option<String>,
     /// The source of the first branch, if the run is a recording of real servers.
     feed: Option<Feed>,
+    /// Whether [`Lab::respond`] keeps today's script keywords.
+    has_current_keywords: bool,
 }
 
 /// The frames and the request-specific payload that a request produced.
@@ -64,9 +67,19 @@ impl Lab {
         Lab::default()
     }
 
+    /// Creates a lab whose responses have today's script keywords instead of the legacy ones.
+    pub fn with_current_keywords() -> Lab {
+        Lab { has_current_keywords: true, ..Lab::default() }
+    }
+
     /// Executes a request and returns the response with the request's id.
     pub fn respond(&mut self, request: RequestEnvelope) -> Response {
-        Response { id: Some(request.id), result: self.handle(request.ask) }
+        let is_schedule = request.ask == Request::Export { r#as: ExportFormat::Schedule };
+        let mut result = self.handle(request.ask);
+        if let (Ok(done), false) = (&mut result, self.has_current_keywords) {
+            legacy_responses::convert(done, is_schedule);
+        }
+        Response { id: Some(request.id), result }
     }
 
     /// Executes a request.
@@ -115,7 +128,7 @@ impl Lab {
     fn open_recording(&mut self, data: &str) -> Result<Done, Problem> {
         let (mut feed, mut run) = (Feed::default(), None);
         let frames = Vec::from_iter(feed.push(&mut run, data, false)?);
-        *self = Lab { run, hidden_exercise: None, feed: Some(feed) };
+        (self.run, self.hidden_exercise, self.feed) = (run, None, Some(feed));
         Ok(self.finish(Output { frames, more: Payload::Nothing }))
     }
 

@@ -41,7 +41,7 @@ const core = fetchModule()
   .then(({ memory }) => {
     // Exposed for memory benchmarks.
     Object.assign(self, { memory });
-    const instance = new Core();
+    const instance = Core.withCurrentKeywords();
     post({ is: "ready" });
     return instance;
   });

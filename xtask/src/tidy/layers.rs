@@ -34,7 +34,7 @@ const LAYERS: [(&str, &str); 3] = [
 
 /// The simulator's modules that may import `legacy`, because they read stored scripts and runs.
 const READERS_OF_OLD_FORMATS: &str = "legacy formats script::{parsing,execution::{events,runner}} \
-    script::syntax::{fault_budget,vocabulary} fuzz::coverage lab::editor::document";
+    script::syntax::{fault_budget,vocabulary} fuzz::coverage lab::{editor::document,legacy_responses}";
 
 /// Returns a problem for each import from a higher layer, and for each unlisted module.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
