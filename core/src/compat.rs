@@ -62,8 +62,11 @@ use bytes::Bytes;
 /// Defines the module `$name` with the old names of items of the module `$home`, which re-exports
 /// it. Each line is `KIND old = new;`. Enums, tuple structs, generic types, functions and constants
 /// are re-exported, and Rust does not warn about the use of a deprecated re-export.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! aliases {
     ($name:ident for $($home:ident)::+: $($kind:tt $old:ident = $new:ident;)*) => {
+        #[allow(deprecated)]
         pub(crate) mod $name {
             use $($home)::+ as home;
             $(aliases!($kind $name $old $new);)*
@@ -90,6 +93,8 @@ macro_rules! aliases {
 
 /// Defines methods that forward to their new names. Each line is `new = fn old(..) -> ..;`, with
 /// generic parameters in square brackets.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! methods {
     ($(
         $new:ident = $([$qualifier:tt])? fn $old:ident $([$($generics:tt)*])?

@@ -33,51 +33,7 @@ use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::paxos::PaxosRules;
 use zablab_core::storage::{FileId, FileOp};
 use zablab_core::types::{ConnId, MonoTime, ServerId, Zxid};
-
-/// Defines the module `$name` with the old names of items of the module `$home`, which re-exports
-/// it. Each line is `KIND old = new;`. Enums, tuple structs, generic types, functions and constants
-/// are re-exported, and Rust does not warn about the use of a deprecated re-export.
-macro_rules! aliases {
-    ($name:ident for $($home:ident)::+: $($kind:tt $old:ident = $new:ident;)*) => {
-        #[allow(deprecated)]
-        pub(crate) mod $name {
-            use $($home)::+ as home;
-            $(aliases!($kind $name $old $new);)*
-        }
-    };
-    (use $name:ident $old:ident $new:ident) => {
-        #[deprecated = concat!("renamed to `", stringify!($new), "`")]
-        #[doc(hidden)]
-        pub use home::$new as $old;
-    };
-    (type $name:ident $old:ident $new:ident) => {
-        #[deprecated = concat!("renamed to `", stringify!($new), "`")]
-        #[doc(hidden)]
-        pub type $old = home::$new;
-    };
-    (mod $name:ident $old:ident $new:ident) => {
-        #[deprecated = concat!("renamed to `", stringify!($new), "`")]
-        #[doc(hidden)]
-        pub mod $old {
-            pub use super::home::$new::*;
-        }
-    };
-}
-
-/// Defines methods that forward to their new names. Each line is `new = fn old(..) -> ..;`, with
-/// generic parameters in square brackets.
-macro_rules! methods {
-    ($(
-        $new:ident = $([$qualifier:tt])? fn $old:ident $([$($generics:tt)*])?
-        ($($arg:ident: $ty:ty),*) $(-> $result:ty)?;
-    )*) => {$(
-        #[deprecated = concat!("renamed to `", stringify!($new), "`")]
-        #[doc(hidden)]
-        pub $($qualifier)? fn $old $(<$($generics)*>)? ($($arg: $ty),*) $(-> $result)? {
-            Self::$new($($arg),*)
-        }
-    )*};
-}
+use zablab_core::{aliases, methods};
 
 aliases! {
     root for crate:

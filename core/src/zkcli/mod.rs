@@ -14,6 +14,7 @@ mod quota;
 mod read;
 mod reconfig;
 mod spec;
+pub mod transcript;
 mod watch;
 mod words;
 mod write;

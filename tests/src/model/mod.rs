@@ -178,12 +178,6 @@ impl Model {
             .any(|pair| pair[0].0 == pair[1].0 && mode(&pair[0].1) != mode(&pair[1].1))
     }
 
-    /// Returns true if the client owns an ephemeral znode.
-    pub fn has_ephemeral(&self, client: ClientId) -> bool {
-        let session = Some(self.clients[&client].session);
-        self.nodes.values().any(|node| node.session == session)
-    }
-
     /// Returns true if the client may read the znode or the znode does not exist.
     pub fn is_readable(&self, client: ClientId, path: &str) -> bool {
         self.check(client, path, access::READ) != Err(ErrorCode::NoAuth)

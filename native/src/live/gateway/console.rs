@@ -11,10 +11,10 @@ use zablab_core::client::{CallError, WatchView};
 use zablab_core::types::Path;
 use zablab_core::wire::client::{EventType, Request, Response, WatcherType};
 use zablab_core::zkcli::output::CommandOutput;
+use zablab_core::zkcli::transcript::{ConsoleHint, Transcript};
 use zablab_core::zkcli::{self, Builtin, Candidates, CliError, CliSession, Command, History, Root};
 
 use super::page::Page;
-use super::transcript::Hint;
 use super::tree;
 use crate::live::api::ApiError;
 use crate::shell::connection::{Caller, Connection};
@@ -135,7 +135,7 @@ async fn execute(
         Builtin::Connect(None) => page.reconnect().await,
         Builtin::Close | Builtin::Quit => {
             connection.close().await;
-            page.update(|state| state.transcript.hint(Hint::SessionEnded));
+            page.update(|state| state.transcript.hint(ConsoleHint::SessionEnded));
         }
         Builtin::PrintWatches(Some(enabled)) => {
             page.update(|state| state.prints_watches = *enabled);

@@ -13,8 +13,9 @@ use zablab_core::config::HostPort;
 use zablab_core::types::{Path, SessionId};
 use zablab_core::wire::client::EventType;
 use zablab_core::zkcli::output::{format_event, format_prompt, format_watch_event, state_name};
+use zablab_core::zkcli::transcript::Transcript;
 
-use super::transcript::{Hint, Transcript};
+use super::transcript::PendingOutput;
 use crate::shell::connection::{Caller, Connection, Notification, SessionOptions};
 
 /// Short enough to leave a paused server within 10 s, and long enough to keep pings rare.
@@ -53,7 +54,7 @@ pub struct State {
     /// The reads of the tree browser that are out of date.
     pub changes: Changes,
     /// The console output that the page has not acknowledged.
-    pub transcript: Transcript,
+    pub transcript: PendingOutput,
     /// The command lines that have not started.
     pub queue: VecDeque<String>,
     /// Whether a command is running.
@@ -96,7 +97,7 @@ impl Page {
             session: None,
             server: None,
             changes: Changes::default(),
-            transcript: Transcript::default(),
+            transcript: PendingOutput::default(),
             queue: VecDeque::new(),
             is_busy: false,
             next_number: 0,
@@ -164,7 +165,7 @@ impl Page {
                 () = sleep_until(wake_at) => {}
                 () = self.wait_for(|state| !state.is_open) => {}
                 () = self.wait_for(has_ended) => {
-                    self.update(|state| state.transcript.hint(Hint::SessionReplaced));
+                    self.update(|state| state.transcript.session_replaced());
                     self.replace_session();
                 }
             }

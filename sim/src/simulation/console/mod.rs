@@ -16,15 +16,18 @@ use zablab_core::client::{CallError, CallId, Chroot, Session, SessionState};
 use zablab_core::types::{MonoTime, Path, ServerId, Zxid};
 use zablab_core::wire::client::{EventType, Response, WatcherType};
 use zablab_core::zkcli::output::{format_event, format_prompt, format_watch_event, state_name};
+use zablab_core::zkcli::transcript::Transcript;
 use zablab_core::zkcli::{Builtin, CliError, Command, History};
 
 use self::address::Target;
 use self::execution::{Execution, Progress};
-use self::transcript::Transcript;
+use self::transcript::Entries;
 use crate::op::ClientOp;
 
 pub use self::execution::COMMAND_REQUESTS_MAX;
-pub use self::transcript::{ConsoleEntry, ConsoleEntryKind, ConsoleHint, OUTPUT_LEN_MAX};
+pub use zablab_core::zkcli::transcript::{
+    ConsoleEntry, ConsoleEntryKind, ConsoleHint, OUTPUT_LEN_MAX,
+};
 
 /// The session timeout that `zkCli.sh` requests. A command waits this long for a connection.
 const SESSION_TIMEOUT_MS: u32 = 30_000;
@@ -32,7 +35,7 @@ const SESSION_TIMEOUT_MS: u32 = 30_000;
 /// A client's console. The first line starts its zkCli process.
 #[derive(Clone, Debug, Default)]
 pub struct Console {
-    transcript: Transcript,
+    transcript: Entries,
     /// The lines that wait for the current command to finish.
     queue: VecDeque<String>,
     /// `None` before the first line, and after `quit` or a crash.
@@ -110,7 +113,7 @@ pub(crate) enum ConsoleAction {
 impl Console {
     /// Returns everything that the console has printed, oldest first.
     pub fn entries(&self) -> &[ConsoleEntry] {
-        self.transcript.entries()
+        &self.transcript.0
     }
 
     /// Returns the output and errors of the last command, without events.

@@ -1,153 +1,28 @@
-//! The text that a console has printed.
+//! The text that a simulated client's console has printed.
 
 use std::sync::Arc;
 
-use serde::Serialize;
-use zablab_core::wire::client::ErrorCode;
-use zablab_core::zkcli::CliError;
-use zablab_core::zkcli::output::{CommandOutput, replace_control_chars};
-
-use super::date::format_utc;
-
-/// Runtime limit (console, bytes): The output of one command. The rest is not shown.
-pub const OUTPUT_LEN_MAX: usize = 64 << 10;
-
-/// A command line, or text that zkCli printed.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct ConsoleEntry {
-    /// The kind of text.
-    pub kind: ConsoleEntryKind,
-    /// One or more lines, without the final line break.
-    pub text: String,
-    /// The prompt at which a command was entered.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "ts", ts(optional))]
-    pub prompt: Option<String>,
-    /// An explanation that the page adds in the reader's language.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "ts", ts(optional))]
-    pub hint: Option<ConsoleHint>,
-}
-
-/// The kind of a console entry.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-pub enum ConsoleEntryKind {
-    /// A command line.
-    Command,
-    /// The result of a command.
-    Output,
-    /// A warning about deprecated syntax.
-    Warning,
-    /// The error of a command.
-    Error,
-    /// A `WATCHER::` event.
-    Event,
-    /// An entry that has only a hint.
-    Hint,
-}
-
-/// A situation that zkCli's own output does not explain.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub enum ConsoleHint {
-    /// zkCli has exited, and the next line starts it again.
-    Exited,
-    /// The client has crashed, and the next line starts it again.
-    Crashed,
-    /// The session has ended.
-    SessionEnded,
-    /// The request got no reply.
-    ConnectionLoss,
-    /// TTL znodes are disabled.
-    TtlDisabled,
-    /// Reconfiguration is disabled.
-    ReconfigDisabled,
-    /// The command does not exist.
-    UnknownCommand,
-    /// The output exceeds the limit.
-    Truncated,
-}
+use zablab_core::types::WallMs;
+use zablab_core::zkcli::transcript::{ConsoleEntry, ConsoleEntryKind, Transcript};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Transcript {
-    entries: Arc<Vec<ConsoleEntry>>,
-}
+pub(super) struct Entries(pub(super) Arc<Vec<ConsoleEntry>>);
 
-impl Transcript {
-    pub(super) fn entries(&self) -> &[ConsoleEntry] {
-        &self.entries
-    }
-
+impl Entries {
     pub(super) fn last_output(&self) -> Option<String> {
         use ConsoleEntryKind::{Command, Error, Output};
-        let start = self.entries.iter().rposition(|entry| entry.kind == Command)?;
-        let results = self.entries[start..].iter().filter(|e| matches!(e.kind, Output | Error));
+        let start = self.0.iter().rposition(|entry| entry.kind == Command)?;
+        let results = self.0[start..].iter().filter(|e| matches!(e.kind, Output | Error));
         Some(results.map(|entry| entry.text.as_str()).collect::<Vec<_>>().join("\n"))
     }
+}
 
-    pub(super) fn command(&mut self, prompt: String, line: &str) {
-        self.push(ConsoleEntry { prompt: Some(prompt), ..entry(ConsoleEntryKind::Command, line) });
-    }
-
-    pub(super) fn output(&mut self, output: &CommandOutput, prints_watches: bool) {
-        if let Some(message) = output.stderr_message() {
-            self.push(entry(ConsoleEntryKind::Output, &message));
-        }
-        let text = output.text(format_utc);
-        match output.is_watch_event() {
-            _ if text.is_empty() => {}
-            true if prints_watches => self.event(&text),
-            true => {}
-            false => self.push(entry(ConsoleEntryKind::Output, &text)),
-        }
-    }
-
-    pub(super) fn warning(&mut self, text: &str) {
-        self.push(entry(ConsoleEntryKind::Warning, text));
-    }
-
-    pub(super) fn error(&mut self, error: &CliError) {
-        let entry = entry(ConsoleEntryKind::Error, &error.to_string());
-        self.push(ConsoleEntry { hint: hint_for(error).or(entry.hint), ..entry });
-    }
-
-    pub(super) fn event(&mut self, text: &str) {
-        self.push(entry(ConsoleEntryKind::Event, text));
-    }
-
-    pub(super) fn hint(&mut self, hint: ConsoleHint) {
-        self.push(ConsoleEntry { hint: Some(hint), ..entry(ConsoleEntryKind::Hint, "") });
-    }
-
+impl Transcript for Entries {
     fn push(&mut self, entry: ConsoleEntry) {
-        Arc::make_mut(&mut self.entries).push(entry);
+        Arc::make_mut(&mut self.0).push(entry);
     }
-}
 
-fn entry(kind: ConsoleEntryKind, text: &str) -> ConsoleEntry {
-    let text = text.strip_suffix('\n').unwrap_or(text);
-    let shown = &text[..text.floor_char_boundary(OUTPUT_LEN_MAX)];
-    let hint = (shown.len() < text.len()).then_some(ConsoleHint::Truncated);
-    ConsoleEntry { kind, text: replace_control_chars(shown), prompt: None, hint }
-}
-
-fn hint_for(error: &CliError) -> Option<ConsoleHint> {
-    match error {
-        CliError::Lost { code: ErrorCode::ConnectionLoss, .. } => Some(ConsoleHint::ConnectionLoss),
-        CliError::Lost { .. } | CliError::NotConnected => Some(ConsoleHint::SessionEnded),
-        CliError::Refused { code, .. } => match ErrorCode::from_wire(*code)? {
-            // Of the requests that zkCli sends, only a TTL create can be unimplemented.
-            ErrorCode::Unimplemented => Some(ConsoleHint::TtlDisabled),
-            ErrorCode::ReconfigDisabled => Some(ConsoleHint::ReconfigDisabled),
-            _ => None,
-        },
-        CliError::Usage(message) if message.starts_with("Command not found") => {
-            Some(ConsoleHint::UnknownCommand)
-        }
-        CliError::Usage(_) | CliError::Failed(_) => None,
+    fn format_date(at: WallMs) -> String {
+        super::date::format_utc(at)
     }
 }
