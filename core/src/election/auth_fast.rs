@@ -129,7 +129,7 @@ impl AuthFastElection {
         } else if !self.quorums.is_quorum(ctx.bugs, voters.iter().copied()) {
             self.votes.wait_for_votes(next_deadline(ctx.now));
         } else if !self.votes.is_deciding() {
-            self.votes.finalize(ctx, voters, PUSH_FINALIZE_WAIT_MS);
+            self.votes.start_finalize_wait(ctx, voters, PUSH_FINALIZE_WAIT_MS);
         }
     }
 

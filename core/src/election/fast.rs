@@ -202,11 +202,12 @@ impl FastElection {
     }
 
     /// Ends the election once a quorum votes for the proposal and no better vote has arrived for
-    /// `finalizeWait` (ZooKeeper's `termPredicate`). [`FastElection::on_timer`] ends that wait.
+    /// `finalizeWait` (ZooKeeper's `termPredicate`). [`FastElection::on_timer`] ends that wait. A
+    /// server whose log has lost records needs all voters, unless the candidate has those records.
     fn try_end_election(&mut self, ctx: &mut VoteContext) {
         let voters = self.agreeing_voters();
         let has_quorum = self.quorums.is_quorum(ctx.bugs, voters.iter().copied());
-        if !has_quorum || !self.is_restriction_met() {
+        if !has_quorum || !self.is_safe_for_damaged_log() {
             // Cancel `finalizeWait`, because the quorum was for an earlier proposal.
             if self.votes.is_deciding() || ctx.bugs.has(Bug::VoteResetsTimer) {
                 self.votes.wait_for_votes(ctx.now.plus_ms(self.interval_ms));
@@ -215,7 +216,7 @@ impl FastElection {
             // All voters agree, so no better vote can arrive.
             self.votes.elect(ctx, self.votes.proposal);
         } else {
-            self.votes.finalize(ctx, voters, FINALIZE_WAIT_MS);
+            self.votes.start_finalize_wait(ctx, voters, FINALIZE_WAIT_MS);
         }
     }
 

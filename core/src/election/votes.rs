@@ -89,7 +89,12 @@ impl Votes {
     }
 
     /// Records that `voters` form a quorum for the proposal, and waits `ms` for a better vote.
-    pub(super) fn finalize(&mut self, ctx: &mut VoteContext, voters: Vec<ServerId>, ms: u64) {
+    pub(super) fn start_finalize_wait(
+        &mut self,
+        ctx: &mut VoteContext,
+        voters: Vec<ServerId>,
+        ms: u64,
+    ) {
         if !self.is_deciding() {
             let vote = self.proposal;
             ctx.out.event(|| Event::QuorumReached { vote, voters });

@@ -64,7 +64,7 @@ impl FastElection {
 
     /// Returns whether the proposal may win. The vote that a server reports as leader or follower
     /// does not make it unanimous, because that vote may be older than the server's log.
-    pub(super) fn is_restriction_met(&self) -> bool {
+    pub(super) fn is_safe_for_damaged_log(&self) -> bool {
         let proposal = &self.votes.proposal;
         self.restriction_on(proposal)
             .is_none_or(|it| self.quorums.voters().all(|sid| it.cast.get(&sid) == Some(proposal)))

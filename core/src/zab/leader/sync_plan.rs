@@ -60,7 +60,7 @@ pub fn choose_sync(peer: Zxid, applied: Zxid, records: &[LogRecord], rules: Sync
         // The learner is too far behind for `committedLog`.
         Err(0) => snapshot_plan(applied, records),
         // The learner has diverged after `records[at - 1]`.
-        Err(at) if rules.diff_by_range => diff(at),
+        Err(at) if rules.diff_by_range => diff(at), // An injected bug.
         Err(at) if can_truncate_diverged => trunc(records[at - 1].zxid(), at),
         Err(_) => snapshot_plan(applied, records),
     }
