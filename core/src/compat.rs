@@ -69,7 +69,7 @@ macro_rules! aliases {
         #[allow(deprecated)]
         pub(crate) mod $name {
             use $($home)::+ as home;
-            $(aliases!($kind $name $old $new);)*
+            $($crate::aliases!($kind $name $old $new);)*
         }
     };
     (use $name:ident $old:ident $new:ident) => {

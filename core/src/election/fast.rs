@@ -115,7 +115,8 @@ impl FastElection {
                 // Keep collecting votes, because the election continues if the winner's address is
                 // unknown.
                 self.votes.wait_for_votes(now.plus_ms(self.interval_ms));
-                Some(ElectionEffect::Elected(self.votes.proposal))
+                let elected = ElectionEffect::Elected(self.votes.proposal);
+                self.is_safe_for_damaged_log().then_some(elected)
             }
             Wait::Gathering { .. } | Wait::Finalizing { .. } => None,
         }
@@ -185,7 +186,7 @@ impl FastElection {
     }
 
     fn compare(&self, bugs: &InjectedBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
-        inject_vote_order(bugs, a, b, compare_votes(|sid| self.is_electable(sid), a, b))
+        inject_vote_order(bugs, a, b, compare_votes(|sid| self.is_electable(bugs, sid), a, b))
     }
 
     /// Joins a newer round and discards the old round's votes. `vote` is compared with this

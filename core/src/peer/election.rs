@@ -151,8 +151,7 @@ impl Peer {
     ) {
         let ElectionTransport::Tcp(connections) = &self.transport else { return };
         let Some(from) = connections.peer_of(conn) else { return };
-        let is_looking = matches!(self.role, RoleState::Looking(_));
-        let is_foreign = self.foreign_peers.classify(ctx, from, &notification.config, is_looking);
+        let is_foreign = self.foreign_peers.classify(ctx, from, &notification.config);
         if !is_foreign {
             self.adopt_newer_configs(ctx, notification);
         }

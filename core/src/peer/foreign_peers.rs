@@ -24,13 +24,7 @@ pub(super) struct ForeignPeers {
 
 impl ForeignPeers {
     /// Classifies a peer by the configuration in its notification. Returns whether it is foreign.
-    pub(super) fn classify(
-        &mut self,
-        ctx: &mut Context,
-        peer: ServerId,
-        config: &[u8],
-        is_looking: bool,
-    ) -> bool {
+    pub(super) fn classify(&mut self, ctx: &mut Context, peer: ServerId, config: &[u8]) -> bool {
         self.ignored.retain(|sid| *sid != peer);
         if !ctx.config.revision.requires_own_quorum_to_join()
             || ctx.members.ensemble_text() == config
@@ -42,18 +36,12 @@ impl ForeignPeers {
             return false;
         }
         let bypassed = ctx.history_configs().find(|own| !ctx.members.has_quorum_of(&config, own));
-        let own = ctx.members.ensemble();
-        // The reverse case: this server has split off, and must not vote for the servers it left.
-        let has_left_peer = ctx.history_configs().next().is_some()
-            && !own.is_voter(peer)
-            && !ctx.members.has_quorum_of(own, &config);
-        if bypassed.is_none() && !has_left_peer {
+        let Some(event) = bypassed.map(|own| peer_ignored(peer, &config, own)) else {
             return false;
-        }
+        };
         self.ignored.insert(peer);
-        // A server that leads alone sees the reverse case during ordinary growth.
-        if (bypassed.is_some() || is_looking) && self.reported.insert(peer) {
-            ctx.milestone(peer_ignored(peer, &config, bypassed.unwrap_or(own)));
+        if self.reported.insert(peer) {
+            ctx.milestone(event);
         }
         true
     }

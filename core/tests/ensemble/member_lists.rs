@@ -139,7 +139,40 @@ fn survivors_with_a_shorter_list_do_not_vote_for_a_lost_server_that_returns() {
     server.hear(7, PeerState::Looking, 7, &seven);
     server.hear(2, PeerState::Looking, 7, &list(&[1, 2, 3]));
     assert_eq!(server.outcome(), None);
-    assert!(server.has_ignored(7, &[1, 2, 3, 4, 5, 6, 7]));
+    assert_eq!(server.view().vote.map(|vote| vote.leader), Some(ServerId(1)));
+}
+
+#[test]
+fn a_listed_voter_makes_the_servers_of_its_longer_list_electable() {
+    let seven = list(&[1, 2, 3, 4, 5, 6, 7]);
+    let (mut server, _) = Server::start_on(history(Some(&[1, 2, 3])), ZOO_CFG, 1);
+    server.hear(7, PeerState::Looking, 7, &seven);
+    server.hear(2, PeerState::Looking, 7, &seven);
+    assert_eq!(server.outcome(), Some(7));
+}
+
+#[test]
+fn empty_servers_of_a_much_longer_list_are_told_of_the_history() {
+    let (mut server, _) = Server::start_on(history(Some(&[1, 2, 3])), ZOO_CFG, 1);
+    let (election_epoch, peer_epoch) = (ElectionEpoch(1), Epoch(0));
+    let vote = Vote { leader: ServerId(7), zxid: Zxid::ZERO, election_epoch, peer_epoch };
+    let config = list(&[1, 2, 3, 4, 5, 6, 7]).to_text().into();
+    let effects = server.notify(7, &Notification::new(PeerState::Looking, vote, config));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Send { .. })), "{effects:?}");
+}
+
+#[test]
+fn a_restarted_peer_is_dialed_at_the_address_that_worked() {
+    let (mut server, _) = Server::start(3);
+    for _ in 0..3 {
+        let knock = server.accept(PortKind::Election);
+        let effects = server.bytes(knock, initial_message(1, "moved"));
+        let [(conn, "moved")] = dialed(&effects, PortKind::Election)[..] else {
+            panic!("{effects:?}")
+        };
+        server.open_connection(conn, PortKind::Election);
+        server.handle_input(Input::ConnDown { conn });
+    }
 }
 
 #[test]

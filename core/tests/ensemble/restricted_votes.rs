@@ -104,3 +104,18 @@ fn a_voter_that_decides_before_the_last_vote_arrives_still_counts() {
     server.notify(3, &vote(PeerState::Looking, 1, LAST));
     assert_eq!(server.outcome(), Some(1));
 }
+
+#[test]
+fn a_repeated_vote_of_a_settled_server_does_not_count() {
+    for is_answered_last in [false, true] {
+        let mut server = damaged();
+        let mut answers =
+            [(2, vote(PeerState::Following, 3, LAST)), (3, vote(PeerState::Looking, 1, LAST))];
+        answers.rotate_left(is_answered_last.into());
+        server.notify(2, &vote(PeerState::Looking, 1, LAST));
+        for (from, notification) in &answers {
+            server.notify(*from, notification);
+        }
+        assert_eq!(server.outcome(), None, "{is_answered_last}");
+    }
+}

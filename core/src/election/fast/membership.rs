@@ -29,8 +29,8 @@ impl FastElection {
     }
 
     /// Returns the local quorums, followed by those of connected peers. While the servers'
-    /// configurations differ, all of them determine which candidates are eligible; otherwise the
-    /// best candidate might never reach a quorum.
+    /// configurations differ, all of them determine who may vote; otherwise the best candidate
+    /// might never reach a quorum.
     fn all_quorums(&self) -> impl Iterator<Item = &Quorums> {
         core::iter::once(&self.quorums).chain(self.peer_quorums.values())
     }
@@ -45,8 +45,18 @@ impl FastElection {
             || self.peer_quorums.values().any(|quorums| quorums.is_voter(leader))
     }
 
-    pub(super) fn is_electable(&self, sid: ServerId) -> bool {
-        self.all_quorums().any(|quorums| quorums.is_electable(sid))
+    /// Returns whether `sid` may lead. An unlisted peer's configuration counts only if the local
+    /// voters are a quorum of it. Otherwise this server may have split off from that ensemble,
+    /// whose servers ignore its vote.
+    pub(super) fn is_electable(&self, bugs: &InjectedBugs, sid: ServerId) -> bool {
+        let has_history = self.requires_support && !self.previous_quorums.is_empty();
+        let counts = |(peer, theirs): &(&ServerId, &Quorums)| {
+            !has_history
+                || self.quorums.is_voter(**peer)
+                || theirs.is_active_quorum(bugs, self.quorums.voters())
+        };
+        self.quorums.is_electable(sid)
+            || self.peer_quorums.iter().filter(counts).any(|(_, theirs)| theirs.is_electable(sid))
     }
 
     /// Returns whether the sender and its candidate are voters. A server that already has a leader
@@ -59,9 +69,11 @@ impl FastElection {
     }
 
     /// Returns whether `voters` are all voters. A peer with a different configuration may know of
-    /// more.
+    /// more, and a restricted vote waits for the answers that would expose a stale vote.
     pub(super) fn is_unanimous(&self, voters: &[ServerId]) -> bool {
-        voters.len() == self.quorums.voters().len() && self.peer_quorums.is_empty()
+        voters.len() == self.quorums.voters().len()
+            && self.peer_quorums.is_empty()
+            && !self.may_lack_commits(&self.votes.proposal)
     }
 
     /// Returns whether this server may join a leader that has a different configuration and a

@@ -32,6 +32,8 @@ impl RestrictedVote {
             self.cast.insert(from, ballot.vote);
         } else {
             self.looking.remove(&from);
+            // A settled server repeats its last LOOKING vote on a new connection.
+            self.cast.retain(|sid, vote| *sid != from || *vote == ballot.vote);
         }
     }
 

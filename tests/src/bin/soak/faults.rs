@@ -365,12 +365,12 @@ impl FaultInjector {
 
     /// Reports every server that exited for a reason other than a full disk.
     fn check_unexpected_exits(&self, servers: &mut Servers, report: &Report) {
-        for Exit { id, line, .. } in servers.take_exited() {
+        for Exit { id, code, line } in servers.take_exited() {
             let is_full = |(_, hit, fault): &(Instant, u16, Fault)| {
                 *hit == id && fault.kind == FaultKind::FullDisk
             };
             if !self.active.iter().any(is_full) {
-                report.record_failure(format!("server {id} exited unexpectedly: {line}"));
+                report.record_failure(format!("server {id} exited with code {code:?}: {line}"));
             }
         }
     }
