@@ -136,7 +136,7 @@ fn partitioned_leader_steps_down_at_the_predicted_time() {
     // Six pairs of servers, but one action.
     assert_eq!(frames.keys("cut"), ["cut"]);
     let last_action = frames.0.iter().rev().find_map(|frame| frame.action.as_deref());
-    assert_eq!(last_action, Some("cut 4,5 from 1,2,3"));
+    assert_eq!(last_action, Some("partition 4,5 from 1,2,3"));
 }
 
 #[test]

@@ -11,7 +11,7 @@ const firstViews = import.meta.glob<Record<string, Catalogue>>("./messages/*/fir
   import: "default",
 });
 const lazyBundles = import.meta.glob<Catalogue>(
-  ["./messages/*/*.json", "!./messages/*/{faults,narration,protocol,stage,ui}.json"],
+  ["./messages/*/*.json", "!./messages/*/{narration,protocol,stage,ui}.json"],
   { import: "default" },
 );
 

@@ -49,13 +49,13 @@ export function currentLanguage(): Language {
 
 /** Loads bundles. When it resolves, `t` has their messages. It rejects if one is unavailable. */
 export function loadBundles(...bundles: Bundle[]): Promise<void> {
-  return load(bundles);
+  return load(withFaults(bundles));
 }
 
 /** Detects the language, and loads the first view's bundles and the given ones. */
 export function start(...bundles: Bundle[]): Promise<void> {
   requestedLanguage = wantedLanguage();
-  return load(bundles);
+  return load(withFaults(bundles));
 }
 
 /** Changes the language and stores the choice. If its messages are unavailable, nothing changes. */
@@ -66,6 +66,12 @@ export async function setLanguage(to: Language): Promise<void> {
   rememberLanguage(to);
   requestedLanguage = to;
   await load([]);
+}
+
+/** All texts of a fault are in one bundle, which these other bundles need. */
+function withFaults(bundles: readonly Bundle[]): Bundle[] {
+  const namesFaults = bundles.some((bundle) => ["actions", "pieces", "timeline"].includes(bundle));
+  return [...new Set<Bundle>(namesFaults ? [...bundles, "faults"] : bundles)];
 }
 
 async function load(bundles: readonly string[]): Promise<void> {
