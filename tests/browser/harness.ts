@@ -4,13 +4,7 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
-import type {
-  Browser,
-  BrowserContext,
-  Frame,
-  Page,
-  Request,
-} from "playwright-core";
+import type { Browser, BrowserContext, Frame, Page, Request } from "playwright-core";
 import { onTestFailed, onTestFinished } from "vitest";
 import type { TestContext } from "vitest";
 
@@ -32,8 +26,7 @@ const FLAGS = [
   // A page lives for seconds, so optimizing its module costs more than it saves.
   "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering",
 ];
-const here = (path: string): string =>
-  fileURLToPath(new URL(path, import.meta.url));
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 export const DIST = here("../../www/dist");
 const PICTURES = here("../../target/pictures");
 
@@ -93,11 +86,7 @@ export const startBrowser = (flags: string[] = []): Promise<Browser> =>
   chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, ...flags] });
 
 /** Serves `folder` under `path`, for visits with `browser`. */
-export const serveLab = async (
-  browser: Browser,
-  path = "/",
-  folder = DIST,
-): Promise<Lab> => {
+export const serveLab = async (browser: Browser, path = "/", folder = DIST): Promise<Lab> => {
   const server = await serve(folder, path);
   const idle: IdlePages = new Map();
   return {
@@ -163,15 +152,10 @@ const visit = async (
   const page = reused ?? (await newPage(browser, language, hasTouch, keeps));
   const context = page.context();
   await page.setViewportSize(size);
-  await page.emulateMedia({
-    colorScheme: theme,
-    reducedMotion: calm ? "reduce" : "no-preference",
-  });
+  await page.emulateMedia({ colorScheme: theme, reducedMotion: calm ? "reduce" : "no-preference" });
   if (greeted) {
     if (!reused) await reset(page, url);
-    await page.evaluate(() =>
-      window.localStorage.setItem("zablab.first", "closed"),
-    );
+    await page.evaluate(() => window.localStorage.setItem("zablab.first", "closed"));
   }
   const { requests, faults } = watch(context, page);
   let isClosed = false;
@@ -187,12 +171,9 @@ const visit = async (
   await page.locator("#app > *").first().waitFor();
   const close = async (): Promise<void> => {
     // Checked first, because closing the page aborts requests.
-    if (faults.length > 0)
-      throw new Error(`the page is not clean:\n${faults.join("\n")}`);
-    for (const event of ["request", "requestfailed", "response"])
-      context.removeAllListeners(event);
-    for (const event of ["pageerror", "console"])
-      page.removeAllListeners(event);
+    if (faults.length > 0) throw new Error(`the page is not clean:\n${faults.join("\n")}`);
+    for (const event of ["request", "requestfailed", "response"]) context.removeAllListeners(event);
+    for (const event of ["pageerror", "console"]) page.removeAllListeners(event);
     if (isReusable && context.pages().length === 1 && !idle.has(key)) {
       await reset(page, url);
       idle.set(key, page);
@@ -204,10 +185,7 @@ const visit = async (
   return { page, requests, faults, close };
 };
 
-const watch = (
-  context: BrowserContext,
-  page: Page,
-): Pick<Visit, "requests" | "faults"> => {
+const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "faults"> => {
   const requests: string[] = [];
   const faults: string[] = [];
   context.on("request", (request) => requests.push(request.url()));
@@ -215,28 +193,20 @@ const watch = (
   const answered = new Set<Request>();
   context.on("requestfailed", (request) => {
     const read =
-      answered.has(request) &&
-      (request.url().endsWith(".wasm") || request.method() === "HEAD");
+      answered.has(request) && (request.url().endsWith(".wasm") || request.method() === "HEAD");
     // Chromium requests the icon again on each URL change, and aborts the previous request.
     const isIcon = request.url().endsWith("/icon.svg");
     // The live page ends its streams by aborting them.
     const isStream = new URL(request.url()).pathname.startsWith("/live/");
-    if (
-      (read || isIcon || isStream) &&
-      request.failure()?.errorText === "net::ERR_ABORTED"
-    )
-      return;
+    if ((read || isIcon || isStream) && request.failure()?.errorText === "net::ERR_ABORTED") return;
     const reason = request.failure()?.errorText ?? "failed";
     faults.push(`${request.method()} ${request.url()}: ${reason}`);
   });
   context.on("response", (response) => {
     if (response.ok()) answered.add(response.request());
-    if (response.status() >= 400)
-      faults.push(`${response.url()}: ${response.status()}`);
+    if (response.status() >= 400) faults.push(`${response.url()}: ${response.status()}`);
   });
-  page.on("pageerror", (error) =>
-    faults.push(`uncaught: ${error.stack ?? error.message}`),
-  );
+  page.on("pageerror", (error) => faults.push(`uncaught: ${error.stack ?? error.message}`));
   page.on("console", (message) => {
     if (["error", "warning"].includes(message.type())) {
       faults.push(`console ${message.type()}: ${message.text()}`);
@@ -263,10 +233,7 @@ export const countFrames = (): void => {
 };
 
 /** Waits for a condition in the page. Polls by timer, so that no animation frames are requested. */
-export const waitFor = async (
-  page: Page,
-  holds: () => unknown,
-): Promise<void> => {
+export const waitFor = async (page: Page, holds: () => unknown): Promise<void> => {
   await page.waitForFunction(holds, undefined, { polling: 50 });
 };
 
@@ -278,18 +245,12 @@ export const framesAskedIn = (page: Page, ms: number): Promise<number> =>
     return window.framesAsked - before;
   }, ms);
 
-const AXE = createRequire(
-  new URL("../../www/package.json", import.meta.url),
-).resolve("axe-core/axe.min.js");
+const AXE = createRequire(new URL("../../www/package.json", import.meta.url)).resolve(
+  "axe-core/axe.min.js",
+);
 
-type Finding = {
-  id: string;
-  help: string;
-  nodes: { target: string[]; failureSummary: string }[];
-};
-declare const axe: {
-  run: (what: unknown, how: unknown) => Promise<{ violations: Finding[] }>;
-};
+type Finding = { id: string; help: string; nodes: { target: string[]; failureSummary: string }[] };
+declare const axe: { run: (what: unknown, how: unknown) => Promise<{ violations: Finding[] }> };
 
 /** Returns one line for each axe violation, including target size and best practices. */
 export const axeFindings = async (
@@ -301,30 +262,21 @@ export const axeFindings = async (
     await page.evaluate(await readFile(AXE, "utf8"));
   const violations = await page.evaluate(
     async ({ within, only }) => {
-      const run = await axe.run(
-        within === undefined ? document : { include: [[within]] },
-        {
-          resultTypes: ["violations"],
-          ...(only
-            ? { runOnly: only }
-            : { rules: { "target-size": { enabled: true } } }),
-        },
-      );
+      const run = await axe.run(within === undefined ? document : { include: [[within]] }, {
+        resultTypes: ["violations"],
+        ...(only ? { runOnly: only } : { rules: { "target-size": { enabled: true } } }),
+      });
       return run.violations.map(({ id, help, nodes }) => ({
         id,
         help,
-        nodes: nodes.map(({ target, failureSummary }) => ({
-          target,
-          failureSummary,
-        })),
+        nodes: nodes.map(({ target, failureSummary }) => ({ target, failureSummary })),
       }));
     },
     { within, only },
   );
   return violations.flatMap(({ id, help, nodes }) =>
     nodes.map(
-      ({ target, failureSummary }) =>
-        `${id}: ${help}: ${target.join(" ")}\n${failureSummary}`,
+      ({ target, failureSummary }) => `${id}: ${help}: ${target.join(" ")}\n${failureSummary}`,
     ),
   );
 };
@@ -344,15 +296,9 @@ export const sideways = (page: Page, may: string): Promise<string[]> =>
     const root = document.documentElement;
     if (root.scrollWidth > root.clientWidth)
       say(`${root.scrollWidth - root.clientWidth} px too wide`, root);
-    for (const element of document.querySelectorAll<HTMLElement>(
-      "body, body *:not(svg, svg *)",
-    )) {
+    for (const element of document.querySelectorAll<HTMLElement>("body, body *:not(svg, svg *)")) {
       // Visually hidden text and form fields overflow by design.
-      if (
-        element.clientWidth <= 1 ||
-        element.matches("input, select") ||
-        element.closest(may)
-      )
+      if (element.clientWidth <= 1 || element.matches("input, select") || element.closest(may))
         continue;
       const over = element.scrollWidth - element.clientWidth;
       const { overflowX, textOverflow } = getComputedStyle(element);

@@ -66,7 +66,7 @@ fn compound_faults_are_narrated_once_and_end_on_time() {
         ("isolate site a for 1500ms", None, [(0, "cut.site.for"), (1500, "healed")]),
         (
             "partition 1,3 from 2,4 for 1s",
-            Some("partition 1,3 from 2,4 for 1s"),
+            Some("cut 1,3 from 2,4 for 1s"),
             [(0, "cut.for"), (1000, "healed")],
         ),
         (
