@@ -331,9 +331,11 @@ impl Peer {
         let now = ctx.now.mono;
         match &mut self.role {
             // A server that may have lost its data does not vote; it waits for a leader.
-            RoleState::Looking(Election::Fast(_))
+            // A foreign peer counts only as the follower of a leader, which counts it too.
+            RoleState::Looking(Election::Fast(election))
                 if state == PeerState::Looking && ctx.may_have_lost_data()
                     || self.foreign_peers.contains(from)
+                        && !(state == PeerState::Following && election.is_led_by(vote.leader))
                     || self.foreign_peers.contains(vote.leader) =>
             {
                 let verdict = VoteOutcome::Ignored;

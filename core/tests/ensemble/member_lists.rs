@@ -194,3 +194,13 @@ fn an_address_that_was_advertised_by_mistake_is_not_used_forever() {
     }
     assert_eq!(hosts, ["two", "three"]);
 }
+
+#[test]
+fn a_foreign_follower_counts_for_a_leader_that_is_already_elected() {
+    let (mut server, _) = Server::start_on(history(Some(&[1, 2, 3])), ZOO_CFG, 1);
+    server.hear(2, PeerState::Following, 3, &list(&[2]));
+    server.hear(3, PeerState::Leading, 3, &list(&[1, 2, 3]));
+    assert_eq!(server.outcome(), None);
+    server.hear(2, PeerState::Following, 3, &list(&[2]));
+    assert_eq!(server.outcome(), Some(3));
+}
