@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 use zablab_core::config::FilesConfig;
+use zablab_core::reason::Reason;
 use zablab_core::storage::snapshot::{self, SnapStreamDecoder};
 use zablab_core::storage::txnlog::{
     Damage, LogCorruption, LogScanner, Record, ScanResult, encode_record,
@@ -442,7 +443,8 @@ fn skips_corrupt_snapshot_covered_by_log() {
     let recovered = data_dir.recover().unwrap().recovered;
     assert_eq!(recovered.database.tree.digest(), want.tree.digest());
     assert_eq!(recovered.database.last_zxid, want.last_zxid);
-    assert!(recovered.notes[0].starts_with("snapshot.1c is damaged"), "{:?}", recovered.notes);
+    let (reason, values) = Reason::parse(&recovered.notes[0]).unwrap();
+    assert_eq!((reason, values[0]), (Reason::SnapshotSkipped, "snapshot.1c"));
 }
 
 #[test]
