@@ -266,6 +266,10 @@ impl Replay {
                 }
                 Ok(ScanResult::End) if self.limit != ReplayLimit::None => break end,
                 Ok(ScanResult::End) => return Ok(()),
+                Ok(ScanResult::Torn(damage)) if self.hides_synced_records(log) => {
+                    let corrupt = LogCorruption { offset: end, damage };
+                    return Err(RecoverError::CorruptLog { file: file.clone(), corrupt });
+                }
                 Ok(ScanResult::Torn(damage)) => {
                     self.note_torn_tail(file, end, damage);
                     if log.next.is_none() && !damage.is_zero_fill() {
@@ -289,6 +293,14 @@ impl Replay {
         }
         self.loaded.truncations.push((file.clone(), end));
         Ok(())
+    }
+
+    /// Returns whether a torn end of `log` was synced and would go unnoticed: a later transaction
+    /// is durable, and the next log starts a new epoch, so its zxids reveal no gap.
+    fn hides_synced_records(&self, log: LogFile<'_>) -> bool {
+        let last = self.loaded.database.last_zxid;
+        log.next.is_some_and(|next| next.epoch() > last.epoch())
+            && self.synced.through.is_some_and(|through| through > last)
     }
 
     /// Handles a log without a valid header. A crash can cause this only in the newest log.
