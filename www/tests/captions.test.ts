@@ -25,7 +25,7 @@ test("every trace event has an example", () => {
 
 test("every narration key in the simulator's sources has a message", async () => {
   await setLanguage("en");
-  await loadBundles("recording", "faults");
+  await loadBundles("recording");
   const directory = new URL("../../sim/src/lab/frames/narration/", import.meta.url);
   const files = await readdir(directory);
   const sources = await Promise.all(
@@ -48,7 +48,7 @@ describe.each(LANGUAGES)("in %s", (language) => {
 
   test("the faults of real clients and processes have short sentences too", async () => {
     await setLanguage(language);
-    await loadBundles("recording", "faults");
+    await loadBundles("recording");
     const args = {
       op: { op: { code: 1, path: "/a" } },
       server: { hosts: ["s2"] },

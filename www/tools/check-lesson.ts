@@ -210,7 +210,7 @@ export async function checkLesson(id: string, seeds: number): Promise<Report> {
   const lab = new Lab(realPort());
   const attempt = (task: () => Promise<unknown>): Promise<unknown> =>
     task().catch((error: Error) => defects.push(error.message));
-  await loadBundles("faults");
+  await loadBundles("narration");
   defects.push(...textDefects(content), ...(await structureDefects(content, id === LESSONS[0])));
   defects.push(...(await checkAttempts(lab, content, files["attempts.md"] ?? "")));
   const walk = new Walk(lab, content);

@@ -68,7 +68,7 @@ export async function setLanguage(to: Language): Promise<void> {
   await load([]);
 }
 
-/** All texts of a fault are in one bundle, which these other bundles need. */
+/** The labels of a fault are in one bundle, which these other bundles need. */
 function withFaults(bundles: readonly Bundle[]): Bundle[] {
   const namesFaults = bundles.some((bundle) => ["actions", "pieces", "timeline"].includes(bundle));
   return [...new Set<Bundle>(namesFaults ? [...bundles, "faults"] : bundles)];

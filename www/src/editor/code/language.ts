@@ -12,7 +12,7 @@ import { Decoration, type EditorView, keymap, MatchDecorator, ViewPlugin } from 
 
 import type { ScriptWord, ScriptWordKind } from "../../core/types";
 
-/** The header and the revision, which are dimmed like comments because nobody needs to edit them. */
+/** The header and the revision, which are dimmed like comments because they need no editing. */
 const PREAMBLE = /^(zablab script|given revision) \d+/;
 /** A comment, a line of the preamble, a string, a path or a word. */
 const TOKEN =
