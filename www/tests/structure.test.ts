@@ -16,6 +16,8 @@ const ORDER = [
   "explain",
   "stage",
   "data",
+  "logs",
+  "quorum",
   "diagram",
   "actions",
   "timeline",

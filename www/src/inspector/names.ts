@@ -31,28 +31,6 @@ export function formatDuration(micros: number): string {
   return formatSeconds(Math.max(0, micros), micros < 1_000_000 ? 2 : 1);
 }
 
-const API_NAMES = new Map([
-  ["set", "setData"],
-  ["get", "getData"],
-  ["children", "getChildren"],
-  ["session", "createSession"],
-  ["close", "closeSession"],
-]);
-
-/** Formats a request or transaction under ZooKeeper's name, such as `setData /a "1"`. */
-export function formatOperation({
-  op,
-  path,
-  value,
-}: {
-  op: string;
-  path: string | null;
-  value?: string;
-}): string {
-  const data = value === undefined ? null : JSON.stringify(value);
-  return [API_NAMES.get(op) ?? op, path, data].filter(Boolean).join(" ");
-}
-
 /** False for the zxid -1, which packets carry when they refer to no transaction. */
 export function isZxid(zxid: Zxid | null | undefined): zxid is Zxid {
   return zxid !== null && zxid !== undefined && zxid.epoch !== 0xffff_ffff;

@@ -5,7 +5,8 @@
   import { isKey, t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
   import ZxidChip from "../../pieces/ZxidChip.svelte";
-  import { formatOperation, hostName, isZxid } from "../names";
+  import { formatOperation } from "../../logs/entries";
+  import { hostName, isZxid } from "../names";
   import Section from "../Section.svelte";
   import { describeBelief } from "./belief";
   import Heading from "./Heading.svelte";

@@ -4,8 +4,7 @@
   import { formatZxidHex } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import LogTile from "../../pieces/LogTile.svelte";
-  import { formatOperation } from "../names";
-  import { isDamaged } from "./logs";
+  import { formatOperation, isDamaged } from "../../logs/entries";
 
   let { server, entry }: { server: ServerFrame; entry: LogEntry } = $props();
   const damaged = $derived(isDamaged(server, entry));

@@ -12,9 +12,10 @@
   import ServerPiece from "../../pieces/ServerPiece.svelte";
   import { logTile, type TileState, tileWidth } from "../../pieces/tile";
   import { remInPixels } from "../../ui/viewport.svelte";
-  import { formatOperation, serverName } from "../names";
+  import { formatOperation, isDamaged } from "../../logs/entries";
+  import { serverName } from "../names";
   import { hasModifier } from "../navigation";
-  import { cellKey, cellOf, isDamaged, isInSnapshot, isSyncing, type LogTable } from "./logs";
+  import { cellKey, cellOf, isInSnapshot, isSyncing, type LogTable } from "./logs";
 
   let {
     lab,

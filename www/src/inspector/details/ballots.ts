@@ -1,7 +1,7 @@
 // The ballots of a Paxos run, with each acceptor's responses.
 import type { Ballot, Host, Proposal } from "../../core/types";
 import { serverHost } from "../../model/hosts";
-import { foldFrames, traceEvents } from "./fold";
+import { foldFrames, traceEvents } from "../../model/fold";
 
 export type Responses = {
   promised?: true;

@@ -1,8 +1,9 @@
 // Lays out the logs of all servers as a table: one row per server and one column per zxid.
 import type { LogEntry, MessageFrame, ServerFrame, Sid, SyncFrame } from "../../core/types";
 import { formatZxid } from "../../i18n/format";
+import { byLabel, entriesOf } from "../../logs/entries";
 import { serverHost } from "../../model/hosts";
-import { foldFrames } from "./fold";
+import { foldFrames } from "../../model/fold";
 import type { Truncated } from "./truncated";
 
 export type LogRow = { server: ServerFrame; entries: (LogEntry | null)[] };
@@ -27,9 +28,6 @@ export type LogTable = {
   hasEarlier: boolean;
 };
 
-/** Sorts the column labels as numbers, so that `2:9` precedes `2:10`. */
-const collator = new Intl.Collator("en", { numeric: true });
-
 export function logTable(
   servers: readonly ServerFrame[],
   truncated: Truncated = new Map(),
@@ -38,9 +36,7 @@ export function logTable(
     const entries = [...(truncated.get(server.sid) ?? []), ...entriesOf(server)];
     return { server, byZxid: new Map(entries.map((entry) => [formatZxid(entry.zxid), entry])) };
   });
-  const columns = [...new Set(logs.flatMap(({ byZxid }) => [...byZxid.keys()]))].sort(
-    collator.compare,
-  );
+  const columns = [...new Set(logs.flatMap(({ byZxid }) => [...byZxid.keys()]))].sort(byLabel);
   const rows = logs.map(({ server, byZxid }) => ({
     server,
     entries: columns.map((column) => byZxid.get(column) ?? null),
@@ -54,11 +50,6 @@ export function logTable(
     committedLog: committedLogOf(servers, columns),
     hasEarlier: servers.some(({ earlier }) => earlier > 0),
   };
-}
-
-/** A stopped server's log ends before a damaged record, which is added so that it stays visible. */
-export function entriesOf({ up, log, damaged }: ServerFrame): readonly LogEntry[] {
-  return damaged && !up ? [...log, { zxid: damaged, op: "", path: null, state: "disk" }] : log;
 }
 
 function isCommitted(entry: LogEntry | null | undefined): boolean {
@@ -76,10 +67,6 @@ function committedLogOf(
   const lastColumn = columns.indexOf(to);
   if (lastColumn === -1) return null;
   return { sid: leader.sid, firstColumn: Math.max(0, columns.indexOf(from)), lastColumn, from, to };
-}
-
-export function isDamaged({ damaged }: ServerFrame, { zxid }: LogEntry): boolean {
-  return damaged !== undefined && formatZxid(damaged) === formatZxid(zxid);
 }
 
 /** Returns the script line that corrupts an entry on disk, or the reason why none applies. */

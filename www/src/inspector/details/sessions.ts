@@ -2,7 +2,7 @@
 import type { ClientFrame, Host, Sid } from "../../core/types";
 import { sidOf } from "../../model/hosts";
 import type { Picture } from "../../model/picture";
-import { foldFrames, type Frames, traceEvents } from "./fold";
+import { foldFrames, type Frames, traceEvents } from "../../model/fold";
 
 /** The expiry time that a server has set for a session, and the time at which it did so. */
 export type Deadline = { sid: Sid; since_us: number; due_us: number };

@@ -3,7 +3,7 @@
 import type { Frame, LogEntry, Sid } from "../../core/types";
 import { formatZxid } from "../../i18n/format";
 import type { LabApi } from "../../model/api";
-import type { Frames } from "./fold";
+import type { Frames } from "../../model/fold";
 
 export type Truncated = ReadonlyMap<Sid, readonly LogEntry[]>;
 

@@ -1,6 +1,6 @@
 // The votes that a server knows, by candidate. The simulator does the counting.
 import type { QuorumSlotState, ServerFrame, ServerState, Sid } from "../../core/types";
-import { foldFrames } from "./fold";
+import { foldFrames } from "../../model/fold";
 
 /** `outside`: the voter is already leading or following. `changed`: it has since switched its vote. */
 export type SlotState = QuorumSlotState | "outside" | "changed";

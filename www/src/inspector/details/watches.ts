@@ -2,7 +2,7 @@
 import type { ClientFrame, Host, WatchType, Zxid } from "../../core/types";
 import { formatZxid } from "../../i18n/format";
 import { isZxid } from "../names";
-import { foldFrames, traceEvents } from "./fold";
+import { foldFrames, traceEvents } from "../../model/fold";
 
 export type WatchRow = { path: string; kind: WatchType; hosts: Host[] };
 

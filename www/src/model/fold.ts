@@ -1,6 +1,6 @@
 // Accumulates state over the frames of a branch on demand, so that a closed section costs nothing.
-import type { Frame, TraceLine } from "../../core/types";
-import type { LabApi } from "../../model/api";
+import type { Frame, TraceLine } from "../core/types";
+import type { LabApi } from "./api";
 
 export type Frames = Pick<LabApi, "frameAt">;
 

@@ -1,0 +1,159 @@
+// The Logs view: what its rows claim, how it follows a repair, and that it fits.
+import { beforeAll, expect, test } from "vitest";
+
+import { formatZxid } from "../src/i18n/format";
+import { loadBundles } from "../src/i18n/t.svelte";
+import { endOf, layoutLogs } from "../src/logs/layout";
+import { drawMotion } from "../src/logs/motion";
+import { repairsAt } from "../src/logs/repairs";
+import { drawScene } from "../src/logs/scene";
+import { logsTable, type Table } from "../src/logs/table";
+import type { Picture } from "../src/model/picture";
+import { played, type Played, playedFile } from "./support/played";
+
+beforeAll(() => loadBundles("logs"));
+
+const ROOM = { width: 1000, height: 500 };
+
+const tableAt = (run: Played, { servers, ensemble, frame }: Picture): Table =>
+  logsTable(servers, ensemble, repairsAt(run, frame.position));
+
+/** The distinct texts of a server's row during a run, in order. */
+function historyOf(run: Played, sid: number): string[] {
+  const texts = run.pictures.map((picture) => {
+    const { rows } = tableAt(run, picture);
+    const { base, cells, repair } = rows.find(({ server }) => server.sid === sid) ?? {};
+    const entries = [...(cells ?? [])].sort(([a], [b]) => a - b).slice(-3);
+    return [
+      repair && `pin ${formatZxid(repair.last)}`,
+      repair?.isAnnounced && repair.sync?.why,
+      base && `${base.kind} ${formatZxid(base.zxid)}`,
+      ...entries.map(([, { entry, state }]) => `${formatZxid(entry.zxid)} ${state}`),
+    ]
+      .filter(Boolean)
+      .join(", ");
+  });
+  return texts.filter((text, index) => text !== texts[index - 1]);
+}
+
+test("TRUNC removes an entry, and the entries of the DIFF stay in memory until NEWLEADER", async () => {
+  expect(historyOf(await playedFile("scenarios/sync/sync-trunc-diff"), 3)).toMatchInlineSnapshot(`
+    [
+      "5:1 stored, 5:2 stored, 5:3 stored",
+      "5:1 disk, 5:2 disk, 5:3 disk",
+      "pin 5:3, 5:1 disk, 5:2 disk, 5:3 disk",
+      "pin 5:3, trunc.other, 5:1 disk, 5:2 disk, 5:3 disk",
+      "pin 5:3, trunc.other, 5:2 disk, 5:3 disk, 6:1 memory",
+      "pin 5:3, trunc.other, 5:3 disk, 6:1 memory, 6:2 memory",
+      "pin 5:3, trunc.other, 5:3 memory, 6:1 memory, 6:2 memory",
+      "pin 5:3, trunc.other, 5:3 truncated, 6:1 memory, 6:2 memory",
+      "pin 5:3, trunc.other, 5:3 truncated, 6:1 disk, 6:2 disk",
+      "pin 5:3, trunc.other, 5:3 truncated, 6:1 applied, 6:2 applied",
+    ]
+  `);
+});
+
+test("SNAP replaces a log, which is never drawn as empty", async () => {
+  const history = historyOf(await playedFile("scenarios/sync/sync-snap"), 2);
+  expect(history.slice(0, 6)).toMatchInlineSnapshot(`
+    [
+      "5:8 stored, 5:9 stored, 5:10 stored",
+      "5:8 disk, 5:9 disk, 5:10 disk",
+      "pin 5:10, 5:8 disk, 5:9 disk, 5:10 disk",
+      "pin 5:10, snap.old, 5:8 disk, 5:9 disk, 5:10 disk",
+      "pin 5:10, snap.old, received 5:500",
+      "pin 5:10, snap.old, snapshot 5:500",
+    ]
+  `);
+});
+
+test("a row does not change when a commit happens that its server has not learned", async () => {
+  const run = await playedFile("scenarios/recovery/commit-messages-lost");
+  let unlearned = 0;
+  for (const picture of run.pictures) {
+    for (const { server, cells } of tableAt(run, picture).rows) {
+      for (const { entry, state } of cells.values()) {
+        if (entry.state !== "acked") continue;
+        unlearned += 1;
+        expect(state).toBe(server.up ? "disk" : "stored");
+      }
+    }
+  }
+  expect(unlearned).toBeGreaterThan(0);
+});
+
+test.each([
+  "course/catching-up/script",
+  "scenarios/sync/sync-snap",
+  "scenarios/recovery/old-leader-gets-snap",
+])("in %s, no row has a hole where a committed entry belongs", async (name) => {
+  const run = await playedFile(name);
+  const committed = new Set(
+    run.pictures.flatMap(({ frame }) =>
+      frame.servers.flatMap(({ log }) =>
+        log.filter(({ state }) => state === "applied").map(({ zxid }) => formatZxid(zxid)),
+      ),
+    ),
+  );
+  const holes = run.pictures.flatMap((picture) => {
+    const { rows, columns } = tableAt(run, picture);
+    return rows.flatMap((row) =>
+      columns.slice(0, Math.max(0, endOf(row))).flatMap((zxid, column) => {
+        const isCovered = row.cells.has(column) || column <= (row.base?.end ?? -1);
+        return zxid && committed.has(formatZxid(zxid)) && !isCovered
+          ? `step ${picture.frame.position}: S${row.server.sid} lacks ${formatZxid(zxid)}`
+          : [];
+      }),
+    );
+  });
+  expect(committed.size).toBeGreaterThan(3);
+  expect(holes).toEqual([]);
+});
+
+test("an entry travels along its column with the progress of its message", async () => {
+  const run = await playedFile("scenarios/sync/sync-trunc-diff");
+  const picture = run.pictures.find(({ frame }) => frame.sent[0]?.kind === "PROPOSAL");
+  const now = picture?.flights.find(({ flight }) => flight.kind === "PROPOSAL");
+  if (!picture || !now) throw new Error("no proposal is sent");
+  const table = tableAt(run, picture);
+  const layout = layoutLogs(table, ROOM);
+  const ys = [0, 0.5, 1].flatMap((progress) =>
+    drawMotion(table, layout, [{ ...now, progress }], () => 0).carried.map(({ y }) => y),
+  );
+  // S2 sends upwards to S1.
+  const path = [layout.yOf(2), ...ys, layout.yOf(1)];
+  expect(new Set(path).size).toBe(5);
+  expect(path).toEqual([...path].sort((a, b) => b - a));
+});
+
+test.each([1, 3, 9])(
+  "with %i servers, the columns fit, the pins are unfolded, and the rows stay",
+  async (count) => {
+    const run = await played(`zablab script 1
+given servers ${count}
+given log all: (1,1)..(1,4)
+given log ${count}: (1,5)..(1,40)
+start all
+run until all(s in all: serving(s)) within 20s
+`);
+    for (const room of [{ width: 370, height: 480 }, { width: 940, height: 440 }, ROOM]) {
+      const places = new Set<string>();
+      for (const picture of run.pictures.filter(
+        (_, step, all) => step % 25 === 0 || step === all.length - 1,
+      )) {
+        const table = tableAt(run, picture);
+        const layout = layoutLogs(table, room);
+        places.add(table.rows.map(({ server }) => layout.yOf(server.sid)).join());
+        expect(Math.max(...layout.slots.map(({ x, width }) => x + width))).toBeLessThanOrEqual(
+          layout.right,
+        );
+        if (!layout.isNarrow) expect(layout.height).toBe(room.height);
+        for (const { last } of table.rows.flatMap(({ repair }) => repair ?? [])) {
+          expect(layout.slotOf(table.columnOf(last))?.zxid).toEqual(last);
+        }
+        expect(JSON.stringify(drawScene(table, layout))).not.toMatch(/NaN|undefined|null/);
+      }
+      expect(places.size).toBe(1);
+    }
+  },
+);

@@ -1,0 +1,27 @@
+// A script that has been played to its end, for tests that read its pictures.
+import { readFile } from "node:fs/promises";
+
+import type { Frames } from "../../src/model/fold";
+import { type Picture, pictureAt } from "../../src/model/picture";
+import { BranchRecord } from "../../src/model/record";
+import { playedFrames } from "./real";
+
+/** `pictures` has the picture at the start of each step. */
+export type Played = Frames & { pictures: Picture[]; record: BranchRecord };
+
+export async function played(script: string): Promise<Played> {
+  const frames = await playedFrames(script);
+  const record = new BranchRecord();
+  record.append(frames);
+  record.close();
+  const drawn = { heartbeats: false, reducedMotion: false };
+  const pictures = frames.flatMap(
+    ({ position }) => pictureAt(record, { branch: 0, position, fraction: 0 }, drawn) ?? [],
+  );
+  return { frameAt: (position) => record.frame(position), pictures, record };
+}
+
+/** Plays a file of `lessons/`, such as `scenarios/sync/sync-diff`. */
+export async function playedFile(name: string): Promise<Played> {
+  return played(await readFile(new URL(`../../../lessons/${name}.txt`, import.meta.url), "utf8"));
+}
