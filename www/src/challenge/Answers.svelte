@@ -45,7 +45,6 @@
   .button {
     justify-content: start;
     gap: 0.625rem;
-    height: auto;
     min-height: 2.75rem;
     padding-block: 0.375rem;
     font-size: 0.9375rem;

@@ -80,12 +80,7 @@
     min-height: var(--control);
   }
 
-  h3 {
-    font-size: inherit;
-  }
-
   ul {
-    margin: 0;
     padding: 0;
     list-style: none;
   }

@@ -75,9 +75,9 @@
   {#if chosenRule}
     <p class="muted small"><RichText text={t("challenge.yourRule", { rule: chosenRule })} /></p>
   {/if}
-  <div class="body"><Paragraphs text={passage.body} /></div>
+  <div><Paragraphs text={passage.body} /></div>
   {#if phase !== "safety" && phase !== "question" && !challenge.loading}
-    <p class="labels">
+    <p>
       {#if lab.bugs[0]}
         <BugLabel bug={lab.bugs[0]} linked />
       {:else}
@@ -121,7 +121,6 @@
     font-weight: 800;
     letter-spacing: -0.02em;
     line-height: 1.2;
-    text-wrap: balance;
   }
 
   .status {

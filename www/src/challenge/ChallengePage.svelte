@@ -20,15 +20,13 @@
   import ChallengeList from "./ChallengeList.svelte";
   import ChallengeView from "./ChallengeView.svelte";
   import { loadChallenge } from "./content";
+  import { openInLab, ownLab } from "./page-lab.svelte";
   import { recordSolved } from "./progress";
 
   /** Without the id of a challenge, the page lists all of them. */
   let { settings, id }: { settings: Settings; id: string } = $props();
 
   const lab = new Lab();
-  // For the browser tests and the developer console.
-  const outer = Object.getOwnPropertyDescriptor(window, "zablab");
-  Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
 
   const entry = $derived(CHALLENGES.find((one) => one.id === id));
   const siblings = $derived(CHALLENGES.filter(({ kind }) => kind === entry?.kind));
@@ -51,31 +49,17 @@
     await open.challenge.start();
   }
 
-  async function openInLab(): Promise<void> {
-    const link = await lab.exportAs("zlab");
-    if (link) window.location.hash = link.text;
-  }
-
   $effect(() => {
     void entry;
     untrack(() => void load(entry));
   });
 
   $effect(() => {
-    const { reduced } = settings;
-    untrack(() => lab.setReducedMotion(reduced));
-  });
-
-  $effect(() => {
     document.title = `${entry?.title[currentLanguage()] ?? t("challenge.all")} · Zablab`;
   });
 
-  onDestroy(() => {
-    void load(undefined);
-    lab.dispose();
-    if (outer) Object.defineProperty(window, "zablab", outer);
-    document.title = t("page.title");
-  });
+  onDestroy(() => void load(undefined));
+  ownLab(lab, () => settings.reduced);
 </script>
 
 <div class="page" class:fixed={entry}>
@@ -102,7 +86,7 @@
         </a>
       {/if}
       {#if open}
-        <button class="button quiet tool lab" onclick={openInLab}>
+        <button class="button quiet tool lab" onclick={() => openInLab(lab)}>
           <Icon name="expand" size={16} />{t("lesson.lab")}
         </button>
       {/if}
@@ -140,11 +124,8 @@
   }
 
   h1 a {
-    font-weight: 400;
-  }
-
-  a {
     text-decoration: none;
+    font-weight: 400;
   }
 
   h1 a:hover {

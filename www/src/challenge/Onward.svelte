@@ -66,7 +66,6 @@
 
   .large {
     padding-block: 0.375rem;
-    text-decoration: none;
     white-space: normal;
   }
 

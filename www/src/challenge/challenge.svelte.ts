@@ -24,16 +24,22 @@ export class Challenge {
   readonly player: Player;
   /** The step that has answers: the choice of a rule, or the reason why a goal is impossible. */
   readonly question: Step | undefined;
+  /** The user's own attempt. It stays while its result is shown. */
+  attempt = $state.raw<Attempt | null>(null);
+  /** The use of each allowed action up to the cursor. */
+  budget = $state.raw<readonly Allowance[]>([]);
+  /** The wrong answers given so far, the latest last. */
+  rejected = $state.raw<readonly string[]>([]);
+  /** True if the current result or safety argument follows the user's own success. */
+  solved = $state(false);
+  /** True if the repeated actions reach the goal even on correct servers. */
+  harmedAnyway = $state(false);
+
   readonly #lab: LabApi;
   readonly #onsolved: () => void;
   readonly #startCore: () => Client;
   #phase = $state.raw<Phase>("attempt");
   #step = $state.raw<Step>();
-  #attempt = $state.raw<Attempt | null>(null);
-  #budget = $state.raw<readonly Allowance[]>([]);
-  #rejected = $state.raw<readonly string[]>([]);
-  #isSolved = $state(false);
-  #isHarmedAnyway = $state(false);
   #pendingLoads = $state(0);
   /** Counts changes of phase, so that a new one cancels what remains of the one before. */
   #navigation = 0;
@@ -61,31 +67,11 @@ export class Challenge {
     const reply = this.#phase === "result" ? replyOf(this.section, "why") : undefined;
     return settingAt(this.content.texts.en, this.step.name, reply);
   });
-  /** The user's own attempt. It stays while its result is shown. */
-  get attempt(): Attempt | null {
-    return this.#attempt;
-  }
-  /** The use of each allowed action up to the cursor. */
-  get budget(): readonly Allowance[] {
-    return this.#budget;
-  }
   /** The task's actions that the budget still allows. */
   get actionsLeft(): Attempt["actions"] {
     return (this.section.actions ?? []).filter((id) =>
-      this.#budget.some(({ action, limit, used }) => action === id && used !== limit),
+      this.budget.some(({ action, limit, used }) => action === id && used !== limit),
     );
-  }
-  /** The wrong answers given so far, the latest last. */
-  get rejected(): readonly string[] {
-    return this.#rejected;
-  }
-  /** True if the current result or safety argument follows the user's own success. */
-  get solved(): boolean {
-    return this.#isSolved;
-  }
-  /** True if the repeated actions reach the goal even on correct servers. */
-  get harmedAnyway(): boolean {
-    return this.#isHarmedAnyway;
   }
   /** True until the lab shows the run that the text describes. */
   get loading(): boolean {
@@ -105,17 +91,17 @@ export class Challenge {
     if (step.is !== "task") return this.ask();
     const isCurrent = this.#enter("attempt", step);
     const attempt = new Attempt(this.#lab, this.player, step, this.section, this.setting.parts);
-    this.#attempt = attempt;
+    this.attempt = attempt;
     await this.#load(() => attempt.start());
     if (isCurrent()) await this.sync();
   }
 
   /** Follows what the user has done in the lab. */
   async sync(): Promise<void> {
-    const attempt = this.#attempt;
+    const attempt = this.attempt;
     if (this.#phase !== "attempt" || !attempt || this.loading) return;
     await Promise.all([this.#updateBudget(attempt), attempt.sync()]);
-    if (this.#attempt !== attempt || attempt.outcome?.is !== "solved") return;
+    if (this.attempt !== attempt || attempt.outcome?.is !== "solved") return;
     this.#phase = "result";
     this.#lab.select(null);
     this.#solve();
@@ -133,7 +119,7 @@ export class Challenge {
   async choose(key: string): Promise<void> {
     const counterexample = this.content.steps.find(({ name }) => name === key);
     if (counterexample || replyOf(this.section, "if", key)) {
-      this.#rejected = [...this.#rejected.filter((other) => other !== key), key];
+      this.rejected = [...this.rejected.filter((other) => other !== key), key];
       if (counterexample?.is === "task") await this.playScript(counterexample);
       return;
     }
@@ -157,16 +143,16 @@ export class Challenge {
 
   /** Gives the safety argument. If the run has a bug, its actions are played without the bug. */
   async showSafety(): Promise<void> {
-    const [lab, task, wasSolved] = [this.#lab, this.step, this.#isSolved];
+    const [lab, task, wasSolved] = [this.#lab, this.step, this.solved];
     const isCurrent = this.#enter("safety", task);
-    this.#isSolved = wasSolved;
+    this.solved = wasSolved;
     if (task.is !== "task" || lab.bugs.length === 0) return;
     const end = await this.#load(async () => {
       const core = this.#startCore();
       const run = await repeatCorrectly(lab, core, task.position).finally(() => core.close());
       if (!run || !isCurrent() || !(await lab.openPrepared(run.link, run.from))) return null;
       const verdict = await judge(lab, { ...task, position: run.from, conditions: [] }, run.to);
-      if (isCurrent()) this.#isHarmedAnyway = verdict?.outcome?.is === "solved";
+      if (isCurrent()) this.harmedAnyway = verdict?.outcome?.is === "solved";
       return run.to;
     });
     if (end !== null && isCurrent()) await this.#play(end);
@@ -181,33 +167,33 @@ export class Challenge {
   /** Cancels what is in progress. The returned function is true until another phase begins. */
   #enter(phase: Phase, step: Step): () => boolean {
     const navigation = ++this.#navigation;
-    this.#attempt?.stop();
+    this.attempt?.stop();
     this.player.cancel();
     this.player.attach();
     this.#lab.select(null);
     this.#lab.dismiss();
-    this.#attempt = null;
+    this.attempt = null;
     this.#phase = phase;
     this.#step = step;
-    this.#isSolved = false;
-    this.#isHarmedAnyway = false;
+    this.solved = false;
+    this.harmedAnyway = false;
     return () => navigation === this.#navigation;
   }
 
   #solve(): void {
-    this.#isSolved = true;
+    this.solved = true;
     this.#onsolved();
   }
 
   async #updateBudget({ task }: Attempt): Promise<void> {
     const allow = this.#run.milestones.find((milestone) => milestone.is === "allow");
     const budget = allow && (await this.#lab.restrict(allow.budget, task.position));
-    if (budget) this.#budget = budget;
+    if (budget) this.budget = budget;
   }
 
   /** Handles the Play button while nothing is playing. */
   #onplay(): void {
-    if (this.#phase === "attempt") return void this.#attempt?.wait();
+    if (this.#phase === "attempt") return void this.attempt?.wait();
     const seen = this.#lab.lanes.find(({ current }) => current)?.seen;
     if (seen !== undefined && !this.loading) void this.#play(seen);
   }

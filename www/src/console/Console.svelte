@@ -8,7 +8,6 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { consolePanel } from "../actions/console.svelte";
   import type { LabApi } from "../model/api";
   import Icon from "../ui/Icon.svelte";
   import type { Settings } from "../ui/settings.svelte";
@@ -16,7 +15,6 @@
   import ConsolePanel from "./ConsolePanel.svelte";
   import Entries from "./Entries.svelte";
   import type { Completion } from "./input";
-  import Prompt from "./Prompt.svelte";
   import Queue from "./Queue.svelte";
   import { consoleStateOf } from "./state.svelte";
   import { transcriptAt } from "./transcript";
@@ -27,7 +25,6 @@
   const panelId = $props.id();
   const session = untrack(() => consoleStateOf(lab));
   let panel = $state<ConsolePanel>();
-  let commandLine = $state<Prompt>();
 
   const selected = $derived(session.selected);
   const tabs = $derived(session.tabs.map((id) => ({ id, label: id.toUpperCase() })));
@@ -62,17 +59,10 @@
     panel?.focusUnlessTouch();
   }
 
-  $effect(() => {
+  // Precedes the panel's request, which may select a tab of the new run.
+  $effect.pre(() => {
     const { runs } = lab;
-    const { request } = consolePanel;
-    untrack(() => {
-      session.followRun(runs);
-      if (!request) return;
-      consolePanel.request = null;
-      session.show(request);
-      // A menu that opened the console first returns the focus to its own button.
-      setTimeout(() => panel?.focusUnlessTouch());
-    });
+    untrack(() => session.followRun(runs));
   });
 
   $effect(() => {
@@ -86,7 +76,14 @@
   {settings}
   subtitle={t("console.subtitle", { name })}
   {panelId}
-  prompt={commandLine}
+  bind:text={session.draft}
+  prompt={transcript.busy ? "" : (transcript.prompt ?? "[zk] ")}
+  label={t("console.command", { name })}
+  {placeholder}
+  {history}
+  {complete}
+  onenter={(text, paused) => session.enter(text, paused || !plays)}
+  onrequest={(request) => session.show(request)}
 >
   {#snippet side()}
     <div class="clients">
@@ -99,7 +96,7 @@
         {panelId}
       />
     </div>
-    <button class="button quiet add" onclick={addTab}>
+    <button class="button quiet" style:flex="none" onclick={addTab}>
       <Icon name="plus" size={14} />{t("console.newClient")}
     </button>
   {/snippet}
@@ -115,17 +112,6 @@
     />
   {/key}
   <Queue runner={session.runner} {selected} accepted={transcript.queued} />
-  <Prompt
-    bind:this={commandLine}
-    bind:text={session.draft}
-    prompt={transcript.busy ? "" : (transcript.prompt ?? "[zk] ")}
-    label={t("console.command", { name })}
-    {placeholder}
-    {history}
-    {complete}
-    onenter={(text, paused) => session.enter(text, paused || !plays)}
-    onactivity={() => panel?.scrollToPrompt()}
-  />
 </ConsolePanel>
 
 <style>
@@ -136,11 +122,6 @@
 
   .clients :global(.segment) {
     flex-wrap: wrap;
-  }
-
-  .add {
-    flex: none;
-    white-space: nowrap;
   }
 
   @media (pointer: coarse) {

@@ -1,25 +1,36 @@
 <!-- The resizable frame of a console: a side column, and a screen that ends with the command line. -->
 <script lang="ts">
-  import { type Snippet, tick, untrack } from "svelte";
+  import { type ComponentProps, type Snippet, tick, untrack } from "svelte";
 
-  import { closeConsole } from "../actions/console.svelte";
+  import { closeConsole, consolePanel, type ConsoleRequest } from "../actions/console.svelte";
   import { t } from "../i18n/t.svelte";
   import Icon from "../ui/Icon.svelte";
   import type { Settings } from "../ui/settings.svelte";
   import Splitter from "../ui/Splitter.svelte";
   import { remInPixels, viewport } from "../ui/viewport.svelte";
+  import Prompt from "./Prompt.svelte";
 
-  type Props = {
+  type Props = Omit<ComponentProps<typeof Prompt>, "onactivity"> & {
     /** Stores the height. */
     settings: Settings | undefined;
     subtitle: string;
     /** Makes the screen the panel of the tabs in `side`. */
     panelId?: string;
-    prompt: { focus: () => void } | undefined;
+    /** Called when the page opens the console. */
+    onrequest: (request: ConsoleRequest) => void;
     side: Snippet;
     children: Snippet;
   };
-  let { settings, subtitle, panelId, prompt, side, children }: Props = $props();
+  let {
+    settings,
+    subtitle,
+    panelId,
+    onrequest,
+    side,
+    children,
+    text = $bindable(),
+    ...line
+  }: Props = $props();
 
   /** In rem. On a phone, the tabs and the touch keys need rows of their own. */
   const HEIGHT_MIN = { desktop: 8.75, phone: 15.5 };
@@ -28,6 +39,7 @@
   const RESERVED_HEIGHT = 26;
 
   let screen = $state<HTMLElement>();
+  let prompt = $state<Prompt>();
   let windowHeight = $state(window.innerHeight);
   let wanted = $state(untrack(() => settings?.consoleHeight ?? HEIGHT_DEFAULT));
 
@@ -65,6 +77,15 @@
     void height;
     void scrollToPrompt();
   });
+
+  $effect(() => {
+    const { request } = consolePanel;
+    if (!request) return;
+    consolePanel.request = null;
+    untrack(() => onrequest(request));
+    // A menu that opened the console first returns the focus to its own button.
+    setTimeout(focusUnlessTouch);
+  });
 </script>
 
 <svelte:window bind:innerHeight={windowHeight} />
@@ -81,7 +102,7 @@
   <div class="side">
     <div class="heading">
       <h2>{t("console.title")}</h2>
-      <p>{subtitle}</p>
+      <p class="muted">{subtitle}</p>
     </div>
     {@render side()}
   </div>
@@ -97,6 +118,7 @@
     onclick={onscreenclick}
   >
     {@render children()}
+    <Prompt bind:this={prompt} bind:text {...line} onactivity={scrollToPrompt} />
   </div>
   <button class="button quiet icon fold" aria-label={t("console.fold")} onclick={closeConsole}>
     <Icon name="down" size={16} />
@@ -138,7 +160,6 @@
 
   .heading p {
     margin-top: 0.1875rem;
-    color: var(--muted);
     font-size: var(--t-13);
   }
 
@@ -157,6 +178,12 @@
     color: var(--muted);
     font-family: var(--font);
     font-weight: 400;
+  }
+
+  .screen :global([role="alert"]) {
+    color: var(--danger);
+    font-family: var(--font);
+    font-weight: 600;
   }
 
   .fold {

@@ -186,8 +186,6 @@
     border-bottom: 1px solid var(--hair);
     border-radius: 0;
     background: none;
-    color: var(--text);
-    font: inherit;
     font-weight: 700;
     outline: none;
   }
@@ -219,7 +217,6 @@
     border: 0;
     background: none;
     color: var(--link);
-    font: inherit;
     overflow-wrap: anywhere;
     text-align: left;
     cursor: pointer;

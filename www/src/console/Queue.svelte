@@ -26,13 +26,13 @@
 </script>
 
 {#each runner.queue.slice(0, SHOWN_MAX) as command (command)}
-  <div class="queued">
+  <div class="queued muted">
     {#if command.client !== selected}{command.client.toUpperCase()}:{/if}
     <bdi>{command.line}</bdi>
   </div>
 {/each}
 {#if accepted > 0 || count > SHOWN_MAX}<p>{t("console.queued", { count })}</p>{/if}
-{#if runner.error}<div class="error" role="alert">{errorText(runner.error)}</div>{/if}
+{#if runner.error}<div role="alert">{errorText(runner.error)}</div>{/if}
 {#if runner.queue.length > 0 && !runner.running}
   <div class="buttons">
     <button class="button" onclick={() => runner.resume()}>{t("console.continue")}</button>
@@ -42,16 +42,9 @@
 
 <style>
   .queued {
-    color: var(--muted);
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-
-  .error {
-    color: var(--danger);
-    font-family: var(--font);
-    font-weight: 600;
   }
 
   .buttons {

@@ -4,6 +4,7 @@ import { connectLine, newClientName, startingAt } from "../actions/script";
 import type { ClientFrame, Sid } from "../core/types";
 import type { LabApi } from "../model/api";
 import { commandsIn } from "./input";
+import { oncePer } from "./once-per";
 import { type Command, CommandRunner } from "./runner.svelte";
 
 export class ConsoleState {
@@ -110,10 +111,4 @@ export class ConsoleState {
   }
 }
 
-const states = new WeakMap<LabApi, ConsoleState>();
-
-export function consoleStateOf(lab: LabApi): ConsoleState {
-  const state = states.get(lab) ?? new ConsoleState(lab);
-  states.set(lab, state);
-  return state;
-}
+export const consoleStateOf = oncePer((lab: LabApi) => new ConsoleState(lab));

@@ -3,6 +3,7 @@
   import { t } from "../i18n/t.svelte";
   import { LESSONS, numberOf } from "../lesson/catalogue";
   import { finished, clearProgress, results, scoreOf } from "../lesson/progress";
+  import CopyField from "../ui/CopyField.svelte";
   import { encodeSheet, commonMistakes, type Sheet, findSheets } from "./code";
   import MissedQuestion from "./MissedQuestion.svelte";
 
@@ -12,17 +13,6 @@
   let name = $state("");
   let progress = $state.raw({ finished: finished(), results: results() });
   const code = $derived(encodeSheet({ name, ...progress }));
-  let copied = $state("");
-  let field: HTMLInputElement;
-  const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(code);
-      copied = code;
-    } catch {
-      // Without clipboard access, select the code so that the user can copy it.
-      field.select();
-    }
-  };
   const clear = (): void => {
     if (!window.confirm(t("answers.confirmClear"))) return;
     clearProgress();
@@ -71,24 +61,17 @@
 
 <h1>{t("course.page.answers")}</h1>
 <div class="columns">
-  <section class="own">
+  <section class="course-card own">
     <h2>{t("answers.own")}</h2>
     <p class="muted">{t("answers.own.about")}</p>
     <label class="field">
       {t("answers.name")}<input name="name" autocomplete="name" maxlength="60" bind:value={name} />
     </label>
     {@render table([{ name: name.trim(), ...progress }])}
-    <label class="field">
-      {t("answers.code")}<input name="code" class="mono" readonly value={code} bind:this={field} />
-    </label>
-    <div class="actions">
-      <button class="button primary" aria-live="polite" onclick={copy}>
-        {t(copied === code ? "answers.copied" : "answers.copy")}
-      </button>
-      <button class="button quiet" onclick={clear}>{t("answers.clear")}</button>
-    </div>
+    <CopyField label={t("answers.code")} value={code} action={t("answers.copy")} primary />
+    <p><button class="button quiet" onclick={clear}>{t("answers.clear")}</button></p>
   </section>
-  <section class="class">
+  <section class="course-card class">
     <h2>{t("answers.class")}</h2>
     <p class="muted">{t("answers.class.about")}</p>
     <label class="field">
@@ -128,18 +111,16 @@
   }
   section {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 0.875rem;
     padding: clamp(0.75rem, 2vw, 1.5rem);
-    border: 1.5px solid var(--hair);
-    border-radius: var(--r-l);
-    background: var(--surface);
+    border-width: 1.5px;
   }
   h2 {
     font-size: var(--t-20);
   }
   textarea {
     padding: 0.5rem 0.625rem;
-    color: inherit;
     resize: vertical;
   }
   table {
@@ -163,11 +144,5 @@
   }
   [role="alert"] {
     color: var(--danger);
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    gap: 0.625rem;
   }
 </style>

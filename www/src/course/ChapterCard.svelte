@@ -11,7 +11,7 @@
   const minutes = $derived(chapter.lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0));
 </script>
 
-<section class:current={chapter.lessons.some((id) => id === next?.id)}>
+<section class="course-card" class:current={chapter.lessons.some((id) => id === next?.id)}>
   <header>
     <h3>{t(`chapter.${chapter.name}`)}</h3>
     <small class="muted">{t("lesson.minutes", { count: minutes })}</small>
@@ -29,9 +29,7 @@
 <style>
   section {
     padding: 0.5rem;
-    border: 1.5px solid var(--hair);
-    border-radius: var(--r-l);
-    background: var(--surface);
+    border-width: 1.5px;
     box-shadow: 0 0.1875rem 0 var(--hair);
   }
 

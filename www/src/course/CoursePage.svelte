@@ -2,7 +2,7 @@
 <script module lang="ts">
   import { loadBundles, t } from "../i18n/t.svelte";
 
-  await loadBundles("lesson", "course");
+  await loadBundles("lesson", "course", "dialogs");
 </script>
 
 <script lang="ts">
@@ -13,6 +13,7 @@
   import type { Settings } from "../ui/settings.svelte";
   import SettingsMenu from "../ui/SettingsMenu.svelte";
   import Answers from "./Answers.svelte";
+  import "./course.css";
   import Home from "./Home.svelte";
   import Review from "./Review.svelte";
 
@@ -88,10 +89,6 @@
 </div>
 
 <style>
-  a {
-    color: inherit;
-    text-decoration: none;
-  }
   nav,
   main {
     max-width: 84rem;
@@ -110,6 +107,7 @@
     color: var(--muted);
     font-size: var(--t-14);
     font-weight: 650;
+    text-decoration: none;
   }
   nav a:hover,
   nav [aria-current] {

@@ -26,7 +26,7 @@
   <div>
     <h1>{t("course.headline")}</h1>
     <p class="muted">{t("course.about")}</p>
-    <div class="entries">
+    <div class="course-links">
       <a
         class="button primary"
         data-continue
@@ -125,32 +125,16 @@
     margin-block: 0.875rem 1.375rem;
     font-size: var(--t-18);
   }
-  .entries {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.875rem;
-  }
-  .entries a {
-    height: auto;
-    flex: 1 1 11rem;
-    flex-direction: column;
-    align-items: start;
+  .course-links a {
+    flex-basis: 11rem;
     justify-content: start;
     padding: 1rem;
     border-radius: var(--r-l);
-    font-weight: 400;
-    text-decoration: none;
-    white-space: normal;
   }
-  .entries a:not(.primary) {
-    color: inherit;
-  }
-  .entries .primary {
+  .course-links .primary {
     flex-basis: 17rem;
   }
-  b {
-    display: flex;
-    align-items: center;
+  .course-links b {
     gap: 0.5rem;
     font-size: var(--t-18);
   }

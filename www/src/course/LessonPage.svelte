@@ -8,6 +8,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
 
+  import { openInLab, ownLab } from "../challenge/page-lab.svelte";
   import { readingTime } from "../i18n/caption";
   import { type OpenLesson, openLesson } from "../lesson";
   import { cardOf, chapterOf } from "../lesson/catalogue";
@@ -28,10 +29,6 @@
   const lab = new Lab(port);
   lab.setReading(readingTime);
 
-  // For the browser tests and the developer console.
-  const outer = Object.getOwnPropertyDescriptor(window, "zablab");
-  Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
-
   let open = $state.raw<OpenLesson | null>(null);
   let hasFailed = $state(false);
   let term = $state<string | null>(null);
@@ -44,10 +41,8 @@
   onDestroy(() => {
     visits += 1;
     void open?.lesson.close();
-    lab.dispose();
-    if (outer) Object.defineProperty(window, "zablab", outer);
-    document.title = t("page.title");
   });
+  ownLab(lab, () => settings.reduced);
 
   async function load(address: string): Promise<void> {
     const current = ++visits;
@@ -62,11 +57,6 @@
     open = opened;
     await opened?.ready;
     start();
-  }
-
-  async function openInLab(): Promise<void> {
-    const link = await lab.exportAs("zlab");
-    if (link) window.location.hash = link.text;
   }
 
   /** A term opens its definition without leaving the lesson. */
@@ -102,11 +92,6 @@
     );
   });
 
-  $effect(() => {
-    const { reduced } = settings;
-    untrack(() => lab.setReducedMotion(reduced));
-  });
-
   // Keeps the current step in the URL, for sharing and for a reload.
   $effect(() => {
     if (!open) return;
@@ -124,7 +109,7 @@
 <svelte:window {onkeydown} {onclick} />
 
 <div class="page">
-  <LessonHeader {settings} {open} onlab={openInLab} />
+  <LessonHeader {settings} {open} onlab={() => openInLab(lab)} />
   <main>
     <Problem {lab} />
     {#if open}

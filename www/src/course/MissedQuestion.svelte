@@ -22,7 +22,7 @@
 <Lazy load={() => loadMissed(lesson, part, choice)}>
   {#snippet children(languages)}
     {@const missed = languages[currentLanguage()]}
-    <article data-missed={part}>
+    <article class="course-card" data-missed={part}>
       {#if isLesson(lesson)}
         <p class="source muted">
           <a href="#/lesson/{lesson}/{part}">{t("lesson.number", { number: numberOf(lesson) })}</a>
@@ -50,10 +50,6 @@
   article {
     display: grid;
     gap: 0.25rem;
-    padding: 0.875rem 1rem;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-l);
-    background: var(--surface);
     overflow-wrap: anywhere;
   }
 

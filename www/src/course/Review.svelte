@@ -60,7 +60,7 @@
       {score.tries > 0 ? t("review.score", score) : t("review.unanswered")}
     </p>
   </header>
-  <div class="links">
+  <div class="course-links">
     {#each links as { href, title, note }, index (href)}
       <a class="button" class:primary={index === 0} data-onward {href}>
         <b>{title}<Icon name="forward" size={16} /></b>{note}
@@ -80,7 +80,7 @@
   {/if}
   <h2>{t("lesson.exam")}</h2>
   {#each lessons as id (id)}
-    <section>
+    <section class="course-card">
       <h3>
         <a href="#/lesson/{id}">{t("lesson.number", { number: numberOf(id) })}</a>
         {titleOf(id)}
@@ -127,34 +127,5 @@
 
   h3 a {
     margin-inline-end: 0.25rem;
-  }
-
-  section {
-    padding: 0.875rem 1rem;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-l);
-    background: var(--surface);
-  }
-
-  .links {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.875rem;
-  }
-
-  .links a {
-    flex: 1 1 16rem;
-    flex-direction: column;
-    align-items: start;
-    padding: 0.875rem 1rem;
-    font-weight: 400;
-    white-space: normal;
-  }
-
-  b {
-    display: flex;
-    align-items: center;
-    gap: 0.375rem;
-    font-size: var(--t-16);
   }
 </style>

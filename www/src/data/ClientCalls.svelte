@@ -14,13 +14,10 @@
   import { activityOf } from "./activity";
   import { clientName } from "./labels";
   import { withoutOwnerIds } from "./paths";
+  import type { Marks } from "./scene";
 
-  type Props = {
+  type Props = Omit<Marks, "paths"> & {
     lab: LabApi;
-    /** A short remark for some clients, by host. */
-    labels?: ReadonlyMap<string, string> | undefined;
-    /** The hosts to highlight. */
-    focus?: ReadonlySet<string> | null | undefined;
     /** Adds each client's session timeout. */
     timeouts?: boolean;
   };
@@ -45,7 +42,7 @@
     {@const label = labels?.get(client.host)}
     {@const state = stateText(client)}
     <li class="card" class:focus={focus?.has(client.host)}>
-      <div class="pawn" role="img" aria-label={clientName(client)}>
+      <div role="img" aria-label={clientName(client)}>
         <ClientPiece
           name={clientName(client)}
           expired={client.expired_unaware === true}
@@ -96,7 +93,6 @@
     flex: none;
     justify-content: center;
     gap: 0.75rem;
-    margin: 0;
     padding: 0 0.875rem 0.625rem;
     list-style: none;
   }
@@ -122,10 +118,6 @@
     box-shadow: 0 0 0 0.3125rem var(--spot);
   }
 
-  .pawn {
-    flex: none;
-  }
-
   .lines {
     display: grid;
     flex: 1;
@@ -139,7 +131,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 0 0.375rem;
-    margin: 0;
     line-height: 1.35;
     overflow-wrap: anywhere;
   }

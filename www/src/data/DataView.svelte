@@ -15,22 +15,17 @@
   import type { Anchor } from "../ui/views";
   import { layoutTree } from "./layout";
   import { isAncestor, searchTree } from "./paths";
+  import type { Marks } from "./scene";
   import ServerPicker from "./ServerPicker.svelte";
   import { TreeSource } from "./source.svelte";
   import TreeScene from "./TreeScene.svelte";
 
-  type Props = {
+  type Props = Marks & {
     lab: LabApi;
     onselect: (selection: Selection) => unknown;
     onanchor?: (anchor: Anchor | null) => void;
-    /** The hosts that the caption is about. */
-    focus?: ReadonlySet<string> | null | undefined;
     /** True for an exported image, which has no selection ring. */
     still?: boolean;
-    /** The znodes to highlight. */
-    paths?: Iterable<string> | undefined;
-    /** A short remark for some owners of znodes, by host. */
-    labels?: ReadonlyMap<string, string> | undefined;
     /** Adds the data version and a restricted ACL to each card. */
     versions?: boolean;
     /** False hides the czxids and the header that names the server and its last zxid. */
@@ -40,12 +35,10 @@
     lab,
     onselect,
     onanchor,
-    focus,
-    still = false,
-    paths,
-    labels,
+    still,
     versions = false,
     zxids = true,
+    ...marks
   }: Props = $props();
 
   /** The padding of the viewport in layout units. `x` and `y` include both sides. */
@@ -124,7 +117,7 @@
   // The subject of the step stays in view: a changed znode, or a client that the caption names.
   $effect(() => {
     const [path] = changed;
-    const hosts = focus;
+    const hosts = marks.focus;
     untrack(() => {
       const box =
         boxOf(path) ?? scene?.owners.findLast(({ client }) => hosts?.has(client.host))?.area;
@@ -158,7 +151,7 @@
         aria-label={t("data.title")}
         onsubmit={selectNextMatch}
       >
-        <span role="status">
+        <span class="muted" role="status">
           {query.trim() === "" ? "" : t("data.matches", { count: matches.length })}
         </span>
         <input
@@ -189,9 +182,7 @@
         {source}
         selection={still ? null : lab.selection}
         {changed}
-        focus={focus ?? undefined}
-        paths={new Set(paths)}
-        {labels}
+        {marks}
         {zxids}
         {trackSelected}
         {onselect}
@@ -199,12 +190,12 @@
         onpage={({ parent, start }) => pageStarts.set(parent, start)}
       />
     {:else if source.tree.size === 0}
-      <p class="empty">
+      <p class="empty muted">
         {t(source.servers.some(({ paxos }) => paxos) ? "data.paxos" : "data.noServer")}
       </p>
     {/if}
   </div>
-  {#if scene?.nodes.length === 1}<p class="hint">{t("data.empty")}</p>{/if}
+  {#if scene?.nodes.length === 1}<p class="hint muted">{t("data.empty")}</p>{/if}
 </section>
 
 <style>
@@ -235,14 +226,12 @@
     display: flex;
     align-items: center;
     gap: 0.5rem;
-    color: var(--muted);
     font-size: 0.8125rem;
     white-space: nowrap;
   }
 
   form input {
     width: 9rem;
-    color: var(--text);
   }
 
   .viewport {
@@ -272,7 +261,6 @@
   .empty,
   .hint {
     padding: 0 1rem;
-    color: var(--muted);
     text-align: center;
   }
 

@@ -1,20 +1,18 @@
 <!-- What the owner of a znode holds, waits for or wrongly believes. -->
 <script lang="ts">
-  import type { ClaimFrame } from "../core/types";
+  import type { ClaimFrame, Host } from "../core/types";
   import { formatSeconds } from "../i18n/format";
   import { t } from "../i18n/t.svelte";
   import Icon from "../ui/Icon.svelte";
-  import { claimText } from "./labels";
+  import { claimText, clientName } from "./labels";
+  import type { TreeSource } from "./source.svelte";
 
-  type Props = {
-    /** The time at which the owner's session expired without its knowledge, in microseconds. */
-    expiredAt: number | undefined;
-    claim: ClaimFrame | null;
-    /** The name of the client that this one waits for, if known. */
-    predecessor: string | null;
-    compact: boolean;
-  };
-  let { expiredAt, claim, predecessor, compact }: Props = $props();
+  type Props = { source: TreeSource; host: Host; claim: ClaimFrame | null; compact: boolean };
+  let { source, host, claim, compact }: Props = $props();
+
+  /** The time at which the owner's session expired without its knowledge, in microseconds. */
+  const expiredAt = $derived(source.expiredAt?.get(host));
+  const predecessor = $derived(source.clients.find((other) => other.host === claim?.waits_for));
 </script>
 
 {#snippet padlock()}
@@ -34,7 +32,9 @@
   </span>
 {:else if claim}
   <span class="flag" class:compact>
-    {predecessor && !compact ? t("data.waitsFor", { client: predecessor }) : t("data.waits")}
+    {predecessor && !compact
+      ? t("data.waitsFor", { client: clientName(predecessor) })
+      : t("data.waits")}
   </span>
 {/if}
 

@@ -13,7 +13,7 @@
   const names = (sids: readonly number[]): string => sids.map((sid) => `S${sid}`).join(", ");
 </script>
 
-<section data-replicas>
+<section class="znode-section" data-replicas>
   <h3>
     {t("data.replicas")}
     {#if source.running.length > 1}
@@ -25,14 +25,14 @@
   <dl>
     {#each replicas as { sids, znode } (sids[0])}
       <div>
-        <dt>{names(sids)}</dt>
+        <dt class="muted">{names(sids)}</dt>
         <dd>
           {#if znode}
             <bdi class="value">
               {dataPreview(znode, 120) || (znode.data === null ? "null" : '""')}
             </bdi>
             {#if replicas.length > 1}
-              <small>
+              <small class="muted">
                 {t("data.replica.state", {
                   version: String(znode.version),
                   zxid: formatZxid(znode.mzxid),
@@ -46,7 +46,7 @@
     {/each}
     {#if down.length > 0}
       <div>
-        <dt>{names(down)}</dt>
+        <dt class="muted">{names(down)}</dt>
         <dd>{t("data.down")}</dd>
       </div>
     {/if}
@@ -57,8 +57,6 @@
   h3 {
     display: flex;
     justify-content: space-between;
-    margin-bottom: 0.4375rem;
-    font-size: 0.8125rem;
   }
 
   h3 span {
@@ -71,27 +69,13 @@
     font-weight: 700;
   }
 
-  dl {
-    display: grid;
-    gap: 0.375rem;
-    font-size: 0.8125rem;
-  }
-
-  dt,
-  small {
-    color: var(--muted);
-  }
-
   dl div {
-    display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    justify-content: space-between;
-    column-gap: 0.75rem;
   }
 
-  dd {
-    overflow-wrap: anywhere;
+  dl dd {
+    text-align: start;
   }
 
   .value {

@@ -3,6 +3,7 @@
   import { t } from "../i18n/t.svelte";
   import ServerPiece from "../pieces/ServerPiece.svelte";
   import ZxidChip from "../pieces/ZxidChip.svelte";
+  import Icon from "../ui/Icon.svelte";
   import type { TreeSource } from "./source.svelte";
 
   let { source }: { source: TreeSource } = $props();
@@ -15,9 +16,7 @@
     <span>{t("data.source", { server: `S${server.sid}` })}</span>
     <ZxidChip zxid={source.server.up.last_applied} />
     {#if source.running.length > 1}
-      <svg class="chevron" viewBox="0 0 20 20" aria-hidden="true" data-export="skip">
-        <path d="M5 8l5 5 5-5" />
-      </svg>
+      <span data-export="skip"><Icon name="down" size={14} /></span>
       <select
         aria-label={t("data.source.pick")}
         value={server.sid}
@@ -51,15 +50,6 @@
 
   .picker:has(select:focus-visible) {
     outline: 0.1875rem solid var(--ring);
-  }
-
-  .chevron {
-    width: 0.875rem;
-    fill: none;
-    stroke: currentcolor;
-    stroke-width: 2.3;
-    stroke-linecap: round;
-    stroke-linejoin: round;
   }
 
   select {

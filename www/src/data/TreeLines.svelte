@@ -1,9 +1,9 @@
 <!-- The lines under the cards: tree edges, ownership and watches. -->
 <script lang="ts">
   import { rem } from "../ui/measure";
-  import type { Scene, WatchArrow } from "./scene";
+  import type { Marks, Scene, WatchArrow } from "./scene";
 
-  let { scene, focus }: { scene: Scene; focus: ReadonlySet<string> | undefined } = $props();
+  let { scene, focus }: { scene: Scene; focus: Marks["focus"] } = $props();
 
   function ownership({ item, box }: Scene["owners"][number]): string {
     const card = scene.nodes.find((node) => node.item === item)?.box ?? box;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Attachment } from "svelte/attachments";
 
-  import type { ClaimFrame, ClientFrame } from "../core/types";
+  import type { ClientFrame } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { Selection } from "../model/picture";
   import ClientPiece from "../pieces/ClientPiece.svelte";
@@ -11,7 +11,7 @@
   import type { PageItem } from "./outline";
   import OwnerStatus from "./OwnerStatus.svelte";
   import { ROOT } from "./paths";
-  import { type Box, type Point, type Scene, visibleWatchers } from "./scene";
+  import { type Box, type Marks, type Point, type Scene, visibleWatchers } from "./scene";
   import type { TreeSource } from "./source.svelte";
   import TreeLines from "./TreeLines.svelte";
   import ZnodeCard from "./ZnodeCard.svelte";
@@ -22,11 +22,7 @@
     selection: Selection;
     /** The paths that the current step wrote or deleted. */
     changed: ReadonlySet<string>;
-    focus: ReadonlySet<string> | undefined;
-    /** The znodes to highlight. */
-    paths: ReadonlySet<string>;
-    /** A short remark for some clients, by host. */
-    labels: ReadonlyMap<string, string> | undefined;
+    marks: Marks;
     zxids: boolean;
     /** Attached to the element of the selected znode or client. */
     trackSelected: Attachment<HTMLElement>;
@@ -39,9 +35,7 @@
     source,
     selection,
     changed,
-    focus,
-    paths,
-    labels,
+    marks,
     zxids,
     trackSelected,
     onselect,
@@ -49,6 +43,7 @@
     onpage,
   }: Props = $props();
 
+  const { focus, paths = [], labels } = $derived(marks);
   const compact = $derived(scene.vertical);
   const selectedPath = $derived(selection?.kind === "znode" ? selection.path : null);
   const selectedHost = $derived(selection?.kind === "client" ? selection.host : null);
@@ -56,11 +51,6 @@
   const at = ({ x, y }: Point): string => `left:${rem(x)};top:${rem(y)}`;
   const inBox = (box: Box): string =>
     `${at(box)};width:${rem(box.width)};height:${rem(box.height)}`;
-
-  function predecessorOf(claim: ClaimFrame | null): string | null {
-    const client = source.clients.find(({ host }) => host === claim?.waits_for);
-    return client ? clientName(client) : null;
-  }
 </script>
 
 {#snippet pawn(client: ClientFrame, label: string, scale: number)}
@@ -90,7 +80,7 @@
           {selected}
           changed={changed.has(path)}
           {zxids}
-          highlighted={paths.has(path)}
+          highlighted={paths.includes(path)}
           onclick={() => onselect({ kind: "znode", path })}
         />
         {#if folded > 0 || (selected && path !== ROOT && item.children.length > 0)}
@@ -134,12 +124,7 @@
       {/if}
     </div>
     <div data-obstacle class="placed row" style={inBox(status)}>
-      <OwnerStatus
-        claim={item.claim}
-        expiredAt={source.expiredAt?.get(client.host)}
-        predecessor={predecessorOf(item.claim)}
-        {compact}
-      />
+      <OwnerStatus {source} host={client.host} claim={item.claim} {compact} />
     </div>
   {/each}
   {#each scene.watchers as { path, clients, box } (path)}

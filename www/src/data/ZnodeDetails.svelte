@@ -8,13 +8,12 @@
 <script lang="ts">
   import { formatZxid } from "../i18n/format";
   import type { LabApi } from "../model/api";
-  import AclList from "./AclList.svelte";
-  import FieldList from "./FieldList.svelte";
   import { clientName } from "./labels";
   import { isAncestor, nameOf, parentOf, ROOT, shortName } from "./paths";
   import Replicas from "./Replicas.svelte";
   import { TreeSource } from "./source.svelte";
-  import StatList from "./StatList.svelte";
+  import ZnodeMetadata from "./ZnodeMetadata.svelte";
+  import "./znodes.css";
 
   let { lab, path }: { lab: LabApi; path: string } = $props();
 
@@ -51,7 +50,7 @@
   );
 </script>
 
-<div class="details" data-znode-details>
+<div class="details znode-stack" data-znode-details>
   <header>
     <h2><bdi>{title}</bdi></h2>
     <p>
@@ -60,41 +59,35 @@
       {:else}{t("data.details.absent")}{/if}
     </p>
     {#if title !== nameOf(path) || parentOf(path) !== ROOT}<p>
-        <bdi class="code">{path}</bdi>
+        <bdi class="mono">{path}</bdi>
       </p>{/if}
   </header>
   <Replicas {source} {path} />
   {#if znode && server}
     {#if znode.data && znode.data.length > SHORT_DATA}
-      <section>
+      <section class="znode-section">
         <h3>{t("data.details.data")}</h3>
-        <p class="code long"><bdi>{znode.data}</bdi></p>
+        <p class="mono long"><bdi>{znode.data}</bdi></p>
       </section>
     {/if}
-    <section>
-      <h3>{t("data.details.stat", { server: `S${server.sid}` })}</h3>
-      <StatList stat={znode} />
-    </section>
-    <section>
-      <h3>ACL</h3>
-      <AclList acl={znode.acl} />
-    </section>
+    {@const statTitle = t("data.details.stat", { server: `S${server.sid}` })}
+    <ZnodeMetadata {statTitle} stat={znode} acl={znode.acl} />
   {/if}
   {#if watches.length > 0}
-    <section>
+    <section class="znode-section">
       <h3>{t("data.details.watches")}</h3>
-      <FieldList>
+      <dl>
         {#each watches as { kind, names } (kind)}
           <div>
-            <dt>{t(`data.watch.${kind}`)}</dt>
+            <dt class="muted">{t(`data.watch.${kind}`)}</dt>
             <dd>{names}</dd>
           </div>
         {/each}
-      </FieldList>
+      </dl>
     </section>
   {/if}
   {#if znode && owner && claim?.held && hasStaleHolder}
-    <section>
+    <section class="znode-section">
       <h3>{t("data.fencing")}</h3>
       <p>{t("data.fencing.text", { client: clientName(owner), zxid: formatZxid(znode.czxid) })}</p>
     </section>
@@ -103,12 +96,8 @@
 
 <style>
   .details {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: 1.25rem;
-    font-size: 0.8125rem;
     line-height: 1.4;
-    overflow-wrap: anywhere;
   }
 
   h2 {
@@ -120,15 +109,8 @@
     color: var(--muted);
   }
 
-  h3 {
-    margin-bottom: 0.4375rem;
-    font-size: 0.8125rem;
-  }
-
-  .code {
-    font-family: var(--mono);
+  .mono {
     font-size: 0.78125rem;
-    font-variant-ligatures: none;
   }
 
   .long {

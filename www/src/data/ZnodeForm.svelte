@@ -2,6 +2,7 @@
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import CodeField from "./CodeField.svelte";
   import { clientName, errorText } from "./labels";
   import { ROOT } from "./paths";
   import type { TreeSource } from "./source.svelte";
@@ -70,28 +71,17 @@
   }
 </script>
 
-<form aria-label={t(creating ? "data.form.new" : "data.form.edit")} {onsubmit}>
+<form class="znode-stack" aria-label={t(creating ? "data.form.new" : "data.form.edit")} {onsubmit}>
   {#if creating}
-    <label class="field">
-      {t("data.form.path")}
-      <input
-        class="code"
-        name="path"
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-        bind:value={newPath}
-        {@attach (input) => input.focus()}
-      />
-    </label>
+    <CodeField label={t("data.form.path")} name="path" bind:value={newPath} focused />
   {:else}
-    <h2 class="code"><bdi>{path}</bdi></h2>
+    <h2 class="mono"><bdi>{path}</bdi></h2>
   {/if}
   {#if creating || znode}
     <label class="field">
       {t("data.form.data")}
       <textarea
-        class="input code"
+        class="mono"
         name="data"
         rows="2"
         autocapitalize="off"
@@ -106,7 +96,7 @@
         </select>
       </label>
     {/if}
-    <div class="actions">
+    <div class="znode-row actions">
       <label class="field">
         {t("data.form.client")}
         <select
@@ -128,9 +118,9 @@
       {/if}
     </div>
   {/if}
-  <div bind:this={outcome} class="outcome" role="status">
+  <div bind:this={outcome} class="znode-stack outcome" role="status">
     {#if writer.error}
-      <p class="error">{writer.error}</p>
+      <p class="znode-error">{writer.error}</p>
     {:else if writer.request}
       {@const { call, client } = writer.request}
       {@const args = { client: clientName(client), op: call.op }}
@@ -140,9 +130,9 @@
           {t("data.form.awaitReply")}
         </button>
       {:else if call.result === "OK"}
-        <p class="ok">{t("data.form.succeeded", args)}</p>
+        <p class="znode-ok">{t("data.form.succeeded", args)}</p>
       {:else}
-        <p class="error">{errorText(call.result)}</p>
+        <p class="znode-error">{errorText(call.result)}</p>
       {/if}
     {/if}
   </div>
@@ -150,40 +140,17 @@
 
 <style>
   form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: 0.625rem;
     padding-top: 0.875rem;
     border-top: 1px solid var(--hair);
-    font-size: 0.8125rem;
-    overflow-wrap: anywhere;
   }
 
   h2 {
     font-size: 0.875rem;
   }
 
-  form .code {
-    font-family: var(--mono);
-    font-variant-ligatures: none;
-  }
-
-  form textarea {
-    padding-block: 0.375rem;
-    color: inherit;
-    font-size: inherit;
-    resize: vertical;
-  }
-
   .actions {
-    display: flex;
     align-items: end;
-    gap: 0.5rem;
-  }
-
-  .actions .field {
-    flex: 1;
-    min-width: 0;
   }
 
   .actions .button {
@@ -191,21 +158,6 @@
   }
 
   .outcome {
-    display: grid;
     justify-items: start;
-    gap: 0.5rem;
-  }
-
-  .error,
-  .ok {
-    font-weight: 600;
-  }
-
-  .error {
-    color: var(--danger);
-  }
-
-  .ok {
-    color: var(--ok);
   }
 </style>

@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
 
   import { t } from "../i18n/t.svelte";
+  import Icon from "../ui/Icon.svelte";
   import { measure, rem, UNMEASURED } from "../ui/measure";
   import { nameOf, parentOf, shortName } from "./paths";
   import type { Row, RowText } from "./rows";
@@ -124,9 +125,9 @@
         style:height={rem(ROW_HEIGHT)}
         style:padding-left={rem(12 * Math.min(depth, INDENT_MAX))}
       >
-        <svg class="toggle" viewBox="-4 -4 28 28" aria-hidden="true">
-          {#if expanded !== undefined}<path d={expanded ? "M5 8l5 5 5-5" : "M8 5l5 5-5 5"} />{/if}
-        </svg>
+        <span class="toggle">
+          {#if expanded !== undefined}<Icon name={expanded ? "down" : "forward"} size={15} />{/if}
+        </span>
         <bdi class="name">
           {flat ? shortName(path, data ? 26 : 32) : shortName(nameOf(path), data ? 18 : 26)}
         </bdi>
@@ -170,14 +171,12 @@
   }
 
   .toggle {
+    display: grid;
+    place-content: center;
     flex: none;
     width: 1.375rem;
     height: 100%;
-    fill: none;
-    stroke: var(--muted);
-    stroke-width: 2.3;
-    stroke-linecap: round;
-    stroke-linejoin: round;
+    color: var(--muted);
   }
 
   .name,

@@ -20,6 +20,7 @@
   import { TreeSource } from "./source.svelte";
   import ZnodeForm from "./ZnodeForm.svelte";
   import ZnodeList from "./ZnodeList.svelte";
+  import "./znodes.css";
 
   let { lab }: { lab: LabApi } = $props();
 
@@ -72,11 +73,13 @@
   }
 </script>
 
-<div class="znodes">
+<div class="znode-stack">
   {#if source.tree.size === 0}
-    <p>{t(source.servers.some(({ paxos }) => paxos) ? "data.paxos" : "data.noServer")}</p>
+    <p class="muted">
+      {t(source.servers.some(({ paxos }) => paxos) ? "data.paxos" : "data.noServer")}
+    </p>
   {:else}
-    <div class="tools">
+    <div class="znode-row">
       <input
         class="input"
         type="search"
@@ -89,7 +92,9 @@
       </button>
     </div>
     <div><ServerPicker {source} /></div>
-    {#if isSearching}<p role="status">{t("data.matches", { count: rows.length })}</p>{/if}
+    {#if isSearching}<p class="muted" role="status">
+        {t("data.matches", { count: rows.length })}
+      </p>{/if}
     {#if rows.length > 0}
       <ZnodeList
         {rows}
@@ -100,36 +105,12 @@
         onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
       />
     {/if}
-    {#if uncommitted}<p>{t("data.uncommitted", { zxid: uncommitted })}</p>{/if}
+    {#if uncommitted}<p class="muted">{t("data.uncommitted", { zxid: uncommitted })}</p>{/if}
     {#if creating || selected !== null}
       <ZnodeForm {lab} {source} path={selected ?? ROOT} {creating} />
     {:else}
-      <p>{t("data.hint")}</p>
+      <p class="muted">{t("data.hint")}</p>
     {/if}
     {#if selected !== null && !creating}<Replicas {source} path={selected} />{/if}
   {/if}
 </div>
-
-<style>
-  .znodes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.5rem;
-    font-size: 0.8125rem;
-  }
-
-  .tools {
-    display: flex;
-    align-items: center;
-    gap: 0.5rem;
-  }
-
-  .tools input {
-    flex: 1;
-    min-width: 0;
-  }
-
-  p {
-    color: var(--muted);
-  }
-</style>

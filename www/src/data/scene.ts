@@ -27,6 +27,16 @@ export type Scene = {
   arrows: WatchArrow[];
 };
 
+/** What a caption or a lesson points out in the data view. */
+export type Marks = {
+  /** The hosts to highlight. */
+  focus?: ReadonlySet<string> | null | undefined;
+  /** The znodes to highlight. */
+  paths?: readonly string[] | undefined;
+  /** A short remark for some clients, by host. */
+  labels?: ReadonlyMap<string, string> | undefined;
+};
+
 export const emptyScene = (vertical: boolean): Scene => ({
   vertical,
   width: 0,

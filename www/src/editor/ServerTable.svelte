@@ -63,7 +63,7 @@
           </button>
         {/each}
       </div>
-      <div class="cell site">
+      <div class="site">
         <small aria-hidden="true">{t("setup.site")}</small>
         <select
           class="input"
@@ -80,7 +80,7 @@
           {/each}
         </select>
       </div>
-      <div class="cell epoch">
+      <div>
         <small aria-hidden="true">{t("setup.epoch")}</small>
         <ValueField
           numeric
@@ -89,7 +89,7 @@
           onchange={(text) => draft.apply({ set: "epoch", sid, text })}
         />
       </div>
-      <div class="cell zxid">
+      <div class="zxid">
         <small aria-hidden="true">{t("setup.zxid")}</small>
         <ValueField
           label={name("zxid")}

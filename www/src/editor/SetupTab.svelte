@@ -5,7 +5,6 @@
   import { ELECTIONS } from "../model/presets";
   import type { Draft } from "./draft.svelte";
   import ServerTable from "./ServerTable.svelte";
-  import SettingRow from "./SettingRow.svelte";
   import Switch from "./Switch.svelte";
   import ValueField from "./ValueField.svelte";
   import ZooCfgField from "./ZooCfgField.svelte";
@@ -35,12 +34,11 @@
 </script>
 
 {#snippet setting(key: string, label: string, unit = "")}
-  <SettingRow {label} code={label === key}>
-    {#snippet children(id)}
-      {@const value = setup.settings[key] ?? ""}
-      <ValueField numeric {id} {label} {unit} {value} onchange={(text) => set(key, text)} />
-    {/snippet}
-  </SettingRow>
+  {@const value = setup.settings[key] ?? ""}
+  <label class="row">
+    <span class:mono={label === key}>{label}</span>
+    <ValueField numeric {label} {unit} {value} onchange={(text) => set(key, text)} />
+  </label>
 {/snippet}
 
 {#if setup.kind !== "paxos" && setup.later_actions.length > 0}
@@ -78,18 +76,12 @@
     <h3>{t("setup.latency")} <small class="muted">{t("setup.oneWay")}</small></h3>
     {#each setup.latencies as latency, index (index)}
       {@const { from, to, ms } = latency}
-      <SettingRow label={latencyLabel(latency)}>
-        {#snippet children(id)}
-          <ValueField
-            numeric
-            {id}
-            label={latencyLabel(latency)}
-            unit="ms"
-            value={ms}
-            onchange={(text) => draft.apply({ set: "latency", from, to, text })}
-          />
-        {/snippet}
-      </SettingRow>
+      {@const label = latencyLabel(latency)}
+      {@const onchange = (text: string) => draft.apply({ set: "latency", from, to, text })}
+      <label class="row">
+        <span>{label}</span>
+        <ValueField numeric {label} unit="ms" value={ms} {onchange} />
+      </label>
     {/each}
     {@render setting("delay", t(setup.sites.length > 0 ? "setup.otherLinks" : "setup.links"), "ms")}
     {@render setting("fsync", t("setup.fsync"), "ms")}
@@ -103,29 +95,25 @@
 
     <section>
       <h3>{t("setup.more")}</h3>
-      <SettingRow label={t("setup.clients")}>
-        {#snippet children(id)}
-          <select
-            {id}
-            class="input"
-            value={setup.clients}
-            onchange={({ currentTarget: { value } }) =>
-              draft.apply({ set: "clients", count: Number(value) })}
-          >
-            {#each clientCounts as value (value)}<option {value}>{value}</option>{/each}
-          </select>
-        {/snippet}
-      </SettingRow>
-      <SettingRow label="reconfigEnabled" code>
-        {#snippet children(id)}
-          <Switch
-            {id}
-            label="reconfigEnabled"
-            on={setup.settings["reconfigEnabled"] === "on"}
-            onchange={(on) => set("reconfigEnabled", on ? "on" : "")}
-          />
-        {/snippet}
-      </SettingRow>
+      <label class="row">
+        <span>{t("setup.clients")}</span>
+        <select
+          class="input"
+          value={setup.clients}
+          onchange={({ currentTarget: { value } }) =>
+            draft.apply({ set: "clients", count: Number(value) })}
+        >
+          {#each clientCounts as value (value)}<option {value}>{value}</option>{/each}
+        </select>
+      </label>
+      <label class="row">
+        <span class="mono">reconfigEnabled</span>
+        <Switch
+          label="reconfigEnabled"
+          on={setup.settings["reconfigEnabled"] === "on"}
+          onchange={(on) => set("reconfigEnabled", on ? "on" : "")}
+        />
+      </label>
       {@render setting("seed", t("setup.seed"))}
       <label>
         <code>electionAlg</code>
@@ -179,6 +167,21 @@
 
   .wide {
     flex: 1 1 18rem;
+  }
+
+  .row {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 6.75rem;
+    align-items: start;
+    gap: 0.5rem;
+  }
+
+  .row > span {
+    display: flex;
+    align-items: center;
+    min-height: var(--control);
+    line-height: 1.2;
+    overflow-wrap: anywhere;
   }
 
   h3 {

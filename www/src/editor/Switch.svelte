@@ -1,10 +1,10 @@
 <!-- An on/off control. The parent owns the state. -->
 <script lang="ts">
-  type Props = { on: boolean; label: string; onchange: (on: boolean) => void; id?: string };
-  let { on, label, onchange, id }: Props = $props();
+  type Props = { on: boolean; label: string; onchange: (on: boolean) => void };
+  let { on, label, onchange }: Props = $props();
 </script>
 
-<button {id} role="switch" aria-checked={on} aria-label={label} onclick={() => onchange(!on)}>
+<button role="switch" aria-checked={on} aria-label={label} onclick={() => onchange(!on)}>
   <span></span>
 </button>
 

@@ -9,22 +9,12 @@
     label: string;
     /** Returns the reason if the text is rejected. */
     onchange: (text: string) => Promise<Issue | null>;
-    id?: string;
     unit?: string;
     placeholder?: string;
     numeric?: boolean;
     readonly?: boolean;
   };
-  let {
-    value,
-    label,
-    onchange,
-    unit = "",
-    numeric = false,
-    id,
-    placeholder,
-    readonly,
-  }: Props = $props();
+  let { value, label, onchange, unit = "", numeric, placeholder, readonly }: Props = $props();
 
   const errorId = $props.id();
   /** Text that has not been accepted yet. */
@@ -48,7 +38,6 @@
   <input
     class="input"
     class:unit
-    {id}
     {placeholder}
     {readonly}
     aria-label={unit ? `${label} (${unit})` : label}
@@ -63,7 +52,7 @@
     onblur={commit}
     {onkeydown}
   />
-  {#if unit}<small aria-hidden="true">{unit}</small>{/if}
+  {#if unit}<small class="muted" aria-hidden="true">{unit}</small>{/if}
   {#if issue}<span id={errorId} role="alert">{issueText(issue)}</span>{/if}
 </span>
 
@@ -90,7 +79,6 @@
     position: absolute;
     top: 0;
     right: 0.625rem;
-    color: var(--muted);
     font-size: var(--t-12);
     line-height: var(--control);
     pointer-events: none;

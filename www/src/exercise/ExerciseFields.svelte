@@ -64,19 +64,16 @@
 </section>
 
 {#snippet opensAt()}
-  <label class="field">
-    {t("exercise.form.opensAt")}
-    <select
-      value={asked !== null && asked >= 0 ? String(asked) : ""}
-      onchange={({ currentTarget: { value } }) =>
-        onchange(askAfter(script, value === "" ? null : Number(value)))}
-    >
-      <option value="">{t("exercise.form.start")}</option>
-      {#each commands as { text }, index (index)}
-        <option value={String(index)}>{t("exercise.form.afterLine", { text })}</option>
-      {/each}
-    </select>
-  </label>
+  <select
+    value={asked !== null && asked >= 0 ? String(asked) : ""}
+    onchange={({ currentTarget: { value } }) =>
+      onchange(askAfter(script, value === "" ? null : Number(value)))}
+  >
+    <option value="">{t("exercise.form.start")}</option>
+    {#each commands as { text }, index (index)}
+      <option value={String(index)}>{t("exercise.form.afterLine", { text })}</option>
+    {/each}
+  </select>
 {/snippet}
 
 <style>

@@ -23,7 +23,7 @@
     clients: readonly string[];
     paxos: boolean;
     primary: boolean;
-    /** The field that chooses where the link opens. */
+    /** The list that chooses where the link opens. */
     position: Snippet;
   };
   let { settings, onchange, preview, servers, clients, paxos, primary, position }: Props = $props();
@@ -40,10 +40,12 @@
     }),
   );
 
+  const set = (changes: Partial<Settings>): void => onchange({ ...settings, ...changes });
+
   function chooseKind(kind: Kind): void {
     const needs = SUBJECTS[kind];
     const first = needs === null ? "" : (subjects[needs][0] ?? "");
-    onchange({ ...settings, kind, subject: needs && needs === subject ? settings.subject : first });
+    set({ kind, subject: needs && needs === subject ? settings.subject : first });
   }
 </script>
 
@@ -54,7 +56,7 @@
       dir="auto"
       maxlength={TITLE_MAX}
       value={settings.title}
-      oninput={({ currentTarget }) => onchange({ ...settings, title: currentTarget.value })}
+      oninput={({ currentTarget }) => set({ title: currentTarget.value })}
     />
   </label>
   <label class="field">
@@ -65,8 +67,7 @@
       maxlength={QUESTION_MAX}
       placeholder={exercise ? promptOf(exercise) : ""}
       value={settings.question}
-      oninput={({ currentTarget }) => onchange({ ...settings, question: currentTarget.value })}
-    ></textarea>
+      oninput={({ currentTarget }) => set({ question: currentTarget.value })}></textarea>
   </label>
   {#if settings.question.length >= QUESTION_MAX}
     <p class="warning" role="alert">{t("exercise.form.limit", { limit: QUESTION_MAX })}</p>
@@ -91,13 +92,12 @@
             class="mono"
             autocapitalize="none"
             value={settings.subject}
-            oninput={({ currentTarget }) => onchange({ ...settings, subject: currentTarget.value })}
+            oninput={({ currentTarget }) => set({ subject: currentTarget.value })}
           />
         {:else}
           <select
             value={settings.subject}
-            onchange={({ currentTarget }) =>
-              onchange({ ...settings, subject: currentTarget.value })}
+            onchange={({ currentTarget }) => set({ subject: currentTarget.value })}
           >
             {#each subjects[subject] as name (name)}
               <option value={name}>{subject === "server" ? `S${name}` : name}</option>
@@ -107,14 +107,16 @@
       </label>
     {/if}
   </div>
-  {@render position()}
+  <label class="field">{t("exercise.form.opensAt")}{@render position()}</label>
   <label class="checkbox">
     <input
       type="checkbox"
       checked={settings.hidden}
-      onchange={({ currentTarget }) => onchange({ ...settings, hidden: currentTarget.checked })}
+      onchange={({ currentTarget }) => set({ hidden: currentTarget.checked })}
     />
-    <span><b>{t("exercise.form.hide")}</b> <small>{t("exercise.form.hideNote")}</small></span>
+    <span>
+      <b>{t("exercise.form.hide")}</b> <small class="muted">{t("exercise.form.hideNote")}</small>
+    </span>
   </label>
   <p class="answer" role="status">
     {#if typeof preview === "string"}
@@ -169,7 +171,6 @@
 
   small {
     display: block;
-    color: var(--muted);
     font-size: var(--t-12);
     line-height: 1.35;
   }

@@ -79,12 +79,9 @@
 />
 
 {#snippet opensAt()}
-  <label class="field">
-    {t("exercise.form.opensAt")}
-    <select bind:value={position}>
-      {#each [...places].sort(([a], [b]) => a - b) as [at, label] (at)}
-        <option value={at}>{label}</option>
-      {/each}
-    </select>
-  </label>
+  <select bind:value={position}>
+    {#each [...places].sort(([a], [b]) => a - b) as [at, label] (at)}
+      <option value={at}>{label}</option>
+    {/each}
+  </select>
 {/snippet}

@@ -42,7 +42,6 @@
     font-size: var(--t-16);
   }
   ul {
-    margin: 0;
     padding: 0;
     list-style: none;
   }

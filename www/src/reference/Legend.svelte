@@ -8,12 +8,12 @@
 <script lang="ts">
   import { isKey, t } from "../i18n/t.svelte";
   import Piece from "../pieces/Piece.svelte";
-  import { LEGEND_GROUPS, legendEntries } from "./legend";
+  import { legendEntries } from "./legend";
 
   /** The width of the picture column, in sixteenths of a rem. */
   const PICTURE_WIDTH = 120;
 
-  const entries = $derived(legendEntries());
+  const groups = $derived(Object.entries(legendEntries()));
   const textOf = (key: string): string => (isKey(key) ? t(key) : "");
 </script>
 
@@ -21,11 +21,11 @@
   <a href="#/lab">{t("pieces.back")}</a>
   <h1>{t("pieces.title")}</h1>
   <p class="muted">{t("pieces.lead")}</p>
-  {#each LEGEND_GROUPS as group (group)}
+  {#each groups as [group, entries] (group)}
     <section aria-labelledby="legend-{group}">
-      <h2 id="legend-{group}">{t(`pieces.group.${group}`)}</h2>
+      <h2 id="legend-{group}">{textOf(`pieces.group.${group}`)}</h2>
       <dl>
-        {#each entries[group] as [id, piece] (id)}
+        {#each entries as [id, piece] (id)}
           <div>
             <dt>
               <span><Piece {piece} scale={Math.min(1, PICTURE_WIDTH / piece.box.width)} /></span>

@@ -1,4 +1,18 @@
 <!-- The text beside a scenario, with the index entry that led to it, if any. -->
+<script module lang="ts">
+  export type ScenarioState = {
+    scenario: Scenario;
+    text: Article;
+    entry: Entry | undefined;
+    /** True if the entry is a packet that is shown only when heartbeats are. */
+    quiet: boolean;
+    /** True if replication steps are shown only when heartbeats are. */
+    skipsReplication: boolean;
+    /** The position at which the scenario opened. */
+    start: number;
+  };
+</script>
+
 <script lang="ts">
   import { untrack } from "svelte";
 
@@ -19,14 +33,7 @@
 
   type Props = {
     lab: LabApi;
-    open: {
-      scenario: Scenario;
-      text: Article;
-      entry: Entry | undefined;
-      quiet: boolean;
-      skipsReplication: boolean;
-      start: number;
-    };
+    open: ScenarioState;
     onclose: () => void;
     onarrange?: (arrangement: Arrangement) => void;
     onshow?: Show;
@@ -95,7 +102,7 @@
       )}
     </button>
     {#if open.skipsReplication}
-      <label>
+      <label class="checkbox">
         <input
           type="checkbox"
           checked={lab.showHeartbeats}
@@ -131,25 +138,17 @@
     padding-inline-end: 1.75rem;
     font-size: var(--t-20);
     font-weight: 750;
-    line-height: 1.3;
     overflow-wrap: anywhere;
   }
   .close {
     position: absolute;
     inset: -0.4375rem -0.625rem auto auto;
-    padding: 0;
   }
-  .controls,
-  label {
+  .controls {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 0.375rem 0.875rem;
-  }
-  label {
-    gap: 0.375rem;
-    min-height: 1.5rem;
-    font-size: var(--t-14);
   }
   .entry {
     padding-bottom: 0.75rem;

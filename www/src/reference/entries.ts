@@ -75,28 +75,19 @@ const records: (route: string, ...names: LogEntryState[]) => Entry[] = entries(
   "log",
   server(({ log }, name) => log.at(-1)?.state === name),
 );
-const clients = entries(
-  "client",
-  "clients",
-  (frame, name) =>
-    hostOf(frame.clients.find(({ state }) => state.toUpperCase() === name)?.host) ?? undefined,
+/** `find` returns the client, or the client's event, that shows the entry. */
+const clientEntries = (
+  kind: string,
+  find: (frame: Frame, name: string) => { host?: string } | undefined,
+) => entries(kind, "clients", (frame, name) => hostOf(find(frame, name)?.host) ?? undefined);
+const clients = clientEntries("client", (frame, name) =>
+  frame.clients.find(({ state }) => state.toUpperCase() === name),
 );
-const errors = entries(
-  "error",
-  "clients",
-  (frame, name) =>
-    hostOf(frame.clients.find(({ done }) => done.some(({ result }) => result === name))?.host) ??
-    undefined,
+const errors = clientEntries("error", (frame, name) =>
+  frame.clients.find(({ done }) => done.some(({ result }) => result === name)),
 );
-const events = entries(
-  "event",
-  "clients",
-  (frame, name) =>
-    hostOf(
-      frame.told.find(
-        (item) => "event" in item && item.event === "ClientNotified" && item["kind"] === name,
-      )?.host,
-    ) ?? undefined,
+const events = clientEntries("event", ({ told }, name) =>
+  told.find((item) => "event" in item && item.event === "ClientNotified" && item["kind"] === name),
 );
 const file = (route: string, name: string, key: string, tab: Target): Entry[] =>
   entries("file", tab, narrated(key))(route, name);

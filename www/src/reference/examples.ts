@@ -41,10 +41,7 @@ export const EXAMPLE_GROUPS = Object.keys(CLASSIC_EXAMPLES) as (keyof typeof CLA
 
 /** The route of each example, by its key. */
 export const EXAMPLE_ROUTES: ReadonlyMap<string, string> = new Map(
-  EXAMPLE_GROUPS.flatMap((group) =>
-    Object.entries<string>(CLASSIC_EXAMPLES[group]).map(([key, route]) => [
-      key,
-      `#/scenario/${route}`,
-    ]),
-  ),
+  Object.values(CLASSIC_EXAMPLES)
+    .flatMap((group) => Object.entries<string>(group))
+    .map(([key, route]) => [key, `#/scenario/${route}`]),
 );

@@ -11,17 +11,7 @@ import { logTile } from "../pieces/tile";
 import { voteBox } from "../pieces/vote";
 import { boundaryMarks } from "../stage/partition";
 
-export const LEGEND_GROUPS = [
-  "servers",
-  "log",
-  "votes",
-  "messages",
-  "clients",
-  "faults",
-  "paxos",
-] as const;
-export type LegendGroup = (typeof LEGEND_GROUPS)[number];
-export type LegendEntry = [id: string, piece: Piece];
+type LegendEntry = [id: string, piece: Piece];
 
 const ZXID = { epoch: 2, counter: 3 };
 const ROLES: ServerLook[] = [
@@ -69,7 +59,8 @@ function pill(
   );
 }
 
-export function legendEntries(): Record<LegendGroup, LegendEntry[]> {
+/** Returns the entries by group, in the order in which they are shown. */
+export function legendEntries(): Record<string, LegendEntry[]> {
   const vote = { peer_epoch: 2, zxid: ZXID, leader: 3 };
   const boundary = [
     { x: 8, y: 10 },

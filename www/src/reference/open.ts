@@ -7,29 +7,14 @@ import { spareCore } from "../model/spare";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./entries";
 import { isReplicationStep } from "./replication";
-import ScenarioCard from "./ScenarioCard.svelte";
-import {
-  commandOf,
-  findScenario,
-  hasTooManyClients,
-  isAboutClients,
-  type Scenario,
-} from "./scenarios";
+import ScenarioCard, { type ScenarioState } from "./ScenarioCard.svelte";
+import { commandOf, findScenario, hasTooManyClients, isAboutClients } from "./scenarios";
 import { marksOf, scriptOf, scriptPrefix } from "./scripts";
-import { type Article, loadArticles } from "./texts";
+import { loadArticles } from "./texts";
 
-export type OpenScenario = {
+export type OpenScenario = ScenarioState & {
   Card: typeof ScenarioCard;
-  scenario: Scenario;
-  text: Article;
   title: () => string;
-  entry: Entry | undefined;
-  /** True if the entry is a packet that is shown only when heartbeats are. */
-  quiet: boolean;
-  /** True if replication steps are shown only when heartbeats are. */
-  skipsReplication: boolean;
-  /** The position at which the scenario opened. */
-  start: number;
   /** The value of `lab.runs` while the lab shows this scenario. */
   run: number;
 };

@@ -7,6 +7,15 @@ type Step = [minutes: number, activity: Activity, lesson?: LessonId];
 /** The lesson that both paths start with. */
 const [OPENING] = CHAPTERS[0].lessons;
 
+const ZAB_STEPS: Step[] = [
+  [2, "opening"],
+  [8, "class", OPENING],
+  [8, "class", "ensemble"],
+  [8, "pairs", "leader-election"],
+  [8, "pairs", "write-path"],
+  [8, "class", "uncommitted"],
+];
+
 const PLANS: { name: "using" | "zab" | "both"; steps: Step[] }[] = [
   {
     name: "using",
@@ -20,27 +29,11 @@ const PLANS: { name: "using" | "zab" | "both"; steps: Step[] }[] = [
       [3, "closing"],
     ],
   },
-  {
-    name: "zab",
-    steps: [
-      [2, "opening"],
-      [8, "class", OPENING],
-      [8, "class", "ensemble"],
-      [8, "pairs", "leader-election"],
-      [8, "pairs", "write-path"],
-      [8, "class", "uncommitted"],
-      [3, "closing"],
-    ],
-  },
+  { name: "zab", steps: [...ZAB_STEPS, [3, "closing"]] },
   {
     name: "both",
     steps: [
-      [2, "opening"],
-      [8, "class", OPENING],
-      [8, "class", "ensemble"],
-      [8, "pairs", "leader-election"],
-      [8, "pairs", "write-path"],
-      [8, "class", "uncommitted"],
+      ...ZAB_STEPS,
       [5, "break"],
       [8, "class", "stale-reads"],
       [8, "pairs", "sessions"],

@@ -8,11 +8,9 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { consolePanel } from "../../actions/console.svelte";
   import ConsolePanel from "../../console/ConsolePanel.svelte";
   import Entries from "../../console/Entries.svelte";
   import type { Completion } from "../../console/input";
-  import Prompt from "../../console/Prompt.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import type { Hint } from "../gateway/protocol";
   import { sessionOf } from "../gateway/session.svelte";
@@ -26,7 +24,6 @@
   const { output } = session;
   const input = consoleInputOf(session);
   let panel = $state<ConsolePanel>();
-  let commandLine = $state<Prompt>();
 
   function explain(hint: Hint): string {
     if (hint === "sessionReplaced" || hint === "ttlDisabled" || hint === "unknownCommand") {
@@ -43,15 +40,6 @@
     return true;
   }
 
-  $effect(() => {
-    const { request } = consolePanel;
-    if (!request) return;
-    consolePanel.request = null;
-    if (request.text !== undefined) input.draft = request.text;
-    // A menu that opened the console first returns the focus to its own button.
-    setTimeout(() => panel?.focusUnlessTouch());
-  });
-
   $effect.pre(() => {
     void [output.entries, output.queued, input.error, session.problem];
     untrack(() => {
@@ -64,10 +52,17 @@
   bind:this={panel}
   {settings}
   subtitle={t("gateway.console.subtitle")}
-  prompt={commandLine}
+  bind:text={input.draft}
+  prompt={output.busy ? "" : output.prompt}
+  label={t("gateway.console.command")}
+  placeholder={input.history.length === 0 ? t("console.placeholder") : ""}
+  history={input.history}
+  {complete}
+  {onenter}
+  onrequest={({ text }) => (input.draft = text ?? input.draft)}
 >
   {#snippet side()}
-    <p class="session">
+    <p class="session muted">
       {#if session.id}
         {t("gateway.console.session")} <code>{session.id}</code>
       {:else}{t("gateway.console.noSession")}{/if}
@@ -88,32 +83,14 @@
   {/if}
   {#if session.problem}<SessionNotice {session} />{/if}
   {#if input.error}
-    <div class="error" role="alert">{t("gateway.failed", { message: input.error })}</div>
+    <div role="alert">{t("gateway.failed", { message: input.error })}</div>
   {/if}
-  <Prompt
-    bind:this={commandLine}
-    bind:text={input.draft}
-    prompt={output.busy ? "" : output.prompt}
-    label={t("gateway.console.command")}
-    placeholder={input.history.length === 0 ? t("console.placeholder") : ""}
-    history={input.history}
-    {complete}
-    {onenter}
-    onactivity={() => panel?.scrollToPrompt()}
-  />
 </ConsolePanel>
 
 <style>
   .session {
     padding: 0.375rem 0 0.375rem 0.5rem;
-    color: var(--muted);
     font-size: var(--t-12);
     overflow-wrap: anywhere;
-  }
-
-  .error {
-    color: var(--danger);
-    font-family: var(--font);
-    font-weight: 600;
   }
 </style>

@@ -1,5 +1,6 @@
 // The input of the live console. It outlives folding the panel.
 import { commandsIn } from "../../console/input";
+import { oncePer } from "../../console/once-per";
 import { messageOf } from "../api";
 import type { PageSession } from "../gateway/session.svelte";
 
@@ -41,10 +42,4 @@ export class ConsoleInput {
   }
 }
 
-const inputs = new WeakMap<PageSession, ConsoleInput>();
-
-export function consoleInputOf(session: PageSession): ConsoleInput {
-  const input = inputs.get(session) ?? new ConsoleInput(session);
-  inputs.set(session, input);
-  return input;
-}
+export const consoleInputOf = oncePer((session: PageSession) => new ConsoleInput(session));

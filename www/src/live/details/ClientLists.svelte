@@ -67,13 +67,7 @@
   {#snippet row({ session, path, kind })}
     <div class="inspector-line">
       <span>{@render client(session)} <bdi class="inspector-code">{path}</bdi></span>
-      <span class="muted kind">{t(`live.watch.${kind}`)}</span>
+      <span class="muted" style:flex="none">{t(`live.watch.${kind}`)}</span>
     </div>
   {/snippet}
 </BoundedList>
-
-<style>
-  .kind {
-    flex: none;
-  }
-</style>

@@ -1,4 +1,5 @@
 // The page's ZooKeeper session, which `zablab up` holds for as long as the page polls it.
+import { oncePer } from "../../console/once-per";
 import { type LiveApi, LiveError, messageOf } from "../api";
 import type { Live } from "../live.svelte";
 import { ConsoleOutput } from "./output.svelte";
@@ -125,12 +126,7 @@ export class PageSession {
 
 const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-const sessions = new WeakMap<Live, PageSession>();
-
 /** Returns the session of a live page, and opens it on first use. */
-export function sessionOf(live: Live): PageSession {
-  const session =
-    sessions.get(live) ?? new PageSession(live.api, live.signal, (id) => (live.ownSession = id));
-  sessions.set(live, session);
-  return session;
-}
+export const sessionOf = oncePer(
+  (live: Live) => new PageSession(live.api, live.signal, (id) => (live.ownSession = id)),
+);

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
+  import CodeField from "../../data/CodeField.svelte";
   import { ROOT } from "../../data/paths";
   import { t } from "../../i18n/t.svelte";
-  import Dialog from "../../ui/Dialog.svelte";
   import type { ZkError } from "../gateway/protocol";
   import type { ZnodeBrowser } from "./browser.svelte";
-  import DialogForm from "./DialogForm.svelte";
+  import FormDialog from "./FormDialog.svelte";
   import { type Edit, toBytes } from "./value";
   import ValueField from "./ValueField.svelte";
 
@@ -45,47 +45,27 @@
   }
 </script>
 
-<Dialog title={t("data.form.new")} {onclose}>
-  <DialogForm label={t("data.form.create")} ready={bytes !== null} submit={create} {onclose}>
+<FormDialog
+  title={t("data.form.new")}
+  label={t("data.form.create")}
+  ready={bytes !== null}
+  submit={create}
+  {onclose}
+>
+  <CodeField label={t("data.form.path")} name="path" required focused bind:value={path} />
+  <ValueField {bytes} {edit} onedit={(changed) => (edit = changed)} />
+  <label class="field">
+    {t("data.form.mode")}
+    <select name="mode" bind:value={mode}>
+      {#each MODES as value (value)}<option {value}>{t(`data.mode.${value}`)}</option>{/each}
+    </select>
+  </label>
+  {#if mode.startsWith("EPHEMERAL")}<p class="muted">{t("gateway.create.ephemeral")}</p>{/if}
+  {#if mode.endsWith("TTL")}
     <label class="field">
-      {t("data.form.path")}
-      <!-- svelte-ignore a11y_autofocus -->
-      <input
-        class="mono"
-        name="path"
-        required
-        autofocus
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-        bind:value={path}
-      />
+      {t("gateway.create.ttl")}
+      <input name="ttl" type="number" min="1" step="1" required bind:value={ttl} />
     </label>
-    <ValueField {bytes} {edit} onedit={(changed) => (edit = changed)} />
-    <label class="field">
-      {t("data.form.mode")}
-      <select name="mode" bind:value={mode}>
-        {#each MODES as value (value)}<option {value}>{t(`data.mode.${value}`)}</option>{/each}
-      </select>
-    </label>
-    {#if mode.startsWith("EPHEMERAL")}<p class="muted">{t("gateway.create.ephemeral")}</p>{/if}
-    {#if mode.endsWith("TTL")}
-      <label class="field">
-        {t("gateway.create.ttl")}
-        <input name="ttl" type="number" min="1" step="1" required bind:value={ttl} />
-      </label>
-    {/if}
-    <label class="field">
-      ACL
-      <input
-        class="mono"
-        name="acl"
-        required
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-        bind:value={acl}
-      />
-    </label>
-  </DialogForm>
-</Dialog>
+  {/if}
+  <CodeField label="ACL" name="acl" required bind:value={acl} />
+</FormDialog>

@@ -2,13 +2,18 @@
 <script lang="ts">
   import { onMount } from "svelte";
 
+  import { parentOf } from "../../data/paths";
   import { t } from "../../i18n/t.svelte";
-  import Dialog from "../../ui/Dialog.svelte";
   import type { Outcome, ZkError } from "../gateway/protocol";
   import type { ZnodeBrowser } from "./browser.svelte";
-  import DialogForm from "./DialogForm.svelte";
+  import FormDialog from "./FormDialog.svelte";
 
-  type Props = { browser: ZnodeBrowser; path: string; ondelete: () => void; onclose: () => void };
+  type Props = {
+    browser: ZnodeBrowser;
+    path: string;
+    ondelete: (parent: string) => void;
+    onclose: () => void;
+  };
   let { browser, path, ondelete, onclose }: Props = $props();
 
   /** Matches any version. It is used if the session may delete the znode but not read it. */
@@ -27,23 +32,22 @@
   async function remove(): Promise<ZkError | undefined> {
     const error = await browser.delete(path, version, count > 0);
     if (error) await recount();
-    else ondelete();
+    else ondelete(parentOf(path));
     return error;
   }
 
   onMount(recount);
 </script>
 
-<Dialog title={t("gateway.delete.title")} {onclose}>
-  <DialogForm
-    label={count > 0 ? t("gateway.delete.all", { count: count + 1 }) : t("data.form.delete")}
-    ready={counted !== undefined}
-    submit={remove}
-    {onclose}
-  >
-    <p><code><bdi>{path}</bdi></code></p>
-    <p role="status">
-      {counted ? t("gateway.delete.text", { count }) : t("gateway.delete.counting")}
-    </p>
-  </DialogForm>
-</Dialog>
+<FormDialog
+  title={t("gateway.delete.title")}
+  label={count > 0 ? t("gateway.delete.all", { count: count + 1 }) : t("data.form.delete")}
+  ready={counted !== undefined}
+  submit={remove}
+  {onclose}
+>
+  <p><code><bdi>{path}</bdi></code></p>
+  <p role="status">
+    {counted ? t("gateway.delete.text", { count }) : t("gateway.delete.counting")}
+  </p>
+</FormDialog>

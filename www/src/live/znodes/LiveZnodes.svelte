@@ -8,9 +8,10 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { parentOf, ROOT } from "../../data/paths";
+  import { ROOT } from "../../data/paths";
   import { flatRows, type Row, type RowText } from "../../data/rows";
   import ZnodeList from "../../data/ZnodeList.svelte";
+  import "../../data/znodes.css";
   import { sessionOf } from "../gateway/session.svelte";
   import SessionNotice from "../gateway/SessionNotice.svelte";
   import type { Live } from "../live.svelte";
@@ -58,6 +59,8 @@
     live.lab.select({ kind: "znode", path });
   }
 
+  const onclose = (): void => void (dialog = null);
+
   /** Closes the dialog, whose opener may no longer exist, and continues in the tree. */
   function finish(path: string): void {
     dialog = null;
@@ -103,10 +106,10 @@
 
 <svelte:document bind:visibilityState={visibility} />
 
-<div class="znodes">
+<div class="znode-stack">
   <div>
     <SessionNotice {session} />
-    <form class="tools" role="search" onsubmit={onsearch}>
+    <form class="znode-row" role="search" onsubmit={onsearch}>
       <input
         class="input"
         type="search"
@@ -122,7 +125,7 @@
     </form>
   </div>
   {#if search.active}
-    <p role="status">
+    <p class="muted" role="status">
       {#if matches}
         {t(matches.complete ? "data.matches" : "gateway.search.incomplete", { count: rows.length })}
         {#if matches.unreadable > 0}
@@ -145,7 +148,7 @@
     />
   {/if}
   {#if tree.selected === null}
-    <p>{t("gateway.select")}</p>
+    <p class="muted">{t("gateway.select")}</p>
   {:else}
     {#key tree.selected}
       <SelectedZnode {browser} path={tree.selected} ondelete={() => (dialog = "delete")} />
@@ -153,41 +156,7 @@
   {/if}
 </div>
 {#if dialog === "create"}
-  <CreateDialog
-    {browser}
-    parent={tree.selected ?? ROOT}
-    oncreate={finish}
-    onclose={() => (dialog = null)}
-  />
+  <CreateDialog {browser} parent={tree.selected ?? ROOT} oncreate={finish} {onclose} />
 {:else if dialog === "delete" && tree.selected !== null}
-  <DeleteDialog
-    {browser}
-    path={tree.selected}
-    ondelete={() => finish(parentOf(tree.selected ?? ROOT))}
-    onclose={() => (dialog = null)}
-  />
+  <DeleteDialog {browser} path={tree.selected} ondelete={finish} {onclose} />
 {/if}
-
-<style>
-  .znodes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.5rem;
-    font-size: 0.8125rem;
-  }
-
-  .tools {
-    display: flex;
-    align-items: center;
-    gap: 0.5rem;
-  }
-
-  .tools input {
-    flex: 1;
-    min-width: 0;
-  }
-
-  p {
-    color: var(--muted);
-  }
-</style>

@@ -1,11 +1,11 @@
 <!-- The selected znode of the real tree: its value, its Stat and its ACL. -->
 <script lang="ts">
-  import AclList from "../../data/AclList.svelte";
   import { ROOT } from "../../data/paths";
   import type { Stat as StatFields } from "../../data/stat";
-  import StatList from "../../data/StatList.svelte";
+  import ZnodeMetadata from "../../data/ZnodeMetadata.svelte";
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
+  import type { IconName } from "../../ui/icons";
   import type { Stat, ZkError } from "../gateway/protocol";
   import { parseZxid } from "../status";
   import type { ZnodeBrowser } from "./browser.svelte";
@@ -18,6 +18,11 @@
   const { value, acl, stat } = $derived(browser.tree.details);
   const hasDraft = $derived(browser.drafts.has(path));
   const isMissing = $derived(value?.error?.name === "NONODE");
+  const entries = $derived(
+    isMissing
+      ? undefined
+      : acl?.result?.acl.map(({ scheme, id, perms }) => ({ id: `${scheme}:${id}`, perms })),
+  );
 
   const statFieldsOf = (stat: Stat): StatFields => ({
     ...stat,
@@ -35,51 +40,30 @@
   }
 </script>
 
-<section class="znode" aria-label={t("gateway.selected")}>
+{#snippet tool(icon: IconName, label: string, onclick: () => void)}
+  <button class="button quiet icon" aria-label={label} title={label} {onclick}>
+    <Icon name={icon} size={16} />
+  </button>
+{/snippet}
+
+<section class="znode-stack" aria-label={t("gateway.selected")}>
   <header>
-    <h2><bdi>{path}</bdi></h2>
-    <button
-      class="button quiet icon"
-      aria-label={t("gateway.reload")}
-      title={t("gateway.reload")}
-      onclick={() => browser.tree.refresh(path)}
-    >
-      <Icon name="restart" size={16} />
-    </button>
+    <h2 class="mono"><bdi>{path}</bdi></h2>
+    {@render tool("restart", t("gateway.reload"), () => browser.tree.refresh(path))}
     {#if path !== ROOT && !isMissing}
-      <button
-        class="button quiet icon"
-        aria-label={t("gateway.delete.open")}
-        title={t("gateway.delete.open")}
-        onclick={ondelete}
-      >
-        <Icon name="wipe" size={16} />
-      </button>
+      {@render tool("wipe", t("gateway.delete.open"), ondelete)}
     {/if}
   </header>
-  {#if value?.error}<p class="error" role="status">{explain(value.error)}</p>{/if}
+  {#if value?.error}<p class="znode-error" role="status">{explain(value.error)}</p>{/if}
   {#if value?.result || hasDraft}<ValueEditor {browser} {path} stored={value?.result} />{/if}
-  {#if stat}
-    <h3>Stat</h3>
-    <StatList stat={statFieldsOf(stat)} />
-  {/if}
-  {#if acl?.result && !isMissing}
-    <h3>ACL</h3>
-    <AclList
-      acl={acl.result.acl.map(({ scheme, id, perms }) => ({ id: `${scheme}:${id}`, perms }))}
-    />
-  {/if}
+  <ZnodeMetadata statTitle="Stat" stat={stat && statFieldsOf(stat)} acl={entries} />
 </section>
 
 <style>
-  .znode {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.4375rem;
+  section {
     padding-top: 0.375rem;
     border-top: 1px solid var(--hair);
     line-height: 1.4;
-    overflow-wrap: anywhere;
   }
 
   header {
@@ -90,17 +74,10 @@
   h2 {
     flex: 1;
     min-width: 0;
-    font: 700 0.875rem / 1.3 var(--mono);
-    font-variant-ligatures: none;
+    font-size: var(--t-14);
   }
 
-  h3 {
-    margin-top: 0.5rem;
-    font-size: 0.8125rem;
-  }
-
-  .error {
-    color: var(--danger);
-    font-weight: 600;
+  section > :global(section) {
+    margin-top: 0.375rem;
   }
 </style>

@@ -65,23 +65,25 @@
   }
 </script>
 
-<form aria-label={t("data.form.edit")} {onsubmit}>
+<form class="znode-stack" aria-label={t("data.form.edit")} {onsubmit}>
   <ValueField {bytes} edit={draft?.edit} {onedit} />
-  {#if conflict}<p class="error" role="alert">{t("gateway.edit.conflict")}</p>{/if}
-  <div class="buttons">
+  {#if conflict}<p class="znode-error" role="alert">{t("gateway.edit.conflict")}</p>{/if}
+  <div class="znode-row">
     <button class="button primary" aria-disabled={!canSave || conflict !== undefined}>
       {t("data.form.save")}
     </button>
     <button type="button" class="button quiet" aria-disabled={!draft} onclick={discard}>
       {t("gateway.edit.discard")}
     </button>
-    {#if draft}<span class="muted">{t("gateway.edit.unsaved")}</span>{/if}
+    {#if draft}<span class="muted" style:margin-left="auto">{t("gateway.edit.unsaved")}</span>{/if}
   </div>
   <div role="status">
     {#if outcome?.error && !(conflict && outcome.error.name === "BADVERSION")}
-      <p class="error">{explainError(outcome.error)}</p>
+      <p class="znode-error">{explainError(outcome.error)}</p>
     {:else if outcome?.result}
-      <p class="ok">{t("gateway.edit.saved", { version: String(outcome.result.stat.version) })}</p>
+      <p class="znode-ok">
+        {t("gateway.edit.saved", { version: String(outcome.result.stat.version) })}
+      </p>
     {:else if draft && stored && !conflict}
       <p class="muted">{t("gateway.edit.condition", { version: String(draft.base.version) })}</p>
     {/if}
@@ -92,47 +94,10 @@
       {t("gateway.edit.current", { version: String(version) })}
       <textarea class="mono" rows="3" dir="ltr" readonly value={preview(conflict)}></textarea>
     </label>
-    <div class="buttons" bind:this={overwrite}>
+    <div class="znode-row" bind:this={overwrite}>
       <button type="button" class="button" aria-disabled={!canSave} onclick={() => save(version)}>
         {t("gateway.edit.overwrite", { version: String(version) })}
       </button>
     </div>
   {/if}
 </form>
-
-<style>
-  form {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.5rem;
-  }
-
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0.5rem;
-  }
-
-  .buttons span {
-    margin-left: auto;
-  }
-
-  .field textarea {
-    background: var(--raised);
-    resize: vertical;
-  }
-
-  .error,
-  .ok {
-    font-weight: 600;
-  }
-
-  .error {
-    color: var(--danger);
-  }
-
-  .ok {
-    color: var(--ok);
-  }
-</style>

@@ -79,7 +79,7 @@
   }
 </script>
 
-<div class="value">
+<div class="znode-stack value">
   <div class="head">
     <label for={id}>{t("gateway.value")}</label>
     <div class="segment" role="group" aria-label={t("gateway.value.format")}>
@@ -97,13 +97,14 @@
   </div>
   <textarea
     {id}
-    class="input"
+    class="input mono"
     name="value"
     rows={Math.max(3, text.split("\n", 10).length)}
     autocapitalize="off"
     autocomplete="off"
     spellcheck="false"
     dir="ltr"
+    style:text-wrap="wrap"
     readonly={!shown}
     aria-invalid={!bytes}
     aria-describedby="{id}-remark"
@@ -111,7 +112,7 @@
     oninput={({ currentTarget }) => oninput(currentTarget.value)}
     {onkeydown}
     {@attach scrollToStartOfPage}></textarea>
-  <p id="{id}-remark" class:invalid={!bytes} hidden={!remark}>{remark}</p>
+  <p id="{id}-remark" class={bytes ? "muted" : "znode-error"} hidden={!remark}>{remark}</p>
   {#if shown?.outside && bytes}
     {@const start = startOf(shown)}
     {@const end = bytes.length - shown.outside.after.length}
@@ -125,7 +126,7 @@
       >
         <Icon name="back" size={16} />
       </button>
-      <p role="status">
+      <p class="muted" role="status">
         {t("gateway.value.page", { first: start + 1, last: end, count: bytes.length })}
       </p>
       <button
@@ -147,11 +148,8 @@
 
 <style>
   .value {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     justify-items: start;
     gap: 0.375rem;
-    font-size: var(--t-13);
   }
 
   .head {
@@ -164,25 +162,5 @@
 
   label {
     font-weight: 600;
-  }
-
-  textarea {
-    padding-block: 0.375rem;
-    font-family: var(--mono);
-    font-variant-ligatures: none;
-    resize: vertical;
-    text-wrap: wrap;
-  }
-
-  textarea:read-only {
-    background: var(--raised);
-  }
-
-  p {
-    color: var(--muted);
-  }
-
-  .invalid {
-    color: var(--danger);
   }
 </style>

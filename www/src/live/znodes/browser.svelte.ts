@@ -1,6 +1,7 @@
 // The state of the live Znodes tab. It outlives the tab, so that unsaved edits are not lost.
 import { SvelteMap } from "svelte/reactivity";
 
+import { oncePer } from "../../console/once-per";
 import { parentOf } from "../../data/paths";
 import type { Outcome, Stat, ZkError } from "../gateway/protocol";
 import type { PageSession } from "../gateway/session.svelte";
@@ -68,10 +69,4 @@ export class ZnodeBrowser {
   }
 }
 
-const browsers = new WeakMap<PageSession, ZnodeBrowser>();
-
-export function browserOf(session: PageSession): ZnodeBrowser {
-  const browser = browsers.get(session) ?? new ZnodeBrowser(session);
-  browsers.set(session, browser);
-  return browser;
-}
+export const browserOf = oncePer((session: PageSession) => new ZnodeBrowser(session));

@@ -57,7 +57,7 @@
   <ol class="ref-card" aria-label={t("search.results")}>
     {#each shown as item (item.route)}
       <li>
-        <span class="kind">{t(`search.kind.${item.kind}`)}</span>
+        <span class="kind muted">{t(`search.kind.${item.kind}`)}</span>
         <div>
           <a href={item.route}>{@render marked(titleOf(item))}</a>
           {#if item.bug}<BugLabel bug={item.bug} />{/if}
@@ -84,7 +84,6 @@
 <style>
   ol {
     max-width: 58rem;
-    margin: 0;
     padding-block: 0.375rem;
     list-style: none;
   }
@@ -99,7 +98,6 @@
     border-top: 1px solid var(--hair);
   }
   .kind {
-    color: var(--muted);
     font-size: var(--t-13);
     font-weight: 650;
   }

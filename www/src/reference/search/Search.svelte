@@ -94,7 +94,6 @@
     color: var(--muted);
   }
   input {
-    width: 100%;
     height: 2.75rem;
     padding-inline-start: 2.5rem;
     font-size: var(--t-16);
