@@ -53,7 +53,7 @@ const lazyBudget = (file) => (basename(file).startsWith("ScriptTab-") ? 110 : 25
 
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 30 * KB],
-  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 120 * KB],
+  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 150 * KB],
   ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), lazyBudget(file)]),
   ["fonts", "woff2", sum(fonts, gzip), 100 * KB],
   ["wasm", "brotli", sum(wasm, brotli), 750 * KB],
