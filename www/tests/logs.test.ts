@@ -100,14 +100,31 @@ test.each([
     return rows.flatMap((row) =>
       columns.slice(0, Math.max(0, endOf(row))).flatMap((zxid, column) => {
         const isCovered = row.cells.has(column) || column <= (row.base?.end ?? -1);
-        return zxid && committed.has(formatZxid(zxid)) && !isCovered
-          ? `step ${picture.frame.position}: S${row.server.sid} lacks ${formatZxid(zxid)}`
+        const label = zxid ? formatZxid(zxid) : "a fold";
+        return (!zxid || committed.has(label)) && !isCovered
+          ? `step ${picture.frame.position}: S${row.server.sid} lacks ${label}`
           : [];
       }),
     );
   });
   expect(committed.size).toBeGreaterThan(3);
   expect(holes).toEqual([]);
+});
+
+test("an entry keeps its column after it has left every server's memory", async () => {
+  const run = await playedFile("course/catching-up/script");
+  const picture = run.pictures.find(({ frame }) => frame.syncs?.[0]?.why === "snap.old");
+  if (!picture) throw new Error("no snapshot is sent");
+  const { columns, leader } = tableAt(run, picture);
+  expect(picture.servers[2]?.log).toHaveLength(3);
+  expect(columns.map((zxid) => zxid && formatZxid(zxid)).join(" ")).toBe(
+    "1:1 1:2 1:3 1:4 1:5 2:1 2:2 2:3 2:4",
+  );
+  expect([leader?.cells.size, leader?.base, leader?.bracket]).toEqual([
+    9,
+    null,
+    { first: 6, last: 8 },
+  ]);
 });
 
 test("an entry travels along its column with the progress of its message", async () => {

@@ -82,7 +82,12 @@
   }
 </script>
 
-<section class="logs-view" class:calm={lab.reducedMotion} aria-label={t("logs.title")}>
+<section
+  class="logs-view"
+  class:calm={lab.reducedMotion}
+  class:asking={lab.futureHidden}
+  aria-label={t("logs.title")}
+>
   <!-- The keyboard selects a message in Details, and clears the selection with Escape. -->
   <div
     class="viewport"
@@ -162,6 +167,10 @@
 
   section:not(.calm) .item {
     transition: transform 200ms ease-out;
+  }
+
+  .asking :global([data-spoiler]) {
+    visibility: hidden;
   }
 
   [data-flight] {

@@ -34,7 +34,7 @@ const NARROW = 640;
 const HEADER = 30;
 const FOOTER = 36;
 export const OPERATIONS_HEIGHT = 22;
-/** The number of columns that a view has room for before its tiles grow. */
+/** The number of columns that a view has room for before its tiles grow. Tall rows have fewer. */
 const COLUMNS = 10;
 /** The largest heights of a tile and of the pins above it. */
 const TILE = 46;
@@ -52,16 +52,20 @@ export function layoutLogs(table: Table, room: Size, picked = -1): Layout {
   // The first row and its pins need at most one pitch, and never more than the largest tile and pin.
   const free = room.height - HEADER - footer - 6;
   const fitted = Math.max(free / Math.max(1, count), (free - PINS - TILE) / Math.max(1, count - 1));
-  const pitch = clamp(fitted, isNarrow ? 58 : 40, 136);
+  const pitch = clamp(fitted, isNarrow ? 52 : 40, 136);
   const coin = clamp(pitch * 0.68, 30, isNarrow ? 38 : 58);
   const left = isNarrow ? 60 : coin + 142;
   const right = room.width - (isNarrow ? 10 : 152);
   const gap = isNarrow ? 5 : 10;
-  const preferred = clamp((right - left) / COLUMNS, isNarrow ? 50 : 66, 98) - gap;
+  const preferred =
+    clamp((right - left) / (pitch > 110 ? COLUMNS - 2 : COLUMNS), isNarrow ? 50 : 66, 98) - gap;
   const height = clamp(Math.min(preferred * 0.64, pitch * 0.56), isNarrow ? 30 : 24, TILE);
   const size = clamp(height * 0.44, isNarrow ? 13 : 14, 19);
-  const widths = table.columns.map((zxid) => (zxid ? tileWidth(zxid, size) : 0));
-  const width = Math.min(120, Math.max(preferred, Math.max(...widths) + 4));
+  const widths = table.columns.map((zxid) => (zxid ? tileWidth(zxid) : 0));
+  const width = Math.min(
+    120,
+    Math.max(preferred, Math.ceil((Math.max(...widths) * size) / 14) + 4),
+  );
   const pins = Math.min(PINS, pitch - height);
   const rowsHeight = pins + (count - 1) * pitch + height + 6;
   const top = HEADER + Math.max(0, Math.floor((room.height - HEADER - footer - rowsHeight) / 2));

@@ -6,11 +6,12 @@ import type { FlightNow } from "../model/picture";
 import { icon } from "../pieces/icons";
 import { at, type Box, type Ink, type Mark, type Piece } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
-import { logTile } from "../pieces/tile";
+import { label, textWidth } from "../pieces/text";
+import { drawLanes, type Lane } from "./lanes";
 import type { Layout } from "./layout";
 import { carriesEntry, isModePacket, modeOf, type Repair } from "./repairs";
-import { matchOf } from "./scene";
-import { bar, carriedTile, packet, pin } from "./shapes";
+import { matchOf, serverName } from "./scene";
+import { bar, carriedTile, entryTile, packet, pin } from "./shapes";
 import type { Row, Table } from "./table";
 
 /** A message's drawing, placed at `y`. */
@@ -37,37 +38,44 @@ export function drawMotion(
     const isReplication = now.flight.family === "sync" || now.flight.family === "broadcast";
     return from === null || to === null || !isReplication ? [] : [{ ...now, from, to }];
   });
-  const lanes = new Map<string, Mark[]>();
+  const lanes: Lane[] = [];
   const carried: Carried[] = [];
   // Of the messages that share a link and a lane, only the first is drawn.
   const taken = new Set<string>();
   for (const trip of trips) {
-    const load = loadOf(trip, table, layout);
+    const key = `${trip.from} ${trip.to} ${laneOf(trip, table, layout)}`;
+    const load = taken.has(key) ? null : loadOf(trip, table, layout);
     if (!load) continue;
-    const key = `${trip.from} ${trip.to} ${load.lane}`;
-    if (taken.has(key)) continue;
     taken.add(key);
     const [from, to] = [layout.yOf(trip.from), layout.yOf(trip.to)];
     const margin = Math.sign(to - from) * Math.min(layout.tile.height + 8, layout.pitch / 2);
     const [start, end] = [from + margin, load.landsAt ?? to - margin];
     const progress = trip.cut ? Math.min(0.5, trip.progress) : trip.progress ** (load.lag ?? 1);
     const y = start + (end - start) * progress;
-    if (load.ink && !trip.lost)
-      lanes.set(key, drawLane(load.piece.box, from, y, to, load.ink, layout));
-    carried.push({ id: trip.flight.id, y, marks: withState(load.piece, trip) });
+    const { piece, ink } = load;
+    if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
+    const address =
+      load.landsAt !== undefined && Math.abs(to - from) > layout.pitch
+        ? [addressOf(piece.box, trip)]
+        : [];
+    carried.push({ id: trip.flight.id, y, marks: [...withState(piece, trip), ...address] });
   }
   const marks = table.rows.flatMap((row) =>
     row.repair
       ? [...drawRemoved(row, layout, elapsed), ...drawReport(row, row.repair, table, layout, trips)]
       : [],
   );
-  return { lanes: [...lanes.values()].flat(), marks, carried };
+  return { lanes: drawLanes(lanes), marks, carried };
+}
+
+function laneOf({ flight }: Trip, table: Table, layout: Layout): string | number | undefined {
+  if (flight.family === "sync") return flight.kind === "SNAPSHOT" ? "tree" : "packets";
+  return layout.slotOf(table.columnOf(flight.zxid))?.first;
 }
 
 type Load = {
   /** Centered vertically on the origin. */
   piece: Piece;
-  lane: string;
   /** The color of the lane, if it is drawn. */
   ink?: Ink;
   /** The end of its way, if that is not the gap before the receiver's row. */
@@ -93,31 +101,30 @@ function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load 
     const zxid = formatZxid(repair.sync.to);
     const texts = [t("logs.tree", { zxid }), t("logs.snapshot", { zxid }), `≤ ${zxid}`];
     const marks = bar("carried", repair.sync.to.epoch, { ...tile, width }, texts);
-    return { piece: block(left, width, marks), lane: "tree", ink: "m-sync", landsAt };
+    return { piece: block(left, width, marks), ink: "m-sync", landsAt };
   }
   if (isModePacket(flight) && repair?.sync) {
     const { piece, y } = modePill(repair, to, table, layout);
-    return { piece, lane: "packets", landsAt: y };
+    return { piece, landsAt: y };
   }
   if (flight.family === "sync") {
     if (isNarrow) return null;
     const piece = packet(flight.kind, "sync", 22);
-    return { piece: moved(piece, packetsX(layout)), lane: "packets" };
+    return { piece: moved(piece, packetsX(layout)) };
   }
   const slot = layout.slotOf(table.columnOf(flight.zxid));
   if (!slot || !flight.zxid) return null;
-  const lane = String(slot.first);
   if (carriesEntry(flight)) {
     const isSync = repair && !repair.isDone;
     const ink = isSync ? "m-sync" : "m-broadcast";
     const behind = isSync ? slot.first - table.columnOf(repair.last) - 1 : 0;
     const lag = 1 + 0.8 * Math.max(0, Math.min(4, behind));
     const marks = carriedTile(flight.zxid, { ...tile, width: slot.width }, ink);
-    return { piece: block(slot.x, slot.width, marks), lane, ink, landsAt, lag };
+    return { piece: block(slot.x, slot.width, marks), ink, landsAt, lag };
   }
   if (flight.kind !== "ACK" && flight.kind !== "COMMIT") return null;
   const name = flight.kind === "COMMIT" && slot.width < 56 ? "✓" : flight.kind;
-  return { piece: moved(packet(name, "broadcast", 22), slot.x + slot.width / 2), lane };
+  return { piece: moved(packet(name, "broadcast", 22), slot.x + slot.width / 2) };
 }
 
 const packetsX = ({ right, width }: Layout): number => (right + width) / 2 + 2;
@@ -186,38 +193,20 @@ function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: El
   return [...cells].flatMap(([column, { entry, state }]) => {
     const slot = layout.slotOf(column);
     if (state !== "truncated" || !slot?.zxid) return [];
-    const marks = [at(-tile.width / 2, -tile.height / 2, logTile(entry.zxid, state, tile).marks)];
+    const marks = [at(-tile.width / 2, -tile.height / 2, entryTile(entry.zxid, state, tile))];
     const y = layout.yOf(server.sid) + 2 + depth * fall;
     return [at(slot.x + slot.width / 2, y, marks, { turn: 3 + 14 * fall })];
   });
 }
 
-/** The band along which a load travels, with arrows on the part that lies ahead, and its place. */
-function drawLane(
-  { x, width }: Box,
-  from: number,
-  y: number,
-  to: number,
-  ink: Ink,
-  { tile }: Layout,
-): Mark[] {
-  const direction = Math.sign(to - from);
-  const half = tile.height / 2;
-  const length = Math.abs(to - from) - tile.height;
-  const marks: Mark[] = [
-    { d: box(x + 6, Math.min(from, to) + half, width - 12, length, 0), fill: ink, fillAlpha: 0.13 },
-    { d: box(x, to - half, width, tile.height, tile.height / 4), stroke: "line", width: 1.2 },
-  ];
-  const count = Math.max(1, Math.round(width / 170));
-  let d = "";
-  for (let step = 18; step < length - 8; step += 24) {
-    const arrow = to - direction * (half + step);
-    if ((arrow - y) * direction < half + 8) break;
-    for (let index = 0.5; index < count; index += 1) {
-      d += `M${x + (index * width) / count - 6} ${arrow - 3 * direction}l6 ${6 * direction}l6 ${-6 * direction}`;
-    }
-  }
-  return d ? [...marks, { d, stroke: ink, width: 2.5, cap: "round", join: "round" }] : marks;
+/** A load that passes other rows names its receiver. */
+function addressOf({ x, y }: Box, { to }: Trip): Mark {
+  const style = { size: 13, weight: 800, fill: "text" };
+  const width = textWidth(serverName(to), style) + 8;
+  return at(x - 4, y - 11, [
+    { d: box(0, 0, width, 16, 8), fill: "surface", stroke: "line", width: 1 },
+    label(serverName(to), width / 2, 8, style, "middle"),
+  ]);
 }
 
 function withState({ marks, box: { x, y, width } }: Piece, { held, cut, lost }: Trip): Mark[] {

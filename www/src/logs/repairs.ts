@@ -11,6 +11,7 @@ import type {
 import { foldFrames } from "../model/fold";
 import { sidOf } from "../model/hosts";
 import { FRAME_ENTRIES, isSameZxid } from "./entries";
+import { extendLog, type Log } from "./remembered";
 
 export type Mode = "DIFF" | "TRUNC" | "SNAP";
 
@@ -38,7 +39,8 @@ export type Repair = {
 
 export type Repairs = {
   byLearner: ReadonlyMap<Sid, Repair>;
-  logs: ReadonlyMap<Sid, readonly LogEntry[]>;
+  /** Each server's log, with the older entries that earlier frames listed. */
+  logs: ReadonlyMap<Sid, Log>;
   /** Each server's log when its current process was last in the broadcast phase. */
   broadcastLogs: ReadonlyMap<Sid, readonly LogEntry[]>;
 };
@@ -81,15 +83,18 @@ export const repairsAt = foldFrames<Repairs>(
     for (const [sid, repair] of started) {
       const server = frame.servers.find((one) => one.sid === sid);
       const next = afterPackets(repair, sid, frame);
-      const kept = next && server ? afterChange(next, server, before.logs.get(sid), frame) : next;
+      const kept =
+        next && server ? afterChange(next, server, before.logs.get(sid)?.log, frame) : next;
       if (kept) byLearner.set(sid, kept);
     }
     if (frame.servers.length === 0) return { ...before, byLearner };
     const [logs, broadcastLogs] = [new Map(before.logs), new Map(before.broadcastLogs)];
-    for (const { sid, up, log } of frame.servers) {
-      logs.set(sid, log);
+    for (const server of frame.servers) {
+      const { sid, up } = server;
+      const extended = extendLog(server, logs.get(sid));
+      logs.set(sid, extended);
       if (!up) broadcastLogs.delete(sid);
-      else if (up.phase === "Broadcast") broadcastLogs.set(sid, log);
+      else if (up.phase === "Broadcast") broadcastLogs.set(sid, extended.log);
     }
     return { byLearner, logs, broadcastLogs };
   },
@@ -116,7 +121,7 @@ function afterPackets(repair: Repair, learner: Sid, { sent, ended }: Frame): Rep
   };
 }
 
-/** Returns null when the learner has left its leader. */
+/** Returns null when the learner has left its leader, or has finished and needed nothing. */
 function afterChange(
   repair: Repair,
   { up, log }: ServerFrame,
@@ -126,6 +131,7 @@ function afterChange(
   if (up?.leader !== repair.leader || up.phase === "Election") return null;
   const { sync, last } = repair;
   const isDone = up.phase === "Broadcast";
+  if (isDone && sync?.why === "diff.same") return null;
   const next = isDone ? { ...repair, isDone, buffered: [], holdsSnapshot: false } : repair;
   if (!sync || modeOf(sync) !== "TRUNC" || repair.removed || repair.isDone) return next;
   if (log.some(({ zxid }) => isSameZxid(zxid, last))) return next;

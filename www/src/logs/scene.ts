@@ -8,11 +8,10 @@ import { at, type Mark } from "../pieces/marks";
 import { box, disc, hatchBox } from "../pieces/outlines";
 import { roleOf, serverPiece } from "../pieces/server";
 import { ellipsize, label, textWidth } from "../pieces/text";
-import { logTile } from "../pieces/tile";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { modeOf } from "./repairs";
-import { bar, DOTTED, fitting, viewerPill } from "./shapes";
+import { bar, DOTTED, entryTile, fitting, viewerPill } from "./shapes";
 import type { Cell, Row, Table } from "./table";
 
 /** Marks that slide to their new `x` when columns are folded. */
@@ -90,15 +89,22 @@ function drawHead(server: ServerFrame, layout: Layout, isFocused: boolean): Mark
   return marks;
 }
 
-function drawBase({ server, base }: Row, { left, tile, yOf, slotOf }: Layout): Mark[] {
+function drawBase(row: Row, layout: Layout): Mark[] {
+  const { server, base } = row;
+  const { left, tile, yOf, slotOf } = layout;
   const end = base && slotOf(base.end);
   if (!base || !end) return [];
   const zxid = formatZxid(base.zxid);
   const texts =
-    base.kind === "earlier" ? [t("logs.earlier")] : [t("logs.snapshot", { zxid }), `≤ ${zxid}`];
+    base.kind === "earlier"
+      ? [t("logs.earlier"), t("logs.earlier.short")]
+      : [t("logs.snapshot", { zxid }), `≤ ${zxid}`];
   const size = { ...tile, width: end.x + end.width - left };
+  // The text ends before a bracket that crosses the block.
+  const crossing = (spanOf(row, layout)?.[0] ?? Infinity) - left;
+  const room = crossing > 0 ? Math.min(size.width, crossing) : size.width;
   return [
-    at(left, yOf(server.sid) - tile.height / 2, bar(base.kind, base.zxid.epoch, size, texts)),
+    at(left, yOf(server.sid) - tile.height / 2, bar(base.kind, base.zxid.epoch, size, texts, room)),
   ];
 }
 
@@ -109,7 +115,7 @@ function drawSlot(row: Row, slot: Slot, { tile, yOf }: Layout): Mark[] {
   if (!cell) return [];
   const { zxid } = cell.entry;
   const marks = slot.zxid
-    ? logTile(zxid, cell.state, tile).marks
+    ? entryTile(zxid, cell.state, tile)
     : bar("earlier", zxid.epoch, { ...tile, width: slot.width }, []);
   return [at(0, yOf(row.server.sid) - tile.height / 2, marks)];
 }
@@ -121,16 +127,16 @@ function drawOperation(
 ): Mark[] {
   if (!hasOperations || !slot.zxid) return [];
   const entries = rows
-    .flatMap(({ cells }) => cells.get(slot.first)?.entry ?? [])
-    .filter(({ op }) => op);
+    .flatMap(({ cells }) => cells.get(slot.first) ?? [])
+    .flatMap(({ entry, state }) => (entry.op && state !== "truncated" ? entry : []));
   const [entry] = entries;
   if (!entry) return [];
   const differ = new Set(entries.map(formatOperation)).size > 1;
-  const style = { ...NOTE, size: 12, fill: differ ? "danger" : "muted" };
+  const style = { ...NOTE, fill: differ ? "danger" : "muted" };
   const { op, path, value } = entry;
   const short =
     path && value ? [`${path} = ${value}`, `"${value}"`] : path ? [`${op} ${path}`] : [op];
-  const width = slot.width + gap - 6;
+  const width = slot.width + gap - 12;
   const texts = differ ? [t("logs.differ"), "≠"] : [formatOperation(entry), ...short];
   const text = fitting(texts, width, style) || ellipsize(path ?? op, width, style);
   return [label(text, slot.width / 2, bottom + 17, style, "middle")];

@@ -7,6 +7,7 @@ import { icon } from "../pieces/icons";
 import { at, type Ink, type Mark, type Piece, type Size, sized } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
 import { fitZxid, label, textWidth, type TextStyle } from "../pieces/text";
+import { logTile, type TileState } from "../pieces/tile";
 
 export const DOTTED = { dash: "0.1 4.5", cap: "round", width: 2 } as const;
 
@@ -45,7 +46,11 @@ export function packet(
   height: number,
   zxid?: Zxid,
 ): Piece {
-  const style = { size: height > 30 ? 15 : 12, weight: 800, fill: `i-${family}` };
+  const style = {
+    size: height > 30 ? 15 : height > 20 ? 13 : 12,
+    weight: 800,
+    fill: `i-${family}`,
+  };
   const chip = zxid && zxidChip(zxid, height > 30 ? 13 : 12);
   const padding = height * 0.34;
   const text = textWidth(name, style);
@@ -53,12 +58,20 @@ export function packet(
   const [x, y] = [-width / 2, -height / 2];
   const d = box(x, y, width, height, height / 2);
   const marks: Mark[] = [
+    { d, stroke: "board", width: 4 },
     { d, fill: `lip-m-${family}`, dy: height > 24 ? 3 : 2 },
     { d, fill: `m-${family}` },
     label(name, x + padding, 0, style),
     ...(chip ? [at(x + padding + text + 8, -chip.box.height / 2, chip.marks)] : []),
   ];
   return { marks, box: { x, y, width, height } };
+}
+
+/** A log tile that is enlarged as a whole, with its border and check mark. */
+export function entryTile(zxid: Zxid, state: TileState, tile: Size & { size: number }): Mark[] {
+  const scale = Math.max(1, tile.size / 14);
+  const [width, height, size] = [tile.width / scale, tile.height / scale, tile.size / scale];
+  return [at(0, 0, logTile(zxid, state, { width, height, size }).marks, { scale })];
 }
 
 /** An entry in a message. The origin is the top left corner. */
@@ -79,12 +92,13 @@ export function carriedTile(
 
 export type BarLook = "snapshot" | "received" | "carried" | "earlier";
 
-/** Many entries as one block, with the first of `texts` that fits. The origin is the top left corner. */
+/** Many entries as one block, with the first of `texts` that fits in `room`. The origin is the top left corner. */
 export function bar(
   look: BarLook,
   epoch: number,
   { width, height, size }: Size & { size: number },
   texts: readonly string[],
+  room = width,
 ): Mark[] {
   const { fill, lip } = epochLook(epoch);
   const d = box(0, 0, width, height, Math.min(height / 4, width / 3));
@@ -106,8 +120,8 @@ export function bar(
   };
   const style = { size: Math.min(size, 17), weight: 700, fill: ink };
   const start = Math.min(height, 40) + 6;
-  const text = fitting(texts, width - start - 6, style);
-  const x = text ? start / 2 + 1 : width / 2;
+  const text = fitting(texts, room - start - 6, style);
+  const x = text ? start / 2 + 1 : room / 2;
   const sign = look === "earlier" ? dots(ink) : tree(ink);
   return [
     ...faces[look],

@@ -46,10 +46,11 @@ export type Table = {
 };
 
 export function logsTable(
-  servers: readonly ServerFrame[],
+  frames: readonly ServerFrame[],
   ensemble: EnsembleFrame | null,
-  { byLearner, broadcastLogs }: Repairs,
+  { byLearner, logs: extended, broadcastLogs }: Repairs,
 ): Table {
+  const servers = frames.map((server) => ({ ...server, ...extended.get(server.sid) }));
   const logs = servers.map((server) => {
     const repair = byLearner.get(server.sid) ?? null;
     return { server, repair, cells: cellsOf(server, repair, broadcastLogs.get(server.sid)) };
@@ -98,9 +99,17 @@ function columnsOf(zxids: readonly Zxid[], servers: readonly ServerFrame[]): (Zx
     const before = sorted[index - 1];
     const hasGap = before
       ? !isAdjacent(before, zxid) && servers.some((server) => isOutOfView(server, before))
-      : servers.some((server) => firstAfterOmitted(server) ?? server.log[0]?.state === "snapshot");
+      : startsAfterBase(servers, zxid);
     return hasGap ? [null, zxid] : [zxid];
   });
+}
+
+/** True if the first column needs room before it, and no complete log would get a hole from that. */
+function startsAfterBase(servers: readonly ServerFrame[], zxid: Zxid): boolean {
+  const starting = servers.filter(({ log }) => log[0] && isSameZxid(log[0].zxid, zxid));
+  const hasBase = (server: ServerFrame): boolean =>
+    firstAfterOmitted(server) !== null || server.log[0]?.state === "snapshot";
+  return starting.length > 0 ? starting.every(hasBase) : servers.some(hasBase);
 }
 
 function baseOf(
