@@ -43,13 +43,11 @@
 
   const { total, size } = $derived(setup);
   const required = $derived(majorityOf(total));
-  const isHypothetical = $derived(canSeparate(setup));
+  const isUnsafe = $derived(canSeparate(setup));
   const { figure, descriptions, verdict, isLost } = $derived(outcomeOf(setup, protocol));
   const numbers = $derived({ total, size, required, smaller: required - 1 });
   const reply = $derived(
-    claimed === setup
-      ? t(isHypothetical ? "quorum.try.possible" : "quorum.try.right", numbers)
-      : null,
+    claimed === setup ? t(isUnsafe ? "quorum.try.possible" : "quorum.try.right", numbers) : null,
   );
 
   function move(band: number, start: number): void {
@@ -60,9 +58,9 @@
 </script>
 
 <div class="exercise">
-  <div class="facts">
+  <div class="picture">
     <div class="client">
-      {#if protocol === "zab"}<ClientPiece name="C1" scale={0.75} />{/if}
+      {#if protocol === "zab"}<ClientPiece name="C1" scale={0.85} />{/if}
       <p class="told" class:lost={isLost}>
         {#if protocol === "zab"}
           {t("quorum.try.told")}
@@ -74,12 +72,12 @@
         {/if}
       </p>
     </div>
-    <Seats {figure} />
+    <div class="room" {@attach measure((measured) => (room = measured))}>
+      {#if room.width > 0}<QuorumFigure {figure} {room} {descriptions} {calm} onmove={move} />{/if}
+    </div>
+    <div class="sum"><Seats {figure} /></div>
   </div>
-  <div class="room" {@attach measure((measured) => (room = measured))}>
-    {#if room.width > 0}<QuorumFigure {figure} {room} {descriptions} {calm} onmove={move} />{/if}
-  </div>
-  <p class="verdict" role="status">{reply ?? verdict}</p>
+  <p class="outcome" role="status">{reply ?? verdict}</p>
   <div class="controls">
     <div class="choice">
       <b id="{id}-total">{t(`quorum.try.${protocol}.total`)}</b>
@@ -94,7 +92,9 @@
           </button>
         {/each}
       </div>
-      <small data-tolerated>{t("quorum.try.tolerates", { count: total - size })}</small>
+      <small>
+        {t(isUnsafe ? "quorum.try.unsafe" : "quorum.try.tolerates", { count: total - size })}
+      </small>
     </div>
     <div class="choice sizes">
       <b id="{id}-size">{t("quorum.try.size")}</b>
@@ -135,16 +135,23 @@
     container-type: inline-size;
   }
 
-  .facts {
-    display: flex;
-    flex: none;
-    align-items: center;
-    justify-content: space-between;
-    gap: 0.5rem;
-    width: min(100%, 54rem);
-    min-height: 3.25rem;
-    margin: 0 auto;
-    padding: 0.25rem 0.625rem 0;
+  .picture {
+    display: grid;
+    flex: 0 1 25rem;
+    grid-template: "client sum" auto "room room" minmax(0, 1fr) / auto minmax(0, 1fr);
+    min-height: 15.5rem;
+    padding-top: 0.375rem;
+  }
+
+  .client {
+    grid-area: client;
+    padding-left: 0.625rem;
+  }
+
+  .sum {
+    grid-area: sum;
+    place-self: center end;
+    padding: 0 0.625rem 0.25rem 0.25rem;
   }
 
   .client,
@@ -176,12 +183,12 @@
 
   .room {
     display: flex;
-    flex: 0 1 22.5rem;
+    grid-area: room;
     align-items: center;
-    min-height: 12.5rem;
+    min-width: 0;
   }
 
-  .verdict {
+  .outcome {
     display: grid;
     flex: 0 1 3.5rem;
     align-content: center;
@@ -191,6 +198,7 @@
     font-weight: 600;
     line-height: 1.25;
     text-align: center;
+    text-wrap: balance;
   }
 
   .controls {
@@ -240,13 +248,27 @@
     white-space: nowrap;
   }
 
+  @container (width >= 64rem) {
+    .picture {
+      grid-template: "client room sum" minmax(0, 1fr);
+      grid-template-columns: minmax(13.5rem, 1fr) minmax(0, 56rem) minmax(13.5rem, 1fr);
+      min-height: 13rem;
+    }
+
+    .client {
+      flex-direction: column;
+      justify-content: center;
+    }
+
+    .sum {
+      place-self: center;
+      width: min-content;
+    }
+  }
+
   @container (width < 40rem) {
     .client > :global(svg) {
       display: none;
-    }
-
-    .facts {
-      min-height: 2.5rem;
     }
 
     .choice {

@@ -261,6 +261,7 @@
   .groove {
     border-radius: 0.75rem;
     background: var(--groove);
+    outline: 1px solid var(--peg);
   }
 
   .groove > div {

@@ -72,7 +72,7 @@
   }
 
   section:not(.compact) .room {
-    flex: 0 1 22rem;
+    flex: 0 1 clamp(13rem, 55cqi, 22rem);
     min-height: 0;
   }
 

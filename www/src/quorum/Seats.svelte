@@ -31,8 +31,10 @@
   }
 
   .seats {
-    gap: 0.7em;
-    font-size: clamp(1.0625rem, 2.8cqi, 1.75rem);
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 0.25em 0.6em;
+    font-size: clamp(0.9375rem, 2.8cqi, 1.3125rem);
   }
 
   span {

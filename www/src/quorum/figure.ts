@@ -47,15 +47,17 @@ const clamp = (value: number, min: number, max: number): number =>
 
 export function layoutFigure(count: number, room: Size, handle: number): Geometry {
   const margin = room.width < 480 ? 9 : 24;
-  const pitch = Math.floor(Math.min(168, (room.width - 2 * margin) / count));
-  // The rest of the figure is at most 2.65 coins high.
-  const coin = clamp(Math.min(pitch * 0.68, (room.height - 2 * handle - 26) / 2.65), 24, 86);
+  const widest = Math.floor((room.width - 2 * margin) / count);
+  const offset = handle / 2 + (room.height > 330 && room.width >= 480 ? 14 : 6);
+  // Between the labels, the figure is about 2.45 coins high.
+  const free = room.height - handle - 2 * offset - 14;
+  const coin = clamp(Math.min(widest * 0.68, free / 2.45), 24, 86);
+  const pitch = Math.min(widest, 168, Math.max(112, Math.round(coin * 2.1)));
   const tileHeight = clamp(coin * 0.52, 22, 44);
-  const offset = handle / 2 + (coin > 70 ? 14 : 6);
   const tops = [handle / 2, handle / 2 + offset] as const;
   const coinY = tops[1] + coin * 0.98 + 4;
   const tileY = coinY + coin * 0.66 + 6 + tileHeight / 2;
-  const inner = tileY + tileHeight / 2 + clamp(coin * 0.3, 10, 24);
+  const inner = tileY + tileHeight / 2 + clamp(coin * 0.3, handle > 40 ? 18 : 10, 24);
   const bottoms = [inner, inner + offset] as const;
   return {
     width: room.width,
