@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 
 import { loadBundles } from "../src/i18n/t.svelte";
+import type { Span } from "../src/model/phases";
 import { actionLabel } from "../src/timeline/action-label";
 import {
   annotationsOf,
@@ -11,7 +12,15 @@ import {
   phaseLabels,
 } from "../src/timeline/annotations";
 import { branchName } from "../src/timeline/branch-name";
-import { placeBands, placeBeside, placeTicks, trackLength } from "../src/timeline/layout";
+import {
+  mergeFolds,
+  placeBands,
+  placeBeside,
+  placeTicks,
+  trackLength,
+  widthsToScale,
+} from "../src/timeline/layout";
+import { defined } from "./support/defined";
 import { flight } from "./support/frames";
 import { loadCore } from "./support/real";
 import { labAfter, pictureOf, SERVING } from "./support/scripted";
@@ -68,6 +77,25 @@ test("a failover shows its phases, outage and cause, but only once they have bee
   expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual([
     expect.stringMatching(/^Outage \d+\.\d s$/),
   ]);
+});
+
+test("an outage and “No quorum” cover exactly the steps for which the simulator reports them", async () => {
+  const lab = await labAfter(...SERVING, "crash 1,2", "run for 2s", "start 1", "run for 3s");
+  const { record } = defined(lab.recording);
+  const covers = (spans: readonly Span[], position: number): boolean =>
+    spans.some(
+      ({ from, to, open }) => from.position <= position && (open || position < to.position),
+    );
+  const noQuorum = lab.phases.filter(({ phase }) => phase === "no-quorum");
+  const ready = defined(lab.phases.find(({ phase }) => phase === "broadcast")).from.position;
+  expect([lab.outages.length, defined(noQuorum.at(-1)).from.position > ready]).toEqual([1, true]);
+  for (let position = ready; position <= lab.position; position += 1) {
+    const { available, phase } = defined(record.ensemble(position));
+    expect([covers(lab.outages, position), covers(noQuorum, position)]).toEqual([
+      !available,
+      phase === "no-quorum",
+    ]);
+  }
 });
 
 test("a branch is named after the action that created it, or the first one after Undo", async () => {
@@ -194,6 +222,24 @@ describe("the layout", () => {
       return placeTicks(ticks, 370, measure, 12).map(({ shows }) => shows);
     };
     expect([shown(100), shown(240)]).toEqual([["time", "label"], ["label"]]);
+  });
+
+  test("draws a longer outage longer, however many steps each has", () => {
+    const outages = [
+      { width: 205, duration: 300_000 },
+      { width: 124, duration: 9_300_000 },
+      { width: 200, duration: 4_650_000 },
+      { width: 3, duration: 0 },
+    ];
+    expect(widthsToScale(outages).map(Math.round)).toEqual([4, 124, 62, 3]);
+  });
+
+  test("keeps every fold visible, and joins those that touch", () => {
+    const fold = (left: number, right: number, length_us: number) => ({ left, right, length_us });
+    expect(mergeFolds([fold(0, 1, 5), fold(2, 20, 7), fold(50, 51, 9)])).toEqual([
+      fold(0, 20, 12),
+      fold(50, 56, 9),
+    ]);
   });
 
   test("has room for what has been played", () => {

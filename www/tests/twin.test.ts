@@ -11,14 +11,10 @@ import { parseSchedule, varied, type Variant } from "../src/model/schedule";
 import { rescue, spareCore } from "../src/model/spare";
 import { Twin } from "../src/model/twin";
 import { actionsOf, DEFAULT, scriptOf } from "../src/model/presets";
+import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
-
-function defined<T>(value: T | null | undefined): T {
-  if (value === null || value === undefined) throw new Error("expected a value");
-  return value;
-}
 
 const twinOf = async (lab: Lab, variant?: Variant): Promise<Twin> => {
   const { given, chosen } = parseSchedule(defined(await lab.exportAs("schedule")).text);

@@ -1,5 +1,6 @@
-<!-- The track's phases, with outages above them and actions below. -->
+<!-- The track's phases, with outages above them and actions below. Zigzags mark compressed time. -->
 <script lang="ts">
+  import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import type { Outage, Span } from "../model/phases";
   import { textWidth } from "../pieces/text";
@@ -11,7 +12,15 @@
     phaseColor,
     phaseLabels,
   } from "./annotations";
-  import { type Band, placeBands, placeBeside, placeTicks } from "./layout";
+  import {
+    type Band,
+    mergeFolds,
+    placeBands,
+    placeBeside,
+    placeTicks,
+    widthsToScale,
+    zigzag,
+  } from "./layout";
 
   type Props = {
     lab: LabApi;
@@ -31,6 +40,9 @@
   let { lab, annotations, scale, played, paintedX, width, rem, slim, measuring }: Props = $props();
 
   const measure = (text: string): number => textWidth(text, { size: 0.75 * rem, weight: 700 });
+
+  /** Shorter folds have a zigzag, but no label. */
+  const LABELED_FOLD_US = 1_000_000;
 
   function bandOf<T extends Span>(span: T, labels: string[]): Band<T> {
     return {
@@ -58,6 +70,39 @@
     ),
   );
   const outages = $derived(placeBands(lab.outages.map(outageBand), measure, 0.5 * rem));
+  const outageWidths = $derived(
+    widthsToScale(
+      outages.map(({ left, right, data }) => ({
+        width: right - left,
+        duration: data.to.at_us - data.from.at_us,
+      })),
+    ),
+  );
+  const folds = $derived.by(() => {
+    const story = lab.recording?.story;
+    if (!story) return [];
+    return mergeFolds(
+      story.folds(played).map(({ story: middle, until, length_us }) => {
+        const end = story.at(until);
+        return {
+          left: (2 * middle - end) * scale,
+          right: Math.min(end, played) * scale,
+          length_us,
+        };
+      }),
+    );
+  });
+  const foldTicks = $derived(
+    folds
+      .filter(({ length_us }) => length_us >= LABELED_FOLD_US)
+      .map(({ left, right, length_us }) => ({
+        x: (left + right) / 2,
+        time: t("timeline.fold", { duration: formatDuration(length_us) }),
+        label: "",
+        priority: -1,
+        violation: false,
+      })),
+  );
   /** The bare duration does not say that there was no election, so a stall's label moves out. */
   const outsideLabels = $derived.by(() => {
     const bands = outages.map((band) =>
@@ -78,7 +123,7 @@
     slim || measuring
       ? []
       : placeTicks(
-          annotations.map((tick) => ({ ...tick, x: tick.story * scale })),
+          [...annotations.map((tick) => ({ ...tick, x: tick.story * scale })), ...foldTicks],
           width,
           measure,
           0.75 * rem,
@@ -111,6 +156,20 @@
       </div>
     {/each}
   </div>
+  {#each folds as { left, right, length_us }, index (index)}
+    <svg
+      class="fold"
+      data-fold
+      style:left="{left}px"
+      width={right - left}
+      height="8"
+      viewBox="0 -4 {right - left} 8"
+    >
+      <title>{t("timeline.fold.help", { duration: formatDuration(length_us) })}</title>
+      <path class="halo" d={zigzag(right - left)} />
+      <path d={zigzag(right - left)} />
+    </svg>
+  {/each}
   {#each outages as band, index (index)}
     {@const x = outsideLabels.positions[index] ?? null}
     <div
@@ -120,6 +179,7 @@
       style:left="{band.left}px"
       style:width="{band.right - band.left}px"
     >
+      <div class="duration" style:width="{outageWidths[index]}px"></div>
       {#if band.label && x === null}<span>{band.label}</span>{/if}
     </div>
     {#if x !== null && !slim}
@@ -211,28 +271,63 @@
     background: var(--raised);
   }
 
+  .fold {
+    position: absolute;
+    z-index: 1;
+    top: calc(var(--band-top) + var(--band-height) - 5px);
+    max-width: none;
+    fill: none;
+    stroke: var(--text);
+    stroke-width: 1.25;
+    stroke-linejoin: round;
+  }
+
+  .halo {
+    stroke: var(--surface);
+    stroke-width: 4;
+  }
+
   .outage,
   .outside {
-    top: 0.125rem;
-    height: 1.25rem;
+    top: 0;
+    height: 1.375rem;
+    padding-bottom: 0.375rem;
+    color: var(--danger);
     font-weight: 700;
   }
 
   .outage {
-    border-radius: var(--band-radius);
-    background: var(--danger);
-    color: var(--surface);
+    justify-content: start;
+  }
+
+  /* The bracket spans the outage's steps, and the bar in it shows the duration. */
+  .outage::before,
+  .duration {
+    position: absolute;
+    bottom: 0;
+    left: 0;
+    height: 0.375rem;
     forced-color-adjust: none;
   }
 
+  .outage::before {
+    content: "";
+    right: 0;
+    border: solid var(--danger);
+    border-width: 0 1px 1px;
+  }
+
+  .duration {
+    background: var(--danger);
+  }
+
   .outside {
-    padding: 0.125rem 0.25rem;
-    color: var(--danger);
+    padding-inline: 0.25rem;
   }
 
   .slim .outage {
-    top: 0.6875rem;
-    height: 0.25rem;
+    top: 0.5625rem;
+    height: 0.375rem;
   }
 
   .tick-label {

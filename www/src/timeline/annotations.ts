@@ -51,7 +51,7 @@ export function phaseColor({ phase, epoch }: PhaseSpan): string | null {
 
 export function outageLabels({ from, to, open, stall }: Outage): string[] {
   const duration = formatDuration(to.at_us - from.at_us);
-  if (to.at_us === from.at_us) return [t("timeline.outage.start")];
+  if (open && to.at_us === from.at_us) return [t("timeline.outage.start")];
   if (stall) {
     const short = t("timeline.outage.stall.short", { duration });
     return [t("timeline.outage.stall", { duration }), short, duration];

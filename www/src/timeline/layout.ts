@@ -22,6 +22,7 @@ const LENGTH_MIN_MS = 8000;
 const GROWTH = 1.15;
 const BAND_MIN_PX = 3;
 const TICK_GAP_PX = 4;
+const TOOTH_PX = 6;
 
 /**
  * Returns the length of the track for what has been played. It grows in jumps, so that labels
@@ -70,6 +71,43 @@ export function placeBeside(
     occupied = x === right ? right + needed : right;
     return x;
   });
+}
+
+/**
+ * Returns widths that are proportional to the bands' durations and fit into the bands. The track
+ * is in playback time, so the bands' own widths say nothing about their durations.
+ */
+export function widthsToScale(bands: readonly { width: number; duration: number }[]): number[] {
+  const scale = bands.reduce(
+    (least, { width, duration }) => (duration > 0 ? Math.min(least, width / duration) : least),
+    Infinity,
+  );
+  return bands.map(({ width, duration }) =>
+    Math.min(width, Math.max(BAND_MIN_PX, duration > 0 ? duration * scale : 0)),
+  );
+}
+
+/** A range of the track in which `length_us` of simulated time is compressed. */
+export type FoldRange = { left: number; right: number; length_us: number };
+
+/** Joins the folds that are too close to tell apart, and widens each to one tooth of its zigzag. */
+export function mergeFolds(folds: readonly FoldRange[]): FoldRange[] {
+  const merged: FoldRange[] = [];
+  for (const { left, right, length_us } of folds) {
+    const last = merged.at(-1);
+    if (last && left - last.right < BAND_MIN_PX) {
+      last.right = Math.max(last.right, right);
+      last.length_us += length_us;
+    } else merged.push({ left, right: Math.max(right, left + TOOTH_PX), length_us });
+  }
+  return merged;
+}
+
+/** The path of a zigzag that runs along y = 0. */
+export function zigzag(width: number): string {
+  const teeth = Math.max(1, Math.round(width / TOOTH_PX));
+  const half = (width / teeth / 2).toFixed(2);
+  return `M0 2${`l${half} -4l${half} 4`.repeat(teeth)}`;
 }
 
 /** Labels as many ticks as fit, by priority and then newest first. `padding` is per label. */
