@@ -54,6 +54,11 @@ test("the diagram fits, traces a message's causes, and compares branches", async
     .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
   expect(overflow).toBe(0);
 
+  // The image begins at the request, which has scrolled out of the window.
+  expect(await exportedTexts(page)).toEqual(
+    expect.arrayContaining(["create", "REQUEST", "fsync", "Reply"]),
+  );
+
   const label = diagram.locator(".label", { hasText: "COMMIT 1:2" });
   const commit = await label.getAttribute("data-message");
   await label.click();
@@ -93,13 +98,15 @@ test("the diagram fits, traces a message's causes, and compares branches", async
     await lab.step(`hold ${proposal?.flight.id}`);
     lab.pause();
   });
-  await diagram.getByRole("button", { name: "Compare branches" }).click();
-  const differences = diagram.getByRole("button", { name: "Only in this run" });
-  await differences.filter({ hasText: /hold/i }).waitFor();
+  await diagram.getByRole("button", { name: "Compare", exact: true }).click();
+  const row = (name: string) => diagram.getByRole("row", { name });
+  await row("Leader").getByText("S5, epoch 1").first().waitFor();
+  await row("First difference").getByRole("button", { name: /hold/i }).waitFor();
   expect(await axeFindings(page, { within: ".diagram" })).toEqual([]);
-  await differences.first().click();
+  await diagram.getByRole("button", { name: "Switch to it" }).click();
   await waitFor(page, () => window.zablab.lab.cursor.branch === 0);
-  expect(await diagram.locator(".side").count()).toBe(2);
+  await diagram.getByLabel("Compare with").selectOption("election-alg 0");
+  await diagram.getByRole("group", { name: "LeaderElection (0)" }).waitFor();
   await close();
 });
 

@@ -17,22 +17,32 @@
     search: EventSearch;
     room: Size;
     zoom: Zoom;
+    /** The position of the cursor, as a share of the width. */
+    cursorShare: number;
+    /** The width of the lanes. */
+    width?: number;
     onselect: (selection: Selection) => void;
     onmessage: (arrow: Arrow) => void;
   };
-  let { lab, messages, search, room, zoom, onselect, onmessage }: Props = $props();
+  let {
+    lab,
+    messages,
+    search,
+    room,
+    zoom,
+    cursorShare,
+    width = $bindable(0),
+    onselect,
+    onmessage,
+  }: Props = $props();
 
-  /** The position of the cursor, as a share of the width. */
-  const CURSOR_SHARE = 0.72;
-
-  let width = $state(0);
   const track = $derived(
     lab.recording && { record: lab.recording.record, times: lab.recording.story },
   );
   const hosts = $derived(track ? hostsOf(track.record).filter((host) => search.hasLane(host)) : []);
   const layout = $derived(layoutLanes(hosts, room.height));
   const position = $derived(lab.cursor.position);
-  const cursorOffset = $derived(Math.round(width * CURSOR_SHARE) / zoom.scale);
+  const cursorOffset = $derived(Math.round(width * cursorShare) / zoom.scale);
   /** The messages sent by a violating step are drawn to their end, because they are the evidence. */
   const seen = $derived.by(() => {
     if (!track || !lab.frameAt(position)?.broken.length) return lab.duration;
@@ -59,20 +69,23 @@
   <div class="branch">
     <LaneHeads {lab} {track} {position} {layout} narrow={room.width < NARROW_WIDTH} {onselect} />
     <Lanes
+      {lab}
       {track}
       {layout}
-      {zoom}
+      scale={zoom.scale}
       left={lab.storyNow - cursorOffset}
       bind:width
       {seen}
+      seenPosition={lab.lanes.find(({ current }) => current)?.seen ?? 0}
       now={lab.storyNow}
-      heartbeats={lab.showHeartbeats}
+      still={!lab.playing}
       selected={messages.first?.flight.id ?? null}
       {highlighted}
       filter={(message) => search.shows(message)}
       order={messages.order}
       folds={lab.folds}
       onpan={(left) => seek(left + cursorOffset)}
+      onzoom={(event) => zoom.handleWheel(event)}
       onpick={pick}
     />
   </div>

@@ -3,6 +3,7 @@
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import type { Life } from "../model/record";
+  import Legend from "./Legend.svelte";
   import type { MessageSelection } from "./message-selection.svelte";
   import { describeMessage } from "./names";
 
@@ -40,6 +41,8 @@
     >
       {t("diagram.order.begin")}
     </button>
+  {:else}
+    <Legend />
   {/if}
 </div>
 
@@ -58,6 +61,9 @@
   }
 
   .idle {
+    flex-wrap: wrap;
+    gap: 0 0.625rem;
+    padding: 0.125rem 0.875rem;
     color: var(--muted);
   }
 
@@ -65,5 +71,9 @@
     flex: 1;
     min-width: 0;
     overflow-wrap: anywhere;
+  }
+
+  .idle p {
+    flex: auto;
   }
 </style>

@@ -21,7 +21,7 @@
     layout: LaneLayout;
     /** True if there is no room for the epoch. */
     narrow: boolean;
-    onselect: (selection: Selection) => void;
+    onselect?: (selection: Selection) => void;
   };
   let { lab, track, position, layout, narrow, onselect }: Props = $props();
 
@@ -59,7 +59,7 @@
       data-obstacle
       style:top={rem(y)}
       aria-pressed={isSelected(host)}
-      onclick={() => onselect(sid === null ? { kind: "client", host } : { kind: "server", sid })}
+      onclick={() => onselect?.(sid === null ? { kind: "client", host } : { kind: "server", sid })}
     >
       {#if server && !server.paxos}
         {@const zxid = server.up?.last_logged ?? server.log.at(-1)?.zxid}

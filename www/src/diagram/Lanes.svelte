@@ -4,115 +4,133 @@
 -->
 <script lang="ts">
   import type { Host, MessageFrame, MessageId } from "../core/types";
-  import { formatSeconds } from "../i18n/format";
-  import type { Fold } from "../model/api";
-  import { type Arrow, spanOf } from "../model/span";
+  import type { Fold, LabApi } from "../model/api";
+  import type { Arrow } from "../model/span";
   import { band } from "../pieces/band";
   import Marks from "../pieces/Marks.svelte";
+  import { buffered } from "../ui/buffered.svelte";
   import { measure, rem, UNMEASURED } from "../ui/measure";
   import Arrows from "./Arrows.svelte";
+  import { axisLabels, type Instant } from "./axis";
+  import Axis from "./Axis.svelte";
+  import { cutLabel, cutNames } from "./cut-shapes";
+  import CutBands from "./CutBands.svelte";
   import Density from "./Density.svelte";
-  import { AXIS_HEIGHT, type LaneLayout, thinOut, type Track } from "./layout";
+  import Disks from "./Disks.svelte";
+  import { placeLabels } from "./labels";
+  import { AXIS_HEIGHT, CUT_BAR_HEIGHT, type LaneLayout, type Track } from "./layout";
   import type { MessageOrder } from "./message-selection.svelte";
+  import MessageLabels from "./MessageLabels.svelte";
   import Milestones from "./Milestones.svelte";
-  import { formatTime } from "./names";
-  import type { Zoom } from "./zoom.svelte";
+  import { hostName } from "./names";
+  import { OVERVIEW_SCALE, plotOf, type Segment } from "./plot";
 
   type Props = {
+    lab: LabApi;
     /** Must be a new object whenever the record has changed. */
     track: Track;
     layout: LaneLayout;
-    zoom: Zoom;
+    /** Layout units per millisecond. */
+    scale: number;
     /** The time at the left edge. */
     left: number;
     width?: number;
     /** The end of what the user has seen. */
     seen: number;
+    /** The last step that the user has seen. Later ones can have the same time. */
+    seenPosition?: number;
     now: number;
-    /** True if `now` is the cursor of another branch. */
-    mirrored?: boolean;
-    heartbeats: boolean;
-    selected: MessageId | null;
+    /** True if the window is not scrolling, so that labels can move away from its edges. */
+    still: boolean;
+    selected?: MessageId | null;
     /** If set, all other messages fade. */
     highlighted?: ReadonlySet<MessageId> | null;
     filter?: (message: MessageFrame) => boolean;
     order?: MessageOrder | null;
     folds?: readonly Fold[];
     /** A step that is marked and labeled with its simulated time. */
-    marked?: { story: number; at_us: number } | null;
-    /** The time at which two branches diverge. */
-    fork?: number | null;
-    onpan: (left: number) => void;
+    marked?: Instant | null;
+    onpan?: (left: number) => void;
+    onzoom?: (event: WheelEvent) => void;
     /** A click on a message, or on a time if `arrow` is null. */
-    onpick: (arrow: Arrow | null, time: number, shiftKey: boolean) => void;
+    onpick?: (arrow: Arrow | null, time: number, shiftKey: boolean) => void;
   };
   let {
+    lab,
     track,
     layout,
-    zoom,
+    scale,
     left,
     width = $bindable(0),
     seen,
+    seenPosition = Infinity,
     now,
-    mirrored = false,
-    heartbeats,
-    selected,
+    still,
+    selected = null,
     highlighted = null,
     filter = () => true,
     order = null,
     folds = [],
     marked = null,
-    fork = null,
     onpan,
+    onzoom,
     onpick,
   }: Props = $props();
 
   /** The window is rendered in chunks of this width. Scrolling within a chunk only translates it. */
   const CHUNK = 400;
   const CHUNKS_PER_ORIGIN = 32;
-  const TICK_DISTANCE = 62;
   const DRAG_THRESHOLD = 4;
+  /** The distance that labels keep from the edges of the window. */
+  const EDGE = 2;
+  const UNBOUNDED = { left: -Infinity, right: Infinity };
 
   let size = $state.raw(UNMEASURED);
-  const { scale, isOverview } = $derived(zoom);
+  const heartbeats = $derived(lab.showHeartbeats);
   const { lanes, height } = $derived(layout);
   const chunk = $derived(CHUNK / scale);
   const from = $derived((Math.floor(left / chunk) - 1) * chunk);
   const to = $derived(from + width / scale + 3 * chunk);
-  const span = $derived(
-    width > 0 ? spanOf(track.record, track.times, from, to, heartbeats, isOverview) : null,
-  );
-  const arrows = $derived(
-    (span?.arrows ?? []).filter(
-      ({ flight }) => filter(flight) && lanes.has(flight.from) && lanes.has(flight.to),
-    ),
-  );
   /** The time at x = 0. It rarely changes, so a new chunk does not move the existing elements. */
   const origin = $derived(
     Math.floor(left / (CHUNKS_PER_ORIGIN * chunk)) * CHUNKS_PER_ORIGIN * chunk,
   );
   const xOf = (time: number): number => (time - origin) * scale;
   const yOf = (host: Host): number => lanes.get(host) ?? 0;
-  const translation = $derived(`translateX(${rem(Math.round((origin - left) * scale))})`);
+  const offset = $derived(Math.round((left - origin) * scale));
+  const translation = $derived(`translateX(${rem(-offset)})`);
   const viewBox = $derived(`0 0 ${width} ${height}`);
   const seenWidth = $derived(Math.round(Math.min(width, Math.max(0, (seen - left) * scale + 8))));
 
-  const seenCount = $derived((span?.moments ?? []).findLastIndex(({ story }) => story <= seen) + 1);
-  const ticks = $derived.by(() => {
-    const moments = (span?.moments ?? []).filter(
-      ({ at_us }, index, all) => index < seenCount && all[index + 1]?.at_us !== at_us,
-    );
-    const spaced = thinOut(moments, ({ story }) => story * scale, TICK_DISTANCE);
-    if (!marked) return spaced;
-    const others = spaced.filter(
-      ({ story, at_us }) =>
-        at_us !== marked.at_us && Math.abs(story - marked.story) * scale > TICK_DISTANCE,
-    );
-    return [marked, ...others];
-  });
-  const idlePeriods = $derived(
-    isOverview ? [] : folds.filter(({ story }) => story > from && story < to),
+  const view = $derived({ left: offset + EDGE, right: offset + width - EDGE });
+  const seenView = $derived({ left: offset + EDGE, right: offset + seenWidth });
+
+  const plot = $derived(plotOf(track, layout, { from, to, origin, scale, heartbeats, filter }));
+  const isFaint = ({ id }: MessageFrame): boolean =>
+    highlighted !== null && id !== selected && !highlighted.has(id);
+  const markedTime = $derived(marked?.story);
+  /** The selected message and its causal past are labeled first, and are drawn on top. */
+  const rank = ({ arrow: { flight, from } }: Segment): number =>
+    flight.id === selected ? 0 : isFaint(flight) ? 3 : from === markedTime ? 1 : 2;
+  const segments = $derived(plot.segments.toSorted((a, b) => rank(b) - rank(a)));
+  const labels = $derived(placeLabels(plot, layout, { bounds: still ? view : UNBOUNDED, rank }));
+
+  const seenCount = buffered(() => plot.moments.findLastIndex(({ story }) => story <= seen) + 1);
+  const axis = $derived(
+    axisLabels(
+      plot.moments.slice(0, seenCount.current),
+      scale < OVERVIEW_SCALE ? [] : folds.filter(({ story }) => story > from && story < to),
+      marked,
+      xOf,
+    ),
   );
+  const cuts = $derived(
+    plot.cuts.map((period) => ({
+      ...period,
+      names: cutNames(period, (host) => hostName(host, lab.stepPicture)),
+    })),
+  );
+  const currentCut = $derived(cuts.find(({ left, right }) => left <= xOf(now) && xOf(now) < right));
   /** The path along lanes and messages that orders two messages. */
   const causalPath = $derived(
     order?.path.map(({ host, position }) => `${xOf(track.times.at(position))} ${yOf(host)}`),
@@ -127,7 +145,7 @@
     if (!drag.moved && Math.abs(distance) < DRAG_THRESHOLD) return;
     if (!drag.moved) event.currentTarget.setPointerCapture(event.pointerId);
     drag.moved = true;
-    onpan(drag.left - toTime(distance));
+    onpan?.(drag.left - toTime(distance));
   }
 
   function onpointerup(event: PointerEvent & { currentTarget: Element }): void {
@@ -137,17 +155,17 @@
     const { message, time } =
       event.target.closest<SVGElement>("[data-message], [data-time]")?.dataset ?? {};
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left;
-    const arrow = arrows.find(({ flight }) => flight.id === message) ?? null;
-    onpick(arrow, time === undefined ? left + toTime(x) : Number(time), event.shiftKey);
+    const arrow = segments.find(({ arrow }) => arrow.flight.id === message)?.arrow ?? null;
+    onpick?.(arrow, time === undefined ? left + toTime(x) : Number(time), event.shiftKey);
   }
 
   function onwheel(event: WheelEvent): void {
     const { deltaX, deltaY } = event;
     if (Math.abs(deltaX) > Math.abs(deltaY) || event.shiftKey) {
       event.preventDefault();
-      onpan(left + toTime(deltaX + deltaY));
+      onpan?.(left + toTime(deltaX + deltaY));
     } else {
-      zoom.handleWheel(event);
+      onzoom?.(event);
     }
   }
 </script>
@@ -172,31 +190,23 @@
       {#each lanes as [host, y] (host)}<path class="grid" d="M0 {y}H{width}" />{/each}
     </svg>
     <svg class="scrolled" {viewBox} style:width={rem(width)} style:transform={translation}>
-      {#each ticks as { story } (story)}<path class="grid" d="M{xOf(story)} 0V{height}" />{/each}
+      {#each axis as { kind, x } (x)}
+        {#if kind !== "fold"}<path class="grid" d="M{x} 0V{height}" />{/if}
+      {/each}
       {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
-      {#if fork !== null}<path class="fork" d="M{xOf(fork)} 0V{height}" />{/if}
     </svg>
     <!-- This viewport hides the roles and writes that the user has not seen yet. -->
     <div class="plot" style:width={rem(seenWidth)} style:height={rem(height)}>
       <svg class="scrolled" {viewBox} style:width={rem(width)} style:transform={translation}>
-        {#each span?.lines.filter( ({ host }) => lanes.has(host) ) ?? [] as { host, bands, writes } (host)}
-          {#each writes as write, index (index)}
-            {@const length = Math.max(0, write.to - write.from) * scale}
-            <rect
-              class="write"
-              x={xOf(write.from)}
-              y={yOf(host) - 11}
-              width={length}
-              height="22"
-              rx="3"
-            />
-          {/each}
+        <CutBands {cuts} {layout} />
+        {#each plot.lines as { host, bands } (host)}
           {#each bands as role, index (index)}
             {@const line = band(role.role, (role.to - role.from) * scale)}
             <Marks marks={[{ ...line, dx: xOf(role.from), dy: yOf(host) }]} />
           {/each}
         {/each}
-        {#if isOverview}
+        <Disks {plot} view={seenView} />
+        {#if scale < OVERVIEW_SCALE}
           <g transform="translate({xOf(from)} 0)">
             <Density
               {track}
@@ -211,12 +221,17 @@
       </svg>
     </div>
     <svg {viewBox} style:width={rem(width)}>
-      <path class="now" class:mirrored d="M{Math.round((now - left) * scale)} 0V{height}" />
+      <path class="now" d="M{Math.round((now - left) * scale)} {CUT_BAR_HEIGHT}V{height}" />
+      {#each cuts as period, index (index)}
+        {@const label = cutLabel(period.names, period, seenView)}
+        {#if label}<text class="cut" x={label.x} y="13">{label.text}</text>{/if}
+      {/each}
     </svg>
     <svg class="scrolled" {viewBox} style:width={rem(width)} style:transform={translation}>
       {#if causalPath?.length}<path class="causal-path" d="M{causalPath.join('L')}" />{/if}
-      <Arrows {arrows} {layout} {xOf} {seen} {selected} {highlighted} markedTime={marked?.story} />
-      <Milestones {track} {lanes} {from} {to} {seen} {zoom} {xOf} />
+      <Arrows {segments} {seen} {selected} {isFaint} />
+      <Milestones milestones={plot.milestones} {seen} {seenPosition} />
+      <MessageLabels {labels} {view} {seen} {selected} {isFaint} />
     </svg>
   </div>
   <div class="plot axis" style:height={rem(AXIS_HEIGHT)} aria-hidden="true">
@@ -226,22 +241,15 @@
       style:width={rem(width)}
       style:transform={translation}
     >
-      {#each ticks as { story, at_us } (story)}
-        <text class:strong={story === marked?.story} x={xOf(story)} y="15" text-anchor="middle">
-          {formatTime(at_us)}
-        </text>
-      {/each}
-      {#each idlePeriods as { story, length_us } (story)}
-        <rect class="backdrop" x={xOf(story) - 34} width="68" height={AXIS_HEIGHT} />
-        <path class="idle" d="M{xOf(story) - 30} 11l3-5 4 9 4-9 4 9 3-5" />
-        <text x={xOf(story) - 8} y="15">{formatSeconds(length_us, 0)}</text>
-      {/each}
+      <Axis labels={axis} {view} />
     </svg>
   </div>
+  {#if currentCut}<p class="visually-hidden">{currentCut.names[0]}</p>{/if}
 </div>
 
 <style>
   .lanes {
+    position: relative;
     min-width: 0;
     touch-action: pan-y;
     cursor: grab;
@@ -282,47 +290,16 @@
     stroke: var(--hair);
   }
 
-  .write {
-    fill: var(--groove);
-    stroke: var(--line);
-  }
-
-  .backdrop {
-    fill: var(--board);
-  }
-
-  text {
-    fill: var(--muted);
+  .cut {
+    fill: var(--danger);
     font-size: 12px;
-  }
-
-  .strong {
-    fill: var(--text);
     font-weight: 700;
-  }
-
-  .idle {
-    fill: none;
-    stroke: var(--muted);
-    stroke-width: 1.5;
   }
 
   .now {
     stroke: var(--text);
     stroke-width: 2.5;
     pointer-events: none;
-  }
-
-  .mirrored {
-    stroke-width: 1.5;
-    stroke-dasharray: 5 4;
-  }
-
-  .fork {
-    stroke: var(--muted);
-    stroke-width: 1.5;
-    stroke-dasharray: 1 4;
-    stroke-linecap: round;
   }
 
   .marked {

@@ -1,23 +1,12 @@
 <!-- Icons on the lanes for elections, crashes and violations, and for commits in the overview. -->
 <script lang="ts">
-  import type { Host, TimelineMark } from "../core/types";
-  import { signsOf } from "../model/density";
+  import type { TimelineMark } from "../core/types";
   import { ICONS } from "../ui/icons";
-  import type { Track } from "./layout";
-  import type { Zoom } from "./zoom.svelte";
+  import { MILESTONE_RADIUS, type Plot } from "./plot";
 
-  type Props = {
-    track: Track;
-    lanes: ReadonlyMap<Host, number>;
-    from: number;
-    to: number;
-    seen: number;
-    zoom: Zoom;
-    xOf: (time: number) => number;
-  };
-  let { track, lanes, from, to, seen, zoom, xOf }: Props = $props();
+  type Props = { milestones: Plot["milestones"]; seen: number; seenPosition: number };
+  let { milestones, seen, seenPosition }: Props = $props();
 
-  const SPACING = 22;
   const PATHS: Partial<Record<TimelineMark, string>> = {
     broken: ICONS.warning,
     halted: ICONS.error,
@@ -25,24 +14,16 @@
     elected: ICONS.crown,
     committed: ICONS.check,
   };
-
-  /** Outside the overview, an icon makes room for the arrow that starts in the same step. */
-  const offset = $derived(zoom.isOverview ? { x: 0, y: 0 } : { x: -16, y: -4 });
-  const milestones = $derived(
-    signsOf(track.record, track.times, from, to, SPACING / zoom.scale).filter(
-      ({ host, mark }) => lanes.has(host) && (zoom.isOverview || mark !== "committed"),
-    ),
-  );
 </script>
 
-{#each milestones as { mark, host, story } (`${host} ${story} ${mark}`)}
-  {#if story <= seen}
+{#each milestones as { mark, host, position, story, center } (`${host} ${story} ${mark}`)}
+  {#if story <= seen && position <= seenPosition}
     <g
       class:danger={mark === "broken" || mark === "crashed" || mark === "halted"}
       data-time={story}
-      transform="translate({xOf(story) + offset.x} {(lanes.get(host) ?? 0) + offset.y})"
+      transform="translate({center.x} {center.y})"
     >
-      <circle r="9.5" />
+      <circle r={MILESTONE_RADIUS} />
       <path transform="translate(-7 -7.5) scale(0.7)" d={PATHS[mark]} />
     </g>
   {/if}

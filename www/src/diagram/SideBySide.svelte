@@ -1,53 +1,52 @@
-<!-- Two branches or runs on a common time axis: equal simulated times have equal x coordinates. -->
+<!-- Two runs on a common time axis. Both show the same window, and their hosts at the same time. -->
 <script lang="ts" module>
-  import type { Difference as FirstDifference } from "../model/compare";
+  import type { Difference } from "../model/compare";
   import type { Track } from "./layout";
 
+  /** The first side is the lab's current branch. */
   export type Side = {
     name: string;
-    /** True for the side that the lab is on. */
-    isCurrent: boolean;
     track: Track;
-    /** The time up to which this side is drawn. */
-    seen: number;
-    difference: FirstDifference | null;
+    /** The step that is in effect at the cursor. */
+    position: number;
+    difference: Difference | null;
   };
 </script>
 
-<script lang="ts" generics="S extends Side">
-  import { type Snippet, untrack } from "svelte";
-
+<script lang="ts">
   import { t } from "../i18n/t.svelte";
-  import type { LabApi } from "../model/api";
-  import { placeOn } from "../model/compare";
+  import type { Fold, LabApi } from "../model/api";
   import type { Selection } from "../model/picture";
-  import type { Arrow } from "../model/span";
-  import { measure, rem, type Size } from "../ui/measure";
-  import Difference from "./Difference.svelte";
+  import { type Arrow, nearestSending } from "../model/span";
+  import { measure, type Size, UNMEASURED } from "../ui/measure";
   import LaneHeads from "./LaneHeads.svelte";
   import Lanes from "./Lanes.svelte";
   import { AXIS_HEIGHT, hostsOf, layoutLanes, NARROW_WIDTH } from "./layout";
+  import { formatTime } from "./names";
   import type { Zoom } from "./zoom.svelte";
 
   type Props = {
     lab: LabApi;
-    sides: readonly S[];
-    /** The time at which the sides diverge, or null if they have not yet. */
-    fork: number | null;
-    room: Size;
+    sides: readonly Side[];
+    /** The cursor, and the end of what is drawn, on the common axis. */
+    now: number;
+    seen: number;
+    folds: readonly Fold[];
+    room: Pick<Size, "width" | "height">;
     zoom: Zoom;
-    title: Snippet<[S]>;
     onselect: (selection: Selection) => void;
-    /** A click on a message of a side, or on one of its steps if `arrow` is null. */
-    onpick: (side: S, arrow: Arrow | null, position: number) => void;
+    /** A click on a message of the current branch. */
+    onmessage: (arrow: Arrow) => void;
+    onseek: (time: number) => void;
+    ongo: (side: number, position: number) => void;
   };
-  let { lab, sides, fork, room, zoom, title, onselect, onpick }: Props = $props();
+  let { lab, sides, now, seen, folds, room, zoom, onselect, onmessage, onseek, ongo }: Props =
+    $props();
 
-  /** The initial position of the fork and the limit for the cursor, as shares of the width. */
-  const FORK_SHARE = 0.3;
-  const CURSOR_SHARE = 0.85;
+  /** The position of the cursor, as a share of the width. */
+  const CURSOR_SHARE = 0.72;
   /** The sides are stacked if each has this height for its header and for every lane. */
-  const STACKED = { header: 56, lane: 40 };
+  const STACKED = { header: 26, lane: 40 };
   const TWO_COLUMNS_WIDTH = 700;
 
   const hosts = $derived([...new Set(sides.flatMap(({ track }) => hostsOf(track.record)))]);
@@ -55,85 +54,64 @@
     room.width < TWO_COLUMNS_WIDTH ||
       room.height / 2 >= STACKED.header + hosts.length * STACKED.lane + AXIS_HEIGHT,
   );
-  const headerHeights = $state([0, 0]);
-  const headerHeight = $derived(Math.max(...headerHeights) + 1);
-  const layout = $derived(
-    layoutLanes(hosts, Math.floor(room.height / (isStacked ? 2 : 1)) - headerHeight - 1),
-  );
+  let header = $state.raw(UNMEASURED);
+  const lanesHeight = $derived(Math.floor(room.height / (isStacked ? 2 : 1)) - header.height - 2);
+  /** A string, so that the lanes are not laid out again at every step. */
+  const hostList = $derived(hosts.join(" "));
+  const layout = $derived(layoutLanes(hostList.split(" "), lanesHeight));
   const narrow = $derived(room.width / (isStacked ? 1 : 2) < NARROW_WIDTH);
 
-  const now = $derived.by(() => {
-    const times = sides.find(({ isCurrent }) => isCurrent)?.track.times;
-    return times && lab.recording ? placeOn(times, lab.recording.story, lab.cursor) : 0;
-  });
   let width = $state(0);
-  let pannedTo = $state.raw<number | null>(null);
-  const duration = $derived(width / zoom.scale);
-  const left = $derived(
-    pannedTo ?? (fork === null ? now - duration * CURSOR_SHARE : fork - duration * FORK_SHARE),
+  const cursorOffset = $derived(Math.round(width * CURSOR_SHARE) / zoom.scale);
+  const left = $derived(now - cursorOffset);
+  /** For each side without messages in the window, the step that sends the closest one. */
+  const elsewhere = $derived(
+    sides.map(({ track: { record, times } }) => {
+      const right = Math.min(seen, left + width / zoom.scale);
+      return nearestSending(record, times, { from: left, to: right, seen }, lab.showHeartbeats);
+    }),
   );
-
-  function reveal(time: number): void {
-    if (time > left + duration * CURSOR_SHARE) pannedTo = time - duration * CURSOR_SHARE;
-    else if (time < left) pannedTo = time - duration * FORK_SHARE;
-  }
-
-  // The comparison opens at the fork, and follows the cursor once that moves.
-  const initialCursor = untrack(() => lab.cursor);
-  $effect(() => {
-    if (lab.cursor !== initialCursor) untrack(() => reveal(now));
-  });
 </script>
 
 <div class="sides" class:stacked={isStacked}>
-  {#each sides as side, index (index)}
-    {@const { name, isCurrent, track, seen, difference } = side}
+  {#each sides as { name, track, position, difference }, index (index)}
+    {@const sending = elsewhere[index] ?? null}
     <div class="side" role="group" aria-label={name}>
-      <div style:height={isStacked ? undefined : rem(headerHeight)}>
-        <header {@attach measure(({ height }) => (headerHeights[index] = height))}>
-          <div class="title">
-            {@render title(side)}
-            {#if isCurrent}<span class="chip">{t("diagram.current")}</span>{/if}
-          </div>
-          <Difference
-            {lab}
-            {difference}
-            ongo={(position) => {
-              onpick(side, null, position);
-              reveal(track.times.at(position));
-            }}
-          />
-        </header>
-      </div>
+      <header {@attach measure((size) => (header = size))}>
+        <bdi>{name}</bdi>
+        {#if sending !== null}
+          <button data-export="skip" onclick={() => ongo(index, sending)}>
+            {t("diagram.compare.nearest", {
+              time: formatTime(track.record.frame(sending)?.at_us ?? 0),
+            })}
+          </button>
+        {/if}
+      </header>
       <div class="drawing">
-        <LaneHeads
+        <LaneHeads {lab} {track} {position} {layout} {narrow} {onselect} />
+        <Lanes
           {lab}
           {track}
-          position={isCurrent
-            ? lab.cursor.position
-            : track.times.place(Math.min(now, seen)).position}
           {layout}
-          {narrow}
-          {onselect}
-        />
-        <Lanes
-          {track}
-          {layout}
-          {zoom}
+          scale={zoom.scale}
           {left}
           bind:width
           {seen}
           {now}
-          mirrored={!isCurrent}
-          heartbeats={lab.showHeartbeats}
-          selected={isCurrent && lab.selection?.kind === "flight" ? lab.selection.id : null}
+          still={!lab.playing}
+          {folds}
+          selected={index === 0 && lab.selection?.kind === "flight" ? lab.selection.id : null}
           marked={difference && {
             story: track.times.at(difference.position),
             at_us: difference.at_us,
           }}
-          {fork}
-          onpan={(time) => (pannedTo = time)}
-          onpick={(arrow, time) => onpick(side, arrow, track.times.place(time).position)}
+          onpan={(time) => onseek(time + cursorOffset)}
+          onzoom={(event) => zoom.handleWheel(event)}
+          onpick={(arrow, time) => {
+            if (!arrow) onseek(time);
+            else if (index === 0) onmessage(arrow);
+            else ongo(index, arrow.sent);
+          }}
         />
       </div>
     </div>
@@ -157,23 +135,32 @@
   }
 
   header {
-    display: grid;
-    justify-items: start;
-    padding: 0.25rem 0.875rem;
-  }
-
-  .title {
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
-    gap: 0.125rem 0.5rem;
-    max-width: 100%;
-    font-size: 0.875rem;
-    overflow-wrap: anywhere;
+    justify-content: space-between;
+    gap: 0.5rem;
+    height: 1.625rem;
+    padding: 0 0.875rem;
+    font-size: var(--t-13);
+    white-space: nowrap;
   }
 
-  .title .chip {
-    padding-block: 0;
+  bdi {
+    overflow: hidden;
+    font-weight: 700;
+    text-overflow: ellipsis;
+  }
+
+  button {
+    height: 100%;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--link);
+    font-size: var(--t-12);
+    text-decoration: underline;
+    text-underline-offset: 0.1875rem;
+    cursor: pointer;
   }
 
   .drawing {
@@ -181,5 +168,11 @@
     grid-template-columns: auto minmax(0, 1fr);
     background: var(--board);
     box-shadow: 0 -1px 0 var(--hair);
+  }
+
+  @media (pointer: coarse) {
+    header {
+      height: 2.75rem;
+    }
   }
 </style>

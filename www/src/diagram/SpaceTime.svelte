@@ -1,4 +1,4 @@
-<!-- The space-time diagram of one branch, or of two branches or runs. Fills its parent. -->
+<!-- The space-time diagram of one branch, or its comparison with another run. Fills its parent. -->
 <script module lang="ts">
   import { loadBundles, t } from "../i18n/t.svelte";
 
@@ -18,14 +18,16 @@
   import type { Anchor } from "../ui/views";
   import BranchDiagram from "./BranchDiagram.svelte";
   import CausalityBar from "./CausalityBar.svelte";
-  import CompareBranches from "./CompareBranches.svelte";
   import EventTable from "./EventTable.svelte";
+  import { RANGE_MARGIN } from "./layout";
+  import Legend from "./Legend.svelte";
   import { MessageSelection } from "./message-selection.svelte";
   import type { DiagramMode } from "./mode";
+  import { defaultStart, startsBefore } from "./range";
   import { searchRequest } from "./search-request.svelte";
   import { EventSearch } from "./search.svelte";
   import SearchBar from "./SearchBar.svelte";
-  import { Zoom } from "./zoom.svelte";
+  import { DEFAULT_SCALES, scaleToFit, Zoom } from "./zoom.svelte";
 
   type Props = {
     lab: LabApi;
@@ -50,11 +52,13 @@
   const SEGMENTS_WIDTH = 820;
   /** A narrower embedded diagram starts zoomed out, so that a whole write fits. */
   const TINY_WIDTH = 480;
+  /** The position of the cursor, as a share of the width. */
+  const CURSOR_SHARE = { lab: 0.72, embedded: 0.88 };
 
   const messages = $derived(new MessageSelection(lab));
   const search = $derived(new EventSearch(lab));
   const zoom = new Zoom(
-    () => (embedded && room.width < TINY_WIDTH ? "tiny" : isDense ? "dense" : "normal"),
+    () => fittedScale ?? usualScale,
     ({ target }) => {
       const scroller = target instanceof Element ? target.closest("[data-scroller]") : null;
       return !embedded && (!scroller || scroller.scrollHeight <= scroller.clientHeight + 1);
@@ -62,19 +66,34 @@
   );
   let room = $state.raw(UNMEASURED);
   const isDense = $derived(room.width < SEGMENTS_WIDTH || (lab.picture?.servers.length ?? 0) > 3);
+  const usualScale = $derived(
+    DEFAULT_SCALES[embedded && room.width < TINY_WIDTH ? "tiny" : isDense ? "dense" : "normal"],
+  );
+  let lanesWidth = $state(0);
+  let fittedScale = $state<number>();
   let section = $state.raw<HTMLElement>();
   let isSearchOpen = $state(false);
   let searchBar = $state.raw<SearchBar>();
 
-  const modes = $derived<DiagramMode[]>([
-    "arrows",
-    "table",
-    ...(branchName && lab.lanes.length > 1 ? (["compare"] as const) : []),
-    // A recording cannot be run again with other settings.
-    ...(lab.replay ? [] : (["twin"] as const)),
-  ]);
-  const shown = $derived(modes.includes(mode) ? mode : "arrows");
-  const isComparing = $derived(shown === "compare" || shown === "twin");
+  // An embedded diagram illustrates a text, so at rest it shows the whole of the last request.
+  $effect(() => {
+    if (!embedded || lab.playing || !lab.recording) return;
+    const { record, story } = lab.recording;
+    const start = defaultStart(record, startsBefore(record, lab.position));
+    const duration = story.at(lab.position) - story.at(start);
+    const width = lanesWidth * CURSOR_SHARE.embedded - RANGE_MARGIN / 2;
+    fittedScale = scaleToFit(duration, width, DEFAULT_SCALES.normal);
+  });
+
+  const hasBranches = $derived(branchName !== undefined && lab.lanes.length > 1);
+  // A recording cannot be run again with other settings.
+  const views = $derived<Exclude<DiagramMode, "twin">[]>(
+    hasBranches || !lab.replay ? ["arrows", "table", "compare"] : ["arrows", "table"],
+  );
+  const shown = $derived(
+    views.find((view) => view === (mode === "twin" ? "compare" : mode)) ?? "arrows",
+  );
+  const isComparing = $derived(shown === "compare");
   const currentEvent = $derived.by(() => {
     const { first } = messages;
     const index = first ? search.events.findIndex(({ life }) => life === first) : -1;
@@ -144,22 +163,25 @@
   bind:this={section}
   onscrollcapture={reportAnchor}
   class="diagram"
+  class:embedded
   aria-label={t("diagram.title")}
   {onkeydown}
 >
-  <div class="toolbar" data-obstacle class:floating={embedded} data-export="skip">
-    {#if !embedded}
+  <div class="toolbar" data-obstacle data-export="skip">
+    {#if embedded}
+      <Legend />
+    {:else}
       {#if room.width < SEGMENTS_WIDTH}
         <select
           class="input"
           aria-label={t("diagram.mode")}
           bind:value={() => shown, (to) => (mode = to)}
         >
-          {#each modes as value (value)}<option {value}>{t(`diagram.mode.${value}`)}</option>{/each}
+          {#each views as value (value)}<option {value}>{t(`diagram.mode.${value}`)}</option>{/each}
         </select>
       {:else}
         <div class="segment" role="group" aria-label={t("diagram.mode")}>
-          {#each modes as value (value)}
+          {#each views as value (value)}
             <button aria-pressed={shown === value} onclick={() => (mode = value)}>
               {t(`diagram.mode.${value}`)}
             </button>
@@ -192,19 +214,44 @@
   {#if isSearchOpen && !isComparing}
     <SearchBar bind:this={searchBar} {lab} {search} current={currentEvent} ongo={goToEvent} />
   {/if}
-  <div class="body" data-scroller data-export="content" {@attach measure((size) => (room = size))}>
-    {#if shown === "compare" && branchName}
-      <CompareBranches {lab} {room} {zoom} {branchName} {onselect} onmessage={selectMessage} />
-    {:else if shown === "twin"}
-      <Lazy load={() => import("./CompareRuns.svelte")}>
-        {#snippet children({ default: CompareRuns })}
-          <CompareRuns {lab} {zoom} {onselect} onmessage={selectMessage} />
+  <!-- The scale must not change under the pointer. -->
+  <div
+    class="body"
+    role="presentation"
+    data-scroller
+    data-export="content"
+    data-export-as-shown={shown !== "arrows" || messages.first ? "" : undefined}
+    onpointerdown={() => embedded && zoom.keep()}
+    {@attach measure((size) => (room = size))}
+  >
+    {#if isComparing}
+      <Lazy load={() => import("./Compare.svelte")}>
+        {#snippet children({ default: Compare })}
+          <Compare
+            {lab}
+            bind:mode
+            {room}
+            {zoom}
+            {branchName}
+            {onselect}
+            onmessage={selectMessage}
+          />
         {/snippet}
       </Lazy>
     {:else if shown === "table"}
       <EventTable {lab} {messages} {search} {room} onmessage={selectMessage} />
     {:else}
-      <BranchDiagram {lab} {messages} {search} {room} {zoom} {onselect} onmessage={selectMessage} />
+      <BranchDiagram
+        {lab}
+        {messages}
+        {search}
+        {room}
+        {zoom}
+        cursorShare={CURSOR_SHARE[embedded ? "embedded" : "lab"]}
+        bind:width={lanesWidth}
+        {onselect}
+        onmessage={selectMessage}
+      />
     {/if}
   </div>
   {#if !isComparing && (messages.first || !embedded)}<CausalityBar {lab} {messages} />{/if}
@@ -230,13 +277,19 @@
     padding: 0 0.625rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
   }
 
-  .floating {
-    position: absolute;
-    z-index: 1;
-    top: 0;
-    right: 0;
+  .embedded .toolbar {
+    order: 1;
     height: auto;
-    padding: 0.125rem;
+    padding: 0 0.125rem 0 0.875rem;
+    border-top: 1px solid var(--hair);
+  }
+
+  .embedded .toolbar button:first-of-type {
+    margin-left: auto;
+  }
+
+  .toolbar > button {
+    flex: none;
   }
 
   .toolbar select,

@@ -17,6 +17,8 @@ export type LaneLayout = {
 };
 
 export const AXIS_HEIGHT = 22;
+/** The height of the bar above the lanes that names the blocked links. */
+export const CUT_BAR_HEIGHT = 18;
 export const LANE_SPACING_MIN = 26;
 const LANE_SPACING_MAX = 128;
 /** In a narrower diagram, the lane heads omit the epoch. */
@@ -32,15 +34,34 @@ export const hostsOf = (record: BranchRecord): Host[] => [
 
 /** Spreads the lanes over `room`, which includes the time axis. Too many lanes overflow it. */
 export function layoutLanes(hosts: readonly Host[], room: number): LaneLayout {
-  const available = room - AXIS_HEIGHT;
+  const available = room - AXIS_HEIGHT - CUT_BAR_HEIGHT;
   const even = available / Math.max(1, hosts.length);
   const spacing = Math.min(LANE_SPACING_MAX, Math.max(LANE_SPACING_MIN, even));
   const height = Math.max(available, Math.round(spacing * hosts.length));
-  const top = (height - spacing * hosts.length) / 2;
+  const top = CUT_BAR_HEIGHT + (height - spacing * hosts.length) / 2;
   const lanes = new Map(
     hosts.map((host, index) => [host, Math.round(top + spacing * (index + 0.5))]),
   );
-  return { lanes, spacing, height };
+  return { lanes, spacing, height: CUT_BAR_HEIGHT + height };
+}
+
+/** The room before the first step of a range and after its last, for their labels. */
+export const RANGE_MARGIN = 72;
+const FIGURE = { widthMin: 976, widthMax: 4800, heightMin: 560, lane: 72, scale: 0.24 };
+const FIGURE_SCALE_MAX = 0.54;
+
+/** Lays out a time range for an image, which grows until it is too wide to be useful. */
+export function figureLayout(
+  hosts: readonly Host[],
+  from: number,
+  to: number,
+): { layout: LaneLayout; scale: number; left: number; width: number } {
+  const duration = Math.max(1, to - from);
+  const needed = Math.ceil(duration * FIGURE.scale) + 2 * RANGE_MARGIN;
+  const width = Math.min(FIGURE.widthMax, Math.max(FIGURE.widthMin, needed));
+  const scale = Math.min(FIGURE_SCALE_MAX, (width - 2 * RANGE_MARGIN) / duration);
+  const layout = layoutLanes(hosts, Math.max(FIGURE.heightMin, hosts.length * FIGURE.lane));
+  return { layout, scale, left: from - RANGE_MARGIN / scale, width };
 }
 
 /**

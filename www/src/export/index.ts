@@ -12,6 +12,7 @@ import Stage from "../stage/Stage.svelte";
 import type { StageView } from "../ui/views";
 import { createPaint, type Paint } from "./colors";
 import { composeImage, encodePng, encodeSvg } from "./image";
+import { type DiagramRange, diagramRanges } from "./ranges";
 import { type Drawing, snapshot } from "./snapshot";
 
 export { transcriptText } from "./transcript";
@@ -20,21 +21,26 @@ await loadBundles("bugs");
 
 /**
  * Returns an image of a view at the cursor, with its caption. The view is rendered off screen at a
- * fixed size. Only a diagram is copied from `onScreen`, if given, to keep its mode and zoom.
+ * size that does not depend on the window. Only a diagram can be copied from `onScreen`.
  */
 export async function exportImage(
   lab: LabApi,
   view: StageView,
   format: "png" | "svg",
   onScreen?: Element,
+  range?: DiagramRange,
 ): Promise<Blob> {
   const { picture } = lab;
   if (!picture) throw new Error("no run is open");
   const paint = createPaint();
-  const visible = view === "diagram" && onScreen ? contentOf(onScreen) : null;
+  const from = view === "diagram" ? (range ?? diagramRanges(lab, onScreen).preferred) : 0;
+  const visible = from === "screen" && onScreen ? contentOf(onScreen) : null;
   const drawing = visible
     ? snapshot(visible, paint)
-    : await renderOffScreen(lab, picture, view, paint);
+    : await renderOffScreen(
+        (target) => mountView(lab, picture, view, from === "screen" ? 0 : from, target),
+        paint,
+      );
   const text = {
     warning: bugWarning(lab.bugs),
     caption: captionOf(picture).text,
@@ -49,9 +55,7 @@ export async function exportImage(
 const contentOf = (view: Element): Element | null => view.querySelector('[data-export="content"]');
 
 async function renderOffScreen(
-  lab: LabApi,
-  picture: Picture,
-  view: StageView,
+  mountIn: (target: Element) => Promise<Record<string, unknown>>,
   paint: Paint,
 ): Promise<Drawing> {
   const target = document.createElement("div");
@@ -61,7 +65,7 @@ async function renderOffScreen(
   document.body.append(target);
   let component: Record<string, unknown> | undefined;
   try {
-    component = await mountView(lab, picture, view, target);
+    component = await mountIn(target);
     flushSync();
     await Promise.all([loadBundles(), document.fonts.ready]);
     await tick();
@@ -72,7 +76,13 @@ async function renderOffScreen(
   }
 }
 
-async function mountView(lab: LabApi, picture: Picture, view: StageView, target: Element) {
+async function mountView(
+  lab: LabApi,
+  picture: Picture,
+  view: StageView,
+  from: number,
+  target: Element,
+) {
   const onselect = (): boolean => false;
   const focus = new Set(captionOf(picture).hosts);
   if (view === "data") {
@@ -80,8 +90,8 @@ async function mountView(lab: LabApi, picture: Picture, view: StageView, target:
     return mount(DataView, { target, props: { lab, onselect, focus, still: true } });
   }
   if (view === "diagram") {
-    const { default: SpaceTime } = await import("../diagram/SpaceTime.svelte");
-    return mount(SpaceTime, { target, props: { lab, onselect, embedded: true } });
+    const { default: Figure } = await import("../diagram/Figure.svelte");
+    return mount(Figure, { target, props: { lab, from } });
   }
   const facts = {
     path: lab.shownPath,

@@ -1,7 +1,8 @@
-// Compares two branches: a common time axis, and the first event that only one of them has.
+// Compares two runs: a common time axis, their states at one time,
+// and the first event that only one of them has.
 import type { Frame, Narration } from "../core/types";
 import type { BranchRecord, Moment } from "./record";
-import { type Place, Story } from "./story";
+import type { Fold, Place, Story } from "./story";
 import { lastNotAfter } from "./track";
 
 /** The positions of a branch's steps on an axis. `Story` implements it. */
@@ -11,18 +12,100 @@ export type Times = {
   readonly end: { position: number; story: number };
 };
 
-export type Course = { record: BranchRecord; story: Story };
+/** Both runs at one simulated time. */
+export type SharedMoment = {
+  at_us: number;
+  /** Its place on the common axis. */
+  story: number;
+  /** The step that is in effect in each run. */
+  positions: [number, number];
+  /** True if the moment precedes the cursor, because the other run is not known any further. */
+  isCutShort: boolean;
+};
 
-/** Builds a common axis for two branches that share their steps up to position `fork`. */
-export function alongside(
-  courses: readonly [Course, Course],
+/** The current branch and another run, which share their steps up to position `fork`. */
+export class Comparison {
+  readonly records: readonly [BranchRecord, BranchRecord];
+  readonly times: readonly [Times, Times];
+  /** For each run, the first event that the other lacks at that time. */
+  readonly differences: readonly [Difference | null, Difference | null];
+  readonly #stories: readonly [Story, Story];
+  readonly #common: Story;
+
+  /** With `ignoresStartup`, the steps at time 0 are not reported as differences. */
+  constructor(
+    records: readonly [BranchRecord, BranchRecord],
+    fork: number,
+    { heartbeats = false, ignoresStartup = false } = {},
+  ) {
+    const [own, other] = records;
+    this.records = records;
+    this.#stories = [own.story(heartbeats), other.story(heartbeats)];
+    ({ common: this.#common, times: this.times } = alongside(records, this.#stories, fork));
+    const startup = Math.min(...this.#stories.map((story) => story.positionAt(0)));
+    const from = ignoresStartup ? Math.max(fork, startup) : fork;
+    this.differences = [onlyIn(own, other, from, heartbeats), onlyIn(other, own, from, heartbeats)];
+  }
+
+  /** The moment of a cursor on the current branch, or `until_us` if that is earlier. */
+  momentAt(cursor: Place, until_us = Infinity): SharedMoment {
+    const [own, other] = this.#stories;
+    const cursor_us = own.time(cursor);
+    const at_us = Math.min(cursor_us, until_us);
+    const isCutShort = at_us < cursor_us;
+    const last = other.positionAt(at_us);
+    if (isCutShort || at_us > own.time({ position: cursor.position, fraction: 0 })) {
+      const position = isCutShort ? own.positionAt(at_us) : cursor.position;
+      return { at_us, story: this.storyAt(at_us), positions: [position, last], isCutShort };
+    }
+    // Steps of one instant are paired in order, and the cursor may be between two of them.
+    const story = placeOn(this.times[0], own, cursor);
+    const paired = this.times[1].place(story).position;
+    const position = Math.min(last, Math.max(paired, other.positionAt(at_us - 1)));
+    return { at_us, story, positions: [cursor.position, position], isCutShort };
+  }
+
+  /** The place of a simulated time on the common axis. */
+  storyAt(at_us: number): number {
+    const position = Math.max(0, this.#common.positionAt(at_us));
+    return this.#common.of({ position, fraction: this.#common.fractionAt(position, at_us) });
+  }
+
+  /** The cursor on the current branch for a place on the common axis. */
+  placeAt(story: number): Place {
+    const at_us = this.#common.time(this.#common.place(story));
+    return this.#cursorAt(this.times[0].place(story).position, at_us);
+  }
+
+  /** The cursor on the current branch at which a step of the other run has just happened. */
+  placeOfOther(step: number): Place {
+    const at_us = this.records[1].frame(step)?.at_us ?? 0;
+    const paired = this.times[0].place(this.times[1].at(step)).position;
+    const [own] = this.#stories;
+    const last = own.positionAt(at_us);
+    const isSimultaneous = own.time({ position: paired, fraction: 0 }) === at_us;
+    return this.#cursorAt(isSimultaneous ? paired : last, at_us);
+  }
+
+  folds(until: number): Fold[] {
+    return this.#common.folds(until);
+  }
+
+  #cursorAt(position: number, at_us: number): Place {
+    return { position, fraction: this.#stories[0].fractionAt(position, at_us) };
+  }
+}
+
+/** Builds a common axis, on which equal simulated times have equal places. */
+function alongside(
+  records: readonly [BranchRecord, BranchRecord],
+  stories: readonly [Story, Story],
   fork: number,
-): { times: [Times, Times]; fork: number } {
-  const common = courses[0].story.fork(fork);
+): { common: Story; times: [Times, Times] } {
+  const common = stories[0].fork(fork);
   const places: [number[], number[]] = [[], []];
   const next = [fork + 1, fork + 1];
-  const timeOf = (one: 0 | 1): number =>
-    courses[one].record.frame(next[one] ?? 0)?.at_us ?? Infinity;
+  const timeOf = (one: 0 | 1): number => records[one].frame(next[one] ?? 0)?.at_us ?? Infinity;
   for (;;) {
     const times = [timeOf(0), timeOf(1)] as const;
     const first = Math.min(...times);
@@ -32,14 +115,14 @@ export function alongside(
     for (const one of [0, 1] as const) {
       if (times[one] !== first) continue;
       const position = next[one] ?? 0;
-      shown ||= courses[one].story.stopAt(position) === position;
+      shown ||= stories[one].stopAt(position) === position;
       places[one].push(common.length);
       next[one] = position + 1;
     }
     common.append(first, shown);
   }
   const timesOf = (one: 0 | 1): Times => new BranchAxis(common, fork, places[one]);
-  return { times: [timesOf(0), timesOf(1)], fork: common.at(fork) };
+  return { common, times: [timesOf(0), timesOf(1)] };
 }
 
 /** One branch on the common axis. */
@@ -75,7 +158,7 @@ class BranchAxis implements Times {
 }
 
 /** Maps a place on a branch to another axis. */
-export function placeOn(times: Times, story: Story, { position, fraction }: Place): number {
+function placeOn(times: Times, story: Story, { position, fraction }: Place): number {
   const from = times.at(position);
   const next = story.stopAfter(position);
   return next === null ? from : from + fraction * (times.at(next) - from);

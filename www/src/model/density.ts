@@ -31,7 +31,7 @@ export function densityOf(
 
 /** The markers that remain visible when zoomed out, most important first. */
 const SIGNS: readonly TimelineMark[] = ["broken", "halted", "elected", "crashed", "committed"];
-export type Sign = { mark: TimelineMark; host: Host; story: number };
+export type Sign = { mark: TimelineMark; host: Host; position: number; story: number };
 
 /** The markers in a range of story time. Each host keeps the most important one per `apart` ms. */
 export function signsOf(
@@ -53,7 +53,8 @@ export function signsOf(
     if (story < from || story > to) continue;
     const place = `${host} ${Math.floor(story / apart)}`;
     const before = kept.get(place);
-    if (!before || rank < SIGNS.indexOf(before.mark)) kept.set(place, { mark, host, story });
+    if (!before || rank < SIGNS.indexOf(before.mark))
+      kept.set(place, { mark, host, position, story });
   }
   return [...kept.values()];
 }

@@ -1,6 +1,7 @@
 // The contents of the space-time diagram for a range of story time: host lines and messages.
-import type { MessageFrame, Host } from "../core/types";
+import type { Host, LinkDirection, MessageFrame } from "../core/types";
 import type { Times } from "./compare";
+import { cutPeriods } from "./cuts";
 import { serverHost } from "./hosts";
 import type { BranchRecord, Life } from "./record";
 import { gapMs, lastNotAfterBy } from "./story";
@@ -18,8 +19,16 @@ export type Arrow = {
   lost: boolean;
   /** True if the message was held at any time. */
   held: boolean;
+  /** True if its link was blocked at any time. */
+  blocked: boolean;
 };
-export type Span = { lines: Line[]; arrows: Arrow[]; moments: { story: number; at_us: number }[] };
+export type Span = {
+  lines: Line[];
+  arrows: Arrow[];
+  /** The periods in which links are blocked. */
+  cuts: { from: number; to: number; directions: LinkDirection[] }[];
+  moments: { story: number; at_us: number }[];
+};
 
 /** The travel time assumed for a message whose end is not recorded. */
 const EXPECTED_MS = gapMs(10_000);
@@ -65,6 +74,13 @@ export function spanOf(
   return {
     lines: [...servers, ...clients],
     arrows: seen.map((life) => arrowOf(life, story)),
+    cuts: cutPeriods(record, first, last)
+      .map((period) => ({
+        directions: period.directions,
+        from: Math.max(from, story.at(period.from)),
+        to: period.to === null ? to : story.at(period.to),
+      }))
+      .filter((period) => period.to > period.from),
     moments: record
       .momentsBetween(first, last, heartbeats)
       .map(({ position, at_us }) => ({ story: story.at(position), at_us })),
@@ -108,9 +124,29 @@ export function sentBetween({ lives }: BranchRecord, from: number, to: number): 
   return lives.slice(upTo(from - 1), upTo(to));
 }
 
-function arrowOf({ flight, sent, end, lost, holds, expected }: Life, story: Times): Arrow {
+/**
+ * If no message is in flight during a range, returns the step that sends the next one up to `seen`,
+ * or else the previous one. Otherwise returns null.
+ */
+export function nearestSending(
+  record: BranchRecord,
+  story: Times,
+  { from, to, seen }: { from: number; to: number; seen: number },
+  heartbeats: boolean,
+): number | null {
+  const { lives } = record;
+  const isShown = ({ flight }: Life): boolean => heartbeats || !flight.quiet;
+  const [first, last] = [story.place(Math.max(0, from)).position, story.place(to).position];
+  const isDrawn = (life: Life): boolean => isShown(life) && arrowOf(life, story).to > from;
+  if (inFlightBetween(record, first, last).some(isDrawn)) return null;
+  const next = lives.find((life) => life.sent > last && isShown(life));
+  if (next && story.at(next.sent) <= seen) return next.sent;
+  return lives.findLast((life) => life.sent <= last && isShown(life))?.sent ?? null;
+}
+
+function arrowOf({ flight, sent, end, lost, holds, cuts, expected }: Life, story: Times): Arrow {
   const from = story.at(sent);
   const to =
     end !== null && end <= story.end.position ? story.at(end) : from + (expected ?? EXPECTED_MS);
-  return { flight, sent, from, to, lost, held: holds.length > 0 };
+  return { flight, sent, from, to, lost, held: holds.length > 0, blocked: cuts.length > 0 };
 }

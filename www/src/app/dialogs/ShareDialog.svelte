@@ -3,6 +3,7 @@
   import { onMount, untrack } from "svelte";
 
   import { runScript } from "../../editor/requests";
+  import type { DiagramRange } from "../../export/ranges";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Export, LabApi } from "../../model/api";
   import { linkToFile } from "../../model/file";
@@ -27,12 +28,14 @@
   const SAFE_LINK_LENGTH = 8000;
 
   let view = $state(untrack(() => currentView));
+  let range = $state<DiagramRange>();
   let asExercise = $state(false);
   let fragment = $state("");
   let isScriptInexact = $state(false);
   let error = $state("");
   let failedExport = $state.raw<(() => Promise<void>) | null>(null);
 
+  const onScreen = $derived(view === currentView ? viewElement : undefined);
   const link = $derived(fragment && linkTo(fragment));
   const embed = $derived(link && embedCode(link, t("page.title"), currentLanguage(), view));
 
@@ -81,8 +84,7 @@
 
   const saveImage = (format: "png" | "svg"): Promise<void> =>
     withExporter(async ({ exportImage }) => {
-      const onScreen = view === currentView ? viewElement : undefined;
-      download(`${view}.${format}`, await exportImage(lab, view, format, onScreen));
+      download(`${view}.${format}`, await exportImage(lab, view, format, onScreen, range));
     });
 
   const saveTranscript = (): Promise<void> =>
@@ -141,6 +143,15 @@
       </div>
     </div>
     <CopyField label={t("share.embed")} value={embed} action={t("share.copyEmbed")} />
+    {#if view === "diagram"}
+      <Lazy load={() => import("../../export/RangeSelect.svelte")}>
+        {#snippet children({ default: RangeSelect })}<RangeSelect
+            {lab}
+            {onScreen}
+            bind:range
+          />{/snippet}
+      </Lazy>
+    {/if}
     <div class="row">
       {@render save(t("share.png"), () => saveImage("png"))}
       {@render save(t("share.svg"), () => saveImage("svg"))}
