@@ -54,10 +54,9 @@ export function drawMotion(
     const y = start + (end - start) * progress;
     const { piece, ink } = load;
     if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
+    const isAddressed = load.landsAt !== undefined || trip.flight.kind === "COMMIT";
     const address =
-      load.landsAt !== undefined && Math.abs(to - from) > layout.pitch
-        ? [addressOf(piece.box, trip)]
-        : [];
+      isAddressed && Math.abs(to - from) > layout.pitch ? [addressOf(piece.box, trip)] : [];
     carried.push({ id: trip.flight.id, y, marks: [...withState(piece, trip), ...address] });
   }
   const marks = table.rows.flatMap((row) =>

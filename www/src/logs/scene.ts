@@ -138,7 +138,7 @@ function drawOperation(
     path && value ? [`${path} = ${value}`, `"${value}"`] : path ? [`${op} ${path}`] : [op];
   const width = slot.width + gap - 12;
   const texts = differ ? [t("logs.differ"), "≠"] : [formatOperation(entry), ...short];
-  const text = fitting(texts, width, style) || ellipsize(path ?? op, width, style);
+  const text = fitting(texts, width, style) || ellipsize(path ?? op, width, style, path !== null);
   return [label(text, slot.width / 2, bottom + 17, style, "middle")];
 }
 
