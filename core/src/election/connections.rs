@@ -45,6 +45,8 @@ struct PeerLink {
     waiting: Option<Bytes>,
     /// The last message sent, which is repeated after a reconnect.
     last_sent: Option<Bytes>,
+    /// Whether a message has arrived on the current connection.
+    has_received: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
@@ -242,6 +244,13 @@ impl ElectionConnections {
         Some(*sid)
     }
 
+    /// Records a message from `peer`, and returns whether it is the first on its connection. Only
+    /// that message can be older than the connection.
+    pub(crate) fn on_message(&mut self, peer: ServerId) -> bool {
+        let link = self.links.get_mut(&peer);
+        link.is_some_and(|link| !core::mem::replace(&mut link.has_received, true))
+    }
+
     /// Returns the id of the peer on `conn`.
     pub fn peer_of(&self, conn: ConnId) -> Option<ServerId> {
         let mut links = self.links.iter();
@@ -275,6 +284,7 @@ impl PeerLink {
             state: LinkState::Down,
             waiting: None,
             last_sent: None,
+            has_received: false,
         }
     }
 
@@ -322,6 +332,7 @@ impl PeerLink {
 
     /// Sends the queued message on a new connection, or repeats the last one.
     fn resume(&mut self, out: &mut Output<Effect>) {
+        self.has_received = false;
         if self.waiting.is_none() {
             self.waiting = self.last_sent.clone();
         }

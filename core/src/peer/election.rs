@@ -149,8 +149,9 @@ impl Peer {
         conn: ConnId,
         notification: &Notification,
     ) {
-        let ElectionTransport::Tcp(connections) = &self.transport else { return };
+        let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
         let Some(from) = connections.peer_of(conn) else { return };
+        let may_be_repeated = connections.on_message(from);
         let is_foreign = self.foreign_peers.classify(ctx, from, &notification.config);
         if !is_foreign {
             self.adopt_newer_configs(ctx, notification);
@@ -166,6 +167,9 @@ impl Peer {
         let round = notification.vote.election_epoch.0.cast_signed().max(0).cast_unsigned();
         let vote = Vote { election_epoch: ElectionEpoch(round), ..notification.vote };
         let ballot = PeerVote { state: notification.state, vote };
+        if may_be_repeated {
+            self.supersede_repeated_vote(ctx, ballot);
+        }
         self.on_vote(ctx, from, ballot);
         let is_voter = ctx.members.quorums().is_voter(from);
         let both_look = ballot.state == PeerState::Looking && self.state() == PeerState::Looking;
@@ -176,6 +180,23 @@ impl Peer {
             && peer_counts_local_vote(ctx, &notification.config)
         {
             self.apply_election_effects(ctx, Vec::from([ElectionEffect::SendTo(from)]));
+        }
+    }
+
+    /// Moves past the round of a LOOKING vote that may predate this server's restart, if its
+    /// candidate lacks the discarded transactions. Such a candidate needs the vote of every server,
+    /// and only a server that is still LOOKING votes again in the new round.
+    fn supersede_repeated_vote(&mut self, ctx: &mut Context, PeerVote { state, vote }: PeerVote) {
+        let own_history = (ctx.store.epochs().current, ctx.store.last_logged());
+        let best_history = own_history.max((vote.peer_epoch, vote.zxid));
+        let is_suspect = state == PeerState::Looking
+            && vote.leader.is_valid()
+            && self.discarded.is_some_and(|it| best_history < (it.epoch, it.zxid));
+        if is_suspect && vote.election_epoch >= self.round {
+            self.dropped_round = self.dropped_round.max(vote.election_epoch);
+            if matches!(self.role, RoleState::Looking(_)) {
+                self.start_election(ctx);
+            }
         }
     }
 

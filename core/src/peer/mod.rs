@@ -46,8 +46,8 @@ pub struct Peer {
     /// The election round (`logicalclock`), which carries over from one election to the next.
     pub(crate) round: ElectionEpoch,
     /// The highest round of a LOOKING vote that was not counted because this server was still
-    /// leading or following. The next election starts in a higher round, which makes the sender
-    /// resend its vote.
+    /// leading or following, or because it may be outdated. The next election starts in a higher
+    /// round, which makes the sender resend its vote.
     dropped_round: ElectionEpoch,
     /// When to enter read-only mode if the election has not ended by then.
     read_only_at: Option<MonoTime>,

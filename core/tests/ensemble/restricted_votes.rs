@@ -1,5 +1,7 @@
 //! A server whose recovery discarded transactions does not help to elect a leader that lacks them.
 
+use std::collections::BTreeMap;
+
 use zablab_core::storage::RecoverySummary;
 use zablab_core::storage::mark::HistoryMark;
 
@@ -8,8 +10,47 @@ use super::*;
 
 const DISCARDED: Zxid = Zxid::new(Epoch(1), 9);
 
-/// Returns server 1, whose log ends at `LAST` and once reached `DISCARDED`.
-fn damaged() -> Server {
+/// Server 1, whose log ends at `LAST` and once reached `DISCARDED`.
+struct Damaged {
+    server: Server,
+    /// Each peer's election connection, and the number of bytes sent on it.
+    links: BTreeMap<i64, (ConnId, u64)>,
+}
+
+impl Damaged {
+    fn connect(&mut self, from: i64) {
+        let conn = self.server.accept(PortKind::Election);
+        self.links.insert(from, (conn, 0));
+        self.receive(conn, initial_message(from, &format!("host{from}")));
+    }
+
+    fn notify(&mut self, from: i64, notification: &Notification) -> Vec<Effect> {
+        self.receive(self.links[&from].0, notification.encode())
+    }
+
+    /// Also reports all output as flushed, so that the next notification is sent at once.
+    fn receive(&mut self, conn: ConnId, bytes: Bytes) -> Vec<Effect> {
+        let effects = self.server.bytes(conn, bytes);
+        for (link, sent) in self.links.values_mut() {
+            for effect in &effects {
+                if let Effect::Send { conn, message } = effect
+                    && conn == link
+                {
+                    *sent += message.size() as u64;
+                }
+            }
+            self.server.handle_input(Input::Drained { conn: *link, through: *sent });
+        }
+        effects
+    }
+
+    fn outcome(&mut self) -> Option<i64> {
+        self.server.outcome()
+    }
+}
+
+/// Both peers have sent a first message, so their next ones are known to be current.
+fn damaged() -> Damaged {
     let (mut server, _) = Server::start(1);
     let config = ServerConfig::parse(ZOO_CFG, Some("1")).expect("valid zoo.cfg");
     server.endpoint = Endpoint::new(config.membership, config.core, history(None), 1);
@@ -18,7 +59,13 @@ fn damaged() -> Server {
     server.endpoint.set_recovery_summary(summary);
     server.handle_input(Input::Start);
     assert!(server.events.contains(&Event::VoteWithheld { last: LAST, discarded: DISCARDED }));
-    server
+    let mut damaged = Damaged { server, links: BTreeMap::new() };
+    let no_vote = Vote::without_candidate(ElectionEpoch(0));
+    for from in [2, 3] {
+        damaged.connect(from);
+        damaged.notify(from, &Notification::new(PeerState::Following, no_vote, Bytes::new()));
+    }
+    damaged
 }
 
 fn vote(state: PeerState, leader: i64, zxid: Zxid) -> Notification {
@@ -118,4 +165,23 @@ fn a_repeated_vote_of_a_settled_server_does_not_count() {
         }
         assert_eq!(server.outcome(), None, "{is_answered_last}");
     }
+}
+
+#[test]
+fn the_first_vote_on_a_connection_counts_only_if_it_is_cast_again_in_a_later_round() {
+    let in_round = |round| {
+        let mut notification = vote(PeerState::Looking, 3, LAST);
+        notification.vote.election_epoch = ElectionEpoch(round);
+        notification
+    };
+    let mut server = damaged();
+    for round in [1, 7] {
+        server.notify(3, &in_round(round));
+        server.connect(2);
+        server.notify(2, &in_round(round));
+        assert_eq!(server.outcome(), None, "round {round}");
+    }
+    server.notify(3, &in_round(8));
+    server.notify(2, &in_round(8));
+    assert_eq!(server.outcome(), Some(3));
 }
