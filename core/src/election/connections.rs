@@ -37,7 +37,7 @@ struct PeerLink {
     /// address.
     dial_advertised: bool,
     /// Whether the last successful attempt used that address, until the peer identifies itself.
-    reached_advertised: Option<bool>,
+    has_reached_advertised: bool,
     /// Whether the peer is missing from the configuration.
     is_unknown: bool,
     state: LinkState,
@@ -180,8 +180,8 @@ impl ElectionConnections {
             out.push(Effect::Disconnect { conn });
             return None;
         };
-        // The peer has identified itself, so the address that last worked was not a mistake.
-        link.dial_advertised = link.reached_advertised.take().unwrap_or(link.dial_advertised);
+        // The peer has identified itself, so its advertised address was not a mistake.
+        link.dial_advertised |= core::mem::take(&mut link.has_reached_advertised);
         link.set_advertised_address(advertised, out);
         link.disconnect(sid < self.me, out);
         if sid < self.me {
@@ -226,7 +226,7 @@ impl ElectionConnections {
     pub(crate) fn switch_address(&mut self, conn: ConnId) {
         let is_dialing = |link: &&mut PeerLink| link.state == LinkState::Dialing(conn);
         if let Some(link) = self.links.values_mut().find(is_dialing) {
-            link.reached_advertised = Some(link.dial_advertised);
+            link.has_reached_advertised = link.dial_advertised;
             link.dial_advertised = !link.dial_advertised && link.advertised.is_some();
         }
     }
@@ -237,7 +237,7 @@ impl ElectionConnections {
         let mut links = self.links.iter_mut();
         let (sid, link) = links.find(|(_, link)| link.conn() == Some(conn))?;
         if let LinkState::Dialing(_) = link.state {
-            link.reached_advertised.take_if(|reached| *reached == link.dial_advertised);
+            link.has_reached_advertised &= !link.dial_advertised;
             link.dial_advertised = !link.dial_advertised && link.advertised.is_some();
         }
         link.state = LinkState::Down;
@@ -279,7 +279,7 @@ impl PeerLink {
             address,
             advertised: None,
             dial_advertised: false,
-            reached_advertised: None,
+            has_reached_advertised: false,
             is_unknown: false,
             state: LinkState::Down,
             waiting: None,

@@ -168,7 +168,7 @@ impl Peer {
         let vote = Vote { election_epoch: ElectionEpoch(round), ..notification.vote };
         let ballot = PeerVote { state: notification.state, vote };
         if may_be_repeated {
-            self.supersede_repeated_vote(ctx, ballot);
+            self.supersede_repeated_vote(ctx, from, ballot);
         }
         self.on_vote(ctx, from, ballot);
         let is_voter = ctx.members.quorums().is_voter(from);
@@ -186,17 +186,23 @@ impl Peer {
     /// Moves past the round of a LOOKING vote that may predate this server's restart, if its
     /// candidate lacks the discarded transactions. Such a candidate needs the vote of every server,
     /// and only a server that is still LOOKING votes again in the new round.
-    fn supersede_repeated_vote(&mut self, ctx: &mut Context, PeerVote { state, vote }: PeerVote) {
+    fn supersede_repeated_vote(&mut self, ctx: &mut Context, from: ServerId, ballot: PeerVote) {
+        let PeerVote { state, vote } = ballot;
         let own_history = (ctx.store.epochs().current, ctx.store.last_logged());
         let best_history = own_history.max((vote.peer_epoch, vote.zxid));
         let is_suspect = state == PeerState::Looking
             && vote.leader.is_valid()
             && self.discarded.is_some_and(|it| best_history < (it.epoch, it.zxid));
-        if is_suspect && vote.election_epoch >= self.round {
-            self.dropped_round = self.dropped_round.max(vote.election_epoch);
-            if matches!(self.role, RoleState::Looking(_)) {
-                self.start_election(ctx);
-            }
+        if !is_suspect || vote.election_epoch < self.round {
+            return;
+        }
+        self.dropped_round = self.dropped_round.max(vote.election_epoch);
+        let RoleState::Looking(Election::Fast(election)) = &self.role else { return };
+        let peers = election.looking_peers();
+        self.start_election(ctx);
+        if let RoleState::Looking(Election::Fast(election)) = &mut self.role {
+            // The sender is added with its vote, which may end the wait for all voters.
+            election.keep_looking_peers(peers.into_iter().filter(|sid| *sid != from));
         }
     }
 

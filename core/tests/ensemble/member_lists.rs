@@ -176,6 +176,27 @@ fn a_restarted_peer_is_dialed_at_the_address_that_worked() {
 }
 
 #[test]
+fn a_moved_peer_is_dialed_at_its_new_address_although_the_old_one_accepts_connections() {
+    let (mut server, _) = Server::start(3);
+    let connect = |server: &mut Server, effects: Vec<Effect>| {
+        let dials = dialed(&effects, PortKind::Election);
+        let (conn, host) = dials.into_iter().find(|(_, host)| *host != "two").expect("a dial");
+        server.open_connection(conn, PortKind::Election);
+        server.handle_input(Input::ConnDown { conn });
+        host.to_owned()
+    };
+    let knock = |server: &mut Server| {
+        let conn = server.accept(PortKind::Election);
+        let effects = server.bytes(conn, initial_message(1, "moved"));
+        connect(server, effects)
+    };
+    assert_eq!(knock(&mut server), "moved");
+    let effects = server.wait_ms(60_000);
+    assert_eq!(connect(&mut server, effects), "one");
+    assert_eq!(knock(&mut server), "moved");
+}
+
+#[test]
 fn an_address_that_was_advertised_by_mistake_is_not_used_forever() {
     let (mut server, _) = Server::start(1);
     let impostor = server.accept(PortKind::Election);

@@ -30,16 +30,22 @@ impl Damaged {
 
     /// Also reports all output as flushed, so that the next notification is sent at once.
     fn receive(&mut self, conn: ConnId, bytes: Bytes) -> Vec<Effect> {
-        let effects = self.server.bytes(conn, bytes);
+        let mut effects = self.server.bytes(conn, bytes);
         for (link, sent) in self.links.values_mut() {
-            for effect in &effects {
-                if let Effect::Send { conn, message } = effect
-                    && conn == link
-                {
-                    *sent += message.size() as u64;
+            let mut flushed = 0;
+            while flushed < effects.len() {
+                for effect in &effects[flushed..] {
+                    if let Effect::Send { conn, message } = effect
+                        && conn == link
+                    {
+                        *sent += message.size() as u64;
+                    }
                 }
+                flushed = effects.len();
+                effects.extend(
+                    self.server.handle_input(Input::Drained { conn: *link, through: *sent }),
+                );
             }
-            self.server.handle_input(Input::Drained { conn: *link, through: *sent });
         }
         effects
     }
@@ -184,4 +190,13 @@ fn the_first_vote_on_a_connection_counts_only_if_it_is_cast_again_in_a_later_rou
     server.notify(3, &in_round(8));
     server.notify(2, &in_round(8));
     assert_eq!(server.outcome(), Some(3));
+}
+
+/// The other servers would ignore a withheld vote, and stay in the old round.
+#[test]
+fn the_round_after_a_repeated_vote_does_not_wait_for_all_voters_again() {
+    let mut server = damaged();
+    server.notify(3, &vote(PeerState::Looking, 3, LAST));
+    server.connect(2);
+    assert!(names_candidate(&server.notify(2, &vote(PeerState::Looking, 3, LAST))));
 }

@@ -4,6 +4,8 @@
 //! committed transaction. It therefore accepts a candidate that lacks them only if all voters
 //! agree, because then no better history exists. See `docs/develop/decisions/0014-damaged-logs.md`.
 
+use alloc::vec::Vec;
+
 use super::FastElection;
 use crate::election::PeerVote;
 use crate::process::{Effect, Output};
@@ -50,6 +52,20 @@ impl FastElection {
         self.restriction = Some(RestrictedVote { discarded, looking, cast });
         if self.may_lack_commits(&self.own) {
             out.milestone(Event::VoteWithheld { last: self.own.zxid, discarded: discarded.zxid });
+        }
+    }
+
+    /// Returns the servers that are known to take part in this election, if the vote is restricted.
+    pub(crate) fn looking_peers(&self) -> Vec<ServerId> {
+        self.restriction.iter().flat_map(|it| it.looking.keys().copied()).collect()
+    }
+
+    /// Assumes that `peers` still take part, although this server has started a new round. They
+    /// would ignore its notifications if it withheld its vote, and so never enter that round.
+    pub(crate) fn keep_looking_peers(&mut self, peers: impl Iterator<Item = ServerId>) {
+        let Some(restriction) = &mut self.restriction else { return };
+        for sid in peers {
+            restriction.looking.insert(sid, self.own.election_epoch);
         }
     }
 
