@@ -186,13 +186,21 @@ fn recover_with(
     found.sync_recovered_files(&loaded, read, &mut repairs)?;
     let mut summary = RecoverySummary { discarded: None, replayed: loaded.replayed };
     let mark = marks.is_some().then(|| HistoryMark::new(epochs.current, last));
+    // Until the torn end of an older log is truncated, a mark beyond it would prevent startup.
+    let newest = found.listing.logs.iter().next_back().map(|(_, file)| file);
+    let is_older_log_torn =
+        found.marker.is_none() && loaded.truncations.iter().any(|(file, _)| Some(file) != newest);
+    let mut after_truncation = Vec::new();
     if let Some((marks, end)) = marks.zip(mark) {
         found.keep_discarded_data(&loaded, read, &mut notes, &mut repairs)?;
-        summary.discarded = marks.update(end, loaded.discarded, &mut repairs);
+        summary.discarded = marks.update_discarded(end, loaded.discarded, &mut repairs);
+        let ops = if is_older_log_torn { &mut after_truncation } else { &mut repairs };
+        marks.update_durable(end, ops);
         // The update may have reused and renamed a leftover temporary file.
         found.temporary.retain(|tmp| !repairs.contains(&FileOp::Create(tmp.clone())));
     }
     found.repair(&loaded, config.packing, &mut repairs);
+    repairs.append(&mut after_truncation);
     // Write a missing epoch file even though its value can be derived from the log, so that a later
     // truncation cannot lower an epoch that has already been reported.
     for (name, epoch, stored) in [

@@ -124,6 +124,24 @@ fn discarded_records_are_kept_and_remembered_wherever_recovery_is_interrupted() 
 }
 
 #[test]
+fn a_torn_end_that_zookeeper_left_in_an_older_log_survives_an_interrupted_first_start() {
+    let dir = Dir::new().log(make_zxid(1, 1), 2, &[7; 100]).log(make_zxid(2, 1), 2, &[7; 100]);
+    let dir = dir.with("acceptedEpoch", b"2").with("currentEpoch", b"2");
+    let dir = dir.edited("log.100000001", |log| {
+        log.truncate(16 + 2 * record_len());
+        log.extend([1; 5]);
+    });
+    let repairs = dir.recover().unwrap().recovery.repairs;
+    for done in 0..=repairs.len() {
+        assert_eq!(
+            dir.clone().after(&repairs[..done]).last_zxid(),
+            make_zxid(2, 2),
+            "after {done}"
+        );
+    }
+}
+
+#[test]
 fn a_second_tail_at_the_same_zxid_does_not_overwrite_the_first() {
     let torn = |dir: Dir, byte| {
         let end = 16 + 100 * record_len();

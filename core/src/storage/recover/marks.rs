@@ -59,9 +59,9 @@ impl StoredMarks {
         (Some(mark.epoch) >= current).then_some(mark.zxid)
     }
 
-    /// Plans both files for the recovered and synced history that ends at `end`. `discarded` is the
-    /// last transaction that this recovery discards. Returns the mark that restricts the vote.
-    pub(super) fn update(
+    /// Plans `discardedZxid` for the recovered history that ends at `end`. `discarded` is the last
+    /// transaction that this recovery discards. Returns the mark that restricts the vote.
+    pub(super) fn update_discarded(
         &self,
         end: HistoryMark,
         discarded: Option<Zxid>,
@@ -74,6 +74,11 @@ impl StoredMarks {
             Some(mark) => epoch_ops(DISCARDED_ZXID, mark.encode(None), ops),
             None => ops.push(FileOp::Remove(FileId::discarded_mark())),
         }
+        discarded
+    }
+
+    /// Plans `durableZxid` for the recovered and synced history that ends at `end`.
+    pub(super) fn update_durable(&self, end: HistoryMark, ops: &mut Vec<FileOp>) {
         match self.durable {
             // Even an equal mark may be only in the page cache, above a higher one on disk.
             DurableFile::Valid(_) => end.overwrite_durably(ops),
@@ -86,6 +91,5 @@ impl StoredMarks {
                 ops.push(FileOp::SyncFolder(StorageDir::Log));
             }
         }
-        discarded
     }
 }
