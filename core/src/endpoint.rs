@@ -188,6 +188,11 @@ impl Endpoint {
         self.peer.timers(&self.server)
     }
 
+    /// Returns whether this server would count `servers`, which must be distinct, as a quorum.
+    pub fn is_quorum(&self, servers: &[ServerId]) -> bool {
+        self.server.members.is_quorum(servers.iter().copied())
+    }
+
     /// Returns whether the next timer advances the server's state without external input.
     pub fn advances_on_timer(&self) -> bool {
         self.peer.advances_on_timer()

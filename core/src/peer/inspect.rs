@@ -126,6 +126,9 @@ impl Peer {
             RoleState::Leading(leader) => {
                 set(TimerKind::HalfTick, Some(leader.next_half_tick()));
                 set(TimerKind::Expire, leader.expiry());
+                let kind =
+                    if leader.broadcast().is_some() { TimerKind::Silence } else { TimerKind::Join };
+                set(kind, leader.quorum_deadline(server));
             }
             RoleState::Learning(learner) => {
                 set(learner.timer_kind(&server.config), Some(learner.deadline(&server.config)));

@@ -6,7 +6,7 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use crate::config::PeerRole;
+use crate::config::{Config, PeerRole};
 use crate::injected_bugs::Safeguard;
 use crate::limits::{HANDSHAKE_MESSAGE_MAX, QUORUM_PACKET_MAX};
 use crate::process::Effect;
@@ -311,6 +311,21 @@ impl Learners {
     }
 }
 
+impl LearnerHandler {
+    fn is_late(&self, config: &Config, now: MonoTime) -> bool {
+        let sync_ms = config.sync_limit_ms();
+        let limit_ms = if self.is_ready() { sync_ms } else { config.init_limit_ms() };
+        let is_ack_overdue = self.unacked.is_some_and(|(_, at)| now >= at.plus_ms(sync_ms));
+        now >= self.last_heard.plus_ms(limit_ms) || (is_ack_overdue && self.is_ready())
+    }
+
+    fn is_live_voter(&self, config: &Config, now: MonoTime) -> bool {
+        now < self.last_packet_at.plus_ms(config.init_limit_ms())
+            && self.is_admitted()
+            && self.votes()
+    }
+}
+
 /// Liveness and quorum tracking.
 impl Learners {
     /// Sends PING to every synchronized learner.
@@ -323,14 +338,7 @@ impl Learners {
     /// Disconnects learners that have timed out, or that answer pings but do not acknowledge
     /// proposals.
     pub(super) fn disconnect_timed_out(&mut self, ctx: &mut Context) {
-        let now = ctx.now.mono;
-        let (init_ms, sync_ms) = (ctx.config.init_limit_ms(), ctx.config.sync_limit_ms());
-        let is_late = |handler: &LearnerHandler| {
-            let limit_ms = if handler.is_ready() { sync_ms } else { init_ms };
-            let is_silent = now >= handler.last_heard.plus_ms(limit_ms);
-            let is_ack_overdue = handler.unacked.is_some_and(|(_, at)| now >= at.plus_ms(sync_ms));
-            is_silent || (is_ack_overdue && handler.is_ready())
-        };
+        let is_late = |handler: &LearnerHandler| handler.is_late(ctx.config, ctx.now.mono);
         let timed_out = self.handlers.iter().filter(|(_, handler)| is_late(handler));
         for conn in timed_out.map(|(conn, _)| *conn).collect::<Vec<_>>() {
             self.refuse(ctx, conn, LearnerRejection::TooSlow);
@@ -340,12 +348,15 @@ impl Learners {
     /// Returns whether a quorum is still connected. As in ZooKeeper, a synchronizing learner counts
     /// for up to initLimit, so a quick reconnect does not trigger an election.
     pub(super) fn has_quorum(&self, ctx: &Context) -> bool {
-        let init_ms = ctx.config.init_limit_ms();
-        let counts = |handler: &&LearnerHandler| {
-            ctx.now.mono < handler.last_packet_at.plus_ms(init_ms) && handler.is_admitted()
-        };
-        let voters = self.handlers.values().filter(counts).filter(|handler| handler.votes());
+        let voters = self.handlers.values().filter(|it| it.is_live_voter(ctx.config, ctx.now.mono));
         ctx.members.is_quorum(voters.map(|handler| handler.sid).chain([ctx.members.me()]))
+    }
+
+    /// Returns the voters that still count toward the quorum at `time` if no packet arrives.
+    pub(super) fn voters_until(&self, config: &Config, time: MonoTime) -> Vec<ServerId> {
+        let counts =
+            |it: &&LearnerHandler| it.is_live_voter(config, time) && !it.is_late(config, time);
+        self.handlers.values().filter(counts).map(|handler| handler.sid).collect()
     }
 
     /// Returns the learners that acknowledge proposals, whether or not they are voters.

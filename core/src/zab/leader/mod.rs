@@ -23,9 +23,9 @@ use crate::injected_bugs::Bug;
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
 use crate::request::sessions::SessionTracker;
-use crate::server::Context;
 use crate::server::handover::UnsentTouches;
 use crate::server::store::Store;
+use crate::server::{Context, Server};
 use crate::storage::LogChunk;
 use crate::trace::{LearnerRejection, Phase, RoleExitReason};
 use crate::types::{ConnId, MonoTime, ServerId, Zxid};
@@ -362,6 +362,28 @@ impl Leader {
             }
         };
         if now >= until { Err(RoleExitReason::NoQuorumInTime) } else { Ok(()) }
+    }
+
+    /// Returns when [`Leader::on_timer`] gives up for lack of a quorum if no packet arrives.
+    pub(crate) fn quorum_deadline(&self, server: &Server) -> Option<MonoTime> {
+        /// Far more than any usual initLimit or syncLimit.
+        const HALF_TICKS_MAX: u64 = 1000;
+        let Server { config, members, .. } = server;
+        let is_lost = |later: u64, time: MonoTime| match &self.phase {
+            LeaderPhase::Discovery(discovery) => time >= discovery.until,
+            LeaderPhase::Synchronization(synchronization) => time >= synchronization.until,
+            LeaderPhase::Broadcast(_) => {
+                let voters = self.learners.voters_until(config, time).into_iter();
+                (self.half_ticks + 1 + later).is_multiple_of(2)
+                    && !members.is_quorum(voters.chain([members.me()]))
+            }
+        };
+        let never_checks = self.broadcast().is_some() && server.policy.has(Bug::NoQuorumCheck);
+        if never_checks || members.is_quorum([members.me()].into_iter()) {
+            return None;
+        }
+        let time_of = |later: u64| self.next_half_tick.plus_ms(later * config.half_tick_ms());
+        (0..HALF_TICKS_MAX).find(|later| is_lost(*later, time_of(*later))).map(time_of)
     }
 
     /// Steps down if the active configuration requires a different leader.

@@ -1,19 +1,15 @@
 //! Compares each server's view with the committed state, to find deposed leaders and stale data.
 
-use zablab_core::process::{Input, Output, Process};
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, MonoTime, ServerId};
+use zablab_core::view::TimerKind;
 
-use super::ensemble::can_commit;
+use super::ensemble::{is_quorum, supporters};
 use super::frame::ServerFrame;
 use super::overview::{DeposedFrame, VoteComparison};
 use super::votes;
-use crate::ids::Host;
 use crate::world::World;
-
-/// The number of timers after which the search for a leader's step-down time is abandoned.
-const LOOKAHEAD_TIMERS_MAX: usize = 64;
 
 /// The fields of a [`ServerFrame`] that depend on other servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -39,7 +35,7 @@ impl Beliefs {
             deposed: newer_epoch_and_leader(world, servers, sid).map(|(epoch, by)| DeposedFrame {
                 by,
                 epoch,
-                steps_down_us: step_down_time(world, sid),
+                steps_down_us: servers.get(&sid).and_then(step_down_time),
             }),
             follows_deposed: leader.is_some_and(is_deposed),
             behind: is_behind(world, sid),
@@ -77,20 +73,11 @@ fn newer_epoch_and_leader(
     let is_later = |(epoch, by): &(Epoch, ServerId)| *epoch > up.epochs.current && *by != sid;
     let latest = world.committed().established.filter(|latest| leads && is_later(latest))?;
     // After a wiped disk or a split configuration, the leader of an earlier epoch can commit.
-    (!can_commit(world, servers, sid, up)).then_some(latest)
+    (!is_quorum(world, &supporters(world, servers, sid, up))).then_some(latest)
 }
 
-/// Fires the timers of a copy of a leader until it steps down, and returns that time.
-fn step_down_time(world: &World, sid: ServerId) -> Option<MonoTime> {
-    let node = world.node(sid).filter(|_| !world.net().is_paused(Host::Server(sid)))?;
-    let mut process =
-        node.process().filter(|it| it.injected_bugs().steps_down_without_quorum)?.clone();
-    for _ in 0..LOOKAHEAD_TIMERS_MAX {
-        let due = node.to_global_time(process.deadline()?).max(world.now());
-        process.handle(node.clock().read(due), Input::Tick, &mut Output::new(false));
-        if process.role() != Role::Leading {
-            return Some(due);
-        }
-    }
-    None
+/// Returns the time at which a running leader steps down unless a message reaches it.
+fn step_down_time(frame: &ServerFrame) -> Option<MonoTime> {
+    let timers = &frame.up.as_ref().filter(|_| !frame.paused)?.timers;
+    timers.iter().find(|(kind, _)| *kind == TimerKind::Silence).map(|(_, due)| *due)
 }

@@ -76,7 +76,7 @@ fn zab_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseSum
     let phase = match &leader.up {
         None => EnsemblePhase::LeaderLost,
         Some(_) if leader.paused => EnsemblePhase::LeaderSilent,
-        Some(_) if !is_quorum(world, reachable.collect()) => EnsemblePhase::LeaderCutOff,
+        Some(_) if !is_quorum(world, &reachable.collect::<Vec<_>>()) => EnsemblePhase::LeaderCutOff,
         Some(up) if up.role == Role::Leading => EnsemblePhase::Sync,
         Some(_) => EnsemblePhase::LeaderLost,
     };
@@ -87,28 +87,34 @@ fn is_in_group(faults: &FaultsFrame, sid: ServerId) -> bool {
     faults.voters.contains(&sid) && !faults.away.contains(&sid)
 }
 
-fn is_quorum(world: &World, servers: Vec<ServerId>) -> bool {
-    world.checker().quorums().is_quorum(&InjectedBugs::CORRECT, servers.into_iter())
+pub(super) fn is_quorum(world: &World, servers: &[ServerId]) -> bool {
+    world.checker().quorums().is_quorum(&InjectedBugs::CORRECT, servers.iter().copied())
 }
 
-/// Returns true for a standalone server, and for an established leader that can reach a quorum of
-/// synchronized followers.
-pub(super) fn can_commit(
+/// Returns true for a standalone server, and for an established leader with a quorum by its own
+/// rule, which an injected bug or a wrong member list may have weakened.
+fn can_commit(world: &World, servers: &Servers, sid: ServerId, up: &ServerState) -> bool {
+    if up.role != Role::Leading || up.phase != Phase::Broadcast {
+        return up.role == Role::Standalone;
+    }
+    let process = world.node(sid).and_then(|node| node.process());
+    process.is_some_and(|it| it.is_quorum(&supporters(world, servers, sid, up)))
+}
+
+/// Returns a leader and the synchronized learners that it can reach.
+pub(super) fn supporters(
     world: &World,
     servers: &Servers,
     sid: ServerId,
     up: &ServerState,
-) -> bool {
-    if up.role != Role::Leading || up.phase != Phase::Broadcast {
-        return up.role == Role::Standalone;
-    }
+) -> Vec<ServerId> {
     let follows = |follower: &ServerId| {
         let state = servers.get(follower).and_then(|frame| frame.up.as_ref());
-        state.is_some_and(|state| state.role == Role::Following && state.leader == Some(sid))
+        state.is_some_and(|state| state.leader == Some(sid))
             && can_communicate(world, sid, *follower)
     };
     let synced = up.learners.iter().filter(|learner| learner.synced).map(|learner| learner.sid);
-    is_quorum(world, synced.filter(follows).chain([sid]).collect())
+    synced.filter(follows).chain([sid]).collect()
 }
 
 fn paxos_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseSummary {
