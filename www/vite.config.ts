@@ -22,7 +22,7 @@ import {
 const CHUNKS = [
   {
     name: "early",
-    test: /[\\/]src[\\/](app[\\/]early|core[\\/]spawn|ui[\\/]route|i18n[\\/](files|language))\.ts$/,
+    test: /[\\/]src[\\/](app[\\/](early|visited)|core[\\/]spawn|ui[\\/]route|i18n[\\/](files|language))\.ts$/,
     priority: 1,
   },
   { name: "lab", tags: ["$initial" as const] },

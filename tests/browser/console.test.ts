@@ -10,7 +10,7 @@ const printed = (page: Page, text: string): Promise<void> =>
   page.getByRole("log").getByText(text).last().waitFor();
 
 test("a first-time visitor follows a tutorial with two clients", async ({ lab }) => {
-  const { page, requests, close } = await lab.open({ calm: true });
+  const { page, requests, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   const button = page.getByRole("button", { name: "Console", exact: true });
   await button.waitFor();

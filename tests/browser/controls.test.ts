@@ -180,12 +180,14 @@ test("the keyboard moves through time, injects faults and sends requests", async
   for (const [key, section] of Object.entries({
     m: "messages",
     v: "votes",
-    l: "logs",
     S: "sessions",
   })) {
     await press("e", key);
-    await page.locator(`[data-section=${section}] [aria-expanded=true]`).first().waitFor();
+    await page.locator(`[data-section="${section}"] [aria-expanded=true]`).first().waitFor();
   }
+  await press("l");
+  await page.getByRole("tabpanel", { name: "Logs" }).waitFor();
+  await page.getByRole("tab", { name: "Servers" }).click();
   await press("o");
   await page.locator("[data-host=c1][aria-pressed=true]").waitFor();
   await press("R");
@@ -200,7 +202,7 @@ test("the keyboard moves through time, injects faults and sends requests", async
 
 test("the mouse adds a client, causes an outage and measures it", async ({ lab }) => {
   const { page, close } = await visit(lab, {}, ...SERVING.slice(0, 2));
-  await page.getByText("Select a server or message to see").waitFor();
+  await page.getByText("Select a server, client or message").waitFor();
 
   // There is no client yet.
   await card(page, 2).click({ position: { x: 30, y: 30 } });
@@ -223,7 +225,7 @@ test("the mouse adds a client, causes an outage and measures it", async ({ lab }
     .getByRole("alert")
     .filter({ hasText: /^Column 5: / })
     .waitFor();
-  expect(await axeFindings(page, { within: ".floating" })).toEqual([]);
+  expect(await axeFindings(page, { within: "[role=toolbar]" })).toEqual([]);
   await form.getByRole("button", { name: "Close" }).click();
 
   await card(page, 3).click({ position: { x: 30, y: 30 } });
@@ -326,6 +328,7 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   await card(page, 1).tap({ position: { x: 20, y: 20 } });
   await action(page, "crash").waitFor();
 
+  await page.evaluate(() => window.zablab.lab.select(null));
   await button(page, "故障：1").tap();
   await menuItem(page, "全部故障").tap();
   await page.locator("[data-fault=SlowDisk]").tap();

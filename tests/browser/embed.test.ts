@@ -41,7 +41,7 @@ const send = (page: Page, command: object): Promise<void> =>
 
 test("the embed code shows the shared step, lets the page scroll, and ignores other origins", async () => {
   const teacher = await slides("");
-  await teacher.page.goto(host.url);
+  await teacher.page.goto(`${host.url}#/lab`);
   await opened(teacher.page);
   await teacher.page.evaluate(async () => {
     for (let n = 0; n < 12; n += 1) await window.zablab.lab.stepForward();

@@ -67,8 +67,8 @@ test("an image shows a truncated entry, as the stage does", async ({ lab }) => {
     lab.seekPosition(lab.marks.find(({ mark }) => mark === "truncated")?.position ?? 0);
   });
   await page
-    .locator("[data-item=s1]")
-    .getByText(/truncated/)
+    .locator("[data-stage]")
+    .getByText(/1:2.* truncated/)
     .waitFor();
   await page.getByRole("button", { name: "Share" }).click();
   expect((await download(page, "SVG image")).toString()).toMatch(/1:2\W* truncated/);

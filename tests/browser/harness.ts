@@ -48,7 +48,7 @@ export type Reader = {
   size?: Size;
   /** Emulates `prefers-reduced-motion`, which also turns autoplay off. */
   calm?: boolean;
-  /** Skips the welcome panel. */
+  /** Skips the front door. */
   greeted?: boolean;
   /** Allows the service worker. */
   keeps?: boolean;

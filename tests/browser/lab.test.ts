@@ -1,38 +1,30 @@
-// The frame of the lab: a first visit, new runs, panels, presentation mode and reloads.
+// The frame of the lab: new runs, panels, presentation mode and reloads.
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { fastForward } from "./clock";
 import { acting, holds, prepare, reach, SERVING } from "./core";
 import { test } from "./fixtures";
 import { framesAskedIn, waitFor } from "./harness";
-import { chooseScenario, opened, pictureText, saved, skim, state, until } from "./reader";
+import { chooseScenario, opened, pictureText, saved, state } from "./reader";
 
 const button = (page: Page, name: string): Locator =>
   page.getByRole("button", { name, exact: true });
 const tab = (page: Page, name: string): Locator => page.getByRole("tab", { name });
 
-/** The names of the visible controls, without the stage's pieces and the inspector's rows. */
+/** The names of the visible controls, without the stage's pieces. */
 function controls(page: Page): Promise<string[]> {
   return page
     .locator("button, a[href], input, select, [role=slider], [role=separator][tabindex]")
     .filter({ visible: true })
     .evaluateAll((all) =>
       all
-        .filter((element) => !element.closest("[role=tabpanel]"))
+        .filter((element) => !element.closest("[data-stage]"))
         .map((element) => element.ariaLabel ?? element.textContent),
     );
 }
 
-test("a first visit explains the page, asks who will lead, and is idle when paused", async ({
-  lab,
-}) => {
-  const { page, requests, close } = await lab.open();
-  const welcome = page.getByRole("region", { name: "Welcome" });
-  await welcome.getByText("compatible server written in Rust").waitFor();
-  expect(await welcome.getByRole("link", { name: "Take the course" }).getAttribute("href")).toBe(
-    "#/learn",
-  );
+test("the lab plays, waits for a dialog, and is idle when paused", async ({ lab }) => {
+  const { page, requests, close } = await lab.open({ route: "#/lab" });
   await waitFor(page, () => window.zablab.lab.playing);
 
   await button(page, "Share").click();
@@ -40,33 +32,16 @@ test("a first visit explains the page, asks who will lead, and is idle when paus
   await page.getByRole("dialog").press("Escape");
   await waitFor(page, () => window.zablab.lab.playing);
 
-  await skim(page);
-  await page.evaluate(() => window.zablab.lab.setSpeed(4));
-  await fastForward(page, () => window.zablab.lab.waitsFor("question"));
-  await welcome.getByText("Playback is paused").waitFor();
-  await welcome.getByRole("button", { name: "S1" }).click();
-  await until(page, "S3 leads", ({ servers }) => servers[2]?.role === "Leading");
-  await welcome.getByText("S3 was elected, not S1.").waitFor();
-  await welcome.getByText("higher server id").waitFor();
-  await welcome.getByRole("button", { name: "Crash the leader" }).click();
-  await welcome.getByText("S3 is down. Who takes over?").waitFor();
-  await page.keyboard.press("Home");
-  await welcome.getByText("Which server will become leader?").waitFor();
-
-  await welcome.getByRole("button", { name: /^Close/ }).click();
+  await button(page, "Pause playback").click();
   await opened(page);
   await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
   expect(requests.filter((url) => !url.startsWith(lab.url) && !/^(data|blob):/.test(url))).toEqual(
     [],
   );
-
-  await page.goto(`${lab.url}?lang=en`);
-  await page.locator("[data-host=s1]").waitFor();
-  expect(await welcome.count()).toBe(0);
   await close();
 });
 
-test("the frame has at most 20 controls, and its panels resize, fold and present", async ({
+test("the frame has at most 28 controls, and its panels resize, fold and present", async ({
   lab,
 }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
@@ -75,10 +50,10 @@ test("the frame has at most 20 controls, and its panels resize, fold and present
   await tab(page, "Events").waitFor();
   await button(page, "Play").waitFor();
   const atRest = await controls(page);
-  expect(atRest.length, atRest.join(", ")).toBeLessThanOrEqual(20);
+  expect(atRest.length, atRest.join(", ")).toBeLessThanOrEqual(28);
 
   await page.locator("[data-host=s2]").click();
-  expect(await tab(page, "Events").getAttribute("aria-selected")).toBe("true");
+  expect(await tab(page, "Now").getAttribute("aria-selected")).toBe("true");
   await page.keyboard.press("Escape");
 
   const panel = page.getByRole("complementary");

@@ -29,9 +29,11 @@ test("the page shows the real servers, and its faults reach their processes", as
   await page.getByRole("region", { name: "Real servers" }).waitFor();
 
   await card(page, id).click();
-  expect(await page.getByRole("toolbar").locator("[data-action]").allInnerTexts()).toEqual(
-    ["Kill", "Pause", "Partition"].map((label) => expect.stringContaining(label) as string),
-  );
+  await expect
+    .poll(() => page.getByRole("toolbar").locator("[data-action]").allInnerTexts())
+    .toEqual(
+      ["Kill", "Pause", "Partition"].map((label) => expect.stringContaining(label) as string),
+    );
   expect(await axeFindings(page)).toEqual([]);
   await picture(page, "live");
   await press(page, "Kill");
@@ -82,7 +84,7 @@ test("the token stays in the tab, and the simulated run survives a visit to the 
   lab,
 }) => {
   const { url, route } = ensemble.live;
-  const { page, requests, faults, close } = await lab.open({ url, calm: true });
+  const { page, requests, faults, close } = await lab.open({ url, calm: true, route: "#/lab" });
   await opened(page);
   await page.evaluate(() => window.zablab.lab.act("crash 2"));
   const before = await state(page);

@@ -100,7 +100,7 @@ test("the stage shows the same after moving through steps as after a seek", asyn
   const { moved, sought, redrawn } = await page.evaluate(async () => {
     const { lab } = window.zablab;
     const drawing = (): (string | null)[] =>
-      [...document.querySelectorAll("[data-item] text, [data-message]")]
+      [...document.querySelectorAll("[data-stage] :is([data-item] text, [data-message])")]
         .map((element) => element.getAttribute("data-message") ?? element.textContent)
         .sort();
     await lab.open("zablab script 1\ngiven servers 3\n", ["start all", "c1: connect 1"]);
@@ -118,7 +118,7 @@ test("the stage shows the same after moving through steps as after a seek", asyn
       return drawings;
     };
     const sought = await visit(() => 0);
-    const stage = document.querySelector("[data-cards]");
+    const stage = document.querySelector("[data-stage]");
     if (stage) observer.observe(stage, { subtree: true, attributes: true, childList: true });
     const moved = await visit((position) => 1e-6 * (1 + position));
     return { moved, sought, redrawn };

@@ -47,6 +47,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
   await waitFor(page, () => window.zablabLive?.lab.current);
   await ensemble.cli("create", "/secret-path", "v1");
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("tabpanel", { name: "Events" }).getByText("/secret-path").first().waitFor();
   await press(page, "Replay the last write");
   await banner(page, /s ago/);
@@ -66,6 +67,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   const killed = (await ensemble.status()).leader ?? 0;
   await card(page, killed).click();
   await press(page, "Kill");
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("tabpanel", { name: "Events" }).getByText("Broadcast · epoch 2").waitFor();
   await ensemble.perform("wait");
   const winner = (await ensemble.status()).leader ?? 0;
@@ -102,7 +104,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   const file = await download(page, "Save .zrec file");
 
   // Another copy of the page, on a static host.
-  await page.goto(lab.url);
+  await page.goto(`${lab.url}#/lab`);
   await opened(page);
   await drop(page, "cut.zrec", file.subarray(0, 40));
   await page.getByRole("alert").getByText("damaged or incomplete").waitFor();
@@ -152,6 +154,7 @@ test("a replay that stops leaves the status, the past, and a new recording", asy
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await waitFor(page, () => window.zablabLive.lab.current);
   await banner(page, "Real servers");
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("tabpanel", { name: "Events" }).getByText("Broadcast").first().waitFor();
   expect((await ensemble.status()).recording.id).not.toBe(recording.id);
   await close();

@@ -21,6 +21,7 @@ async function expectCrashedLeader(page: Page): Promise<void> {
 
 test("the stored runs and settings of 3e6f5fc are restored", async ({ lab }) => {
   const { page, close } = await lab.open({
+    route: "#/lab",
     prepare: async (page) => {
       await page.addInitScript((released) => {
         // Only a reload restores a run.

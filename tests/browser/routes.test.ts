@@ -92,15 +92,20 @@ test.for(VARIANTS.map((variant, index) => ({ ...variant, index })))(
       size: WINDOWS[size as keyof typeof WINDOWS],
       theme,
       calm: true,
+      route: "#/start",
       ...(language === "longer"
         ? { prepare: useLongerTexts }
         : { language: language === "en" ? "en" : "zh-CN" }),
     });
+    await page.locator("button[data-host=s1]").waitFor();
+    const atDoor = await defects(page);
+    await picture(page, `door-${size}-${language}-${theme}`);
+    await page.locator('a[href="#/lab"]').click();
     await opened(page);
     await page.getByRole("slider").waitFor();
     if (language === "longer") expect(await page.locator("body").innerText()).toContain("ëñ");
-    const found = await defects(page);
-    await picture(page, `welcome-${size}-${language}-${theme}`);
+    const found = [...atDoor, ...(await defects(page))];
+    await picture(page, `lab-${size}-${language}-${theme}`);
 
     const screens = Object.entries(SCREENS).filter(
       (_, at) => WHOLE || at % VARIANTS.length === index,

@@ -17,7 +17,7 @@ test("an operator loses a site, restores it, and pauses the leader for 8 s", asy
     "start all",
     "run for 3s",
   );
-  const stage = page.locator("[data-cards]");
+  const stage = page.locator("[data-stage]");
   const press = (name: string): Promise<void> =>
     acting(page, () => page.getByRole("button", { name, exact: true }).click());
 

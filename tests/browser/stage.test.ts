@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { runFor } from "./clock";
 import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";
-import { opened } from "./reader";
+import { opened, state, until } from "./reader";
 
 const ELECTION = `zablab script 1
 given servers 5
@@ -49,9 +49,9 @@ async function show(page: Page, script: string, step = Number.MAX_SAFE_INTEGER):
   await runFor(page, 600);
 }
 
-/** Runs in the page. Finds rendered text that overlaps, is clipped or leaves its card or message. */
+/** Runs in the page. Finds rendered text that overlaps, is clipped or leaves its message. */
 function renderingDefects(smallest: number): string[] {
-  const stage = document.querySelector("[data-cards]");
+  const stage = document.querySelector("[data-stage]");
   if (!stage) return ["no stage"];
   const contains = (outer: DOMRect, inner: DOMRect): boolean =>
     inner.left >= outer.left - 1 &&
@@ -61,13 +61,13 @@ function renderingDefects(smallest: number): string[] {
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
   const defects: string[] = [];
-  const texts = [...stage.querySelectorAll("text")].filter((text) => text.textContent);
+  const texts = [...document.querySelectorAll<SVGTextElement>("[data-stage] text")].filter(
+    (text) => text.textContent,
+  );
   for (const [index, text] of texts.entries()) {
     const box = text.getBoundingClientRect();
     const name = text.textContent;
-    const host = text.closest("[data-item]")?.getAttribute("data-item");
-    const owner =
-      text.closest("[data-message]") ?? stage.querySelector(`[data-host="${host}"]`) ?? stage;
+    const owner = text.closest("[data-message]") ?? stage;
     if (!contains(owner.getBoundingClientRect(), box)) defects.push(`${name} sticks out`);
     const size = Number(text.getAttribute("font-size")) * (text.getScreenCTM()?.a ?? 0);
     if (size < smallest - 0.1) defects.push(`${name} is ${size} px`);
@@ -82,7 +82,8 @@ function renderingDefects(smallest: number): string[] {
     part.getBoundingClientRect(),
   );
   for (const [index, box] of boxes.entries()) {
-    if (!contains(stage.getBoundingClientRect(), box)) defects.push("a card or message is clipped");
+    if (!contains(stage.getBoundingClientRect(), box))
+      defects.push("a piece or message is clipped");
     if (boxes.slice(index + 1).some((other) => overlap(box, other, 1)))
       defects.push("two boxes overlap");
   }
@@ -98,7 +99,7 @@ async function centerOf(locator: Locator): Promise<[number, number]> {
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-test("rendered cards, labels and messages fit at every size", async ({ lab }) => {
+test("rendered pieces, labels and messages fit at every size", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     greeted: true,
@@ -145,7 +146,7 @@ test("mouse and keyboard select and explain, and a drag partitions", async ({ la
       { timeout: 20_000 },
     )
     .toEqual(["/config: A read from S2 would return “old”."]);
-  expect(await axeFindings(page, { within: "[data-cards]" })).toEqual([]);
+  expect(await axeFindings(page, { within: "[data-stage]" })).toEqual([]);
 
   await page.mouse.click(...(await centerOf(page.locator("[data-kind=PROPOSAL]"))));
   expect(await selection(page)).toMatchObject({ kind: "flight" });
@@ -163,11 +164,11 @@ test("mouse and keyboard select and explain, and a drag partitions", async ({ la
   await page.evaluate(() => window.zablab.lab.select(null));
 
   const [stage, first] = await Promise.all([
-    page.locator("[data-cards]").boundingBox(),
+    page.locator("[data-stage]").boundingBox(),
     page.locator("button[data-host=s1]").boundingBox(),
   ]);
   if (!stage || !first) throw new Error("not visible");
-  const y = first.y + first.height + 20;
+  const y = first.y + first.height + 40;
   await page.mouse.move(stage.x + 3, y);
   await page.mouse.down();
   await page.mouse.move(stage.x + stage.width - 3, y, { steps: 3 });
@@ -193,7 +194,7 @@ test("a tap selects, and a long press only explains", async ({ lab }) => {
   await show(page, STALE_READ);
   const session = await page.context().newCDPSession(page);
   const [x, y] = await centerOf(page.locator("[data-item=s1] [data-topic=epoch]"));
-  await page.locator("[data-cards] [aria-live]").waitFor({ state: "attached" });
+  await page.locator("[data-stage] [aria-live]").waitFor({ state: "attached" });
   await session.send("Input.dispatchTouchEvent", {
     type: "touchStart",
     touchPoints: [{ x, y }],
@@ -208,5 +209,35 @@ test("a tap selects, and a long press only explains", async ({ lab }) => {
 
   await page.touchscreen.tap(...(await centerOf(page.locator("button[data-host=s3]"))));
   await expect.poll(() => selection(page)).toEqual({ kind: "server", sid: 3 });
+  await close();
+});
+
+test("the dock, a server's view and a write's phases stay off the stage", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true, route: "#/lab" });
+  await show(page, ELECTION, VOTE_SWITCH);
+  const now = page.getByRole("tabpanel", { name: "Now" });
+  await now.getByText("Which vote wins at S1?").waitFor();
+  const places = (): Promise<unknown> =>
+    page
+      .locator("button[data-host]")
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+
+  await show(page, STALE_READ);
+  const before = await places();
+  await page.getByRole("button", { name: "Simple" }).click();
+  expect(await page.locator("[data-item=s1]").textContent()).not.toContain("FOLLOWING");
+  await page.getByRole("button", { name: "Protocol" }).click();
+  await page.locator("button[data-host=c1]").click();
+  expect(await places()).toEqual(before);
+  await page.getByRole("complementary").getByRole("button", { name: "Write", exact: true }).click();
+  await now.getByRole("button", { name: "Crash the leader at Commit" }).click();
+  await until(page, "S3 is down", ({ servers }) => servers[2] === null);
+  expect((await state(page)).flights.map(({ kind }) => kind)).toContain("COMMIT");
+
+  await page.getByRole("button", { name: "See as…" }).click();
+  await page.getByRole("menuitemradio", { name: "What S2 knows" }).click();
+  await page.getByText(/^S3, LEADING, .* ago/).waitFor({ state: "attached" });
+  expect(await page.locator("[data-message]").count()).toBe(0);
+  expect(await axeFindings(page)).toEqual([]);
   await close();
 });

@@ -8,7 +8,6 @@ import { ActionController } from "../src/actions/controller.svelte";
 import { idleSecondsAhead } from "../src/actions/held";
 import { commandFor, KEY_HELP } from "../src/actions/keys";
 import { currentNotice } from "../src/actions/notice.svelte";
-import { overlap, place } from "../src/actions/placement";
 import { goToEnd, stepBack, stepForward } from "../src/actions/playback";
 import { commandLine, EXAMPLES } from "../src/actions/script";
 import { EXAMPLES as RUNS } from "../src/app/examples";
@@ -66,7 +65,7 @@ describe("the primary actions", () => {
 
   test("of a client follow its session", async () => {
     const lab = await labAfter(...SERVING);
-    expect(primary(lab, clientOf(lab))).toEqual(["request", "pause", "close"]);
+    expect(primary(lab, clientOf(lab))).toEqual(["write", "readValue", "request"]);
     await run(lab, "switchServer", clientOf(lab));
     await stepUntil(lab, "state(c1) == CONNECTED");
     expect(pictureOf(lab).clients[0]?.server).not.toBe(1);
@@ -75,7 +74,7 @@ describe("the primary actions", () => {
     await run(lab, "resume", clientOf(lab));
     await run(lab, "close", clientOf(lab));
     await lab.runUntilQuiet();
-    expect(primary(lab, clientOf(lab))).toEqual(["request", "connect"]);
+    expect(primary(lab, clientOf(lab))).toEqual(["write", "readValue", "connect"]);
   });
 
   test("of a message follow its state", async () => {
@@ -293,52 +292,6 @@ describe("keys", () => {
     expect(entries.filter(({ command }) => !isKey(`keys.${command}`))).toEqual([]);
     const keys = entries.flatMap((entry) => entry.keys);
     expect(new Set(keys).size).toBe(keys.length);
-  });
-});
-
-describe("the action bar", () => {
-  const size = { width: 330, height: 52 };
-
-  test.each([
-    [390, 844],
-    [1280, 720],
-  ])("stays on a %i × %i screen and off the selection", (width, height) => {
-    const viewport = { x: 0, y: 0, width, height };
-    const stage = { x: 8, y: 100, width: width - 16, height: height - 300 };
-    const anchors = fc.record({
-      x: fc.integer({ min: 8, max: width - 252 }),
-      y: fc.integer({ min: 100, max: height - 370 }),
-      width: fc.integer({ min: 20, max: 244 }),
-      height: fc.integer({ min: 20, max: 170 }),
-    });
-    fc.assert(
-      fc.property(anchors, (anchor) => {
-        const box = {
-          ...size,
-          ...place(size, anchor, { viewport, stage, obstacles: [], gap: 18 }),
-        };
-        return overlap(box, anchor) === 0 && overlap(box, viewport) === size.width * size.height;
-      }),
-    );
-  });
-
-  test("docks over the side panel", () => {
-    const viewport = { x: 0, y: 0, width: 1280, height: 720 };
-    const stage = { x: 12, y: 64, width: 936, height: 490 };
-    const docked = place(size, null, { viewport, stage, obstacles: [], gap: 18, dock: "side" });
-    expect(docked.x).toBeGreaterThan(stage.x + stage.width - 9);
-  });
-
-  test("avoids other cards and the links to them", () => {
-    const viewport = { x: 0, y: 0, width: 1440, height: 900 };
-    const anchor = { x: 500, y: 300, width: 244, height: 160 };
-    const sideWith = (...obstacles: (typeof anchor)[]) =>
-      place(size, anchor, { viewport, stage: viewport, obstacles, gap: 18 }).side;
-    expect([sideWith(), sideWith({ ...anchor, x: 800 })]).toEqual(["right", "left"]);
-    const far = { ...anchor, x: 1150 };
-    expect(place(size, anchor, { viewport, stage: viewport, obstacles: [far], gap: 18 }).y).toBe(
-      anchor.y,
-    );
   });
 });
 

@@ -3,7 +3,6 @@ import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 
 import { linkToFile, readTextFile } from "../src/model/file";
 import { Lab } from "../src/model/lab.svelte";
-import { alignedLogs } from "../src/model/logs";
 import type { Picture } from "../src/model/picture";
 import { restoreRun, storeRun } from "../src/model/storage.svelte";
 import { loadCore, realPort } from "./support/real";
@@ -94,24 +93,6 @@ test("a vote switch is shown until the election ends", async () => {
   expect(pictureOf(lab).voteSwitches.get(1)).toMatchObject(expected);
   await lab.runUntilQuiet();
   expect(pictureOf(lab).voteSwitches.size).toBe(0);
-});
-
-test("logs share their columns, and a server that lags further shows its own tail", async () => {
-  const lab = await running();
-  await perform(lab, "crash 1", "c2: create /a");
-  const counters = (columns: number): unknown[] =>
-    [...alignedLogs(pictureOf(lab).servers, columns).values()].map(({ slots, lagging }) => [
-      ...slots.map((entry) => entry?.zxid.counter ?? null),
-      lagging,
-    ]);
-  expect(counters(2).slice(0, 2)).toEqual([
-    [2, null, false],
-    [2, 3, false],
-  ]);
-  expect(counters(1).slice(0, 2)).toEqual([
-    [2, true],
-    [3, false],
-  ]);
 });
 
 describe("time", () => {

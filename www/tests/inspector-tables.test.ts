@@ -1,10 +1,10 @@
-// The aligned logs and the vote tallies of the Details tab.
+// The log entries and the vote tallies of the Details tab.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import type { LogEntry, ServerFrame, ServerState, Zxid } from "../src/core/types";
 import { formatZxid } from "../src/i18n/format";
-import { logTable, uncommittedInTree } from "../src/inspector/details/logs";
+import { listEntries, uncommittedInTree } from "../src/inspector/details/logs";
 import { truncatedAt } from "../src/inspector/details/truncated";
 import { tallyRows } from "../src/inspector/details/votes";
 import { BranchRecord } from "../src/model/record";
@@ -31,76 +31,43 @@ record.append(ELECTION);
 const serversAt = (position: number): ServerFrame[] =>
   record.sids.flatMap((sid) => record.server(sid, position) ?? []);
 
-describe("logTable", () => {
-  test("has one column per zxid, in zxid order", () => {
+describe("a server's entries", () => {
+  test("are listed once each, in zxid order", () => {
     const u32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
-    const log = fc.array(fc.record({ epoch: u32, counter: u32 }), { maxLength: 8 });
     const byZxid = (x: Zxid, y: Zxid): number => x.epoch - y.epoch || x.counter - y.counter;
-    const distinct = (zxids: Zxid[]): string[] => [
-      ...new Set(zxids.toSorted(byZxid).map(formatZxid)),
-    ];
     fc.assert(
-      fc.property(fc.array(log, { minLength: 1, maxLength: 5 }), (logs) => {
-        const table = logTable(
-          logs.map((zxids, index) =>
-            server(
-              index + 1,
-              zxids.toSorted(byZxid).map((zxid) => entry(zxid)),
-            ),
+      fc.property(fc.array(fc.record({ epoch: u32, counter: u32 }), { maxLength: 8 }), (zxids) => {
+        const listed = listEntries(
+          server(
+            1,
+            zxids.map((zxid) => entry(zxid)),
           ),
         );
-        expect(table.columns).toEqual(distinct(logs.flat()));
-        expect(
-          table.rows.map(({ entries }) =>
-            entries.flatMap((cell) => (cell ? formatZxid(cell.zxid) : [])),
-          ),
-        ).toEqual(logs.map(distinct));
+        expect(listed.map(({ zxid }) => formatZxid(zxid))).toEqual([
+          ...new Set(zxids.toSorted(byZxid).map(formatZxid)),
+        ]);
       }),
     );
   });
 
-  test("marks the last column that any server knows to be committed", () => {
-    const servers = [
-      server(1, [entry(a), entry(b, "disk")]),
-      server(2, [entry(a, "disk"), entry(b, "committed"), entry(c, "memory")]),
-    ];
-    expect(logTable(servers)).toMatchObject({
-      columns: ["1:1", "1:2", "2:1"],
-      committed: 1,
-      committedLog: null,
-    });
-    expect(logTable([server(1)])).toMatchObject({ columns: [], committed: -1 });
-  });
-
-  test("keeps truncated entries in their columns", () => {
+  test("include the truncated ones", () => {
+    const last = server(1, [entry(a), entry(c)]);
     const frames = [
       server(1, [entry(a), entry(b, "disk")]),
       server(2, [entry(a)]),
       server(1, [entry(a)]),
-      server(1, [entry(a), entry(c)]),
+      last,
     ].map((changed, position) => frame(position, 0, { servers: [changed] }));
     const lab = {
       marks: [{ story: 0, position: 2, mark: "truncated" as const, frame: null }],
       frameAt: (position: number) => frames[position],
     };
     expect(truncatedAt(lab, 1).size).toBe(0);
-    const table = logTable(frames[3]?.servers ?? [], truncatedAt(lab, 3));
-    expect(table.columns).toEqual(["1:1", "1:2", "2:1"]);
-    expect(table.rows[0]?.entries.map((cell) => cell?.state)).toEqual([
-      "applied",
-      "truncated",
-      "applied",
+    expect(listEntries(last, truncatedAt(lab, 3))).toEqual([
+      entry(a),
+      entry(b, "truncated"),
+      entry(c),
     ]);
-  });
-
-  test("shows the leader's committedLog", () => {
-    expect(logTable(serversAt(record.length - 1)).committedLog).toEqual({
-      sid: 3,
-      firstColumn: 0,
-      lastColumn: 1,
-      from: "1:1",
-      to: "1:2",
-    });
   });
 });
 

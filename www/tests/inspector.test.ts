@@ -7,7 +7,7 @@ import { invariantGroups } from "../src/inspector/checks/invariants";
 import { violationsOf } from "../src/inspector/checks/violations";
 import { ballotsAt } from "../src/inspector/details/ballots";
 import { foldFrames } from "../src/model/fold";
-import { corruptAction, logTable, syncsAt } from "../src/inspector/details/logs";
+import { corruptAction, listEntries, syncsAt } from "../src/inspector/details/logs";
 import { isDamaged } from "../src/logs/entries";
 import { type SessionRow, sessionRows } from "../src/inspector/details/sessions";
 import { roundsAt, tallyRows } from "../src/inspector/details/votes";
@@ -107,18 +107,20 @@ test.each([0, 1, 2])(
       "zablab script 1\ngiven servers 3\ngiven log all: (1,1)..(1,2)\ngiven log all: (2,1)\nstart all\nrun for 1s\n";
     const lab = await play(script, ({ picture }) => picture?.servers[0]?.up?.serving);
     const cell = () => {
-      const [row] = logTable(pictureOf(lab).servers).rows;
-      const entry = row?.entries[column];
-      assert(row && entry);
-      return { ...row, action: corruptAction(row.server, entry) };
+      const [server] = pictureOf(lab).servers;
+      assert(server);
+      const entries = listEntries(server);
+      const entry = entries[column];
+      assert(entry);
+      return { server, entries, action: corruptAction(server, entry) };
     };
     const { action } = cell();
     assert("line" in action);
     for (const line of [action.line, "crash 1"]) {
       expect(await lab.act(line)).toBe(true);
       const { server, entries, action } = cell();
-      expect(entries.findIndex((entry) => entry && isDamaged(server, entry))).toBe(column);
-      expect(entries.map((entry) => entry?.state)).not.toContain("torn");
+      expect(entries.findIndex((entry) => isDamaged(server, entry))).toBe(column);
+      expect(entries.map((entry) => entry.state)).not.toContain("torn");
       expect(action).toEqual({ reason: "alreadyDamaged" });
     }
   },
@@ -210,7 +212,7 @@ test("a target keeps the selection only if its section is shown with it", async 
   lab.select({ kind: "server", sid: 1 });
   expect([openTarget(lab, "log"), sections.requested, lab.selection?.kind]).toEqual([
     "details",
-    "logs",
+    "server.log",
     "server",
   ]);
   expect([openTarget(lab, "sessions"), sections.requested, lab.selection]).toEqual([

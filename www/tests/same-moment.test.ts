@@ -55,7 +55,10 @@ class Page {
     const znodes = trees.map((tree) =>
       Object.fromEntries(tree.all().map((znode) => [znode.path, znode])),
     );
-    const picture = structuredClone({ ...lab.picture, data: znodes, firstServers: null });
+    const { heard, servers: shown } = lab.picture;
+    const contacts = shown.map(({ sid }) => heard("s1", `s${sid}`));
+    const facts = { data: znodes, heard: contacts, firstServers: null, pulses: null };
+    const picture = structuredClone({ ...lab.picture, ...facts });
     return { hash: createHash("sha256").update(state).digest("hex"), picture };
   }
 

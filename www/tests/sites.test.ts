@@ -59,10 +59,9 @@ test.each([
     const scene = buildScene(picture, {
       ...stage,
       path: null,
-      selection: null,
       sites: siteSupport,
     });
-    const client = scene?.hosts.find(({ key }) => key === "c1");
+    const client = scene?.notes.find(({ key }) => key === "c1 timeLeft");
     const texts = textsOf(client?.marks ?? []).map(({ text }) => text);
     if (scene?.layout.clientSize !== "tiny") expect.soft(texts.join(), window).toMatch(/8(\.0)? s/);
     const members = scene?.sites?.regions.map((region) =>
@@ -105,11 +104,11 @@ test.each([
   expect(lab.outages.map((outage) => outageLabels(outage)[0]).join("|")).toMatch(label);
 });
 
-test("a card counts down to the end of its fault", async () => {
+test("a flag counts down to the end of its fault", async () => {
   const lab = await labAfter(...SERVING, "pause 3 for 8s", "crash 1 for 20s");
   const picture = pictureOf(lab);
   const later = { ...picture, at_us: picture.at_us + 2_500_000 };
-  expect(picture.servers.map((server) => serverFlags(server, later)[0]?.text)).toEqual([
+  expect(picture.servers.map((server) => serverFlags(server, later, false)[0]?.text)).toEqual([
     "17.5 s left",
     undefined,
     "paused · 5.5 s left",

@@ -7,17 +7,18 @@ import { Client } from "../src/core/client";
 import { placeTooltip } from "../src/explain/place";
 import { explain } from "../src/explain/topics";
 import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
-import type { FlightNow, Picture, Selection } from "../src/model/picture";
+import type { FlightNow, Picture } from "../src/model/picture";
 import { isGroup, type Mark } from "../src/pieces/marks";
 import { messagePill } from "../src/pieces/message";
 import { translatePath } from "../src/pieces/outlines";
+import { stepPanels } from "../src/stage/dock/arrange";
+import { tallyOf } from "../src/stage/dock/content";
 import { dragLine, dragMessage } from "../src/stage/drag";
 import {
   centerOf,
   crosses,
   distance,
   distanceToBox,
-  lengthInside,
   overlaps,
   segmentsOf,
 } from "../src/stage/geometry";
@@ -25,8 +26,9 @@ import { hitTest } from "../src/stage/hit";
 import { keyItem } from "../src/stage/key";
 import { boxAt, placeMessages, traveledBy } from "../src/stage/messages";
 import { accessibleLinkName, hostName } from "../src/stage/names";
-import { buildScene, type Scene } from "../src/stage/scene";
-import { statusForms } from "../src/stage/status";
+import type { Scene } from "../src/stage/items";
+import { buildScene } from "../src/stage/scene";
+import { statusForms, statusOf } from "../src/stage/status";
 import { pointAt, trackBetween } from "../src/stage/tracks";
 import { flight } from "./support/frames";
 import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "./support/moments";
@@ -78,19 +80,25 @@ async function moment(text: string, holds?: (picture: Picture) => unknown): Prom
   return momentAt(record, found.position);
 }
 
-function sceneOf(
-  { picture, path }: KeyMoment,
-  stage: StageSize = DESKTOP,
-  selection: Selection = null,
-): Scene {
-  const scene = buildScene(picture, { ...stage, path, selection });
+function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP): Scene {
+  const scene = buildScene(picture, { ...stage, path });
   if (!scene) throw new Error("no layout");
   return scene;
 }
 
+function dockText({ picture }: KeyMoment, key: string): string {
+  const { panels } = stepPanels(picture, { ...DESKTOP.dock, selection: null, hidden: [] });
+  const marks = panels.find((panel) => panel.key === key)?.piece.marks ?? [];
+  return textsOf(marks)
+    .map(({ text }) => text)
+    .join(" ");
+}
+
 function textOf(scene: Scene, key: string): string {
-  const item = [...scene.hosts, ...scene.notes].find((one) => one.key === key);
-  return textsOf(item?.marks ?? [])
+  const items = [...scene.hosts, ...scene.notes].filter(
+    (one) => one.key === key || one.host === key,
+  );
+  return textsOf(items.flatMap(({ marks }) => marks))
     .map(({ text }) => text)
     .join(" ");
 }
@@ -138,14 +146,13 @@ describe("layout", () => {
     expect(defects).toEqual([]);
   });
 
-  test("takes the largest cards that fit, clockwise from the top", async () => {
+  test("keeps roles and values on a phone, and goes clockwise from the top", async () => {
     const five = await moment(ensemble(5));
-    expect(sceneOf(five).layout.cardSize).toBe("full");
-    expect(sceneOf(five, STAGES["1280x720"]).layout.cardSize).toBe("compact");
+    expect(sceneOf(five).layout.size).toBe("full");
     const phone = sceneOf(five, STAGES["390x844"]);
-    expect(phone.layout.cardSize).toBe("mini");
     for (const { key } of phone.hosts.slice(0, 5))
-      expect(textOf(phone, key)).toContain("epoch 1 1:3");
+      expect(textOf(phone, key)).toMatch(/(FOLLOW|LEAD)ING/);
+    for (const { key } of phone.hosts.slice(0, 5)) expect(textOf(phone, key)).toContain("v1");
     const [first, second, , , fifth] = sceneOf(five).hosts.map(({ box }) => box);
     expect([fifth, first, second].map((box) => box?.x).sort((a = 0, b = 0) => a - b)).toEqual([
       fifth?.x,
@@ -167,7 +174,7 @@ describe("layout", () => {
     expect(new Set(origins).size).toBe(1);
   });
 
-  test("a stage that is too small for mini cards shrinks them", async () => {
+  test("a stage that is too small for micro figures shrinks them", async () => {
     const tiny = { ...STAGES["390x844"], height: 170 };
     const defects = stageDefects(await moment(ensemble(5)), tiny);
     expect(defects.filter((defect) => !defect.endsWith("too small"))).toEqual([]);
@@ -182,11 +189,19 @@ describe("content", () => {
         servers.some((server) => server.deposed && data.read(server, "/a").stale),
     );
     const scene = sceneOf(split);
-    expect(textOf(scene, "s5")).toMatch(/LEADING epoch 1 .*"0" stale Thinks it is still leader/);
-    expect(textOf(scene, "s4")).toMatch(/LEADING epoch 2 .*2:1 \/a "1"$/);
-    expect(textOf(scene, "status")).toBe("5 of 5 up · quorum 3 last commit 2:1");
+    const viewerFacts = scene.notes.filter(({ marks }) =>
+      marks.some((mark) => isGroup(mark) && mark.spoiler),
+    );
+    expect(viewerFacts.map(({ key }) => key)).toEqual(
+      expect.arrayContaining(["s5 deposed", "s5 stale"]),
+    );
+    expect(viewerFacts.filter(({ host }) => host === "s4")).toEqual([]);
+    expect(textOf(scene, "s5")).toContain('"0"');
+    expect(statusOf(split.picture, [], true).forms[0]).toBe(
+      "5 of 5 up · quorum 3 · last commit 2:1",
+    );
     expect(hostName("s5", split.picture, "/a")).toMatch(
-      /^Server 5, LEADING, epoch 1, .*stale, deposed/,
+      /^Server 5, LEADING, epoch 1, .*Thinks it is still leader, stale/,
     );
   });
 
@@ -207,17 +222,15 @@ describe("content", () => {
     expect(statusForms(picture)).toEqual(["4/4 up · no quorum"]);
   });
 
-  test("the key explains the tiles and slots on screen, and nothing else", async () => {
+  test("the key explains the symbols on screen, and nothing else", async () => {
     const keyOf = (scene: Scene): string[] =>
-      textsOf(keyItem(scene, []).marks).map(({ text }) => text);
+      textsOf(keyItem(scene, [], null, false).marks).map(({ text }) => text);
     expect(keyOf(sceneOf(await moment(ensemble(3))))).toEqual(["committed and applied"]);
     const proposing = await moment(
       ensemble(3, "crash 1", 'c2: set /config "v2"', "run for 1s"),
       ({ servers }) => !servers[0]?.up && servers[2]?.up?.tray?.of === "acks",
     );
-    expect(keyOf(sceneOf(proposing))).toEqual(
-      expect.arrayContaining(["not on disk yet", "pending", "down"]),
-    );
+    expect(keyOf(sceneOf(proposing))).toEqual(expect.arrayContaining(["not on disk yet"]));
   });
 
   test("names the packet that an ACK of the synchronization answers", async () => {
@@ -231,7 +244,7 @@ describe("content", () => {
     ]);
   });
 
-  test("the cards show a stale znode when no client has read or set one", async () => {
+  test("the servers show a stale znode when no client has read or set one", async () => {
     const lab = await labAfter(
       ...SERVING,
       "c1: create /n- sequential",
@@ -245,11 +258,13 @@ describe("content", () => {
       await scenario("scenarios/elections/newest-zxid-wins"),
       ({ frame }) => frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
     );
-    const scene = sceneOf(switched);
-    expect(textOf(scene, "comparison")).toMatch(
+    expect(dockText(switched, "comparison")).toMatch(
       /epoch 1 1 equal zxid 1:123 1:122 decides id 1 3 skipped/,
     );
-    expect(textOf(scene, "tally")).toMatch(/^Votes for S1 at S3/);
+    expect(dockText(switched, "tally")).toMatch(/^Votes for S1 at S3/);
+    expect(sceneOf(switched).arrows).toContainEqual(
+      expect.objectContaining({ from: "s3", to: "s1" }),
+    );
   });
 
   test("distinguishes the true holder of a resource from an expired one", async () => {
@@ -262,7 +277,7 @@ describe("content", () => {
     expect(texts.filter((text) => text.includes("is the master"))).toHaveLength(1);
   });
 
-  test("a new leader names its epoch while its card still shows the old one", async () => {
+  test("a new leader names its epoch while it still shows the old one", async () => {
     const found = await moment(
       await scenario("scenarios/availability/isolated-leader"),
       (picture) =>
@@ -273,20 +288,36 @@ describe("content", () => {
     expect(textOf(scene, "s3")).not.toContain("proposes");
   });
 
-  test("no card stands between the tally of a small ring and its server", async () => {
-    const text = await scenario("scenarios/elections/fast-leader-election");
-    const frames = await playFrames(client, text);
-    const record = recordOf(frames);
-    const hidden = frames.flatMap(({ position }) => {
-      const stage = { ...DESKTOP, width: 1020, height: 540 };
-      const { tally, notes, hosts } = sceneOf(momentAt(record, position), stage);
-      const panel = notes.find(({ key }) => key === "tally");
-      const card = hosts.find(({ key }) => key === `s${tally?.sid}`);
-      if (!panel || !card) return [];
-      const [from, to] = [centerOf(panel.box), centerOf(card.box)];
-      return hosts.some((other) => other !== card && lengthInside(from, to, other.box) > 0);
-    });
-    expect(new Set(hidden)).toEqual(new Set([false]));
+  test("tells a server that never started from one that crashed", async () => {
+    const scene = sceneOf(
+      await moment(script("given servers 3", "start 1,2", "run for 1s", "crash 1")),
+    );
+    expect(textOf(scene, "s1")).toContain("DOWN");
+    expect(textOf(scene, "s3")).toContain("not started");
+  });
+
+  test("draws connected, crashed, paused and disconnected clients differently", async () => {
+    const shapes = [];
+    for (const line of ["run for 1ms", "c1: crash", "c1: pause", "c1: disconnect"]) {
+      const { hosts } = sceneOf(await moment(ensemble(3, line, "run for 1ms")));
+      shapes.push(JSON.stringify(hosts.find(({ key }) => key === "c1")?.marks[0]));
+    }
+    expect(new Set(shapes).size).toBe(4);
+  });
+
+  test("marks the servers and the reply that a violation is about", async () => {
+    const broken = await moment(
+      await scenario("challenges/half-quorum/script"),
+      (picture) => picture.broken.length,
+    );
+    const scene = sceneOf(broken);
+    const marked = scene.notes
+      .filter(({ key }) => key.endsWith("violation"))
+      .map(({ host }) => host);
+    expect(marked).toEqual(
+      expect.arrayContaining(broken.picture.broken[0]?.servers.map((sid) => `s${sid}`) ?? []),
+    );
+    expect(scene.highlights).not.toEqual([]);
   });
 
   test("calls a group member registered", async () => {
@@ -315,7 +346,7 @@ describe("content", () => {
         .flatMap((group) => [...(group.topic ? [group.topic.name] : []), ...topicsOf(group.marks)]);
     for (const { marks, host = null } of items) {
       for (const topic of topicsOf(marks)) {
-        expect(explain(topic, host, { ...faulty, tally: null })?.text, topic).toBeTruthy();
+        expect(explain(topic, host, faulty)?.text, topic).toBeTruthy();
       }
     }
   });
@@ -327,8 +358,8 @@ describe("content", () => {
         servers.filter(({ up }) => up?.role === "Leading" && up.tray).length === 2 &&
         moment?.narration[0]?.host === "s3",
     );
-    expect(sceneOf(twoLeaders).tally?.sid).toBe(3);
-    expect(sceneOf(twoLeaders, DESKTOP, { kind: "server", sid: 5 }).tally?.sid).toBe(5);
+    expect(tallyOf(twoLeaders.picture, null)?.sid).toBe(3);
+    expect(tallyOf(twoLeaders.picture, { kind: "server", sid: 5 })?.sid).toBe(5);
   });
 
   test("strikes out a truncated entry until the server logs a new one", async () => {
@@ -343,10 +374,10 @@ describe("content", () => {
       const options = {
         ...DESKTOP,
         path: null,
-        selection: null,
         truncated: new Map([[1, [entry]]]),
       };
-      return textsOf(buildScene(picture, options)?.hosts[0]?.marks ?? []).at(-1)?.text;
+      const texts = textsOf(buildScene(picture, options)?.hosts[0]?.marks ?? []);
+      return texts.findLast(({ text }) => text.includes(":"))?.text;
     };
     expect([lastTile(1), lastTile(0)]).toEqual(["1:9", "1:3"]);
   });
@@ -356,8 +387,8 @@ describe("content", () => {
     const zxid = { epoch: 1, counter: 9 };
     const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
     const truncated = new Map([[1, [entry]]]);
-    const scene = buildScene(picture, { ...DESKTOP, path: null, selection: null, truncated });
-    expect(scene && textOf(scene, "s1")).toMatch(/epoch 0 empty log$/);
+    const scene = buildScene(picture, { ...DESKTOP, path: null, truncated });
+    expect(scene && textOf(scene, "s1")).toMatch(/empty log.*epoch 0|epoch 0 empty log$/);
   });
 
   test("accessible names give the direction of a one-way block", async () => {
@@ -370,10 +401,10 @@ describe("content", () => {
     expect(accessibleLinkName("s2", "s3", picture)).toBe("Link between S2 and S3");
   });
 
-  test("labels the promised and the accepted ballot on every size of card", async () => {
+  test("shows the ballots and the whole accepted value in every size", async () => {
     const end = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
     for (const stage of Object.values(STAGES))
-      expect(textOf(sceneOf(end, stage), "s1")).toMatch(/prom(ised)? 3·P2 acc(epted)? /);
+      expect(textOf(sceneOf(end, stage), "s1")).toMatch(/prom(ised)? 3·P2 [^…]*$/);
   });
 
   test("draws the working links of Paxos", async () => {

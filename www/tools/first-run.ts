@@ -1,7 +1,8 @@
-// Records the simulator's answers for the default run and the opening lesson at build time. The
+// Records the simulator's answers for the first views at build time. The
 // page replays them until the WebAssembly module has loaded (src/core/ahead.ts).
 import { readFile } from "node:fs/promises";
 
+import { DOOR_SCRIPT } from "../src/app/door/run";
 import type { Known } from "../src/core/ahead";
 import type { FromWorker, Port } from "../src/core/client";
 import type { Answer } from "../src/core/types";
@@ -37,12 +38,15 @@ async function record(core: string, open: (lab: Lab) => Promise<boolean>): Promi
   const lab = new Lab(recordingPort(Core.withCurrentKeywords(), known));
   const opened = await open(lab);
   lab.dispose();
-  if (!opened) throw new Error("cannot open the run to record");
+  if (!opened) throw new Error(`cannot open the run to record: ${lab.problem?.message}`);
   return known;
 }
 
 export const firstRun = (core: string): Promise<Known[]> =>
   record(core, (lab) => lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT)));
+
+export const frontDoor = (core: string): Promise<Known[]> =>
+  record(core, (lab) => lab.openPlayed(DOOR_SCRIPT, Infinity));
 
 export async function firstLesson(core: string): Promise<Known[]> {
   const { steps, runs } = lessonOf(await readLessonFiles(LESSONS[0] ?? ""));

@@ -34,10 +34,11 @@ export const policy: Plugin = {
 /** The modules with recorded answers, and the functions of first-run.ts that record them. */
 const RECORDINGS = new Map([
   ["\0virtual:first-run", "firstRun"],
+  ["\0virtual:front-door", "frontDoor"],
   ["\0virtual:first-lesson", "firstLesson"],
 ] as const);
 
-/** Provides the recorded answers for the default run and for the opening lesson. */
+/** Provides the recorded answers for the front door, the default run and the opening lesson. */
 export const firstRun: Plugin = {
   name: "first-run",
   resolveId: (id) => [...RECORDINGS.keys()].find((name) => name === `\0${id}`),

@@ -48,7 +48,7 @@ const newPage = (browser: Browser, locale: string): Promise<Page> =>
     serviceWorkers: "block",
   });
 
-/** Opens the lab's default run, paused at its start and without the welcome panel. */
+/** Opens the lab's default run, paused at its start. */
 async function openLab(browser: Browser, url: string, locale: string): Promise<Page> {
   const page = await newPage(browser, locale);
   await page.addInitScript(() => localStorage.setItem("zablab.first", "closed"));

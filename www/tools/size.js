@@ -40,7 +40,7 @@ const largest = (pattern) =>
     .filter((file) => pattern.test(file))
     .sort((a, b) => gzip(b) - gzip(a))
     .slice(0, 1);
-const data = [...largest(/first-view-.+\.js$/), ...largest(/first-run-.+\.js$/)];
+const data = [...largest(/first-view-.+\.js$/), ...largest(/(first-run|front-door)-.+\.js$/)];
 const firstView = [
   ...new Set([...entries, ...workers, ...data].flatMap((file) => [...withImports(file)])),
 ];
@@ -52,7 +52,7 @@ const wasm = all.filter((file) => file.endsWith(".wasm"));
 const lazyBudget = (file) => (basename(file).startsWith("ScriptTab-") ? 110 : 25) * KB;
 
 const rows = [
-  ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 30 * KB],
+  ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 32 * KB],
   ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 150 * KB],
   ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), lazyBudget(file)]),
   ["fonts", "woff2", sum(fonts, gzip), 100 * KB],

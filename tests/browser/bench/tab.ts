@@ -71,7 +71,7 @@ export async function newTab(options: BrowserContextOptions = {}, host?: FileSer
   };
 }
 
-/** Opens the default run, paused and without the welcome panel. */
+/** Opens the default run, paused. */
 export async function pausedTab(options: BrowserContextOptions = {}): Promise<Tab> {
   const tab = await newTab(options);
   await tab.page.addInitScript(() => window.localStorage.setItem("zablab.first", "closed"));

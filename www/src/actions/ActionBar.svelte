@@ -7,7 +7,6 @@
   import Icon from "../ui/Icon.svelte";
   import type { MenuEntry } from "../ui/menu";
   import Menu from "../ui/Menu.svelte";
-  import { viewport } from "../ui/viewport.svelte";
   import { faultsOfSelection } from "./active-faults";
   import { type Action, ACTION_ICONS, type ActionId, type Actions } from "./available";
   import type { ActionController } from "./controller.svelte";
@@ -20,10 +19,10 @@
     available: Actions;
     picture: Picture;
     selection: NonNullable<Selection>;
-    /** Shows the selection's name, for a bar that does not point at it. */
-    named: boolean;
+    /** Puts the selection's name on a line of its own. */
+    roomy: boolean;
   };
-  let { actions, available, picture, selection, named }: Props = $props();
+  let { actions, available, picture, selection, roomy }: Props = $props();
 
   /** Icons are dropped where these labels need the room. */
   const LINK_ACTIONS: readonly ActionId[] = ["blockForward", "blockBackward"];
@@ -73,7 +72,7 @@
     buttons()[0]?.focus();
   });
 
-  // The bar is removed when its message arrives, and on a phone after any action.
+  // The bar is removed when its message arrives, and over a caption after any action.
   onDestroy(() => {
     const { activeElement, body } = document;
     const losesFocus = activeElement === body || bar.contains(activeElement);
@@ -98,17 +97,18 @@
 <div
   bind:this={bar}
   class="bar"
+  class:roomy
   role="toolbar"
   tabindex="-1"
   aria-label={t("actions.for", { name })}
   {onkeydown}
 >
-  {#if named}<b class="name"><bdi>{name}</bdi></b>{/if}
+  <b class="name"><bdi>{name}</bdi></b>
   <!-- Keyed by index, so that the focus stays on the button when Crash turns into Start. -->
   {#each available.primary as action, index (index)}
     <!-- A click must not take the focus: Space would then repeat it instead of playing. -->
     <button
-      class="button quiet strong"
+      class="button"
       data-action={action.id}
       onmousedown={(event) => event.preventDefault()}
       onclick={() => void actions.run(action.effect)}
@@ -120,20 +120,19 @@
   {#if available.more.length > 0}
     {#if temporary.length > 0 && !picture.real}
       <button
-        class="button quiet strong"
-        class:icon={viewport.phone}
+        class="button quiet strong icon duration"
         data-action="duration"
         title={t("actions.duration.title", { name })}
         onclick={() =>
           void actions.run({ form: { kind: "duration", name, ends, faults: temporary } })}
       >
         <Icon name="clock" size={16} />
-        <span class:visually-hidden={viewport.phone}>{t("action.duration")}</span>
+        <span class="visually-hidden">{t("action.duration")}</span>
       </button>
     {/if}
     <Menu
       label={t("actions.more")}
-      class="button quiet strong icon"
+      class="button quiet strong icon more"
       items={open ? entries() : []}
       bind:open
     >
@@ -144,42 +143,66 @@
 
 <style>
   .bar {
+    position: relative;
     display: flex;
-    flex-wrap: wrap;
     align-items: center;
-    padding: 0.25rem;
+    gap: 0.25rem;
     outline: none;
   }
 
-  .bar > .button {
-    gap: 0.375rem;
+  .bar > .button:not(.icon) {
+    gap: 0.3125rem;
+    min-width: 0;
+    padding: 0 0.5rem;
+    overflow: hidden;
   }
 
   .name {
+    flex: none;
     max-width: 9rem;
-    padding: 0 0.625rem;
-    border-right: 1px solid var(--hair);
+    padding-right: 0.375rem;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
 
+  .roomy {
+    flex-wrap: wrap;
+    row-gap: 0.125rem;
+  }
+
+  .roomy .name {
+    order: -2;
+    flex: 1 0 60%;
+    max-width: none;
+    font-size: var(--t-16);
+    line-height: var(--control);
+  }
+
+  .roomy > :global(:is(.duration, .more)) {
+    order: -1;
+  }
+
+  .roomy > .button:not(.icon) {
+    flex: 1 1 auto;
+  }
+
   @media (width < 45em) {
     .bar {
-      padding: 0.125rem;
+      gap: 0.125rem;
     }
 
-    .bar > .button.quiet {
-      gap: 0.25rem;
-      min-height: 2.75rem;
-      padding: 0 0.4375rem;
+    .bar > .button:not(.icon) {
+      padding: 0 0.375rem;
+    }
+
+    .bar:not(.roomy) > .button:not(.icon) :global(svg) {
+      display: none;
     }
 
     .name {
-      flex-basis: 100%;
-      max-width: 16rem;
-      padding-top: 0.25rem;
-      border: 0;
+      max-width: 3.5rem;
+      padding-right: 0.125rem;
     }
   }
 </style>

@@ -2,11 +2,10 @@
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
-  import { sidOf } from "../model/hosts";
+  import { hasStarted, serverHost } from "../model/hosts";
   import Icon from "../ui/Icon.svelte";
   import type { MenuEntry } from "../ui/menu";
   import Menu from "../ui/Menu.svelte";
-  import { viewport } from "../ui/viewport.svelte";
   import { type ActiveFault, activeFaults } from "./active-faults";
   import { findAction } from "./available";
   import type { ActionController } from "./controller.svelte";
@@ -26,9 +25,9 @@
 
   /** A server that has never been started is down, but has not failed. */
   function isUnstarted({ kind, hosts }: ActiveFault): boolean {
-    const sid = sidOf(hosts[0] ?? "");
-    if (kind !== "Down" || sid === null || lab.stepPicture?.real) return false;
-    return (lab.recording?.record.roleChanged(sid, lab.position) ?? 0) <= 0;
+    const picture = lab.stepPicture;
+    const server = picture?.servers.find(({ sid }) => serverHost(sid) === hosts[0]);
+    return kind === "Down" && !!picture && !!server && !hasStarted(server, picture);
   }
 
   /** These faults share one entry. */
@@ -107,8 +106,7 @@
   }
 </script>
 
-<!-- At rest and without sites, the scenario menu leads to all faults. -->
-{#if count > 0 || sites.length > 0 || lab.canUndo || lab.canRedo || (viewport.phone && !isEmpty)}
+{#if count > 0 || !isEmpty}
   <Menu
     label={count > 0 ? t("actions.faults.count", { count }) : t("actions.faults")}
     align="end"

@@ -4,6 +4,9 @@
   import Icon from "../ui/Icon.svelte";
   import { closeConsole, consolePanel, openConsole } from "./console.svelte";
 
+  /** Shows only the icon. */
+  let { compact = false }: { compact?: boolean } = $props();
+
   let button: HTMLButtonElement;
 
   // Folding the console removes the element that has the focus.
@@ -19,8 +22,11 @@
 <button
   bind:this={button}
   class="button quiet strong"
+  class:icon={compact}
   aria-expanded={consolePanel.open}
   onclick={() => (consolePanel.open ? closeConsole() : openConsole())}
 >
-  <Icon name="console" size={16} />{t("action.request")}
+  <Icon name="console" size={16} /><span class:visually-hidden={compact}>
+    {t("action.request")}
+  </span>
 </button>

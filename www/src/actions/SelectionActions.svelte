@@ -1,48 +1,28 @@
-<!-- Everything that actions show over the stage. Mount it in the positioned box that holds the stage. -->
+<!-- The selection's actions, their prompts and their forms. Mount it in the positioned box that holds the stage. -->
 <script lang="ts">
   import { untrack } from "svelte";
 
   import type { LabApi } from "../model/api";
+  import type { Picture } from "../model/picture";
   import Lazy from "../ui/Lazy.svelte";
-  import { viewport } from "../ui/viewport.svelte";
-  import type { Anchor } from "../ui/views";
   import ActionBar from "./ActionBar.svelte";
   import { type ActionId, actionsFor } from "./available";
   import type { ActionController } from "./controller.svelte";
-  import Floating from "./Floating.svelte";
   import PendingPrompt from "./PendingPrompt.svelte";
-  import type { Rect } from "./placement";
   import StageHint from "./StageHint.svelte";
 
   type Props = {
     lab: LabApi;
     actions: ActionController;
-    /** Where the selection is drawn, or null if the current view does not show it. */
-    anchor: Anchor | null;
-    /** Whether to invite the user to select something. */
-    hint?: boolean;
-    /** Whether to show the action bar. */
-    bar?: boolean;
-    /** Whether there is a panel to the right of the stage that a form may cover. */
-    sidePanel?: boolean;
+    /** The reserved element that holds the actions. Unless it is `roomy`, they cover a caption. */
+    holder: HTMLElement | undefined;
+    roomy?: boolean;
     /** Limits the bar to these actions, which all become buttons. */
     only?: readonly ActionId[] | null;
     /** Whether playback stops for the user's turn, as in a task. */
     turnBased?: boolean;
   };
-  let {
-    lab,
-    actions,
-    anchor,
-    hint = true,
-    bar = true,
-    sidePanel = false,
-    only,
-    turnBased = false,
-  }: Props = $props();
-
-  let layer = $state<HTMLElement>();
-  let layerSize = $state.raw<DOMRectReadOnly>();
+  let { lab, actions, holder, roomy = false, only, turnBased = false }: Props = $props();
 
   const { selection } = $derived(lab);
   const { pending, form, dialog } = $derived(actions);
@@ -55,12 +35,11 @@
       more: [],
     };
   });
-  const selectionAnchor = $derived(selection ? anchor : null);
 
-  function stage(): Rect {
-    void layerSize;
-    const { x = 0, y = 0, width = 0, height = 0 } = layer?.getBoundingClientRect() ?? {};
-    return { x, y, width, height };
+  /** Moves an element into the holder. Its wrapper stays here, so that Svelte can remove it. */
+  function docked(element: HTMLElement): () => void {
+    holder?.append(element);
+    return () => element.remove();
   }
 
   // Playback pauses while the user chooses a message.
@@ -72,7 +51,7 @@
     untrack(() => lab.wait("message", choosing));
   });
 
-  // On a phone the bar covers much of the stage. An action, a step or the start of playback
+  // Where the bar covers the caption, an action, a step or the start of playback
   // dismisses it until the next selection. In a task, it returns as soon as playback stops.
   let dismissed = $state(false);
   const { editCount, playing } = $derived(lab);
@@ -91,7 +70,7 @@
     void [selection, actions.picks];
     dismissed = false;
   });
-  const showsBar = $derived(bar && !(dismissed && viewport.phone));
+  const showsBar = $derived(roomy || !dismissed);
 
   const runs = $derived(lab.runs);
   $effect(() => {
@@ -101,36 +80,33 @@
   });
 </script>
 
-<div class="layer" bind:this={layer} bind:contentRect={layerSize}>
+{#snippet prompt(picture: Picture)}
+  {#if pending}<PendingPrompt {actions} {pending} {picture} />{/if}
+{/snippet}
+
+<div class="layer">
   {#if picture}
-    <StageHint {lab} invite={hint && !selection && !pending && !form} />
+    <StageHint {lab} />
     {#if form}
-      {@const docked = sidePanel && form.kind !== "duration"}
-      <Floating
-        anchor={docked || viewport.phone ? null : selectionAnchor}
-        {stage}
-        frozen={lab.playing}
-        dock={docked ? "side" : "corner"}
-      >
+      <div class="panel form" class:beside={roomy} data-export="skip">
         <Lazy load={() => import("./forms/FormPanel.svelte")}>
           {#snippet children({ default: FormPanel })}
             {#key form}<FormPanel {lab} {picture} {form} onclose={() => actions.cancel()} />{/key}
           {/snippet}
         </Lazy>
-      </Floating>
-    {:else if pending}
-      <Floating
-        anchor={actions.highlighted && selection?.kind === "server" ? anchor : null}
-        {stage}
-        frozen={lab.playing}
-      >
-        <PendingPrompt {actions} {pending} {picture} />
-      </Floating>
-    {:else if showsBar && selection && available && available.primary.length > 0}
-      <Floating {anchor} {stage} frozen={lab.playing}>
-        <ActionBar {actions} {available} {picture} {selection} named={!anchor} />
-      </Floating>
+      </div>
+    {:else if pending && !roomy}
+      <div class="panel" data-export="skip">{@render prompt(picture)}</div>
     {/if}
+    <div hidden>
+      {#if pending && roomy}
+        <div class="docked" {@attach docked}>{@render prompt(picture)}</div>
+      {:else if !pending && showsBar && selection && available && available.primary.length > 0}
+        <div class="docked" data-export="skip" {@attach docked}>
+          <ActionBar {actions} {available} {picture} {selection} {roomy} />
+        </div>
+      {/if}
+    </div>
   {/if}
 </div>
 
@@ -147,5 +123,38 @@
     position: absolute;
     inset: 0;
     pointer-events: none;
+  }
+
+  .panel {
+    position: absolute;
+    z-index: 20;
+    inset: auto 0 0.5rem;
+    width: max-content;
+    max-width: calc(100% - 0.5rem);
+    margin-inline: auto;
+    border: 0.125rem solid var(--ring);
+    border-radius: 0.8125rem;
+    background: var(--surface);
+    box-shadow: 0 0.25rem 0 var(--shadow);
+    pointer-events: auto;
+  }
+
+  /* A form may be taller than the stage. */
+  .form {
+    position: fixed;
+    max-height: calc(100dvh - 1rem);
+    overflow-y: auto;
+  }
+
+  /* It covers the side panel, and not the stage. */
+  .beside {
+    inset: auto 0.5rem 6.25rem auto;
+    max-height: calc(100dvh - 6.75rem);
+  }
+
+  .panel,
+  .docked {
+    font-size: var(--t-14);
+    line-height: 1.35;
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- One line at the bottom of the stage: a notice, the reason for a pause, or how to begin. -->
+<!-- One line at the bottom of the stage: a notice, or the reason for a pause. -->
 <script lang="ts">
   import { untrack } from "svelte";
 
@@ -7,16 +7,8 @@
   import { idleSecondsAhead } from "./held";
   import { currentNotice } from "./notice.svelte";
 
-  /** `invite` allows the hint that pieces can be selected. */
-  let { lab, invite }: { lab: LabApi; invite: boolean } = $props();
+  let { lab }: { lab: LabApi } = $props();
 
-  /** On a phone the hint covers the stage's key, so it stays only until it has been followed. */
-  let followed = $state(false);
-  $effect(() => {
-    if (lab.selection) followed = true;
-  });
-
-  const hasSites = $derived((lab.stepPicture?.faults?.sites?.length ?? 0) > 0);
   /** Identifies the connections on which messages are held. */
   const held = $derived(
     [
@@ -56,9 +48,6 @@
 
 <div class="hint" data-export="skip">
   <p role="status" class:status={status !== ""}>{status}</p>
-  {#if invite && status === ""}<p class="invite" class:followed>
-      {t(hasSites ? "actions.hint.sites" : "actions.hint")}
-    </p>{/if}
 </div>
 
 <style>
@@ -81,30 +70,5 @@
     color: var(--ink-btn-text);
     font-size: var(--t-13);
     font-weight: 600;
-  }
-
-  .invite {
-    justify-self: end;
-    padding: 0 0.375rem;
-    border-radius: 0.375rem;
-    background: var(--board);
-    color: var(--muted);
-    font-weight: 500;
-  }
-
-  @media (width < 45em) {
-    .invite {
-      justify-self: stretch;
-      margin: 0 -0.25rem -0.25rem;
-      padding-block: 0.125rem;
-    }
-
-    .followed {
-      display: none;
-    }
-  }
-
-  :global([data-present]) .invite {
-    display: none;
   }
 </style>

@@ -50,6 +50,8 @@ export const ACTION_ICONS = {
   delay: "slow",
   earlier: "undo",
   later: "redo",
+  write: "write",
+  readValue: "search",
   request: "console",
   command: "list",
   connect: "heal",
@@ -71,7 +73,7 @@ export const ACTION_ICONS = {
 } as const satisfies Record<string, IconName>;
 export type ActionId = keyof typeof ACTION_ICONS;
 
-/** A form that opens beside the selection, with its initial values. */
+/** A form, with its initial values. */
 export type Form =
   | { kind: "clientCommand"; client: Host }
   | { kind: "connect"; client?: Host; server?: Sid }
@@ -86,6 +88,8 @@ export type Effect =
   /** One scheduler step (docs/develop/formats.md, section 2). */
   | { step: string }
   | { retime: Retiming; message: string }
+  /** A write of the next color, or a read, of the znode that the servers show. */
+  | { access: "write" | "read"; client: Host }
   | { form: Form }
   | { console: ConsoleRequest }
   /** Asks for the servers on one side of a partition, or for the other end of a link. */
@@ -294,8 +298,10 @@ function clientActions(client: ClientFrame, picture: Picture): Actions {
   );
   return arrange(
     [
-      inConsole("request", { client: name }),
+      { id: "write", effect: { access: "write", client: host } },
+      { id: "readValue", effect: { access: "read", client: host } },
       !inSession && open("connect", { kind: "connect", client: host }),
+      inConsole("request", { client: name }),
       !needsConnect(client) && run("pause", `${name}: pause`),
       inSession && run("close", `${name}: close`),
     ],

@@ -10,7 +10,7 @@ import { changeSpeed, goToEnd, stepBack, stepForward } from "./playback";
 /** The parts of the page that actions need. */
 export type Page = {
   select(selection: Selection): unknown;
-  /** Moves the keyboard focus to a server's card. */
+  /** Moves the keyboard focus to a server. */
   focusServer?(sid: number): void;
   command?(name: PageCommand): void;
 };

@@ -1,9 +1,11 @@
 // Executes actions, and holds the state of those that need more input: a target, a form or a dialog.
 import type { Host, Sid } from "../core/types";
 import type { LabApi } from "../model/api";
+import { COLOR_PATH } from "../model/colors";
 import { isUp, scriptHost, serverHost } from "../model/hosts";
 import type { Picture, Selection } from "../model/picture";
 import type { Dragged } from "../stage/drag";
+import { readLines, writeLines } from "./access";
 import { type Effect, findAction, type Form, requestEffect } from "./available";
 import { type CommandTarget, handleKey, type Page } from "./commands";
 import { openConsole } from "./console.svelte";
@@ -75,6 +77,7 @@ export class ActionController implements CommandTarget {
     this.cancel();
     if ("dialog" in effect && this.#lab.picture?.real) showNotice("actions.notice.simulatorOnly");
     else if ("lines" in effect) await this.#runLines(effect.lines);
+    else if ("access" in effect) await this.#access(effect.client, effect.access);
     else if ("step" in effect) await this.#lab.step(effect.step);
     else if ("retime" in effect) await this.#retime(effect.message, effect.retime);
     else if ("form" in effect) this.#form = effect.form;
@@ -261,6 +264,16 @@ export class ActionController implements CommandTarget {
       // The user may switch between real and simulated servers while a line runs.
       if (this.#lab.replay?.atPresent !== isReal || !(await this.#lab.act(line))) return;
     }
+  }
+
+  async #access(host: Host, access: "write" | "read"): Promise<void> {
+    const { picture, shownPath } = this.#lab;
+    const client = picture?.clients.find((one) => one.host === host);
+    if (!picture || !client) return;
+    const path = shownPath ?? COLOR_PATH;
+    await this.#runLines(
+      access === "read" ? readLines(client, path, picture) : writeLines(client, path, picture),
+    );
   }
 
   async #retime(message: string, retiming: Retiming): Promise<void> {

@@ -5,6 +5,8 @@
   import Lazy from "../ui/Lazy.svelte";
   import { type LessonRoute, lessonRouteOf, type Route, routeOf } from "../ui/route";
   import { Settings } from "../ui/settings.svelte";
+  import FrontDoor from "./door/FrontDoor.svelte";
+  import { opensAtDoor } from "./early";
   import LabPage from "./LabPage.svelte";
   import { enableOffline } from "./offline";
 
@@ -14,12 +16,15 @@
   function currentRoute(): Route | LessonRoute {
     const { hash } = window.location;
     const route = (embedded ? null : lessonRouteOf(hash)) ?? routeOf(hash);
+    if (embedded && route.name === "start") return routeOf("");
     // Any site can frame the page and send commands to an embed, so neither may control real servers.
     return /^(live|recording)$/.test(route.name) && (embedded || window.top !== window)
       ? routeOf("")
       : route;
   }
 
+  // With an address of its own, the front door survives a reload and the Back button.
+  if (opensAtDoor && window.location.hash === "") window.history.replaceState(null, "", "#/start");
   const initial = currentRoute();
 
   let route = $state.raw(initial);
@@ -41,7 +46,9 @@
 
 <svelte:window {onhashchange} />
 
-{#if route.name === "pieces"}
+{#if route.name === "start"}
+  <FrontDoor {settings} />
+{:else if route.name === "pieces"}
   <Lazy load={() => import("../reference/Legend.svelte")}>
     {#snippet children({ default: Legend })}<Legend />{/snippet}
   </Lazy>

@@ -1,4 +1,4 @@
-<!-- The stage in one of its three views, with the view switch above and the caption below. -->
+<!-- The stage in one of its views, with the view switch above and the caption below. -->
 <script lang="ts">
   import { type Snippet, tick } from "svelte";
 
@@ -7,15 +7,21 @@
   import { t } from "../i18n/t.svelte";
   import { truncatedAt } from "../inspector/details/truncated";
   import type { LabApi } from "../model/api";
+  import { serverHost } from "../model/hosts";
   import type { Selection } from "../model/picture";
   import { textWidth } from "../pieces/text";
+  import DockedStage from "../stage/DockedStage.svelte";
+  import LevelSwitch from "../stage/LevelSwitch.svelte";
+  import { setLook } from "../stage/look";
+  import { HIDDEN_AT } from "../stage/parts";
   import type { Overlay } from "../stage/scene";
   import Stage from "../stage/Stage.svelte";
   import Caption from "../ui/Caption.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import Tabs from "../ui/Tabs.svelte";
   import { remInPixels, viewport } from "../ui/viewport.svelte";
-  import { type Anchor, STAGE_VIEWS, type StageView } from "../ui/views";
+  import { STAGE_VIEWS, type StageView } from "../ui/views";
+  import ViewpointMenu from "./ViewpointMenu.svelte";
   import type { Workspace } from "./workspace.svelte";
 
   type Props = {
@@ -46,8 +52,6 @@
     customCaption,
   }: Props = $props();
 
-  /** The width in rem of the hint in the bottom right corner of the stage. */
-  const HINT_WIDTH = 16.5;
   /** A title that is wider than this, in em, takes two smaller lines. */
   const TITLE_WIDTH = 16;
 
@@ -55,17 +59,32 @@
   let panel = $state<HTMLElement>();
   let stage = $state<Stage>();
   let caption = $state<Caption>();
-  let anchor = $state.raw<Anchor | null>(null);
+  let captionSlot = $state.raw<HTMLElement>();
+  let toolsWidth = $state(0);
   let cornerWidth = $state(0);
 
   const truncated = $derived(truncatedAt(lab, lab.position));
   const violated = $derived((lab.stepPicture?.broken.length ?? 0) > 0);
   const hints = $derived(!guided && !workspace.presenting);
-  const tabs = $derived(views.map((id) => ({ id, label: t(`view.${id}`) })));
+  const tabs = $derived(
+    [...new Set([...views, workspace.view])].map((id) => ({ id, label: t(`view.${id}`) })),
+  );
   /** The width in rem that the views leave free at the top left. */
   const reserve = $derived(
     viewport.phone || cornerWidth === 0 ? 0 : cornerWidth / remInPixels() + 1.5,
   );
+
+  const hasTools = $derived(workspace.view === "servers" && !workspace.presenting);
+  const toolsReserve = $derived(hasTools ? toolsWidth / remInPixels() + 1 : 0);
+  /** A host that has left the run has no view. */
+  const viewpoint = $derived.by(() => {
+    const { servers = [], clients = [] } = lab.stepPicture ?? {};
+    const hosts = [
+      ...servers.map(({ sid }) => serverHost(sid)),
+      ...clients.map(({ host }) => host),
+    ];
+    return hosts.find((host) => host === workspace.viewpoint) ?? null;
+  });
 
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
@@ -85,11 +104,7 @@
     if (select(selection)) actions?.openMenu();
   }
 
-  // The next view reports its own anchor.
-  $effect.pre(() => {
-    void workspace.view;
-    anchor = null;
-  });
+  $effect(() => setLook(lab, { level: workspace.level, viewpoint }));
 
   export function announceCaption(): void {
     caption?.repeat();
@@ -128,9 +143,10 @@
           {panelId}
         />
       {/if}
+      {#if viewport.phone}<ViewpointMenu {lab} {viewpoint} {workspace} />{/if}
       {#if viewport.phone && actions && !lab.stepPicture?.servers[0]?.paxos}
         <Lazy load={() => import("../actions")}>
-          {#snippet children({ ConsoleButton })}<ConsoleButton />{/snippet}
+          {#snippet children({ ConsoleButton })}<ConsoleButton compact />{/snippet}
         </Lazy>
       {/if}
     {:else if workspace.view !== "diagram"}
@@ -157,30 +173,53 @@
           {t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}
         </p>
       {:else if workspace.view === "servers"}
-        <Stage
-          bind:this={stage}
+        <DockedStage
           picture={lab.picture ?? lab.stepPicture}
           selection={lab.selection}
-          path={lab.shownPath}
-          {truncated}
-          {overlay}
-          bugs={lab.bugs}
-          asking={lab.futureHidden}
-          reduced={lab.reducedMotion}
+          hidden={HIDDEN_AT[workspace.level]}
+          {viewpoint}
+          docked={!workspace.docksInInspector && !workspace.sheetOpen && !lab.futureHidden}
           present={workspace.presenting}
-          {focus}
-          {reserve}
-          keyMargin={hints && !viewport.phone ? HINT_WIDTH : 0}
-          onselect={select}
-          onanchor={(to) => (anchor = to)}
-          onmenu={openMenu}
-          ondrag={(drag) => actions?.drag(drag)}
-          onlog={onlogs}
-        />
+        >
+          {#snippet children(shown)}
+            <Stage
+              bind:this={stage}
+              {...shown}
+              path={lab.shownPath}
+              {truncated}
+              {overlay}
+              bugs={lab.bugs}
+              reduced={lab.reducedMotion}
+              present={workspace.presenting}
+              {focus}
+              corners={viewport.phone ? [0, 0] : [reserve, toolsReserve]}
+              onselect={select}
+              onmenu={openMenu}
+              ondrag={(drag) => actions?.drag(drag)}
+              onlog={onlogs}
+            />
+            {#if hasTools && !viewport.phone}
+              <div class="tools" data-export="skip" bind:offsetWidth={toolsWidth}>
+                <ViewpointMenu {lab} {viewpoint} {workspace} />
+                <LevelSwitch bind:level={workspace.level} />
+              </div>
+            {/if}
+          {/snippet}
+        </DockedStage>
+      {:else if workspace.view === "logs"}
+        <Lazy load={() => import("../logs/LogsView.svelte")}>
+          {#snippet children({ default: LogsView })}
+            <LogsView {lab} {focus} onselect={select} />
+          {/snippet}
+        </Lazy>
+      {:else if workspace.view === "quorum"}
+        <Lazy load={() => import("../quorum/QuorumView.svelte")}>
+          {#snippet children({ default: QuorumView })}<QuorumView {lab} />{/snippet}
+        </Lazy>
       {:else if workspace.view === "data"}
         <Lazy load={() => import("../data/DataView.svelte")}>
           {#snippet children({ default: DataView })}
-            <DataView {lab} {focus} onselect={select} onanchor={(to) => (anchor = to)} />
+            <DataView {lab} {focus} onselect={select} />
           {/snippet}
         </Lazy>
       {:else}
@@ -191,7 +230,6 @@
             <SpaceTime
               {lab}
               bind:mode={workspace.diagramMode}
-              onanchor={(to) => (anchor = to)}
               branchName={(lane) => branchName(lane, lab.picture)}
               onselect={select}
             />
@@ -203,10 +241,8 @@
           {#snippet children({ SelectionActions })}<SelectionActions
               {lab}
               {actions}
-              {anchor}
-              bar={!workspace.sideBySide}
-              sidePanel={workspace.inspectorDocked && workspace.inspectorOpen}
-              hint={hints && workspace.view === "servers" && !workspace.sheetOpen}
+              holder={workspace.docksInInspector ? workspace.actionSlot : captionSlot}
+              roomy={workspace.docksInInspector}
             />{/snippet}
         </Lazy>
       {/if}
@@ -221,6 +257,7 @@
       </Lazy>
     {/if}
     <div class="caption-bar">
+      <div class="action-slot" bind:this={captionSlot}></div>
       <div class="text">
         {#if customCaption}{@render customCaption()}{:else}<Caption
             bind:this={caption}
@@ -253,6 +290,14 @@
     top: 0.75rem;
     left: 0.875rem;
     display: grid;
+  }
+
+  .tools {
+    position: absolute;
+    top: 0.75rem;
+    right: 0.875rem;
+    display: flex;
+    gap: 0.375rem;
   }
 
   .board {
@@ -304,6 +349,15 @@
     border-top: 1px solid var(--hair);
     background: var(--surface);
     container-type: inline-size;
+  }
+
+  .action-slot {
+    order: 1;
+    min-width: 0;
+  }
+
+  .action-slot:empty {
+    display: none;
   }
 
   .text {
@@ -370,6 +424,10 @@
       grid-template-columns: 1fr;
     }
 
+    .corner :global([role="tab"]) {
+      padding-inline: 0.3125rem;
+    }
+
     .presenting .corner {
       display: none;
     }
@@ -382,6 +440,10 @@
       gap: 0.25rem;
       height: 4.25rem;
       padding: 0 0.25rem 0 0.875rem;
+    }
+
+    .action-slot:not(:empty) ~ :global(*) {
+      display: none;
     }
   }
 </style>

@@ -40,6 +40,7 @@
   const height = $derived(Math.min(maxHeight, chosenHeight ?? maxHeight * 0.45));
 
   const open = $derived(workspace.inspectorOpen);
+  const hasSites = $derived((lab.stepPicture?.faults?.sites?.length ?? 0) > 0);
   const sheet = $derived(viewport.phone && !workspace.presenting);
 
   function toRem(pixels: number): number {
@@ -86,9 +87,13 @@
   >
     <Lazy
       load={() =>
-        Promise.all([import("../inspector/Inspector.svelte"), import("../ui/Splitter.svelte")])}
+        Promise.all([
+          import("../inspector/Inspector.svelte"),
+          import("../ui/Splitter.svelte"),
+          import("./NowTab.svelte"),
+        ])}
     >
-      {#snippet children([{ default: Inspector }, { default: Splitter }])}
+      {#snippet children([{ default: Inspector }, { default: Splitter }, { default: NowTab }])}
         {#if !sheet}
           <Splitter
             label={t("layout.inspectorWidth")}
@@ -117,9 +122,26 @@
           folded={!open}
           {ontab}
           onshow={workspace.show}
-        />
+        >
+          {#snippet now()}
+            <NowTab
+              {lab}
+              level={workspace.level}
+              viewpoint={workspace.viewpoint}
+              onshow={workspace.show}
+            />
+          {/snippet}
+        </Inspector>
       {/snippet}
     </Lazy>
+    {#if workspace.docksInInspector && !lab.futureHidden}
+      <div class="actions">
+        <div bind:this={workspace.actionSlot} class="slot"></div>
+        {#if inspector}
+          <p>{t(hasSites ? "actions.hint.sites" : "actions.hint")}<br />{t("actions.hint.drag")}</p>
+        {/if}
+      </div>
+    {/if}
   </aside>
 {/if}
 
@@ -132,6 +154,32 @@
     min-height: 0;
     border-left: 1px solid var(--hair);
     background: var(--surface);
+  }
+
+  .actions {
+    display: grid;
+    flex: none;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: center;
+    min-height: 5.5rem;
+    margin-top: auto;
+    padding: 0.25rem 0.75rem 0.5rem 1rem;
+    border-top: 1px solid var(--hair);
+    background: var(--raised);
+  }
+
+  .actions > * {
+    grid-area: 1 / 1;
+  }
+
+  .actions p {
+    color: var(--muted);
+    font-size: var(--t-13);
+    line-height: 1.45;
+  }
+
+  .slot:not(:empty) + p {
+    display: none;
   }
 
   .overlay {

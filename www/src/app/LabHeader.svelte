@@ -17,13 +17,11 @@
     title: string;
     /** The menu that the title opens. */
     items: readonly MenuEntry[];
-    /** Says what the page is, if there is room. */
-    tagline: boolean;
     /** The buttons before and after the one for presentation mode. */
     before?: Snippet | undefined;
     after?: Snippet | undefined;
   };
-  let { settings, workspace, title, items, tagline, before, after }: Props = $props();
+  let { settings, workspace, title, items, before, after }: Props = $props();
 
   let inspectorButton = $state<HTMLButtonElement>();
 
@@ -41,7 +39,6 @@
       {#snippet trigger()}<span class="title">{title}</span><Icon name="down" size={14} />{/snippet}
     </Menu>
   </span>
-  {#if tagline}<span class="tagline"><span>{t("page.tagline")}</span></span>{/if}
   {#snippet tools()}
     {@render before?.()}
     {#if !viewport.phone}
@@ -104,37 +101,9 @@
     text-overflow: ellipsis;
   }
 
-  /* Without enough room, the text wraps to a second line, which is clipped. */
-  .tagline {
-    display: flex;
-    flex: 1 1 0;
-    flex-wrap: wrap;
-    justify-content: end;
-    min-width: 0;
-    height: 1.5rem;
-    overflow: hidden;
-    color: var(--muted);
-    font-size: var(--t-13);
-    line-height: 1.5rem;
-    white-space: nowrap;
-  }
-
-  .tagline::before {
-    content: "";
-    height: 100%;
-  }
-
-  .tagline span {
-    margin-inline: 0.75rem;
-  }
-
   @media (width < 45em) {
     .divider {
       margin: 0;
-    }
-
-    .tagline {
-      display: none;
     }
   }
 </style>

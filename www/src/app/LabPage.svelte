@@ -2,7 +2,6 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from "svelte";
 
-  import { consolePanel } from "../actions/console.svelte";
   import { ahead } from "../core/ahead";
   import { startWorker } from "../core/client";
   import { t } from "../i18n/t.svelte";
@@ -14,13 +13,11 @@
   import type { Settings } from "../ui/settings.svelte";
   import { viewport } from "../ui/viewport.svelte";
   import DropZone from "./DropZone.svelte";
-  import { firstRun, hasLiveEnsemble, isNewVisit } from "./early";
+  import { firstRun, hasLiveEnsemble, isNewVisit, opensAtDoor } from "./early";
   import type { Example, ExampleName } from "./examples";
   import HeaderButton from "./HeaderButton.svelte";
   import { Launcher } from "./launcher.svelte";
   import { scenarioMenu } from "./scenario-menu";
-  import { isWelcomeDismissed } from "./welcome/dismissed";
-  import Welcome from "./welcome/Welcome.svelte";
   import Workbench from "./Workbench.svelte";
   import { Workspace } from "./workspace.svelte";
 
@@ -34,7 +31,7 @@
   let { settings, visit, visible }: Props = $props();
 
   const core = startWorker();
-  const lab = new Lab(firstRun ? ahead(core, firstRun) : core);
+  const lab = new Lab(firstRun && !opensAtDoor ? ahead(core, firstRun) : core);
   // For the browser tests and the developer console.
   Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
   keepRun(lab);
@@ -45,8 +42,6 @@
   const launcher = new Launcher(lab, !isNewVisit);
 
   let workbench = $state<Workbench>();
-  /** The welcome panel belongs to the default run of a first visit. */
-  let welcome = $state(firstRun !== null && !isWelcomeDismissed());
 
   const items = $derived(
     scenarioMenu(workspace, {
@@ -58,7 +53,6 @@
 
   /** Called when the user replaces the run by other means than a URL. */
   function leaveRun(): void {
-    welcome = false;
     workspace.dialog = null;
     launcher.clearAddress();
     // On the stage, Space pauses the new run instead of pressing the button that started it.
@@ -91,7 +85,6 @@
     const { link } = visit;
     untrack(() => {
       if (link !== null) {
-        welcome = false;
         workspace.dialog = null;
         if (lab.picture) workspace.show("servers");
       }
@@ -99,18 +92,8 @@
     });
   });
 
-  // The console needs the space of the welcome panel.
-  $effect(() => {
-    if (consolePanel.request !== null) welcome = false;
-  });
-
   $effect(() => {
     if (visible) document.title = t("page.title");
-  });
-
-  // On a phone, the sheet would hide the welcome panel's question.
-  $effect(() => {
-    if (welcome && viewport.phone && lab.waitsFor("question")) workspace.uncoverStage();
   });
 </script>
 
@@ -125,7 +108,6 @@
   {items}
   title={launcher.title}
   heading={t("page.heading")}
-  tagline={!welcome && !launcher.guided}
   guided={launcher.guided}
 >
   {#snippet beforePresent()}
@@ -182,13 +164,6 @@
       <LoadError retry={() => launcher.open(address)} />
     {/if}
   {/snippet}
-  {#snippet below()}
-    {#if welcome && !workspace.presenting}
-      <div class="welcome" class:hidden={workspace.sheetOpen}>
-        <Welcome {lab} onexample={startExample} onclose={() => (welcome = false)} />
-      </div>
-    {/if}
-  {/snippet}
 </Workbench>
 
 {#if visible}
@@ -226,11 +201,6 @@
     overflow-y: auto;
   }
 
-  .welcome {
-    grid-area: welcome;
-    padding: 0 0.75rem 0.75rem;
-  }
-
   .hidden {
     display: none;
   }
@@ -241,10 +211,6 @@
       max-height: 40dvh;
       border-top: 1px solid var(--hair);
       border-right: 0;
-    }
-
-    .welcome {
-      padding: 0 0.5rem 0.5rem;
     }
   }
 </style>

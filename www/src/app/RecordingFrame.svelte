@@ -93,6 +93,6 @@
 
 <style>
   .notice {
-    grid-area: welcome;
+    grid-area: below;
   }
 </style>

@@ -7,7 +7,6 @@
   import ConsoleDock from "../console/ConsoleDock.svelte";
   import { readingTime } from "../i18n/caption";
   import { loadBundles, t } from "../i18n/t.svelte";
-  import { openTarget } from "../inspector/targets";
   import type { LabApi } from "../model/api";
   import type TimelineComponent from "../timeline/Timeline.svelte";
   import Icon from "../ui/Icon.svelte";
@@ -31,7 +30,6 @@
     items: readonly MenuEntry[];
     /** The name of the page, for screen readers. */
     heading: string;
-    tagline?: boolean;
     /** True while a scenario is open. */
     guided?: boolean;
     /** Buttons in the header. */
@@ -54,7 +52,6 @@
     title,
     items,
     heading,
-    tagline = false,
     guided = false,
     overlay,
     views,
@@ -120,6 +117,7 @@
     void lab.runs;
     untrack(() => {
       actions?.cancel();
+      workspace.viewpoint = null;
       // A run that opens at a violation starts with the diagram, which shows the cause.
       if (lab.picture?.broken.length) workspace.showDiagram("arrows");
     });
@@ -185,7 +183,6 @@
         {workspace}
         {title}
         {items}
-        {tagline}
         before={beforePresent}
         after={afterPresent}
       />
@@ -209,7 +206,7 @@
         {overlay}
         {views}
         {customCaption}
-        onlogs={() => workspace.show(openTarget(lab, "log"))}
+        onlogs={() => workspace.show(views?.includes("logs") === false ? "details" : "logs")}
       />
       {#if visible && customConsole}
         {@render customConsole()}
@@ -259,7 +256,7 @@
       "header header" auto
       "banner banner" auto
       "main inspector" minmax(0, 1fr)
-      "welcome inspector" auto
+      "below inspector" auto
       "footer footer" auto
       "sheet sheet" auto
       / minmax(0, 1fr) auto;

@@ -25,11 +25,12 @@ export function runPageCommand(command: PageCommand, context: CommandContext): v
     case "server":
     case "message":
     case "votes":
-    case "log":
     case "clients":
     case "sessions":
       workspace.show(openTarget(lab, command));
       return context.focusInspector();
+    case "log":
+      return workspace.toggleView("logs");
     case "diagram":
     case "data":
       return workspace.toggleView(command);

@@ -3,6 +3,7 @@ import type { Known } from "../core/ahead";
 import { preloadWorker } from "../core/spawn";
 import { fetchFirst, wantedLanguage } from "../i18n/files";
 import { isOpeningLesson, lessonRouteOf, routeOf } from "../ui/route";
+import { hasVisited } from "./visited";
 
 const lesson = lessonRouteOf(window.location.hash);
 const isOpening = lesson !== null && isOpeningLesson(lesson.address);
@@ -31,11 +32,21 @@ export const isNewVisit = navigation?.type === "navigate";
 /** True if `zablab up` serves the page. It says so in a header, so that no request has to ask. */
 export const hasLiveEnsemble = navigation?.serverTiming?.some(({ name }) => name === "live");
 
-/** The simulator's prerecorded answers for the default run, or null if the page opens another run. */
-export const firstRun: Promise<readonly Known[]> | null =
-  isNewVisit && route.name === "lab" && route.link === null
-    ? import("virtual:first-run").then(
-        (module) => module.default,
-        () => [],
-      )
+/** True for a first visit to the bare address, and for the front door's own route. */
+export const opensAtDoor =
+  !new URLSearchParams(window.location.search).has("embed") &&
+  (route.name === "start" || (window.location.hash === "" && !hasVisited()));
+
+function recordedRun(): Promise<{ default: readonly Known[] }> | null {
+  if (opensAtDoor) return import("virtual:front-door");
+  return isNewVisit && route.name === "lab" && route.link === null
+    ? import("virtual:first-run")
     : null;
+}
+
+/** The simulator's prerecorded answers for the first view, or null if the page opens another run. */
+export const firstRun: Promise<readonly Known[]> | null =
+  recordedRun()?.then(
+    (module) => module.default,
+    () => [],
+  ) ?? null;

@@ -39,6 +39,7 @@ export function scenarioMenu(
       : []),
     "separator",
     { heading: t("scenario.examples") },
+    { label: t("scenario.start"), icon: "arrow", href: "#/start" },
     ...EXAMPLE_NAMES.map(
       (name) =>
         ({

@@ -1,6 +1,8 @@
 // Which views, panels and dialogs of the lab are open.
+import type { Host } from "../core/types";
 import type { DiagramMode } from "../diagram/mode";
 import type { EditorStart } from "../editor/start";
+import type { Level } from "../stage/parts";
 import type { Settings } from "../ui/settings.svelte";
 import { viewport } from "../ui/viewport.svelte";
 import { isTab, type Show, STAGE_VIEWS, type StageView, type Tab } from "../ui/views";
@@ -12,7 +14,11 @@ const STORAGE_KEY = "zablab.workspace";
 export class Workspace {
   view = $state<StageView>("servers");
   diagramMode = $state<DiagramMode>("arrows");
-  tab = $state<Tab>("events");
+  tab = $state<Tab>("now");
+  /** The host whose beliefs the stage shows. */
+  viewpoint = $state<Host | null>(null);
+  /** The place for the selection's actions in the docked inspector. */
+  actionSlot = $state.raw<HTMLElement>();
   dialog = $state<DialogName | null>(null);
   presenting = $state(false);
   editorStart: EditorStart = {};
@@ -44,6 +50,19 @@ export class Workspace {
     } catch {
       // Without storage, nothing was saved.
     }
+  }
+
+  get level(): Level {
+    return this.#settings.simple ? "simple" : "protocol";
+  }
+
+  set level(level: Level) {
+    this.#settings.set("simple", level === "simple");
+  }
+
+  /** True if the dock and the selection's actions are in the inspector, and not under the stage. */
+  get docksInInspector(): boolean {
+    return this.inspectorDocked && this.inspectorOpen;
   }
 
   /** True if the inspector has a column of its own. */

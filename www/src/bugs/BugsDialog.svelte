@@ -48,12 +48,12 @@
     <p role="status">{groups.length === 0 ? t("bugs.none") : ""}</p>
     {#each groups as { subject, bugs } (subject)}
       <h3>{t(`bugs.subject.${subject}`)}</h3>
-      <ul>
+      <ul class="plain-list">
         {#each bugs as bug (bug)}
           {@const undetected = UNDETECTED[bug]}
           <li>
             <p id="bug-{bug}">
-              <b lang="en">{bug}</b>
+              <b class="text-danger" lang="en">{bug}</b>
               <span>
                 {t(`bug.${bug}`)}
                 <BugLabel {bug} linked />
@@ -100,11 +100,6 @@
     font-size: var(--t-16);
   }
 
-  ul {
-    padding: 0;
-    list-style: none;
-  }
-
   li {
     display: flex;
     flex-wrap: wrap;
@@ -119,9 +114,5 @@
     display: grid;
     flex: 1 1 20rem;
     grid-template-columns: 3.25rem minmax(0, 1fr);
-  }
-
-  b {
-    color: var(--danger);
   }
 </style>

@@ -55,7 +55,7 @@
   <button class="button" data-impossible onclick={claimImpossible}>
     {t("challenge.impossible")}
   </button>
-  <p role="status">{isClaimRejected ? t("challenge.possible") : ""}</p>
+  <p class="text-danger" role="status">{isClaimRejected ? t("challenge.possible") : ""}</p>
 {/if}
 
 <style>
@@ -65,9 +65,5 @@
 
   p {
     font-size: var(--t-14);
-  }
-
-  [role="status"] {
-    color: var(--danger);
   }
 </style>

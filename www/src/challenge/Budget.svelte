@@ -34,7 +34,7 @@
       <span class="muted">{t("challenge.budget.refund")}</span>
     {/if}
   </div>
-  <ul aria-live="polite">
+  <ul class="plain-list" aria-live="polite">
     {#each rows as { action, limit, used } (action)}
       {@const left = limit - used}
       <li data-budget={action} data-left={left}>
@@ -78,11 +78,6 @@
   .head {
     justify-content: space-between;
     min-height: var(--control);
-  }
-
-  ul {
-    padding: 0;
-    list-style: none;
   }
 
   b {

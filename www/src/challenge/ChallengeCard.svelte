@@ -30,6 +30,7 @@
   const isReplay = $derived(phase === "safety" && entry.bug !== null);
   const isSuccess = $derived(solved && !isReplay);
   const isRefuted = $derived(isChoice && phase === "result");
+  const tone = $derived(isRefuted ? "text-danger" : isSuccess ? "text-ok" : "muted");
   const status = $derived.by(() => {
     if (isReplay) return t("challenge.status.replay");
     if (isSuccess)
@@ -60,7 +61,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
 <section class="card" tabindex="0" aria-label={passage.heading} bind:this={card}>
   {#if status}
-    <p class="status" class:success={isSuccess} class:refuted={isRefuted} data-status>
+    <p class="status {tone}" data-status>
       {#if isSuccess || isRefuted}<Icon
           name={isSuccess ? "check" : "close"}
           size={16}
@@ -127,17 +128,8 @@
     display: flex;
     align-items: center;
     gap: 0.375rem;
-    color: var(--muted);
     font-size: var(--t-14);
     font-weight: 700;
-  }
-
-  .success {
-    color: var(--ok);
-  }
-
-  .refuted {
-    color: var(--danger);
   }
 
   .small {

@@ -33,14 +33,16 @@
       {t(`challenge.group.${kind}`)}
     </svelte:element>
     {#if !lesson}<p class="muted">{t(`challenge.about.${kind}`)}</p>{/if}
-    <ul>
+    <ul class="plain-list">
       {#each entries as { id, address, title, about, bug } (id)}
         <li>
           <a href={address} data-challenge={id}>
             <b>
               {title[currentLanguage()]}
               {#if solved.includes(id)}
-                <span class="solved"><Icon name="check" size={16} />{t("challenge.solved")}</span>
+                <span class="solved text-ok">
+                  <Icon name="check" size={16} />{t("challenge.solved")}
+                </span>
               {/if}
             </b>
             <span class="muted about">{about[currentLanguage()]}</span>
@@ -66,8 +68,6 @@
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
     gap: 0.625rem;
     margin: 0.625rem 0 0;
-    padding: 0;
-    list-style: none;
   }
 
   a {
@@ -106,7 +106,6 @@
     flex: none;
     align-items: center;
     gap: 0.125rem;
-    color: var(--ok);
     font-size: var(--t-13);
   }
 </style>

@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
 
   import { t } from "../i18n/t.svelte";
+  import { DOCK_PARTS } from "../lesson/layout";
   import LessonStage from "../lesson/LessonStage.svelte";
   import PlayNotice from "../lesson/PlayNotice.svelte";
   import type { LabApi } from "../model/api";
@@ -15,6 +16,8 @@
 
   type Props = { lab: LabApi; entry: ChallengeEntry; challenge: Challenge };
   let { lab, entry, challenge }: Props = $props();
+
+  let actionSlot = $state.raw<HTMLElement>();
 
   const { phase, attempt, setting, player, loading } = $derived(challenge);
   const position = $derived(lab.cursor.position);
@@ -57,12 +60,15 @@
         path={setting.path}
         outdated={loading}
         {allowed}
+        {actionSlot}
+        docked={!viewport.phone && DOCK_PARTS.some((part) => parts.has(part))}
       />
       <PlayNotice
         {lab}
         {player}
         captioned={!isWaiting && phase !== "question"}
         idle={isWaiting ? t("lesson.paused") : ""}
+        bind:actionSlot
       />
     </div>
   </div>

@@ -82,11 +82,11 @@
         bind:value={pasted}></textarea>
     </label>
     {#if damaged.length > 0}
-      <p role="alert">
+      <p class="text-danger" role="alert">
         {t("answers.damaged", { count: damaged.length, lines: damaged.map(String) })}
       </p>
     {:else if sheets.length === 0 && pasted.trim() !== ""}
-      <p role="alert">{t("answers.none")}</p>
+      <p class="text-danger" role="alert">{t("answers.none")}</p>
     {/if}
     {#if sheets.length > 0}{@render table(sheets)}{/if}
     {#if mistakes.length > 0}<h3>{t("answers.mistakes")}</h3>{/if}
@@ -141,8 +141,5 @@
   }
   tbody th {
     overflow-wrap: anywhere;
-  }
-  [role="alert"] {
-    color: var(--danger);
   }
 </style>

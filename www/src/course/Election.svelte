@@ -35,7 +35,6 @@
         onselect={() => false}
         {reduced}
         path={null}
-        reserve={0}
       />{/if}
   </div>
   <figcaption>

@@ -31,13 +31,13 @@
       {/if}
       {#if missed?.heading}<p><b><RichText text={missed.heading} /></b></p>{/if}
       <div class="muted"><Paragraphs text={missed?.question ?? t("review.removed")} /></div>
-      <p class="answer wrong">
+      <p class="answer text-danger">
         <Icon name="close" size={16} /><span>
           <RichText text={note(missed?.choice ?? choice)} />
         </span>
       </p>
       {#if missed?.answer}
-        <p class="answer right">
+        <p class="answer text-ok">
           <Icon name="check" size={16} /><span><RichText text={missed.answer} /></span>
         </p>
       {/if}
@@ -66,13 +66,5 @@
 
   .answer > :global(svg) {
     margin-top: 0.3em;
-  }
-
-  .wrong {
-    color: var(--danger);
-  }
-
-  .right {
-    color: var(--ok);
   }
 </style>

@@ -9,6 +9,7 @@
   import type { CallFrame, ClientFrame } from "../core/types";
   import { formatSeconds } from "../i18n/format";
   import type { LabApi } from "../model/api";
+  import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import Icon from "../ui/Icon.svelte";
   import { activityOf } from "./activity";
@@ -27,11 +28,14 @@
 
   const clients = $derived(lab.stepPicture?.clients ?? []);
 
+  const running = $derived(lab.stepPicture?.running);
+
   const requestText = ({ request, op, path }: CallFrame): string =>
     withoutOwnerIds(request ?? `${op} ${path ?? ""}`);
 
   function stateText(client: ClientFrame): string | null {
     if (client.paused) return t("data.paused");
+    if (running?.get(client.host) === false) return t("stage.client.crashed");
     return client.state === "Connected" ? null : t(`data.client.${client.state}`);
   }
 </script>
@@ -45,7 +49,8 @@
       <div role="img" aria-label={clientName(client)}>
         <ClientPiece
           name={clientName(client)}
-          expired={client.expired_unaware === true}
+          {...clientLook(client, running?.get(client.host))}
+          expired={client.expired_unaware}
           scale={0.8}
         />
       </div>
@@ -70,7 +75,7 @@
               {#if result === null}
                 <span class="pending">{t("data.call.pending")}</span>
               {:else}
-                <b class="result" class:error={result !== "OK"}>
+                <b class={result === "OK" ? "text-ok" : "text-danger"}>
                   → <bdi>{withoutOwnerIds(reply ?? result)}</bdi>
                 </b>
               {/if}
@@ -143,14 +148,6 @@
 
   .request {
     white-space: pre-wrap;
-  }
-
-  .result {
-    color: var(--ok);
-  }
-
-  .error {
-    color: var(--danger);
   }
 
   .pending {

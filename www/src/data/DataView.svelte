@@ -11,8 +11,7 @@
 
   import type { LabApi } from "../model/api";
   import type { Selection } from "../model/picture";
-  import { anchorOf, measure, UNMEASURED } from "../ui/measure";
-  import type { Anchor } from "../ui/views";
+  import { measure, UNMEASURED } from "../ui/measure";
   import { layoutTree } from "./layout";
   import { isAncestor, searchTree } from "./paths";
   import type { Marks } from "./scene";
@@ -23,7 +22,6 @@
   type Props = Marks & {
     lab: LabApi;
     onselect: (selection: Selection) => unknown;
-    onanchor?: (anchor: Anchor | null) => void;
     /** True for an exported image, which has no selection ring. */
     still?: boolean;
     /** Adds the data version and a restricted ACL to each card. */
@@ -31,15 +29,7 @@
     /** False hides the czxids and the header that names the server and its last zxid. */
     zxids?: boolean;
   };
-  let {
-    lab,
-    onselect,
-    onanchor,
-    still,
-    versions = false,
-    zxids = true,
-    ...marks
-  }: Props = $props();
+  let { lab, onselect, still, versions = false, zxids = true, ...marks }: Props = $props();
 
   /** The padding of the viewport in layout units. `x` and `y` include both sides. */
   const PADDING = { x: 28, y: 36, top: 14 };
@@ -86,22 +76,7 @@
     });
   });
 
-  let selected = $state.raw<HTMLElement | null>(null);
-  function trackSelected(element: HTMLElement): () => void {
-    selected = element;
-    return () => {
-      if (selected === element) selected = null;
-    };
-  }
-
   let viewport = $state.raw<HTMLElement>();
-  function reportAnchor(): void {
-    if (!selected || !viewport) return onanchor?.(null);
-    const obstacles = [...viewport.querySelectorAll("[data-obstacle]")]
-      .filter((element) => !element.contains(selected))
-      .map(anchorOf);
-    onanchor?.({ ...anchorOf(selected), obstacles });
-  }
 
   /** Centers a vertical range of the scene if it is out of view. It never scrolls a parent page. */
   function scrollTo(top: number, height: number): void {
@@ -125,15 +100,10 @@
     });
   });
   $effect(() => {
-    void selected;
-    const box = untrack(() => boxOf(selectedPath));
+    const path = selectedPath;
+    const box = untrack(() => boxOf(path));
     if (box) untrack(() => scrollTo(box.y, box.height));
   });
-  $effect(() => {
-    void [scene, selected];
-    untrack(reportAnchor);
-  });
-  $effect(() => () => onanchor?.(null));
 
   function selectNextMatch(event: SubmitEvent): void {
     event.preventDefault();
@@ -170,7 +140,6 @@
     class="viewport"
     role="presentation"
     bind:this={viewport}
-    onscroll={reportAnchor}
     onclick={({ target }) => {
       if (target instanceof Element && !target.closest("button")) onselect(null);
     }}
@@ -184,7 +153,7 @@
         {changed}
         {marks}
         {zxids}
-        {trackSelected}
+        running={lab.stepPicture?.running}
         {onselect}
         onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
         onpage={({ parent, start }) => pageStarts.set(parent, start)}

@@ -21,7 +21,7 @@
 
 {#if claim?.lost}
   <div class="belief" data-spoiler>
-    <b>{@render padlock()}{claimText(claim, "believes")}</b>
+    <b class="text-danger">{@render padlock()}{claimText(claim, "believes")}</b>
     {#if expiredAt !== undefined}
       {t("data.expiredAt", { time: formatSeconds(expiredAt) })}
     {/if}
@@ -79,9 +79,5 @@
     font-size: 0.8125rem;
     line-height: 1.35;
     white-space: nowrap;
-  }
-
-  b {
-    color: var(--danger);
   }
 </style>

@@ -1,10 +1,9 @@
 <!-- Draws a laid-out tree with its owners and watchers. -->
 <script lang="ts">
-  import type { Attachment } from "svelte/attachments";
-
   import type { ClientFrame } from "../core/types";
   import { t } from "../i18n/t.svelte";
   import type { Selection } from "../model/picture";
+  import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import { rem } from "../ui/measure";
   import { clientName, watchText } from "./labels";
@@ -24,8 +23,8 @@
     changed: ReadonlySet<string>;
     marks: Marks;
     zxids: boolean;
-    /** Attached to the element of the selected znode or client. */
-    trackSelected: Attachment<HTMLElement>;
+    /** Whether each client that has ever run is running. */
+    running: ReadonlyMap<string, boolean> | undefined;
     onselect: (selection: Selection) => void;
     onexpand: (path: string, expanded: boolean) => void;
     onpage: (item: PageItem) => void;
@@ -37,7 +36,7 @@
     changed,
     marks,
     zxids,
-    trackSelected,
+    running,
     onselect,
     onexpand,
     onpage,
@@ -56,14 +55,18 @@
 {#snippet pawn(client: ClientFrame, label: string, scale: number)}
   {@const selected = client.host === selectedHost}
   <button
-    class="client"
+    class="plain-button client"
     data-host={client.host}
     aria-label={label}
     aria-pressed={selected}
     onclick={() => onselect({ kind: "client", host: client.host })}
-    {@attach selected && trackSelected}
   >
-    <ClientPiece name={clientName(client)} expired={client.expired_unaware === true} {scale} />
+    <ClientPiece
+      name={clientName(client)}
+      {...clientLook(client, running?.get(client.host))}
+      expired={client.expired_unaware}
+      {scale}
+    />
   </button>
 {/snippet}
 
@@ -73,7 +76,7 @@
     {#if item.kind === "znode"}
       {@const { path, folded } = item}
       {@const selected = path === selectedPath}
-      <div data-obstacle class="placed" style={inBox(box)} {@attach selected && trackSelected}>
+      <div class="placed" style={inBox(box)}>
         <ZnodeCard
           {item}
           {compact}
@@ -95,7 +98,7 @@
         {/if}
       </div>
     {:else}
-      <button data-obstacle class="placed page" style={inBox(box)} onclick={() => onpage(item)}>
+      <button class="placed page" style={inBox(box)} onclick={() => onpage(item)}>
         {t(`data.page.${item.kind}`, { count: item.count })}
       </button>
     {/if}
@@ -112,7 +115,7 @@
         {t("data.owner")}
       </span>
     {/if}
-    <div data-obstacle class="placed row" style={inBox(box)}>
+    <div class="placed row" style={inBox(box)}>
       {@render pawn(
         client,
         t(item.znode ? "data.owns" : "data.owned", { client: name, path: item.path }),
@@ -123,13 +126,13 @@
         <span class="remark" class:compact>{labels.get(client.host)}</span>
       {/if}
     </div>
-    <div data-obstacle class="placed row" style={inBox(status)}>
+    <div class="placed row" style={inBox(status)}>
       <OwnerStatus {source} host={client.host} claim={item.claim} {compact} />
     </div>
   {/each}
   {#each scene.watchers as { path, clients, box } (path)}
     {@const visible = visibleWatchers(clients)}
-    <div data-obstacle class="placed row" style={inBox(box)}>
+    <div class="placed row" style={inBox(box)}>
       {#each visible as client (client.host)}
         {@render pawn(client, t("data.watching", { client: clientName(client), path }), 0.74)}
       {/each}
@@ -166,11 +169,7 @@
 
   .client {
     flex: none;
-    padding: 0;
-    border: 0;
     border-radius: 0.75rem;
-    background: none;
-    cursor: pointer;
   }
 
   .client[aria-pressed="true"] {

@@ -40,7 +40,6 @@
       class:faint={isFaint(flight)}
       class:blocked={arrow.blocked && arrow.from < seen}
       class:selected={flight.id === selected}
-      data-anchor={flight.id === selected ? "" : undefined}
       data-message={flight.id}
       style:color="var(--m-{familyInk(familyOf(flight))})"
     >

@@ -14,7 +14,7 @@
   const via = $derived(order?.chain.filter((life) => life !== first && life !== second) ?? []);
 </script>
 
-<div class="causality" data-obstacle class:idle={!first} data-export={first ? undefined : "skip"}>
+<div class="causality" class:idle={!first} data-export={first ? undefined : "skip"}>
   <p role="status">
     {#if first && second && order}
       <b>{t(`diagram.order.${order.order}`, { first: name(first), second: name(second) })}</b>

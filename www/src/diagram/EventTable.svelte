@@ -128,10 +128,7 @@
             </button>
           </td>
           <td class="host">{row.host}</td>
-          <td
-            title={row.event}
-            data-anchor={event.life && event.life === messages.first ? "" : undefined}
-          >
+          <td title={row.event}>
             {row.event}
           </td>
           <td title={row.result}>{row.result}</td>

@@ -55,8 +55,6 @@
     {@const name = hostName(host, lab.picture)}
     <button
       data-host={host}
-      data-anchor={isSelected(host) ? "" : undefined}
-      data-obstacle
       style:top={rem(y)}
       aria-pressed={isSelected(host)}
       onclick={() => onselect?.(sid === null ? { kind: "client", host } : { kind: "server", sid })}

@@ -32,7 +32,6 @@
     <g
       class="label"
       class:faint={isFaint(flight)}
-      data-anchor={flight.id === selected ? "" : undefined}
       data-obstacle={isFaint(flight) ? undefined : ""}
       data-message={flight.id}
     >

@@ -32,7 +32,7 @@
   });
 </script>
 
-<table data-obstacle>
+<table>
   <caption class="visually-hidden">{t("diagram.outcome.title")}</caption>
   <thead>
     <tr>

@@ -14,8 +14,7 @@
   import type { Selection } from "../model/picture";
   import Icon from "../ui/Icon.svelte";
   import Lazy from "../ui/Lazy.svelte";
-  import { anchorOf, boundsOf, measure, UNMEASURED } from "../ui/measure";
-  import type { Anchor } from "../ui/views";
+  import { measure, UNMEASURED } from "../ui/measure";
   import BranchDiagram from "./BranchDiagram.svelte";
   import CausalityBar from "./CausalityBar.svelte";
   import EventTable from "./EventTable.svelte";
@@ -33,20 +32,12 @@
     lab: LabApi;
     mode?: DiagramMode;
     onselect: (selection: Selection) => unknown;
-    onanchor?: (anchor: Anchor | null) => void;
     /** Without it, branches cannot be compared. */
     branchName?: (branch: Lane) => string;
     /** Shows only the arrows and the zoom, and leaves the wheel to the surrounding page. */
     embedded?: boolean;
   };
-  let {
-    lab,
-    mode = $bindable("arrows"),
-    onselect,
-    onanchor,
-    branchName,
-    embedded = false,
-  }: Props = $props();
+  let { lab, mode = $bindable("arrows"), onselect, branchName, embedded = false }: Props = $props();
 
   /** In a narrower diagram, the modes are a drop-down list. */
   const SEGMENTS_WIDTH = 820;
@@ -118,19 +109,6 @@
     void openSearch();
   });
 
-  /** Reports where the selection is drawn. Its parts mark themselves with data attributes. */
-  function reportAnchor(): void {
-    const selected = lab.selection && section?.querySelectorAll("[data-anchor]");
-    if (!section || !selected?.length) return onanchor?.(null);
-    const obstacles = [...section.querySelectorAll("[data-obstacle]:not([data-anchor])")];
-    onanchor?.({ ...boundsOf([...selected]), obstacles: obstacles.map(anchorOf) });
-  }
-
-  $effect(() => {
-    void [lab.selection, lab.selection && lab.storyNow, zoom.scale, shown, room];
-    untrack(reportAnchor);
-  });
-
   /** Selects a message, and goes to its sending unless it is in flight at the cursor. */
   function selectMessage({ flight: { id }, sent }: { flight: { id: MessageId }; sent: number }) {
     lab.pause();
@@ -161,13 +139,12 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (keys bubble up from the controls) -->
 <section
   bind:this={section}
-  onscrollcapture={reportAnchor}
   class="diagram"
   class:embedded
   aria-label={t("diagram.title")}
   {onkeydown}
 >
-  <div class="toolbar" data-obstacle data-export="skip">
+  <div class="toolbar" data-export="skip">
     {#if embedded}
       <Legend />
     {:else}

@@ -64,7 +64,7 @@
 
 {#snippet buttons(lines: readonly string[])}
   {#each lines as line (line)}
-    <button class="mono" onclick={() => view?.insertLine(line)}>{line}</button>
+    <button class="plain-button mono" onclick={() => view?.insertLine(line)}>{line}</button>
   {/each}
 {/snippet}
 
@@ -130,12 +130,8 @@
     width: 100%;
     min-height: calc(var(--control) - 0.5rem);
     padding: 0 0.5rem;
-    border: 0;
     border-radius: var(--r-s);
-    background: none;
     font-size: var(--t-13);
-    text-align: start;
-    cursor: pointer;
   }
 
   button:hover {

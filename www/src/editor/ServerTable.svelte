@@ -135,7 +135,7 @@
     </label>
     <p class="muted">{t(setup.logs_editable ? "setup.zxidHint" : "issue.logs-in-script")}</p>
   </div>
-  {#if issue}<p role="alert">{issueText(issue)}</p>{/if}
+  {#if issue}<p class="text-danger" role="alert">{issueText(issue)}</p>{/if}
 </div>
 
 <style>
@@ -191,10 +191,6 @@
   .foot p {
     margin-left: auto;
     font-size: var(--t-13);
-  }
-
-  [role="alert"] {
-    color: var(--danger);
   }
 
   @container (width < 46rem) {

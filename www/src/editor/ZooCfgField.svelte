@@ -32,7 +32,7 @@
   {#if !result}
     <p class="muted">{t("zooCfg.hint")}</p>
   {:else if "code" in result}
-    <p class="error"><Icon name="error" size={16} />{issueText(result)}</p>
+    <p class="text-danger"><Icon name="error" size={16} />{issueText(result)}</p>
   {:else}
     {@const servers = result.servers > 0 ? [t("zooCfg.servers", { count: result.servers })] : []}
     {@const applied = [...servers, ...result.applied]}
@@ -67,9 +67,5 @@
     font-size: var(--t-13);
     line-height: 1.35;
     overflow-wrap: anywhere;
-  }
-
-  .error {
-    color: var(--danger);
   }
 </style>

@@ -21,6 +21,7 @@
   const { lab } = untrack(() => session);
   lab.setReading(readingTime);
 
+  let actionSlot = $state.raw<HTMLElement>();
   let showsTranscript = $state(false);
 
   const lesson = $derived(options.rail ? session.lesson : null);
@@ -77,7 +78,7 @@
       <lesson.View {lab} id={lesson.id} lesson={lesson.lesson} embed={{ view: session.view }} />
     {/key}
   {:else}
-    <View {lab} view={session.view ?? "servers"} />
+    <View {lab} view={session.view ?? "servers"} {actionSlot} />
   {/if}
   <div class="problem"><Problem {lab} /></div>
 </div>
@@ -90,6 +91,7 @@
   </Lazy>
 {/if}
 <div class="caption-bar">
+  <div class="action-slot" bind:this={actionSlot}></div>
   <div class="text">
     {#if !lesson}<Caption {lab} hints={false} />{/if}
   </div>
@@ -150,6 +152,10 @@
     background: var(--surface);
   }
 
+  .action-slot {
+    min-width: 0;
+  }
+
   .text {
     display: grid;
     flex: 1;
@@ -168,6 +174,7 @@
       padding-right: 0.25rem;
     }
 
+    .action-slot:not(:empty) ~ *,
     a span {
       display: none;
     }

@@ -8,15 +8,16 @@
   import { truncatedAt } from "../inspector/details/truncated";
   import type { LabApi } from "../model/api";
   import type { Selection } from "../model/picture";
+  import DockedStage from "../stage/DockedStage.svelte";
   import Stage from "../stage/Stage.svelte";
   import Lazy from "../ui/Lazy.svelte";
-  import type { Anchor, StageView } from "../ui/views";
+  import type { StageView } from "../ui/views";
 
-  type Props = { lab: LabApi; view: StageView };
-  let { lab, view }: Props = $props();
+  /** `actionSlot` holds the actions on the selection. */
+  type Props = { lab: LabApi; view: StageView; actionSlot: HTMLElement | undefined };
+  let { lab, view, actionSlot }: Props = $props();
 
   const actions = untrack(() => new ActionController(lab, { select }));
-  let anchor = $state.raw<Anchor | null>(null);
 
   const focus = $derived.by(() => {
     if (actions.highlighted) return actions.highlighted;
@@ -30,11 +31,6 @@
     lab.select(selection);
     return true;
   }
-
-  $effect.pre(() => {
-    void view;
-    anchor = null;
-  });
 </script>
 
 <svelte:window
@@ -52,35 +48,43 @@
     {#if !lab.problem}
       <p role="status">{t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}</p>
     {/if}
+  {:else if view === "logs"}
+    <Lazy load={() => import("../logs/LogsView.svelte")}>
+      {#snippet children({ default: LogsView })}<LogsView
+          {lab}
+          {focus}
+          onselect={select}
+        />{/snippet}
+    </Lazy>
   {:else if view === "data"}
     <Lazy load={() => import("../data/DataView.svelte")}>
       {#snippet children({ default: DataView })}
-        <DataView {lab} {focus} onselect={select} onanchor={(to) => (anchor = to)} />
+        <DataView {lab} {focus} onselect={select} />
       {/snippet}
     </Lazy>
   {:else if view === "diagram"}
     <Lazy load={() => import("../diagram/SpaceTime.svelte")}>
       {#snippet children({ default: SpaceTime })}
-        <SpaceTime {lab} onselect={select} onanchor={(to) => (anchor = to)} embedded />
+        <SpaceTime {lab} onselect={select} embedded />
       {/snippet}
     </Lazy>
   {:else}
-    <Stage
-      picture={lab.picture}
-      selection={lab.selection}
-      path={lab.shownPath}
-      truncated={truncatedAt(lab, lab.position)}
-      bugs={lab.bugs}
-      asking={lab.futureHidden}
-      reduced={lab.reducedMotion}
-      reserve={0}
-      {focus}
-      onselect={select}
-      onanchor={(to) => (anchor = to)}
-      onmenu={(selection) => select(selection) && actions.openMenu()}
-    />
+    <DockedStage picture={lab.picture} selection={lab.selection} docked={!lab.futureHidden}>
+      {#snippet children(shown)}
+        <Stage
+          {...shown}
+          path={lab.shownPath}
+          truncated={truncatedAt(lab, lab.position)}
+          bugs={lab.bugs}
+          reduced={lab.reducedMotion}
+          {focus}
+          onselect={select}
+          onmenu={(selection) => select(selection) && actions.openMenu()}
+        />
+      {/snippet}
+    </DockedStage>
   {/if}
-  {#if !lab.futureHidden}<SelectionActions {lab} {actions} {anchor} hint={false} />{/if}
+  {#if !lab.futureHidden}<SelectionActions {lab} {actions} holder={actionSlot} />{/if}
 </div>
 
 <style>

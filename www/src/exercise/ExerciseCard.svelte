@@ -95,7 +95,7 @@
   {:else}
     <div class="result" bind:this={result} tabindex="-1">
       <div class="verdict">
-        <p class:right={isRight} role="status">
+        <p class:text-ok={isRight} role="status">
           {#if isRight}<Icon name="check" size={16} />{/if}{verdict}
         </p>
         <button class="button quiet" onclick={() => lab.openLink(exercise.link)}>
@@ -103,12 +103,12 @@
         </button>
       </div>
       {#if lab.picture && reasons.length > 0}
-        <ol aria-label={t("exercise.reasons")}>
+        <ol class="plain-list" aria-label={t("exercise.reasons")}>
           {#each reasons as { position, at_us, told } (position)}
             {@const { text } = captionFor(lab.picture, told)}
             {#if text}
               <li>
-                <button onclick={() => showStep(position)}>
+                <button class="plain-button" onclick={() => showStep(position)}>
                   <time>{formatSeconds(at_us)}</time><span>{text}</span>
                 </button>
               </li>
@@ -179,27 +179,14 @@
     line-height: 1.3;
   }
 
-  .right {
-    color: var(--ok);
-  }
-
-  ol {
-    padding: 0;
-    list-style: none;
-  }
-
   li button {
     display: flex;
     gap: 0.625rem;
     width: 100%;
     min-height: 1.5rem;
     padding: 0.125rem 0;
-    border: 0;
-    background: none;
     font-size: var(--t-13);
     line-height: 1.35;
-    text-align: start;
-    cursor: pointer;
   }
 
   li button:hover span {

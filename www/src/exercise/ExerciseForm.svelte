@@ -70,7 +70,7 @@
       oninput={({ currentTarget }) => set({ question: currentTarget.value })}></textarea>
   </label>
   {#if settings.question.length >= QUESTION_MAX}
-    <p class="warning" role="alert">{t("exercise.form.limit", { limit: QUESTION_MAX })}</p>
+    <p class="text-danger" role="alert">{t("exercise.form.limit", { limit: QUESTION_MAX })}</p>
   {/if}
   <div class="row">
     <label class="field">
@@ -120,12 +120,12 @@
   </label>
   <p class="answer" role="status">
     {#if typeof preview === "string"}
-      <span class="warning">{preview}</span>
+      <span class="text-danger">{preview}</span>
     {:else if exercise && exercise.answer !== null}
       {t("exercise.form.answer", { correct: labelOf(exercise, exercise.answer) })}
       {#if exercise.reasons.length === 0}{t("exercise.form.unchanged")}{/if}
     {:else if exercise?.query}
-      <span class="warning">{t("exercise.form.noAnswer")}</span>
+      <span class="text-danger">{t("exercise.form.noAnswer")}</span>
     {/if}
   </p>
   <CopyField
@@ -183,9 +183,5 @@
   .answer {
     min-height: 1lh;
     font-weight: 600;
-  }
-
-  .warning {
-    color: var(--danger);
   }
 </style>

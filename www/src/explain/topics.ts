@@ -1,6 +1,6 @@
 // The tooltip texts of the stage. A topic is a name with arguments, such as `tile 2:3`. Topics
 // without a text of their own use their entry in the legend.
-import type { ClientFrame, Host, QuorumProgress, ServerFrame } from "../core/types";
+import type { ClientFrame, Host, ServerFrame } from "../core/types";
 import { formatZxid, formatZxidHex } from "../i18n/format";
 import { isKey, t } from "../i18n/t.svelte";
 import { called, serverHost } from "../model/hosts";
@@ -13,9 +13,7 @@ import { explainMessage } from "./packets";
 export type Explanation = { name: string; text: string };
 export type Context = {
   picture: Picture;
-  /** The tally that the stage shows. */
-  tally: QuorumProgress | null;
-  /** The znode whose value the cards show. */
+  /** The znode whose value the servers show. */
   path: string | null;
 };
 
@@ -26,7 +24,7 @@ function legendEntry(topic: string): Explanation | null {
 
 /** Returns null if the topic has no explanation, or no longer exists. */
 export function explain(topic: string, host: Host | null, context: Context): Explanation | null {
-  const { picture, tally } = context;
+  const { picture } = context;
   const [kind = "", ...args] = topic.split(" ");
   const nameOf = (one: Host): string =>
     picture.clients.find((client) => client.host === one)?.name.toUpperCase() ??
@@ -45,12 +43,6 @@ export function explain(topic: string, host: Host | null, context: Context): Exp
     case "slow": {
       const entry = legendEntry(kind);
       return entry && { name: args.map(nameOf).join(" – "), text: entry.text };
-    }
-    case "slot": {
-      const slot = tally?.slots.find(({ sid }) => String(sid) === args[0]);
-      return slot
-        ? { name: nameOf(serverHost(slot.sid)), text: t(`pieces.slot.${slot.state}.is`) }
-        : null;
     }
     default:
       return legendEntry(kind);

@@ -5,15 +5,15 @@ import { bugWarning } from "../i18n/bugs";
 import { captionOf } from "../i18n/caption";
 import { formatSeconds } from "../i18n/format";
 import { currentLanguage, loadBundles } from "../i18n/t.svelte";
-import { truncatedAt } from "../inspector/details/truncated";
 import type { LabApi } from "../model/api";
 import type { Picture } from "../model/picture";
-import Stage from "../stage/Stage.svelte";
+import { lookOf } from "../stage/look";
 import type { StageView } from "../ui/views";
 import { createPaint, type Paint } from "./colors";
 import { composeImage, encodePng, encodeSvg } from "./image";
 import { type DiagramRange, diagramRanges } from "./ranges";
 import { type Drawing, snapshot } from "./snapshot";
+import StageFigure from "./StageFigure.svelte";
 
 export { transcriptText } from "./transcript";
 
@@ -93,12 +93,13 @@ async function mountView(
     const { default: Figure } = await import("../diagram/Figure.svelte");
     return mount(Figure, { target, props: { lab, from } });
   }
-  const facts = {
-    path: lab.shownPath,
-    truncated: truncatedAt(lab, lab.position),
-    bugs: lab.bugs,
-    asking: lab.futureHidden,
-  };
-  const props = { picture, onselect, focus, selection: null, reduced: true, reserve: 0 };
-  return mount(Stage, { target, props: { ...props, ...facts } });
+  if (view === "logs") {
+    const { default: LogsView } = await import("../logs/LogsView.svelte");
+    return mount(LogsView, { target, props: { lab, onselect, focus, still: true } });
+  }
+  if (view === "quorum") {
+    const { default: QuorumView } = await import("../quorum/QuorumView.svelte");
+    return mount(QuorumView, { target, props: { lab } });
+  }
+  return mount(StageFigure, { target, props: { lab, picture, focus, look: lookOf(lab) } });
 }

@@ -6,6 +6,8 @@
 </script>
 
 <script lang="ts">
+  import type { Snippet } from "svelte";
+
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import Lazy from "../ui/Lazy.svelte";
@@ -24,8 +26,10 @@
     folded?: boolean;
     /** Called for every click on a tab, before `tab` changes. */
     ontab?: (tab: Tab) => void;
+    /** The content of the first tab, which exists only with it. */
+    now?: Snippet;
   };
-  let { lab, tab = $bindable(), onshow, folded = false, ontab }: Props = $props();
+  let { lab, tab = $bindable(), onshow, folded = false, ontab, now }: Props = $props();
 
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
@@ -36,7 +40,8 @@
   const violated = $derived(new Set(broken?.map(({ invariant }) => invariant)).size);
   const customPanels = getCustomPanels();
   const custom = $derived(customPanels());
-  const exists = (id: Tab): boolean => custom[id] !== null && !(isPaxos && id === "znodes");
+  const exists = (id: Tab): boolean =>
+    custom[id] !== null && !(isPaxos && id === "znodes") && !(id === "now" && !now);
   const shown = $derived(exists(tab) ? tab : "details");
   const customPanel = $derived(custom[shown]);
   const tabs = $derived(
@@ -80,6 +85,8 @@
   >
     {#if customPanel}
       {@render customPanel()}
+    {:else if shown === "now"}
+      {@render now?.()}
     {:else if shown === "events"}
       <EventsTab {lab} />
     {:else if shown === "details"}

@@ -21,7 +21,7 @@ export type Target = (typeof TARGETS)[number];
 type Lab = Pick<LabApi, "picture" | "selection" | "select">;
 
 /** A section about the whole ensemble. */
-export type SharedSection = "logs" | "votes" | "ballots" | "sessions" | "watches" | "messages";
+export type SharedSection = "votes" | "ballots" | "sessions" | "watches" | "messages";
 
 /** Returns the sections about the whole ensemble that the Details tab shows below a selection. */
 export function sharedSections(selection: Selection, isPaxos: boolean): readonly SharedSection[] {
@@ -30,7 +30,7 @@ export function sharedSections(selection: Selection, isPaxos: boolean): readonly
   if (kind === "client") return ["sessions", "watches", "messages"];
   if (kind !== undefined && kind !== "server") return ["messages"];
   if (isPaxos) return ["ballots", "messages"];
-  return kind ? ["logs", "messages"] : ["logs", "votes", "sessions", "watches", "messages"];
+  return kind ? ["messages"] : ["votes", "sessions", "watches", "messages"];
 }
 
 /** Unfolds the target's section, selects what the target needs, and returns the tab to show. */
@@ -42,6 +42,10 @@ export function openTarget(lab: Lab, target: Target): Tab {
     if (!sharedSections(lab.selection, isPaxos).includes(section)) lab.select(null);
     sections.reveal(section);
   };
+  const selectServer = (): void => {
+    const sid = ensemble?.leader ?? servers[0]?.sid;
+    if (selected !== "server" && sid !== undefined) lab.select({ kind: "server", sid });
+  };
   switch (target) {
     case "story":
       return "events";
@@ -49,11 +53,9 @@ export function openTarget(lab: Lab, target: Target): Tab {
       return "znodes";
     case "checks":
       return "checks";
-    case "server": {
-      const sid = ensemble?.leader ?? servers[0]?.sid;
-      if (selected !== "server" && sid !== undefined) lab.select({ kind: "server", sid });
+    case "server":
+      selectServer();
       break;
-    }
     case "clients":
       if (selected === "client") break;
       if (clients.length === 1 && clients[0]) lab.select({ kind: "client", host: clients[0].host });
@@ -68,7 +70,11 @@ export function openTarget(lab: Lab, target: Target): Tab {
       else reveal("votes");
       break;
     case "log":
-      reveal(isPaxos ? "ballots" : "logs");
+      if (isPaxos) reveal("ballots");
+      else {
+        selectServer();
+        sections.reveal("server.log");
+      }
       break;
     case "sessions":
       if (!isPaxos) reveal("sessions");

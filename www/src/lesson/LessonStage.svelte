@@ -11,11 +11,12 @@
   import type { LabApi } from "../model/api";
   import { serverHost } from "../model/hosts";
   import type { Selection } from "../model/picture";
+  import DockedStage from "../stage/DockedStage.svelte";
   import Stage from "../stage/Stage.svelte";
   import Lazy from "../ui/Lazy.svelte";
-  import type { Anchor, StageView } from "../ui/views";
+  import type { StageView } from "../ui/views";
   import type { Part } from "./directives";
-  import { disclose, hostNamed, overlayOf } from "./disclosure";
+  import { disclose, hiddenParts, hostNamed, overlayOf } from "./disclosure";
   import { parseAnswer, plainText } from "./text";
 
   type Props = {
@@ -23,7 +24,7 @@
     view: StageView;
     parts: ReadonlySet<Part>;
     introduced?: ReadonlySet<Part>;
-    /** The znode whose value the cards show. */
+    /** The znode whose value the servers show. */
     path: string | null;
     /** The arguments of `@focus`, and the `= HOST: text` lines. */
     focus?: readonly string[];
@@ -36,6 +37,10 @@
     outdated?: boolean;
     /** The actions offered on a selected piece. Null offers all. */
     allowed: readonly ActionId[] | null;
+    /** The element that holds those actions. */
+    actionSlot: HTMLElement | undefined;
+    /** Whether the stage has its own dock. */
+    docked?: boolean;
   };
   let {
     lab,
@@ -49,6 +54,8 @@
     asking = false,
     outdated = false,
     allowed,
+    actionSlot,
+    docked = false,
   }: Props = $props();
 
   const FIGURES = import.meta.glob<Component<{ lab: LabApi }>>("./figures/*.svelte", {
@@ -56,7 +63,6 @@
   });
 
   let actions = $state.raw<ActionController | null>(null);
-  let anchor = $state.raw<Anchor | null>(null);
 
   const hasActions = $derived(allowed?.length !== 0);
   const clients = $derived(lab.stepPicture?.clients);
@@ -89,6 +95,8 @@
     const isNarrated = parts.has("captions") && lab.playing && lab.stepPicture;
     return new Set(isNarrated ? captionOf(isNarrated).hosts : []);
   });
+  const hidden = $derived(hiddenParts(parts));
+  const truncated = $derived(truncatedAt(lab, lab.position));
   const hasCalls = $derived(parts.has("calls"));
   const overlay = $derived(
     overlayOf({
@@ -111,11 +119,6 @@
     lab.select(selection);
     return true;
   }
-
-  $effect.pre(() => {
-    void [view, figure];
-    anchor = null;
-  });
 
   $effect(() => {
     if (!hasActions) untrack(() => actions?.cancel());
@@ -154,20 +157,32 @@
         </Lazy>
       {/key}
     {:else if view === "servers"}
-      <Stage
+      <DockedStage
         picture={disclose(lab.picture, parts)}
         selection={lab.selection}
-        {path}
-        truncated={truncatedAt(lab, lab.position)}
-        bugs={lab.bugs}
-        reduced={lab.reducedMotion}
-        reserve={0}
-        focus={highlighted}
-        {overlay}
-        onselect={select}
-        onanchor={(to) => (anchor = to)}
-        onmenu={(selection) => select(selection) && actions?.openMenu()}
-      />
+        {hidden}
+        {docked}
+      >
+        {#snippet children(shown)}
+          <Stage
+            {...shown}
+            {path}
+            {truncated}
+            bugs={lab.bugs}
+            reduced={lab.reducedMotion}
+            focus={highlighted}
+            {overlay}
+            onselect={select}
+            onmenu={(selection) => select(selection) && actions?.openMenu()}
+          />
+        {/snippet}
+      </DockedStage>
+    {:else if view === "logs"}
+      <Lazy load={() => import("../logs/LogsView.svelte")}>
+        {#snippet children({ default: LogsView })}
+          <LogsView {lab} focus={highlighted} onselect={select} />
+        {/snippet}
+      </Lazy>
     {:else if view === "data"}
       <Lazy load={() => import("../data/DataView.svelte")}>
         {#snippet children({ default: DataView })}
@@ -179,14 +194,13 @@
             versions={parts.has("versions")}
             zxids={parts.has("logs")}
             onselect={select}
-            onanchor={(to) => (anchor = to)}
           />
         {/snippet}
       </Lazy>
     {:else}
       <Lazy load={() => import("../diagram/SpaceTime.svelte")}>
         {#snippet children({ default: SpaceTime })}
-          <SpaceTime {lab} onselect={select} onanchor={(to) => (anchor = to)} embedded />
+          <SpaceTime {lab} onselect={select} embedded />
         {/snippet}
       </Lazy>
     {/if}
@@ -196,8 +210,7 @@
           {#if actions}<SelectionActions
               {lab}
               {actions}
-              {anchor}
-              hint={false}
+              holder={actionSlot}
               only={allowed}
               turnBased
             />{/if}

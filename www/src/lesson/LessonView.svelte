@@ -6,11 +6,14 @@
   import ConsoleDock from "../console/ConsoleDock.svelte";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import Dock from "../stage/dock/Dock.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import Tabs from "../ui/Tabs.svelte";
   import { isTab, type Show, STAGE_VIEWS, type StageView } from "../ui/views";
   import type { LessonId } from "./catalogue";
   import type { Part } from "./directives";
+  import { hiddenParts } from "./disclosure";
+  import { DOCK_PARTS, reservesAside } from "./layout";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
   import LessonStage from "./LessonStage.svelte";
@@ -60,10 +63,14 @@
   const figure = $derived(lesson.passage.figure ?? lesson.section.figure);
   const hasPicture = $derived(view !== null || figure !== null);
   const panel = $derived(isAsking || embed || !hasPicture ? null : setting.panel);
+  const hasServers = $derived(view === "servers" && figure === null);
+  const hasTask = $derived(lesson.content.steps.some(({ is }) => is === "task"));
+  const isSteady = $derived(hasServers && (hasTask || reservesAside(lesson.content.texts.en)));
+  const hasDock = $derived(hasServers && DOCK_PARTS.some((part) => parts.has(part)));
   const hasAside = $derived.by(() => {
     const { znode, code } = lesson.passage;
     const hasMaterial = znode !== null || code !== null || passage.blocks.length > 0;
-    return hasMaterial || panel !== null || mode === "task" || step.name === END;
+    return isSteady || hasMaterial || panel !== null || mode === "task" || step.name === END;
   });
   const allowed = $derived(
     mode === "task" && lesson.attempt?.isOver === false ? lesson.attempt.actions : [],
@@ -92,6 +99,7 @@
   };
 
   let root = $state.raw<HTMLElement>();
+  let actionSlot = $state.raw<HTMLElement>();
   let middle: HTMLElement;
 
   $effect(() => {
@@ -138,7 +146,13 @@
   data-seeking={lesson.seeking || undefined}
 >
   <div class="top"><StepText {lesson} {section} {passage} {fill} /></div>
-  <div class="middle" class:alone={!hasPicture} class:shared={hasAside} bind:this={middle}>
+  <div
+    class="middle"
+    class:alone={!hasPicture}
+    class:shared={hasAside}
+    class:steady={isSteady}
+    bind:this={middle}
+  >
     {#if hasPicture}
       <div class="board">
         {#if lab.bugs.length > 0}
@@ -169,6 +183,7 @@
           asking={isAsking}
           outdated={lesson.seeking && step.is === "task"}
           {allowed}
+          {actionSlot}
         />
         {#if isViolated}
           <Lazy load={() => import("./Violation.svelte")}>
@@ -180,6 +195,7 @@
           {player}
           captioned={player.pace?.speed === "narrated" || mode === "diverged"}
           idle={idleNotice}
+          bind:actionSlot
         />
         {#if hasConsole}
           <div class="console" class:new={setting.introduced.has("console")}><ConsoleButton /></div>
@@ -190,6 +206,13 @@
     {#if hasAside}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
       <div class="aside" tabindex="0" role="group" aria-label={t("lesson.details")}>
+        {#if hasDock && lab.picture}
+          <div class="dock" class:new={DOCK_PARTS.some((part) => setting.introduced.has(part))}>
+            {#if !isAsking}
+              <Dock picture={lab.picture} selection={lab.selection} hidden={hiddenParts(parts)} />
+            {/if}
+          </div>
+        {/if}
         <StepAside {lab} {lesson} {section} {passage} {fill} {related} />
         {#if panel && !lesson.seeking}
           {#key panel}
@@ -278,6 +301,24 @@
     border-radius: var(--r-m);
   }
 
+  .dock {
+    position: relative;
+    flex: 1 0 4.625rem;
+    max-height: 26rem;
+    border-radius: var(--r-s);
+  }
+
+  .dock > :global(*) {
+    position: absolute;
+    inset: 0.3125rem;
+    width: auto;
+    height: auto;
+  }
+
+  .dock.new {
+    outline-width: 0.125rem;
+  }
+
   .console {
     align-self: start;
     margin: 0.25rem 0.75rem;
@@ -349,6 +390,16 @@
 
     .board {
       flex: 1 0 auto;
+    }
+
+    .steady .board {
+      flex: none;
+      height: max(19rem, 100dvh - 28rem);
+    }
+
+    .dock {
+      flex: none;
+      height: 4.625rem;
     }
 
     .aside,

@@ -15,8 +15,10 @@
     captioned: boolean;
     /** What to say while nothing plays. */
     idle?: string;
+    /** The place for the selection's actions, which replace the notice. */
+    actionSlot: HTMLElement | undefined;
   };
-  let { lab, player, captioned, idle = "" }: Props = $props();
+  let { lab, player, captioned, idle = "", actionSlot = $bindable() }: Props = $props();
 
   const { notice } = $derived(player);
   const { picture } = $derived(lab);
@@ -30,6 +32,7 @@
 </script>
 
 <div class="notice" data-notice>
+  <div class="action-slot" bind:this={actionSlot}></div>
   {#if notice && "skipsFrom_us" in notice}
     <p class="pill" data-fast-forward>
       <Icon name="end" size={16} />
@@ -51,12 +54,17 @@
     display: grid;
     flex: none;
     place-items: center;
-    height: 2.25rem;
-    padding-inline: 0.75rem;
+    height: max(2.5rem, var(--control) + 0.25rem);
+    padding-inline: 0.5rem;
     font-size: 1.0625rem;
     font-weight: 600;
     line-height: 1.2;
     text-align: center;
+  }
+
+  .action-slot:empty,
+  .action-slot:not(:empty) + p {
+    display: none;
   }
 
   .muted {
@@ -76,7 +84,6 @@
 
   @media (width < 45em), (height < 36em) {
     .notice {
-      height: 2.125rem;
       font-size: var(--t-14);
     }
   }

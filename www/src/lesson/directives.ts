@@ -23,6 +23,7 @@ const EXTRA_PARTS = [
   "calls",
   "versions",
   "timeouts",
+  "timers",
 ] as const;
 export const CONTROL_PARTS = ["timeline", "views", "console"] as const;
 const PARTS = [...STAGE_PARTS, ...EXTRA_PARTS, ...CONTROL_PARTS];
@@ -39,7 +40,7 @@ export type Layout = {
   run: string;
   view: StageView | "none";
   panel: Panel | null;
-  /** The znode whose value the server cards show. */
+  /** The znode whose value the servers show. */
   path: string | null;
 };
 

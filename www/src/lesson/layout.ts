@@ -36,3 +36,17 @@ export function settingAt(text: LessonText, name: string, reply?: Passage): Sett
   }
   return { ...layout, parts, introduced: new Set(introduced) };
 }
+
+/** The parts that the dock shows. */
+export const DOCK_PARTS: readonly Part[] = ["tally", "votes", "timers"];
+
+/** Whether any step has something beside the servers. All then keep its room, so that none moves. */
+export const reservesAside = (text: LessonText): boolean =>
+  text.sections.some((section) =>
+    [undefined, ...section.replies].some((reply) => {
+      const { view, panel, parts } = settingAt(text, section.name, reply);
+      const { znode, code, blocks } = reply ?? section;
+      const hasMaterial = znode !== null || code !== null || blocks.length > 0 || panel !== null;
+      return view === "servers" && (hasMaterial || DOCK_PARTS.some((part) => parts.has(part)));
+    }),
+  );

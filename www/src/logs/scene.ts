@@ -3,7 +3,7 @@ import type { Host, ServerFrame } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
 import { serverHost } from "../model/hosts";
-import { epochChip } from "../pieces/chip";
+import { epochChip, flag } from "../pieces/chip";
 import { at, type Mark } from "../pieces/marks";
 import { box, disc, hatchBox } from "../pieces/outlines";
 import { roleOf, serverPiece } from "../pieces/server";
@@ -11,7 +11,7 @@ import { ellipsize, label, textWidth } from "../pieces/text";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { modeOf } from "./repairs";
-import { bar, DOTTED, entryTile, fitting, viewerPill } from "./shapes";
+import { bar, DOTTED, entryTile, fitting } from "./shapes";
 import type { Cell, Row, Table } from "./table";
 
 /** Marks that slide to their new `x` when columns are folded. */
@@ -77,7 +77,7 @@ function drawHead(server: ServerFrame, layout: Layout, isFocused: boolean): Mark
   // A server does not know that it has been replaced, or that it is paused.
   const fact = deposed ? t("logs.deposed") : paused ? t("logs.paused") : null;
   if (isNarrow)
-    return fact ? [...marks, at(x + 2, y + coin / 2 - 12, viewerPill("").marks)] : marks;
+    return fact ? [...marks, at(x + 2, y + coin / 2 - 12, flag("", "viewer").marks)] : marks;
   const textX = x + coin / 2 + 11;
   const style = { size: 13, weight: 800, fill: server.up ? "text" : "muted" };
   const isTall = pitch >= 72;
@@ -85,7 +85,7 @@ function drawHead(server: ServerFrame, layout: Layout, isFocused: boolean): Mark
   if (current_epoch !== undefined && (isTall || !fact)) {
     marks.push(at(textX - 1, y, epochChip(current_epoch, pitch < 48 ? 12 : 13).marks));
   }
-  if (fact) marks.push(at(textX - 1, y + (isTall ? 24 : -1), viewerPill(fact).marks));
+  if (fact) marks.push(at(textX - 1, y + (isTall ? 24 : -1), flag(fact, "viewer").marks));
   return marks;
 }
 
@@ -285,7 +285,7 @@ function drawGap(slots: readonly Slot[], y: number, { tile, pitch }: Layout): Ma
 function drawCommitted({ committed, columnOf }: Table, layout: Layout): Mark[] {
   const slot = layout.slotOf(columnOf(committed));
   if (!committed || !slot) return [];
-  const pill = viewerPill(t("logs.committed", { zxid: formatZxid(committed) }));
+  const pill = flag(t("logs.committed", { zxid: formatZxid(committed) }), "viewer");
   const x = slot.x + slot.width / 2;
   const y = layout.bottom + 11 + (layout.hasOperations ? OPERATIONS_HEIGHT : 0);
   const left = Math.max(8, x + 22 - pill.box.width);

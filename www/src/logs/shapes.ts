@@ -15,17 +15,6 @@ export const DOTTED = { dash: "0.1 4.5", cap: "round", width: 2 } as const;
 export const fitting = (texts: readonly string[], width: number, style: TextStyle): string =>
   texts.find((text) => textWidth(text, style) <= width) ?? "";
 
-/** A fact that only the viewer knows. The origin is the top left corner. */
-export function viewerPill(text: string): Piece {
-  const style = { size: 13, weight: 700, fill: "surface" };
-  const width = text ? Math.ceil(textWidth(text, style)) + 34 : 24;
-  return sized(width, 22, [
-    { d: box(0, 0, width, 22, 11), fill: "text" },
-    icon("eye", text ? 14 : 12, 11, "surface"),
-    label(text, 25, 11, style),
-  ]);
-}
-
 /** A pin whose tip is the origin. Its head shows whether the leader has the reported entry. */
 export function pin(match: "same" | "other" | null, height: number): Mark {
   const fill = match === "same" ? "ok" : match === "other" ? "danger" : "text";

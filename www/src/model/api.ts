@@ -193,6 +193,8 @@ export interface PlaybackApi {
   setReading(readingTime: (picture: Picture) => number): void;
   /** Lets a function move the cursor during playback. It gets each frame's time at speed 1. */
   setDriver(driver: ((ms: number) => void) | null): void;
+  /** Limits the speed at which idle time is skipped, in simulated µs per ms. */
+  setIdleRate(rate: number): void;
   /** From 0.25 to 4. */
   readonly speed: number;
   setSpeed(speed: number): void;

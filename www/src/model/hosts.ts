@@ -28,3 +28,9 @@ export const scriptHost = (
 /** Whether a server or Paxos process is running. */
 export const isUp = ({ up, paxos }: ServerFrame): boolean =>
   up !== null || (paxos?.up ?? null) !== null;
+
+/** Whether a server has run. A real one may have run before its recording began. */
+export const hasStarted = (
+  server: ServerFrame,
+  { running, real }: { running: ReadonlyMap<Host, boolean>; real?: boolean },
+): boolean => real === true || server.process !== undefined || running.has(serverHost(server.sid));

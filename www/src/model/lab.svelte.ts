@@ -330,6 +330,10 @@ export class Lab implements LabApi {
     this.#playback.driver = driver;
   }
 
+  setIdleRate(rate: number): void {
+    this.#playback.idleRate = rate;
+  }
+
   setReading(readingTime: (picture: Picture) => number): void {
     this.#playback.setReadingTime(readingTime);
   }

@@ -14,6 +14,9 @@ import type {
 } from "../core/types";
 import type { Cursor } from "./cursor";
 import type { DataSnapshot } from "./data";
+import { type Deadline, sessionDeadlines } from "./deadlines";
+import { type Heard, withLearnedCommits } from "./knowledge";
+import { type Pulse, pulsesAt } from "./pulses";
 import type { BranchRecord, Hold, Life, Moment } from "./record";
 import { gapMs, type Story } from "./story";
 
@@ -48,6 +51,13 @@ export type Picture = {
   expiredAt: ReadonlyMap<Host, number>;
   /** The first server that each client contacts on this branch, even after the cursor. */
   firstServers: ReadonlyMap<Host, number>;
+  deadlines: readonly Deadline[];
+  /** For each host that has ever run, whether it is running. */
+  running: ReadonlyMap<Host, boolean>;
+  /** Returns a host's last contact with a peer. */
+  heard: (host: Host, peer: Host) => Heard | undefined;
+  /** Returns the recent heartbeats, unless they are among `flights`. */
+  pulses: () => Pulse[];
   /** The messages in flight, in the order sent. Heartbeats are included only if they are shown. */
   flights: FlightNow[];
   /** The last narrated step. */
@@ -101,6 +111,7 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
     at_us: story.time(cursor),
     ...stateAt(record, frame),
     flights: flightsAt(record, story, position, now, drawn),
+    pulses: () => (drawn.heartbeats ? [] : pulsesAt(record, story, position, now)),
     moment: record.lastMoment(position, drawn.heartbeats),
     frame,
     broken: record.broken(position),
@@ -118,6 +129,9 @@ type State = Pick<
   | "voteSwitches"
   | "expiredAt"
   | "firstServers"
+  | "deadlines"
+  | "running"
+  | "heard"
 >;
 /** Caches the last state, so that its objects keep their identity between two steps. */
 const states = new WeakMap<BranchRecord, { frame: Frame; state: State }>();
@@ -126,16 +140,27 @@ function stateAt(record: BranchRecord, frame: Frame): State {
   const last = states.get(record);
   if (last?.frame === frame) return last.state;
   const { position } = frame;
-  const state = {
-    servers: record.sids
-      .flatMap((sid) => record.server(sid, position) ?? [])
-      .map((server) => withReachedQuorum(server, frame)),
-    clients: record.clientHosts
-      .flatMap((host) => record.client(host, position) ?? [])
-      .filter(({ gone }) => !gone),
+  const servers = record.sids
+    .flatMap((sid) => record.server(sid, position) ?? [])
+    .map((server) => withLearnedCommits(server, record.informed(server.sid, position)))
+    .map((server) => withReachedQuorum(server, frame));
+  const clients = record.clientHosts
+    .flatMap((host) => record.client(host, position) ?? [])
+    .filter(({ gone }) => !gone);
+  const ensemble = record.ensemble(position);
+  const sessionOf = (host: Host): string | undefined => record.lastSession(host, position);
+  const state: State = {
+    servers,
+    clients,
+    deadlines: [
+      ...record.deadlines(position),
+      ...sessionDeadlines(servers, clients, ensemble, sessionOf),
+    ],
+    running: record.running(position),
+    heard: (host, peer) => record.heard(host, peer, position),
     cuts: record.cuts(position),
     faults: record.faults(position),
-    ensemble: record.ensemble(position),
+    ensemble,
     data: record.data(position),
     voteSwitches: record.voteSwitches(position),
     firstServers: record.firstServers,

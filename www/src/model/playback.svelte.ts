@@ -1,6 +1,7 @@
 // The cursor and its picture. Plays the run, and keeps the simulator ahead of the cursor.
 import type { Wait } from "./api";
 import { type Cursor, START } from "./cursor";
+import { drainRate } from "./deadlines";
 import { Frames } from "./frames";
 import { type Picture, pictureAt } from "./picture";
 import { advance, AHEAD_US, allSilent, CHUNK_STEPS, LEAP_MS, wantsMore } from "./player";
@@ -20,6 +21,8 @@ export class Playback {
   isLesson = false;
   /** Returns true if a question suspends playback before the step at `next`. */
   question: (next: number) => boolean = () => false;
+  /** The highest speed at which idle time is skipped, in simulated µs per ms. */
+  idleRate = Infinity;
   /** If set, it moves the cursor during playback. */
   driver: ((ms: number) => void) | null = null;
 
@@ -256,7 +259,7 @@ export class Playback {
       return false;
     }
     const done = next === null && (this.#session.run.finished(branch) || this.#isSilent(story));
-    const before = { playing: true, speed: this.speed, story: story.of(this.#cursor) };
+    const before = { playing: true, speed: this.speed * this.#pace(story), story: this.now };
     const after = advance(before, dt_ms, next === null ? story.end.story : story.at(next), done);
     const hasArrived = next !== null && after.story >= story.at(next);
     if (hasArrived || after.story !== before.story) {
@@ -268,6 +271,16 @@ export class Playback {
     this.#rest = after.playing ? null : "idle";
     this.#prefetch();
     return after.playing;
+  }
+
+  /** The factor that slows playback while a timer runs out, so that it is seen to drain. */
+  #pace(story: Story): number {
+    const picture = this.#picture;
+    const next = story.stopAfter(this.#position);
+    if (!picture || next === null) return 1;
+    const limit = Math.min(this.idleRate, drainRate(picture.deadlines, picture.at_us));
+    const left_us = story.time({ position: next, fraction: 0 }) - picture.at_us;
+    return left_us > 0 ? Math.min(1, (limit * (story.at(next) - this.now)) / left_us) || 1 : 1;
   }
 
   /** Advances towards a target without lingering on captions. */

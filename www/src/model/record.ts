@@ -19,6 +19,9 @@ import type {
   VoteDecision,
 } from "../core/types";
 import { DataHistory, type DataSnapshot } from "./data";
+import { type Deadline, serverDeadline } from "./deadlines";
+import { serverHost } from "./hosts";
+import { type Heard, learnsCommits } from "./knowledge";
 import { type Hold, type Life, MessageIndex } from "./messages";
 import { isSamePhase, type PhaseState } from "./phases";
 import { shareParts } from "./shared";
@@ -57,7 +60,15 @@ const createTracks = () => ({
   servers: new TrackMap<Sid, ServerFrame>(),
   roles: new TrackMap<Sid, string>(),
   voteSwitches: new TrackMap<Sid, VoteDecision | null>(),
+  deadlines: new TrackMap<Sid, Deadline | null>(),
+  /** Each server's last state in which it learned of commits, until it stops. */
+  informed: new TrackMap<Sid, ServerFrame | null>(),
+  /** By receiver and sender, such as `s1 s2`. */
+  heard: new TrackMap<string, Heard>(),
+  /** Whether each host that has ever run is running. */
+  running: new TrackMap<Host, boolean>(),
   clients: new TrackMap<Host, ClientFrame>(),
+  sessions: new TrackMap<Host, string>(),
   firstServers: new TrackMap<Host, Sid>(),
   expiries: new TrackMap<Host, number | null>(),
   notifications: new TrackMap<Host, Arrival>(),
@@ -131,6 +142,33 @@ export class BranchRecord {
   /** The position of the server's last role change, or -1. */
   roleChanged(sid: Sid, position: number): number {
     return this.#tracks.roles.get(sid)?.changed(position) ?? -1;
+  }
+
+  /** The deadlines of the servers. */
+  deadlines(position: number): Deadline[] {
+    return [...this.#tracks.deadlines.valuesAt(position).values()];
+  }
+
+  /** A server's last state in which it learned of commits, unless it has stopped since. */
+  informed(sid: Sid, position: number): ServerFrame | null {
+    return this.#tracks.informed.get(sid)?.at(position) ?? null;
+  }
+
+  /** A host's last contact with a peer, unless the host has stopped since. */
+  heard(host: Host, peer: Host, position: number): Heard | undefined {
+    const track = this.#tracks.heard.get(`${host} ${peer}`);
+    const started = this.#tracks.running.get(host)?.changed(position) ?? 0;
+    return track && track.changed(position) >= started ? track.at(position) : undefined;
+  }
+
+  /** For each host that has ever run, whether it is running. */
+  running(position: number): Map<Host, boolean> {
+    return this.#tracks.running.valuesAt(position);
+  }
+
+  /** A client's current session, or the one that it had when it crashed. */
+  lastSession(host: Host, position: number): string | undefined {
+    return this.#tracks.sessions.get(host)?.at(position);
   }
 
   /** The blocked link directions. */
@@ -316,6 +354,9 @@ export class BranchRecord {
     const narration = frame.told;
     const moment = { position, at_us, narration };
     for (const flight of messages.delivered) {
+      const earlier = flight.quiet ? this.heard(flight.to, flight.from, position) : undefined;
+      const message = flight.quiet ? (earlier?.message ?? null) : flight;
+      tracks.heard.of(`${flight.to} ${flight.from}`).push(position, { at_us, message });
       if (flight.kind !== "NOTIFICATION") continue;
       tracks.notifications.of(flight.to).push(position, { ...moment, flight });
     }
@@ -339,7 +380,7 @@ export class BranchRecord {
   #addState(frame: Frame): void {
     const { position, at_us, ensemble } = frame;
     const tracks = this.#tracks;
-    for (const server of frame.servers) this.#addServer(server, position);
+    for (const server of frame.servers) this.#addServer(server, frame);
     for (const decision of frame.compared ?? NONE) {
       if (decision.switched) tracks.voteSwitches.of(decision.sid).push(position, decision);
     }
@@ -351,6 +392,14 @@ export class BranchRecord {
       if (client.server !== null && first.changed(position) < 0)
         first.push(position, client.server);
       tracks.clients.of(client.host).push(position, client);
+      const { host, session, server, state } = client;
+      if (session !== null && session !== this.lastSession(host, position))
+        tracks.sessions.of(host).push(position, session);
+      // A client that has lost its connection keeps its session, and one that has crashed does not.
+      const isTrying = server !== null || client.pending.length > 0;
+      const hasCrashed = session === null && state === "Disconnected" && !isTrying;
+      if (!hasCrashed || this.lastSession(host, position))
+        this.#setRunning(host, !hasCrashed, position);
     }
     for (const change of frame.consoles ?? NONE) tracks.consoles.push(position, change);
     if (frame.cuts) tracks.cuts.push(position, frame.cuts);
@@ -364,7 +413,12 @@ export class BranchRecord {
     }
   }
 
-  #addServer(server: ServerFrame, position: number): void {
+  #setRunning(host: Host, isRunning: boolean, position: number): void {
+    const track = this.#tracks.running.of(host);
+    if (isRunning !== (track.at(position) ?? false)) track.push(position, isRunning);
+  }
+
+  #addServer(server: ServerFrame, { position, at_us }: Frame): void {
     const { sid, up } = server;
     const tracks = this.#tracks;
     const before = this.server(sid, position);
@@ -372,6 +426,11 @@ export class BranchRecord {
     if (!before || roleOf(before) !== roleOf(server)) {
       tracks.roles.of(sid).push(position, roleOf(server));
     }
+    this.#setRunning(serverHost(sid), roleOf(server) !== "down", position);
+    if (!up || learnsCommits(server)) tracks.informed.of(sid).push(position, up && server);
+    const previous = tracks.deadlines.get(sid)?.at(position) ?? null;
+    const deadline = serverDeadline(server, at_us, previous);
+    if (deadline !== previous) tracks.deadlines.of(sid).push(position, deadline);
     const lastSwitch = tracks.voteSwitches.get(sid)?.at(position);
     const vote = up?.role === "Looking" ? up.vote : null;
     if (lastSwitch && JSON.stringify(vote) !== JSON.stringify(lastSwitch.winner)) {

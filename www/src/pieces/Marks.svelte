@@ -24,4 +24,8 @@
     font-family: var(--mono);
     font-variant-ligatures: none;
   }
+
+  :global([data-motion]) g :global([data-eased]) {
+    transition: fill 300ms;
+  }
 </style>

@@ -33,12 +33,13 @@ export function numberChip(text: string, epoch: number, size = 13): Piece {
 export const zxidChip = (zxid: Zxid, size = 13): Piece =>
   numberChip(formatZxid(zxid), zxid.epoch, size);
 
-/** Red for a stale belief, black for a fault, gray for waiting, green for a lock. */
-export type FlagTone = "stale" | "fault" | "neutral" | "ok";
+/** `viewer` marks a fact that the host itself cannot know, and has an eye as its icon. */
+export type FlagTone = "viewer" | "violation" | "fault" | "neutral" | "ok";
 
 const TONES: Record<FlagTone, [fill: Ink, text: Ink]> = {
-  stale: ["danger", "surface"],
-  fault: ["ink-btn", "ink-btn-text"],
+  viewer: ["text", "surface"],
+  violation: ["danger", "surface"],
+  fault: ["surface", "text"],
   neutral: ["groove", "text"],
   ok: ["ok", "surface"],
 };
@@ -46,14 +47,17 @@ const TONES: Record<FlagTone, [fill: Ink, text: Ink]> = {
 export const FLAG_HEIGHT = 20;
 
 /** A status label. With an empty text, only the icon is drawn. */
-export function flag(text: string, tone: FlagTone, iconName?: IconName): Piece {
+export function flag(text: string, tone: FlagTone, symbol?: IconName): Piece {
+  const iconName = tone === "viewer" ? "eye" : symbol;
   const [fill, ink] = TONES[tone];
   const style = { size: 12, weight: 700, fill: ink };
   const start = iconName ? 21 : 8;
   const width = text ? Math.ceil(start + textWidth(text, style) + 8) : FLAG_HEIGHT;
   const middle = FLAG_HEIGHT / 2;
   return sized(width, FLAG_HEIGHT, [
-    { d: box(0, 0, width, FLAG_HEIGHT, middle), fill },
+    tone === "fault"
+      ? { d: box(0.7, 0.7, width - 1.4, FLAG_HEIGHT - 1.4, 5), fill, stroke: ink, width: 1.4 }
+      : { d: box(0, 0, width, FLAG_HEIGHT, middle), fill },
     ...(iconName ? [icon(iconName, text ? 12 : middle, middle, ink)] : []),
     ...(text ? [label(text, start, middle - 0.3, style)] : []),
   ]);

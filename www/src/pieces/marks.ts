@@ -22,6 +22,8 @@ export type PathMark = {
   dy?: number;
   /** Clockwise rotation in degrees, applied after the translation. */
   turn?: number;
+  /** Fades to a new fill, unless motion is reduced. */
+  eased?: boolean;
 };
 
 export type TextMark = {

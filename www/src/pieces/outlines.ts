@@ -11,12 +11,12 @@ export const disc = (radius: number): string => ellipse(radius, radius);
 /** A rounded rectangle whose top left corner is (x, y). */
 export function box(x: number, y: number, width: number, height: number, corner: number): string {
   const c = Math.max(0, Math.min(corner, width / 2, height / 2));
-  const arc = `A${p(c, c)} 0 0 1 `;
+  const turn = `A${p(c, c)} 0 0 1 `;
   const [right, bottom] = [x + width, y + height];
   return (
-    `M${p(x + c, y)}H${fix(right - c)}${arc}${p(right, y + c)}V${fix(bottom - c)}` +
-    `${arc}${p(right - c, bottom)}H${fix(x + c)}${arc}${p(x, bottom - c)}` +
-    `V${fix(y + c)}${arc}${p(x + c, y)}Z`
+    `M${p(x + c, y)}H${fix(right - c)}${turn}${p(right, y + c)}V${fix(bottom - c)}` +
+    `${turn}${p(right - c, bottom)}H${fix(x + c)}${turn}${p(x, bottom - c)}` +
+    `V${fix(y + c)}${turn}${p(x + c, y)}Z`
   );
 }
 
@@ -34,6 +34,29 @@ export function hexagon(radius: number): string {
 
 export const CROWN = "M-17 2L-19 -12L-9 -5L0 -17L9 -5L19 -12L17 2Z";
 export const PAWN_BODY = "M-20 20C-20 8 -9 4 -8 -6H8C9 4 20 8 20 20Q20 25 14 25H-14Q-20 25 -20 20Z";
+
+export const star = (radius: number): string =>
+  `M${Array.from({ length: 10 }, (_, corner) => {
+    const [angle, reach] = [(corner * Math.PI) / 5, corner % 2 ? radius * 0.46 : radius];
+    return p(reach * Math.sin(angle), -reach * Math.cos(angle));
+  }).join("L")}Z`;
+
+export const triangle = (radius: number): string =>
+  `M${p(0, -radius)}L${p(radius, 0.72 * radius)}L${p(-radius, 0.72 * radius)}Z`;
+
+/** A block of ice, and the reflections in two of its corners. */
+export function iceBlock(side: number): { block: string; glints: string } {
+  const line = (x: number, y: number): string =>
+    `M${p(x * side, y * side)}L${p(y * side, x * side)}`;
+  return { block: square(side, side / 7), glints: line(-0.42, -0.24) + line(0.42, 0.3) };
+}
+
+/** The part of a circle that runs clockwise from the top, for a share from 0 to 1. */
+export function arc(radius: number, share: number): string {
+  const angle = 2 * Math.PI * Math.min(share, 0.9995);
+  const end = p(radius * Math.sin(angle), -radius * Math.cos(angle));
+  return `M${p(0, -radius)}A${p(radius, radius)} 0 ${share > 0.5 ? 1 : 0} 1 ${end}`;
+}
 
 /** A disc with a notch at the top. */
 export function notched(radius: number): string {

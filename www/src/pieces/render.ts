@@ -54,6 +54,7 @@ function attributesOf({ mark, dx, dy }: Placed): Attributes {
   return {
     d: transform ? mark.d : translatePath(mark.d, dx, dy),
     transform,
+    "data-eased": mark.eased ? "" : undefined,
     fill: cssInk(mark.fill),
     "fill-opacity": mark.fillAlpha,
     stroke: mark.stroke && cssInk(mark.stroke),

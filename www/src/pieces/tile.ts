@@ -1,6 +1,5 @@
-// A log entry as a tile. The fill shows the epoch, and is solid once a quorum has the entry. A
-// broken border means that it has no quorum, and a check mark that the server knows it is committed.
-// The origin is the top left corner.
+// A log entry as a tile. The fill shows the epoch. It is solid, with a check mark, once the server
+// knows that the entry is committed, and has a broken border before. The origin is the top left.
 import type { LogEntryState, ServerFrame, Zxid } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { epochLook } from "./epoch";
@@ -19,9 +18,14 @@ export type TileOptions = {
   blank?: boolean;
 };
 
-/** A server that is down is not waiting for a commit, so its entries get a neutral look. */
-export const shownState = ({ up }: ServerFrame, state: LogEntryState): LogEntryState | "stored" =>
-  !up && (state === "disk" || state === "acked") ? "stored" : state;
+/** A server cannot know that a quorum has an entry, and one that is down awaits no commit. */
+export function shownState(
+  { up }: ServerFrame,
+  state: LogEntryState,
+): Exclude<LogEntryState, "acked"> | "stored" {
+  if (state !== "disk" && state !== "acked") return state;
+  return up ? "disk" : "stored";
+}
 
 const CHECK_WIDTH = 11;
 const PADDING = 6;
@@ -57,12 +61,11 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
     switch (state) {
       case "memory":
         return [blank, { ...dotted, stroke: "line" }, ...content("text")];
+      case "acked":
       case "disk":
         return [...tinted, { ...border, stroke: "text", dash: "5 3" }, ...content("text")];
       case "stored":
         return [...tinted, { ...border, stroke: "line" }, ...content("text")];
-      case "acked":
-        return [{ d: face, fill, stroke: "cell-ink", width: 1 }, ...content("cell-ink", "wait")];
       case "committed":
         return [
           { d: face, fill },

@@ -32,7 +32,7 @@
     bind:this={lines}>{#each code.split("\n") as line, row (row)}<span
         class="line"
         style:--indent="{line.search(/\S|$/) + 2}ch"
-        >{#each line.split(/((?:#|\/\/) .*)/) as piece, n (n)}<span class:comment={n % 2 === 1}
+        >{#each line.split(/((?:#|\/\/) .*)/) as piece, n (n)}<span class:text-ok={n % 2 === 1}
             >{piece}</span
           >{/each}</span
       >{/each}</pre>
@@ -70,8 +70,5 @@
     padding: 0;
     text-indent: 0;
     word-break: break-all;
-  }
-  .comment {
-    color: var(--ok);
   }
 </style>

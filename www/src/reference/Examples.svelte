@@ -13,7 +13,7 @@
     {#each EXAMPLE_GROUPS as group (group)}
       <div class="group">
         <h3>{t(`examples.${group}`)}</h3>
-        <ul>
+        <ul class="plain-list">
           {#each texts.filter(({ key }) => key in CLASSIC_EXAMPLES[group]) as text (text.key)}
             {@const { title, paragraphs } = text[currentLanguage()]}
             <li>
@@ -40,10 +40,6 @@
     padding-block: 0.25rem;
     border-bottom: 1px solid var(--hair);
     font-size: var(--t-16);
-  }
-  ul {
-    padding: 0;
-    list-style: none;
   }
   li {
     padding-top: 0.5rem;

@@ -5,10 +5,12 @@ import { epochChip, flag, numberChip, zxidChip } from "../pieces/chip";
 import { client } from "../pieces/client";
 import { sized, type Piece } from "../pieces/marks";
 import { messagePill, type MessageOptions } from "../pieces/message";
+import { ringMarks } from "../pieces/ring";
 import { serverPiece, type ServerLook } from "../pieces/server";
 import { quorumSlot } from "../pieces/slot";
 import { logTile } from "../pieces/tile";
-import { voteBox } from "../pieces/vote";
+import { writeToken } from "../pieces/value";
+import { ballot } from "../pieces/vote";
 import { boundaryMarks } from "../stage/partition";
 
 type LegendEntry = [id: string, piece: Piece];
@@ -20,6 +22,7 @@ const ROLES: ServerLook[] = [
   "Leading",
   "Observing",
   "Down",
+  "Off",
   "Halted",
   "Settling",
   "Standalone",
@@ -28,14 +31,13 @@ const TILES = [
   "memory",
   "disk",
   "stored",
-  "acked",
   "committed",
   "applied",
   "snapshot",
   "truncated",
   "torn",
 ] as const;
-const SLOTS = ["in", "expected", "open", "down", "cut"] as const;
+const WAIT = { host: "", kind: "leader", due_us: 4e6, span_us: 1e7, frozen: false } as const;
 
 function pill(
   kind: string,
@@ -61,7 +63,6 @@ function pill(
 
 /** Returns the entries by group, in the order in which they are shown. */
 export function legendEntries(): Record<string, LegendEntry[]> {
-  const vote = { peer_epoch: 2, zxid: ZXID, leader: 3 };
   const boundary = [
     { x: 8, y: 10 },
     { x: 96, y: 10 },
@@ -70,9 +71,14 @@ export function legendEntries(): Record<string, LegendEntry[]> {
     servers: [
       ...ROLES.map((look): LegendEntry => [`role.${look}`, serverPiece({ id: 1, look })]),
       ["observer", serverPiece({ id: 4, look: "Looking", observer: true })],
-      ["deposed", serverPiece({ id: 3, look: "Leading", deposed: true })],
+      ["value", serverPiece({ id: 1, look: "Following", value: "pink" })],
+      ["proposed", writeToken("lime", "proposed")],
+      ["ring", { marks: ringMarks(WAIT, 0, 28), box: { x: -31, y: -31, width: 62, height: 62 } }],
+      ["paused", serverPiece({ id: 1, look: "Following", paused: true })],
+      ["viewer", flag("", "viewer")],
+      ["deposed", flag(t("stage.flag.deposed"), "viewer")],
       ["epoch", epochChip(2)],
-      ["stale", flag(t("stage.flag.stale"), "stale")],
+      ["stale", flag(t("stage.flag.stale"), "viewer")],
       ["Discovery", flag(t("stage.flag.Discovery"), "neutral", "sync")],
       ["Synchronization", flag(t("stage.flag.Synchronization"), "neutral", "sync")],
     ],
@@ -81,8 +87,9 @@ export function legendEntries(): Record<string, LegendEntry[]> {
       ...TILES.map((state): LegendEntry => [`tile.${state}`, logTile(ZXID, state)]),
     ],
     votes: [
-      ["vote", voteBox(vote, { decisive: "zxid", size: 15, width: 120 })],
-      ...SLOTS.map((state): LegendEntry => [`slot.${state}`, quorumSlot("acks", state, "S1")]),
+      ["vote", ballot("S3")],
+      ["slot.in", quorumSlot("acks", true, "S1")],
+      ["slot.open", quorumSlot("acks", false, "S1")],
     ],
     messages: [
       ["message.election", pill("NOTIFICATION", "election")],
@@ -98,6 +105,7 @@ export function legendEntries(): Record<string, LegendEntry[]> {
     clients: [
       ["client", client({ name: "C1" })],
       ["offline", client({ name: "C1", offline: true })],
+      ["crashed", client({ name: "C1", crashed: true })],
       ["expired", client({ name: "C1", expired: true })],
       ["holds", flag(t("stage.claim.held.lock"), "ok", "lock")],
       ["waits", flag(t("stage.claim.waitsFor", { client: "C2" }), "neutral", "wait")],

@@ -1,4 +1,4 @@
-<!-- Tracks a mouse or pen drag over the stage and previews its effect. Touch scrolls instead. -->
+<!-- Tracks a drag over the stage and previews its effect. -->
 <script lang="ts">
   import { on } from "svelte/events";
 
@@ -18,8 +18,10 @@
     /** The message at a point, null for the background, or undefined if no drag can start there. */
     grab: (point: Point) => MessageFrame | null | undefined;
     ondrag: (dragged: Dragged) => void;
+    /** Whether a finger drags too, instead of scrolling. */
+    touch: boolean;
   };
-  let { root, layout, pointOf, grab, ondrag }: Props = $props();
+  let { root, layout, pointOf, grab, ondrag, touch }: Props = $props();
 
   /** A shorter movement is a click. */
   const THRESHOLD = 20;
@@ -50,7 +52,7 @@
   }
 
   function press(event: PointerEvent): void {
-    if (event.pointerType === "touch" || event.button !== 0) return;
+    if ((event.pointerType === "touch" && !touch) || event.button !== 0) return;
     const point = pointOf(event);
     const message = grab(point);
     if (message !== undefined) start = { point, message };
@@ -80,7 +82,7 @@
     />
     {#if start.message}<circle cx={tip.x} cy={tip.y} r="17" />{/if}
   </svg>
-  <p class="chip">{t(`stage.drag.${hint}`, { count: crossed.length })}</p>
+  {#if !touch}<p class="chip">{t(`stage.drag.${hint}`, { count: crossed.length })}</p>{/if}
 {/if}
 
 <style>

@@ -4,8 +4,7 @@
   import Marks from "../pieces/Marks.svelte";
   import type { Point } from "../pieces/marks";
   import { type Glide, glide } from "../ui/glide";
-  import { outline } from "./backdrop";
-  import { grown } from "./geometry";
+  import { grown, outline } from "./geometry";
   import { boxAt, type PlacedMessage, traveledBy } from "./messages";
 
   type Props = {

@@ -1,38 +1,41 @@
-<!-- The stage: draws a picture as server cards, clients and messages, and fills its parent. -->
+<!-- The stage: draws a picture as servers, clients and messages, and fills its parent. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { type Snippet, untrack } from "svelte";
 
   import type { Host, MessageFrame } from "../core/types";
+  import { isRunningOut } from "../model/deadlines";
   import { t } from "../i18n/t.svelte";
   import { serverHost } from "../model/hosts";
   import type { Picture, Selection } from "../model/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Box, Point } from "../pieces/marks";
-  import type { Anchor } from "../ui/views";
+  import { disc } from "../pieces/outlines";
   import { remInPixels } from "../ui/viewport.svelte";
-  import { backdrop, outline } from "./backdrop";
+  import { backdrop } from "./backdrop";
   import { Cache, deduplicator } from "./cache";
   import type { Dragged } from "./drag";
   import type DragLayerComponent from "./DragLayer.svelte";
-  import { grown } from "./geometry";
+  import { grown, outline } from "./geometry";
   import { boxOf, hitTest, isSame, type Hit } from "./hit";
   import { keyItem } from "./key";
+  import { slotOf, type Layout } from "./layout";
   import { loadedSiteSupport } from "./load-sites.svelte";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
   import { boxAt, placeMessages, traveledBy } from "./messages";
   import { accessibleLinkName, hostName } from "./names";
-  import { buildScene, progressText, type Item, type SceneOptions } from "./scene";
-  import { statusForms } from "./status";
+  import type { Item } from "./items";
+  import { buildScene, type SceneOptions } from "./scene";
+  import { statusOf } from "./status";
   import { followSteps } from "./steps.svelte";
+  import TimerLayer from "./TimerLayer.svelte";
+  import { ownPicture } from "./viewpoint";
 
   type Props = {
     picture: Picture;
     selection: Selection;
     /** Returns false if a pending action consumed the selection. */
     onselect: (selection: Selection) => unknown;
-    /** Reports where the selection is on the screen. */
-    onanchor?: ((anchor: Anchor | null) => void) | undefined;
     /** Called on a right click, and on Enter for the current selection. */
     onmenu?: ((selection: NonNullable<Selection>) => void) | undefined;
     onlog?: ((sid: number) => void) | undefined;
@@ -41,24 +44,26 @@
     focus?: ReadonlySet<Host> | undefined;
     /** Whether to avoid animation. */
     reduced: boolean;
-    /** The znode whose value the cards show. */
+    /** The znode whose value the servers show. */
     path?: string | null;
     truncated?: SceneOptions["truncated"];
     overlay?: SceneOptions["overlay"];
-    bugs?: SceneOptions["bugs"];
-    /** Hides the tally and the comparison of votes, while a question is open. */
-    asking?: boolean;
+    hidden?: SceneOptions["hidden"];
+    viewpoint?: SceneOptions["viewpoint"];
+    /** The bugs that are injected into the run. */
+    bugs?: readonly string[];
     present?: boolean;
-    /** The width to keep free in the top left corner, in rem. */
-    reserve?: number;
-    /** The width that the key leaves free in the bottom right corner, in rem. */
-    keyMargin?: number;
+    /** The widths to keep free in the top left and top right corners, in rem. */
+    corners?: readonly [number, number];
+    /** Makes the stage a toy: a finger draws on it, and it has no key and no tooltips. */
+    toy?: boolean;
+    /** Drawn over the stage. It gets the layout, and the pixels per layout unit. */
+    children?: Snippet<[Layout, number]>;
   };
   let {
     picture,
     selection,
     onselect,
-    onanchor,
     onmenu,
     onlog,
     ondrag,
@@ -68,10 +73,12 @@
     truncated,
     overlay,
     bugs,
-    asking = false,
+    hidden,
+    viewpoint = null,
     present = false,
-    reserve = 15,
-    keyMargin = 0,
+    corners = [0, 0],
+    toy = false,
+    children,
   }: Props = $props();
 
   /** Keeps the tooltips from competing with the first view for bandwidth. */
@@ -86,6 +93,7 @@
   let Tooltips = $state.raw<Awaited<ReturnType<typeof loadTooltips>>>(null);
 
   $effect(() => {
+    if (toy) return;
     const timer = setTimeout(async () => (Tooltips = await loadTooltips()), TOOLTIP_DELAY_MS);
     return () => clearTimeout(timer);
   });
@@ -101,7 +109,8 @@
 
   const steps = followSteps(
     () => picture,
-    () => overlay,
+    // The ages of beliefs grow between steps.
+    () => (viewpoint ? Math.floor(picture.at_us / 1e5) : overlay),
   );
   const { step, moving } = $derived(steps);
 
@@ -111,13 +120,12 @@
     keepOptions({
       width: Math.round(clientWidth / unit),
       height: Math.round(clientHeight / unit),
-      reserve: reserve * 16,
+      corners: [corners[0] * 16, corners[1] * 16],
       present,
-      selection,
       path,
       truncated,
-      bugs,
-      asking,
+      hidden,
+      viewpoint,
     }),
   );
   const scene = $derived.by(() => {
@@ -129,20 +137,29 @@
   const keepers = new Cache<(item: Item) => Item>(64);
   const keepItem = (item: Item): Item => keepers.get(item.key, deduplicator)(item);
   const items = $derived(scene ? [...scene.hosts, ...scene.notes].map(keepItem) : []);
+  const visible = $derived(viewpoint ? ownPicture(picture, viewpoint) : picture);
   /** Pixels per layout unit. */
   const scale = $derived(scene ? clientWidth / scene.layout.width : 1);
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
   const actor = $derived(step.moment?.narration[0]?.host);
-  const focusKey = $derived([...(focus ?? [])].join());
+  const focusKey = $derived(viewpoint ? "" : [...(focus ?? [])].join());
   const highlighted = $derived(new Set(focusKey.split(",").filter(Boolean)));
 
   // Between steps, messages only glide, so that their forms do not flicker.
   const messages = $derived.by(() => {
     void [step, reduced && picture];
-    const flights = untrack(() => picture.flights);
+    const flights = untrack(() => visible.flights);
     return scene ? placeMessages(scene, flights, { selected: selectedId, focus: highlighted }) : [];
   });
-  const symbolKey = $derived(scene && keepItem(keyItem(scene, messages, keyMargin * 16)));
+  const status = $derived(
+    viewpoint || hidden?.includes("status")
+      ? null
+      : statusOf(step, bugs, !hidden?.includes("logs")),
+  );
+  const hasRings = $derived(visible.deadlines.some((one) => isRunningOut(one, visible.at_us)));
+  const strip = $derived(
+    scene && !toy ? [keepItem(keyItem(scene, messages, status, hasRings))] : [],
+  );
   const messageBoxes = $derived(
     messages.map((placed) => ({
       id: placed.message.id,
@@ -150,7 +167,7 @@
     })),
   );
 
-  function toViewport({ x, y, width, height }: Box): Anchor {
+  function toViewport({ x, y, width, height }: Box): Box {
     const { left = 0, top = 0 } = root?.getBoundingClientRect() ?? {};
     return {
       x: left + x * scale,
@@ -166,22 +183,9 @@
   }
 
   const hitAt = (point: Point, slack = 0): Hit | null =>
-    scene && hitTest(point, scene, messageBoxes, slack);
+    scene && hitTest(point, scene, toy ? [] : messageBoxes, slack);
 
   const selectedBox = $derived(scene && boxOf(selection, scene, selectedId ? messageBoxes : []));
-  $effect(() => {
-    if (!onanchor) return;
-    const anchor = selectedBox && {
-      ...toViewport(grown(selectedBox, 6)),
-      obstacles: [
-        ...(scene?.hosts ?? []),
-        ...(scene?.notes ?? []),
-        ...messages.filter(({ message }) => message.id !== selectedId),
-        ...(scene?.layout.reserved ?? []).map((box) => ({ box })),
-      ].flatMap(({ box }) => (box === selectedBox ? [] : toViewport(box))),
-    };
-    untrack(() => onanchor(anchor));
-  });
 
   /** The target of the last press. A message may have moved on by the time of the click. */
   let pressed: { hit: Hit | null; handled: boolean } = { hit: null, handled: false };
@@ -199,10 +203,9 @@
     // A click without a pointer comes from the keyboard, and its button handles it.
     if (event.detail === 0 || pressed.handled) return;
     const target = pressed.hit?.selects ?? null;
-    // The log fills the middle of a card, so the click that selects the card must not open it.
     const wasSelected = isSame(target, selection);
     const accepted = onselect(target) !== false;
-    const onLog = /^(log|tile)/.test(pressed.hit?.topic ?? "") && scene?.layout.cardSize !== "mini";
+    const onLog = /^(log|tile)/.test(pressed.hit?.topic ?? "");
     if (accepted && wasSelected && onLog && target?.kind === "server") onlog?.(target.sid);
   }
 
@@ -221,7 +224,7 @@
 
   /** Up and Down cycle through the messages of a host, and Enter opens the message's menu. */
   function onkeydown(event: KeyboardEvent, host: Host | undefined): void {
-    const own = picture.flights
+    const own = visible.flights
       .map(({ flight }) => flight)
       .filter(({ from, to }) => from === host || to === host);
     const index = own.findIndex(({ id }) => id === selectedId);
@@ -239,7 +242,7 @@
 
   function grab(point: Point): MessageFrame | null | undefined {
     const hit = hitAt(point);
-    const id = hit?.selects?.kind === "flight" ? hit.selects.id : null;
+    const id = hit?.selects?.kind === "flight" && !toy ? hit.selects.id : null;
     return hit?.host
       ? undefined
       : (messages.find(({ message }) => message.id === id)?.message ?? null);
@@ -247,7 +250,8 @@
 
   function nameOf({ host, name, nameSuffix = "", selects }: Item): string {
     if (name) return name;
-    if (host) return hostName(host, step, path) + nameSuffix;
+    if (host)
+      return hostName(host, viewpoint ? ownPicture(step, viewpoint) : step, path) + nameSuffix;
     if (selects?.kind !== "way") return t("stage.partition");
     return accessibleLinkName(selects.a, selects.b, step);
   }
@@ -261,11 +265,15 @@
     return (scene?.hosts ?? []).map(nameOf).join(". ");
   }
 
-  const ring = $derived(
-    selection?.kind === "site"
-      ? selectedBox && grown(selectedBox, -4)
-      : scene?.hosts.find(({ selects }) => isSame(selects, selection))?.box,
-  );
+  const selectionRing = $derived.by(() => {
+    if (selection?.kind === "site") return selectedBox && { d: outline(grown(selectedBox, 3), 18) };
+    const item = scene?.hosts.find(({ selects }) => isSame(selects, selection));
+    const transform = `translate(${item?.origin.x} ${item?.origin.y})`;
+    return item && { d: disc(item.box.width / 2 + 2), transform };
+  });
+  /** The pool of light around the host whose view is shown. */
+  const light = $derived(scene && viewpoint && slotOf(scene.layout, viewpoint)?.box);
+  const isLit = ({ host }: Item): boolean => viewpoint !== null && host === viewpoint;
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
@@ -273,7 +281,10 @@
   class="stage"
   role="group"
   aria-label={t("stage.label")}
-  data-cards={scene?.layout.cardSize}
+  class:toy
+  data-stage={scene?.layout.size}
+  data-theme={viewpoint ? "dark" : undefined}
+  data-motion={reduced ? undefined : ""}
   bind:this={root}
   bind:clientWidth
   bind:clientHeight
@@ -283,16 +294,24 @@
 >
   <div class="probe" bind:clientWidth={remProbe}></div>
   {#if scene && root}
-    {@const { layout, tally } = scene}
+    {@const { layout } = scene}
     <svg viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
+      {#if light}<path class="light" data-theme="light" d={outline(grown(light, 8), 44)} />{/if}
       <Marks marks={backdrop(scene, selection, highlighted, actor)} />
-      {#if ring}
-        {@const margin = layout.cardSize === "mini" ? 4 : 7}
-        <path class="ring" data-export="skip" d={outline(grown(ring, margin), 13 + margin)} />
-      {/if}
-      {#each symbolKey ? [symbolKey, ...items] : items as { key, origin, marks } (key)}
-        <g transform="translate({origin.x} {origin.y})" data-item={key}><Marks {marks} /></g>
+    </svg>
+    <TimerLayer {scene} picture={visible} {scale} {moving} {reduced} lit={viewpoint} />
+    <svg viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
+      {#if selectionRing}<path class="ring" data-export="skip" {...selectionRing} />{/if}
+      {#each [...strip, ...items] as item (item.key)}
+        <g
+          transform="translate({item.origin.x} {item.origin.y})"
+          data-item={item.key}
+          data-theme={isLit(item) ? "light" : undefined}
+        >
+          <Marks marks={item.marks} />
+        </g>
       {/each}
+      <Marks marks={scene.highlights} />
     </svg>
     {#each items as item (item.key)}
       {@const { host, selects, box } = item}
@@ -300,7 +319,7 @@
         <button
           type="button"
           aria-label={nameOf(item)}
-          aria-pressed={isSame(selects, selection)}
+          aria-pressed={toy ? undefined : isSame(selects, selection)}
           data-host={host}
           data-site={selects.kind === "site" ? selects.name : undefined}
           data-partition={selects.kind === "partition" ? "" : undefined}
@@ -311,6 +330,8 @@
           onclick={(event) => activate(event, selects)}
           onkeydown={(event) => onkeydown(event, host)}
         ></button>
+      {:else if item.name}
+        <p class="visually-hidden" data-export="skip">{item.name}</p>
       {/if}
     {/each}
     <MessageLayer
@@ -321,17 +342,19 @@
       {moving}
       {reduced}
     />
-    <p class="visually-hidden" data-spoiler data-export="skip">
-      {statusForms(step, bugs)[0]}. {progressText(step)}
-    </p>
-    {#if tally}
-      {@const { have, need } = tally.progress}
-      <p class="visually-hidden" data-export="skip">
-        {tally.title}: {t("stage.tally.count", { have, need })}
-      </p>
-    {/if}
-    {#if ondrag && DragLayer}<DragLayer {root} {layout} {pointOf} {grab} {ondrag} />{/if}
-    {#if Tooltips}<Tooltips
+    {#if status}<p class="visually-hidden" data-spoiler data-export="skip">
+        {status.forms[0]}
+      </p>{/if}
+    {@render children?.(layout, scale)}
+    {#if ondrag && DragLayer}<DragLayer
+        {root}
+        {layout}
+        {pointOf}
+        {grab}
+        {ondrag}
+        touch={toy}
+      />{/if}
+    {#if Tooltips && !viewpoint}<Tooltips
         {root}
         {scene}
         picture={step}
@@ -350,6 +373,7 @@
     width: 100%;
     height: 100%;
     overflow: hidden;
+    isolation: isolate;
     background: radial-gradient(circle, var(--hair) 1px, transparent 1.5px) 0 0 / 1.625rem 1.625rem
       var(--board);
     font-family: var(--font);
@@ -376,6 +400,18 @@
     pointer-events: none;
     /* Not a layer of its own, which a browser without a GPU would blend in every frame. */
     contain: strict;
+  }
+
+  .light {
+    fill: var(--board);
+  }
+
+  .toy {
+    touch-action: pinch-zoom;
+  }
+
+  button[data-host] {
+    border-radius: 50%;
   }
 
   .ring {

@@ -11,7 +11,7 @@
   import type { Box } from "../pieces/marks";
   import { distance } from "./geometry";
   import type { Hit } from "./hit";
-  import type { Scene } from "./scene";
+  import type { Scene } from "./items";
 
   type Props = {
     root: HTMLElement;
@@ -43,7 +43,7 @@
   const explanations = $derived.by((): Explanation[] => {
     if (!shown) return [];
     const { topic, host, source } = shown;
-    const context = { picture, path, tally: scene.tally?.progress ?? null };
+    const context = { picture, path };
     if (source === "keyboard" && host) return explainHost(host, context);
     const explanation = explain(topic, host, context);
     return explanation ? [explanation] : [];

@@ -1,22 +1,22 @@
-// Arranges cards of equal size in an area: on a ring, or in bands for the roles of Paxos.
+// Arranges figures of equal size in an area: on a ring, or in bands for the roles of Paxos.
 import type { Box, Point, Size } from "../pieces/marks";
 
-/** `room` is the smallest gap between cards as a multiple of the required gap. */
+/** `room` is the smallest gap between figures as a multiple of the required gap. */
 export type Arrangement = { boxes: Box[]; room: number; regions?: Box[] };
 
 /** 2 is an ellipse. Higher exponents approach a rectangle. */
 const EXPONENTS = [2, 3, 6, 16];
 const RELAXATION_STEPS = 40;
 
-function roomBetween(a: Point, b: Point, card: Size, gap: Size): number {
+function roomBetween(a: Point, b: Point, figure: Size, gap: Size): number {
   return Math.max(
-    (Math.abs(a.x - b.x) - card.width) / gap.width,
-    (Math.abs(a.y - b.y) - card.height) / gap.height,
+    (Math.abs(a.x - b.x) - figure.width) / gap.width,
+    (Math.abs(a.y - b.y) - figure.height) / gap.height,
   );
 }
 
-/** Scales the points of a superellipse so that the cards fill the area. */
-function stretched(angles: number[], exponent: number, area: Box, card: Size): Box[] {
+/** Scales the points of a superellipse so that the figures fill the area. */
+function stretched(angles: number[], exponent: number, area: Box, figure: Size): Box[] {
   const spread = (values: number[], start: number, room: number): number[] => {
     const low = Math.min(...values);
     const range = Math.max(...values) - low;
@@ -27,28 +27,30 @@ function stretched(angles: number[], exponent: number, area: Box, card: Size): B
     (-1 / exponent);
   const xs = angles.map((angle) => radius(angle) * Math.sin(angle));
   const ys = angles.map((angle) => -radius(angle) * Math.cos(angle));
-  const tops = spread(ys, area.y, area.height - card.height);
-  return spread(xs, area.x, area.width - card.width).map((x, index) => ({
+  const tops = spread(ys, area.y, area.height - figure.height);
+  return spread(xs, area.x, area.width - figure.width).map((x, index) => ({
     x: Math.round(x),
     y: Math.round(tops[index] ?? 0),
-    width: card.width,
-    height: card.height,
+    width: figure.width,
+    height: figure.height,
   }));
 }
 
-/** Places cards clockwise from the top, and evens out the gaps between neighbors. */
-export function arrangeRing(count: number, area: Box, card: Size, gap: Size): Arrangement {
+/** Places figures clockwise from the top, and evens out the gaps between neighbors. */
+export function arrangeRing(count: number, area: Box, figure: Size, gap: Size): Arrangement {
   let best: Arrangement = { boxes: [], room: -Infinity };
-  if (area.width < card.width || area.height < card.height) return best;
+  if (area.width < figure.width || area.height < figure.height) return best;
   const step = (2 * Math.PI) / count;
-  // With an even count, two cards can share the top.
+  // With an even count, two figures can share the top.
   for (const start of count % 2 === 0 ? [-step / 2, 0] : [0]) {
     for (const exponent of EXPONENTS) {
       let angles = Array.from({ length: count }, (_, index) => start + index * step);
       for (let pass = 0; pass < (count > 4 ? RELAXATION_STEPS : 1); pass += 1) {
-        const boxes = stretched(angles, exponent, area, card);
+        const boxes = stretched(angles, exponent, area, figure);
         const rooms = boxes.map((box, index) =>
-          boxes.map((other, at) => (at === index ? Infinity : roomBetween(box, other, card, gap))),
+          boxes.map((other, at) =>
+            at === index ? Infinity : roomBetween(box, other, figure, gap),
+          ),
         );
         const room = Math.min(...rooms.flat());
         // The regular shape wins unless another one is clearly better.
@@ -65,31 +67,31 @@ export function arrangeRing(count: number, area: Box, card: Size, gap: Size): Ar
   return best;
 }
 
-/** The gap between two cards of one band, which seldom exchange messages. */
+/** The gap between two figures of one band, which seldom exchange messages. */
 const BAND_GAP: Size = { width: 10, height: 16 };
 
 /** Places each group in its own column, or its own row if that leaves more room. */
-export function arrangeBands(groups: number[], area: Box, card: Size, gap: Size): Arrangement {
+export function arrangeBands(groups: number[], area: Box, figure: Size, gap: Size): Arrangement {
   const arrange = (across: "width" | "height", along: "width" | "height"): Arrangement => {
     const spacing = Math.min(
       4 * gap[across],
-      (area[across] - groups.length * card[across]) / (groups.length - 1),
+      (area[across] - groups.length * figure[across]) / (groups.length - 1),
     );
-    const depth = groups.length * (card[across] + spacing) - spacing;
+    const depth = groups.length * (figure[across] + spacing) - spacing;
     let room = spacing / gap[across];
     const boxes = groups.flatMap((count, band) => {
-      const free = area[along] - count * card[along];
+      const free = area[along] - count * figure[along];
       const inner = Math.min(gap[along], free / Math.max(1, count - 1));
       if (free < (count - 1) * BAND_GAP[along]) room = Math.min(room, 0);
       const first = (free - (count - 1) * inner) / 2;
-      const depthOffset = (area[across] - depth) / 2 + band * (card[across] + spacing);
+      const depthOffset = (area[across] - depth) / 2 + band * (figure[across] + spacing);
       return Array.from({ length: count }, (_, index): Box => {
-        const offset = first + index * (card[along] + inner);
+        const offset = first + index * (figure[along] + inner);
         const [x, y] = across === "width" ? [depthOffset, offset] : [offset, depthOffset];
-        return { x: area.x + x, y: area.y + y, width: card.width, height: card.height };
+        return { x: area.x + x, y: area.y + y, width: figure.width, height: figure.height };
       });
     });
-    // Every band sends to every card of the next one, which takes more room than a ring.
+    // Every band sends to every figure of the next one, which takes more room than a ring.
     return { boxes, room: room / 1.4 };
   };
   const [columns, rows] = [arrange("width", "height"), arrange("height", "width")];

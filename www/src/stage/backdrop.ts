@@ -1,17 +1,14 @@
-// The layer under the cards: highlights, links and partition boundaries.
+// The layer under the pieces: highlights, links, partition boundaries and vote arrows.
 import type { Host } from "../core/types";
-import { serverHost } from "../model/hosts";
 import type { Selection } from "../model/picture";
-import type { Box, Mark, Point } from "../pieces/marks";
-import { box } from "../pieces/outlines";
-import { centerOf, distance, grown, linePath } from "./geometry";
+import type { Mark } from "../pieces/marks";
+import { disc } from "../pieces/outlines";
+import { linePath } from "./geometry";
 import { linkMarks } from "./links";
 import { boundaryMarks } from "./partition";
-import type { Scene } from "./scene";
+import type { Scene } from "./items";
 import { linkName, trackBetween, trackPath } from "./tracks";
-
-export const outline = ({ x, y, width, height }: Box, corner: number): string =>
-  box(x, y, width, height, corner);
+import { arrowMarks } from "./votes";
 
 /** `actor` is the host at which the current step happened. */
 export function backdrop(
@@ -21,20 +18,20 @@ export function backdrop(
   actor: Host | undefined,
 ): Mark[] {
   const { layout, links, partition } = scene;
-  const mini = layout.cardSize === "mini";
-  const width = links.length > 18 ? 3 : links.length > 12 ? 6 : mini ? 8 : 11;
+  const mini = layout.size === "mini" || layout.size === "micro";
+  const width =
+    links.length > 18 ? 3 : links.length > 12 || scene.arrows.length > 3 ? 5 : mini ? 8 : 11;
   const boundaryWidth = mini ? 12 : 18;
-  const marks: Mark[] = [...(scene.sites?.marks ?? []), ...(scene.spots ?? [])];
+  const marks: Mark[] = [...(scene.sites?.marks ?? []), ...scene.spots];
 
   // A caption names its actor first. The other hosts in it get a fainter highlight.
   const [a = "", b = ""] = focus ?? [];
   for (const item of scene.hosts) {
     if (!focus?.has(item.key)) continue;
-    // A client's first box is its pawn, without the text below it.
-    const body = layout.clients.has(item.key) ? (item.boxes[0] ?? item.box) : item.box;
-    const margin = Math.min(mini ? 6 : 10, body.y - 2);
     marks.push({
-      d: outline(grown(body, margin), mini ? 17 : 14 + margin),
+      d: disc(item.box.width / 2 + (mini ? 4 : 8)),
+      dx: item.origin.x,
+      dy: item.origin.y,
       fill: "spot",
       fillAlpha: a === actor && item.key !== a ? 0.4 : 1,
     });
@@ -44,7 +41,6 @@ export function backdrop(
   if (lit && focus?.size === 2)
     marks.push({ d: trackPath(lit.track), stroke: "spot", width: mini ? 28 : 42 });
 
-  marks.push(...tallyPointer(scene));
   const isOpen = (link: (typeof links)[number]): boolean => !link.partitioned;
   marks.push(...links.filter((link) => !isOpen(link)).flatMap((link) => linkMarks(link, width)));
   for (const boundary of partition?.boundaries ?? []) {
@@ -70,23 +66,9 @@ export function backdrop(
   open.sort(
     (first, second) => Number(first.busy.includes(true)) - Number(second.busy.includes(true)),
   );
-  return [...marks, ...open.flatMap((link) => linkMarks(link, width))];
+  marks.push(...open.flatMap((link) => linkMarks(link, width)));
+  return [
+    ...marks,
+    ...scene.arrows.flatMap((arrow) => arrowMarks(arrow, layout.metrics.piece / 13)),
+  ];
 }
-
-/** A wedge from the tally to the server that counts, as on a speech bubble. */
-function tallyPointer({ tally, notes, hosts }: Scene): Mark[] {
-  const panel = notes.find(({ key }) => key === "tally")?.box;
-  const card = tally && hosts.find(({ host }) => host === serverHost(tally.sid))?.box;
-  if (!panel || !card) return [];
-  const tip = nearestIn(grown(card, -6), centerOf(panel));
-  const base = nearestIn(grown(panel, -14), tip);
-  const scale = 9 / (distance(base, tip) || 1);
-  const [dx, dy] = [(tip.y - base.y) * scale, (base.x - tip.x) * scale];
-  const d = linePath([{ x: base.x + dx, y: base.y + dy }, tip, { x: base.x - dx, y: base.y - dy }]);
-  return [{ d, fill: "raised", stroke: "line", width: 1, join: "round" }];
-}
-
-const nearestIn = (area: Box, { x, y }: Point): Point => ({
-  x: Math.max(area.x, Math.min(area.x + area.width, x)),
-  y: Math.max(area.y, Math.min(area.y + area.height, y)),
-});

@@ -3,11 +3,11 @@
 import type { CallFrame, ClaimFrame, ClientFrame } from "../core/types";
 import { t } from "../i18n/t.svelte";
 import { flag } from "../pieces/chip";
-import { client as pawn } from "../pieces/client";
-import { at, explained, sized, type Box, type Mark, type Piece } from "../pieces/marks";
-import { box } from "../pieces/outlines";
-import { ellipsize, label, textWidth, type TextStyle } from "../pieces/text";
+import { client as pawn, clientLook } from "../pieces/client";
+import { explained, type Piece } from "../pieces/marks";
+import { ellipsize, textWidth, type TextStyle } from "../pieces/text";
 import type { Flag } from "./flags";
+import { type Figure, textLine } from "./rows";
 import { CLIENT_SLOTS, type ClientSize } from "./sizes";
 
 const CODE: TextStyle = { size: 12.5, weight: 700, fill: "text", mono: true };
@@ -33,11 +33,17 @@ function stateFlag(
   const kind = claimKind(claim?.verb ?? "");
   if (claim?.lost) {
     const [text, short] = [t(`stage.claim.lost.${kind}`), t("stage.claim.lost.short")];
-    return { topic: "claim", text, short, tone: "stale", icon: kind === "lock" ? "lock" : "alert" };
+    return { topic: "claim", text, short, tone: "viewer", icon: "eye" };
   }
   if (client.expired_unaware) {
     const text = t("stage.client.Expired");
-    return { topic: "expired", text, short: "", tone: "stale", icon: "alert" };
+    return {
+      topic: "expired",
+      text,
+      short: t("stage.client.expiredShort"),
+      tone: "viewer",
+      icon: "eye",
+    };
   }
   if (!claim) return null;
   if (claim.held) {
@@ -70,16 +76,6 @@ function outcome(
   return [found, { ...CODE, fill: "muted" }];
 }
 
-/** A line of text on the color of the stage, which hides the link behind it. */
-export function textLine(text: string, style: TextStyle, room: number): Piece {
-  const shown = ellipsize(text, room - 4, style);
-  const width = textWidth(shown, style) + 4;
-  return sized(width, 18, [
-    { d: box(0, 0, width, 18.5, 3), fill: "board" },
-    label(shown, 2, 9.5, style),
-  ]);
-}
-
 /** A verb and a path. A long path keeps its parent and its sequence number, or else its end. */
 function withPath(verb: string, path: string, room: number, style: TextStyle): string {
   const left = room - 4 - textWidth(`${verb} `, style);
@@ -99,76 +95,59 @@ function callText({ op, path, value }: CallFrame, room: number): string {
   return fits ? `${call} "${ellipsize(value, left, CODE)}"` : call;
 }
 
+/** `running` is false once the client has crashed. */
 export function clientFigure(
   client: ClientFrame,
   clients: readonly ClientFrame[],
-  faults: readonly Flag[],
+  running: boolean | undefined,
   size: ClientSize,
-): { marks: Mark[]; boxes: Box[] } {
-  const { width: room, height, scale } = CLIENT_SLOTS[size];
+): Figure {
+  const { width: room, height, scale, radius } = CLIENT_SLOTS[size];
   const name = client.name.toUpperCase();
   const isLong = textWidth(name, { size: 13, weight: 800 }) > 32 && size !== "tiny";
-  const body = pawn({
+  const { marks } = pawn({
     name: isLong ? name.charAt(0) : name,
-    expired: client.expired_unaware,
-    offline: client.state !== "Connected",
+    ...clientLook(client, running),
     scale,
   });
-  const marks = [...body.marks];
-  const boxes = [body.box];
+  const boxes = [{ x: -radius, y: -radius, width: 2 * radius, height: 2 * radius }];
   const state = stateFlag(client, clients);
-  const place = (topic: string, piece: Piece, x: number, y: number, spoiler = false): void => {
+  if (size === "tiny") {
+    const sign =
+      state && explained(state.topic, radius - 20, -radius, flag("", state.tone, state.icon));
+    return {
+      marks: sign ? [...marks, { ...sign, spoiler: state.tone === "viewer" }] : marks,
+      boxes,
+    };
+  }
+
+  let y = radius;
+  const addLine = (topic: string, piece: Piece | undefined, spoiler = false): void => {
+    if (!piece || y + piece.box.height > height - radius + 1) return;
+    const x = -piece.box.width / 2;
     marks.push({ ...explained(topic, x, y, piece), spoiler });
     boxes.push({ ...piece.box, x, y });
+    y += piece.box.height;
   };
-
-  const [fault] = faults;
-  if (fault) {
-    const labeled = flag(fault.text, "fault");
-    const fits = labeled.box.width + 14 <= room / 2;
-    const piece = fits ? labeled : flag("", "fault", fault.icon);
-    place(fault.topic, piece, size === "tiny" ? -26 : -14 - piece.box.width, body.box.y + 2);
+  const fitting = (forms: Piece[]): Piece | undefined => forms.find(({ box }) => box.width <= room);
+  if (state) {
+    const { topic, text, short, tone, icon } = state;
+    const forms = [flag(text, tone, icon), flag(text, tone), flag(short, tone, icon)];
+    addLine(topic, fitting(forms), tone === "viewer");
   }
-  if (size === "tiny") {
-    if (state) place(state.topic, flag("", state.tone, state.icon), 6, body.box.y + 2);
+  if (client.expired_unaware && state?.topic !== "expired")
+    addLine("expired", fitting([flag(t("stage.client.Expired"), "viewer")]), true);
+  if (isLong) addLine("host", textLine(name, FLAG_TEXT, room));
+  if (running === false) {
+    addLine("host", textLine(t("stage.client.crashed"), PLAIN, room));
     return { marks, boxes };
   }
 
-  let y = body.box.y + body.box.height + 2;
-  const addLine = (topic: string, piece: Piece, spoiler = false): void => {
-    if (y + piece.box.height > body.box.y + height) return;
-    place(topic, piece, -piece.box.width / 2, y, spoiler);
-    y += piece.box.height;
-  };
   const last = client.done.at(-1);
   // "Not connected" replaces the result, so a call that has succeeded would look pending.
   const hidesLast = client.state === "Disconnected" && last?.result === "OK";
   const call = client.pending[0] ?? (hidesLast ? undefined : last);
   const claim = mainClaim(client);
-  const forms = state
-    ? [
-        flag(state.text, state.tone, state.icon),
-        flag(state.text, state.tone),
-        ...(state.short ? [flag(state.short, state.tone, state.icon)] : []),
-      ]
-    : [];
-  const stateLine = forms.find(({ box }) => box.width <= room);
-  if (state && stateLine) addLine(state.topic, stateLine, state.tone === "stale");
-  if (client.expired_unaware && !(stateLine && state?.topic === "expired")) {
-    const style = { ...FLAG_TEXT, fill: "danger" };
-    addLine("expired", textLine(t("stage.client.Expired"), style, room), true);
-  }
-  const countdown = fault?.shorter
-    ?.map((text) => flag(text, "fault"))
-    .find(({ box }) => box.width <= room);
-  if (countdown && y + countdown.box.height <= body.box.y + height) addLine("timeLeft", countdown);
-  else if (countdown) {
-    // A small client has no second line, so whole seconds stand beside its head.
-    const seconds = `${Math.ceil(parseFloat(fault?.shorter?.at(-1) ?? ""))} s`;
-    const piece = textLine(seconds, { ...FLAG_TEXT, size: 12 }, room);
-    if (piece.box.width + 12 <= room / 2) place("timeLeft", piece, 12, body.box.y + 2);
-  }
-  if (isLong) addLine("host", textLine(name, FLAG_TEXT, room));
   if (claim && client.state === "Connected" && !client.pending[0]) {
     addLine("claim", textLine(claim.path, { ...CODE, weight: 500, fill: "muted" }, room));
   } else {
@@ -188,5 +167,5 @@ export function clientFigure(
     );
     addLine("watch", textLine(text + count, style, room));
   }
-  return { marks: [at(0, 0, marks)], boxes };
+  return { marks, boxes };
 }

@@ -42,10 +42,10 @@ export function dragMessage(
   const track = trackBetween(layout, from, to);
   const [sender, receiver] = [slotOf(layout, from), slotOf(layout, to)];
   if (!track || !sender || !receiver) return null;
-  if (distanceToBox(point, receiver.box) === 0) return { is: "along", id, share: 1, at: point };
+  if (distanceToBox(point, receiver.zone) === 0) return { is: "along", id, share: 1, at: point };
   const visible = Array.from({ length: POSITIONS }, (_, index) =>
     pointAt(track, index / POSITIONS),
-  ).filter((at) => distanceToBox(at, sender.box) > 0 && distanceToBox(at, receiver.box) > 0);
+  ).filter((at) => distanceToBox(at, sender.zone) > 0 && distanceToBox(at, receiver.zone) > 0);
   const distances = visible.map((at) => distance(at, point));
   const index = distances.indexOf(Math.min(...distances));
   const at = visible[index];

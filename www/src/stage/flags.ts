@@ -1,11 +1,10 @@
-// The flags of a host: stale beliefs, injected faults and transient states.
+// The flags of a host: facts that only the viewer knows, injected faults and transient states.
 import type { FaultsFrame, Host, ServerFrame } from "../core/types";
 import { t } from "../i18n/t.svelte";
 import { serverHost } from "../model/hosts";
 import type { Picture } from "../model/picture";
-import { flag, type FlagTone } from "../pieces/chip";
+import type { FlagTone } from "../pieces/chip";
 import type { IconName } from "../pieces/icons";
-import { at, type Mark } from "../pieces/marks";
 
 /** `topic` names the flag's tooltip. `shorter` has alternative texts, longest first. */
 export type Flag = {
@@ -87,16 +86,17 @@ export function faultFlags(host: Host, picture: Timing): Flag[] {
   ];
 }
 
-/** A server's flags, most important first. */
+/** A server's flags, most important first. `isStale` refers to the value that it shows. */
 export function serverFlags(
   server: ServerFrame,
   picture: Timing & Pick<Picture, "broken">,
+  isStale: boolean,
 ): Flag[] {
   const { sid, up } = server;
   const flags: Flag[] = [];
   const add = (
     topic:
-      | "deposed"
+      | "stale"
       | "followsDeposed"
       | "diskFailing"
       | "damaged"
@@ -108,22 +108,41 @@ export function serverFlags(
     icon: IconName,
   ): void => void flags.push({ topic, text: t(`stage.flag.${topic}`), tone, icon });
 
-  if (server.deposed) add("deposed", "stale", "alert");
-  const violation = picture.broken.find(({ servers }) => servers[0] === sid);
+  const violation = picture.broken.find(({ servers }) => servers.includes(sid));
   if (violation) {
-    const text = t("stage.flag.violation", { invariant: violation.invariant });
-    flags.push({ topic: "violation", text, tone: "stale", icon: "cross" });
+    const { invariant, servers } = violation;
+    const text = t(servers[0] === sid ? "stage.flag.violation" : "stage.flag.conflict", {
+      invariant,
+    });
+    flags.push({
+      topic: "violation",
+      text,
+      shorter: [invariant],
+      tone: "violation",
+      icon: "cross",
+    });
   }
+  if (server.deposed) {
+    const shorter = [t("stage.flag.deposed")];
+    flags.push({
+      topic: "deposed",
+      text: t("stage.deposed"),
+      shorter,
+      tone: "viewer",
+      icon: "eye",
+    });
+  }
+  if (isStale) add("stale", "viewer", "eye");
   flags.push(...faultFlags(serverHost(sid), picture));
   if (server.disk === "failed") add("diskFailing", "fault", "disk");
   if (server.damaged) add("damaged", "fault", "disk");
-  if (server.follows_deposed) add("followsDeposed", "stale", "alert");
-  if (up?.read_only) add("readOnly", "neutral", "eye");
+  if (server.follows_deposed) add("followsDeposed", "viewer", "eye");
+  if (up?.read_only) add("readOnly", "neutral", "lock");
   // A server that starts as an observer may follow or lead after a reconfig.
   const isRoleShown =
     up?.role === "Observing" || up?.role === "Following" || up?.role === "Leading";
-  if (server.observer && !isRoleShown) add("observer", "neutral", "eye");
-  // Until a quorum accepts the new epoch, the card of a new leader shows the old one.
+  if (server.observer && !isRoleShown) add("observer", "neutral", "arrow");
+  // Until a quorum accepts the new epoch, a new leader shows the old one.
   const proposed = up?.phase === "Discovery" ? up.tray?.epoch : null;
   if (proposed) {
     const text = t("stage.flag.newEpoch", { epoch: String(proposed) });
@@ -133,29 +152,4 @@ export function serverFlags(
     add(up.phase, "neutral", "sync");
   }
   return flags;
-}
-
-/** Draws flags right-aligned in a row. The least important ones lose their text first. */
-export function flagRow(flags: readonly Flag[], right: number, top: number, room: number): Mark[] {
-  const GAP = 3;
-  const draw = (labeled: number, icons: boolean, form = -1) =>
-    flags.map(({ topic, text, shorter, tone, icon }, index) =>
-      index < labeled
-        ? flag(shorter?.[form] ?? text, tone, icons || topic === "timeLeft" ? icon : undefined)
-        : flag("", tone, icon),
-    );
-  const candidates = flags.flatMap((_, index) =>
-    [-1, 0, 1].flatMap((form) =>
-      [true, false].map((icons) => draw(flags.length - index, icons, form)),
-    ),
-  );
-  const pieces =
-    candidates.find((row) => row.reduce((sum, { box }) => sum + box.width + GAP, -GAP) <= room) ??
-    draw(0, true).slice(0, Math.floor((room + GAP) / (20 + GAP)));
-  let x = right + GAP;
-  return pieces.map(({ marks, box }, index) => {
-    const { topic, tone } = flags[index] as Flag;
-    x -= box.width + GAP;
-    return at(x, top, marks, { topic: { name: topic, box }, spoiler: tone === "stale" });
-  });
 }

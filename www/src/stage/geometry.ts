@@ -1,5 +1,6 @@
 // Points, boxes and polylines.
 import { fix, type Box, type Point, type Size } from "../pieces/marks";
+import { box as rounded } from "../pieces/outlines";
 
 export const distance = (a: Point, b: Point): number =>
   Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
@@ -68,14 +69,6 @@ export function distanceToBox({ x, y }: Point, box: Box): number {
   return Math.sqrt(dx * dx + dy * dy);
 }
 
-export const gapBetween = (a: Box, b: Box): number =>
-  distanceToBox(a, {
-    x: b.x - a.width,
-    y: b.y - a.height,
-    width: a.width + b.width,
-    height: a.height + b.height,
-  });
-
 export function distanceToSegment(point: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const projected = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
@@ -109,6 +102,9 @@ export const segmentsOf = (points: readonly Point[]): Segment[] =>
 export const distanceToLine = (point: Point, points: readonly Point[]): number =>
   Math.min(...segmentsOf(points).map(([a, b]) => distanceToSegment(point, a, b)));
 
+export const outline = ({ x, y, width, height }: Box, corner: number): string =>
+  rounded(x, y, width, height, corner);
+
 export const linePath = (points: readonly Point[]): string =>
   `M${points.map(({ x, y }) => `${fix(x)} ${fix(y)}`).join("L")}`;
 
@@ -133,36 +129,6 @@ export function freeSpots(size: Size, area: Size, obstacles: readonly Box[], gap
     }
   }
   return spots;
-}
-
-/**
- * The free position that hides the least length of the links, preferably close to `near`, or
- * else to the middle.
- */
-export function leastCovering(
-  area: Size,
-  size: Size,
-  obstacles: readonly Box[],
-  links: readonly Segment[],
-  near?: Box,
-): { box: Box; covered: number } | null {
-  const middle = { x: area.width / 2, y: area.height / 2 };
-  let best = null;
-  let lowest = Infinity;
-  for (const box of freeSpots(size, area, obstacles, 4)) {
-    const away = near ? 1.5 * gapBetween(box, near) : 0.12 * distance(centerOf(box), middle);
-    if (away >= lowest) continue;
-    const base = away + (isClear(box, obstacles, 14) ? 0 : 20);
-    // The margin leaves room for the messages on a link that passes by.
-    const padded = grown(box, 20);
-    let covered = 0;
-    for (const [a, b] of links) {
-      if (base + covered >= lowest) break;
-      covered += 0.5 * lengthInside(a, b, padded);
-    }
-    if (base + covered < lowest) [best, lowest] = [{ box, covered }, base + covered];
-  }
-  return best;
 }
 
 /** The straight lines between all pairs of boxes. */

@@ -3,7 +3,7 @@ import type { Host } from "../core/types";
 import type { Selection } from "../model/picture";
 import { isGroup, type Box, type Mark, type Point } from "../pieces/marks";
 import { centered, distanceToBox, distanceToLine, moved } from "./geometry";
-import type { Item, Scene } from "./scene";
+import type { Item, Scene } from "./items";
 import { pointAt, trackBetween } from "./tracks";
 
 /** A message's current bounding box. */
@@ -15,28 +15,20 @@ export type Hit = { selects: Selection; topic: string; host: Host | null; box: B
 const LINE_REACH = 12;
 const SPOT = { width: 28, height: 28 };
 
-/** The innermost topic at a point. */
-function topicAt(
-  point: Point,
-  marks: readonly Mark[],
-  origin: Point,
-): { topic: string; box: Box } | null {
-  for (const mark of [...marks].reverse()) {
-    if (!isGroup(mark)) continue;
-    const at = { x: origin.x + (mark.dx ?? 0), y: origin.y + (mark.dy ?? 0) };
-    const inner = topicAt(point, mark.marks, at);
-    if (inner) return inner;
-    const box = mark.topic && moved(mark.topic.box, at);
-    if (mark.topic && box && distanceToBox(point, box) === 0)
-      return { topic: mark.topic.name, box };
-  }
-  return null;
-}
-
 function hitItem(point: Point, item: Item, slack: number): Hit | null {
   if (![item.box, ...item.boxes].some((box) => distanceToBox(point, box) <= slack)) return null;
-  const topic = topicAt(point, item.marks, item.origin)?.topic ?? "host";
+  const parts = topicBoxes(item.marks, item.origin);
+  const topic = parts.findLast(({ box }) => distanceToBox(point, box) === 0)?.topic ?? "host";
   return { selects: item.selects ?? null, topic, host: item.host ?? null, box: item.box };
+}
+
+/** The boxes of an item's parts that have a topic, in stage coordinates. */
+export function topicBoxes(marks: readonly Mark[], origin: Point): { topic: string; box: Box }[] {
+  return marks.filter(isGroup).flatMap((mark) => {
+    const at = { x: origin.x + (mark.dx ?? 0), y: origin.y + (mark.dy ?? 0) };
+    const own = mark.topic ? [{ topic: mark.topic.name, box: moved(mark.topic.box, at) }] : [];
+    return [...own, ...topicBoxes(mark.marks, at)];
+  });
 }
 
 /** `slack` enlarges the targets, for touch. */

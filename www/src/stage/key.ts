@@ -1,13 +1,16 @@
-// The key along the bottom of the stage. It explains only the symbols that are on screen.
+// The strip along the bottom of the stage: a key to the symbols on screen, and the ensemble's status.
 import { t } from "../i18n/t.svelte";
-import { at, isGroup, type Mark, type Piece, sized } from "../pieces/marks";
+import { flag } from "../pieces/chip";
+import { at, explained, isGroup, type Mark, type Piece, sized } from "../pieces/marks";
 import { messageName } from "../pieces/message";
-import { box } from "../pieces/outlines";
-import { countedIn, quorumSlot } from "../pieces/slot";
+import { arc } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
 import { logTile } from "../pieces/tile";
+import { topicBoxes } from "./hit";
 import type { PlacedMessage } from "./messages";
-import type { Item, Scene } from "./scene";
+import type { Item, Scene } from "./items";
+import type { Status } from "./status";
+import { arrowMarks } from "./votes";
 
 /** A symbol, and its meaning in a long and a short form. */
 type Entry = { symbol: Piece; texts: string[] };
@@ -15,17 +18,7 @@ type Entry = { symbol: Piece; texts: string[] };
 const TEXT = { size: 12, weight: 500, fill: "muted" };
 const SAMPLE = { width: 24, height: 15 };
 const [SYMBOL_GAP, ENTRY_GAP] = [5, 13];
-const TILES = ["applied", "committed", "acked", "disk", "memory", "truncated"] as const;
-const SLOTS = ["in", "expected", "open", "down", "cut"] as const;
-
-function topicsOf(marks: readonly Mark[], topics: string[] = []): string[] {
-  for (const mark of marks) {
-    if (!isGroup(mark)) continue;
-    if (mark.topic) topics.push(mark.topic.name);
-    topicsOf(mark.marks, topics);
-  }
-  return topics;
-}
+const TILES = ["applied", "committed", "disk", "memory", "truncated"] as const;
 
 function tileEntries(topics: readonly string[]): Entry[] {
   return TILES.flatMap((state) => {
@@ -38,15 +31,23 @@ function tileEntries(topics: readonly string[]): Entry[] {
   });
 }
 
-function slotEntries({ tally }: Scene, topics: readonly string[]): Entry[] {
-  if (!tally || !topics.some((name) => name.startsWith("slot "))) return [];
-  const { progress } = tally;
-  return SLOTS.filter((state) => progress.slots.some((slot) => slot.state === state)).map(
-    (state) => ({
-      symbol: quorumSlot(countedIn(progress), state, "", SAMPLE.height + 3, SAMPLE.height),
-      texts: [t(`stage.key.${state}`)],
-    }),
+function symbolEntries({ arrows, hosts, notes }: Scene, hasRings: boolean): Entry[] {
+  const points = [0, 6, 12, 18, 24].map((x) => ({ x, y: 7 }));
+  const ring = { d: arc(6, 0.7), dx: 7, dy: 7, stroke: "looking", width: 3 };
+  const hasViewerFact = [...notes, ...hosts].some(({ marks }) =>
+    marks.some((mark) => isGroup(mark) && mark.spoiler && mark.topic?.name !== "violation"),
   );
+  const eye = at(0, 0, flag("", "viewer").marks, { scale: 0.8 });
+  const entries: [unknown, Piece, string][] = [
+    [
+      arrows.length,
+      sized(24, 14, arrowMarks({ from: "", to: "", points }, 3.5)),
+      t("stage.key.vote"),
+    ],
+    [hasRings, sized(14, 14, [ring]), t("stage.key.ring")],
+    [hasViewerFact, sized(16, 16, [eye]), t("stage.key.viewer")],
+  ];
+  return entries.flatMap(([isShown, symbol, text]) => (isShown ? { symbol, texts: [text] } : []));
 }
 
 /** Spells out an abbreviation. */
@@ -60,7 +61,7 @@ function messageEntries(messages: readonly PlacedMessage[]): Entry[] {
   const names = new Map<string, string>();
   for (const { form, message } of messages) {
     const isShort = form === "token" || form === "brief";
-    if (isShort && message.letters && message.family !== "client") {
+    if (isShort && message.letters && message.family !== "client" && message.ballot === null) {
       names.set(message.letters, messageName(message));
     }
   }
@@ -70,20 +71,30 @@ function messageEntries(messages: readonly PlacedMessage[]): Entry[] {
 const widthOf = ({ symbol, texts }: Entry, form: number): number =>
   symbol.box.width + SYMBOL_GAP + textWidth(texts.at(form) ?? "", TEXT) + ENTRY_GAP;
 
-/** `margin` is the width to keep free on the right. Entries that do not fit are left out. */
-export function keyItem(scene: Scene, messages: readonly PlacedMessage[], margin = 0): Item {
-  const { key: area, zoom, cardSize } = scene.layout;
-  const topics = topicsOf([...scene.hosts, ...scene.notes].flatMap(({ marks }) => marks));
-  const hasBareVote = cardSize === "mini" && topics.includes("vote");
+/** The status is at the right. Entries that do not fit beside it are left out. */
+export function keyItem(
+  scene: Scene,
+  messages: readonly PlacedMessage[],
+  status: Status | null,
+  hasRings: boolean,
+): Item {
+  const { key: area } = scene.layout;
+  const topics = scene.hosts.flatMap(({ marks, origin }) =>
+    topicBoxes(marks, origin).map(({ topic }) => topic),
+  );
   const hasCount = messages.some(({ stacked }) => stacked.length > 0);
   const entries = [
-    ...(hasBareVote ? [spelled(t("stage.vote"), "(epoch, zxid, id)")] : []),
+    ...symbolEntries(scene, hasRings),
     ...tileEntries(topics),
-    ...messageEntries(messages),
-    ...slotEntries(scene, topics),
+    ...(scene.hidden.includes("names") ? [] : messageEntries(messages)),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
   ];
-  const room = area.width - margin / zoom + ENTRY_GAP;
+  const style = { ...TEXT, weight: 600, fill: status?.alarming ? "danger" : "muted" };
+  const summary =
+    status?.forms.find((text) => textWidth(text, style) <= area.width * 0.4) ??
+    status?.forms.at(-1) ??
+    "";
+  const room = area.width - textWidth(summary, style);
   const form = entries.reduce((sum, entry) => sum + widthOf(entry, 0), 0) <= room ? 0 : -1;
   const middle = area.height / 2;
   const marks: Mark[] = [];
@@ -97,7 +108,7 @@ export function keyItem(scene: Scene, messages: readonly PlacedMessage[], margin
     );
     x += widthOf(entry, form);
   }
-  const used = { ...area, width: Math.max(0, x - ENTRY_GAP) };
-  const backing = { d: box(0, 0, used.width, used.height, 4), fill: "board" };
-  return { key: "key", origin: area, marks: [backing, ...marks], box: used, boxes: [used] };
+  const line = sized(area.width - room, area.height, [label(summary, 0, middle, style)]);
+  if (summary) marks.push({ ...explained("status", room, 0, line), spoiler: true });
+  return { key: "key", origin: area, marks, box: area, boxes: [area] };
 }

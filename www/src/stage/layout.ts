@@ -1,20 +1,25 @@
-// Chooses the card size and the zoom, and places servers and clients. The result depends only on
-// the size of the stage and on which hosts exist, never on their state.
+// Chooses the size of the figures and the zoom, and places servers and clients. The result depends
+// only on the size of the stage and on which hosts exist, never on their state.
 import type { Host } from "../core/types";
 import type { Box, Point, Size } from "../pieces/marks";
 import { arrangeBands, arrangeRing, type Arrangement } from "./arrange";
 import { Cache } from "./cache";
 import { pawnOf, placeClients, type ClientInput } from "./client-layout";
-import { centered, centerOf, isClear, leastCovering, linksBetween } from "./geometry";
+import { centered, centerOf, isClear, moved, union } from "./geometry";
 import {
-  CARD_GAPS,
-  CARD_SIZES,
-  CARD_SLOTS,
-  OVERHANG,
-  PAXOS_SLOTS,
+  CLIENT_SLOTS,
+  detailsOf,
+  extentOf,
+  FIGURE_GAPS,
+  FIGURE_SIZES,
+  PAXOS_METRICS,
   PEER_EXTRA,
-  type CardSize,
+  SERVER_METRICS,
+  zoneOf,
   type ClientSize,
+  type Facing,
+  type FigureMetrics,
+  type FigureSize,
 } from "./sizes";
 
 export type LayoutInput = Size & {
@@ -25,87 +30,75 @@ export type LayoutInput = Size & {
   paxos: { groups: number[]; peers: boolean } | null;
   /** The number of servers in each site, followed by the number of those without one. */
   sites?: number[];
-  /** The width to keep free in the top left corner. */
-  reserve: number;
+  /** The widths to keep free in the top left and top right corners. */
+  corners: readonly [number, number];
   present: boolean;
-  /** The height that each card needs in addition to its usual slot. */
-  extraHeight?: Record<CardSize, number> | undefined;
+  /** The height that each server's details need in addition to their usual rows. */
+  extraHeight?: number | undefined;
 };
 
 /** The functions that lay out sites. */
 export type SiteLayout = {
-  arrange: (counts: number[], area: Box, card: Size, gap: Size) => Arrangement;
+  arrange: (counts: number[], area: Box, figure: Size, gap: Size) => Arrangement;
   /** Returns the areas that the names and latencies of these regions need. */
   labelAreas: (regions: readonly Box[]) => Box[];
 };
 
-/** `anchor` is the point where the host's links end. */
-export type Slot = { box: Box; anchor: Point };
+/** `anchor` is the center of the piece, where its links end. `zone` holds the piece and its ring. */
+export type Slot = { box: Box; anchor: Point; zone: Box };
+export type ServerSlot = Slot & { facing: Facing; details: Box };
 /** `home` is the server that the client stands next to. */
 export type ClientSlot = Slot & { home: Host | null };
 
 /** All coordinates are in layout units: the input size divided by `zoom`. */
 export type Layout = Size & {
   zoom: number;
-  cardSize: CardSize;
+  size: FigureSize;
+  metrics: FigureMetrics;
   clientSize: ClientSize;
-  present: boolean;
-  servers: ReadonlyMap<Host, Slot>;
+  servers: ReadonlyMap<Host, ServerSlot>;
   clients: ReadonlyMap<Host, ClientSlot>;
   /** The area of each entry of `LayoutInput.sites`. */
   regions: Box[];
-  /** The space for the "3 of 3 up" line. */
-  status: Box;
-  /** The strip along the bottom for the key. */
+  /** The strip along the bottom for the key and the status. */
   key: Box;
-  /** The space that clients leave free for the vote comparison, if there is any. */
-  comparison: Box | null;
   /** The areas that nothing else may cover. */
   reserved: Box[];
 };
 
-const ZOOMS: Record<CardSize, number[]> = {
-  full: [1.2, 1.1, 1],
-  compact: [1.2, 1.1, 1],
-  mini: [1.3, 1.15, 1],
+const ZOOMS: Record<FigureSize, number[]> = {
+  full: [1.3, 1.15, 1],
+  compact: [1.15, 1],
+  mini: [1.25, 1.1, 1],
+  micro: [1.15],
 };
 /** A last resort for crowds and very small stages, because it makes text smaller than 12 px. */
 const SHRUNK_ZOOMS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
 /** Turns the smallest text, 12 units, into 20 px in presentation mode at 1920 by 1080. */
 const PRESENT_ZOOM = 1.05;
-/** The smallest gap between mini cards, as a share of the usual gap. */
-const LEAST_ROOM = 0.3;
+/** The smallest gap between micro figures, as a share of the usual gap. */
+const LEAST_ROOM = 0.1;
 const TOP_BAR = 52;
 const KEY_STRIP = 21;
 const NARROW = 520;
-/** From this width, the stage always has room for the vote comparison. */
-const WIDE = 720;
-/** The sizes of the small forms of the panels. */
-const COMPARISON: Size = { width: 276, height: 88 };
-const SMALL_COMPARISON: Size = { width: 144, height: 68 };
-const TALLY: Size = { width: 132, height: 40 };
 /** The margin at each side of a large ring, for clients. */
 const CLIENT_MARGIN = 110;
+/** The least height of a ring, as a multiple of a piece's zone. A flatter one hides its links. */
+const RING_HEIGHT = 1.6;
 
-type Attempt = { size: CardSize; zoom: number; minRoom: number; clientSizes: ClientSize[] };
+type Attempt = { size: FigureSize; zoom: number; isLast: boolean; clientSizes: ClientSize[] };
 
-function* attempts({ present, clients }: LayoutInput): Generator<Attempt> {
+function* attempts({ present }: LayoutInput): Generator<Attempt> {
   const least = present ? PRESENT_ZOOM : 1;
-  for (const size of CARD_SIZES) {
-    for (const zoom of ZOOMS[size]) {
-      const clientSizes: ClientSize[] = size === "mini" ? ["full", "small"] : ["full"];
-      yield {
-        size,
-        zoom: Math.max(zoom, least),
-        minRoom: size === "mini" && zoom > 1 ? (clients.length > 0 ? 1.8 : 1.2) : 1,
-        clientSizes,
-      };
-    }
-    if (size === "compact") yield { size, zoom: least, minRoom: 1, clientSizes: ["small"] };
+  for (const size of FIGURE_SIZES) {
+    const isSmall = size === "mini" || size === "micro";
+    const clientSizes: ClientSize[] = isSmall ? ["full", "small"] : ["full"];
+    for (const zoom of ZOOMS[size])
+      yield { size, zoom: Math.max(zoom, least), isLast: false, clientSizes };
+    if (size === "compact") yield { size, zoom: least, isLast: false, clientSizes: ["small"] };
   }
-  for (const zoom of [least, ...SHRUNK_ZOOMS]) {
-    yield { size: "mini", zoom, minRoom: LEAST_ROOM, clientSizes: ["small", "tiny"] };
-  }
+  for (const zoom of [least, ...SHRUNK_ZOOMS])
+    yield { size: "micro", zoom, isLast: true, clientSizes: ["small", "tiny"] };
 }
 
 const layouts = new Cache<Layout | null>(64);
@@ -115,42 +108,93 @@ const arrangements = new Cache<Arrangement>(256);
 export function layOut(input: LayoutInput, sites?: SiteLayout): Layout | null {
   return layouts.get(JSON.stringify(input), () => {
     for (const attempt of attempts(input)) {
-      const layout = tryLayout(input, attempt, sites);
-      if (layout) return layout;
+      for (const sideways of input.paxos ? [true, false] : [false, true]) {
+        const layout = tryLayout(input, attempt, sideways, sites);
+        if (layout) return layout;
+      }
     }
     return null;
   });
 }
 
-function tryLayout(input: LayoutInput, attempt: Attempt, sites?: SiteLayout): Layout | null {
-  const { size, zoom } = attempt;
-  const area = { width: input.width / zoom, height: input.height / zoom };
-  const corner = { x: 0, y: 0, width: input.reserve / zoom, height: TOP_BAR / zoom };
-  const statusWidth = area.width < NARROW ? 116 : 176;
-  const status = {
-    x: area.width - statusWidth - (area.width < NARROW ? 8 : 14),
-    y: 11,
-    width: statusWidth,
-    height: 36,
-  };
-  if (status.x < corner.width) status.y = corner.height;
-  const reserved = input.reserve > 0 ? [status, corner] : [status];
+export const serverSlot = (metrics: FigureMetrics, anchor: Point, facing: Facing): ServerSlot => ({
+  anchor,
+  facing,
+  box: moved(extentOf(metrics, facing), anchor),
+  zone: moved(zoneOf(metrics), anchor),
+  details: moved(detailsOf(metrics, facing), anchor),
+});
 
-  // The top card can stand between the corners if it clears both.
-  const below = Math.max(...reserved.map((box) => box.y + box.height)) + 2;
-  const arrangement = [10, below]
-    .map((top) => arrangeServers(input, size, area, top + OVERHANG, sites))
-    .find(
-      ({ boxes, regions = boxes.map(withOverhang), room }) =>
-        room >= attempt.minRoom && regions.every((box) => isClear(box, reserved, 2)),
+export function clientSlot(box: Box, size: ClientSize, home: Host | null): ClientSlot {
+  const anchor = pawnOf(box, size);
+  const side = 2 * CLIENT_SLOTS[size].radius;
+  return { box, anchor, zone: centered(anchor, { width: side, height: side }), home };
+}
+
+/** Details face outward, away from the links. */
+function slotsIn(
+  boxes: Box[],
+  metrics: FigureMetrics,
+  sideways: boolean,
+  isRing: boolean,
+  hasSites: boolean,
+): ServerSlot[] {
+  const middle = centerOf(union(boxes));
+  return boxes.map((box) => {
+    const { x, y } = centerOf(box);
+    const outward = sideways ? x < middle.x - 1 : y < middle.y - 1;
+    const facings: [Facing, Facing] = sideways ? ["right", "left"] : ["down", "up"];
+    const facing = facings[!hasSites && outward ? 1 : 0];
+    const extent = extentOf(metrics, facing);
+    // The piece at the top of a ring stands in the middle, although its details are beside it.
+    const isCentered = isRing && boxes.length === 3 && Math.abs(x - middle.x) <= 1;
+    return serverSlot(
+      metrics,
+      { x: isCentered ? x : box.x - extent.x, y: box.y - extent.y },
+      facing,
     );
-  if (!arrangement) return null;
-  const { regions = [] } = arrangement;
-  const labels = sites?.labelAreas(regions) ?? [];
+  });
+}
 
-  const cards = new Map(
-    input.servers.map((host, index) => [host, arrangement.boxes[index] as Box]),
-  );
+function metricsOf({ paxos, extraHeight = 0 }: LayoutInput, size: FigureSize): FigureMetrics {
+  const metrics = (paxos ? PAXOS_METRICS : SERVER_METRICS)[size];
+  const height = metrics.details.height + (paxos?.peers ? PEER_EXTRA : extraHeight);
+  return { ...metrics, details: { ...metrics.details, height } };
+}
+
+function tryLayout(
+  input: LayoutInput,
+  attempt: Attempt,
+  sideways: boolean,
+  sites?: SiteLayout,
+): Layout | null {
+  const { size, zoom, isLast } = attempt;
+  const area = { width: input.width / zoom, height: input.height / zoom };
+  const metrics = metricsOf(input, size);
+  const [left, right] = input.corners;
+  const reserved = [
+    { x: 0, y: 0, width: left / zoom, height: TOP_BAR / zoom },
+    { x: area.width - right / zoom, y: 0, width: right / zoom, height: TOP_BAR / zoom },
+  ].filter(({ width }) => width > 0);
+  const isRing = !input.sites && (input.paxos?.groups.length ?? 1) === 1;
+  const figure = extentOf(metrics, sideways ? "right" : "down");
+
+  // The top figure can stand between the corners if it clears both.
+  const arranged = [6, TOP_BAR / zoom + 2].flatMap((top) => {
+    const { boxes, regions = [], room } = arrangeServers(input, size, figure, area, top, sites);
+    if (room < (isLast ? LEAST_ROOM : 1)) return [];
+    const slots = slotsIn(boxes, metrics, sideways, isRing, regions.length > 0);
+    const heights = slots.map(({ anchor }) => anchor.y);
+    const isFlat = Math.max(...heights) - Math.min(...heights) < RING_HEIGHT * metrics.zone;
+    if (isRing && slots.length > 2 && isFlat && !isLast) return [];
+    const used = [...regions, ...slots.map(({ box }) => box)];
+    const fits = (box: Box): boolean =>
+      isClear(box, reserved, 2) && box.x + box.width <= area.width;
+    return used.every(fits) ? [{ slots, regions }] : [];
+  })[0];
+  if (!arranged) return null;
+  const { slots, regions } = arranged;
+  const servers = new Map(input.servers.map((host, index) => [host, slots[index] as ServerSlot]));
   const key = {
     x: 12,
     y: area.height - KEY_STRIP + 2,
@@ -158,127 +202,68 @@ function tryLayout(input: LayoutInput, attempt: Attempt, sites?: SiteLayout): La
     height: KEY_STRIP - 3,
   };
   reserved.push(key);
-  const compares = !input.paxos && cards.size > 1 && input.width >= WIDE;
-  /** Finds room for the panels. Returns null if one that is needed has none. */
-  const panelsBeside = (
-    clients: readonly Box[],
-  ): { comparison: Box | null; boxes: Box[] } | null => {
-    const boxes: Box[] = [];
-    const find = (panel: Size): Box | null => {
-      const obstacles = [
-        ...reserved,
-        ...labels,
-        ...clients,
-        ...boxes,
-        ...arrangement.boxes.map(withOverhang),
-      ];
-      const box = leastCovering(area, panel, obstacles, linksBetween(arrangement.boxes))?.box;
-      if (box) boxes.push(box);
-      return box ?? null;
-    };
-    const comparison = compares
-      ? (find(COMPARISON) ??
-        (size === "full" || zoom > PRESENT_ZOOM ? null : find(SMALL_COMPARISON)))
-      : null;
-    const complete = find(TALLY) !== null && (comparison !== null || !compares);
-    return complete || zoom < 1 ? { comparison, boxes } : null;
-  };
-  const alone = panelsBeside([]);
-  if (!alone) return null;
+  const obstacles = [...reserved, ...regions, ...(sites?.labelAreas(regions) ?? [])];
 
   for (const clientSize of attempt.clientSizes) {
-    if (clientSize === "full" && size === "mini" && cards.size > 5) continue;
-    // Enlarging the cards, or showing the calls of many clients, is not worth a cramped layout.
-    const strict = zoom > PRESENT_ZOOM || (clientSize === "full" && input.clients.length > 3);
-    const placeBeside = (obstacles: Box[]): Box[] | null =>
-      placeClients(
-        input.clients,
-        clientSize,
-        area,
-        cards,
-        [...obstacles, ...regions, ...labels],
-        strict,
-      );
-    // Clients choose first, unless that leaves no room for the panels.
-    let slots = placeBeside(reserved);
-    let panels = slots?.length ? panelsBeside(slots) : alone;
-    if (!panels || (panels.comparison?.width ?? 0) < (alone.comparison?.width ?? 0)) {
-      slots = placeBeside([...reserved, ...alone.boxes]);
-      panels = alone;
-    }
-    if (!slots) continue;
-    // A card is usually shorter than its slot, so its links end above the middle.
-    const anchorOf = (box: Box): Point => ({ x: centerOf(box).x, y: box.y + box.height * 0.42 });
-    const clients = input.clients.map(({ host, home }, index): [Host, ClientSlot] => {
-      const box = slots[index] as Box;
-      return [host, { box, anchor: pawnOf(box, clientSize), home }];
-    });
-    return {
-      ...area,
-      zoom,
-      cardSize: size,
-      clientSize,
-      present: input.present,
-      servers: new Map([...cards].map(([host, box]) => [host, { box, anchor: anchorOf(box) }])),
-      clients: new Map(clients),
-      regions,
-      status,
-      key,
-      comparison: panels.comparison,
-      reserved,
-    };
+    if (clientSize === "full" && attempt.clientSizes.length > 1 && servers.size > 5) continue;
+    // Enlarging the pieces, or showing the calls of many clients, is not worth a cramped layout.
+    const strict =
+      zoom > PRESENT_ZOOM ||
+      (clientSize === "full" && size !== "compact" && input.clients.length > 1);
+    const boxes = placeClients(input.clients, clientSize, area, servers, obstacles, strict);
+    if (!boxes) continue;
+    const clients = new Map(
+      input.clients.map(({ host, home }, index) => [
+        host,
+        clientSlot(boxes[index] as Box, clientSize, home),
+      ]),
+    );
+    return { ...area, zoom, size, metrics, clientSize, servers, clients, regions, key, reserved };
   }
   return null;
 }
 
 function arrangeServers(
   input: LayoutInput,
-  size: CardSize,
+  size: FigureSize,
+  { width, height }: Size,
   stage: Size,
   top: number,
   sites?: SiteLayout,
 ): Arrangement {
   const { paxos, servers } = input;
-  const extra = (paxos?.peers ? PEER_EXTRA : input.extraHeight)?.[size] ?? 0;
+  const figure = { width, height };
   return arrangements.get(
-    JSON.stringify([paxos, input.sites, servers.length, size, extra, stage, top]),
+    JSON.stringify([paxos, input.sites, servers.length, size, figure, stage, top]),
     () => {
-      const card = { ...(paxos ? PAXOS_SLOTS : CARD_SLOTS)[size] };
-      card.height += extra;
-      const gap = CARD_GAPS[size];
-      const side = stage.width < NARROW ? 8 : 20;
+      const gap = FIGURE_GAPS[size];
+      const side = stage.width < NARROW ? 6 : 20;
       const area = {
         x: side,
         y: top,
         width: stage.width - 2 * side,
         height: stage.height - top - KEY_STRIP,
       };
-      if (sites && input.sites) {
-        // A region includes the flags above its cards.
-        return sites.arrange(input.sites, withOverhang(area), card, gap);
-      }
+      if (sites && input.sites) return sites.arrange(input.sites, area, figure, gap);
       if (paxos && paxos.groups.length > 1) {
-        const bands = arrangeBands(paxos.groups, area, card, gap);
-        if (bands.room >= LEAST_ROOM || size !== "mini") return bands;
+        const bands = arrangeBands(paxos.groups, area, figure, gap);
+        if (bands.room >= LEAST_ROOM || size !== "micro") return bands;
       }
       // A small ensemble stays together in the middle, which leaves the edges to its clients.
       const count = servers.length;
-      const [columns, rows] = count <= 4 ? [2, 2] : count <= 6 ? [3, 3] : [4, 4];
+      const span = count <= 4 ? 2 : count <= 6 ? 3 : 4;
       const largest = {
-        width: Math.min(
-          area.width,
-          columns * card.width + (count === 2 ? 300 : count === 4 ? 380 : 480),
-        ),
+        width: Math.min(area.width, span * width + (count <= 4 ? 260 : 200)),
         // A narrow stage has no room beside the ring, so everything else goes inside it.
         height:
           stage.width < NARROW && count > 2
             ? area.height
-            : Math.min(area.height, rows * card.height + (count <= 4 ? 170 : 240)),
+            : Math.min(area.height, span * height + 150),
       };
-      const ring = (width: number): Arrangement =>
-        arrangeRing(count, centered(centerOf(area), { ...largest, width }), card, gap);
+      const ring = (across: number): Arrangement =>
+        arrangeRing(count, centered(centerOf(area), { ...largest, width: across }), figure, gap);
       const inset = ring(Math.min(largest.width, area.width - 2 * CLIENT_MARGIN));
-      return count > 5 && inset.room >= 1 ? inset : ring(largest.width);
+      return count > 3 && inset.room >= 1 ? inset : ring(largest.width);
     },
   );
 }
@@ -286,9 +271,8 @@ function arrangeServers(
 export const slotOf = (layout: Layout, host: Host): Slot | undefined =>
   layout.servers.get(host) ?? layout.clients.get(host);
 
-/** A card's box including the flags and the crown above it. */
-export const withOverhang = (box: Box): Box => ({
-  ...box,
-  y: box.y - OVERHANG,
-  height: box.height + OVERHANG,
-});
+/** The areas that hosts may fill in any state. Labels avoid them, so that they can stay in place. */
+export const hostAreas = ({ servers, clients }: Layout): Box[] => [
+  ...[...servers.values()].flatMap(({ zone, details }) => [zone, details]),
+  ...[...clients.values()].map(({ box }) => box),
+];

@@ -1,12 +1,14 @@
 // The links that are drawn: connections, links that carry messages, and links with a fault.
 import type { Host, LinkDirection } from "../core/types";
 import { t } from "../i18n/t.svelte";
+import { type Color, colorOf } from "../model/colors";
 import { called, serverHost } from "../model/hosts";
 import type { Picture } from "../model/picture";
 import { flag } from "../pieces/chip";
 import { icon } from "../pieces/icons";
 import { fix, sized, type Mark, type Piece } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
+import { writtenValue } from "../pieces/plain-message";
 import { label, textWidth } from "../pieces/text";
 import { cachePer } from "./cache";
 import { formatDuration, timeLeft, withTimeLeft } from "./flags";
@@ -37,6 +39,10 @@ export type Link = {
   partitioned: boolean;
   /** Whether the server at either end is down. */
   down: boolean;
+  /** Whether the link has a connection other than for elections, which may be blocked. */
+  connected: boolean;
+  /** The color of a write that is on the link. */
+  color?: Color | undefined;
 };
 
 function faultText(act: string, value: number): string | null {
@@ -71,22 +77,28 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
       faults: [[], []],
       partitioned,
       down: stopped.has(a) || stopped.has(b),
+      connected: false,
     };
     links.set(name, link);
     update?.(link, from === a ? 0 : 1);
   };
 
+  const connect = (link: Link): boolean => (link.connected = true);
   const running = new Set(picture.servers.flatMap(({ sid, up }) => (up ? [sid] : [])));
   for (const { sid, up } of picture.servers) {
     const leader = up?.leader ?? null;
-    if (leader !== null && running.has(leader)) add(serverHost(sid), serverHost(leader));
+    if (leader !== null && running.has(leader)) add(serverHost(sid), serverHost(leader), connect);
   }
   for (const { host, state, server } of picture.clients) {
-    if (state === "Connected" && server !== null) add(host, serverHost(server));
+    if (state === "Connected" && server !== null) add(host, serverHost(server), connect);
   }
   for (const { from, to } of picture.ensemble?.links ?? []) add(from, to);
   for (const { flight, cut } of picture.flights) {
-    add(flight.from, flight.to, (link, direction) => (link.busy[direction] ||= !cut));
+    add(flight.from, flight.to, (link, direction) => {
+      link.busy[direction] ||= !cut;
+      link.connected ||= cut && flight.family !== "election";
+      if (!cut) link.color ??= colorOf(writtenValue(flight, picture.servers));
+    });
   }
   for (const { from, to } of picture.cuts) {
     if (!isPartitioned(from, to))
@@ -115,7 +127,10 @@ function chevrons(track: Track, backward: boolean): string {
   return path;
 }
 
-export function linkMarks({ track, busy, blocked, down }: Link, width: number): Mark[] {
+export function linkMarks(link: Link, width: number): Mark[] {
+  const { track, busy, blocked, down, color } = link;
+  // The boundary says as much.
+  if (link.partitioned && !link.connected) return [];
   const d = trackPath(track);
   const dotted = {
     d,
@@ -132,11 +147,11 @@ export function linkMarks({ track, busy, blocked, down }: Link, width: number): 
     return [dotted, { ...thin, dx: beside.x - middle.x, dy: beside.y - middle.y }];
   }
   if (down) return [thin];
-  const marks: Mark[] = [{ d, stroke: "peg", width }];
+  const marks: Mark[] = [{ d, stroke: color ?? "peg", width }];
   if (busy[0] !== busy[1] && width >= 8) {
     marks.push({
       d: chevronPaths(track).get(String(busy[1]), () => chevrons(track, busy[1])),
-      stroke: "muted",
+      stroke: color ? "cell-ink" : "muted",
       width: 1.5,
       cap: "round",
       join: "round",

@@ -7,6 +7,8 @@ import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
 import { disc } from "../pieces/outlines";
+import { plainMessage } from "../pieces/plain-message";
+import { ballot } from "../pieces/vote";
 import { cachePer } from "./cache";
 import {
   distance,
@@ -20,7 +22,7 @@ import {
   moved,
   union,
 } from "./geometry";
-import type { Scene } from "./scene";
+import type { Scene } from "./items";
 import { angleAt, pointAt, pointBeside, trackBetween, type Track } from "./tracks";
 
 export type PlacedMessage = {
@@ -54,8 +56,8 @@ const OFFSETS = [0, 18, -18, 32, -32];
 const FORM_LIMITS: Record<MessageForm, number> = { full: 10, name: 14, brief: 20, token: Infinity };
 /** With more messages than this, each direction of a link shows only one, with a count. */
 const FOLD_LIMIT = 30;
-/** With more votes than this, only the important ones are named, and the others stay on their link. */
-const VOTE_LIMIT = 5;
+/** With more votes than this, only a selected or held one is named. The others are ballots. */
+const VOTE_LIMIT = 1;
 const COUNT_WIDTH = 34;
 
 /** The shares of a track between its hosts, and the share at which a partition stops a message. */
@@ -114,7 +116,8 @@ type Request = {
 };
 
 /** Votes pile up behind a partition, where they no longer matter. */
-const isStranded = ({ cut, flight }: FlightNow): boolean => cut && flight.family === "election";
+export const isStranded = ({ cut, held, flight }: FlightNow, { partition }: Scene): boolean =>
+  cut && !held && flight.family === "election" && partition !== null;
 
 function requestsOf(
   lanes: Lane[],
@@ -123,10 +126,7 @@ function requestsOf(
 ): Request[] {
   // In a crowd, one message of the caption's subject keeps its name and payload.
   const featured = flights.findLast(
-    (now) =>
-      focus?.has(now.flight.from) &&
-      (focus.size === 1 || focus.has(now.flight.to)) &&
-      !isStranded(now),
+    (now) => focus?.has(now.flight.from) && (focus.size === 1 || focus.has(now.flight.to)),
   );
   const requests = lanes.flatMap((lane) =>
     lane.flights.map((now, index): Request => {
@@ -145,15 +145,17 @@ function requestsOf(
       return { now, lane, last, priority, share: shareAt(progress), end: shareAt(1) };
     }),
   );
-  const rank = ({ now, priority }: Request): number => priority - (isStranded(now) ? 2 : 0);
-  return requests.sort((a, b) => rank(b) - rank(a));
+  return requests.sort((a, b) => b.priority - a.priority);
 }
 
 export function placeMessages(
   scene: Scene,
-  flights: readonly FlightNow[],
+  all: readonly FlightNow[],
   options: MessageOptions,
 ): PlacedMessage[] {
+  const flights = all.filter(
+    (now) => now.flight.id === options.selected || !isStranded(now, scene),
+  );
   const { layout } = scene;
   const taken = [
     ...layout.reserved,
@@ -161,7 +163,7 @@ export function placeMessages(
   ];
   const isFree = (box: Box, boundaries: Box[]): boolean =>
     fitsIn(box, layout, 2) && isClear(box, taken, 2) && isClear(box, boundaries, 0);
-  const crowd = flights.filter((now) => !isStranded(now)).length;
+  const crowd = flights.length;
   const votes = flights.filter(({ flight, cut }) => flight.vote && !cut).length;
   const placed: PlacedMessage[] = [];
   const unplaced: Request[] = [];
@@ -170,9 +172,8 @@ export function placeMessages(
   for (const request of requestsOf(lanesOf(scene, flights), flights, options)) {
     const { now, lane, priority } = request;
     const { track } = lane;
-    const isCrowded = votes > VOTE_LIMIT && priority < 2 && Boolean(now.flight.vote);
-    const minor = isCrowded || (priority < 3 && isStranded(now));
-    const folds = minor || (priority < 2 && crowd > FOLD_LIMIT);
+    const minor = votes > VOTE_LIMIT && priority < 3 && !now.held && Boolean(now.flight.vote);
+    const folds = (minor && crowd > FORM_LIMITS.full) || (priority < 2 && crowd > FOLD_LIMIT);
     if (folds && placed.some((other) => other.track === track)) {
       unplaced.push(request);
       continue;
@@ -191,7 +192,7 @@ export function placeMessages(
     for (const form of MESSAGE_FORMS) {
       if (priority < 2 && crowd > FORM_LIMITS[form] * (1 + priority)) continue;
       if (minor ? form !== "token" : now.lost && form === "full" && crowd > 2) continue;
-      const piece = pillOf(now, form, angleAt(track, request.share), layout.cardSize === "mini");
+      const piece = pillOf(now, form, angleAt(track, request.share), scene);
       // A form that is too long would leave no room for the rest of the burst.
       const room = (lane.last - lane.first) * track.length + 60;
       const extent = extentAlong(piece.box, track);
@@ -347,10 +348,15 @@ function pillOf(
   { flight, held, lost }: FlightNow,
   form: MessageForm,
   angle: number,
-  small: boolean,
+  { layout, hidden, servers }: Scene,
 ): Piece {
+  const small = layout.size === "mini" || layout.size === "micro";
   const state = lost ? "dropped" : held ? "held" : "flight";
   const stateText = lost ? t("stage.message.lost") : held ? t("stage.message.held") : "";
+  const isPlain = hidden.includes("names") && !servers[0]?.paxos;
+  if (state === "flight" && flight.ballot !== null && (isPlain || form === "token"))
+    return ballot(`S${flight.ballot}`);
+  if (isPlain && state === "flight") return plainMessage(flight, servers, form === "token");
   return messagePill(flight, { form, angle, state, stateText, small });
 }
 

@@ -1,12 +1,12 @@
-// The accessible names of the hosts. They carry the same facts as the cards.
+// The accessible names of the hosts. They carry the same facts as their figures.
 import type { ClientFrame, Host, ServerFrame } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
-import { called, serverHost } from "../model/hosts";
+import { called, hasStarted, serverHost } from "../model/hosts";
 import type { Picture } from "../model/picture";
 import { roleOf } from "../pieces/server";
 import { faultFlags, serverFlags } from "./flags";
-import { formatBallot, paxosActivity, paxosRole, paxosRows } from "./paxos-card";
+import { formatBallot, paxosActivity, paxosRole, paxosRows } from "./paxos-figure";
 
 export function hostName(host: Host, picture: Picture, path: string | null): string {
   const server = picture.servers.find(({ sid }) => serverHost(sid) === host);
@@ -46,7 +46,8 @@ export function accessibleLinkName(a: Host, b: Host, { cuts, servers }: Picture)
 
 function serverParts(server: ServerFrame, picture: Picture, path: string | null): string[] {
   const { sid, up, paxos, log } = server;
-  const flags = serverFlags(server, picture).map(({ text }) => text);
+  const read = path === null ? null : picture.data.read(server, path);
+  const flags = serverFlags(server, picture, read?.stale ?? false).map(({ text }) => text);
   if (paxos) {
     const rows = paxosRows(paxos).map(({ name, ballot, value }) => {
       const content = [ballot && formatBallot(ballot, picture.servers), value]
@@ -64,16 +65,15 @@ function serverParts(server: ServerFrame, picture: Picture, path: string | null)
   const last = log.findLast(({ state }) => state !== "truncated");
   const parts = [
     t("stage.name.server", { sid: String(sid) }),
-    roleOf(server).toUpperCase(),
+    hasStarted(server, picture) ? roleOf(server).toUpperCase() : t("stage.server.off"),
     `epoch ${up?.epochs.current ?? server.current_epoch ?? 0}`,
     last ? t("stage.name.last", { zxid: formatZxid(last.zxid) }) : "",
     up?.role === "Looking" && up.vote ? t("stage.name.vote", { sid: String(up.vote.leader) }) : "",
   ];
-  const read = path === null ? null : picture.data.read(server, path);
   if (path !== null && read?.znode && !read.refused) {
     parts.push(t("stage.name.value", { path, value: read.znode.data ?? "" }));
   }
-  return [...parts, read?.stale ? t("stage.flag.stale") : "", ...flags];
+  return [...parts, ...flags];
 }
 
 function clientParts(client: ClientFrame, picture: Picture): string[] {
@@ -82,7 +82,7 @@ function clientParts(client: ClientFrame, picture: Picture): string[] {
     t("stage.name.client", { name }),
     state === "Connected"
       ? t("stage.name.connected", { sid: String(server) })
-      : t(`stage.client.${state}`),
+      : t(`stage.client.${picture.running.get(client.host) === false ? "crashed" : state}`),
     client.expired_unaware ? t("stage.name.expired") : "",
     ...claims.map(({ verb, path, held, lost }) => {
       const holds = verb === "register" ? "registered" : "holds";

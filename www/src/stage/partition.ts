@@ -18,7 +18,7 @@ import {
   union,
   type Segment,
 } from "./geometry";
-import { withOverhang, type Layout } from "./layout";
+import { hostAreas, type Layout } from "./layout";
 import { trackBetween } from "./tracks";
 
 export type Partition = {
@@ -30,15 +30,16 @@ export type Partition = {
 };
 
 const CELL = 6;
-/** How far a boundary extends beyond the cards. */
+/** How far a boundary extends beyond the servers. */
 const REACH = 26;
 const SHORTEST = 50;
-/** How far a boundary may be straightened. It is less than a card, so none can change sides. */
-const SLACK = 60;
-/** Added to the distance from a link, so that it repels a boundary less than a card does. */
+/** How far a boundary may be straightened. It is less than a figure, so none can change sides. */
+const SLACK = 48;
+/** Added to the distance from a link, so that it repels a boundary less than a figure does. */
 const LINK_HANDICAP = 40;
 /** The smallest distance between a straightened boundary and a working link. */
 const LINK_CLEARANCE = 20;
+const SLIGHT_BEND = 40;
 
 type SideLink = { segment: Segment; side: number };
 
@@ -80,10 +81,7 @@ export function partitionOf(
     }),
   );
   return partitions(layout).get([...sides, ...connections].join("|"), () => {
-    const slots = [...layout.servers.values(), ...layout.clients.values()];
-    const obstacles = [...slots.map(({ box }) => withOverhang(box)), ...layout.reserved].map(
-      (box) => grown(box, 12),
-    );
+    const obstacles = [...hostAreas(layout), ...layout.reserved].map((box) => grown(box, 12));
     const working = workingLinks(layout, sides, connections);
     const isFree = (a: Point, b: Point): boolean =>
       obstacles.every((box) => lengthInside(a, b, box) === 0) &&
@@ -125,7 +123,7 @@ function blockedSegments(layout: Layout, sides: Host[][]): Segment[] {
   });
 }
 
-/** The straight links within a side that a boundary can avoid, including those of clients. */
+/** The direct links within a side that a boundary can avoid, including those of clients. */
 function workingLinks(
   layout: Layout,
   sides: Host[][],
@@ -138,7 +136,13 @@ function workingLinks(
         server === a ? [linkSegments(layout, a, b)] : [],
       ),
     ]);
-    return pairs.flatMap(([segment, bend]) => (segment && !bend ? [{ segment, side }] : []));
+    // A link that is only slightly bent passes a figure's details, and not a server.
+    const isDirect = (link: Segment[]): boolean =>
+      link.every(
+        ([point]) =>
+          distanceToSegment(point, link[0]?.[0] ?? point, link.at(-1)?.[1] ?? point) < SLIGHT_BEND,
+      );
+    return pairs.filter(isDirect).flatMap((link) => link.map((segment) => ({ segment, side })));
   });
   return links.filter(({ segment, side }) =>
     links.every((other) => other.side === side || !crosses(...segment, ...other.segment)),
@@ -151,15 +155,14 @@ function workingLinks(
  */
 function borderEdges(layout: Layout, sides: Host[][], working: SideLink[]): [Point, Point][] {
   const sideOf = (host: Host): number => sides.findIndex((side) => side.includes(host));
-  const cards = [...layout.servers].map(([host, { box }]) => ({
-    box: withOverhang(box),
-    side: sideOf(host),
-  }));
+  const figures = [...layout.servers].flatMap(([host, { zone, details }]) =>
+    [zone, details].map((box) => ({ box, side: sideOf(host) })),
+  );
   const clients = [...layout.clients.values()].map(({ box, home }) => ({
     box,
     side: sideOf(home ?? ""),
   }));
-  const hosts = [...cards, ...clients.filter(({ side }) => side >= 0)];
+  const hosts = [...figures, ...clients.filter(({ side }) => side >= 0)];
   const sideAt = (point: Point): number => {
     let [nearest, least] = [0, Infinity];
     for (const { box, side } of hosts) {
@@ -175,7 +178,7 @@ function borderEdges(layout: Layout, sides: Host[][], working: SideLink[]): [Poi
   };
   // Boundaries do not block clients, so they leave a gap where one stands.
   const openings = [...layout.reserved, ...clients.map(({ box }) => grown(box, -6))];
-  const bounds = grown(union(cards.map(({ box }) => box)), REACH);
+  const bounds = grown(union(figures.map(({ box }) => box)), REACH);
   const right = Math.min(layout.width - 14, bounds.x + bounds.width);
   const bottom = Math.min(layout.height - 14, bounds.y + bounds.height);
   const edges: [Point, Point][] = [];

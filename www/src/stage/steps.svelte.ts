@@ -1,6 +1,7 @@
 // The picture changes on every animation frame. This decides when the stage is drawn again.
 import { untrack } from "svelte";
 
+import type { ServerFrame } from "../core/types";
 import type { FlightNow, Picture } from "../model/picture";
 import { isEqual } from "./cache";
 
@@ -20,6 +21,16 @@ const isSameList = <T>(a: readonly T[], b: readonly T[], isSame = Object.is): bo
 const isSameFlight = (a: FlightNow, b: FlightNow): boolean =>
   a.flight === b.flight && a.held === b.held && a.cut === b.cut && a.lost === b.lost;
 
+/** Heartbeats change only timers, which the rings follow by themselves. */
+const isSameServer = (a: ServerFrame, b: ServerFrame): boolean =>
+  a === b || isEqual(withoutTimers(a), withoutTimers(b));
+
+const withoutTimers = (server: ServerFrame): unknown => ({
+  ...server,
+  deposed: server.deposed?.by,
+  up: server.up && { ...server.up, timers: null, timer: null, sessions: null },
+});
+
 /** Whether two pictures have the same caption, hosts, faults and messages. */
 const looksAlike = (a: Picture, b: Picture): boolean =>
   a.moment === b.moment &&
@@ -27,21 +38,21 @@ const looksAlike = (a: Picture, b: Picture): boolean =>
   a.faults === b.faults &&
   isEqual(a.ensemble, b.ensemble) &&
   isSameList(a.cuts, b.cuts) &&
-  isSameList(a.servers, b.servers) &&
+  isSameList(a.servers, b.servers, isSameServer) &&
   isSameList(a.clients, b.clients) &&
   isSameList(a.flights, b.flights, isSameFlight);
 
-/** A change of `overlay` counts as a step. Call it while a component initializes. */
-export function followSteps(picture: () => Picture, overlay: () => unknown): Steps {
+/** A change of `extra` counts as a step. Call it while a component initializes. */
+export function followSteps(picture: () => Picture, extra: () => unknown): Steps {
   let step = $state.raw(untrack(picture));
   let moving = $state(false);
   let last = untrack(picture);
   let lastExtras: unknown[] = [];
 
-  function follow(next: Picture, currentOverlay: unknown): void {
+  function follow(next: Picture, currentExtra: unknown): void {
     const { servers, flights, faults, at_us, cursor } = next;
     const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
-    const extras = [countdowns, currentOverlay];
+    const extras = [countdowns, currentExtra];
     if (cursor.fraction > 0 && cursor.fraction !== last.cursor.fraction) moving = true;
     const isStep = servers !== last.servers || flights.length !== last.flights.length;
     if (!isSameList(extras, lastExtras) || (isStep && !(moving && looksAlike(step, next))))
@@ -50,8 +61,8 @@ export function followSteps(picture: () => Picture, overlay: () => unknown): Ste
   }
 
   $effect.pre(() => {
-    const [next, currentOverlay] = [picture(), overlay()];
-    untrack(() => follow(next, currentOverlay));
+    const [next, currentExtra] = [picture(), extra()];
+    untrack(() => follow(next, currentExtra));
   });
 
   $effect(() => {

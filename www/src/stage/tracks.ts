@@ -51,9 +51,13 @@ function route(layout: Layout, a: Host, b: Host): Track | null {
   const from = slotOf(layout, a)?.anchor;
   const to = slotOf(layout, b)?.anchor;
   if (!from || !to || a === b) return null;
-  const obstacles = [...layout.servers, ...layout.clients]
-    .filter(([host]) => host !== a && host !== b)
-    .map(([host, { box }]) => (layout.servers.has(host) ? grown(box, 14) : box));
+  const isOther = ([host]: [Host, unknown]): boolean => host !== a && host !== b;
+  const obstacles = [
+    ...[...layout.servers]
+      .filter(isOther)
+      .flatMap(([, { zone, details }]) => [grown(zone, -zone.width / 16), details]),
+    ...[...layout.clients].filter(isOther).map(([, { box }]) => box),
+  ];
   const direct = distance(from, to);
   const middle = between(from, to, 0.5);
   let best: Track | null = null;

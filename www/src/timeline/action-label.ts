@@ -82,6 +82,8 @@ export function actionLabel(line: string, message: MessageFrame | null, names: N
 
   const [subject = "", preposition, object = ""] = args;
   if (/^\d+[ao]\b/.test(subject)) {
+    // The held messages may have been dropped since.
+    if (keyword === "release" && !message) return t("timeline.action.endHold");
     const target = message
       ? messageText(message, keyword === "release", names)
       : t("timeline.message");

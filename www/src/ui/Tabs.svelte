@@ -61,11 +61,12 @@
   .underline button {
     position: relative;
     display: flex;
-    flex: 0 1 auto;
+    flex: 1 1 auto;
+    max-width: 6rem;
     align-items: center;
     justify-content: center;
     gap: 0.25rem;
-    padding: 0 0.6875rem;
+    padding: 0 0.125rem;
     border: 0;
     background: none;
     color: var(--muted);
@@ -84,7 +85,7 @@
   .underline [aria-selected="true"]::after {
     content: "";
     position: absolute;
-    inset: auto 0.6875rem -1px;
+    inset: auto 0.125rem -1px;
     height: 0.1875rem;
     background: var(--text);
   }
@@ -101,7 +102,7 @@
 
   @media (width < 45em) {
     .underline button {
-      flex: 1;
+      max-width: none;
     }
   }
 </style>

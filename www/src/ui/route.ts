@@ -1,4 +1,4 @@
-// Hash routes: `#/lab`, `#/lab/z1.…`, `#/lesson/leader-election`, `#/bug/M02`, `#/scenario/stale-read`, `#/challenge/half-quorum`, `#/learn`, `#/live/TOKEN`, `#/recording` and `#/pieces`.
+// Hash routes: `#/start`, `#/lab`, `#/lab/z1.…`, `#/lesson/leader-election`, `#/bug/M02`, `#/scenario/stale-read`, `#/challenge/half-quorum`, `#/learn`, `#/live/TOKEN`, `#/recording` and `#/pieces`.
 
 /** `link` names the run, lesson, scenario or known bug that the lab opens. */
 export type Route =
@@ -6,11 +6,12 @@ export type Route =
   | { name: "learn"; path: string }
   | { name: "challenge"; id: string }
   | { name: "live" }
-  | { name: "pieces" | "recording" };
+  | { name: "start" | "pieces" | "recording" };
 
 /** Parses a URL fragment. Unknown routes lead to the lab. */
 export function routeOf(hash: string): Route {
   const path = hash.split("?", 1)[0] ?? "";
+  if (path === "#/start") return { name: "start" };
   if (path === "#/pieces") return { name: "pieces" };
   if (path === "#/recording") return { name: "recording" };
   if (/^#\/live(\/|$)/.test(path)) return { name: "live" };

@@ -15,6 +15,8 @@ type Saved = {
   /** Reduce motion. */
   calm: boolean;
   heartbeats: boolean;
+  /** Show the stage without the protocol's names. */
+  simple: boolean;
   /** Enable single-letter shortcuts. */
   letters: boolean;
   /** In rem. */
@@ -29,6 +31,7 @@ const DEFAULTS: Saved = {
   textSize: "normal",
   calm: false,
   heartbeats: false,
+  simple: false,
   letters: true,
   inspectorWidth: 20,
   inspectorFolded: false,
@@ -58,6 +61,10 @@ export class Settings {
 
   get heartbeats(): boolean {
     return this.#saved.heartbeats;
+  }
+
+  get simple(): boolean {
+    return this.#saved.simple;
   }
 
   get letters(): boolean {

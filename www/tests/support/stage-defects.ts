@@ -1,26 +1,56 @@
 // Finds overlapping, clipped and illegible parts of the stage.
 import type { Frame } from "../../src/core/types";
-import { isGroup, isText, type Box, type Mark } from "../../src/pieces/marks";
+import { isGroup, isText, type Box, type Mark, type Size } from "../../src/pieces/marks";
 import { textWidth } from "../../src/pieces/text";
+import { stepPanels, timerPanel } from "../../src/stage/dock/arrange";
 import { fitsIn, grown, moved, overlaps } from "../../src/stage/geometry";
 import { keyItem } from "../../src/stage/key";
-import { placeMessages } from "../../src/stage/messages";
-import { buildScene } from "../../src/stage/scene";
+import { isStranded, placeMessages } from "../../src/stage/messages";
+import type { Item } from "../../src/stage/items";
+import { buildScene, type SceneOptions } from "../../src/stage/scene";
 import { siteSupport } from "../../src/stage/sites";
+import { statusOf } from "../../src/stage/status";
+import { hiddenLength } from "../../src/stage/votes";
 import { keyPositions, momentAt, recordOf, type KeyMoment } from "./moments";
 
-/** The size of the stage in each window, in sixteenths of a rem. */
+/** The sizes of the stage and its dock in each window, in sixteenths of a rem. */
 export const STAGES = {
-  "390x844": { width: 372, height: 518, reserve: 0, present: false },
-  "1280x720": { width: 934, height: 492, reserve: 256, present: false },
-  "1920x1080": { width: 1254, height: 672, reserve: 256, present: false },
-  "1920x1080 presenting": { width: 1200, height: 558, reserve: 256, present: true },
+  "390x844": {
+    width: 372,
+    height: 444,
+    corners: [0, 0],
+    present: false,
+    dock: { width: 352, height: 64 },
+  },
+  "1280x720": {
+    width: 934,
+    height: 492,
+    corners: [322, 328],
+    present: false,
+    dock: { width: 279, height: 400 },
+  },
+  "1920x1080": {
+    width: 1254,
+    height: 672,
+    corners: [322, 328],
+    present: false,
+    dock: { width: 279, height: 580 },
+  },
+  "1920x1080 presenting": {
+    width: 896,
+    height: 558,
+    corners: [256, 0],
+    present: true,
+    dock: { width: 258, height: 500 },
+  },
+} satisfies Record<string, StageSize>;
+export type StageSize = Pick<SceneOptions, "width" | "height" | "corners" | "present"> & {
+  dock: Size;
 };
-export type StageSize = (typeof STAGES)[keyof typeof STAGES];
 
 type Text = { text: string; size: number; box: Box };
 
-/** The texts among marks. A red spoiler that repeats a text is not listed twice. */
+/** The texts among marks. */
 export function textsOf(marks: readonly Mark[], origin = { x: 0, y: 0 }): Text[] {
   const texts = marks.flatMap((mark): Text[] => {
     if (isGroup(mark))
@@ -43,27 +73,17 @@ export function textsOf(marks: readonly Mark[], origin = { x: 0, y: 0 }): Text[]
 const contains = (outer: Box, inner: Box): boolean =>
   fitsIn(moved(inner, { x: -outer.x, y: -outer.y }), outer);
 
-export function stageDefects({ picture, path }: KeyMoment, stage: StageSize): string[] {
-  const scene = buildScene(picture, { ...stage, path, selection: null, sites: siteSupport });
-  if (!scene) return ["no layout"];
-  const { layout, hosts, notes, tally, comparison } = scene;
-  const messages = placeMessages(scene, picture.flights, { selected: null });
-  const parts = [
-    ...hosts,
-    ...notes,
-    keyItem(scene, messages),
-    ...messages.map(({ message, piece, point, box }) => ({
-      key: `${message.kind} ${message.id}`,
-      origin: point,
-      marks: piece.marks,
-      boxes: [box],
-    })),
-  ];
+type Part = Pick<Item, "key" | "origin" | "marks" | "boxes">;
+
+function partDefects(
+  parts: readonly Part[],
+  area: Size,
+  pixelsPerUnit: number,
+  least: number,
+): string[] {
   const defects: string[] = [];
-  const corner = { x: 0, y: 0, width: stage.reserve / layout.zoom, height: 50 / layout.zoom };
   parts.forEach(({ key, origin, marks, boxes }, index) => {
-    if (!boxes.every((box) => fitsIn(box, layout))) defects.push(`${key} is clipped`);
-    if (boxes.some((box) => overlaps(box, corner))) defects.push(`${key} covers the view switch`);
+    if (!boxes.every((box) => fitsIn(box, area, -0.01))) defects.push(`${key} is clipped`);
     for (const other of parts.slice(index + 1)) {
       const touching = boxes.some((box) => other.boxes.some((next) => overlaps(box, next)));
       if (touching) defects.push(`${key} overlaps ${other.key}`);
@@ -72,13 +92,56 @@ export function stageDefects({ picture, path }: KeyMoment, stage: StageSize): st
     texts.forEach(({ text, size, box }, at) => {
       if (!boxes.some((outer) => contains(grown(outer, 1), box)))
         defects.push(`"${text}" sticks out of ${key}`);
-      const pixels = size * layout.zoom * (stage.present ? 1.6 : 1);
-      if (pixels < (stage.present ? 20 : 12) - 0.01)
-        defects.push(`"${text}" of ${key} is too small`);
+      if (size * pixelsPerUnit < least - 0.01) defects.push(`"${text}" of ${key} is too small`);
       const hidden = texts.slice(at + 1).find((other) => overlaps(box, other.box));
       if (hidden) defects.push(`"${text}" overlaps "${hidden.text}" in ${key}`);
     });
   });
+  return defects;
+}
+
+function dockDefects({ picture }: KeyMoment, { dock }: StageSize): string[] {
+  const { panels, rest } = stepPanels(picture, { ...dock, selection: null, hidden: [] });
+  const parts = [...panels, timerPanel(picture, rest, []) ?? []]
+    .flat()
+    .map(({ key, origin, piece }) => ({
+      key,
+      origin,
+      marks: piece.marks,
+      boxes: [moved(piece.box, origin)],
+    }));
+  return partDefects(parts, dock, 1, 12);
+}
+
+export function stageDefects(moment: KeyMoment, stage: StageSize): string[] {
+  const { picture, path } = moment;
+  const scene = buildScene(picture, { ...stage, path, sites: siteSupport });
+  if (!scene) return ["no layout"];
+  const { layout, hosts, notes, arrows } = scene;
+  const messages = placeMessages(scene, picture.flights, { selected: null });
+  const corners = layout.reserved.filter((box) => box !== layout.key);
+  const parts = [
+    ...hosts,
+    ...notes,
+    { key: "a corner", origin: { x: 0, y: 0 }, marks: [], boxes: corners },
+    keyItem(scene, messages, statusOf(picture, [], true), true),
+    ...messages.map(({ message, piece, point, box }) => ({
+      key: `${message.kind} ${message.id}`,
+      origin: point,
+      marks: piece.marks,
+      boxes: [box],
+    })),
+  ];
+  const defects = [
+    ...partDefects(parts, layout, layout.zoom * (stage.present ? 1.6 : 1), stage.present ? 20 : 12),
+    ...dockDefects(moment, stage),
+  ];
+  for (const { from, to, points } of arrows) {
+    // An arrow may pass behind a figure in a crowd, but its tip shows whom the vote is for.
+    const shown = layout.servers.size > 5 || layout.regions.length > 0 ? points.slice(-2) : points;
+    if (hiddenLength(layout, shown, [from, to]) > 12)
+      defects.push(`the vote of ${from} for ${to} is covered`);
+  }
 
   const sites = picture.faults?.sites ?? [];
   const latencies = notes.filter(({ key }) => key.startsWith("latency")).length;
@@ -87,12 +150,8 @@ export function stageDefects({ picture, path }: KeyMoment, stage: StageSize): st
   }
 
   const shown = messages.reduce((sum, { stacked }) => sum + 1 + stacked.length, 0);
-  if (shown !== picture.flights.length) defects.push("a message is missing");
-  if (tally && !notes.some(({ key }) => key === "tally")) defects.push("the tally is missing");
-  // Phones may omit it: the card highlights the deciding field as well.
-  if (comparison && stage.width > 720 && !notes.some(({ key }) => key === "comparison")) {
-    defects.push("the vote comparison is missing");
-  }
+  const expected = picture.flights.filter((now) => !isStranded(now, scene));
+  if (shown !== expected.length) defects.push("a message is missing");
   return defects;
 }
 

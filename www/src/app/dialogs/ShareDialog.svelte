@@ -135,7 +135,7 @@
     <div class="row">
       <h3>{t("share.slides")}</h3>
       <div class="segment" role="group" aria-label={t("view.label")}>
-        {#each STAGE_VIEWS as name (name)}
+        {#each new Set([...STAGE_VIEWS, currentView]) as name (name)}
           <button aria-pressed={view === name} onclick={() => (view = name)}>
             {t(`view.${name}`)}
           </button>

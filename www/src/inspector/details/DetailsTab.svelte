@@ -7,7 +7,6 @@
   import { serverName } from "../names";
   import Section from "../Section.svelte";
   import { sharedSections } from "../targets";
-  import AllLogs from "./AllLogs.svelte";
   import AllSessions from "./AllSessions.svelte";
   import AllVotes from "./AllVotes.svelte";
   import AllWatches from "./AllWatches.svelte";
@@ -86,11 +85,6 @@
     />
   {/if}
 
-  {#if shared.includes("logs")}
-    <Section id="logs" title={t("inspector.log.all")} openByDefault={!selection}>
-      <AllLogs {lab} />
-    </Section>
-  {/if}
   {#if shared.includes("votes")}
     <Section id="votes" title={t("inspector.votes")} openByDefault={isElecting}>
       <AllVotes {lab} />

@@ -3,19 +3,29 @@
   import type { LogEntry, ServerFrame } from "../../core/types";
   import { formatZxidHex } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
+  import { flag } from "../../pieces/chip";
   import LogTile from "../../pieces/LogTile.svelte";
+  import Piece from "../../pieces/Piece.svelte";
   import { formatOperation, isDamaged } from "../../logs/entries";
 
   let { server, entry }: { server: ServerFrame; entry: LogEntry } = $props();
   const damaged = $derived(isDamaged(server, entry));
+  /** The server does not know that a quorum has ACKed the entry. */
+  const known = $derived(entry.state === "acked" ? "disk" : entry.state);
 </script>
 
 <div class="entry">
-  <LogTile zxid={entry.zxid} state={entry.state} {damaged} />
+  <LogTile zxid={entry.zxid} state={known} {damaged} />
   <div>
     <div class="inspector-line">
       <b class="inspector-code">{formatZxidHex(entry.zxid)}</b>
-      <span class="state">{t(`inspector.entry.${damaged ? "damaged" : entry.state}`)}</span>
+      <span class="state">{t(`inspector.entry.${damaged ? "damaged" : known}`)}</span>
+      {#if entry.state === "acked"}
+        <Piece
+          piece={flag(t("inspector.entry.acked"), "viewer")}
+          label={t("inspector.entry.acked")}
+        />
+      {/if}
     </div>
     <div class="inspector-code muted">{formatOperation(entry)}</div>
   </div>

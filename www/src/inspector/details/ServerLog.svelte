@@ -4,19 +4,22 @@
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
+  import Icon from "../../ui/Icon.svelte";
+  import { serverName } from "../names";
   import EntrySummary from "./EntrySummary.svelte";
-  import { logTable } from "./logs";
+  import { corruptAction, listEntries, uncommittedInTree } from "./logs";
   import { truncatedAt } from "./truncated";
-  import UncommittedNote from "./UncommittedNote.svelte";
 
   let { lab, server }: { lab: LabApi; server: ServerFrame } = $props();
 
   const NEWEST = 5;
   let showAll = $state(false);
+  /** The entry whose action is shown, as `sid zxid`. */
+  let expanded = $state<string | null>(null);
 
   const position = $derived(lab.cursor.position);
-  const row = $derived(logTable([server], truncatedAt(lab, position)).rows[0]);
-  const entries = $derived(row?.entries.filter((entry) => entry !== null).reverse() ?? []);
+  const entries = $derived(listEntries(server, truncatedAt(lab, position)).reverse());
+  const uncommitted = $derived(uncommittedInTree(server));
   const shown = $derived(showAll ? entries : entries.slice(0, NEWEST));
 </script>
 
@@ -25,7 +28,35 @@
 {:else}
   <ol>
     {#each shown as entry (formatZxid(entry.zxid))}
-      <li><EntrySummary {server} {entry} /></li>
+      {@const key = `${server.sid} ${formatZxid(entry.zxid)}`}
+      <li>
+        <button
+          type="button"
+          class="entry"
+          aria-expanded={expanded === key}
+          onclick={() => (expanded = expanded === key ? null : key)}
+        >
+          <EntrySummary {server} {entry} />
+          <Icon name={expanded === key ? "down" : "forward"} size={12} />
+        </button>
+        {#if expanded === key}
+          {@const action = corruptAction(server, entry)}
+          <div class="inspector-card">
+            {#if "line" in action}
+              <div>
+                <button type="button" class="button" onclick={() => lab.act(action.line)}>
+                  {t("inspector.corrupt")}
+                </button>
+              </div>
+            {/if}
+            <p class="inspector-note" aria-live="polite">
+              {t(`inspector.corrupt.${"reason" in action ? action.reason : "hint"}`, {
+                server: serverName(server.sid),
+              })}
+            </p>
+          </div>
+        {/if}
+      </li>
     {/each}
   </ol>
 {/if}
@@ -39,7 +70,11 @@
       : t("inspector.showMore", { count: entries.length - NEWEST })}
   </button>
 {/if}
-<UncommittedNote servers={[server]} />
+{#if uncommitted}
+  <p class="inspector-note">
+    {t("inspector.log.uncommitted", { zxid: formatZxid(uncommitted.zxid) })}
+  </p>
+{/if}
 
 <style>
   ol {
@@ -48,11 +83,22 @@
   }
 
   li {
-    padding-block: 0.4375rem;
     border-top: 1px solid var(--hair);
   }
 
-  li:last-child {
-    padding-bottom: 0;
+  .entry {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    width: 100%;
+    padding: 0.4375rem 0;
+    border: 0;
+    background: none;
+    text-align: start;
+    cursor: pointer;
+  }
+
+  .inspector-card {
+    margin-bottom: 0.4375rem;
   }
 </style>

@@ -1,72 +1,15 @@
-// Lays out the logs of all servers as a table: one row per server and one column per zxid.
-import type { LogEntry, MessageFrame, ServerFrame, Sid, SyncFrame } from "../../core/types";
+// What Details says about a server's log and its synchronization.
+import type { LogEntry, ServerFrame, SyncFrame } from "../../core/types";
 import { formatZxid } from "../../i18n/format";
 import { byLabel, entriesOf } from "../../logs/entries";
-import { serverHost } from "../../model/hosts";
 import { foldFrames } from "../../model/fold";
 import type { Truncated } from "./truncated";
 
-export type LogRow = { server: ServerFrame; entries: (LogEntry | null)[] };
-
-/** A leader's `committedLog`, as column indices and as zxids. Its start may precede the table. */
-export type CommittedLog = {
-  sid: Sid;
-  firstColumn: number;
-  lastColumn: number;
-  from: string;
-  to: string;
-};
-
-export type LogTable = {
-  /** The zxids, such as `1:9`. */
-  columns: string[];
-  rows: LogRow[];
-  /** The last column that any server knows to be committed, or -1. */
-  committed: number;
-  committedLog: CommittedLog | null;
-  /** True if a server has older entries than the table shows. */
-  hasEarlier: boolean;
-};
-
-export function logTable(
-  servers: readonly ServerFrame[],
-  truncated: Truncated = new Map(),
-): LogTable {
-  const logs = servers.map((server) => {
-    const entries = [...(truncated.get(server.sid) ?? []), ...entriesOf(server)];
-    return { server, byZxid: new Map(entries.map((entry) => [formatZxid(entry.zxid), entry])) };
-  });
-  const columns = [...new Set(logs.flatMap(({ byZxid }) => [...byZxid.keys()]))].sort(byLabel);
-  const rows = logs.map(({ server, byZxid }) => ({
-    server,
-    entries: columns.map((column) => byZxid.get(column) ?? null),
-  }));
-  return {
-    columns,
-    rows,
-    committed: columns.findLastIndex((_, column) =>
-      rows.some(({ entries }) => isCommitted(entries[column])),
-    ),
-    committedLog: committedLogOf(servers, columns),
-    hasEarlier: servers.some(({ earlier }) => earlier > 0),
-  };
-}
-
-function isCommitted(entry: LogEntry | null | undefined): boolean {
-  return entry?.state === "committed" || entry?.state === "applied";
-}
-
-function committedLogOf(
-  servers: readonly ServerFrame[],
-  columns: readonly string[],
-): CommittedLog | null {
-  const leader = servers.find(({ up, deposed }) => up?.role === "Leading" && !deposed);
-  if (!leader?.up) return null;
-  const from = formatZxid(leader.up.min_committed_log);
-  const to = formatZxid(leader.up.max_committed_log);
-  const lastColumn = columns.indexOf(to);
-  if (lastColumn === -1) return null;
-  return { sid: leader.sid, firstColumn: Math.max(0, columns.indexOf(from)), lastColumn, from, to };
+/** Returns a server's entries, oldest first, including those that it last truncated. */
+export function listEntries(server: ServerFrame, truncated: Truncated = new Map()): LogEntry[] {
+  const entries = [...(truncated.get(server.sid) ?? []), ...entriesOf(server)];
+  const byZxid = new Map(entries.map((entry) => [formatZxid(entry.zxid), entry]));
+  return [...byZxid].sort(([a], [b]) => byLabel(a, b)).map(([, entry]) => entry);
 }
 
 /** Returns the script line that corrupts an entry on disk, or the reason why none applies. */
@@ -80,19 +23,6 @@ export function corruptAction(
   return {
     line: `flip-byte ${server.sid} ${state === "snapshot" ? "snapshot" : "record"} (${zxid.epoch},${zxid.counter})`,
   };
-}
-
-/** Returns the table cell that a message will fill, as `host zxid`, or null if it carries no transaction. */
-export function cellOf({ kind, to, zxid }: MessageFrame): string | null {
-  return (kind === "PROPOSAL" || kind === "INFORM") && zxid ? `${to} ${formatZxid(zxid)}` : null;
-}
-
-export const cellKey = (sid: Sid, column: string): string => `${serverHost(sid)} ${column}`;
-
-/** Whether an empty cell is covered by the snapshot to its right. */
-export function isInSnapshot(entries: readonly (LogEntry | null)[], column: number): boolean {
-  const first = entries.findIndex((entry) => entry !== null);
-  return column < first && entries[first]?.state === "snapshot";
 }
 
 /**

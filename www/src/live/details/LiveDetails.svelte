@@ -1,7 +1,6 @@
 <!-- The Details tab at the present: processes, sessions, connections and watches, from the status. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import AllLogs from "../../inspector/details/AllLogs.svelte";
   import AllVotes from "../../inspector/details/AllVotes.svelte";
   import DetailsFrame from "../../inspector/details/DetailsFrame.svelte";
   import DetailsTab from "../../inspector/details/DetailsTab.svelte";
@@ -53,9 +52,6 @@
     <ClientLists {live} {status} server={server?.id} session={session?.id} />
 
     {#if replaying && !server && !session}
-      <Section id="logs" title={t("inspector.log.all")} openByDefault={false}>
-        <AllLogs {lab} />
-      </Section>
       <Section id="votes" title={t("inspector.votes")} openByDefault={false}>
         <AllVotes {lab} />
       </Section>

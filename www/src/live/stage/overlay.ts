@@ -3,12 +3,13 @@ import type { ClientFrame, Hex, ServerFrame } from "../../core/types";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../model/hosts";
 import type { Picture } from "../../model/picture";
-import { serverCard } from "../../stage/card";
-import { moved, union } from "../../stage/geometry";
-import type { Item, Overlay, Scene } from "../../stage/scene";
+import { FOOTER_HEIGHT } from "../../stage/figure";
+import { moved } from "../../stage/geometry";
+import type { Item, Scene } from "../../stage/items";
+import type { Overlay } from "../../stage/scene";
 import type { Live } from "../live.svelte";
 import type { Status } from "../status";
-import { type Footer, FOOTER_HEIGHTS, footerRow, presentFooter, recordedFooter } from "./footer";
+import { type Footer, presentFooter, recordedFooter } from "./footer";
 import { presentDetail, recordedDetail, sessionFigure } from "./session-figure";
 
 /** What the page knows besides the picture. `status` is null unless the picture shows the present. */
@@ -44,7 +45,7 @@ function overlayOf({ status, ownSession, replaying }: Context): Overlay {
     const { marks, boxes } = sessionFigure(client, labels, layout.clientSize);
     const placed = boxes.map((box) => moved(box, item.origin));
     const nameSuffix = suffix(labels.kind, labels.session, labels.detail);
-    return { ...item, marks, boxes: placed, box: union(placed), nameSuffix };
+    return { ...item, marks, boxes: placed, nameSuffix };
   }
 
   function refineItem(item: Item, scene: Scene, picture: Picture): Item {
@@ -60,15 +61,13 @@ function overlayOf({ status, ownSession, replaying }: Context): Overlay {
   }
 
   return {
-    extraHeight: FOOTER_HEIGHTS,
-    card(content, style) {
-      const { server } = content;
-      const unknown = isUnknown(server);
-      const hides = { epoch: unknown, log: unknown, vote: false };
-      return serverCard(
-        { ...content, footer: footerRow(footerOf(server), style) },
-        { ...style, hides },
-      );
+    extraHeight: FOOTER_HEIGHT,
+    content(content, server) {
+      const { left, right } = footerOf(server);
+      const hidden = isUnknown(server)
+        ? ([...content.hidden, "epochs", "logs"] as const)
+        : content.hidden;
+      return { ...content, hidden, footer: left ? [`${left} · ${right}`, right] : [right] };
     },
     refine: (scene, picture) => ({
       ...scene,

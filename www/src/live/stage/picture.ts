@@ -47,10 +47,10 @@ function shownClients(clients: readonly ClientFrame[], selection: Selection): Cl
   return open.filter(({ host }, index) => index < CLIENTS_SHOWN || host === selected);
 }
 
-/** The end of the recording as the present. Real messages arrive too quickly to be followed. */
+/** The end of the recording as the present. Real messages and heartbeats are too quick to follow. */
 export function presentPicture(replayed: Picture, selection: Selection): Picture {
   const clients = shownClients(replayed.clients, selection);
-  return { ...replayed, clients, flights: [], moment: null, real: true };
+  return { ...replayed, clients, flights: [], deadlines: [], moment: null, real: true };
 }
 
 /** What the status says. It has no messages, no trees and no invariants. */
@@ -71,6 +71,10 @@ export function statusPicture(
     at_us: 0,
     servers,
     clients,
+    deadlines: [],
+    running: new Map(),
+    heard: () => undefined,
+    pulses: () => [],
     cuts: status.blocked.map(({ from, to }) => ({ from: serverHost(from), to: serverHost(to) })),
     faults: {
       voters: voters.map(({ id }) => id),

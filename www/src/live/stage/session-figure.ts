@@ -4,7 +4,7 @@ import { t } from "../../i18n/t.svelte";
 import { client as pawn } from "../../pieces/client";
 import { at, type Box, type Mark } from "../../pieces/marks";
 import { ellipsize, type TextStyle, textWidth } from "../../pieces/text";
-import { textLine } from "../../stage/client-figure";
+import { textLine } from "../../stage/rows";
 import { CLIENT_SLOTS, type ClientSize } from "../../stage/sizes";
 import type { Status } from "../status";
 
@@ -43,7 +43,7 @@ export function sessionFigure(
   { kind, own, session, detail }: SessionLabels,
   size: ClientSize,
 ): { marks: Mark[]; boxes: Box[] } {
-  const { width, scale } = CLIENT_SLOTS[size];
+  const { width, scale, radius } = CLIENT_SLOTS[size];
   const body = pawn({ name: name.toUpperCase(), offline: state !== "Connected", scale });
   const kindLine = textLine(kind, KIND, width);
   // Session ids of one server differ only at the end.
@@ -54,8 +54,8 @@ export function sessionFigure(
     tiny: [],
   }[size];
   const marks = [...body.marks];
-  const boxes = [body.box];
-  let y = body.box.y + body.box.height + 2;
+  const boxes = [{ x: -radius, y: -radius, width: 2 * radius, height: 2 * radius }];
+  let y = radius;
   for (const line of lines) {
     const x = -line.box.width / 2;
     marks.push(at(x, y, line.marks));

@@ -1,28 +1,27 @@
-// Arranges cards by site: each site is a grid of cards, and the sites stand in columns or rows.
+// Arranges figures by site: each site is a grid of figures, and the sites stand in columns or rows.
 import type { Box, Size } from "../../pieces/marks";
 import type { Arrangement } from "../arrange";
-import { OVERHANG } from "../sizes";
 
 /** The height of the row with a site's name. */
 export const HEADER = 24;
 /** The smallest gap between two regions. It has room for a latency label. */
 const REGION_GAP: Size = { width: 62, height: 26 };
-/** The smallest gap between two cards of a site. The height includes the lower card's flags. */
-const CARD_GAP: Size = { width: 10, height: OVERHANG + 3 };
-/** The shares of the usual gap between cards that are added to these gaps if there is room. */
+/** The smallest gap between two figures of a site. */
+const FIGURE_GAP: Size = { width: 10, height: 3 };
+/** The shares of the usual gap between figures that are added to these gaps if there is room. */
 const REGION_SHARE = 0.25;
-const CARD_SHARE = 0.35;
-/** Gaps grow up to this multiple. The rest of the stage is left to clients and panels. */
+const FIGURE_SHARE = 0.35;
+/** Gaps grow up to this multiple. The rest of the stage is left to clients. */
 const ROOM_MAX = 3.6;
 const BANDS_MAX = 4;
 const GRID_COLUMNS = [1, 2, 3];
 
 type Axis = keyof Size;
-/** The number of cards in a site's grid along each axis. */
+/** The number of figures in a site's grid along each axis. */
 type Grid = Size & { count: number };
 /** `across` is the axis along which the bands follow each other. */
 type Plan = { across: Axis; bands: Grid[][] };
-type Metrics = { card: Size; gap: Size; padding: number };
+type Metrics = { figure: Size; gap: Size; padding: number };
 
 const otherAxis = (axis: Axis): Axis => (axis === "width" ? "height" : "width");
 const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
@@ -42,16 +41,16 @@ function* bandings(counts: readonly number[], bandsLeft: number): Generator<Grid
   }
 }
 
-const cardGap = (axis: Axis, { gap }: Metrics, room: number): number =>
-  CARD_GAP[axis] + room * CARD_SHARE * gap[axis];
+const figureGap = (axis: Axis, { gap }: Metrics, room: number): number =>
+  FIGURE_GAP[axis] + room * FIGURE_SHARE * gap[axis];
 
 const regionGap = (axis: Axis, { gap }: Metrics, room: number): number =>
   REGION_GAP[axis] + room * REGION_SHARE * gap[axis];
 
 function regionLength(grid: Grid, axis: Axis, metrics: Metrics, room: number): number {
-  const { card, padding } = metrics;
-  const frame = padding + (axis === "width" ? padding : HEADER + OVERHANG - 2);
-  return frame + grid[axis] * card[axis] + (grid[axis] - 1) * cardGap(axis, metrics, room);
+  const { figure, padding } = metrics;
+  const frame = padding + (axis === "width" ? padding : HEADER);
+  return frame + grid[axis] * figure[axis] + (grid[axis] - 1) * figureGap(axis, metrics, room);
 }
 
 /** Returns the length of a plan along an axis. */
@@ -78,7 +77,7 @@ function roomAlong(plan: Plan, axis: Axis, area: Size, metrics: Metrics): number
 
 function place(plan: Plan, area: Box, metrics: Metrics, room: Size): Arrangement {
   const { across, bands } = plan;
-  const { card, padding } = metrics;
+  const { figure, padding } = metrics;
   const along = otherAxis(across);
   const lengthOf = (grid: Grid, axis: Axis): number =>
     regionLength(grid, axis, metrics, room[axis]);
@@ -96,27 +95,27 @@ function place(plan: Plan, area: Box, metrics: Metrics, room: Size): Arrangement
       const corner = { ...offset, [across]: offset[across] + (depth - size[across]) / 2 };
       const [x, y] = [Math.round(area.x + corner.width), Math.round(area.y + corner.height)];
       regions.push({ x, y, ...size });
-      const pitch = (axis: Axis): number => card[axis] + cardGap(axis, metrics, room[axis]);
+      const pitch = (axis: Axis): number => figure[axis] + figureGap(axis, metrics, room[axis]);
       for (let index = 0; index < grid.count; index += 1) {
         const row = Math.floor(index / grid.width);
         const missing = Math.max(0, (row + 1) * grid.width - grid.count);
         boxes.push({
           x: Math.round(x + padding + ((index % grid.width) + missing / 2) * pitch("width")),
-          y: Math.round(y + HEADER + OVERHANG - 2 + row * pitch("height")),
-          ...card,
+          y: Math.round(y + HEADER + row * pitch("height")),
+          ...figure,
         });
       }
       offset[along] += size[along] + regionGap(along, metrics, room[along]);
     }
     offset[across] += depth + regionGap(across, metrics, room[across]);
   }
-  // Mini cards are accepted with less room, and even the smallest gaps here suffice for them.
+  // Micro figures are accepted with less room, and even the smallest gaps here suffice for them.
   return { boxes, regions, room: 0.3 + Math.min(room.width, room.height) };
 }
 
-/** Places groups of cards in regions. `counts` has the number of cards in each group. */
-export function arrangeSites(counts: number[], area: Box, card: Size, gap: Size): Arrangement {
-  const metrics = { card, gap, padding: card.width > 150 ? 12 : 7 };
+/** Places groups of figures in regions. `counts` has the number of figures in each group. */
+export function arrangeSites(counts: number[], area: Box, figure: Size, gap: Size): Arrangement {
+  const metrics = { figure, gap, padding: figure.width > 150 ? 12 : 7 };
   let best: { plan: Plan; room: Size; score: number } | null = null;
   for (const bands of bandings(counts, BANDS_MAX)) {
     for (const across of ["height", "width"] as const) {

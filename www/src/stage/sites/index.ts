@@ -3,15 +3,25 @@ import type { SiteFrame } from "../../core/types";
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost } from "../../model/hosts";
 import type { Picture } from "../../model/picture";
-import { explained, sized, type Box, type Mark, type Point } from "../../pieces/marks";
+import { explained, sized, type Box, type Mark, type Piece, type Point } from "../../pieces/marks";
 import { box as outline } from "../../pieces/outlines";
 import { ellipsize, label, textWidth } from "../../pieces/text";
 import { formatDuration } from "../flags";
-import { between, centerOf, grown, lengthInside, linePath, type Segment } from "../geometry";
+import {
+  between,
+  centerOf,
+  distance,
+  freeSpots,
+  grown,
+  lengthInside,
+  linePath,
+  type Segment,
+} from "../geometry";
 import type { Layout } from "../layout";
 import { linkChip } from "../links";
-import { placeLabel, placePanel } from "../placement";
-import type { Item, SiteDrawing, SiteSupport } from "../scene";
+import { placeLabel, type Placed } from "../placement";
+import type { Item, SiteDrawing } from "../items";
+import type { SiteSupport } from "../scene";
 import { arrangeSites, HEADER } from "./arrange";
 
 const NAME = { size: 14, weight: 700, fill: "text" };
@@ -62,6 +72,13 @@ function header(site: SiteFrame, region: Box, sites: SiteFrame[], picture: Pictu
   };
 }
 
+function nearMiddle(layout: Layout, piece: Piece, obstacles: Box[]): Placed | null {
+  const away = (box: Box): number =>
+    distance(centerOf(box), { x: layout.width / 2, y: layout.height / 2 });
+  const [box] = freeSpots(piece.box, layout, obstacles, 4).sort((a, b) => away(a) - away(b));
+  return box ? { piece, box } : null;
+}
+
 /** `obstacles` are the occupied areas, and `boundaries` the areas to avoid if possible. */
 function drawSites(
   layout: Layout,
@@ -100,12 +117,10 @@ function drawSites(
         .find(({ placed }) => placed);
       // With more sites, the latencies of those that are not neighbors are only in the details.
       const names = [first, second].map(({ name }) => ellipsize(name, SHORT_NAME, NAME));
-      const named = [linkChip(`${names.join(" – ")} ${time}`, null)];
+      const named = linkChip(`${names.join(" – ")} ${time}`, null);
       const placed =
         onLine?.placed ??
-        (sites.length <= 3
-          ? placePanel(layout, named, [...taken, ...layout.regions], [], 0)
-          : null);
+        (sites.length <= 3 ? nearMiddle(layout, named, [...taken, ...layout.regions]) : null);
       if (!placed) return;
       if (onLine) {
         const d = linePath([onLine.line[0], centerOf(placed.box), onLine.line[1]]);
@@ -125,7 +140,7 @@ function drawSites(
   return { regions, marks, notes };
 }
 
-/** Returns the areas that clients and panels should leave to names and latencies. */
+/** Returns the areas that clients should leave to names and latencies. */
 function labelAreas(regions: readonly Box[]): Box[] {
   return regions.flatMap((region, index) => [
     { ...region, height: HEADER },

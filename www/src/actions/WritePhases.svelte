@@ -1,0 +1,90 @@
+<!-- The phases of the last write. One button pauses the run in a phase, and one crashes the leader there. -->
+<script lang="ts">
+  import { t } from "../i18n/t.svelte";
+  import type { LabApi } from "../model/api";
+  import Icon from "../ui/Icon.svelte";
+  import { isWriteLine, phasesOf, WRITE_PHASES } from "./access";
+
+  let { lab }: { lab: LabApi } = $props();
+
+  const action = $derived(lab.actions.at(-1));
+  const start = $derived(action && isWriteLine(action.line) ? action.position : null);
+  const phases = $derived(start === null || !lab.recording ? null : phasesOf(lab, start));
+  const current = $derived(
+    [...(phases ?? [])].findLast(([, position]) => position <= lab.position)?.[0],
+  );
+
+  function pauseAt(position: number): void {
+    lab.pause();
+    lab.seekPosition(position);
+  }
+
+  async function crashAt(position: number): Promise<void> {
+    pauseAt(position);
+    const leader = lab.picture?.ensemble?.leader;
+    if (leader && (await lab.act(`crash ${leader}`)) && !lab.reducedMotion) lab.play();
+  }
+</script>
+
+{#if phases?.has("request")}
+  <section aria-label={t("actions.write.title")}>
+    <p><b>{t("actions.write.title")}</b> {t("actions.write.hint")}</p>
+    <ol>
+      {#each WRITE_PHASES as phase (phase)}
+        {@const position = phases.get(phase)}
+        {@const name = t(`actions.write.${phase}`)}
+        {#if position !== undefined}
+          <li>
+            <button
+              class="button"
+              data-phase={phase}
+              aria-label={t("actions.write.pause", { phase: name })}
+              aria-pressed={phase === current}
+              onclick={() => pauseAt(position)}
+            >
+              {name}
+            </button>
+            <button
+              class="button quiet"
+              data-crash-at={phase}
+              aria-label={t("actions.write.crash", { phase: name })}
+              title={t("actions.write.crash", { phase: name })}
+              onclick={() => crashAt(position)}
+            >
+              <Icon name="crash" size={14} />
+            </button>
+          </li>
+        {/if}
+      {/each}
+    </ol>
+  </section>
+{/if}
+
+<style>
+  p {
+    margin-bottom: 0.25rem;
+    color: var(--muted);
+  }
+
+  b {
+    color: var(--text);
+  }
+
+  ol {
+    display: flex;
+    gap: 0.125rem;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  li {
+    display: grid;
+    flex: 1 1 auto;
+  }
+
+  li .button {
+    padding: 0 0.125rem;
+    font-size: var(--t-12);
+  }
+</style>

@@ -1,0 +1,122 @@
+<!-- The page of a first visit: what ZooKeeper is for, a toy, and the ways to the course and the lab. -->
+<script lang="ts">
+  import { onDestroy } from "svelte";
+
+  import { t } from "../../i18n/t.svelte";
+  import LevelSwitch from "../../stage/LevelSwitch.svelte";
+  import type { Level } from "../../stage/parts";
+  import Header from "../../ui/Header.svelte";
+  import Icon from "../../ui/Icon.svelte";
+  import type { Settings } from "../../ui/settings.svelte";
+  import SettingsMenu from "../../ui/SettingsMenu.svelte";
+  import { viewport } from "../../ui/viewport.svelte";
+  import { hasLiveEnsemble } from "../early";
+  import { rememberVisit } from "../visited";
+  import Toy from "./Toy.svelte";
+
+  let { settings }: { settings: Settings } = $props();
+
+  let level = $state<Level>("simple");
+
+  onDestroy(rememberVisit);
+  $effect(() => void (document.title = t("page.title")));
+</script>
+
+<div class="door">
+  <Header>
+    {#snippet tools()}
+      {#if viewport.phone}
+        <LevelSwitch bind:level />
+      {:else if hasLiveEnsemble}
+        <a class="button quiet" href="#/live"><Icon name="disk" />{t("header.live")}</a>
+      {/if}
+      <SettingsMenu {settings} />
+    {/snippet}
+  </Header>
+  <main>
+    <h1>{t("door.title")}</h1>
+    <div class="board">
+      {#if !viewport.phone}<div class="level"><LevelSwitch bind:level /></div>{/if}
+      <Toy {level} reduced={settings.reduced} />
+    </div>
+    <nav aria-label={t("door.onward")}>
+      <a class="button large primary" href="#/learn">{t("door.course")}<Icon name="arrow" /></a>
+      <a class="button large" href="#/lab">{t("door.lab")}</a>
+    </nav>
+  </main>
+</div>
+
+<style>
+  .door {
+    display: flex;
+    flex-direction: column;
+    height: max(100dvh, 32rem);
+  }
+
+  main {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: clamp(0.625rem, 2.2vh, 1.5rem);
+    min-height: 0;
+    padding: clamp(0.625rem, 2.6vh, 2rem) 1.5rem clamp(0.625rem, 2.2vh, 1.5rem);
+  }
+
+  h1 {
+    font-size: clamp(1.1875rem, 2.35vw, 2.25rem);
+    font-weight: 800;
+    letter-spacing: -0.025em;
+    line-height: 1.2;
+    text-align: center;
+    text-wrap: balance;
+  }
+
+  .board {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+    border: 1px solid var(--hair);
+    border-radius: var(--r-xl);
+    background: var(--board);
+    overflow: hidden;
+  }
+
+  .level {
+    position: absolute;
+    z-index: 3;
+    top: 0.875rem;
+    left: 1rem;
+  }
+
+  nav {
+    display: flex;
+    justify-content: center;
+    gap: 1rem;
+  }
+
+  nav .button {
+    min-width: 12rem;
+  }
+
+  @media (width < 45em) {
+    .door {
+      height: max(100dvh, 42rem);
+    }
+
+    main {
+      padding-inline: 0.5rem;
+    }
+
+    nav {
+      gap: 0.5rem;
+    }
+
+    nav .button {
+      flex: 1;
+      min-width: 0;
+      padding-inline: 0.5rem;
+    }
+  }
+</style>

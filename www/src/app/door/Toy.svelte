@@ -1,0 +1,318 @@
+<!-- Three running servers that the visitor writes to, crashes and cuts apart. -->
+<script lang="ts">
+  import { onDestroy, untrack } from "svelte";
+  import { SvelteSet } from "svelte/reactivity";
+
+  import { writeLines } from "../../actions/access";
+  import { ahead } from "../../core/ahead";
+  import { startWorker } from "../../core/client";
+  import { captionOf } from "../../i18n/caption";
+  import { t } from "../../i18n/t.svelte";
+  import { type Color, COLOR_PATH, COLORS } from "../../model/colors";
+  import { isRunningOut } from "../../model/deadlines";
+  import { Lab } from "../../model/lab.svelte";
+  import type { Picture, Selection } from "../../model/picture";
+  import Marks from "../../pieces/Marks.svelte";
+  import type { Point } from "../../pieces/marks";
+  import { colorSymbol } from "../../pieces/value";
+  import type { Dragged } from "../../stage/drag";
+  import { linePath } from "../../stage/geometry";
+  import { HIDDEN_AT, type Level } from "../../stage/parts";
+  import Stage from "../../stage/Stage.svelte";
+  import Lazy from "../../ui/Lazy.svelte";
+  import { firstRun, opensAtDoor } from "../early";
+  import { doorCaption } from "./caption";
+  import { doorOverlay, placesOf } from "./overlay";
+  import { cutOffBy, DOOR_SCRIPT } from "./run";
+
+  let { level, reduced }: { level: Level; reduced: boolean } = $props();
+
+  /** Idle time passes at twice its real speed, in µs per ms, so that heartbeats can be followed. */
+  const IDLE_RATE = 2000;
+  /** A write then takes less than five seconds. */
+  const WRITE_SPEED = 1.2;
+  /** Elections and synchronization have many messages, none of which needs to be read here. */
+  const RECOVERY_SPEED = 3;
+  /** The heartbeats go on for this long after the last event. */
+  const REST_MS = 4000;
+  const SERVERS = [1, 2, 3];
+
+  const core = startWorker();
+  const lab = new Lab(firstRun && opensAtDoor ? ahead(core, firstRun) : core);
+  lab.setIdleRate(IDLE_RATE);
+  // For the browser tests and the developer console.
+  Object.defineProperty(window, "zablabDoor", { value: { lab }, configurable: true });
+  onDestroy(() => lab.dispose());
+  void lab.openPlayed(DOOR_SCRIPT, Infinity).then(proceed);
+
+  const hints = new SvelteSet(["crash", "cut"]);
+  let returned = $state<number | null>(null);
+  let chosen = $state<Color>("pink");
+
+  const picture = $derived(lab.stepPicture);
+  const overlay = $derived(doorOverlay(level));
+  const hidden = $derived(level === "simple" ? [...HIDDEN_AT.simple, "beliefs" as const] : []);
+  const caption = $derived(
+    picture && (level === "simple" ? doorCaption(picture, returned) : captionOf(picture).text),
+  );
+  const isRecovering = $derived(
+    picture?.servers.some(
+      ({ sid, up }) => up && !up.serving && !picture.faults?.away.includes(sid),
+    ) === true,
+  );
+  const moment = $derived(picture?.moment);
+  const isWaiting = $derived(
+    picture?.deadlines.some((one) => one.kind !== "session" && isRunningOut(one, picture.at_us)) ===
+      true,
+  );
+
+  /** The client's session is a topic for later. */
+  const withoutSession = (whole: Picture): Picture => ({
+    ...whole,
+    deadlines: whole.deadlines.filter(({ kind }) => kind !== "session"),
+  });
+
+  function proceed(): void {
+    if (reduced) void lab.runUntilQuiet();
+    else lab.play();
+  }
+
+  async function act(lines: readonly string[], back: number | null = null): Promise<void> {
+    returned = back;
+    for (const line of lines) await lab.act(line);
+    proceed();
+  }
+
+  function write(color: Color): void {
+    const client = lab.picture?.clients[0];
+    chosen = color;
+    if (lab.picture && client) void act(writeLines(client, COLOR_PATH, lab.picture, color));
+  }
+
+  function cutOff(sid: number): void {
+    hints.delete("cut");
+    void act([`partition ${sid} from ${SERVERS.filter((other) => other !== sid).join()}`]);
+  }
+
+  function heal(): void {
+    const lines = SERVERS.slice(1).map(
+      (sid) => `heal ${sid} from ${SERVERS.slice(0, sid - 1).join()}`,
+    );
+    void act(lines, lab.picture?.faults?.away[0]);
+  }
+
+  function onselect(selection: Selection): void {
+    if (selection?.kind === "partition") heal();
+    if (selection?.kind !== "server") return;
+    const { sid } = selection;
+    hints.delete("crash");
+    const isUp = lab.picture?.servers.some((server) => server.sid === sid && server.up);
+    void act([`${isUp ? "crash" : "start"} ${sid}`], isUp ? null : sid);
+  }
+
+  function ondrag(dragged: Dragged): void {
+    const sid =
+      dragged.is === "line" && cutOffBy(dragged.links, lab.picture?.ensemble?.leader ?? null);
+    if (sid) cutOff(sid);
+  }
+
+  $effect(() => lab.setReducedMotion(reduced));
+  $effect(() => lab.setSpeed(isRecovering && level === "simple" ? RECOVERY_SPEED : WRITE_SPEED));
+  $effect(() => {
+    void moment;
+    if (!lab.playing || isWaiting || isRecovering) return;
+    const timer = setTimeout(() => {
+      // A leader that is cut off has not noticed yet, although none of its rings is running out.
+      if (untrack(() => lab.picture?.cuts.length === 0)) lab.pause();
+    }, REST_MS);
+    return () => clearTimeout(timer);
+  });
+</script>
+
+<div class="stage" class:working={lab.working}>
+  {#if lab.status === "failed" || lab.journal}
+    <Lazy load={() => import("../../ui/SimulatorFailure.svelte")}>
+      {#snippet children({ default: SimulatorFailure })}<SimulatorFailure {lab} />{/snippet}
+    </Lazy>
+  {:else if lab.picture}
+    <Stage
+      picture={withoutSession(lab.picture)}
+      selection={null}
+      path={COLOR_PATH}
+      {overlay}
+      {hidden}
+      {reduced}
+      {onselect}
+      {ondrag}
+      toy
+    >
+      {#snippet children(layout, scale)}
+        {@const places = placesOf(layout)}
+        {@const at = ({ x, y }: Point) =>
+          `translate(${x * scale}px, ${y * scale}px) translate(-50%, -50%)`}
+        <div class="layer" style:--unit="{scale}px">
+          <div
+            class="swatches"
+            role="group"
+            aria-label={t("door.pick")}
+            style:transform={at(places.swatches)}
+          >
+            <div>
+              {#each COLORS as color (color)}
+                <button
+                  class={color}
+                  aria-label={t("door.write", { color: t(`door.color.${color}`) })}
+                  aria-current={color === chosen}
+                  onclick={(event) => (event.stopPropagation(), write(color))}
+                >
+                  <svg viewBox="-20 -20 40 40" aria-hidden="true">
+                    <Marks marks={[colorSymbol(color, 10)]} />
+                  </svg>
+                </button>
+              {/each}
+            </div>
+            <p>{t("door.pick")}</p>
+          </div>
+          {#if level === "simple" && hints.has("crash")}
+            <p class="hint" style:transform={at(places.crash)}>{t("door.hint.crash")}</p>
+          {/if}
+          {#if level === "simple" && hints.has("cut")}
+            <p class="hint" style:transform={at(places.cut)}>{t("door.hint.cut")}</p>
+            <svg class="line" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
+              <circle cx={places.cutLine[0].x} cy={places.cutLine[0].y} r="4" />
+              <path d={linePath(places.cutLine)} />
+            </svg>
+          {/if}
+          <div class="keyboard">
+            {#each SERVERS as sid (sid)}
+              <button class="button" onclick={() => cutOff(sid)}>
+                {t("door.cutOff", { server: String(sid) })}
+              </button>
+            {/each}
+          </div>
+        </div>
+      {/snippet}
+    </Stage>
+  {/if}
+</div>
+<p class="caption" role="status" aria-live={level === "simple" ? "polite" : "off"}>
+  {lab.working && lab.status === "loading"
+    ? t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })
+    : caption}
+</p>
+
+<style>
+  .stage {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+  }
+
+  .working {
+    cursor: progress;
+  }
+
+  .layer {
+    position: absolute;
+    inset: 0;
+    font-size: max(0.8125rem, 12.5 * var(--unit));
+    font-weight: 700;
+    line-height: 1.25;
+    text-align: center;
+    pointer-events: none;
+  }
+
+  .swatches,
+  .hint {
+    position: absolute;
+    top: 0;
+    left: 0;
+  }
+
+  .hint {
+    width: max-content;
+    max-width: 8.2em;
+  }
+
+  .swatches > div {
+    display: flex;
+    justify-content: center;
+    gap: 0.7em;
+    margin-bottom: 0.75em;
+  }
+
+  .swatches button {
+    width: max(2.75rem, 44 * var(--unit));
+    padding: 0;
+    border: 0.125rem solid var(--cell-ink);
+    border-radius: 24%;
+    box-shadow: 0 0.25rem 0 var(--ink-btn-lip);
+    cursor: pointer;
+    pointer-events: auto;
+  }
+
+  .swatches button:active {
+    box-shadow: none;
+    translate: 0 0.25rem;
+  }
+
+  .swatches [aria-current="true"]:not(:focus-visible) {
+    outline: 0.125rem solid var(--line);
+    outline-offset: 0.25rem;
+  }
+
+  .swatches svg {
+    display: block;
+  }
+
+  .cyan {
+    background: var(--cyan);
+  }
+
+  .pink {
+    background: var(--pink);
+  }
+
+  .lime {
+    background: var(--lime);
+  }
+
+  .line {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    fill: var(--board);
+    stroke: var(--muted);
+    stroke-width: 2;
+    stroke-linecap: round;
+  }
+
+  .line path {
+    stroke-dasharray: 0.1 6;
+  }
+
+  /* These replace the drag, and appear only for the keyboard. */
+  .keyboard {
+    position: absolute;
+    inset: auto 0 0.5rem;
+  }
+
+  .keyboard:not(:focus-within) {
+    opacity: 0;
+  }
+
+  .caption {
+    display: grid;
+    flex: none;
+    place-content: center;
+    height: 3.875rem;
+    padding: 0 1rem;
+    border-top: 1px solid var(--hair);
+    background: var(--surface);
+    font-size: clamp(0.9375rem, 1.6vw, 1.375rem);
+    font-weight: 600;
+    line-height: 1.25;
+    text-align: center;
+  }
+</style>

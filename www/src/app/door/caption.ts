@@ -1,0 +1,52 @@
+// Describes the state of the front door's run in one sentence, without the protocol's terms.
+import { t } from "../../i18n/t.svelte";
+import { COLOR_PATH, colorOf } from "../../model/colors";
+import type { Picture } from "../../model/picture";
+
+const colorName = (value: string | null | undefined): string =>
+  t(`door.color.${colorOf(value) ?? "cyan"}`);
+
+/** `returned` is the server that the visitor has just restarted or reconnected. */
+export function doorCaption(picture: Picture, returned: number | null): string {
+  const { ensemble, servers, faults, clients, data } = picture;
+  const [client] = clients;
+  if (!ensemble || !client) return "";
+  const write = client.pending.at(-1);
+  const saved = data.committed.get(COLOR_PATH)?.data;
+  const args = {
+    leader: String(ensemble.leader),
+    color: colorName(saved),
+    wanted: colorName(write?.value),
+  };
+  switch (ensemble.phase) {
+    case "no-quorum":
+      return t(
+        ensemble.up === 0 ? "door.allDown" : write ? "door.alone.write" : "door.alone",
+        args,
+      );
+    case "leader-lost":
+      return t("door.leaderLost", args);
+    case "leader-cut-off":
+      return t(write ? "door.leaderCutOff.write" : "door.leaderCutOff", args);
+    case "election":
+      return t("door.election");
+    case "sync":
+      return t("door.sync", args);
+    default:
+  }
+  const away = servers.find(({ sid }) => faults?.away.includes(sid));
+  const joining = servers.find((server) => server !== away && !server.up?.serving);
+  const failed = client.done.at(-1)?.result !== "OK";
+  if (write && away?.up && away.sid === client.server)
+    return t("door.stuck", { ...args, server: String(away.sid) });
+  if (write && client.state !== "Connected") return t("door.connecting");
+  if (write) return t(write.value === saved ? "door.safe" : "door.storing", args);
+  if (joining) return t("door.catchingUp", { server: String(joining.sid) });
+  if (failed) return t("door.noAnswer", args);
+  if (away)
+    return t(away.up ? "door.oneCutOff" : "door.oneDown", { ...args, server: String(away.sid) });
+  if (servers.some((server) => data.read(server, COLOR_PATH).stale)) return t("door.safe", args);
+  return returned === null
+    ? t("door.agree", args)
+    : t("door.caughtUp", { ...args, server: String(returned) });
+}

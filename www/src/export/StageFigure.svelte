@@ -1,0 +1,34 @@
+<!-- The stage and its dock for an exported image. -->
+<script lang="ts">
+  import type { Host } from "../core/types";
+  import { truncatedAt } from "../inspector/details/truncated";
+  import type { LabApi } from "../model/api";
+  import type { Picture } from "../model/picture";
+  import DockedStage from "../stage/DockedStage.svelte";
+  import type { Look } from "../stage/look";
+  import { HIDDEN_AT } from "../stage/parts";
+  import Stage from "../stage/Stage.svelte";
+
+  type Props = { lab: LabApi; picture: Picture; focus: ReadonlySet<Host>; look: Look };
+  let { lab, picture, focus, look }: Props = $props();
+</script>
+
+<DockedStage
+  {picture}
+  selection={null}
+  hidden={HIDDEN_AT[look.level]}
+  viewpoint={look.viewpoint}
+  docked={!lab.futureHidden}
+>
+  {#snippet children(shown)}
+    <Stage
+      {...shown}
+      {focus}
+      path={lab.shownPath}
+      truncated={truncatedAt(lab, lab.position)}
+      bugs={lab.bugs}
+      onselect={() => false}
+      reduced
+    />
+  {/snippet}
+</DockedStage>

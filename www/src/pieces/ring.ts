@@ -1,0 +1,58 @@
+// A timer as a ring that drains, centered on the origin.
+import { type Deadline, isRunningOut, shareLeft } from "../model/deadlines";
+import type { Mark } from "./marks";
+import { arc, box, disc } from "./outlines";
+import { label, textWidth } from "./text";
+
+/** A ring has this many positions, so that it is not drawn again in every frame. */
+const POSITIONS = 90;
+
+/** `1.6 s`, or `120 ms` for a short wait. */
+export function timeLeftText({ due_us, span_us }: Deadline, at_us: number): string {
+  const left_us = Math.max(0, due_us - at_us);
+  if (span_us < 1e6) return `${Math.ceil(left_us / 1e4) * 10} ms`;
+  return left_us >= 1e7
+    ? `${Math.ceil(left_us / 1e6)} s`
+    : `${(Math.ceil(left_us / 1e5) / 10).toFixed(1)} s`;
+}
+
+export const deadlineInk = ({ kind, frozen }: Deadline): string =>
+  frozen ? "ice-edge" : kind === "session" ? "m-client" : "looking";
+
+/** `radius` is that of the outer edge. The ring is thin and pale until it is running out. */
+export function ringMarks(deadline: Deadline, at_us: number, radius: number): Mark[] {
+  const share = Math.ceil(shareLeft(deadline, at_us) * POSITIONS) / POSITIONS;
+  const width = Math.max(3.5, radius * 0.15);
+  const middle = radius - width / 2;
+  const stroke = deadlineInk(deadline);
+  if (!isRunningOut(deadline, at_us))
+    return [{ d: arc(middle, share), stroke, strokeAlpha: 0.4, width: width * 0.45 }];
+  return [
+    { d: disc(middle), stroke: "groove", width },
+    { d: arc(middle, share), stroke, width, ...(deadline.frozen && { dash: "6 2" }) },
+  ];
+}
+
+/** The time that is left, in the corner that a pawn or a crowned piece leaves free. */
+export function ringLabel(
+  deadline: Deadline,
+  at_us: number,
+  radius: number,
+  isNext: boolean,
+): Mark[] {
+  const style = { size: isNext && radius > 50 ? 14 : 12, weight: 800, fill: "text" };
+  const text = timeLeftText(deadline, at_us);
+  const width = Math.ceil(textWidth(text.replace(/[0-9]/g, "0"), style)) + 6;
+  const height = style.size + 5;
+  const x = Math.min(-radius - 2, -radius / 5 - width);
+  const y = deadline.kind === "session" ? -radius - 2 : radius - height;
+  return [
+    {
+      d: box(x, y, width, height, 6),
+      fill: isNext ? "spot" : "surface",
+      stroke: deadlineInk(deadline),
+      width: 1.2,
+    },
+    label(text, x + width / 2, y + height / 2, style, "middle"),
+  ];
+}

@@ -1,0 +1,26 @@
+// The parts of the stage that a level of detail or a lesson can hide.
+
+/**
+ * `roles` are the shapes of the pieces and `words` their names. `beliefs` are the facts that only
+ * the viewer knows, `names` those of messages, and `timers` the rings that are not running out.
+ */
+export type StagePart =
+  | "roles"
+  | "words"
+  | "epochs"
+  | "logs"
+  | "votes"
+  | "tally"
+  | "phases"
+  | "beliefs"
+  | "names"
+  | "timers"
+  | "status";
+
+export const LEVELS = ["simple", "protocol"] as const;
+export type Level = (typeof LEVELS)[number];
+
+export const HIDDEN_AT: Record<Level, readonly StagePart[]> = {
+  simple: ["words", "epochs", "logs", "phases", "names"],
+  protocol: [],
+};
