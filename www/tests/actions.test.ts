@@ -1,5 +1,4 @@
 // The actions on a selection, run against the real simulator.
-import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 
 import { activeFaults, faultsOfSelection } from "../src/actions/active-faults";

@@ -169,6 +169,15 @@ describe("deadlines", () => {
   });
 });
 
+test("no ring runs out during a new leader's first writes", async () => {
+  const lab = await labAfter(...STARTED, 'c1: create /a "x"', "run for 3s");
+  for (let position = lab.position; position > 0; position -= 1) {
+    lab.seekPosition(position);
+    const { deadlines, at_us, ensemble } = pictureOf(lab);
+    if (ensemble?.available) expect(nextDeadline(deadlines, at_us), `${position}`).toBeUndefined();
+  }
+});
+
 test("a write creates its znode, changes its color, and has five phases in order", async () => {
   const lab = await labAfter(...STARTED);
   const values = [];

@@ -36,7 +36,7 @@ test("the pair appears at the first election after a committed write", async () 
   expect(first).toBe(run.pictures.findLastIndex(({ frame }) => frame.mark === "elected"));
   expect(describe(run, first)).toMatchInlineSnapshot(`
     [
-      "stored 1:3: S5, S3, and S4 from 0",
+      "first to ACK 1:3: S5, S3, and S4 from 0",
       "voted for S4: S3, S4, and S2 from 1",
       "5 stored, 3 stored, 4 stored, 2 stored, 1 stored",
       "S3 and S4 are in both sets, and S4 was elected with 1:3 in its log.",
@@ -59,7 +59,7 @@ run until role(2) == LEADING within 30s
 `);
   expect(describe(run)).toMatchInlineSnapshot(`
     [
-      "stored 1:2: S3 and S4 from 0",
+      "first to ACK 1:2: S3 and S4 from 0",
       "voted for S2: S1 and S2 from 2",
       "3 stored, 4 stored, 1 none, 2 missing",
       "No server is in both sets, and S2 was elected without the committed 1:2.",
@@ -71,7 +71,7 @@ test("an overlap does not help if its server has lost its disk", async () => {
   expect(describe(await playedFile("scenarios/storage/wiped-disk-loses-write")))
     .toMatchInlineSnapshot(`
     [
-      "stored 1:5: S3 and S1 from 0",
+      "first to ACK 1:5: S3 and S1 from 0",
       "voted for S2: S1 and S2 from 1",
       "3 none, 1 none, 2 missing",
       "S1 is in both sets, yet S2 was elected without the committed 1:5.",

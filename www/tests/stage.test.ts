@@ -404,7 +404,7 @@ describe("content", () => {
   test("shows the ballots and the whole accepted value in every size", async () => {
     const end = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
     for (const stage of Object.values(STAGES))
-      expect(textOf(sceneOf(end, stage), "s1")).toMatch(/prom(ised)? 3·P2 [^…]*$/);
+      expect(textOf(sceneOf(end, stage), "s1")).toMatch(/^[^…]*prom(ised)? 3·P2[^…]*$/);
   });
 
   test("draws the working links of Paxos", async () => {

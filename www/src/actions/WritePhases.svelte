@@ -7,7 +7,7 @@
 
   let { lab }: { lab: LabApi } = $props();
 
-  const action = $derived(lab.actions.at(-1));
+  const action = $derived(lab.actions.findLast(({ position }) => position <= lab.position));
   const start = $derived(action && isWriteLine(action.line) ? action.position : null);
   const phases = $derived(start === null || !lab.recording ? null : phasesOf(lab, start));
   const current = $derived(

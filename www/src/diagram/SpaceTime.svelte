@@ -6,7 +6,7 @@
 </script>
 
 <script lang="ts">
-  import { tick, untrack } from "svelte";
+  import { tick } from "svelte";
 
   import type { MessageId } from "../core/types";
   import type { LabApi, Lane } from "../model/api";

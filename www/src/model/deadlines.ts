@@ -74,10 +74,14 @@ export function serverDeadline(
   const wait = waitOf(server);
   if (!wait) return null;
   const [kind, due_us] = wait;
-  // A wait that is cut short keeps its scale, so that its ring drops and does not refill.
-  const isRenewed = previous?.kind !== kind || due_us > previous.due_us;
-  if (!isRenewed && due_us === previous.due_us && server.paused === previous.frozen)
-    return previous;
+  const isSame = previous?.kind === kind && due_us === previous.due_us;
+  if (isSame && server.paused === previous.frozen) return previous;
+  // A wait that is cut very short keeps its scale, so that its ring drops and does not refill.
+  // A new leader's change from `initLimit` to `syncLimit` is no cause for alarm.
+  const isRenewed =
+    previous?.kind !== kind ||
+    due_us > previous.due_us ||
+    (!isSame && due_us - at_us > previous.span_us / 3);
   const span_us = isRenewed ? due_us - at_us : previous.span_us;
   return { host: serverHost(server.sid), kind, due_us, span_us, frozen: server.paused };
 }

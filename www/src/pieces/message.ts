@@ -48,9 +48,14 @@ function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
   const code = (text: string, keepEnd = false): Piece[] =>
     text ? [textPiece(ellipsize(text, PAYLOAD_WIDTH, style, keepEnd), style)] : [];
   if (message.vote) return [textPiece(voteText(message.vote), { size, weight: 600, fill })];
-  const proposal = proposalOf(message);
-  if (proposal) return [numberChip(proposal.number, proposal.round, size), ...code(proposal.value)];
   const word = (text: string): Piece[] => [textPiece(text, { size, weight: 600, fill })];
+  const proposal = proposalOf(message);
+  if (proposal) {
+    // A promise with a value reports an earlier proposal, not the one that it answers.
+    const note =
+      message.kind === "PROMISE" && proposal.value ? word(t("stage.paxos.accepted")) : [];
+    return [...note, numberChip(proposal.number, proposal.round, size), ...code(proposal.value)];
+  }
   if (message.acknowledges) return word(t("stage.message.ackFor", { name: message.acknowledges }));
   if (message.kind === "connectResponse" && message.letters === "ERR")
     return word(t("stage.message.rejected"));

@@ -6,6 +6,7 @@ import { messageName } from "../pieces/message";
 import { arc } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
 import { logTile } from "../pieces/tile";
+import { VOTE_FIELDS } from "../pieces/vote";
 import { topicBoxes } from "./hit";
 import type { PlacedMessage } from "./messages";
 import type { Item, Scene } from "./items";
@@ -85,6 +86,7 @@ export function keyItem(
   const hasCount = messages.some(({ stacked }) => stacked.length > 0);
   const entries = [
     ...symbolEntries(scene, hasRings),
+    ...(topics.includes("vote") ? [spelled(t("stage.vote"), `(${VOTE_FIELDS.join(", ")})`)] : []),
     ...tileEntries(topics),
     ...(scene.hidden.includes("names") ? [] : messageEntries(messages)),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),

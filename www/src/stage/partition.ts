@@ -163,6 +163,17 @@ function borderEdges(layout: Layout, sides: Host[][], working: SideLink[]): [Poi
     side: sideOf(home ?? ""),
   }));
   const hosts = [...figures, ...clients.filter(({ side }) => side >= 0)];
+  // With the whole handicap, a link that passes close to another side's figure would fall to it.
+  const gaps = working.flatMap(({ segment, side }) => {
+    const points = [0, 0.25, 0.5, 0.75, 1].map((share) => between(...segment, share));
+    return hosts
+      .filter((host) => host.side !== side)
+      .flatMap(({ box }) => points.map((point) => distanceToBox(point, box)));
+  });
+  const handicap = Math.min(
+    LINK_HANDICAP,
+    ...gaps.filter((gap) => gap > CELL).map((gap) => gap / 2),
+  );
   const sideAt = (point: Point): number => {
     let [nearest, least] = [0, Infinity];
     for (const { box, side } of hosts) {
@@ -170,8 +181,8 @@ function borderEdges(layout: Layout, sides: Host[][], working: SideLink[]): [Poi
       if (away < least) [nearest, least] = [side, away];
     }
     for (const { segment, side } of working) {
-      if (least <= LINK_HANDICAP) break;
-      const away = distanceToSegment(point, segment[0], segment[1]) + LINK_HANDICAP;
+      if (least <= handicap) break;
+      const away = distanceToSegment(point, segment[0], segment[1]) + handicap;
       if (away < least) [nearest, least] = [side, away];
     }
     return nearest;

@@ -56,7 +56,7 @@ export function tallyPanel(tally: Tally, servers: readonly ServerFrame[], space:
   });
   const line = need * pitch + (LINE_ROOM - gap) / 2 + 1;
   const count = t("stage.tally.count", { have, need });
-  const bold = { ...SMALL, weight: 700, fill: have >= need ? "ok" : "text" };
+  const bold = { ...SMALL, weight: 700, fill: "text" };
   marks.push({
     d: `M${line} ${top - (isLarge ? 6 : 2)}V${top + height + 4}`,
     stroke: "text",
@@ -65,10 +65,9 @@ export function tallyPanel(tally: Tally, servers: readonly ServerFrame[], space:
   });
   if (isLarge) {
     const isLeft = line + 12 + textWidth(count, bold) > space.width;
-    marks.push(
-      at(line, top - 14, [icon(have >= need ? "check" : "crown", 0, 0, "leading")], { scale: 1.4 }),
-      label(count, line + (isLeft ? -12 : 12), top - 13, bold, isLeft ? "end" : "start"),
-    );
+    if (tally.progress.candidate !== null)
+      marks.push(at(line, top - 14, [icon("crown", 0, 0, "leading")], { scale: 1.4 }));
+    marks.push(label(count, line + (isLeft ? -12 : 12), top - 13, bold, isLeft ? "end" : "start"));
   } else marks.push(label(count, 0, top + height + 13, bold));
   return sized(space.width, top + height + 22, marks);
 }
