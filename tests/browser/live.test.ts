@@ -139,6 +139,7 @@ test("the page explains a stale token, and a stopped ensemble", async ({ lab }) 
   await page.locator("[data-reason=refused]").waitFor();
   await page.goto(url + route);
   await card(page, 1).click();
+  await page.getByRole("toolbar").waitFor();
   await stop();
   await page.getByRole("region", { name: "Connection lost" }).waitFor();
   await page.getByRole("toolbar").locator("[data-action]").first().click();

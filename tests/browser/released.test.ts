@@ -6,7 +6,7 @@ import { expect } from "vitest";
 
 import { test } from "./fixtures";
 import { waitFor } from "./harness";
-import { opened, state } from "./reader";
+import { state } from "./reader";
 
 type Entries = Record<string, string>;
 const RELEASED = JSON.parse(
@@ -34,7 +34,7 @@ test("the stored runs and settings of 3e6f5fc are restored", async ({ lab }) => 
       }, RELEASED);
     },
   });
-  await opened(page);
+  await waitFor(page, () => window.zablab?.lab.playing);
   await page.waitForLoadState("networkidle");
   await page.reload();
   await expectCrashedLeader(page);
