@@ -20,7 +20,6 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.AsyncCallback.StatCallback;
 import org.apache.zookeeper.KeeperException.BadVersionException;
-import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.KeeperException.NodeExistsException;
 import org.apache.zookeeper.Op;
@@ -33,7 +32,7 @@ public class LessonSnippets {
     private final BlockingQueue<String> observed = new LinkedBlockingQueue<>();
     private final ZooKeeper zk;
 
-    private LessonSnippets(String hosts) throws Exception {
+    private LessonSnippets(String hosts, int timeoutMs) throws Exception {
         // shown: session-state
         Watcher watcher = event -> {
             switch (event.getState()) {
@@ -46,7 +45,6 @@ public class LessonSnippets {
         // end
         // shown: connect
         // hosts = "zk1:2181,zk2:2181,zk3:2181"
-        int timeoutMs = 10_000;
         zk = new ZooKeeper(hosts, timeoutMs, watcher);
         // end
         expect("resume");
@@ -95,22 +93,6 @@ public class LessonSnippets {
             OPEN_ACL_UNSAFE, PERSISTENT);
         // end
         zk.delete("/master", -1);
-        // shown: czxid
-        long zxid = zk.exists("/config", false).getCzxid();
-        long epoch = zxid >> 32;
-        long counter = zxid & 0xffffffffL;
-        // end
-        check(epoch >= 1 && counter >= 1);
-        // shown: retry
-        while (true) {
-            try {
-                zk.setData("/config", data, -1);
-                break;
-            } catch (ConnectionLossException e) {
-                // Outcome unknown: must be safe to repeat.
-            }
-        }
-        // end
         // shown: get-config
         byte[] members = zk.getConfig(false, null);
         // end
@@ -119,7 +101,7 @@ public class LessonSnippets {
         createEmpty("/host", "/port");
         StatCallback done = (rc, path, ctx, result) -> observed.add(path + " " + rc);
         // shown: pipeline
-        // With a callback, setData does not wait.
+        // setData does not wait; `done` checks its result.
         zk.setData("/host", "db2".getBytes(), -1, done, null);
         zk.setData("/port", "6432".getBytes(), -1, done, null);
         zk.create("/ready", null, OPEN_ACL_UNSAFE, PERSISTENT);
@@ -152,12 +134,12 @@ public class LessonSnippets {
         check(names.equals(List.of("stock")) && new String(data).equals("10"));
     }
 
-    private void sellOne() throws Exception {
+    private void sell(int sold) throws Exception {
         String path = "/shop/stock";
         // shown: compare-and-set
         var stat = new Stat();
         while (true) {
-            byte[] left = minusOne(zk.getData(path, false, stat));
+            byte[] left = minus(zk.getData(path, false, stat), sold);
             try {
                 zk.setData(path, left, stat.getVersion());
                 break;
@@ -268,6 +250,7 @@ public class LessonSnippets {
         // end
         expect("work");
         // shown: election
+        // Candidates queue up, as for a lock.
         var latch = new LeaderLatch(curator, "/election");
         latch.start();
         latch.await(); // blocks until elected
@@ -283,6 +266,29 @@ public class LessonSnippets {
         long token = stat.getCzxid();
         // end
         check(token > zk.exists(path, false).getCzxid());
+
+        createEmpty("/report");
+        check(writeChecked(myLockZnode));
+        zk.setData("/report", "by C2".getBytes(), -1);
+        zk.delete(myLockZnode, -1);
+        check(!writeChecked(myLockZnode));
+        check(new String(zk.getData("/report", false, null)).equals("by C2"));
+    }
+
+    private boolean writeChecked(String myLockZnode) throws Exception {
+        byte[] data = "by C1".getBytes();
+        try {
+            // shown: checked-write
+            // Throws NoNodeException if the
+            // lock is lost. -1: any version.
+            zk.multi(List.of(
+              Op.check(myLockZnode, -1),
+              Op.setData("/report", data, -1)));
+            // end
+            return true;
+        } catch (NoNodeException e) {
+            return false;
+        }
     }
 
     private void resumeWork() { observed.add("resume"); }
@@ -290,8 +296,8 @@ public class LessonSnippets {
     private void startOver() { observed.add("start over"); }
     private void work() { observed.add("work"); }
 
-    private static byte[] minusOne(byte[] count) {
-        return Integer.toString(Integer.parseInt(new String(count)) - 1).getBytes();
+    private static byte[] minus(byte[] count, int sold) {
+        return Integer.toString(Integer.parseInt(new String(count)) - sold).getBytes();
     }
 
     private void createEmpty(String... paths) throws Exception {
@@ -311,11 +317,11 @@ public class LessonSnippets {
 
     public static void main(String[] arguments) throws Exception {
         String hosts = arguments[0];
-        var snippets = new LessonSnippets(hosts);
+        var snippets = new LessonSnippets(hosts, 10_000);
         snippets.readAndWrite();
         check(snippets.tryToBecomeMaster() && !snippets.tryToBecomeMaster());
         snippets.createShop();
-        snippets.sellOne();
+        snippets.sell(3);
         snippets.orderAndProtect();
         snippets.watches();
         snippets.jobsAndServices();
@@ -324,7 +330,7 @@ public class LessonSnippets {
             snippets.recipes(curator);
         }
         // A write, so that the following reads see all of Curator's changes.
-        snippets.zk.delete("/lock", -1);
+        snippets.zk.delete("/report", -1);
         for (String name : snippets.zk.getChildren("/", false)) {
             if (!name.equals("zookeeper")) ZKUtil.deleteRecursive(snippets.zk, "/" + name);
         }

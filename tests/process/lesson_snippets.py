@@ -9,16 +9,16 @@ from queue import Queue
 from uuid import uuid4
 
 from kazoo.client import KazooClient, KazooState
-from kazoo.exceptions import BadVersionError, NodeExistsError, NoNodeError
+from kazoo.exceptions import BadVersionError, ConnectionLoss, NodeExistsError, NoNodeError
 from kazoo.security import make_acl
 
 TIMEOUT_SECONDS = 30
 
 
-def connect(hosts: str) -> KazooClient:
+def connect(hosts: str, timeout_seconds: int = 10) -> KazooClient:
     # shown: connect
     # hosts = "zk1:2181,zk2:2181,zk3:2181"
-    zk = KazooClient(hosts, timeout=10)
+    zk = KazooClient(hosts, timeout=timeout_seconds)
     zk.start()
     # end
     return zk
@@ -40,17 +40,6 @@ def read_and_write(zk: KazooClient) -> None:
     data, _ = zk.get("/config")
     # end
     assert data == b"new"
-    # shown: czxid
-    zxid = zk.exists("/config").czxid
-    epoch = zxid >> 32
-    counter = zxid & 0xFFFFFFFF
-    # end
-    assert epoch >= 1 and counter >= 1
-    # shown: retry
-    # Retries after ConnectionLoss, so the
-    # write must be safe to repeat.
-    zk.retry(zk.set, "/config", b"new")
-    # end
     # shown: get-config
     members, _ = zk.get("/zookeeper/config")
     # end
@@ -78,9 +67,11 @@ def read_and_write(zk: KazooClient) -> None:
     zk.create("/host")
     zk.create("/port")
     # shown: pipeline
-    zk.set_async("/host", b"db2")
-    zk.set_async("/port", b"6432")
-    zk.create_async("/ready").get()
+    host = zk.set_async("/host", b"db2")
+    port = zk.set_async("/port", b"6432")
+    ready = zk.create_async("/ready")
+    for result in (host, port, ready):
+        result.get()  # raises if that write failed
     # end
     assert zk.get("/port")[0] == b"6432"
 
@@ -103,10 +94,11 @@ def shop(zk: KazooClient) -> None:
     data, stat = zk.get("/shop/stock")
     # end
     assert (names, data) == (["stock"], b"10")
+    sold = 3
     # shown: compare-and-set
     while True:
         data, stat = zk.get("/shop/stock")
-        left = b"%d" % (int(data) - 1)
+        left = b"%d" % (int(data) - sold)
         try:
             zk.set("/shop/stock", left, stat.version)
             break
@@ -225,6 +217,7 @@ def recipes(zk: KazooClient) -> None:
         work(token=stat.czxid)
     # end
     # shown: election
+    # Candidates queue up, as for a lock.
     # Blocks until elected, then calls work().
     zk.Election("/election").run(work)
     # end
@@ -244,6 +237,54 @@ def recipes(zk: KazooClient) -> None:
     events.get(timeout=TIMEOUT_SECONDS)
 
 
+def write_checked(zk: KazooClient, my_lock_znode: str) -> None:
+    # shown: checked-write
+    # Raises NoNodeError if the
+    # lock is lost. -1: any version.
+    multi = zk.transaction()
+    multi.check(my_lock_znode, -1)
+    multi.set_data("/report", b"by C1")
+    for result in multi.commit():
+        if isinstance(result, Exception):
+            raise result
+    # end
+
+
+def former_holder(hosts: str, other: KazooClient) -> None:
+    zk = connect(hosts)
+    zk.create("/report")
+    lock = zk.Lock("/locks")
+    lock.acquire()
+    my_lock_znode = f"/locks/{lock.node}"
+    write_checked(zk, my_lock_znode)
+    assert zk.get("/report")[0] == b"by C1"
+
+    # The session ends, and the client continues in a new one.
+    zk.stop()
+    zk.start()
+    with other.Lock("/locks"):
+        zk.set("/report", b"a plain write still succeeds")
+        other.set("/report", b"by C2")
+        try:
+            write_checked(zk, my_lock_znode)
+            raise AssertionError("wrote without the lock")
+        except NoNodeError:
+            other.sync("/report")
+            assert other.get("/report")[0] == b"by C2"
+    zk.stop()
+
+
+def retry_repeats_by_default(zk: KazooClient) -> None:
+    failures = [ConnectionLoss(), ConnectionLoss()]
+
+    def call() -> str:
+        if failures:
+            raise failures.pop()
+        return "done"
+
+    assert zk.retry(call) == "done"
+
+
 def main(hosts: str) -> None:
     zk = connect(hosts)
     read_and_write(zk)
@@ -253,6 +294,8 @@ def main(hosts: str) -> None:
     watches(zk)
     jobs(zk)
     recipes(zk)
+    former_holder(hosts, zk)
+    retry_repeats_by_default(zk)
     zk.stop()
 
     # A new session has no watches that the deletes could fire.

@@ -17,7 +17,6 @@ from kazoo.exceptions import BadVersionError, NodeExistsError
 
 
 # shown: lock
-# zk = KazooClient(hosts, command_retry={"max_tries": -1})
 def with_lock(zk, path, work):
     lock = zk.Lock(path)
     with lock:
