@@ -4,7 +4,7 @@ import { formatZxid } from "../i18n/format";
 import type { Ink, Piece } from "./marks";
 import { label } from "./text";
 
-/** The fields of a vote in the order of comparison. The names are the same in all languages. */
+/** The fields of a vote in the order of comparison. */
 export const VOTE_FIELDS = ["epoch", "zxid", "id"] as const;
 export type VoteField = (typeof VOTE_FIELDS)[number];
 export type RankedVote = Pick<Vote, "leader" | "zxid" | "peer_epoch">;

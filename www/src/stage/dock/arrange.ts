@@ -32,7 +32,7 @@ export function stepPanels(
     const text = t("stage.compare.summary", {
       server: `S${comparison.sid}`,
       leader: `S${comparison.winner.leader}`,
-      field: comparison.field,
+      field: comparison.field === "id" ? t("stage.compare.id") : comparison.field,
     });
     drawers.push(["comparison", text, (space) => comparisonPanel(comparison, space)]);
   }

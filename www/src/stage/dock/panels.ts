@@ -108,7 +108,8 @@ export function comparisonPanel(
         stroke: "text",
         width: 1.8,
       });
-    marks.push(label(name, center, top + 11, word, "middle"));
+    const heading = name === "id" ? t("stage.compare.id") : name;
+    marks.push(label(heading, center, top + 11, word, "middle"));
     rows.forEach((row, index) => {
       const style = { size, weight: 800, fill: index || column > decisive ? "muted" : "text" };
       const fitted = textWidth(row[name], style) <= width - 4 ? style : { ...style, size: 12 };
