@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 use crate::config::{Config, Membership, Whitelist};
-use crate::injected_bugs::{InjectedBugs, Safeguard};
+use crate::injected_bugs::{ExtraBug, InjectedBugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
 use crate::request::clients::Refusal;
@@ -50,6 +50,12 @@ impl Endpoint {
     ) -> Endpoint {
         let server = Server::new(membership, config, recovered, seed, bugs);
         Endpoint { peer: Peer::new(&server), server, streams: Streams::default() }
+    }
+
+    /// Injects the given bugs in addition to the [`InjectedBugs`], for simulations. Must be called
+    /// before [`Input::Start`].
+    pub fn set_extra_bugs(&mut self, bugs: impl IntoIterator<Item = ExtraBug>) {
+        self.server.store.extra_bugs = bugs.into_iter().collect();
     }
 
     /// Disables the given safeguards and enables all others, for simulations. Must be called before

@@ -27,6 +27,18 @@ pub enum VoteOrder {
     IdEpochZxid,
 }
 
+/// A bug that has no field in [`InjectedBugs`], because that struct is exhaustive.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+#[non_exhaustive]
+pub enum ExtraBug {
+    /// Mutation M56: with equal zxids, the higher server id also beats a later epoch, so two votes
+    /// can each beat the other (ZOOKEEPER-1419).
+    CyclicVoteOrder,
+    /// Mutation M57: the leader does not raise its new epoch if a learner has already accepted
+    /// exactly that epoch (ZOOKEEPER-1343).
+    AcceptedEpochReused,
+}
+
 /// A defense against faulty or older peers. One that would hide the consequences of an injected bug
 /// is disabled together with that bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]

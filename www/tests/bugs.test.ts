@@ -18,7 +18,7 @@ const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "u
 
 test("the page has the bugs of the simulator, and a sentence for each in both languages", async () => {
   const known = [
-    ...(await read("sim/src/simulation/bugs.rs")).matchAll(/^ {4}M\w+ "(\w+)",$/gm),
+    ...(await read("sim/src/simulation/bugs.rs")).matchAll(/"(M\d\d\w?)",/g),
   ].map(([, name]) => name);
   expect(ALL_BUGS).toEqual(known);
   for (const messages of [en, zh])

@@ -31,3 +31,18 @@ pub(super) fn inject_vote_order(
     }
     first_difference(&fields)
 }
+
+/// M56: lets the received vote `a` beat `b` by its server id whenever the zxids are equal, even if
+/// `correct` says that its epoch is lower.
+pub(super) fn inject_cyclic_order(
+    is_injected: bool,
+    a: &Vote,
+    b: &Vote,
+    correct: (Ordering, VoteReason),
+) -> (Ordering, VoteReason) {
+    let loses_by_epoch = correct == (Ordering::Less, VoteReason::Epoch);
+    if is_injected && loses_by_epoch && a.zxid == b.zxid && a.leader > b.leader {
+        return (Ordering::Greater, VoteReason::Sid);
+    }
+    correct
+}

@@ -11,7 +11,7 @@ mod restricted_vote;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-use super::bugs::inject_vote_order;
+use super::bugs::{inject_cyclic_order, inject_vote_order};
 use super::vote_order::compare_votes;
 use super::votes::{VoteContext, Votes, Wait};
 use super::{ElectionEffect, PeerVote};
@@ -49,6 +49,8 @@ pub struct FastElection {
     /// The peers that answered as leader or follower, and so did not count this server's vote.
     /// `None` unless [`FastElection::set_recover_dropped_votes`] is on.
     dropped_by: Option<SortedSet<ServerId>>,
+    /// Whether the bug M56 is injected.
+    has_cyclic_order: bool,
 }
 
 impl FastElection {
@@ -72,6 +74,7 @@ impl FastElection {
             restriction: None,
             interval_ms: NOTIFICATION_INTERVAL_MIN_MS,
             dropped_by: None,
+            has_cyclic_order: false,
         }
     }
 
@@ -80,6 +83,11 @@ impl FastElection {
     /// backoff.
     pub fn set_recover_dropped_votes(&mut self, on: bool) {
         self.dropped_by = on.then(SortedSet::new);
+    }
+
+    /// Injects [`crate::injected_bugs::ExtraBug::CyclicVoteOrder`] if `on`.
+    pub(crate) fn set_cyclic_order(&mut self, on: bool) {
+        self.has_cyclic_order = on;
     }
 
     /// Returns the votes received so far.
@@ -186,7 +194,8 @@ impl FastElection {
     }
 
     fn compare(&self, bugs: &InjectedBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
-        inject_vote_order(bugs, a, b, compare_votes(|sid| self.is_electable(bugs, sid), a, b))
+        let correct = compare_votes(|sid| self.is_electable(bugs, sid), a, b);
+        inject_vote_order(bugs, a, b, inject_cyclic_order(self.has_cyclic_order, a, b, correct))
     }
 
     /// Joins a newer round and discards the old round's votes. `vote` is compared with this

@@ -18,7 +18,7 @@ use crate::election::fast::FastElection;
 use crate::election::polling::{Candidate, PollingElection};
 use crate::election::udp_messenger::UdpMessenger;
 use crate::election::{Election, ElectionEffect, PeerVote};
-use crate::injected_bugs::Safeguard;
+use crate::injected_bugs::{ExtraBug, Safeguard};
 use crate::limits::NOTIFICATION_QUEUE_LEN;
 use crate::process::{Effect, Output};
 use crate::server::Context;
@@ -324,6 +324,7 @@ impl Peer {
                     election.restrict_vote(discarded, ctx.out);
                 }
                 election.set_recover_dropped_votes(recovers_dropped_votes(ctx));
+                election.set_cyclic_order(ctx.has_extra_bug(ExtraBug::CyclicVoteOrder));
                 Election::Fast(election)
             }
             ElectionAlg::Polling => {

@@ -3,7 +3,7 @@
 //! This code is wrong on purpose and has no effect in a real server, see [`crate::injected_bugs`].
 
 use super::Context;
-use crate::injected_bugs::{Bug, InjectedBugs, Safeguard};
+use crate::injected_bugs::{Bug, ExtraBug, InjectedBugs, Safeguard};
 use crate::quorum::Quorums;
 use crate::tree::{Database, PageMap};
 use crate::types::{ServerId, SessionId};
@@ -18,6 +18,11 @@ impl<'a> Context<'a> {
     #[inline(always)]
     pub(crate) fn has_bug(&self, bug: Bug) -> bool {
         self.policy.has(bug)
+    }
+
+    /// Returns whether `bug` is injected.
+    pub(crate) fn has_extra_bug(&self, bug: ExtraBug) -> bool {
+        self.store.extra_bugs.contains(&bug)
     }
 
     /// Returns whether `safeguard` is enabled, as it always is in a real server.

@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 use super::durability::Durability;
 use super::history::History;
 use crate::config::Config;
-use crate::injected_bugs::{Bug, InjectedBugs, Safeguard};
+use crate::injected_bugs::{Bug, ExtraBug, InjectedBugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::storage::{Recovered, Write};
@@ -41,6 +41,7 @@ pub struct Store {
     established: Zxid,
     snapshots: SnapshotSchedule,
     bugs: InjectedBugs,
+    pub(crate) extra_bugs: Vec<ExtraBug>,
     /// The safeguards that would hide the injected bugs.
     pub(crate) disabled_safeguards: Vec<Safeguard>,
     /// The first invariant violation since the last input.
@@ -106,6 +107,7 @@ impl Store {
                 counts_replayed,
             },
             bugs,
+            extra_bugs: Vec::new(),
             disabled_safeguards: match bugs.has(Bug::NoHaltOnViolation) {
                 true => Safeguard::ALL.to_vec(),
                 false => Vec::new(),

@@ -224,10 +224,10 @@ impl Swarm {
             }
         }
         // Usually test the real server's revision. The bug scenarios use the first one.
-        if plan.bugs.iter().next().is_none() && prng.below(4) > 0 {
+        if plan.bugs.names().next().is_none() && prng.below(4) > 0 {
             initial_config.push(Given::Revision(Revision::LATEST));
         }
-        initial_config.extend(plan.bugs.iter().map(|bug| Given::Bug(bug.name().to_owned())));
+        initial_config.extend(plan.bugs.names().map(|name| Given::Bug(name.to_owned())));
         initial_config
     }
 

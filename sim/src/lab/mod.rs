@@ -18,7 +18,6 @@ mod restore;
 
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::bugs::Bug;
 use crate::formats::zlab::{ExactStep, ZlabError};
 use crate::lab::frames::Frame;
 use crate::lab::messages::{
@@ -266,7 +265,7 @@ fn view(run: &InteractiveRun) -> View {
         length: timeline.len(timeline.branch()) as u64,
         servers: world.nodes().map(server).collect(),
         branches: (0..timeline.branches().len()).map(branch).collect(),
-        bugs: world.bugs().iter().map(Bug::name).collect(),
+        bugs: world.bugs().names().collect(),
         recording: None,
     }
 }

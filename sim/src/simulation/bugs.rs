@@ -8,7 +8,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use zablab_core::config::Revision;
-use zablab_core::injected_bugs::{InjectedBugs, Safeguard, VoteOrder};
+use zablab_core::injected_bugs::{ExtraBug, InjectedBugs, Safeguard, VoteOrder};
 use zablab_core::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use zablab_core::paxos::PaxosRules;
 
@@ -17,14 +17,14 @@ pub use crate::compat::bugs::*;
 
 macro_rules! bugs {
     ($($(#[$text:meta])* $bug:ident $name:literal,)*) => {
-        /// A bug that can be injected.
+        /// A bug up to M55. Parse a [`BugSet`] to inject any bug by its id.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
         pub enum Bug {
             $($(#[$text])* $bug,)*
         }
 
         impl Bug {
-            /// All injectable bugs.
+            /// All variants.
             pub const ALL: &'static [Bug] = &[$(Bug::$bug),*];
 
             /// Returns the bug's id, such as `M01`.
@@ -171,6 +171,10 @@ bugs! {
     M55 "M55",
 }
 
+/// The bugs after M55, which the exhaustive [`Bug`] cannot list.
+const EXTRA_BUGS: &[(&str, ExtraBug)] =
+    &[("M56", ExtraBug::CyclicVoteOrder), ("M57", ExtraBug::AcceptedEpochReused)];
+
 impl fmt::Display for Bug {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(self.name())
@@ -186,7 +190,7 @@ pub struct UnknownBug {
 }
 
 fn all_bug_names() -> String {
-    Bug::ALL.iter().map(|bug| bug.name()).collect::<Vec<_>>().join(", ")
+    BugSet::ALL.names().collect::<Vec<_>>().join(", ")
 }
 
 impl FromStr for Bug {
@@ -199,11 +203,40 @@ impl FromStr for Bug {
     }
 }
 
-/// A set of bugs.
+/// A set of bugs. The id of a bug, such as `M56`, parses as the set of only that bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
 pub struct BugSet(u64);
 
+impl FromStr for BugSet {
+    type Err = UnknownBug;
+
+    fn from_str(name: &str) -> Result<BugSet, UnknownBug> {
+        let bit = BugSet::ALL.names().position(|known| known.eq_ignore_ascii_case(name));
+        bit.map(|bit| BugSet(1 << bit)).ok_or_else(|| UnknownBug { name: name.to_owned() })
+    }
+}
+
 impl BugSet {
+    /// All injectable bugs.
+    pub const ALL: BugSet = BugSet(u64::MAX >> (64 - Bug::ALL.len() - EXTRA_BUGS.len()));
+
+    /// Returns the bugs that are in either set.
+    #[must_use]
+    pub fn union(self, other: BugSet) -> BugSet {
+        BugSet(self.0 | other.0)
+    }
+
+    /// Iterates over the ids of all bugs in the set, in order.
+    pub fn names(self) -> impl Iterator<Item = &'static str> {
+        self.iter().map(Bug::name).chain(self.extra().map(|(name, _)| name))
+    }
+
+    /// Iterates over the ids and switches of the bugs after M55 in the set.
+    pub(crate) fn extra(self) -> impl Iterator<Item = (&'static str, ExtraBug)> {
+        let by_bit = (Bug::ALL.len()..).zip(EXTRA_BUGS);
+        by_bit.filter(move |(bit, _)| self.0 >> bit & 1 == 1).map(|(_, bug)| *bug)
+    }
+
     /// Returns this set with `bug` added.
     #[must_use]
     pub fn with(self, bug: Bug) -> BugSet {
@@ -215,7 +248,7 @@ impl BugSet {
         self.0 >> bug as u32 & 1 == 1
     }
 
-    /// Iterates over the bugs in the set, ordered by id.
+    /// Iterates over the bugs up to M55 in the set, ordered by id.
     pub fn iter(self) -> impl Iterator<Item = Bug> {
         Bug::ALL.iter().copied().filter(move |bug| self.contains(*bug))
     }
@@ -305,6 +338,7 @@ impl BugSet {
     /// Returns true if these bugs change the order in which votes are compared.
     pub(crate) fn reorders_votes(self) -> bool {
         self.vote_order() != VoteOrder::EpochZxidId
+            || self.extra().any(|(_, bug)| bug == ExtraBug::CyclicVoteOrder)
     }
 
     /// Returns the Paxos behavior flags that inject these bugs.

@@ -6,16 +6,17 @@ use std::fs;
 use std::path::Path;
 
 use zablab_core::config::Revision;
-use zablab_sim::bugs::Bug;
+use zablab_sim::bugs::BugSet;
 use zablab_sim::script;
 use zablab_sim::trace::TraceEvent;
 
 /// The event in which each bug's rule first shows. It is added, omitted or changed by the bug.
 const FIRST_EFFECTS: &[(&str, &[&str])] = &[
     ("ElectionStarted", &["M48"]),
-    ("VoteChanged", &["M06", "M07", "M08", "M12", "M53", "M54", "M55"]),
+    ("VoteChanged", &["M06", "M07", "M08", "M12", "M53", "M54", "M55", "M56"]),
     ("QuorumReached", &["M24", "M30"]),
     ("Elected", &["M22", "M23"]),
+    ("EpochProposed", &["M57"]),
     ("AcceptedEpochSet", &["M13"]),
     ("OldEpoch", &["M34"]),
     ("MoreRecent", &["M24b"]),
@@ -64,7 +65,7 @@ fn trace(text: &str, revision: u32) -> Vec<TraceEvent> {
 #[test]
 fn runs_first_differ_where_the_rule_of_the_bug_applies() {
     let latest = Revision::LATEST.number();
-    let mut without_effect: BTreeSet<&str> = Bug::ALL.iter().map(|bug| bug.name()).collect();
+    let mut without_effect: BTreeSet<&str> = BugSet::ALL.names().collect();
     for path in super::scripts() {
         let text = fs::read_to_string(&path).expect("the script can be read");
         // If a script has several bugs, the last one is compared with the others alone.

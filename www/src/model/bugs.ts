@@ -34,6 +34,8 @@ export const BUGS = {
     "M53",
     "M54",
     "M55",
+    "M56",
+    "M57",
   ],
   broadcast: ["M19", "M28", "M29", "M30", "M31", "M32", "M33", "M35", "M49"],
   disk: ["M05", "M06", "M10", "M15", "M17", "M25", "M26", "M47"],
@@ -80,6 +82,8 @@ const ISSUES: { readonly [B in Bug]?: number } = {
   M41: 3306,
   M42: 4306,
   M43: 4203,
+  M56: 1419,
+  M57: 1343,
 };
 
 /** Behavior of Apache ZooKeeper 3.9 that Zablab improves on. */
@@ -107,6 +111,7 @@ export const UNDETECTED: { readonly [B in Bug]?: "never" | "afterwards" } = {
   M27: "afterwards",
   M41: "afterwards",
   M52: "never",
+  M57: "never",
 };
 
 /** Bugs that need more than the default ensemble. */

@@ -108,6 +108,7 @@ export const TOPICS = {
       "bug-cannot-rejoin/join M22",
       "bug-unconfirmed-leader/cut M23",
       "bug-vote-never-resent/silenced M48",
+      "bug-cyclic-vote-order/cross M56",
     ],
   },
   broadcast: {
@@ -156,6 +157,7 @@ export const TOPICS = {
       "paused-leader/pause",
       "bug-paused-leader-proposes/pause M52",
       "bug-epoch-reused M13",
+      "bug-accepted-epoch-proposed/proposed M57",
       "bug-zxid-overflow M19",
       "bug-vote-with-unused-epoch M20",
       "bug-older-epoch-accepted M34",

@@ -7,12 +7,13 @@ use alloc::collections::VecDeque;
 use super::Leader;
 use super::broadcast::Broadcast;
 use super::learners::{LearnerHandler, Learners, SyncTarget};
-use crate::injected_bugs::Bug;
+use crate::injected_bugs::{Bug, ExtraBug};
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
 use crate::server::Context;
+use crate::sorted::SortedMap;
 use crate::trace::RoleExitReason;
-use crate::types::{ConnId, Epoch, WriteSeq, Xid, Zxid};
+use crate::types::{ConnId, Epoch, ServerId, WriteSeq, Xid, Zxid};
 use crate::wire::client::OpCode;
 
 impl Broadcast {
@@ -77,6 +78,20 @@ impl Context<'_> {
         if self.has_bug(Bug::EarlyEpochZxid) {
             self.store.set_last_logged(Zxid::new(epoch, 0));
         }
+    }
+
+    /// M57: returns the acceptedEpoch to record for a learner. One that equals the new epoch so far
+    /// is recorded as the greatest `collected` one, so that it does not raise the new epoch.
+    pub(super) fn inject_reused_epoch(
+        &self,
+        collected: &SortedMap<ServerId, Epoch>,
+        accepted: Epoch,
+    ) -> Epoch {
+        if !self.has_extra_bug(ExtraBug::AcceptedEpochReused) {
+            return accepted;
+        }
+        let greatest = collected.values().max().copied();
+        greatest.filter(|greatest| greatest.next() == Some(accepted)).unwrap_or(accepted)
     }
 
     /// M09: returns whether a SNAP omits the committed transactions that are not applied yet.

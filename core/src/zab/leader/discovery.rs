@@ -55,6 +55,7 @@ impl Discovery {
         match &mut self.step {
             Step::CollectingEpochs(accepted_epochs) => {
                 if let Some(accepted) = learner.accepted.filter(|_| learner.votes) {
+                    let accepted = ctx.inject_reused_epoch(accepted_epochs, accepted);
                     accepted_epochs.insert(learner.sid, accepted);
                 }
             }

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use clap::Args;
 use serde_json::{Value, json};
-use zablab_sim::bugs::Bug;
+use zablab_sim::bugs::BugSet;
 use zablab_sim::check::{self, Bounds, SearchResult};
 use zablab_sim::script::actions::ClientNames;
 
@@ -39,7 +39,7 @@ pub(crate) struct Options {
     explore_elections: bool,
     /// Inject a known bug into the servers. Can be repeated.
     #[arg(long = "bug", value_name = "NAME")]
-    bugs: Vec<Bug>,
+    bugs: Vec<BugSet>,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use serde_json::{Value, json};
-use zablab_sim::bugs::Bug;
+use zablab_sim::bugs::BugSet;
 use zablab_sim::fingerprint::Fnv;
 use zablab_sim::formats::{trace_json, zlab};
 use zablab_sim::fuzz::{
@@ -52,7 +52,7 @@ pub(crate) struct Options {
     seconds: Option<u64>,
     /// Inject a known bug into the servers. Can be repeated.
     #[arg(long = "bug", value_name = "NAME")]
-    bugs: Vec<Bug>,
+    bugs: Vec<BugSet>,
     /// Faults to inject: all, none, or a comma-separated list of names. "all" omits sites,
     /// durations, damage-voter, hang-disk, interrupt-sync and mistakes; add them by name.
     #[arg(long, value_name = "LIST", default_value = "all")]

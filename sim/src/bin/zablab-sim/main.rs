@@ -14,7 +14,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use mimalloc::MiMalloc;
-use zablab_sim::bugs::{Bug, BugSet};
+use zablab_sim::bugs::BugSet;
 use zablab_sim::fuzz::Kind;
 use zablab_sim::script::spelling::current_fault_name;
 
@@ -71,7 +71,7 @@ fn faults_help() -> String {
 }
 
 fn bugs_help() -> String {
-    format!("Bugs:\n  {}", wrap_list(Bug::ALL.iter().map(|bug| bug.name())))
+    format!("Bugs:\n  {}", wrap_list(BugSet::ALL.names()))
 }
 
 /// Joins words with commas and wraps them into indented lines.
@@ -92,8 +92,8 @@ fn wrap_list<'a>(words: impl Iterator<Item = &'a str>) -> String {
     lines.join("\n  ")
 }
 
-fn bug_set(bugs: &[Bug]) -> BugSet {
-    bugs.iter().fold(BugSet::default(), |set, bug| set.with(*bug))
+fn bug_set(bugs: &[BugSet]) -> BugSet {
+    bugs.iter().fold(BugSet::default(), |set, bug| set.union(*bug))
 }
 
 /// Rounds a duration in seconds to one decimal place.

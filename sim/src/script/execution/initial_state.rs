@@ -16,7 +16,7 @@ use zablab_core::txn::{CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
 use zablab_core::types::{ElectionEpoch, Epoch, ServerId, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::txn::record;
 
-use crate::bugs::{Bug, BugSet};
+use crate::bugs::BugSet;
 use crate::ids::ClientId;
 use crate::paxos::{InitialPaxosProcess, parse_process_name};
 use crate::script::GIVEN_RECORDS_MAX;
@@ -381,9 +381,9 @@ impl Builder {
             }
             Given::Exercise(_) => {}
             Given::Bug(name) => {
-                let bug: Bug =
+                let bug: BugSet =
                     name.parse().map_err(|_| InitialStateError::NoBug { name: name.clone() })?;
-                self.bugs = self.bugs.with(bug);
+                self.bugs = self.bugs.union(bug);
             }
         }
         Ok(())

@@ -453,6 +453,7 @@ impl World {
             seed,
             self.bugs.to_injected_bugs(),
         );
+        process.set_extra_bugs(self.bugs.extra().map(|(_, bug)| bug));
         process.set_disabled_safeguards(self.bugs.disabled_safeguards(node.config.revision));
         process.set_recovery_summary(io.summary);
         if let Some(round) = preset.round {
