@@ -4,7 +4,7 @@
 
   import type { ActionId } from "../actions/available";
   import type { ActionController } from "../actions/controller.svelte";
-  import type { Host } from "../core/types";
+  import type { Host, ViolationFrame } from "../core/types";
   import { captionOf } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
   import { truncatedAt } from "../inspector/details/truncated";
@@ -31,6 +31,8 @@
     labels?: readonly string[];
     /** The name of a component in `figures/` that replaces the view. */
     figure?: string | null;
+    /** Replaces the violations of the run. */
+    violations?: readonly ViolationFrame[];
     /** True while a question is open, which hides whatever would give its answer away. */
     asking?: boolean;
     /** True while the run still shows the previous step or task. */
@@ -51,6 +53,7 @@
     focus = [],
     labels = [],
     figure = null,
+    violations,
     asking = false,
     outdated = false,
     allowed,
@@ -158,7 +161,10 @@
       {/key}
     {:else if view === "servers"}
       <DockedStage
-        picture={disclose(lab.picture, parts)}
+        picture={disclose(
+          violations ? { ...lab.picture, broken: [...violations] } : lab.picture,
+          parts,
+        )}
         selection={lab.selection}
         {hidden}
         {docked}
