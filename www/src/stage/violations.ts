@@ -11,9 +11,15 @@ import { topicBoxes } from "./hit";
 import { pinFlags } from "./pins";
 import type { Scene } from "./items";
 
+/** These only locate where two logs differ, so the write there may well deserve its OK. */
+const ABOUT_DIVERGENCE = ["Z3", "Z13", "Z15"];
+
+const recordsOf = (broken: Picture["broken"]): string[] =>
+  broken.flatMap(({ record }) => (record ? formatZxid(record) : []));
+
 export function markViolations(scene: Scene, { broken, clients }: Picture): void {
   const hosts = new Set(broken.flatMap(({ servers }) => servers.map(serverHost)));
-  const records = broken.flatMap(({ record }) => (record ? formatZxid(record) : []));
+  const records = recordsOf(broken);
   const isMarked = (topic: string): boolean =>
     topic === "value" || records.includes(topic.split(" ")[1] ?? "");
   const line = { stroke: "danger", width: 3 };
@@ -26,10 +32,11 @@ export function markViolations(scene: Scene, { broken, clients }: Picture): void
         .map(({ box }) => ({ d: outline(grown(box, 1), 7), ...line })),
     ]);
   scene.highlights.push({ marks, spoiler: true });
+  const unsafe = recordsOf(broken.filter(({ invariant }) => !ABOUT_DIVERGENCE.includes(invariant)));
   for (const { host, done } of clients) {
     const call = done.findLast(
       ({ result, found, zxid }) =>
-        result === "OK" && found === null && zxid && records.includes(formatZxid(zxid)),
+        result === "OK" && found === null && zxid && unsafe.includes(formatZxid(zxid)),
     );
     if (!call?.zxid) continue;
     const text = t("stage.flag.brokenReply", { zxid: formatZxid(call.zxid) });
