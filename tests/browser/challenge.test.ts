@@ -72,6 +72,7 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
     await move(page, line, (control) => press(page, control));
   }
   expect(await page.locator("[data-status]").innerText()).toContain("Solved");
+  expect(await page.locator("[data-harm]").isVisible()).toBe(true);
   await picture(page, `challenge-${id}-2-solved`);
   await press(page, page.locator("[data-continue]"));
   await settle(page);

@@ -17,9 +17,9 @@ const ROOT = new URL("../../", import.meta.url);
 const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "utf8");
 
 test("the page has the bugs of the simulator, and a sentence for each in both languages", async () => {
-  const known = [
-    ...(await read("sim/src/simulation/bugs.rs")).matchAll(/"(M\d\d\w?)",/g),
-  ].map(([, name]) => name);
+  const known = [...(await read("sim/src/simulation/bugs.rs")).matchAll(/"(M\d\d\w?)",/g)].map(
+    ([, name]) => name,
+  );
   expect(ALL_BUGS).toEqual(known);
   for (const messages of [en, zh])
     expect(Object.keys(messages).filter((key) => key.startsWith("bug."))).toEqual(

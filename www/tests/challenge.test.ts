@@ -55,9 +55,10 @@ async function open(id: string): Promise<{
 
 /** What a translation must keep: the names, keys and number of each kind of line. */
 function outlineOf({ sections }: LessonText): unknown {
-  const shape = ({ heading, body, button, items, extras }: Passage): unknown => [
+  const shape = ({ heading, body, button, items, extras, labels }: Passage): unknown => [
     [heading, body, button].map(Boolean),
     [...items, ...extras].map((line) => /^[a-z-]+(?=:)/.exec(line)?.[0]),
+    labels.map((line) => parseAnswer(line).key),
   ];
   return sections.map((section) => [
     section.name,
@@ -89,7 +90,7 @@ describe.each(idsOf("break"))("%s", (id) => {
     const { conditions } = challenge.step as Task;
     const names = conditions.map(({ name }) => name);
     expect(names.length).toBeGreaterThanOrEqual(2);
-    expect(challenge.section.items).toHaveLength(3);
+    expect(challenge.section.items.length).toBeGreaterThanOrEqual(3);
     expect(conditions.filter(({ is, name }) => !replyOf(challenge.section, is, name))).toEqual([]);
     expect(new Set(attempts.map(({ expected }) => expected))).toEqual(
       new Set(challenge.question ? names : [...names, SOLVED]),
@@ -111,6 +112,9 @@ describe.each(idsOf("break"))("%s", (id) => {
       expect.soft(found, moves.join("; ")).toBe(expected);
       if (found !== SOLVED) continue;
       expect([challenge.phase, challenge.solved]).toEqual(["result", true]);
+      expect(challenge.showsHarm).toBe(true);
+      const labels = replyOf(challenge.section, "why")?.labels ?? [];
+      expect([...labels, ...challenge.violations]).not.toHaveLength(0);
       await finish(challenge.showSafety());
       expect([lab.bugs, lab.problem, challenge.harmedAnyway]).toEqual([[], null, false]);
     }
@@ -127,7 +131,7 @@ describe.each(idsOf("break"))("%s", (id) => {
     const range = { task: task.name, start: task.position, branch, from: position, to: position };
     const changes = await lab.judge({ ...range, predicates: [task.predicate] });
     expect(changes).toEqual([challenge.question ? [] : [position]]);
-    expect(challenge.phase).toBe("result");
+    expect([challenge.phase, challenge.showsHarm]).toEqual(["result", !challenge.question]);
     expect(onsolved).not.toHaveBeenCalled();
   });
 });
@@ -138,7 +142,7 @@ test.each(idsOf("choose"))("%s: every rule but one has a counterexample", async 
   for (const key of keys.filter((other) => other !== "correct")) {
     await finish(challenge.choose(key));
     expect([challenge.phase, challenge.step.name]).toEqual(["result", key]);
-    expect(lab.picture?.broken).not.toHaveLength(0);
+    expect(challenge.violations).not.toHaveLength(0);
     await finish(challenge.ask());
   }
   expect(onsolved).not.toHaveBeenCalled();
@@ -155,6 +159,15 @@ test("only the right reason solves the impossible challenge", async () => {
   await challenge.choose("overlap");
   expect(challenge.phase).toBe("safety");
   expect(onsolved).toHaveBeenCalledOnce();
+});
+
+test("the harm omits the violations of the setup, and is not shown before it occurs", async () => {
+  const { challenge, finish } = await open("ack-before-fsync");
+  expect(lab.picture?.broken).not.toHaveLength(0);
+  await finish(challenge.playScript(challenge.step as Task));
+  expect(challenge.violations.map(({ invariant }) => invariant)).toEqual(["Z11", "K6"]);
+  lab.seekPosition(lab.cursor.position - 1);
+  expect(challenge.showsHarm).toBe(false);
 });
 
 test("the budget refuses other and excess actions, and going back refunds it", async () => {

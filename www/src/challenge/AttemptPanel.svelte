@@ -42,7 +42,7 @@
     {t("challenge.toStart")}
   </button>
 {/if}
-<div hidden={isBeforeStart} inert={challenge.loading}>
+<div class="moves-panel" hidden={isBeforeStart} inert={challenge.loading}>
   <TaskPanel
     {lab}
     {attempt}
@@ -61,6 +61,17 @@
 <style>
   .button {
     flex: none;
+  }
+
+  /* A challenge has up to four buttons, which must all fit below the budget. */
+  .moves-panel :global(.moves) {
+    grid-template-columns: repeat(auto-fit, minmax(9.5rem, 1fr));
+    gap: 0.5rem;
+  }
+
+  .moves-panel :global(.moves .button) {
+    padding-inline: 0.5rem;
+    font-size: var(--t-14);
   }
 
   p {

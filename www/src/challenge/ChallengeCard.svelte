@@ -8,12 +8,13 @@
   import RichText from "../lesson/RichText.svelte";
   import { labelOf, replyOf, type Section, sectionOf } from "../lesson/text";
   import type { LabApi } from "../model/api";
-  import Icon from "../ui/Icon.svelte";
   import Answers from "./Answers.svelte";
   import AttemptPanel from "./AttemptPanel.svelte";
   import type { ChallengeEntry } from "./catalogue";
   import type { Challenge } from "./challenge.svelte";
   import Onward from "./Onward.svelte";
+  import Verdict from "./Verdict.svelte";
+  import Violated from "./Violated.svelte";
 
   type Props = { lab: LabApi; entry: ChallengeEntry; challenge: Challenge };
   let { lab, entry, challenge }: Props = $props();
@@ -28,16 +29,15 @@
       section,
   );
   const isReplay = $derived(phase === "safety" && entry.bug !== null);
-  const isSuccess = $derived(solved && !isReplay);
-  const isRefuted = $derived(isChoice && phase === "result");
-  const tone = $derived(isRefuted ? "text-danger" : isSuccess ? "text-ok" : "muted");
+  const verdict = $derived.by(() => {
+    if (solved && !isReplay) return step.is === "task" ? "broken" : "right";
+    return isChoice && phase === "result" ? "refuted" : null;
+  });
   const status = $derived.by(() => {
     if (isReplay) return t("challenge.status.replay");
-    if (isSuccess)
-      return t(step.is === "task" ? "challenge.status.broken" : "challenge.status.right");
     if (phase !== "script" && phase !== "result") return "";
-    if (!isChoice) return t(phase === "script" ? "lesson.showingSolution" : "lesson.taskShown");
-    return t(isRefuted ? "challenge.status.refuted" : "challenge.status.testing");
+    if (isChoice) return t("challenge.status.testing");
+    return t(phase === "script" ? "lesson.showingSolution" : "lesson.taskShown");
   });
   const chosenRule = $derived(
     isChoice && step.is === "task"
@@ -60,13 +60,10 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
 <section class="card" tabindex="0" aria-label={passage.heading} bind:this={card}>
-  {#if status}
-    <p class="status {tone}" data-status>
-      {#if isSuccess || isRefuted}<Icon
-          name={isSuccess ? "check" : "close"}
-          size={16}
-        />{/if}{status}
-    </p>
+  {#if verdict}
+    <Verdict {verdict} animated={!lab.reducedMotion} />
+  {:else if status}
+    <p class="status muted" data-status>{status}</p>
   {/if}
   {#if challenge.harmedAnyway}
     <h2>{t("challenge.harmedAnyway")}</h2>
@@ -93,6 +90,8 @@
     {/key}
   {:else if phase === "question"}
     <Answers {challenge} {section} />
+  {:else if challenge.violations.length > 0}
+    <Violated violations={challenge.violations} />
   {:else if phase === "safety" && isChoice}
     <p class="evidence small" data-evidence>
       <RichText text={t("challenge.evidence", { count: content.runs.size - 1 })} />
@@ -125,9 +124,6 @@
   }
 
   .status {
-    display: flex;
-    align-items: center;
-    gap: 0.375rem;
     font-size: var(--t-14);
     font-weight: 700;
   }
@@ -140,6 +136,18 @@
     padding: 0.625rem 0.875rem;
     border-radius: var(--r-m);
     background: var(--raised);
+  }
+
+  @media (height < 50em) {
+    .card {
+      gap: 0.5rem;
+      padding: 0.875rem 1.25rem 0.5rem;
+      line-height: 1.4;
+    }
+
+    h2 {
+      font-size: var(--t-20);
+    }
   }
 
   @media (width < 45em), (height < 36em) {

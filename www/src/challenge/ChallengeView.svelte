@@ -2,12 +2,15 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { t } from "../i18n/t.svelte";
+  import { currentLanguage, t } from "../i18n/t.svelte";
   import { DOCK_PARTS } from "../lesson/layout";
   import LessonStage from "../lesson/LessonStage.svelte";
   import PlayNotice from "../lesson/PlayNotice.svelte";
+  import RichText from "../lesson/RichText.svelte";
+  import { replyOf, sectionOf } from "../lesson/text";
   import type { LabApi } from "../model/api";
   import { Timeline } from "../timeline";
+  import Icon from "../ui/Icon.svelte";
   import Problem from "../ui/Problem.svelte";
   import { viewport } from "../ui/viewport.svelte";
   import type { ChallengeEntry } from "./catalogue";
@@ -19,7 +22,7 @@
 
   let actionSlot = $state.raw<HTMLElement>();
 
-  const { phase, attempt, setting, player, loading } = $derived(challenge);
+  const { phase, attempt, setting, player, loading, showsHarm } = $derived(challenge);
   const position = $derived(lab.cursor.position);
   const canAct = $derived(
     phase === "attempt" &&
@@ -28,12 +31,19 @@
       position >= attempt.task.position,
   );
   const allowed = $derived(canAct ? challenge.actionsLeft : []);
-  // On a phone, the controls of an attempt leave no room for the clients' calls.
-  const parts = $derived(
-    viewport.phone && phase === "attempt"
-      ? new Set([...setting.parts].filter((part) => part !== "calls"))
-      : setting.parts,
+  const parts = $derived.by(() => {
+    const shown = [...setting.parts].filter((part) => {
+      // On a phone, the controls of an attempt leave no room for the clients' calls.
+      if (part === "calls") return !viewport.phone || phase !== "attempt";
+      // The messages that happen to be in flight would cover the harm.
+      return part !== "messages" || !showsHarm;
+    });
+    return new Set(showsHarm ? ([...shown, "violations"] as const) : shown);
+  });
+  const section = $derived(
+    sectionOf(challenge.content.texts[currentLanguage()], challenge.step.name),
   );
+  const harm = $derived(showsHarm ? replyOf(section, "why") : undefined);
   const isWaiting = $derived(canAct && !attempt?.busy);
 
   // A turn is judged before it plays, so the positions that it passes need no request.
@@ -52,24 +62,32 @@
   <ChallengeCard {lab} {entry} {challenge} />
   <div class="column">
     <Problem {lab} />
-    <div class="board">
+    <div class="board" class:harmed={harm}>
       <LessonStage
         {lab}
         view={setting.view === "none" ? "servers" : setting.view}
         {parts}
         path={setting.path}
+        labels={harm?.labels ?? []}
+        violations={challenge.violations}
         outdated={loading}
         {allowed}
         {actionSlot}
         docked={!viewport.phone && DOCK_PARTS.some((part) => parts.has(part))}
       />
-      <PlayNotice
-        {lab}
-        {player}
-        captioned={!isWaiting && phase !== "question"}
-        idle={isWaiting ? t("lesson.paused") : ""}
-        bind:actionSlot
-      />
+      {#if harm}
+        <p class="harm" data-harm>
+          <Icon name="warning" size={20} /><span><RichText text={harm.heading} /></span>
+        </p>
+      {:else}
+        <PlayNotice
+          {lab}
+          {player}
+          captioned={!isWaiting && phase !== "question"}
+          idle={isWaiting ? t("lesson.paused") : ""}
+          bind:actionSlot
+        />
+      {/if}
     </div>
   </div>
   <div class="timeline">
@@ -80,7 +98,7 @@
 <style>
   .challenge {
     display: grid;
-    grid-template: minmax(0, 1fr) auto / clamp(19rem, 28vw, 26rem) minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / clamp(19rem, 31vw, 28rem) minmax(0, 1fr);
     height: 100%;
   }
 
@@ -104,6 +122,27 @@
     overflow: clip;
   }
 
+  .harmed {
+    border-color: var(--danger);
+    outline: 1px solid var(--danger);
+  }
+
+  /* As high as the notice that it replaces, so that the stage stays in place. */
+  .harm {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: center;
+    gap: 0.5rem;
+    height: max(2.5rem, var(--control) + 0.25rem);
+    padding-inline: 0.5rem;
+    background: var(--danger-bg);
+    color: var(--danger);
+    font-size: var(--t-20);
+    font-weight: 800;
+    line-height: 1.1;
+  }
+
   .timeline {
     grid-column: 1 / -1;
     min-width: 0;
@@ -123,6 +162,10 @@
 
     .board {
       border-radius: var(--r-l);
+    }
+
+    .harm {
+      font-size: var(--t-14);
     }
   }
 </style>

@@ -3,7 +3,7 @@
 // "Break it" starts with an attempt at its task. "Choose the rule" starts with a question, and each
 // wrong answer has a task of the same name, whose script is the counterexample.
 import type { Client } from "../core/client";
-import type { Allowance } from "../core/types";
+import type { Allowance, ViolationFrame } from "../core/types";
 import { Attempt, judge } from "../lesson/attempt.svelte";
 import { type Setting, settingAt } from "../lesson/layout";
 import { Player } from "../lesson/player.svelte";
@@ -40,6 +40,8 @@ export class Challenge {
   readonly #startCore: () => Client;
   #phase = $state.raw<Phase>("attempt");
   #step = $state.raw<Step>();
+  /** The position at which the result occurred. */
+  #resultAt = $state(0);
   #pendingLoads = $state(0);
   /** Counts changes of phase, so that a new one cancels what remains of the one before. */
   #navigation = 0;
@@ -66,6 +68,19 @@ export class Challenge {
   readonly setting: Setting = $derived.by(() => {
     const reply = this.#phase === "result" ? replyOf(this.section, "why") : undefined;
     return settingAt(this.content.texts.en, this.step.name, reply);
+  });
+  /** True while the stage shows the moment of the result, or a later one. */
+  readonly showsHarm: boolean = $derived.by(
+    () =>
+      this.#phase === "result" &&
+      this.#lab.cursor.position >= this.#resultAt &&
+      // The solution of an impossible task does no harm.
+      !(this.question && this.question !== this.#firstStep),
+  );
+  /** The violations up to the cursor, without those that the script's setup caused. */
+  readonly violations: readonly ViolationFrame[] = $derived.by(() => {
+    const before = this.#lab.recording?.record.broken(this.step.position).length;
+    return this.#phase === "result" ? (this.#lab.stepPicture?.broken.slice(before) ?? []) : [];
   });
   /** The task's actions that the budget still allows. */
   get actionsLeft(): Attempt["actions"] {
@@ -102,8 +117,7 @@ export class Challenge {
     if (this.#phase !== "attempt" || !attempt || this.loading) return;
     await Promise.all([this.#updateBudget(attempt), attempt.sync()]);
     if (this.attempt !== attempt || attempt.outcome?.is !== "solved") return;
-    this.#phase = "result";
-    this.#lab.select(null);
+    this.#showResult();
     this.#solve();
   }
 
@@ -138,7 +152,7 @@ export class Challenge {
       return isCurrent() ? judge(this.#lab, task, this.#run.steps) : null;
     });
     if (verdict && isCurrent()) await this.#play(verdict.position);
-    if (verdict && isCurrent()) this.#phase = "result";
+    if (verdict && isCurrent()) this.#showResult();
   }
 
   /** Gives the safety argument. If the run has a bug, its actions are played without the bug. */
@@ -178,6 +192,12 @@ export class Challenge {
     this.solved = false;
     this.harmedAnyway = false;
     return () => navigation === this.#navigation;
+  }
+
+  #showResult(): void {
+    this.#phase = "result";
+    this.#resultAt = this.#lab.cursor.position;
+    this.#lab.select(null);
   }
 
   #solve(): void {
