@@ -1,6 +1,6 @@
 <!-- The buttons of a task, its hints, and what went wrong in the user's attempt. -->
 <script lang="ts">
-  import { tick } from "svelte";
+  import { type Snippet, tick } from "svelte";
 
   import { formatDuration } from "../stage/flags";
   import { currentLanguage, t } from "../i18n/t.svelte";
@@ -21,8 +21,10 @@
     actions?: Attempt["actions"];
     /** Offered after the last hint. */
     onsolution?: () => void;
+    /** More buttons, after the task's own. */
+    children?: Snippet;
   };
-  let { lab, attempt, section, actions = attempt.actions, onsolution }: Props = $props();
+  let { lab, attempt, section, actions = attempt.actions, onsolution, children }: Props = $props();
 
   const SERVER_ACTIONS = ["crash", "start", "wipe", "powerOff", "partition", "isolate", "heal"];
   /** After a shorter turn, the ensemble has not yet reacted to the user's action. */
@@ -119,6 +121,7 @@
           <Icon name="clock" size={16} />{t("lesson.wait", { time: formatDuration(wait_us) })}
         </button>
       {/if}
+      {@render children?.()}
     </div>
   {/if}
   <!-- Below the buttons, so that they stay in place between turns. -->
