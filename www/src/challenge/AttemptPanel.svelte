@@ -49,14 +49,17 @@
     {section}
     actions={challenge.actionsLeft}
     onsolution={() => void challenge.playScript(attempt.task)}
-  />
+  >
+    {#if !hasBug}
+      <button class="button large" data-impossible onclick={claimImpossible}>
+        {t("challenge.impossible")}
+      </button>
+      <p class="text-danger objection" role="status">
+        {isClaimRejected ? t("challenge.possible") : ""}
+      </p>
+    {/if}
+  </TaskPanel>
 </div>
-{#if !hasBug}
-  <button class="button" data-impossible onclick={claimImpossible}>
-    {t("challenge.impossible")}
-  </button>
-  <p class="text-danger" role="status">{isClaimRejected ? t("challenge.possible") : ""}</p>
-{/if}
 
 <style>
   .button {
@@ -72,6 +75,14 @@
   .moves-panel :global(.moves .button) {
     padding-inline: 0.5rem;
     font-size: var(--t-14);
+  }
+
+  .objection {
+    grid-column: 1 / -1;
+  }
+
+  .objection:empty {
+    position: absolute;
   }
 
   p {

@@ -74,14 +74,8 @@
     <p class="muted small"><RichText text={t("challenge.yourRule", { rule: chosenRule })} /></p>
   {/if}
   <div><Paragraphs text={passage.body} /></div>
-  {#if phase !== "safety" && phase !== "question" && !challenge.loading}
-    <p>
-      {#if lab.bugs[0]}
-        <BugLabel bug={lab.bugs[0]} linked />
-      {:else}
-        <span class="muted small">{t("challenge.noBug")}</span>
-      {/if}
-    </p>
+  {#if lab.bugs[0] && phase !== "safety" && phase !== "question" && !challenge.loading}
+    <p><BugLabel bug={lab.bugs[0]} linked /></p>
   {/if}
 
   {#if phase === "attempt" && attempt}
