@@ -8,6 +8,7 @@
   import RichText from "../lesson/RichText.svelte";
   import { labelOf, replyOf, type Section, sectionOf } from "../lesson/text";
   import type { LabApi } from "../model/api";
+  import { viewport } from "../ui/viewport.svelte";
   import Answers from "./Answers.svelte";
   import AttemptPanel from "./AttemptPanel.svelte";
   import type { ChallengeEntry } from "./catalogue";
@@ -46,6 +47,18 @@
   );
 
   let card = $state.raw<HTMLElement>();
+
+  // On a phone, hints and feedback scroll. If the card grew, the stage would lose its logs.
+  const keepsHeight = $derived(
+    viewport.phone && phase === "attempt" && !challenge.loading && challenge.budget.length > 0,
+  );
+  $effect(() => {
+    void text;
+    const element = card;
+    if (!keepsHeight || !element) return;
+    element.style.maxHeight = `${Math.ceil(element.getBoundingClientRect().height)}px`;
+    return () => element.style.removeProperty("max-height");
+  });
 
   // The focused button disappears with its phase, so the focus moves to the new text.
   $effect.pre(() => {
@@ -108,6 +121,7 @@
     line-height: 1.5;
     outline: none;
     overflow-y: auto;
+    scroll-padding-bottom: 0.75rem;
   }
 
   h2 {

@@ -3,7 +3,6 @@
   import { untrack } from "svelte";
 
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import { DOCK_PARTS } from "../lesson/layout";
   import LessonStage from "../lesson/LessonStage.svelte";
   import PlayNotice from "../lesson/PlayNotice.svelte";
   import RichText from "../lesson/RichText.svelte";
@@ -73,7 +72,7 @@
         outdated={loading}
         {allowed}
         {actionSlot}
-        docked={!viewport.phone && DOCK_PARTS.some((part) => parts.has(part))}
+        docked={!viewport.phone && parts.has("tally")}
       />
       {#if harm}
         <p class="harm" data-harm>
