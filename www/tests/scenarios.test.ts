@@ -10,6 +10,7 @@ import { setLanguage } from "../src/i18n/t.svelte";
 import { called, serverHost } from "../src/model/hosts";
 import { styleDefects } from "./support/captions";
 import { loadCore, realPort } from "./support/real";
+import { unmappedEvents } from "./support/rules";
 import { keyMomentDefects } from "./support/stage-defects";
 
 const scripts = import.meta.glob<string>(["./course/*/script*.txt", "./scenarios/*/*.txt"], {
@@ -103,6 +104,7 @@ test.each(Object.entries(scripts))(
     });
     await setLanguage("en");
     expect(keyMomentDefects([...initial.slice(0, 1), ...frames])).toEqual([]);
+    expect(unmappedEvents([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(await captionDefects(frames)).toEqual([]);
   },
   // slow-client takes about ten seconds to simulate, and much longer on a busy machine.

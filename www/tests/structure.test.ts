@@ -21,6 +21,7 @@ const ORDER = [
   "diagram",
   "actions",
   "timeline",
+  "rules",
   "inspector",
   "console",
   "export",

@@ -26,6 +26,7 @@
     "scenarios",
     "glossary",
     "index",
+    "rules",
     "recipes",
     "testing",
     "teach",

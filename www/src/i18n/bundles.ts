@@ -24,6 +24,7 @@ import type protocol from "./messages/en/protocol.json";
 import type quorum from "./messages/en/quorum.json";
 import type recording from "./messages/en/recording.json";
 import type reference from "./messages/en/reference.json";
+import type rules from "./messages/en/rules.json";
 import type stage from "./messages/en/stage.json";
 import type timeline from "./messages/en/timeline.json";
 import type ui from "./messages/en/ui.json";
@@ -54,6 +55,7 @@ type Bundles = {
   quorum: typeof quorum;
   recording: typeof recording;
   reference: typeof reference;
+  rules: typeof rules;
   stage: typeof stage;
   timeline: typeof timeline;
   ui: typeof ui;

@@ -19,7 +19,15 @@
   import { loadArticles } from "./texts";
 
   type Page =
-    "search" | "scenarios" | "glossary" | "index" | "recipes" | "testing" | "teach" | "handout";
+    | "search"
+    | "scenarios"
+    | "glossary"
+    | "index"
+    | "rules"
+    | "recipes"
+    | "testing"
+    | "teach"
+    | "handout";
   /** `anchor` names the entry to scroll to. */
   let { page, anchor = "" }: { page: Page; anchor?: string | undefined } = $props();
 
@@ -66,6 +74,10 @@
   {:else if page === "testing"}
     <Lazy load={loadTesting}>
       {#snippet children([{ default: Testing }, texts])}<Testing {texts} {anchor} />{/snippet}
+    </Lazy>
+  {:else if page === "rules"}
+    <Lazy load={() => import("./Rules.svelte")}>
+      {#snippet children({ default: Rules })}<Rules />{/snippet}
     </Lazy>
   {:else if page === "index"}
     <Search><Index /></Search>

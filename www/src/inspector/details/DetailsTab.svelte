@@ -18,6 +18,7 @@
   import MessageList from "./MessageList.svelte";
   import NetworkDetails from "./NetworkDetails.svelte";
   import ProcessDetails from "./ProcessDetails.svelte";
+  import RuleSection from "./RuleSection.svelte";
   import ServerDetails from "./ServerDetails.svelte";
   import SiteDetails from "./SiteDetails.svelte";
   import { firedWatchesAt } from "./watches";
@@ -83,6 +84,7 @@
           t("inspector.events.leads", { server: serverName(ensemble.leader) }),
       ]}
     />
+    {#if !isPaxos}<RuleSection {lab} />{/if}
   {/if}
 
   {#if shared.includes("votes")}

@@ -9,6 +9,7 @@
   import { syncsAt } from "./logs";
   import Notice from "./Notice.svelte";
   import Quorum from "./Quorum.svelte";
+  import RuleSection from "./RuleSection.svelte";
   import ServerElection from "./ServerElection.svelte";
   import ServerLog from "./ServerLog.svelte";
   import ServerRuntime from "./ServerRuntime.svelte";
@@ -84,6 +85,8 @@
 
 {#if up?.role === "Looking"}<ServerElection {lab} {sid} {up} />{/if}
 {#if up?.tray && up.tray.of !== "votes"}<Quorum progress={up.tray} />{/if}
+
+{#if membership === "voter" && up?.role !== "Standalone"}<RuleSection {lab} server={sid} />{/if}
 
 <Section
   id="server.log"
