@@ -5,12 +5,11 @@ import { beforeAll, expect, test } from "vitest";
 import { isKey, loadBundles } from "../src/i18n/t.svelte";
 import { ALL_BUGS } from "../src/model/bugs";
 import { changeOf } from "../src/rules/changes";
-import { hitsOf } from "../src/rules/hits";
+import { hitsOf, stepsOf } from "../src/rules/hits";
 import { linesOf, LISTING_NAMES, type ListingName, LISTINGS } from "../src/rules/listings";
 import { type Row, rowsOf } from "../src/rules/rows";
 import { ruleView } from "../src/rules/view";
 import { type Played, played, playedFile } from "./support/played";
-import { stepsOf } from "./support/rules";
 
 const script = (lines: string): string => `zablab script 1\ngiven revision 3\n${lines}\n`;
 

@@ -30,6 +30,7 @@ const ORDER = [
   "editor",
   "lesson",
   "challenge",
+  "drills",
   "reference",
   "routing",
   "course",

@@ -6,6 +6,7 @@
 </script>
 
 <script lang="ts">
+  import { parseDrill } from "../drills/catalogue";
   import { CHAPTERS } from "../lesson/catalogue";
   import { PATHS } from "../lesson/paths";
   import Header from "../ui/Header.svelte";
@@ -34,6 +35,7 @@
     "answers",
   ] as const;
   const page = $derived(PAGES.find((item) => item === (path.split("/")[0] || "home")));
+  const drill = $derived(parseDrill(path));
   const reviewed = $derived(
     CHAPTERS.find(({ name }) => path === `review/${name}`) ??
       PATHS.find((name) => path === `recap/${name}`),
@@ -41,7 +43,7 @@
 
   let main: HTMLElement;
   $effect(() => {
-    void [page, reviewed];
+    void [page, reviewed, drill?.name];
     window.scrollTo(0, 0);
     main.focus({ preventScroll: true });
   });
@@ -57,21 +59,26 @@
   <div class="bar">
     <Header home="#/lab">
       <a class="button quiet" href="#/lab">{t("course.lab")}</a>
+      {#if drill}<a class="button quiet" href="#/learn">{t("course.page.home")}</a>{/if}
       {#snippet tools()}<SettingsMenu {settings} />{/snippet}
     </Header>
   </div>
-  <nav aria-label={t("course.pages")}>
-    {#each PAGES as name (name)}
-      <a
-        href="#/learn{name === 'home' ? '' : `/${name}`}"
-        aria-current={name === page ? "page" : undefined}
-      >
-        {t(`course.page.${name}`)}
-      </a>
-    {/each}
-  </nav>
+  {#if !drill}<nav aria-label={t("course.pages")}>
+      {#each PAGES as name (name)}
+        <a
+          href="#/learn{name === 'home' ? '' : `/${name}`}"
+          aria-current={name === page ? "page" : undefined}
+        >
+          {t(`course.page.${name}`)}
+        </a>
+      {/each}
+    </nav>{/if}
   <main tabindex="-1" bind:this={main}>
-    {#if reviewed}
+    {#if drill}
+      <Lazy load={() => import("../drills/DrillPage.svelte")}>
+        {#snippet children({ default: DrillPage })}<DrillPage {path} />{/snippet}
+      </Lazy>
+    {:else if reviewed}
       {#key reviewed}<Review subject={reviewed} />{/key}
     {:else if page === "answers"}
       <Answers />

@@ -12,6 +12,7 @@
   import Icon from "../ui/Icon.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import ChapterCard from "./ChapterCard.svelte";
+  import DrillList from "./DrillList.svelte";
 
   let { reduced }: { reduced: boolean } = $props();
 
@@ -95,6 +96,7 @@
   {/each}
 </div>
 
+<div class="challenges"><DrillList /></div>
 <div class="challenges"><ChallengeList /></div>
 
 <style>

@@ -3,11 +3,12 @@
   import ChallengeList from "../challenge/ChallengeList.svelte";
   import type { LessonId } from "../lesson/catalogue";
   import RelatedScenarios from "../reference/RelatedScenarios.svelte";
+  import DrillList from "./DrillList.svelte";
 
   let { lesson }: { lesson: LessonId } = $props();
 </script>
 
-<div><ChallengeList {lesson} /><RelatedScenarios {lesson} /></div>
+<div><DrillList {lesson} /><ChallengeList {lesson} /><RelatedScenarios {lesson} /></div>
 
 <style>
   div {

@@ -8,6 +8,7 @@ import type course from "./messages/en/course.json";
 import type data from "./messages/en/data.json";
 import type diagram from "./messages/en/diagram.json";
 import type dialogs from "./messages/en/dialogs.json";
+import type drills from "./messages/en/drills.json";
 import type editor from "./messages/en/editor.json";
 import type embed from "./messages/en/embed.json";
 import type exercise from "./messages/en/exercise.json";
@@ -39,6 +40,7 @@ type Bundles = {
   data: typeof data;
   diagram: typeof diagram;
   dialogs: typeof dialogs;
+  drills: typeof drills;
   editor: typeof editor;
   embed: typeof embed;
   exercise: typeof exercise;

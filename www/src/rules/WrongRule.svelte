@@ -12,7 +12,7 @@
   import { changeOf } from "./changes";
   import Lines from "./Lines.svelte";
   import { listingOf } from "./listings";
-  import { type Row, rowsOf } from "./rows";
+  import { excerpt, type Row, rowsOf } from "./rows";
   import Sources from "./Sources.svelte";
 
   let { bug }: { bug: string } = $props();
@@ -20,16 +20,7 @@
   const lines = $derived(changeOf(bug)?.wrong ?? []);
   const name = $derived(lines[0] && listingOf(lines[0]));
 
-  /** Keeps the changed lines, and the lines that they are nested in. */
-  function excerpt(rows: Row[]): Row[] {
-    const changed = rows.filter(({ id }) => lines.includes(id));
-    const parents = changed.flatMap(({ number, depth }) =>
-      Array.from({ length: depth }, (_, level) =>
-        rows.findLast((row) => row.number < number && row.depth === level),
-      ),
-    );
-    return rows.filter((row) => changed.includes(row) || parents.includes(row));
-  }
+  const changed = (rows: Row[]): Row[] => excerpt(rows, ({ id }) => lines.includes(id));
 </script>
 
 {#if name}
@@ -37,11 +28,11 @@
     <div class="pair">
       <div>
         <b class="text-danger">{t("rules.wrong")}</b>
-        <Lines rows={excerpt(rowsOf(name, [], [bug]))} notes={false} />
+        <Lines rows={changed(rowsOf(name, [], [bug]))} notes={false} />
       </div>
       <div>
         <b class="text-ok">{t("rules.right")}</b>
-        <Lines rows={excerpt(rowsOf(name))} notes={false} />
+        <Lines rows={changed(rowsOf(name))} notes={false} />
       </div>
     </div>
     <Sources {name} />

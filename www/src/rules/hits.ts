@@ -191,15 +191,16 @@ const commits: Rule = (event) => [
   { line: "commit.commit", value: event.arg("zxid") },
 ];
 
-/** An ACK for another proposal than the oldest outstanding one. The leader's log says which. */
+/** An ACK for a proposal that the leader's log lists before or after the oldest outstanding one. */
 function otherAck(event: Event): Hit[] {
   const server = event.after.get(event.host);
-  const entry = server?.log.find(({ zxid }) => formatZxid(zxid) === event.arg("zxid"));
+  const log = server?.log.map(({ zxid }) => formatZxid(zxid)) ?? [];
   const oldest = zxidText(server?.up?.tray?.zxid);
-  if (entry?.state === "committed" || entry?.state === "applied")
-    return [...acknowledged(event), { line: "commit.late" }];
-  if (entry && oldest) return [...acknowledged(event), { line: "commit.order", value: oldest }];
-  return [{ line: "commit.ack", value: sentBy(event, event.arg("zxid")) }];
+  const index = log.indexOf(event.arg("zxid"));
+  if (index < 0) return [{ line: "commit.ack", value: sentBy(event, event.arg("zxid")) }];
+  return oldest === null || log.slice(index).includes(oldest)
+    ? [...acknowledged(event), { line: "commit.late" }]
+    : [...acknowledged(event), { line: "commit.order", value: oldest }];
 }
 
 /** Patterns over item keys and event names. The first match wins. */
@@ -380,4 +381,14 @@ export function hitsOf(step: Step): ServerHit[] {
 export function stepOf(before: Servers, frame: Frame): Step {
   const changed = frame.servers.map((server) => [serverHost(server.sid), server] as const);
   return { frame, before, after: changed.length > 0 ? new Map([...before, ...changed]) : before };
+}
+
+/** Returns the steps of a run, from its first frame. */
+export function stepsOf(frames: readonly Frame[]): Step[] {
+  let servers: Servers = new Map();
+  return frames.map((frame) => {
+    const step = stepOf(servers, frame);
+    servers = step.after;
+    return step;
+  });
 }

@@ -113,3 +113,15 @@ export function rowsOf(
   }
   return rows;
 }
+
+/** Returns the wanted rows, and the rows that they are nested in. */
+export function excerpt(rows: readonly Row[], isWanted: (row: Row) => boolean): Row[] {
+  const kept = rows
+    .filter(isWanted)
+    .flatMap(({ number, depth }) =>
+      Array.from({ length: depth + 1 }, (_, level) =>
+        rows.findLast((row) => row.number <= number && row.depth === level),
+      ),
+    );
+  return rows.filter((row) => kept.includes(row));
+}

@@ -43,7 +43,10 @@ export function ownPicture(picture: Picture, host: Host): Picture {
 }
 
 /** The role in which a server believes a peer to be, if it has a belief. */
-function believedLook(up: ServerState | null | undefined, sid: number): ServerLook | undefined {
+export function believedLook(
+  up: ServerState | null | undefined,
+  sid: number,
+): ServerLook | undefined {
   if (up?.leader === sid) return "Leading";
   if (up?.learners.some((learner) => learner.sid === sid)) return "Following";
   return up?.role === "Looking" ? up.tally.find(({ voter }) => voter === sid)?.state : undefined;

@@ -3,7 +3,7 @@ import type { Frame, Narration } from "../../src/core/types";
 import { ZAB_EVENTS } from "../../src/i18n/events/zab";
 import { variantOf } from "../../src/i18n/fields";
 import { kindOf } from "../../src/i18n/importance";
-import { hitsOfItem, type Servers, type Step, stepOf } from "../../src/rules/hits";
+import { hitsOfItem, type Step, stepsOf } from "../../src/rules/hits";
 
 /** The narration items about clients, disks, faults and Paxos. Any other item needs a line. */
 const OTHER_SUBJECTS =
@@ -21,15 +21,6 @@ const EXEMPT: Record<string, RegExp> = {
   reconfiguration: /^(ConfigSeen|ConfigActivated|LeaderDesignated)/,
   "the reply to a client's sync": /^PacketReceived\.Sync/,
 };
-
-export function stepsOf(frames: readonly Frame[]): Step[] {
-  let servers: Servers = new Map();
-  return frames.map((frame) => {
-    const step = stepOf(servers, frame);
-    servers = step.after;
-    return step;
-  });
-}
 
 function nameOf(item: Narration): string {
   if (!("event" in item)) return item.tells;

@@ -1,0 +1,95 @@
+// The listings in the lab and on paper, and the drills that use them.
+import { expect } from "vitest";
+
+import { test } from "./fixtures";
+import { axeFindings, LANGUAGES, sideways, SIZES } from "./harness";
+import { opened } from "./reader";
+
+const SCRIPT = `zablab script 1
+given log 1: (1,1)..(1,4)
+given log 2: (1,1)..(1,3)
+start 1,2
+run for 1s
+`;
+
+test("Details loads the rule on request, and stepping back restores its highlight", async ({
+  lab,
+}) => {
+  const { page, requests, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await page.evaluate(async (script) => {
+    const { lab } = window.zablab;
+    await lab.openPlayed(script);
+    for (let steps = 0; steps < 50 && !lab.picture?.frame.compared?.[0]?.switched; steps += 1)
+      await lab.stepForward();
+  }, SCRIPT);
+  await page.getByRole("tab", { name: "Details" }).click();
+  const section = page.getByRole("button", { name: "Rule", exact: true });
+  await section.waitFor();
+  expect(requests.filter((url) => /\/rules-/.test(url))).toEqual([]);
+  await section.click();
+  const line = page.locator('[data-status=now] [data-line="compare.zxid"][aria-current]');
+  const adopted = line.filter({ hasText: "1:4 > 1:3" });
+  await adopted.waitFor();
+  expect(await axeFindings(page, { within: "[data-section=rule]" })).toEqual([]);
+  await page.evaluate(() => window.zablab.lab.stepForward());
+  await adopted.waitFor({ state: "detached" });
+  await page.evaluate(() => window.zablab.lab.stepBack());
+  await adopted.waitFor();
+  await close();
+});
+
+test.for(LANGUAGES)("the rules are one page on either paper in %s", async (language, { lab }) => {
+  const { page, close } = await lab.open({ route: "#/learn/rules", language, calm: true });
+  await page.locator("[data-listing=commit]").waitFor();
+  for (const format of ["A4", "Letter"]) {
+    const pdf = (await page.pdf({ format })).toString("latin1");
+    expect(pdf.match(/\/Type \/Page\b/g), format).toHaveLength(1);
+  }
+  await close();
+});
+
+test("a drill is completed by keyboard, and leads to another one", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: "#/learn/drill/voter/9", calm: true });
+  await page.locator("[data-choice=keep]").focus();
+  expect(await page.locator("[data-line], [data-deciding]").count()).toBe(0);
+  await page.keyboard.press("Enter");
+  await page.getByRole("heading", { name: "The answer: Adopt" }).waitFor();
+  expect(await page.locator("[data-line][aria-current]").last().innerText()).toContain("7 > 6");
+  expect(await page.locator('[data-line="vote.keep"]').innerText()).toContain("your choice");
+  expect(await axeFindings(page)).toEqual([]);
+  for (let left = 7; left > 0; left -= 1) {
+    for (const key of ["Enter", "Tab", "Enter"]) await page.keyboard.press(key);
+  }
+  await page.keyboard.press("Enter");
+  await page.getByText("1 of 8 decisions were correct").waitFor();
+  for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
+  await page.locator("[data-choice=keep]").waitFor();
+  expect(page.url()).toMatch(/#\/learn\/drill\/voter\/\d+$/);
+  await close();
+});
+
+test.for(["leader", "acks"])(
+  "the drill %s fits a phone, and opens its run",
+  async (name, { lab }) => {
+    const { page, close } = await lab.open({
+      route: "#/learn",
+      language: "zh-CN",
+      theme: "dark",
+      size: SIZES.phone,
+      calm: true,
+    });
+    await page.locator(`a[data-drill=${name}]`).click();
+    const choice = page.locator("[data-choice]").first();
+    await choice.waitFor();
+    expect(await axeFindings(page)).toEqual([]);
+    while ((await choice.count()) > 0) {
+      await choice.click();
+      expect(await sideways(page, "pre")).toEqual([]);
+      await page.locator("[data-next]").click();
+    }
+    await page.getByRole("link", { name: "在实验室中查看这次运行" }).click();
+    await opened(page);
+    await close();
+  },
+);
