@@ -47,12 +47,10 @@
         {#if mark}<span class="visually-hidden">{t(`rules.mark.${mark}`)}</span>{/if}
       </span>
       <div>
-        <p>
-          {#if bug}<b class="text-danger">{bug}</b>{/if}
-          <svelte:element this={bug && !wrong ? "s" : "span"}>
-            <Code text={wrong ? message(`wrong.${bug}.${id}`) : t(`rule.${id}`)} />
-          </svelte:element>{#if noteOf(row)}&nbsp;†{/if}
-        </p>
+        {#if bug}<b class="text-danger">{bug}</b>{/if}
+        <svelte:element this={bug && !wrong ? "s" : "span"}>
+          <Code text={wrong ? message(`wrong.${bug}.${id}`) : t(`rule.${id}`)} />
+        </svelte:element>{#if noteOf(row)}&nbsp;†{/if}
         {#each row.values.slice(-VALUES_MAX) as value (value)}<em>{value}</em>{/each}
         {#if count}<em>{t("rules.count", count)}</em>{/if}
         {#if id === picked}<b class="chip text-danger">{t("rules.picked")}</b>{/if}
@@ -84,15 +82,12 @@
     text-align: end;
   }
   div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: end;
-    gap: 0 0.5em;
     padding-left: calc(var(--depth) * 0.9em);
   }
-  div p {
-    flex: auto;
+  em,
+  .chip {
+    float: right;
+    margin-left: 0.5em;
   }
   li :global(code),
   .note :global(code),

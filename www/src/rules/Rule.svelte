@@ -7,7 +7,8 @@
     and `isListingName` in listings.ts. Without it, the listings follow the run.
   - `picture`: a picture of the lab's current branch, to show instead of the one at the cursor.
   - `server`: the id of the only server to follow.
-  - `brief`: omits the notes and the event handlers that did not run, for a small space.
+  - `brief`: omits the event handlers that did not run, for a small space.
+  - `notes`: whether to add the notes on differences from ZooKeeper. The default is `!brief`.
 
   The component has no frame, inherits its font size and loads its own messages. Import it lazily.
   It shows what has already happened, so hide it while that would answer a question.
@@ -34,8 +35,9 @@
     picture?: Picture | undefined;
     server?: number | undefined;
     brief?: boolean;
+    notes?: boolean;
   };
-  let { lab, names, picture, server, brief = false }: Props = $props();
+  let { lab, names, picture, server, brief = false, notes = !brief }: Props = $props();
 
   const shown = $derived(picture ?? lab.stepPicture);
   const host = $derived(server === undefined ? undefined : serverHost(server));
@@ -53,7 +55,7 @@
       rows={brief && running.length > 0
         ? rows.filter(({ handler }) => running.includes(handler))
         : rows}
-      notes={!brief}
+      {notes}
     />
     {#each bugs as bug (bug)}<p class="text-danger"><b>{bug}</b> {bugSentence(bug)}</p>{/each}
     <Sources {name} />

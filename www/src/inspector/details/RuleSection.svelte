@@ -10,7 +10,7 @@
 
 <Section id="rule" title={t("inspector.rule")} openByDefault={false}>
   <Lazy load={() => import("../../rules/Rule.svelte")}>
-    {#snippet children({ default: Rule })}<Rule {lab} {server} />{/snippet}
+    {#snippet children({ default: Rule })}<Rule {lab} {server} brief notes />{/snippet}
   </Lazy>
   <a class="inspector-link" href="#/learn/rules">{t("inspector.rule.all")}</a>
 </Section>

@@ -83,10 +83,9 @@
     text={t("inspector.server.paused.text", { server: name })}
   />{/if}
 
+{#if membership === "voter" && up?.role !== "Standalone"}<RuleSection {lab} server={sid} />{/if}
 {#if up?.role === "Looking"}<ServerElection {lab} {sid} {up} />{/if}
 {#if up?.tray && up.tray.of !== "votes"}<Quorum progress={up.tray} />{/if}
-
-{#if membership === "voter" && up?.role !== "Standalone"}<RuleSection {lab} server={sid} />{/if}
 
 <Section
   id="server.log"
