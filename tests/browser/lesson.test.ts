@@ -55,8 +55,13 @@ test("the opening lesson plays without the simulator, and a lesson works by keyb
   await press(page, "[data-answer=takes-over]");
   await press(page, "[data-skip]");
   await page.getByText("Not quite. Correct answer: No, it follows S2").waitFor();
+  await page.locator("[data-scrubber]").press("Home");
+  await page.keyboard.press("ArrowRight");
+  const caption = await page.locator("[data-caption]").innerText();
+  expect(await page.locator("[data-scrubber]").getAttribute("aria-valuetext")).toBe(caption);
+  expect(await axeFindings(page)).toEqual([]);
   await page.evaluate(() => window.zablab.lab.setSpeed(4));
-  await page.keyboard.press("PageDown");
+  await press(page, "[data-continue]");
   await playTo(page, "[data-mode=task]:not([data-seeking])");
   await press(page, "[data-host=s2]");
   await press(page, "[data-action=crash]");
@@ -78,6 +83,8 @@ test("on a phone, a failed attempt is explained and can be undone", async ({ lab
   await page.locator(".lesson").waitFor();
   await page.evaluate(() => window.zablab.lab.setSpeed(4));
   await offer("cancel", "[data-outcome=holder-remains]");
+  await page.locator("[data-scrubber]").tap({ position: { x: 4, y: 22 } });
+  expect(await page.locator("[data-scrubber]").inputValue()).toBe("0");
   await offer("disconnect", "[data-outcome=still-held]");
   expect([...(await axeFindings(page)), ...(await sideways(page, "header"))]).toEqual([]);
   await page.getByRole("button", { name: /退回到.*C1/ }).tap();

@@ -1,9 +1,10 @@
 // The lesson files and the lesson player, against the real simulator.
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
-import { setLanguage } from "../src/i18n/t.svelte";
+import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
 import { openLesson } from "../src/lesson";
 import { cardOf, LESSONS, loadLesson } from "../src/lesson/catalogue";
+import { cueText } from "../src/lesson/cues";
 import { settingAt } from "../src/lesson/layout";
 import type { Lesson } from "../src/lesson/lesson.svelte";
 import {
@@ -166,6 +167,7 @@ describe("the player", () => {
     vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
     clearProgress();
     await setLanguage("en");
+    await loadBundles("timeline");
   });
   afterEach(() => vi.unstubAllGlobals());
 
@@ -185,8 +187,8 @@ describe("the player", () => {
     while (!isDone) {
       now += 100;
       for (const frame of frames.splice(0)) frame(now);
-      const { notice } = lesson.player;
-      const text = notice && ("action" in notice ? notice.action.line : "fast-forward");
+      const { cue, skipsFrom_us } = lesson.player;
+      const text = skipsFrom_us === null ? cue?.actions[0]?.line : "fast-forward";
       if (text && text !== notices.at(-1)) notices.push(text);
       await new Promise(setImmediate);
     }
@@ -199,6 +201,55 @@ describe("the player", () => {
     const notices = await watch(lesson, lesson.next());
     expect(notices.slice(0, 2)).toEqual(["c1: crash", "fast-forward"]);
     expect([lesson.step.name, lab.cursor.position]).toEqual(["failover", lesson.step.position]);
+  });
+
+  /** The captions of the player's clip. */
+  function captions(lab: Lab, { player: { clip } }: Lesson): string[] {
+    const record = lab.recording?.record;
+    return clip && record ? clip.cues.map((cue) => cueText(record, cue, clip.pace)) : [];
+  }
+
+  test("captions the election after the user's crash, and folds what repeats", async () => {
+    const { lab, lesson } = await openAt("leader-election/elect-s3");
+    await lab.act("crash 2");
+    await watch(lesson, lesson.attempt?.sync());
+    expect(captions(lab, lesson)).toEqual(
+      expect.arrayContaining([
+        "Crash S2",
+        expect.stringMatching(/^S1 returns to LOOKING.* Likewise S3\.$/),
+        expect.stringMatching(/^S1 switches its vote to S3/),
+        expect.stringMatching(/^S3 is elected leader/),
+      ]),
+    );
+  });
+
+  test("replays and scrubs a step without leaving it, however it was reached", async () => {
+    const { lab, lesson } = await openAt("why-zookeeper/failover");
+    const { player, step } = lesson;
+    expect(captions(lab, lesson)[0]).toBe("Crash C1");
+    player.seek(player.clip?.cues[1]?.position ?? 0);
+    lesson.sync();
+    expect([player.cue, lab.playing]).toEqual([player.clip?.cues[1], false]);
+    player.replay();
+    expect(lab.position).toBe(lesson.content.steps[lesson.at - 1]?.position);
+    while (player.isReviewing) await watch(lesson, Promise.resolve());
+    expect([lesson.step, lesson.mode, lab.position]).toEqual([step, "reading", step.position]);
+  });
+
+  test("makes the next move at the end of a turn that is playing or being reviewed", async () => {
+    const ends: unknown[] = [];
+    for (const user of ["patient", "hasty", "reviewing"]) {
+      const { lab, lesson } = await openAt("write-path/two-deliveries");
+      const { attempt, player } = lesson;
+      const first = attempt?.offer("to-s2");
+      if (user !== "hasty") await watch(lesson, first);
+      while (user === "hasty" && !player.busy) await new Promise(setImmediate);
+      if (user === "reviewing") player.replay();
+      lesson.sync();
+      await watch(lesson, attempt?.offer("to-s1"));
+      ends.push([lesson.solved, lab.picture?.at_us, lab.lanes.length]);
+    }
+    expect(ends).toEqual(Array(3).fill([true, (ends[0] as unknown[])[1], 1]));
   });
 
   test("records only the first answer, and goes back to the open question", async () => {

@@ -5,6 +5,7 @@ import { Player } from "../src/lesson/player.svelte";
 import { LESSON_BRANCH, type LessonContent, type Task } from "../src/lesson/steps";
 import { type Section, sectionOf } from "../src/lesson/text";
 import type { LabApi } from "../src/model/api";
+import { uncaptioned } from "./check-playback";
 
 const WRONG_ATTEMPTS_MIN = 2;
 export const SOLVED = "solved";
@@ -61,6 +62,10 @@ async function playAttempt(
     const turn = offer ? attempt.offer(offer) : move === "wait" ? attempt.wait() : attempt.sync();
     await withoutPlayback(player, turn);
     if (lab.problem) throw new Error(`"${move}": ${lab.problem.message}`);
+    const [{ clip }, record] = [player, lab.recording?.record];
+    for (const defect of clip && record ? uncaptioned(record, clip) : []) {
+      throw new Error(`"${move}": ${defect}`);
+    }
     outcomes.push(nameOf(attempt.outcome));
   }
   return outcomes;
@@ -113,8 +118,8 @@ export async function checkAttempts(
       found.push(`attempts.md has no "## ${task.name} ${name}"`);
     }
     const section = sectionOf(lesson.texts.en, task.name) as Section;
-    const { parts } = settingAt(lesson.texts.en, task.name);
-    const attempt = new Attempt(lab, player, task, section, parts);
+    const { pace } = settingAt(lesson.texts.en, task.name);
+    const attempt = new Attempt(lab, player, task, section, pace);
     for (const { expected, moves } of own) {
       const outcomes = await playAttempt(lab, attempt, player, moves).catch((error: Error) => [
         error.message,

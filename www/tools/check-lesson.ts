@@ -1,20 +1,21 @@
 // Plays a lesson with the page's model and the real simulator, times it and reports its defects.
 // Used by `lesson.js` and by the tests.
-import { captionOf } from "../src/i18n/caption";
+import type { MessageFrame } from "../src/core/types";
 import { type Language, LANGUAGES } from "../src/i18n/language";
 import { readingMs } from "../src/i18n/reading";
 import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
 import { type Card, LESSONS } from "../src/lesson/catalogue";
+import { cueText } from "../src/lesson/cues";
 import { hostNamed } from "../src/lesson/disclosure";
 import { Lesson } from "../src/lesson/lesson.svelte";
-import { durationOf, planBeats } from "../src/lesson/pace";
+import { drawnMessages, durationOf, planClip } from "../src/lesson/pace";
 import { describeDraw, generatePractice } from "../src/lesson/practice";
-import { END, LESSON_BRANCH, type LessonContent, lessonOf } from "../src/lesson/steps";
+import { END, type LessonContent, lessonOf } from "../src/lesson/steps";
 import { parseAnswer, type Passage, plainText, replyOf, sectionOf } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
-import { pictureAt } from "../src/model/picture";
 import { realPort } from "../tests/support/real";
 import { checkAttempts, withoutPlayback } from "./check-attempts";
+import { uncaptioned } from "./check-playback";
 import { structureDefects, textDefects } from "./check-text";
 import { readLessonFiles } from "./lesson-files";
 
@@ -23,6 +24,8 @@ export { loadCore } from "../tests/support/real";
 /** The number of seeds with which a practice is tested. */
 export const SEEDS = 12;
 const MINUTES_MAX = 8;
+/** The longest playback between two texts. */
+const CLIP_MAX_MS = 45_000;
 /** The time allowed for thinking about a question, and for solving a task. */
 const QUESTION_MS = 10_000;
 const TASK_MS = 20_000;
@@ -54,6 +57,8 @@ function linesOf({ heading, body, blocks, button }: Passage): string[] {
 class Walk {
   readonly defects: string[] = [];
   readonly #entries: ((language: Language) => Line[])[] = [];
+  /** The messages that are drawn while each passage is shown, or that its replay draws. */
+  readonly #drawn = new Map<Passage, { name: string; messages: MessageFrame[] }>();
   readonly #lab: Lab;
   readonly #lesson: Lesson;
 
@@ -112,6 +117,8 @@ class Walk {
     const fill = practice?.fill ?? ((text: string) => text);
     const { picture } = this.#lab;
     const names = [...passage.focus, ...passage.labels.map((label) => parseAnswer(label).key)];
+    if (passage.viewpoint) names.push(passage.viewpoint);
+    this.#noteDrawn();
     for (const name of names
       .map(fill)
       .flatMap((one) => (one.startsWith("/") ? [] : one.split("->")))) {
@@ -146,27 +153,34 @@ class Walk {
     return passage;
   }
 
+  #noteDrawn(): void {
+    const { step, passage, explained, setting, player } = this.#lesson;
+    const [record, { position }] = [this.#lab.recording?.record, this.#lab.cursor];
+    if (!record || (setting.view === "none" && setting.figure === null)) return;
+    const name = explained ? `${step.name}, why` : step.name;
+    const { messages } = this.#drawn.get(passage) ?? { messages: [] as MessageFrame[] };
+    const resting = { from: position, to: position, pace: setting.pace };
+    for (const { from, to, pace } of [resting, player.clip ?? resting]) {
+      messages.push(...drawnMessages(record, from, to, pace).map(({ flight }) => flight));
+    }
+    this.#drawn.set(passage, { name, messages });
+  }
+
   #notePlayback(): void {
-    const { player } = this.#lesson;
-    const [{ pace }, record, from] = [
-      player,
-      this.#lab.recording?.record,
-      this.#lab.cursor.position,
-    ];
+    const { player, step } = this.#lesson;
+    const [{ clip }, record] = [player, this.#lab.recording?.record];
+    this.#noteDrawn();
     player.finish();
-    const to = this.#lab.cursor.position;
-    if (!pace || !record) return;
+    if (!clip || !record) return;
+    for (const defect of uncaptioned(record, clip)) this.defects.push(`${step.name}: ${defect}`);
+    if (durationOf(clip.beats) > CLIP_MAX_MS) {
+      this.defects.push(`${step.name} plays for more than ${CLIP_MAX_MS / 1000} s`);
+    }
     this.#entries.push(() => {
-      const beats = planBeats(record, from, to, pace);
-      const lines = beats.flatMap(({ position, action }) => {
-        const cursor = { branch: LESSON_BRANCH, position, fraction: 0 };
-        const picture = pictureAt(record, cursor, { heartbeats: false, reducedMotion: false });
-        const isNarrated = pace.speed === "narrated" && picture?.moment?.position === position;
-        const text = action ? `[${action.line}]` : isNarrated ? captionOf(picture).text : "";
-        return text ? [{ text: `    ${text}`, ms: 0 }] : [];
-      });
+      const { cues, beats, pace } = planClip(record, clip.from, clip.to, clip.pace);
+      const lines = cues.map((cue) => ({ text: `    ${cueText(record, cue, pace)}`, ms: 0 }));
       const ms = durationOf(beats);
-      return [...lines, { text: `    (${pace.speed}, ${(ms / 1000).toFixed(1)} s)`, ms }];
+      return [...lines, { text: `    (${(ms / 1000).toFixed(1)} s)`, ms }];
     });
   }
 }
@@ -210,7 +224,7 @@ export async function checkLesson(id: string, seeds: number): Promise<Report> {
   const lab = new Lab(realPort());
   const attempt = (task: () => Promise<unknown>): Promise<unknown> =>
     task().catch((error: Error) => defects.push(error.message));
-  await loadBundles("narration");
+  await loadBundles("narration", "timeline", "lesson");
   defects.push(...textDefects(content), ...(await structureDefects(content, id === LESSONS[0])));
   defects.push(...(await checkAttempts(lab, content, files["attempts.md"] ?? "")));
   const walk = new Walk(lab, content);

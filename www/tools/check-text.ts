@@ -115,9 +115,10 @@ function* openingDefects({ texts, steps }: LessonContent): Generator<string> {
     if (panel || CONTROL_PARTS.some((part) => parts.has(part))) {
       yield `${name}: the opening lesson may show no panel and none of ${CONTROL_PARTS.join(", ")}`;
     }
-    const { items, offers, actions, wait_us, code, plays } = section;
+    const { items, offers, actions, wait_us, code } = section;
     const moves = offers.size + Number(wait_us > 0) + Math.min(2, actions?.length ?? 0);
-    const own = is === "question" ? items.length : is === "task" ? moves + 1 : 1 + Number(plays);
+    // Besides Replay, every step but a question has the scrubber.
+    const own = 1 + (is === "question" ? items.length : is === "task" ? moves + 2 : 2);
     const count = FRAME_CONTROLS + own + Number(code !== null);
     if (count > OPENING_CONTROLS_MAX) {
       yield `${name}: ${count} controls, more than ${OPENING_CONTROLS_MAX}`;

@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
 
   import { currentLanguage, t } from "../i18n/t.svelte";
+  import { MESSAGE_PARTS } from "../lesson/directives";
   import LessonStage from "../lesson/LessonStage.svelte";
   import PlayNotice from "../lesson/PlayNotice.svelte";
   import RichText from "../lesson/RichText.svelte";
@@ -35,7 +36,7 @@
       // On a phone, the controls of an attempt leave no room for the clients' calls.
       if (part === "calls") return !viewport.phone || phase !== "attempt";
       // The messages that happen to be in flight would cover the harm.
-      return part !== "messages" || !showsHarm;
+      return !MESSAGE_PARTS.some((one) => one === part) || !showsHarm;
     });
     return new Set(showsHarm ? ([...shown, "violations"] as const) : shown);
   });

@@ -5,7 +5,7 @@
 import type { Client } from "../core/client";
 import type { Allowance, ViolationFrame } from "../core/types";
 import { Attempt, judge } from "../lesson/attempt.svelte";
-import { type Setting, settingAt } from "../lesson/layout";
+import { type Pace, type Setting, settingAt } from "../lesson/layout";
 import { Player } from "../lesson/player.svelte";
 import type { LessonContent, LessonRun, Step, Task } from "../lesson/steps";
 import { replyOf, type Section, sectionOf } from "../lesson/text";
@@ -96,6 +96,9 @@ export class Challenge {
   get #firstStep(): Step {
     return this.content.steps[0] as Step;
   }
+  get #pace(): Pace {
+    return { speed: "fast", parts: this.setting.parts };
+  }
   get #run(): LessonRun {
     return this.content.runs.get(this.step.run) as LessonRun;
   }
@@ -105,7 +108,7 @@ export class Challenge {
     const step = this.#firstStep;
     if (step.is !== "task") return this.ask();
     const isCurrent = this.#enter("attempt", step);
-    const attempt = new Attempt(this.#lab, this.player, step, this.section, this.setting.parts);
+    const attempt = new Attempt(this.#lab, this.player, step, this.section, this.#pace);
     this.attempt = attempt;
     await this.#load(() => attempt.start());
     if (isCurrent()) await this.sync();
@@ -219,7 +222,7 @@ export class Challenge {
   }
 
   #play(to: number): Promise<boolean> {
-    return this.player.play(to, { speed: "fast", parts: this.setting.parts });
+    return this.player.play(to, this.#pace);
   }
 
   async #load<T>(load: () => Promise<T>): Promise<T> {

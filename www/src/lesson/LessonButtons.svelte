@@ -1,11 +1,13 @@
-<!-- The row under a lesson's stage: Back, the main button or the answers, and the verdict. -->
+<!-- The row under a lesson's stage: Back, the replay controls, and the main button or the answers. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import Icon from "../ui/Icon.svelte";
+  import Lazy from "../ui/Lazy.svelte";
   import type { Lesson } from "./lesson.svelte";
+  import { durationOf } from "./pace";
   import RichText from "./RichText.svelte";
   import { parseAnswer } from "./text";
 
@@ -16,15 +18,24 @@
     answers: readonly string[];
     /** The label of the main button. Empty for the default. */
     label: string;
+    /** False if the step has no picture in which to replay. */
+    hasPicture: boolean;
     /** The link to what follows the lesson. */
     onward?: Snippet | undefined;
   };
-  let { lab, lesson, answers, label, onward }: Props = $props();
+  let { lab, lesson, answers, label, hasPicture, onward }: Props = $props();
 
   /** A click this soon after the buttons have changed was meant for the previous ones. */
   const MISCLICK_MS = 450;
+  /** A shorter clip without captions has nothing to see. */
+  const CLIP_MIN_MS = 1_000;
 
-  const { mode, step } = $derived(lesson);
+  const { mode, player } = $derived(lesson);
+  const hasClip = $derived.by(() => {
+    const { cues = [], beats = [] } = player.clip ?? {};
+    return hasPicture && (cues.length > 0 || durationOf(beats) >= CLIP_MIN_MS);
+  });
+  const isPlaying = $derived(player.busy || player.isReviewing);
   const canGoBack = $derived(
     mode === "task" ? !lesson.attempt?.hasBegun : lesson.at > 0 || lesson.explained,
   );
@@ -43,7 +54,12 @@
     };
 </script>
 
-<div class="buttons" class:asking={mode === "question"} class:empty={mode === "task"}>
+<div
+  class="buttons"
+  class:asking={mode === "question"}
+  class:task={mode === "task"}
+  class:pictured={hasPicture}
+>
   <div class="side">
     {#if canGoBack}
       <button
@@ -54,6 +70,31 @@
       >
         <Icon name="back" size={16} /><span>{t("lesson.back")}</span>
       </button>
+    {/if}
+  </div>
+  <div class="replay">
+    {#if hasClip}
+      {@const [icon, name] = !isPlaying
+        ? (["restart", t("lesson.replay")] as const)
+        : lab.playing
+          ? (["pause", t("lesson.pause")] as const)
+          : (["play", t("lesson.play")] as const)}
+      <button
+        class="button quiet"
+        data-replay={!isPlaying || undefined}
+        data-pause={isPlaying || undefined}
+        aria-label={name}
+        onclick={() => (isPlaying ? lab.toggle() : player.replay())}
+      >
+        <Icon name={icon} size={16} /><span>{name}</span>
+      </button>
+      {#if mode !== "question"}
+        <Lazy load={() => import("./Scrubber.svelte")}>
+          {#snippet children({ default: Scrubber })}
+            {#if player.clip}<Scrubber {lab} {player} clip={player.clip} />{/if}
+          {/snippet}
+        </Lazy>
+      {/if}
     {/if}
   </div>
   {#if mode === "question"}
@@ -95,24 +136,20 @@
         {/if}
       </button>
     </div>
-  {/if}
-  <div class="side end">
-    {#if mode === "playing" && lesson.player.busy}
-      {@const name = t(lab.playing ? "lesson.pause" : "lesson.play")}
-      <button class="button quiet" data-pause aria-label={name} onclick={() => lab.toggle()}>
-        <Icon name={lab.playing ? "pause" : "play"} size={16} /><span>{name}</span>
-      </button>
-    {:else if lesson.passage.plays && mode === "reading" && step.is === "mark"}
+  {:else if player.busy}
+    <div class="main">
       <button
-        class="button quiet"
-        data-replay
-        aria-label={t("lesson.replay")}
-        onclick={() => void lesson.resume()}
+        class="button large"
+        data-skip
+        aria-label={t("lesson.skip")}
+        onclick={() => player.finish()}
       >
-        <Icon name="restart" size={16} /><span>{t("lesson.replay")}</span>
+        <Icon name="end" size={16} /><span>{t("lesson.skip")}</span>
       </button>
-    {/if}
-  </div>
+    </div>
+  {:else}
+    <div class="main"></div>
+  {/if}
 </div>
 
 <style>
@@ -127,21 +164,43 @@
 
   .side {
     display: flex;
-    flex: 1 0 5rem;
+    flex: 0 0 5.5rem;
   }
 
-  .end {
-    justify-content: end;
+  .replay {
+    display: flex;
+    flex: 1 1 0;
+    align-items: center;
+    gap: 0.5rem;
+    min-width: 10rem;
+  }
+
+  .replay > .button {
+    flex: none;
+    justify-content: start;
+    width: 6.5rem;
   }
 
   .main {
     display: flex;
-    justify-content: center;
+    justify-content: end;
     gap: 0.75rem;
+    min-width: 14rem;
+  }
+
+  .asking .side,
+  .asking .replay {
+    flex: 1 0 6.5rem;
     min-width: 0;
   }
 
+  .asking .replay {
+    justify-content: end;
+    order: 1;
+  }
+
   .main > :global(.button) {
+    flex: 1 1 auto;
     min-width: 11rem;
     min-height: 3.25rem;
     padding-block: 0.375rem;
@@ -151,6 +210,8 @@
 
   .answers {
     flex: 0 1 66rem;
+    justify-content: center;
+    min-width: 0;
   }
 
   .answers > .button {
@@ -166,26 +227,64 @@
 
   @media (width < 45em), (height < 36em) {
     .buttons {
-      gap: 0.25rem;
+      flex-wrap: wrap;
+      gap: 0 0.25rem;
       min-height: 0;
-      padding: 0.25rem 0.625rem 0.625rem;
+      padding: 0 0.625rem 0.625rem;
     }
 
-    .side {
+    .side,
+    .asking .side,
+    .asking .replay {
       flex: none;
       align-self: end;
     }
 
+    /* The row keeps its height without a clip, so that the picture stays in place. */
+    .replay {
+      flex-basis: 100%;
+      order: -1;
+      min-width: 0;
+    }
+
+    .pictured:not(.asking) .replay {
+      height: 2.75rem;
+    }
+
+    .replay > .button {
+      width: auto;
+    }
+
+    .task {
+      flex-wrap: nowrap;
+      padding-bottom: 0;
+    }
+
+    .task .replay {
+      order: 0;
+    }
+
     .side span,
+    .replay span,
+    .task .main span,
     .side:not(:has(*)),
-    .empty {
+    .asking .replay:not(:has(*)) {
       display: none;
     }
 
     .main {
-      flex: 1;
+      flex: 1 1 0;
       flex-wrap: wrap;
       gap: 0.5rem;
+      min-width: 0;
+    }
+
+    .task .main {
+      flex: 0 0 2.75rem;
+    }
+
+    .asking {
+      padding-top: 0.25rem;
     }
 
     .main > :global(.button) {

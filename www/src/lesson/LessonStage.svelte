@@ -5,7 +5,6 @@
   import type { ActionId } from "../actions/available";
   import type { ActionController } from "../actions/controller.svelte";
   import type { Host, ViolationFrame } from "../core/types";
-  import { captionOf } from "../i18n/caption";
   import { t } from "../i18n/t.svelte";
   import { truncatedAt } from "../inspector/details/truncated";
   import type { LabApi } from "../model/api";
@@ -29,6 +28,10 @@
     /** The arguments of `@focus`, and the `= HOST: text` lines. */
     focus?: readonly string[];
     labels?: readonly string[];
+    /** The hosts that the caption is about, which replace `focus` during playback. */
+    actors?: readonly Host[] | null;
+    /** The name of the host whose knowledge is shown. */
+    viewpoint?: string | null;
     /** The name of a component in `figures/` that replaces the view. */
     figure?: string | null;
     /** Replaces the violations of the run. */
@@ -43,6 +46,8 @@
     actionSlot: HTMLElement | undefined;
     /** Whether the stage has its own dock. */
     docked?: boolean;
+    /** Called when the user selects a piece. */
+    onpick?: () => void;
   };
   let {
     lab,
@@ -52,6 +57,8 @@
     path,
     focus = [],
     labels = [],
+    actors = null,
+    viewpoint = null,
     figure = null,
     violations,
     asking = false,
@@ -59,6 +66,7 @@
     allowed,
     actionSlot,
     docked = false,
+    onpick,
   }: Props = $props();
 
   const FIGURES = import.meta.glob<Component<{ lab: LabApi }>>("./figures/*.svelte", {
@@ -91,12 +99,12 @@
   );
   const highlighted = $derived.by(() => {
     if (actions?.highlighted) return actions.highlighted;
+    if (actors) return new Set(actors);
     const named = focus.flatMap(hostOf);
     if (named.length > 0) return new Set(named);
     if (introduced.has("clients")) return new Set(clients?.map(({ host }) => host));
     if (introduced.has("roles")) return new Set(servers?.map(({ sid }) => serverHost(sid)));
-    const isNarrated = parts.has("captions") && lab.playing && lab.stepPicture;
-    return new Set(isNarrated ? captionOf(isNarrated).hosts : []);
+    return new Set<Host>();
   });
   const hidden = $derived(hiddenParts(parts));
   const truncated = $derived(truncatedAt(lab, lab.position));
@@ -119,6 +127,7 @@
   /** Returns false if a pending action consumed the selection. */
   function select(selection: Selection): boolean {
     if (actions?.pick(selection)) return false;
+    if (selection) onpick?.();
     lab.select(selection);
     return true;
   }
@@ -167,6 +176,7 @@
         )}
         selection={lab.selection}
         {hidden}
+        viewpoint={hostOf(viewpoint ?? "")[0]}
         {docked}
       >
         {#snippet children(shown)}
@@ -188,6 +198,10 @@
         {#snippet children({ default: LogsView })}
           <LogsView {lab} focus={highlighted} onselect={select} />
         {/snippet}
+      </Lazy>
+    {:else if view === "quorum"}
+      <Lazy load={() => import("../quorum/QuorumView.svelte")}>
+        {#snippet children({ default: QuorumView })}<QuorumView {lab} />{/snippet}
       </Lazy>
     {:else if view === "data"}
       <Lazy load={() => import("../data/DataView.svelte")}>

@@ -11,8 +11,9 @@
   import Tabs from "../ui/Tabs.svelte";
   import { isTab, type Show, STAGE_VIEWS, type StageView } from "../ui/views";
   import type { LessonId } from "./catalogue";
+  import { actorsOf } from "./cues";
   import type { Part } from "./directives";
-  import { hiddenParts } from "./disclosure";
+  import { hiddenParts, hostNamed } from "./disclosure";
   import { DOCK_PARTS, reservesAside } from "./layout";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
@@ -37,9 +38,9 @@
   let { lab, id, lesson, embed, related, onward }: Props = $props();
 
   /** The parts that could give away the answer to an open question. */
-  const SPOILERS: readonly Part[] = ["flags", "status", "captions", "violations"];
+  const SPOILERS: readonly Part[] = ["flags", "status", "violations"];
 
-  const { step, setting, mode, player, explanation } = $derived(lesson);
+  const { step, shown: setting, mode, player, explanation } = $derived(lesson);
   const section = $derived(
     sectionOf(lesson.content.texts[currentLanguage()], step.name) ?? lesson.section,
   );
@@ -47,7 +48,8 @@
     (explanation && section.replies[lesson.section.replies.indexOf(explanation)]) ?? section,
   );
   const fill = $derived(lesson.practice?.fill ?? ((text: string) => text));
-  const isAsking = $derived(mode === "question");
+  const isPlaying = $derived(player.busy || player.isReviewing);
+  const isAsking = $derived(mode === "question" && !isPlaying);
   const parts = $derived(
     new Set([...setting.parts].filter((part) => !isAsking || !SPOILERS.includes(part))),
   );
@@ -60,7 +62,7 @@
   const view = $derived(
     setting.view === "none" ? null : (chosenView ?? embed?.view ?? setting.view),
   );
-  const figure = $derived(lesson.passage.figure ?? lesson.section.figure);
+  const { figure } = $derived(setting);
   const hasPicture = $derived(view !== null || figure !== null);
   const panel = $derived(isAsking || embed || !hasPicture ? null : setting.panel);
   const hasServers = $derived(view === "servers" && figure === null);
@@ -79,8 +81,16 @@
   // The labels describe the picture at rest.
   const isAtRest = $derived(
     !lesson.seeking &&
+      !isPlaying &&
       (mode === "task" ? !lesson.attempt?.hasBegun : mode !== "playing" && mode !== "diverged"),
   );
+  const seenAs = $derived(isAtRest && hasServers ? lesson.passage.viewpoint : null);
+  /** True if the user has switched from that host's view to the whole picture. */
+  let showsAll = $derived.by(() => {
+    void lesson.passage;
+    return false;
+  });
+  const viewpoint = $derived(showsAll ? null : seenAs);
   const focus = $derived([...lesson.passage.focus, lesson.passage.znode?.path ?? []].flat());
   const isViolated = $derived(parts.has("violations") && (lab.stepPicture?.broken.length ?? 0) > 0);
   const hasTimeline = $derived(!embed && parts.has("timeline"));
@@ -89,9 +99,9 @@
     if (isStalled && lab.status === "loading" && lab.picture) {
       return t("load.core", { kb: Math.round(lab.loading.loaded / 1024) });
     }
-    if (mode === "task")
-      return lesson.attempt?.busy || lesson.attempt?.isOver ? "" : t("lesson.paused");
-    return lesson.hasNewRun && mode !== "playing" ? t("lesson.newRun") : "";
+    if (mode === "task" && !seenAs)
+      return lesson.attempt?.busy || lesson.attempt?.hasBegun ? "" : t("lesson.paused");
+    return lesson.hasNewRun && !seenAs && mode !== "playing" ? t("lesson.newRun") : "";
   });
 
   const show: Show = (target) => {
@@ -179,12 +189,29 @@
           path={setting.path && fill(setting.path)}
           focus={focus.map(fill)}
           labels={isAtRest ? passage.labels.map(fill) : []}
+          actors={isPlaying ? actorsOf(player.cue) : null}
+          {viewpoint}
           {figure}
           asking={isAsking}
           outdated={lesson.seeking && step.is === "task"}
           {allowed}
           {actionSlot}
+          onpick={() => mode === "task" && void lesson.attempt?.skipTurn()}
         />
+        {#if seenAs}
+          <div class="viewpoint">
+            <Tabs
+              label={t("viewpoint.label")}
+              variant="segment"
+              tabs={[
+                { id: "own", label: t("viewpoint.of", { host: seenAs }) },
+                { id: "all", label: t("viewpoint.all") },
+              ]}
+              selected={showsAll ? "all" : "own"}
+              onselect={(id) => (showsAll = id === "all")}
+            />
+          </div>
+        {/if}
         {#if isViolated}
           <Lazy load={() => import("./Violation.svelte")}>
             {#snippet children({ default: Violation })}<Violation {lab} />{/snippet}
@@ -193,7 +220,8 @@
         <PlayNotice
           {lab}
           {player}
-          captioned={player.pace?.speed === "narrated" || mode === "diverged"}
+          captioned={mode === "diverged"}
+          lasting={!isAsking && !seenAs}
           idle={idleNotice}
           bind:actionSlot
         />
@@ -207,9 +235,17 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
       <div class="aside" tabindex="0" role="group" aria-label={t("lesson.details")}>
         {#if hasDock && lab.picture}
-          <div class="dock" class:new={DOCK_PARTS.some((part) => setting.introduced.has(part))}>
+          <div
+            class="dock"
+            class:new={!isAsking && DOCK_PARTS.some((part) => setting.introduced.has(part))}
+          >
             {#if !isAsking}
-              <Dock picture={lab.picture} selection={lab.selection} hidden={hiddenParts(parts)} />
+              <Dock
+                picture={lab.picture}
+                selection={lab.selection}
+                hidden={hiddenParts(parts)}
+                viewpoint={viewpoint && hostNamed(viewpoint, lab.picture)}
+              />
             {/if}
           </div>
         {/if}
@@ -232,6 +268,7 @@
       {lesson}
       answers={section.items.map(fill)}
       label={fill(passage.button)}
+      {hasPicture}
       {onward}
     />
   </div>
@@ -289,6 +326,7 @@
   }
 
   .board {
+    position: relative;
     display: flex;
     flex: 1;
     flex-direction: column;
@@ -299,6 +337,14 @@
     align-self: start;
     margin: 0.5rem 0.75rem 0;
     border-radius: var(--r-m);
+  }
+
+  /* It stands in the caption's row, which is empty while the run rests. */
+  .viewpoint {
+    position: absolute;
+    z-index: 1;
+    bottom: 0;
+    align-self: center;
   }
 
   .dock {
@@ -394,7 +440,7 @@
 
     .steady .board {
       flex: none;
-      height: max(19rem, 100dvh - 28rem);
+      height: max(19rem, 100dvh - 30rem);
     }
 
     .dock {

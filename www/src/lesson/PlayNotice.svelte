@@ -1,56 +1,67 @@
-<!-- Says what the playback is doing: an action, a fast-forward, or the caption of the last event. -->
+<!-- Says what the playback is doing: an action, a fast-forward, or the caption of an event. -->
 <script lang="ts">
   import { captionOf } from "../i18n/caption";
   import { formatSeconds } from "../i18n/format";
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
-  import { actionLabel, capitalize } from "../timeline/action-label";
   import Icon from "../ui/Icon.svelte";
+  import { cueText } from "./cues";
   import type { Player } from "./player.svelte";
   import RichText from "./RichText.svelte";
 
   type Props = {
     lab: LabApi;
     player: Player;
+    /** Whether the last event of the run has a caption while nothing plays. */
     captioned: boolean;
+    /** Whether the clip's last caption stays after it has ended. */
+    lasting?: boolean;
     /** What to say while nothing plays. */
     idle?: string;
     /** The place for the selection's actions, which replace the notice. */
     actionSlot: HTMLElement | undefined;
   };
-  let { lab, player, captioned, idle = "", actionSlot = $bindable() }: Props = $props();
+  let {
+    lab,
+    player,
+    captioned,
+    lasting = false,
+    idle = "",
+    actionSlot = $bindable(),
+  }: Props = $props();
 
-  const { notice } = $derived(player);
-  const { picture } = $derived(lab);
+  const { clip, skipsFrom_us } = $derived(player);
+  const isPlaying = $derived(player.busy || player.isReviewing);
+  const cue = $derived(isPlaying || lasting ? player.cue : null);
   const text = $derived.by(() => {
-    if (!picture) return "";
-    if (notice && "action" in notice) {
-      return capitalize(actionLabel(notice.action.line, notice.action.message, picture));
-    }
-    return captioned ? captionOf(picture).text : "";
+    const record = lab.recording?.record;
+    if (cue && clip && record) return cueText(record, cue, clip.pace);
+    return captioned && !isPlaying && lab.stepPicture ? captionOf(lab.stepPicture).text : "";
   });
 </script>
 
 <div class="notice" data-notice>
   <div class="action-slot" bind:this={actionSlot}></div>
-  {#if notice && "skipsFrom_us" in notice}
+  {#if skipsFrom_us !== null}
     <p class="pill" data-fast-forward>
       <Icon name="end" size={16} />
       {t("lesson.skipping", {
-        time: formatSeconds(Math.max(0, (picture?.at_us ?? 0) - notice.skipsFrom_us), 1),
+        time: formatSeconds(Math.max(0, (lab.picture?.at_us ?? 0) - skipsFrom_us), 1),
       })}
     </p>
   {:else if text}
-    <p class:pill={notice} aria-live={notice ? "polite" : "off"}>
+    <p class:pill={cue?.actions.length} class:muted={cue && !isPlaying} data-caption>
       <span><RichText {text} /></span>
     </p>
   {:else if idle}
     <p class="muted">{idle}</p>
   {/if}
+  <span class="visually-hidden" aria-live="polite">{lab.playing && cue ? text : ""}</span>
 </div>
 
 <style>
   .notice {
+    position: relative;
     display: grid;
     flex: none;
     place-items: center;

@@ -2,7 +2,8 @@
 // The simulator judges every step against the goal and the task's `fail` and `advise` lines.
 import type { ActionId } from "../actions/available";
 import type { HistoryEntry, LabApi } from "../model/api";
-import type { Part } from "./directives";
+import { keywordOf } from "./cues";
+import type { Pace } from "./layout";
 import type { Player } from "./player.svelte";
 import type { Condition, Task } from "./steps";
 import { replyOf, type Section } from "./text";
@@ -40,16 +41,13 @@ export async function judge(lab: LabApi, task: Task, to: number): Promise<Verdic
   return final ?? { outcome: advice?.outcome ?? null, position: to };
 }
 
-/** The keyword of a script action. For a client or a Paxos process, it is the operation. */
-const keywordOf = (line: string): string => /^(?:[\w-]+:\s*)?([\w-]+)/.exec(line)?.[1] ?? "";
-
 export class Attempt {
   readonly task: Task;
   /** The task's section in the English text, which has its directives. */
   readonly section: Section;
   readonly #lab: LabApi;
   readonly #player: Player;
-  readonly #parts: ReadonlySet<Part>;
+  readonly #pace: Pace;
   #outcome = $state.raw<Outcome | null>(null);
   #isBusy = $state(false);
   /** True while the attempt itself changes the run. */
@@ -58,17 +56,20 @@ export class Attempt {
   #rewinding: Promise<void> | null = null;
   /** Counts turns, so that a new one cancels the one before. */
   #turn = 0;
+  /** The end of the last turn, and the turn that is to end without being watched. */
+  #turnEnd = Promise.resolve();
+  #skippedTurn = -1;
   /** The state of the lab that was last judged. */
   #judged = { edits: -1, moves: 0, position: -1 };
   /** The button that performed each action in the lab's history, and the index of its first one. */
   #offered: ({ offer: string; first: number } | undefined)[] = [];
 
-  constructor(lab: LabApi, player: Player, task: Task, section: Section, parts: ReadonlySet<Part>) {
+  constructor(lab: LabApi, player: Player, task: Task, section: Section, pace: Pace) {
     this.#lab = lab;
     this.#player = player;
     this.task = task;
     this.section = section;
-    this.#parts = parts;
+    this.#pace = pace;
   }
 
   /** Null while there is nothing to report. */
@@ -128,7 +129,8 @@ export class Attempt {
   /** Presses one of the task's buttons. */
   async offer(offer: string): Promise<void> {
     if (this.#rewinding) await this.#rewinding;
-    if (this.#isEditing) return;
+    if (this.#isBusy || this.#player.isReviewing) await this.skipTurn();
+    if (this.#isEditing || this.isOver) return;
     return this.#edit(async () => {
       const first = this.#history.length;
       for (const line of this.section.offers.get(offer) ?? []) {
@@ -141,8 +143,17 @@ export class Attempt {
   /** Lets the task's waiting time pass. */
   async wait(): Promise<void> {
     if (this.#rewinding) await this.#rewinding;
+    if (this.#isBusy || this.#player.isReviewing) await this.skipTurn();
     if (this.#isEditing || this.isOver) return;
     return this.#playTurn(this.section.wait_us || this.section.after_us, true);
+  }
+
+  /** Jumps to the end of the turn, where the next move is made, unless the user has paused it. */
+  async skipTurn(): Promise<void> {
+    if (this.#isEditing || (this.#player.busy && !this.#lab.playing)) return;
+    this.#skippedTurn = this.#turn;
+    this.#player.finish();
+    await this.#turnEnd;
   }
 
   /** Returns to the moment before the mistake. */
@@ -160,8 +171,9 @@ export class Attempt {
   async sync(): Promise<void> {
     const { editCount, cursor } = this.#lab;
     const { edits, moves, position } = this.#judged;
+    const isPlaying = this.#isBusy || this.#player.isReviewing;
     if (this.#isEditing) return;
-    if (editCount === edits && (this.#isBusy || cursor.position === position)) return;
+    if (editCount === edits && (isPlaying || cursor.position === position)) return;
     const { length } = this.#history;
     this.#offered.length = Math.min(this.#offered.length, length);
     await this.#playTurn(length > moves ? this.section.after_us : 0);
@@ -192,7 +204,11 @@ export class Attempt {
     if (turn === this.#turn) await this.#playTurn(hasActed ? this.section.after_us : 0);
   }
 
-  async #playTurn(duration_us: number, mustMove = false): Promise<void> {
+  #playTurn(duration_us: number, mustMove = false): Promise<void> {
+    return (this.#turnEnd = this.#takeTurn(duration_us, mustMove));
+  }
+
+  async #takeTurn(duration_us: number, mustMove: boolean): Promise<void> {
     const lab = this.#lab;
     this.stop();
     const turn = this.#turn;
@@ -203,7 +219,9 @@ export class Attempt {
     if (turn !== this.#turn) return;
     const verdict = await judge(lab, this.task, end);
     if (turn !== this.#turn) return;
-    await this.#player.play(verdict?.position ?? end, { speed: "turn", parts: this.#parts });
+    const played = this.#player.play(verdict?.position ?? end, this.#pace, !mustMove);
+    if (turn === this.#skippedTurn) this.#player.finish();
+    await played;
     if (turn !== this.#turn) return;
     this.#judged.position = lab.cursor.position;
     this.#outcome = verdict?.outcome ?? null;

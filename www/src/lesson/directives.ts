@@ -3,6 +3,8 @@ import { ACTION_ICONS, type ActionId } from "../actions/available";
 import { type Target, TARGETS } from "../inspector/targets";
 import { STAGE_VIEWS, type StageView } from "../ui/views";
 
+/** The families of messages between servers. `@show messages` adds them all. */
+export const MESSAGE_PARTS = ["election", "sync", "broadcast"] as const;
 /** What `@show stage` adds. */
 const STAGE_PARTS = [
   "clients",
@@ -12,9 +14,8 @@ const STAGE_PARTS = [
   "logs",
   "votes",
   "tally",
-  "messages",
   "flags",
-  "captions",
+  ...MESSAGE_PARTS,
 ] as const;
 const EXTRA_PARTS = [
   "violations",
@@ -53,7 +54,11 @@ export type Directives = {
   znode: { path: string; fields: string[] } | null;
   code: string | null;
   figure: string | null;
-  /** True if the time between scripted actions is fast-forwarded. */
+  /** The host whose knowledge the stage shows while the run rests. */
+  viewpoint: string | null;
+  /** The messages that the text names although the step does not send them. */
+  unsent: string[];
+  /** True if only the decisive events get a caption. */
   fast: boolean;
   /** True if the run plays while the text is read. */
   plays: boolean;
@@ -83,6 +88,8 @@ export const noDirectives = (): Directives => ({
   znode: null,
   code: null,
   figure: null,
+  viewpoint: null,
+  unsent: [],
   fast: false,
   plays: false,
   corrects: [],
@@ -108,8 +115,13 @@ function matching(pattern: RegExp, expected: string, word = ""): string {
 const nameOf = (word?: string): string => matching(/^[\w-]+$/, "a name", word);
 const pathOf = (word?: string): string => matching(/^\//, "a path", word);
 const numberOf = (word?: string): number => Number(matching(/^\d+$/, "a number", word));
+const GROUPS = new Map<string, readonly Part[]>([
+  ["stage", STAGE_PARTS],
+  ["messages", MESSAGE_PARTS],
+  ["captions", []],
+]);
 const partsOf = (words: string[]): Part[] =>
-  words.flatMap((word) => (word === "stage" ? STAGE_PARTS : oneOf(PARTS, word)));
+  words.flatMap((word) => GROUPS.get(word) ?? oneOf(PARTS, word));
 
 function microsOf(word?: string): number {
   const duration = matching(/^\d+m?s$/, "a duration such as 200ms or 15s", word);
@@ -124,7 +136,7 @@ function panelOf([target, argument]: string[]): Panel | null {
 
 const READERS: Record<string, (to: Directives, words: string[]) => unknown> = {
   run: (to, [name]) => (to.layout.run = nameOf(name)),
-  view: (to, [view]) => (to.layout.view = oneOf([...STAGE_VIEWS, "none"], view)),
+  view: (to, [view]) => (to.layout.view = oneOf([...STAGE_VIEWS, "quorum", "none"], view)),
   tab: (to, words) => (to.layout.panel = panelOf(words)),
   path: (to, [path]) => (to.layout.path = path === "none" ? null : pathOf(path)),
   show: (to, words) => to.show.push(...partsOf(words)),
@@ -133,6 +145,8 @@ const READERS: Record<string, (to: Directives, words: string[]) => unknown> = {
   znode: (to, [path, ...fields]) => (to.znode = { path: pathOf(path), fields }),
   code: (to, [name]) => (to.code = nameOf(name)),
   figure: (to, [name]) => (to.figure = nameOf(name)),
+  as: (to, [host]) => (to.viewpoint = nameOf(host)),
+  unsent: (to, words) => to.unsent.push(...words),
   fast: (to) => (to.fast = true),
   skip: (to) => (to.fast = true),
   play: (to) => (to.plays = true),

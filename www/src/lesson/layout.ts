@@ -6,10 +6,17 @@ import { type LessonText, type Passage, replyOf } from "./text";
 /** A view of the stage and a tab of the inspector. With `tab: null` the inspector is folded. */
 export type Arrangement = { view: StageView; tab: Tab | null };
 
+/** `full` captions every step of a mechanism, and the others only its decisions. `fast` is a challenge's. */
+export type Speed = "full" | "outline" | "fast";
+export type Pace = { speed: Speed; parts: ReadonlySet<Part>; view?: Layout["view"] };
+
 export type Setting = Layout & {
   parts: ReadonlySet<Part>;
   /** The parts that this step introduces. */
   introduced: ReadonlySet<Part>;
+  figure: string | null;
+  /** How the run plays while the step's text is shown. */
+  pace: Pace;
 };
 
 const FIRST: Layout = { run: MAIN_RUN, view: "servers", panel: null, path: null };
@@ -34,7 +41,11 @@ export function settingAt(text: LessonText, name: string, reply?: Passage): Sett
     if (name === "end") layout.view = "none";
     else if (name === "practice" && layout.view === "none") layout.view = FIRST.view;
   }
-  return { ...layout, parts, introduced: new Set(introduced) };
+  // A question's `@figure` and `@fast` also apply after its explanation.
+  const figure = reply?.figure ?? section?.figure ?? null;
+  const speed = reply?.fast || section?.fast ? "outline" : "full";
+  const pace: Pace = { speed, parts, view: figure ? "none" : layout.view };
+  return { ...layout, parts, introduced: new Set(introduced), figure, pace };
 }
 
 /** The parts that the dock shows. */

@@ -4,7 +4,6 @@
 import type { LabApi } from "../model/api";
 import { Attempt, judge } from "./attempt.svelte";
 import { type Setting, settingAt } from "./layout";
-import { paceOf } from "./pace";
 import { Player } from "./player.svelte";
 import { explanationFor, type OpenPractice, openPractice, SeedPicker } from "./practice";
 import { END, LESSON_BRANCH, type LessonContent, PRACTICE } from "./steps";
@@ -27,6 +26,8 @@ export class Lesson {
   #answer = $state.raw<string | null>(null);
   #isAdvancing = $state(false);
   #hasNewRun = $state(false);
+  /** The setting in which the player's clip plays. */
+  #clipSetting = $state.raw<Setting | null>(null);
   /** The prepared run in the lab, and the lab's edit count when it was opened. */
   #opened = $state.raw<{ run: string; edits: number } | null>(null);
   /** The number of queued seeks. The text does not wait for them. */
@@ -66,6 +67,10 @@ export class Lesson {
   readonly setting: Setting = $derived.by(() =>
     settingAt(this.content.texts.en, this.step.name, this.explanation),
   );
+  /** The setting of the picture. A replay looks like the first playback. */
+  get shown(): Setting {
+    return (this.player.isReviewing && this.#clipSetting) || this.setting;
+  }
   get explained(): boolean {
     return this.#isExplained;
   }
@@ -159,6 +164,7 @@ export class Lesson {
     if (this.#hasDiverged) return this.resume();
     if (this.player.busy) return this.player.finish();
     if (this.#isAdvancing || this.mode === "finished") return;
+    this.player.finish();
     const isQuestion = this.mode === "question";
     const isCurrent = this.#navigate();
     this.#isAdvancing = true;
@@ -189,7 +195,8 @@ export class Lesson {
     const { step, section, setting } = this;
     this.#hasNewRun = isNext && previous !== null && previous !== step.run;
     if (step.is !== "task") return this.resume();
-    const attempt = new Attempt(this.#lab, this.player, step, section, setting.parts);
+    const attempt = new Attempt(this.#lab, this.player, step, section, setting.pace);
+    this.#clipSetting = setting;
     this.#attempt = attempt;
     this.#opened = null;
     return this.#enqueue(async () => {
@@ -205,6 +212,7 @@ export class Lesson {
     const isCurrent = this.#navigate();
     await this.#enqueue(async () => {
       if (isCurrent()) await this.#open();
+      if (isCurrent()) this.#loadLeadIn();
     });
     if (isCurrent()) this.#playAlong();
   }
@@ -267,6 +275,7 @@ export class Lesson {
 
   #reset(index: number, practice: OpenPractice | null): void {
     this.#navigate();
+    if (index !== this.#at + 1) this.player.unload();
     this.#at = index;
     this.#practice = practice;
     this.#attempt = null;
@@ -295,9 +304,23 @@ export class Lesson {
     const lab = this.#lab;
     if (lab.cursor.position < this.#position) lab.seekPosition(this.#position);
     if (lab.cursor.position > target) lab.seekPosition(target);
-    // A question's `@fast` also applies after its explanation.
-    const isFast = this.passage.fast || this.section.fast;
-    return this.player.play(target, paceOf(isFast, this.setting.parts));
+    const { view, figure, pace } = this.setting;
+    if (view === "none" && figure === null) lab.seekPosition(target);
+    if (lab.cursor.position < target) this.#clipSetting = this.setting;
+    return this.player.play(target, pace);
+  }
+
+  /** Offers for review what has happened since the previous text, however this one was reached. */
+  #loadLeadIn(): void {
+    const [{ step, content }, { en }] = [this, this.content.texts];
+    const previous = content.steps[this.#at - 1];
+    if (this.#isExplained) return;
+    if (previous?.run !== step.run || previous.is === "task") return this.player.unload();
+    const setting = settingAt(en, previous.name, replyOf(sectionOf(en, previous.name), "why"));
+    if (setting.view === "none" && setting.figure === null) return this.player.unload();
+    this.#clipSetting = setting;
+    const from = previous.is === "question" ? previous.known : previous.position;
+    this.player.load(from, step.position, setting.pace);
   }
 
   async #open(): Promise<void> {

@@ -1,90 +1,158 @@
 // Decides how long each part of a lesson's run takes on screen.
-import { readingTime } from "../i18n/caption";
-import { pictureAt } from "../model/picture";
-import type { ActionAt, BranchRecord } from "../model/record";
-import type { Part } from "./directives";
-import { LESSON_BRANCH } from "./steps";
-
-/**
- * `narrated` waits for each caption to be read. The others wait only at actions, and limit the time
- * between two actions.
- */
-export type Speed = "narrated" | "silent" | "turn" | "fast";
-export type Pace = { speed: Speed; parts: ReadonlySet<Part> };
+import type { MessageFrame } from "../core/types";
+import { readingMs } from "../i18n/reading";
+import type { BranchRecord, Life } from "../model/record";
+import { gapMs, type Story } from "../model/story";
+import { type Cue, cuesOf, cueText } from "./cues";
+import { MESSAGE_PARTS, type Part } from "./directives";
+import type { Pace, Speed } from "./layout";
 
 /** A move to a position, and a pause there. Times are in milliseconds at speed 1. */
 export type Beat = {
   position: number;
   travel: number;
   pause: number;
-  /** The action that happens at the position. */
-  action: ActionAt | null;
   /** While time is fast-forwarded: the simulated time at which that began, in microseconds. */
   skipsFrom_us: number | null;
 };
 
-const STRETCH_MAX_MS: Record<Speed, number> = {
-  narrated: Infinity,
-  silent: 6_000,
-  turn: 3_000,
-  fast: 2_500,
-};
-const ACTION_PAUSE_MS = 1_100;
-/** The time for a step in which nothing visible moves. */
-const UNSEEN_MS = 40;
+/** A part of a run, with its captions and its timing. */
+export type Clip = { from: number; to: number; pace: Pace; cues: Cue[]; beats: Beat[] };
+
+/** The travel time of a message that a caption is about. Any other takes half as long. */
+const HOP_MS: Record<Speed, number> = { full: 800, outline: 600, fast: 350 };
+/** The messages between two captions together take at most this many times as long. */
+const HOPS_MAX = 3;
+/** The share of its reading time for which a decision's caption stays. */
+const READING: Record<Speed, number> = { full: 0.8, outline: 0.75, fast: 0.25 };
+const SUPPORTING_SHARE = 0.75;
+const ACTION_MS = 1_100;
+const PAUSE_MIN_MS = 300;
 /** A stretch of at least this much simulated time is announced as a fast-forward. */
 const SKIP_US = 1_000_000;
-/** The least time for which that announcement stays. */
-const SKIP_MIN_MS = 1_400;
-
-export function paceOf(fast: boolean, parts: ReadonlySet<Part>): Pace {
-  return { speed: fast ? "fast" : parts.has("captions") ? "narrated" : "silent", parts };
-}
+/** The duration of a fast-forward, without and with the rings of the timers. */
+const SKIP_MS = 1_400;
+const DRAIN_MS = 4_000;
+/** A shorter wait is slowed down by this factor, up to a limit. */
+const WAIT_FACTOR = 3;
+const WAIT_MAX_MS = 600;
+/** The story time in which a message reaches the place where it is held or blocked. */
+const APPROACH = gapMs(10_000);
 
 export const isClient = (host: string): boolean => host.startsWith("c");
 
-/** Returns true if a message between two hosts is drawn. */
+/** Returns true if the view of the servers draws a message. */
 export function showsMessage(
-  { from, to }: { from: string; to: string },
+  { from, to, family }: MessageFrame,
   parts: ReadonlySet<Part>,
 ): boolean {
-  return parts.has(isClient(from) || isClient(to) ? "clients" : "messages");
+  if (isClient(from) || isClient(to)) return parts.has("clients");
+  const own = MESSAGE_PARTS.find((part) => part === family);
+  return own ? parts.has(own) : MESSAGE_PARTS.some((part) => parts.has(part));
 }
 
-export function planBeats(record: BranchRecord, from: number, to: number, pace: Pace): Beat[] {
+/** The messages that are drawn at some point from one position to another. */
+export function drawnMessages(record: BranchRecord, from: number, to: number, pace: Pace): Life[] {
+  const { view = "servers", parts } = pace;
+  return record.lives.filter(({ flight, sent, end }) => {
+    if (flight.quiet || sent > to || (end ?? Infinity) <= from) return false;
+    if (view === "logs") return flight.family === "sync" || flight.family === "broadcast";
+    return view === "servers" ? showsMessage(flight, parts) : view === "diagram";
+  });
+}
+
+/** The ranges of story time in which a message moves. */
+function tripsOf({ sent, end, lost, holds, cuts }: Life, story: Story): [number, number][] {
+  const stops = [...holds, ...cuts];
+  const arrival = end === null || lost ? null : story.at(end);
+  if (stops.length === 0 && arrival !== null) return [[story.at(sent), arrival]];
+  const approach: [number, number] = [story.at(sent), story.at(sent) + APPROACH];
+  const freed = Math.max(sent, ...stops.map(({ to }) => to ?? sent));
+  return arrival === null ? [approach] : [approach, [story.at(freed), arrival]];
+}
+
+/** `isOpened` also captions the step at `from`, such as the user's own action. */
+export function planClip(
+  record: BranchRecord,
+  from: number,
+  to: number,
+  pace: Pace,
+  isOpened = false,
+): Clip {
   const story = record.story(false);
-  const actions = record.actions(to).filter(({ position }) => position > from);
-  const timeAt = (position: number): number => story.time({ position, fraction: 0 });
-  const beats: Beat[] = [];
-  let stretch: Beat[] = [];
-  let stretchFrom = from;
-  for (let at = from; at < to;) {
-    const position = Math.min(story.stopAfter(at) ?? to, to);
-    const action = actions.findLast((one) => one.position > at && one.position <= position) ?? null;
-    const beat: Beat = {
-      position,
-      travel: story.at(position) - story.at(at),
-      pause: action ? ACTION_PAUSE_MS : 0,
-      action,
-      skipsFrom_us: null,
-    };
-    if (pace.speed === "narrated") {
-      beat.pause = Math.max(beat.pause, captionTime(record, position));
-      if (timeAt(position) - timeAt(at) >= SKIP_US) announce([beat], timeAt(at), timeAt);
-    } else if (!hasVisibleMessage(record, at, pace.parts)) {
-      beat.travel = Math.min(beat.travel, UNSEEN_MS);
-    }
-    beats.push(beat);
-    stretch.push(beat);
-    at = position;
-    if (pace.speed === "narrated" || !(action || at === to)) continue;
-    const length = travelOf(stretch);
-    const limit = STRETCH_MAX_MS[pace.speed];
-    if (length > limit) for (const one of stretch) one.travel *= limit / length;
-    if (timeAt(at) - timeAt(stretchFrom) >= SKIP_US) announce(stretch, timeAt(stretchFrom), timeAt);
-    [stretch, stretchFrom] = [[], at];
+  const messages = drawnMessages(record, from, to, pace);
+  // A message that is already on its way keeps the caption with which it was sent.
+  const isUnderWay = messages.some(({ sent }) => sent === from);
+  const cues = cuesOf(record, [from, to], pace, isOpened || isUnderWay);
+  const captioned = new Set(
+    cues.flatMap(({ actions, events }) => [...actions, ...events].map(({ position }) => position)),
+  );
+  const hop = HOP_MS[pace.speed] * (pace.view === "logs" ? 1.5 : 1);
+  const trips = messages.flatMap((life) => {
+    const ms = captioned.has(life.sent) || captioned.has(life.end ?? -1) ? hop : hop / 2;
+    return tripsOf(life, story).map(([start, end]) => ({ start, end, rate: ms / (end - start) }));
+  });
+
+  const positions = new Set([to, ...cues.map(({ position }) => position)]);
+  for (const { sent, end } of messages) positions.add(sent).add(end ?? to);
+  for (let at = story.stopAfter(from); at !== null && at < to; at = story.stopAfter(at)) {
+    positions.add(at);
   }
-  return beats;
+  const moves = [...positions].filter((at) => at > from && at <= to).sort((a, b) => a - b);
+  const beats = [from, ...moves].map((position, index, all): Beat => {
+    const [begin, finish] = [story.at(all[index - 1] ?? from), story.at(position)];
+    const times = trips.map(({ start, end, rate }) => {
+      const overlap = Math.min(finish, end) - Math.max(begin, start);
+      return overlap > 0 ? overlap * rate : 0;
+    });
+    return { position, travel: Math.max(0, ...times), pause: 0, skipsFrom_us: null };
+  });
+
+  const timeAt = (position: number): number => record.frame(position)?.at_us ?? 0;
+  const starts = [...new Set([from, ...cues.map(({ position }) => position)])];
+  for (const [index, start] of starts.entries()) {
+    const end = starts[index + 1] ?? to;
+    const [first, ...leg] = beats.filter(({ position }) => position >= start && position <= end);
+    const excess = travelOf(leg) / (hop * HOPS_MAX);
+    if (excess > 1) for (const beat of leg) beat.travel /= excess;
+    addWaits(leg, timeAt(start), timeAt, pace);
+    const cue = cues.find(({ position }) => position === start);
+    if (!cue || !first || (start === from && !isOpened)) continue;
+    // The caption stays while the next messages move, unless a fast-forward replaces it.
+    const skip = leg.findIndex(({ skipsFrom_us }) => skipsFrom_us !== null);
+    const moving = travelOf(skip < 0 ? leg : leg.slice(0, skip));
+    first.pause = Math.max(PAUSE_MIN_MS, captionMs(record, cue, pace) - moving);
+  }
+  return { from, to, pace, cues, beats };
+}
+
+function captionMs(record: BranchRecord, cue: Cue, pace: Pace): number {
+  const share = cue.events[0]?.isDecisive === false ? SUPPORTING_SHARE : 1;
+  const ms = readingMs(cueText(record, cue, pace)) * READING[pace.speed] * share;
+  return cue.actions.length > 0 ? Math.max(ACTION_MS, ms) : ms;
+}
+
+/** Gives the simulated time between two captions its share of the screen time. */
+function addWaits(
+  leg: readonly Beat[],
+  from_us: number,
+  timeAt: (position: number) => number,
+  { parts, speed }: Pace,
+): void {
+  const times = [from_us, ...leg.map(({ position }) => timeAt(position))];
+  const gaps = leg.map((_, index) => (times[index + 1] ?? 0) - (times[index] ?? 0));
+  const total_us = (times.at(-1) ?? 0) - from_us;
+  if (total_us === 0) return;
+  const isSkip = total_us >= SKIP_US;
+  const drain = Math.min(DRAIN_MS, total_us / 1000);
+  const skip = parts.has("timers") && speed !== "fast" ? Math.max(SKIP_MS, drain) : SKIP_MS;
+  const ms = isSkip ? skip : Math.min(WAIT_MAX_MS, (total_us / 1000) * WAIT_FACTOR);
+  const isLong = (gap: number): boolean => gap >= total_us / leg.length;
+  const [first, last] = [gaps.findIndex(isLong), gaps.findLastIndex(isLong)];
+  for (const [index, beat] of leg.entries()) {
+    beat.travel = Math.max(beat.travel, (ms * (gaps[index] ?? 0)) / total_us);
+    if (isSkip && index >= first && index <= last) beat.skipsFrom_us = from_us;
+  }
 }
 
 const travelOf = (beats: readonly Beat[]): number =>
@@ -92,42 +160,3 @@ const travelOf = (beats: readonly Beat[]): number =>
 
 export const durationOf = (beats: readonly Beat[]): number =>
   beats.reduce((sum, { pause }) => sum + pause, travelOf(beats));
-
-/** Marks beats as a fast-forward. The added time goes to the long gaps, so that the clock is seen to run. */
-function announce(
-  beats: readonly Beat[],
-  from_us: number,
-  timeAt: (position: number) => number,
-): void {
-  const extra = Math.max(0, SKIP_MIN_MS - travelOf(beats));
-  const total_us = timeAt(beats.at(-1)?.position ?? 0) - from_us;
-  let previous_us = from_us;
-  for (const beat of beats) {
-    beat.travel += (extra * (timeAt(beat.position) - previous_us)) / total_us;
-    beat.skipsFrom_us = from_us;
-    previous_us = timeAt(beat.position);
-  }
-}
-
-function captionTime(record: BranchRecord, position: number): number {
-  const cursor = { branch: LESSON_BRANCH, position, fraction: 0 };
-  const picture = pictureAt(record, cursor, { heartbeats: false, reducedMotion: false });
-  return picture?.moment?.position === position ? readingTime(picture) : 0;
-}
-
-function hasVisibleMessage(
-  record: BranchRecord,
-  position: number,
-  parts: ReadonlySet<Part>,
-): boolean {
-  return record
-    .around(position)
-    .some(
-      ({ flight, sent, end }) =>
-        sent <= position &&
-        end !== null &&
-        end > position &&
-        !flight.quiet &&
-        showsMessage(flight, parts),
-    );
-}

@@ -1,29 +1,25 @@
-// Plays a part of a run at a lesson's pace. It replaces the lab's own playback.
-import type { ActionAt, LabApi } from "../model/api";
+// Plays a part of a run at a lesson's pace, and keeps it for review. It replaces the lab's playback.
+import type { LabApi } from "../model/api";
 import type { Cursor } from "../model/cursor";
-import { type Beat, type Pace, planBeats } from "./pace";
+import type { Cue } from "./cues";
+import type { Pace } from "./layout";
+import { type Clip, planClip } from "./pace";
 
-/** What the stage announces during playback. */
-export type Notice = { action: ActionAt } | { skipsFrom_us: number };
-
-type Clip = {
-  to: number;
-  pace: Pace;
-  beats: Beat[];
-  /** The story time at which the first beat began, and the time spent on it. */
-  origin: number;
-  elapsed: number;
-  /** The cursor as the player left it. Any other cursor means that the user has moved it. */
-  cursor: Cursor | null;
-  resolve: (hasArrived: boolean) => void;
-};
+/** The current beat, the position and story time at which it began, and the time spent on it. */
+type Progress = { index: number; reached: number; origin: number; elapsed: number };
 
 export class Player {
   readonly #lab: LabApi;
   readonly #onplay: () => void;
-  #clip = $state.raw<Clip | null>(null);
-  #beat = $state.raw<Beat | null>(null);
-  #isPausing = $state(false);
+  /** The clip, and the lab's edit count when it was planned. */
+  #loaded = $state.raw<{ clip: Clip; edits: number } | null>(null);
+  /** Ends the clip's first playback. */
+  #resolve = $state.raw<((hasArrived: boolean) => void) | null>(null);
+  #isReviewing = $state(false);
+  #skipsFrom_us = $state<number | null>(null);
+  #progress: Progress = { index: 0, reached: 0, origin: 0, elapsed: 0 };
+  /** The cursor as the player left it. Any other cursor means that the user has moved it. */
+  #cursor: Cursor | null = null;
 
   /** `onplay` is called if the user presses Play while there is nothing to play. */
   constructor(lab: LabApi, onplay: () => void) {
@@ -33,18 +29,28 @@ export class Player {
 
   /** True from `play` until the cursor arrives, even if the user pauses in between. */
   get busy(): boolean {
-    return this.#clip !== null;
+    return this.#resolve !== null;
   }
 
-  get pace(): Pace | null {
-    return this.#clip?.pace ?? null;
+  /** True while the user is back inside a clip that has already ended. */
+  get isReviewing(): boolean {
+    return this.#isReviewing;
   }
 
-  readonly notice: Notice | null = $derived.by(() => {
-    const { action = null, skipsFrom_us = null } = this.#beat ?? {};
-    if (this.#isPausing && action) return { action };
-    return skipsFrom_us === null ? null : { skipsFrom_us };
-  });
+  /** What is playing or was last played, until the run changes. */
+  get clip(): Clip | null {
+    return this.#loaded?.edits === this.#lab.editCount ? this.#loaded.clip : null;
+  }
+
+  /** The caption at the cursor. */
+  readonly cue: Cue | null = $derived.by(
+    () => this.clip?.cues.findLast(({ position }) => position <= this.#lab.position) ?? null,
+  );
+
+  /** During a fast-forward, the simulated time at which it began. */
+  get skipsFrom_us(): number | null {
+    return this.#skipsFrom_us;
+  }
 
   /** Takes over the lab's playback. */
   attach(): void {
@@ -56,19 +62,52 @@ export class Player {
     this.#lab.setDriver(null);
   }
 
+  /** Prepares a recorded part of the current branch for review, without playing it. */
+  load(from: number, to: number, pace: Pace, isOpened = false): void {
+    const { recording, editCount: edits } = this.#lab;
+    const clip = recording && from < to && planClip(recording.record, from, to, pace, isOpened);
+    this.#loaded = clip ? { clip, edits } : null;
+  }
+
+  unload(): void {
+    this.#loaded = null;
+  }
+
   /** Plays to a recorded position of the current branch. Resolves to false if it is cancelled. */
-  play(to: number, pace: Pace): Promise<boolean> {
+  play(to: number, pace: Pace, isOpened = false): Promise<boolean> {
     this.cancel();
-    if (to <= this.#lab.cursor.position) return Promise.resolve(true);
+    const { position } = this.#lab.cursor;
+    if (to <= position) return Promise.resolve(true);
+    this.load(position, to, pace, isOpened);
     return new Promise((resolve) => {
-      this.#clip = { to, pace, beats: [], origin: 0, elapsed: 0, cursor: null, resolve };
+      this.#resolve = resolve;
+      this.#startAt(0);
       this.#lab.play();
     });
   }
 
-  /** Jumps to the end of what is playing. */
+  /** Plays the clip again from its start. */
+  replay(): void {
+    if (!this.clip) return;
+    this.seek(this.clip.from);
+    this.#startAt(0);
+    this.#lab.play();
+  }
+
+  /** Pauses at a position of the clip. Its end finishes it. */
+  seek(position: number): void {
+    if (!this.clip) return;
+    if (position >= this.clip.to) return this.finish();
+    this.#isReviewing = !this.busy;
+    this.#skipsFrom_us = null;
+    this.#lab.pause();
+    this.#lab.select(null);
+    this.#lab.seekPosition(position);
+  }
+
+  /** Jumps to the end of what is playing or being reviewed. */
   finish(): void {
-    if (this.#clip) this.#lab.seekPosition(this.#clip.to);
+    if (this.clip && (this.busy || this.#isReviewing)) this.#lab.seekPosition(this.clip.to);
     this.#end(true);
   }
 
@@ -77,47 +116,55 @@ export class Player {
   }
 
   #end(hasArrived: boolean): void {
-    const clip = this.#clip;
-    this.#clip = null;
-    this.#beat = null;
+    const resolve = this.#resolve;
+    this.#resolve = null;
+    this.#isReviewing = false;
+    this.#skipsFrom_us = null;
     this.#lab.pause();
-    clip?.resolve(hasArrived);
+    resolve?.(hasArrived);
+  }
+
+  #startAt(index: number): void {
+    const { cursor, storyNow } = this.#lab;
+    this.#progress = { index, reached: cursor.position, origin: storyNow, elapsed: 0 };
+    this.#cursor = cursor;
   }
 
   #advance(ms: number): void {
-    const [lab, clip] = [this.#lab, this.#clip];
-    if (!clip || !lab.recording) {
+    const [lab, clip] = [this.#lab, this.clip];
+    if (!this.busy && !this.#isReviewing) {
       lab.pause();
       return this.#onplay();
     }
-    const { record, story } = lab.recording;
-    if (lab.cursor !== clip.cursor) {
-      clip.beats = planBeats(record, lab.cursor.position, clip.to, clip.pace);
-      clip.origin = story.of(lab.cursor);
-      clip.elapsed = 0;
+    if (!clip || !lab.recording) return this.cancel();
+    const { story } = lab.recording;
+    if (lab.cursor !== this.#cursor) {
+      this.#startAt(clip.beats.findIndex(({ position }) => position > lab.cursor.position));
     }
-    clip.elapsed += ms;
-    let [beat] = clip.beats;
-    let reached = lab.cursor.position;
-    while (beat && clip.elapsed >= beat.travel + beat.pause) {
-      clip.elapsed -= beat.travel + beat.pause;
-      clip.origin = story.at(beat.position);
-      reached = beat.position;
-      clip.beats.shift();
-      [beat] = clip.beats;
+    const now = this.#progress;
+    now.elapsed += ms;
+    let beat = clip.beats[now.index];
+    while (beat && now.elapsed >= beat.travel + beat.pause) {
+      now.elapsed -= beat.travel + beat.pause;
+      now.origin = story.at(beat.position);
+      now.reached = beat.position;
+      beat = clip.beats[(now.index += 1)];
     }
     if (!beat) return this.finish();
-    this.#beat = beat;
-    this.#isPausing = clip.elapsed >= beat.travel;
-    if (this.#isPausing) {
+    const share = now.elapsed / beat.travel;
+    const span = story.at(beat.position) - now.origin;
+    this.#skipsFrom_us = share < 1 ? beat.skipsFrom_us : null;
+    if (!(share < 1)) {
       if (lab.cursor.position !== beat.position) lab.seekPosition(beat.position);
-    } else {
-      const span = story.at(beat.position) - clip.origin;
-      const place = story.place(clip.origin + (span * clip.elapsed) / beat.travel);
+    } else if (span > 0) {
+      const place = story.place(now.origin + span * share);
       // Steps at the same instant have the same story time.
-      const isWithin = place.position >= reached && place.position < beat.position;
-      lab.seekPosition(isWithin ? place.position : reached, isWithin ? place.fraction : 0);
+      const isWithin = place.position >= now.reached && place.position < beat.position;
+      lab.seekPosition(isWithin ? place.position : now.reached, isWithin ? place.fraction : 0);
+    } else {
+      // So do all steps after the last stop.
+      lab.seekPosition(Math.floor(now.reached + (beat.position - now.reached) * share));
     }
-    clip.cursor = lab.cursor;
+    this.#cursor = lab.cursor;
   }
 }
