@@ -154,12 +154,18 @@ class Walk {
   }
 
   #noteDrawn(): void {
-    const { step, passage, explained, setting, player } = this.#lesson;
+    const { step, passage, explained, setting, player, content } = this.#lesson;
     const [record, { position }] = [this.#lab.recording?.record, this.#lab.cursor];
     if (!record || (setting.view === "none" && setting.figure === null)) return;
     const name = explained ? `${step.name}, why` : step.name;
     const { messages } = this.#drawn.get(passage) ?? { messages: [] as MessageFrame[] };
-    const resting = { from: position, to: position, pace: setting.pace };
+    // A diagram also shows the past.
+    const first = content.steps.find(({ run }) => run === step.run)?.position ?? 0;
+    const resting = {
+      from: setting.view === "diagram" ? first : position,
+      to: position,
+      pace: setting.pace,
+    };
     for (const { from, to, pace } of [resting, player.clip ?? resting]) {
       messages.push(...drawnMessages(record, from, to, pace).map(({ flight }) => flight));
     }

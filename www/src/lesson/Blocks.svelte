@@ -1,5 +1,6 @@
-<!-- The tables, lists and code blocks of a passage. -->
+<!-- The tables, lists, notes and code blocks of a passage. -->
 <script lang="ts">
+  import { t } from "../i18n/t.svelte";
   import CodeBlock from "./CodeBlock.svelte";
   import RichText from "./RichText.svelte";
   import type { Block } from "./text";
@@ -13,6 +14,11 @@
       {#if block.title}<figcaption class="mono">{block.title}</figcaption>{/if}
       <CodeBlock code={fill(block.code)} />
     </figure>
+  {:else if block.is === "note"}
+    <details>
+      <summary>{t("lesson.note")}</summary>
+      <p><RichText text={fill(block.text)} /></p>
+    </details>
   {:else if block.is === "list"}
     <ul>
       {#each block.items as item, index (index)}<li><RichText text={fill(item)} /></li>{/each}
@@ -40,6 +46,18 @@
 {/each}
 
 <style>
+  details {
+    color: var(--muted);
+    font-size: var(--t-14);
+  }
+
+  summary {
+    align-content: center;
+    min-height: var(--control);
+    font-weight: 650;
+    cursor: pointer;
+  }
+
   figure,
   ul,
   table {

@@ -6,6 +6,7 @@
   import ConsoleDock from "../console/ConsoleDock.svelte";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import { tallyOf } from "../stage/dock/content";
   import Dock from "../stage/dock/Dock.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import Tabs from "../ui/Tabs.svelte";
@@ -13,7 +14,7 @@
   import type { LessonId } from "./catalogue";
   import { actorsOf } from "./cues";
   import type { Part } from "./directives";
-  import { hiddenParts, hostNamed } from "./disclosure";
+  import { hiddenInDock, hostNamed } from "./disclosure";
   import { DOCK_PARTS, reservesAside } from "./layout";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
@@ -59,9 +60,10 @@
     void step;
     return null;
   });
-  const view = $derived(
-    setting.view === "none" ? null : (chosenView ?? embed?.view ?? setting.view),
-  );
+  const view = $derived.by(() => {
+    const own = setting.view === "quorum" && isPlaying ? "servers" : setting.view;
+    return own === "none" ? null : (chosenView ?? embed?.view ?? own);
+  });
   const { figure } = $derived(setting);
   const hasPicture = $derived(view !== null || figure !== null);
   const panel = $derived(isAsking || embed || !hasPicture ? null : setting.panel);
@@ -69,6 +71,9 @@
   const hasTask = $derived(lesson.content.steps.some(({ is }) => is === "task"));
   const isSteady = $derived(hasServers && (hasTask || reservesAside(lesson.content.texts.en)));
   const hasDock = $derived(hasServers && DOCK_PARTS.some((part) => parts.has(part)));
+  const dockHidden = $derived(
+    hiddenInDock(parts, lab.stepPicture && tallyOf(lab.stepPicture, lab.selection)),
+  );
   const hasAside = $derived.by(() => {
     const { znode, code } = lesson.passage;
     const hasMaterial = znode !== null || code !== null || passage.blocks.length > 0;
@@ -205,7 +210,7 @@
               variant="segment"
               tabs={[
                 { id: "own", label: t("viewpoint.of", { host: seenAs }) },
-                { id: "all", label: t("viewpoint.all") },
+                ...(isAsking ? [] : [{ id: "all", label: t("viewpoint.all") }]),
               ]}
               selected={showsAll ? "all" : "own"}
               onselect={(id) => (showsAll = id === "all")}
@@ -243,7 +248,7 @@
               <Dock
                 picture={lab.picture}
                 selection={lab.selection}
-                hidden={hiddenParts(parts)}
+                hidden={dockHidden}
                 viewpoint={viewpoint && hostNamed(viewpoint, lab.picture)}
               />
             {/if}

@@ -1,5 +1,5 @@
 // Limits the stage to the parts that a lesson has introduced, and adds a step's labels.
-import type { ClientFrame, Host, ServerFrame } from "../core/types";
+import type { ClientFrame, Host, QuorumKind, ServerFrame } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { called, serverHost } from "../model/hosts";
 import type { Picture } from "../model/picture";
@@ -7,6 +7,7 @@ import { flag } from "../pieces/chip";
 import { isGroup, type Mark, type Piece, sized } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
+import type { Tally } from "../stage/dock/content";
 import { grown, outline } from "../stage/geometry";
 import { topicBoxes } from "../stage/hit";
 import { slotOf } from "../stage/layout";
@@ -47,6 +48,20 @@ export const hiddenParts = (parts: ReadonlySet<Part>): StagePart[] =>
   Object.entries(REVEALED_BY).flatMap(([name, part]) =>
     parts.has(part) ? [] : (name as StagePart),
   );
+
+/** The part that shows the messages which a tally counts. */
+const COUNTED: Record<QuorumKind, Part> = {
+  votes: "election",
+  promises: "sync",
+  synced: "sync",
+  acks: "broadcast",
+};
+
+/** The dock also hides a tally of messages that are not drawn. */
+export function hiddenInDock(parts: ReadonlySet<Part>, tally: Tally | null): StagePart[] {
+  const hidden = hiddenParts(parts);
+  return !tally || parts.has(COUNTED[tally.progress.of]) ? hidden : [...hidden, "tally"];
+}
 
 /** Returns the host that a lesson calls `S2`, `A1` or `C1`. */
 export function hostNamed(name: string, { servers, clients }: Picture): Host | undefined {

@@ -44,7 +44,9 @@ export function settingAt(text: LessonText, name: string, reply?: Passage): Sett
   // A question's `@figure` and `@fast` also apply after its explanation.
   const figure = reply?.figure ?? section?.figure ?? null;
   const speed = reply?.fast || section?.fast ? "outline" : "full";
-  const pace: Pace = { speed, parts, view: figure ? "none" : layout.view };
+  // Nothing moves in the view of the quorums, so the run plays on the servers.
+  const view = figure ? "none" : layout.view === "quorum" ? "servers" : layout.view;
+  const pace: Pace = { speed, parts, view };
   return { ...layout, parts, introduced: new Set(introduced), figure, pace };
 }
 

@@ -133,12 +133,15 @@ export class Lesson {
     return step.is === "question" && this.#isExplained ? step.known : step.position;
   }
 
-  /** The position of the next text, or null if that is not further on in the open run. */
+  /** Where the open run plays to: the next text or, after `@play`, its end. Null if it does not. */
   get #target(): number | null {
     const { step } = this;
     if (step.is === "question" && !this.#isExplained) return step.known;
     const next = this.content.steps[this.#at + 1];
-    if (next?.run !== step.run || this.#attempt) return null;
+    if (this.#attempt) return null;
+    if (next?.run !== step.run) {
+      return (this.passage.plays && this.content.runs.get(step.run)?.steps) || null;
+    }
     // The closing text has no picture, so only a plain step plays on to it.
     return next.name === END && step.is === "task" ? null : next.position;
   }

@@ -43,10 +43,12 @@ export const isClient = (host: string): boolean => host.startsWith("c");
 
 /** Returns true if the view of the servers draws a message. */
 export function showsMessage(
-  { from, to, family }: MessageFrame,
+  { from, to, family, acknowledges }: MessageFrame,
   parts: ReadonlySet<Part>,
 ): boolean {
   if (isClient(from) || isClient(to)) return parts.has("clients");
+  // The leader ignores this ACK, which would still be in flight when a synchronization has ended.
+  if (acknowledges === "UPTODATE") return false;
   const own = MESSAGE_PARTS.find((part) => part === family);
   return own ? parts.has(own) : MESSAGE_PARTS.some((part) => parts.has(part));
 }

@@ -4,6 +4,7 @@ import { applyDirective, type Directives, noDirectives } from "./directives";
 /** Material that stands beside the stage. The first row of a table is its head. */
 export type Block =
   | { is: "list"; items: string[] }
+  | { is: "note"; text: string }
   | { is: "table"; rows: string[][] }
   | { is: "code"; title: string; code: string };
 
@@ -106,6 +107,7 @@ function addLine(passage: Passage, line: string, previous: string): void {
   else if (line.startsWith("+ ")) passage.extras.push(rest);
   else if (line.startsWith("= ")) passage.labels.push(rest);
   else if (line.startsWith("> ")) passage.button = rest;
+  else if (line.startsWith("~ ")) passage.blocks.push({ is: "note", text: rest });
   else if (line.startsWith("* ")) {
     if (block?.is === "list" && previous.startsWith("* ")) block.items.push(rest);
     else passage.blocks.push({ is: "list", items: [rest] });
