@@ -30,6 +30,20 @@ test("a search finds a packet in flight, its scenario jumps to the result, and B
   await close();
 });
 
+test("a classic example leads through its key moments by keyboard", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: "#/scenario/newest-zxid-wins", calm: true });
+  const heading = (name: string) => page.getByRole("heading", { name }).waitFor();
+  await heading("The leader S2 is down");
+  await page.locator("[data-next-moment]").press("Enter");
+  await heading("Each votes for itself");
+  await page.getByRole("button", { name: "5. S2 returns as a follower" }).press("Enter");
+  await heading("S2 returns as a follower");
+  expect(await axeFindings(page, { within: ".scenario" })).toEqual([]);
+  await page.getByRole("button", { name: "Replay", exact: true }).press("Enter");
+  await heading("The leader S2 is down");
+  await close();
+});
+
 test("the embed code for teachers shows the chosen step of a lesson", async ({ lab }) => {
   const { page, close } = await lab.open({
     route: "#/learn/teach",

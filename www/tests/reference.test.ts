@@ -138,6 +138,23 @@ test("a scenario opens after its start-up, or at a mark", async () => {
   expect(lab.cursor.position).toBe(0);
 });
 
+const CLASSICS = [...new Set((await keysOf("moments")).map((key) => key.split("/")[0] ?? ""))];
+
+test.each(CLASSICS)(
+  "%s opens at the first of its key moments, and ends at the last",
+  async (id) => {
+    const { moments = [], scenario } = (await open(`#/scenario/${id}`)) ?? {};
+    const marks = marksOf(scenario ? await scriptOf(scenario) : "");
+    expect(marks).toEqual(
+      expect.arrayContaining(moments.map(({ text }) => text.key.split("/")[1])),
+    );
+    expect([3, 4, 5]).toContain(moments.length);
+    const positions = moments.map(({ position }) => position);
+    expect(positions).toEqual([...new Set(positions)].sort((a, b) => a - b));
+    expect([positions[0], positions.at(-1)]).toEqual([lab.cursor.position, lab.preparedSteps]);
+  },
+);
+
 test.each([
   ["zb-99", "There is no scenario “zb-99”"],
   ["conditional-write/third", "no mark “third”. Available marks: start, read, and second."],

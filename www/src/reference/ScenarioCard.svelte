@@ -4,6 +4,8 @@
     scenario: Scenario;
     text: Article;
     entry: Entry | undefined;
+    /** The steps that a classic example leads through, in order. Empty for other scenarios. */
+    moments: KeyMoment[];
     /** True if the entry is a packet that is shown only when heartbeats are. */
     quiet: boolean;
     /** True if replication steps are shown only when heartbeats are. */
@@ -25,6 +27,7 @@
   import Lazy from "../ui/Lazy.svelte";
   import type { Show } from "../ui/views";
   import { describeEntry, type Entry } from "./entries";
+  import KeyMoments, { type KeyMoment } from "./KeyMoments.svelte";
   import LessonLink from "./LessonLink.svelte";
   import Prose from "./Prose.svelte";
   import "./reference.css";
@@ -94,13 +97,19 @@
   {/if}
   <h2>{title}</h2>
   {#if scenario.bug}<BugLabel bug={scenario.bug} linked />{/if}
-  <Prose {paragraphs} />
+  {#if open.moments.length > 0}
+    <KeyMoments {lab} moments={open.moments} {seek} />
+  {:else}
+    <Prose {paragraphs} />
+  {/if}
   <div class="controls">
-    <button class="button" onclick={() => seek(isAtResult ? open.start : lab.preparedSteps)}>
-      <Icon name={isAtResult ? "restart" : "end"} size={16} />{t(
-        isAtResult ? "scenario.restart" : "scenario.result",
-      )}
-    </button>
+    {#if open.moments.length === 0}
+      <button class="button" onclick={() => seek(isAtResult ? open.start : lab.preparedSteps)}>
+        <Icon name={isAtResult ? "restart" : "end"} size={16} />{t(
+          isAtResult ? "scenario.restart" : "scenario.result",
+        )}
+      </button>
+    {/if}
     {#if open.skipsReplication}
       <label class="checkbox">
         <input

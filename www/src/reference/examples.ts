@@ -3,7 +3,7 @@
 /** The scenario that shows each example, by group. */
 export const CLASSIC_EXAMPLES = {
   election: {
-    startup: "startup-election/start",
+    startup: "startup-election",
     "re-election": "newest-zxid-wins",
     "five-servers": "five-server-election",
     algorithms: "polling-election",

@@ -28,7 +28,11 @@ export async function openScenario(
   const [requested = "", ...rest] = address.replace(/^#\/scenario\//, "").split("/");
   const id = currentId(requested);
   const name = rest.join("/");
-  const [texts] = await Promise.all([loadArticles("scenarios"), loadBundles("reference")]);
+  const [texts, momentTexts] = await Promise.all([
+    loadArticles("scenarios"),
+    loadArticles("moments"),
+    loadBundles("reference"),
+  ]);
   const refuse = (reason: string): null => {
     lab.refuse(reason);
     return null;
@@ -46,13 +50,18 @@ export async function openScenario(
   const mark = (entry ? entry.mark : name) || scenario.mark;
   if (mark && !marksOf(script).includes(mark)) return unknownMark();
 
-  const prefix = scriptPrefix(script, mark);
-  const from = prefix ? countSteps(prefix, spare()) : 0;
+  const explained = entry ? [] : momentTexts.filter(({ key }) => key.startsWith(`${id}/`));
+  const marks = [mark, ...explained.map(({ key }) => key.slice(id.length + 1))];
+  const counting = countSteps(
+    marks.map((one) => scriptPrefix(script, one)),
+    spare,
+  );
   const skipsReplication = isAboutClients(scenario) && !entry;
   if (!(await lab.openPlayed(script, 0, skipsReplication ? isReplicationStep : undefined)))
     return null;
   const run = lab.runs;
-  const start = await findStart(lab, await from, entry);
+  const [from = 0, ...positions] = await counting;
+  const start = await findStart(lab, from, entry);
   if (lab.runs !== run) return null;
   if (!start) return unknownMark();
   const { at, selection } = start;
@@ -67,6 +76,7 @@ export async function openScenario(
     text,
     title: () => text[currentLanguage()].title,
     entry,
+    moments: explained.map((text, index) => ({ text, position: positions[index] ?? 0 })),
     quiet,
     skipsReplication,
     start: at,
@@ -74,15 +84,17 @@ export async function openScenario(
   };
 }
 
-/** Counts a script's steps in a second simulator, so that the lab's history is unaffected. Returns 0 on failure. */
-const countSteps = (played: string, core: Client): Promise<number> =>
-  core
-    .ask({ do: "open", played })
-    .then(
-      ({ view }) => view.length,
-      () => 0,
-    )
-    .finally(() => core.close());
+/** Counts each script's steps in a second simulator, so that the lab's history is unaffected. A failure counts as 0. */
+async function countSteps(scripts: readonly string[], spare: () => Client): Promise<number[]> {
+  let core: Client | undefined;
+  const counts: number[] = [];
+  for (const played of scripts) {
+    const reply = played ? (core ??= spare()).ask({ do: "open", played }) : null;
+    counts.push((await reply?.catch(() => null))?.view.length ?? 0);
+  }
+  core?.close();
+  return counts;
+}
 
 async function findStart(
   lab: LabApi,

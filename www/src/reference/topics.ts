@@ -87,7 +87,7 @@ export const TOPICS = {
   elections: {
     lesson: "newest-wins",
     entries: [
-      "startup-election",
+      "startup-election/start",
       "fast-leader-election",
       "newest-zxid-wins/crash",
       "five-server-election/crash",
@@ -253,7 +253,7 @@ export const TOPICS = {
     entries: [
       "paxos-one-proposer",
       "paxos-successive-proposals",
-      "paxos-competing-proposals",
+      "paxos-competing-proposals/links",
       "paxos-livelock",
       "paxos-read",
       "paxos-read-one-value",
