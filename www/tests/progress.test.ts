@@ -64,6 +64,7 @@ test("both paths begin with the opening lesson, and together they contain every 
   expect(PATHS.map((path) => lessonsOf(path)[0])).toEqual([LESSONS[0], LESSONS[0]]);
   expect(new Set(PATHS.flatMap(lessonsOf))).toEqual(new Set(LESSONS));
   expect(PATHS.map((path) => lessonAfter("ensemble", path))).toEqual(["znodes", "leader-election"]);
+  expect(PATHS.map((path) => lessonsOf(path).at(-1))).toEqual(["running", "running"]);
 });
 
 test("answer codes are found in a mail, and a damaged one is reported with its line", () => {

@@ -16,6 +16,7 @@
 
   let { reduced }: { reduced: boolean } = $props();
 
+  const [opening, ...later] = CHAPTERS;
   const done = finished();
   const next = resumePoint();
   const minutesOf = (lessons: readonly LessonId[]): number =>
@@ -67,11 +68,7 @@
   </p>
 </div>
 <div class="map">
-  <div class="opening">
-    {#each CHAPTERS.filter(({ path }) => path === "both") as chapter (chapter.name)}
-      <ChapterCard {chapter} />
-    {/each}
-  </div>
+  <div class="common"><ChapterCard chapter={opening} /></div>
   {#each PATHS as path (path)}
     {@const piece = EMBLEMS[path]}
     {@const lessons = lessonsOf(path)}
@@ -93,6 +90,9 @@
         <ChapterCard {chapter} />
       {/each}
     </section>
+  {/each}
+  {#each later.filter(({ path }) => path === "both") as chapter (chapter.name)}
+    <div class="common"><ChapterCard {chapter} /></div>
   {/each}
 </div>
 
@@ -157,7 +157,6 @@
     align-items: start;
     gap: 1.75rem;
   }
-  .opening,
   section {
     display: grid;
     gap: 1rem;
@@ -187,7 +186,7 @@
     .map {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
-    .opening {
+    .common {
       grid-column: 1 / -1;
       justify-self: center;
       width: calc(50% - 0.875rem);

@@ -10,6 +10,7 @@
     scenario: "#/scenario/",
     challenge: "#/challenge/",
     page: "#/learn/",
+    app: "#/",
   };
 
   function linkOf(markup: string): { label: string; href: string; term: string | undefined } {

@@ -20,6 +20,7 @@ export const CHAPTERS = [
     path: "zab",
     lessons: ["paxos", "paxos-and-zab", "zab-and-raft", "finding-bugs"],
   },
+  { name: "operation", path: "both", lessons: ["running"] },
 ] as const;
 export type Chapter = (typeof CHAPTERS)[number];
 export type LessonId = Chapter["lessons"][number];

@@ -1,4 +1,4 @@
-// The two paths through the course. Both begin with the same lessons.
+// The two paths through the course. Both begin and end with the same lessons.
 import { type Chapter, chapterOf, CHAPTERS, type LessonId } from "./catalogue";
 
 export const PATHS = ["using", "zab"] as const;

@@ -68,6 +68,7 @@ export const RELATED: Readonly<Record<string, readonly string[]>> = {
     "bug-interrupted-diff",
     "bug-log-error-ignored",
   ],
+  running: ["rolling-restart", "rolling-restart-too-fast", "duplicate-myid"],
 };
 
 /** Prefers the topic's lesson, unless only other lessons recommend the scenario. */
