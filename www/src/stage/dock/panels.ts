@@ -94,7 +94,7 @@ export function comparisonPanel(
   ];
   const rows = [voteValues(winner), voteValues(loser)];
   const decisive = VOTE_FIELDS.indexOf(field);
-  const shares = isLarge ? [0.3, 0.42, 0.28] : [0.36, 0.44, 0.2];
+  const shares = isLarge ? [0.3, 0.42, 0.28] : [0.32, 0.43, 0.25];
   let x = left;
   VOTE_FIELDS.forEach((name, column) => {
     const width = (space.width - left - 1) * (shares[column] ?? 0);
