@@ -73,6 +73,11 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
   }
   expect(await page.locator("[data-status]").innerText()).toContain("Solved");
   expect(await page.locator("[data-harm]").isVisible()).toBe(true);
+  if (id === "half-quorum") {
+    const lines = page.locator('[data-wrong-rule=M30] [data-line="commit.quorum"]');
+    expect(await lines.first().innerText()).toContain("at least half");
+    expect(await lines.last().innerText()).toContain("a quorum");
+  }
   await picture(page, `challenge-${id}-2-solved`);
   await press(page, page.locator("[data-continue]"));
   await settle(page);

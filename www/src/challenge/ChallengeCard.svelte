@@ -16,6 +16,7 @@
   import Onward from "./Onward.svelte";
   import Verdict from "./Verdict.svelte";
   import Violated from "./Violated.svelte";
+  import WrongLines from "./WrongLines.svelte";
 
   type Props = { lab: LabApi; entry: ChallengeEntry; challenge: Challenge };
   let { lab, entry, challenge }: Props = $props();
@@ -105,6 +106,7 @@
     </p>
   {/if}
   <Onward {entry} {challenge} label={passage.button} />
+  <WrongLines {entry} {challenge} />
 </section>
 
 <style>
