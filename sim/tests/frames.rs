@@ -358,6 +358,18 @@ fn key_of(item: &NarrationItem) -> &str {
 }
 
 #[test]
+fn reused_epoch_is_not_narrated_as_the_correct_rule() {
+    let states_rule = |text: &str| {
+        let frames = record_run(text).frames;
+        let mut narrations = frames.iter().flat_map(narration_of);
+        narrations.any(|it| matches!(it, Narration::Beat(item) if key_of(item) == "epoch.proposed"))
+    };
+    let text = &lessons()["scenarios/epochs/bug-accepted-epoch-proposed.txt"];
+    assert!(!states_rule(text));
+    assert!(states_rule(&text.replace("given bug M57\n", "")));
+}
+
+#[test]
 fn narration_of_every_lesson_matches_the_state() {
     let mut keys = BTreeSet::new();
     let (mut compared, mut wrong) = (0, Vec::new());

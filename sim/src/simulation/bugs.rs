@@ -237,6 +237,11 @@ impl BugSet {
         by_bit.filter(move |(bit, _)| self.0 >> bit & 1 == 1).map(|(_, bug)| *bug)
     }
 
+    /// Returns true if the set contains `bug`.
+    pub(crate) fn has_extra(self, bug: ExtraBug) -> bool {
+        self.extra().any(|(_, contained)| contained == bug)
+    }
+
     /// Returns this set with `bug` added.
     #[must_use]
     pub fn with(self, bug: Bug) -> BugSet {
@@ -337,8 +342,7 @@ impl BugSet {
 
     /// Returns true if these bugs change the order in which votes are compared.
     pub(crate) fn reorders_votes(self) -> bool {
-        self.vote_order() != VoteOrder::EpochZxidId
-            || self.extra().any(|(_, bug)| bug == ExtraBug::CyclicVoteOrder)
+        self.vote_order() != VoteOrder::EpochZxidId || self.has_extra(ExtraBug::CyclicVoteOrder)
     }
 
     /// Returns the Paxos behavior flags that inject these bugs.

@@ -1,5 +1,6 @@
 //! Narrates the discovery and synchronization phases, from the election to the first write.
 
+use zablab_core::injected_bugs::ExtraBug;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
@@ -15,6 +16,12 @@ pub(super) fn narrate(scene: &StepContext<'_>, sid: ServerId, event: &Event) -> 
     let host = Host::Server(sid);
     let leads = scene.is_leader(sid);
     match event {
+        // The usual sentence states the correct rule.
+        Event::EpochProposed { .. }
+            if scene.world.bugs().has_extra(ExtraBug::AcceptedEpochReused) =>
+        {
+            EventNarration::Verbatim
+        }
         Event::EpochProposed { epoch } => match scene.quorum_progress(sid, QuorumKind::Promises) {
             Some(tray) if tray.is_majority() => NarrationItem::new("epoch.proposed", host)
                 .epoch("epoch", *epoch)
