@@ -119,6 +119,7 @@ test("on a phone, a failed attempt is explained and refunded, and a wrong rule i
   await tap("[data-answer=half]");
   expect(await page.locator("[data-status]").innerText()).toContain("不成立");
   await picture(page, "challenge-phone-4-refuted");
+  expect(await axeFindings(page)).toEqual([]);
   await tap("[data-continue]");
   await tap("[data-answer=correct]");
   expect(await page.locator("[data-evidence]").innerText()).toContain("3个反例");
