@@ -15,7 +15,7 @@ import { parseAnswer, type Passage, plainText, replyOf, sectionOf } from "../src
 import { Lab } from "../src/model/lab.svelte";
 import { realPort } from "../tests/support/real";
 import { checkAttempts, withoutPlayback } from "./check-attempts";
-import { uncaptioned } from "./check-playback";
+import { uncaptioned, undrawn } from "./check-playback";
 import { structureDefects, textDefects } from "./check-text";
 import { readLessonFiles } from "./lesson-files";
 
@@ -78,6 +78,9 @@ class Walk {
     while (lesson.step.name !== END && lesson.at < lesson.content.steps.length - 1) {
       const { mode } = lesson;
       await this.#step(mode === "task" ? lesson.showSolution() : lesson.next());
+    }
+    for (const [passage, { name, messages }] of this.#drawn) {
+      for (const defect of undrawn(passage, messages)) this.defects.push(`${name}: ${defect}`);
     }
   }
 

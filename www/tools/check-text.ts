@@ -11,6 +11,7 @@ import { loadSnippet } from "../src/lesson/snippets";
 import { END, type LessonContent, PRACTICE, type Step } from "../src/lesson/steps";
 import { parseAnswer, type Passage, plainText, replyOf } from "../src/lesson/text";
 import { type Section, sectionOf } from "../src/lesson/text";
+import { isListingName } from "../src/rules/listings";
 
 const WORDS_MAX = 60;
 const HAN_MAX = 130;
@@ -50,6 +51,9 @@ function* passageDefects(passage: Passage): Generator<string> {
   for (const field of passage.znode?.fields ?? []) {
     if (!statName(field)) yield `@znode: Stat has no field ${field}`;
   }
+  for (const name of passage.layout.rules ?? []) {
+    if (!isListingName(name)) yield `@rule ${name}: no such listing`;
+  }
   if (passage.figure && !existsSync(source(`lesson/figures/${passage.figure}.svelte`))) {
     yield `@figure: www/src/lesson/figures/${passage.figure}.svelte does not exist`;
   }
@@ -61,6 +65,7 @@ function* stepDefects(step: Step, section: Section, english: Section): Generator
   if (step.is === "question") {
     const keys = keysOf(section.items);
     if (sorted(keys) !== sorted(step.answers)) yield `expected the answers ${sorted(step.answers)}`;
+    if (section.code) yield "@code could print the answer, so move it under ### why";
     if (keys.length > ANSWERS_MAX) yield `more than ${ANSWERS_MAX} answers`;
     for (const { kind, words } of section.replies) {
       if (kind === "if" && !keys.includes(words[0] ?? ""))

@@ -196,7 +196,7 @@
     {:else if view === "logs"}
       <Lazy load={() => import("../logs/LogsView.svelte")}>
         {#snippet children({ default: LogsView })}
-          <LogsView {lab} focus={highlighted} onselect={select} />
+          <LogsView {lab} captioned focus={highlighted} onselect={select} />
         {/snippet}
       </Lazy>
     {:else if view === "quorum"}

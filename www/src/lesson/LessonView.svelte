@@ -69,15 +69,28 @@
   const panel = $derived(isAsking || embed || !hasPicture ? null : setting.panel);
   const hasServers = $derived(view === "servers" && figure === null);
   const hasTask = $derived(lesson.content.steps.some(({ is }) => is === "task"));
-  const isSteady = $derived(hasServers && (hasTask || reservesAside(lesson.content.texts.en)));
-  const hasDock = $derived(hasServers && DOCK_PARTS.some((part) => parts.has(part)));
+  const isSteady = $derived(
+    (hasServers || view === "logs") && (hasTask || reservesAside(lesson.content.texts.en)),
+  );
+  const rules = $derived(hasPicture ? setting.rules : []);
+  // A listing leaves room only for a tally.
+  const hasDock = $derived(
+    hasServers && (rules.length > 0 ? parts.has("tally") : DOCK_PARTS.some((p) => parts.has(p))),
+  );
   const dockHidden = $derived(
     hiddenInDock(parts, lab.stepPicture && tallyOf(lab.stepPicture, lab.selection)),
   );
   const hasAside = $derived.by(() => {
     const { znode, code } = lesson.passage;
     const hasMaterial = znode !== null || code !== null || passage.blocks.length > 0;
-    return isSteady || hasMaterial || panel !== null || mode === "task" || step.name === END;
+    return (
+      isSteady ||
+      hasMaterial ||
+      rules.length > 0 ||
+      panel !== null ||
+      mode === "task" ||
+      step.name === END
+    );
   });
   const allowed = $derived(
     mode === "task" && lesson.attempt?.isOver === false ? lesson.attempt.actions : [],
@@ -203,14 +216,16 @@
           {actionSlot}
           onpick={() => mode === "task" && void lesson.attempt?.skipTurn()}
         />
-        {#if seenAs}
+        {#if seenAs && isAsking}
+          <p class="viewpoint">{t("viewpoint.of", { host: seenAs })}</p>
+        {:else if seenAs}
           <div class="viewpoint">
             <Tabs
               label={t("viewpoint.label")}
               variant="segment"
               tabs={[
                 { id: "own", label: t("viewpoint.of", { host: seenAs }) },
-                ...(isAsking ? [] : [{ id: "all", label: t("viewpoint.all") }]),
+                { id: "all", label: t("viewpoint.all") },
               ]}
               selected={showsAll ? "all" : "own"}
               onselect={(id) => (showsAll = id === "all")}
@@ -226,7 +241,7 @@
           {lab}
           {player}
           captioned={mode === "diverged"}
-          lasting={!isAsking && !seenAs}
+          lasting={!isAsking && !seenAs && figure === null && view !== "quorum"}
           idle={idleNotice}
           bind:actionSlot
         />
@@ -240,10 +255,7 @@
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
       <div class="aside" tabindex="0" role="group" aria-label={t("lesson.details")}>
         {#if hasDock && lab.picture}
-          <div
-            class="dock"
-            class:new={!isAsking && DOCK_PARTS.some((part) => setting.introduced.has(part))}
-          >
+          <div class="dock">
             {#if !isAsking}
               <Dock
                 picture={lab.picture}
@@ -253,6 +265,11 @@
               />
             {/if}
           </div>
+        {/if}
+        {#if rules.length > 0 && !isAsking && !lesson.seeking}
+          <Lazy load={() => import("./StepRule.svelte")}>
+            {#snippet children({ default: StepRule })}<StepRule {lab} names={rules} />{/snippet}
+          </Lazy>
         {/if}
         <StepAside {lab} {lesson} {section} {passage} {fill} {related} />
         {#if panel && !lesson.seeking}
@@ -352,6 +369,11 @@
     align-self: center;
   }
 
+  p.viewpoint {
+    font-weight: 650;
+    line-height: 2.5rem;
+  }
+
   .dock {
     position: relative;
     flex: 1 0 4.625rem;
@@ -364,10 +386,6 @@
     inset: 0.3125rem;
     width: auto;
     height: auto;
-  }
-
-  .dock.new {
-    outline-width: 0.125rem;
   }
 
   .console {

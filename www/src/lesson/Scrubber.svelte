@@ -41,7 +41,8 @@
     if (cue.actions.length > 0 || !record) return text.split(" · ").slice(0, 2);
     const lives = drawnMessages(record, position - 1, position, clip.pace);
     const message = (
-      lives.find(({ sent }) => sent === position) ?? lives.find(({ end }) => end === position)
+      lives.find(({ sent }) => sent === position) ??
+      lives.find(({ end, lost }) => end === position && !lost)
     )?.flight;
     return [actorNames(record, cue).join(" "), ...(message ? [messageName(message)] : [])];
   }

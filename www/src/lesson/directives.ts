@@ -20,7 +20,6 @@ const STAGE_PARTS = [
 const EXTRA_PARTS = [
   "violations",
   "accepted-epoch",
-  "committed-log",
   "calls",
   "versions",
   "timeouts",
@@ -43,6 +42,8 @@ export type Layout = {
   panel: Panel | null;
   /** The znode whose value the servers show. */
   path: string | null;
+  /** The pseudo-code listings that stand beside the picture. */
+  rules: readonly string[];
 };
 
 export type Directives = {
@@ -118,7 +119,6 @@ const numberOf = (word?: string): number => Number(matching(/^\d+$/, "a number",
 const GROUPS = new Map<string, readonly Part[]>([
   ["stage", STAGE_PARTS],
   ["messages", MESSAGE_PARTS],
-  ["captions", []],
 ]);
 const partsOf = (words: string[]): Part[] =>
   words.flatMap((word) => GROUPS.get(word) ?? oneOf(PARTS, word));
@@ -139,6 +139,7 @@ const READERS: Record<string, (to: Directives, words: string[]) => unknown> = {
   view: (to, [view]) => (to.layout.view = oneOf([...STAGE_VIEWS, "quorum", "none"], view)),
   tab: (to, words) => (to.layout.panel = panelOf(words)),
   path: (to, [path]) => (to.layout.path = path === "none" ? null : pathOf(path)),
+  rule: (to, words) => (to.layout.rules = words[0] === "none" ? [] : words.map(nameOf)),
   show: (to, words) => to.show.push(...partsOf(words)),
   hide: (to, words) => to.hide.push(...partsOf(words)),
   focus: (to, words) => to.focus.push(...words),

@@ -1,6 +1,5 @@
 // Limits the stage to the parts that a lesson has introduced, and adds a step's labels.
-import type { ClientFrame, Host, QuorumKind, ServerFrame } from "../core/types";
-import { formatZxid } from "../i18n/format";
+import type { ClientFrame, Host, QuorumKind } from "../core/types";
 import { called, serverHost } from "../model/hosts";
 import type { Picture } from "../model/picture";
 import { flag } from "../pieces/chip";
@@ -113,9 +112,9 @@ function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
     if (placed) notes.push(noteOf(`${key} ${host}`, placed));
   };
   for (const [host, text] of labels) pin("label", host, [callout(text, 15), callout(text, 12)]);
-  for (const server of picture.servers) {
-    for (const [key, text] of diskFacts(server, parts))
-      pin(key, serverHost(server.sid), [flag(text, "neutral")]);
+  for (const { sid, up } of parts.has("accepted-epoch") ? picture.servers : []) {
+    const text = `acceptedEpoch ${up?.epochs.accepted}`;
+    if (up) pin("accepted-epoch", serverHost(sid), [flag(text, "neutral")]);
   }
   const hosts = parts.has("flags")
     ? scene.hosts
@@ -133,15 +132,6 @@ function placeOver({ layout }: Scene, host: Host, piece: Piece | undefined): Pla
   const { width, height } = piece.box;
   const x = Math.max(2, Math.min(zone.x + (zone.width - width) / 2, layout.width - width - 2));
   return { piece, box: { x, y: zone.y + zone.height - height, width, height } };
-}
-
-/** The state that figures have no row for. */
-function diskFacts({ up }: ServerFrame, parts: ReadonlySet<Part>): [Part, string][] {
-  if (!up) return [];
-  const range = `${formatZxid(up.min_committed_log)}–${formatZxid(up.max_committed_log)}`;
-  const facts: [Part, string][] = [["accepted-epoch", `acceptedEpoch ${up.epochs.accepted}`]];
-  if (up.role === "Leading") facts.push(["committed-log", `committedLog ${range}`]);
-  return facts.filter(([part]) => parts.has(part));
 }
 
 function callout(text: string, size: number): Piece {

@@ -19,7 +19,7 @@ export type Setting = Layout & {
   pace: Pace;
 };
 
-const FIRST: Layout = { run: MAIN_RUN, view: "servers", panel: null, path: null };
+const FIRST: Layout = { run: MAIN_RUN, view: "servers", panel: null, path: null, rules: [] };
 
 /** Returns the setting of a section, or of one of its replies. `text` is the English one. */
 export function settingAt(text: LessonText, name: string, reply?: Passage): Setting {
@@ -53,13 +53,17 @@ export function settingAt(text: LessonText, name: string, reply?: Passage): Sett
 /** The parts that the dock shows. */
 export const DOCK_PARTS: readonly Part[] = ["tally", "votes", "timers"];
 
-/** Whether any step has something beside the servers. All then keep its room, so that none moves. */
+/** Whether any step has something beside the servers or logs. All then keep its room, so that none moves. */
 export const reservesAside = (text: LessonText): boolean =>
   text.sections.some((section) =>
     [undefined, ...section.replies].some((reply) => {
-      const { view, panel, parts } = settingAt(text, section.name, reply);
+      const { view, panel, parts, rules } = settingAt(text, section.name, reply);
       const { znode, code, blocks } = reply ?? section;
-      const hasMaterial = znode !== null || code !== null || blocks.length > 0 || panel !== null;
-      return view === "servers" && (hasMaterial || DOCK_PARTS.some((part) => parts.has(part)));
+      const hasMaterial =
+        znode !== null || code !== null || blocks.length + rules.length > 0 || panel !== null;
+      return (
+        (view === "servers" || view === "logs") &&
+        (hasMaterial || DOCK_PARTS.some((part) => parts.has(part)))
+      );
     }),
   );

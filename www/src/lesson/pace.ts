@@ -39,6 +39,8 @@ const WAIT_MAX_MS = 600;
 /** The story time in which a message reaches the place where it is held or blocked. */
 const APPROACH = gapMs(10_000);
 
+const REPLICATION: ReadonlySet<Part> = new Set(["sync", "broadcast"]);
+
 export const isClient = (host: string): boolean => host.startsWith("c");
 
 /** Returns true if the view of the servers draws a message. */
@@ -58,7 +60,7 @@ export function drawnMessages(record: BranchRecord, from: number, to: number, pa
   const { view = "servers", parts } = pace;
   return record.lives.filter(({ flight, sent, end }) => {
     if (flight.quiet || sent > to || (end ?? Infinity) <= from) return false;
-    if (view === "logs") return flight.family === "sync" || flight.family === "broadcast";
+    if (view === "logs") return showsMessage(flight, REPLICATION);
     return view === "servers" ? showsMessage(flight, parts) : view === "diagram";
   });
 }

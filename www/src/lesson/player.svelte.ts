@@ -1,6 +1,7 @@
 // Plays a part of a run at a lesson's pace, and keeps it for review. It replaces the lab's playback.
 import type { LabApi } from "../model/api";
 import type { Cursor } from "../model/cursor";
+import type { BranchRecord } from "../model/record";
 import type { Cue } from "./cues";
 import type { Pace } from "./layout";
 import { type Clip, planClip } from "./pace";
@@ -11,8 +12,8 @@ type Progress = { index: number; reached: number; origin: number; elapsed: numbe
 export class Player {
   readonly #lab: LabApi;
   readonly #onplay: () => void;
-  /** The clip, and the lab's edit count when it was planned. */
-  #loaded = $state.raw<{ clip: Clip; edits: number } | null>(null);
+  /** The clip, and the lab's record and edit count when it was planned. */
+  #loaded = $state.raw<{ clip: Clip; record: BranchRecord; edits: number } | null>(null);
   /** Ends the clip's first playback. */
   #resolve = $state.raw<((hasArrived: boolean) => void) | null>(null);
   #isReviewing = $state(false);
@@ -39,7 +40,11 @@ export class Player {
 
   /** What is playing or was last played, until the run changes. */
   get clip(): Clip | null {
-    return this.#loaded?.edits === this.#lab.editCount ? this.#loaded.clip : null;
+    if (!this.#loaded) return null;
+    const [{ clip, record, edits }, lab] = [this.#loaded, this.#lab];
+    // The record changes before the edit is counted.
+    const isRecorded = lab.recording?.record === record && record.length > clip.to;
+    return isRecorded && edits === lab.editCount ? clip : null;
   }
 
   /** The caption at the cursor. */
@@ -66,7 +71,7 @@ export class Player {
   load(from: number, to: number, pace: Pace, isOpened = false): void {
     const { recording, editCount: edits } = this.#lab;
     const clip = recording && from < to && planClip(recording.record, from, to, pace, isOpened);
-    this.#loaded = clip ? { clip, edits } : null;
+    this.#loaded = clip ? { clip, record: recording.record, edits } : null;
   }
 
   unload(): void {

@@ -28,8 +28,10 @@
     focus?: ReadonlySet<string> | null | undefined;
     /** True for an exported image, which has no buttons. */
     still?: boolean;
+    /** True if captions explain each repair, so that the note need not. */
+    captioned?: boolean;
   };
-  let { lab, onselect, focus, still = false }: Props = $props();
+  let { lab, onselect, focus, still = false, captioned = false }: Props = $props();
 
   let size = $state.raw(UNMEASURED);
   /** Opening another run clears it. */
@@ -127,7 +129,9 @@
   </div>
   {#if !isPaxos}
     <LogsNote
-      text={table.columns.length === 0 ? t("logs.empty") : (entryText ?? repairText)}
+      text={table.columns.length === 0
+        ? t("logs.empty")
+        : (entryText ?? (captioned ? null : repairText))}
       isSpoiler={entryText === null}
     />
   {/if}
