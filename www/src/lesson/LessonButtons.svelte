@@ -58,7 +58,7 @@
   class="buttons"
   class:asking={mode === "question"}
   class:task={mode === "task"}
-  class:pictured={hasPicture}
+  class:pictured={hasPicture && lesson.shown.figure === null}
 >
   <div class="side">
     {#if canGoBack}

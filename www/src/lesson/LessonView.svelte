@@ -463,12 +463,21 @@
 
     .steady .board {
       flex: none;
-      height: max(19rem, 100dvh - 30rem);
+      /* A lower stage has no room for logs and epochs. */
+      height: max(23rem, 100dvh - 26rem);
+    }
+
+    [data-mode="task"] .steady .board {
+      height: max(19rem, 100dvh - 26rem);
     }
 
     .dock {
       flex: none;
-      height: 4.625rem;
+      height: 5.75rem;
+    }
+
+    [data-mode="task"] .dock {
+      order: 1;
     }
 
     .aside,

@@ -23,7 +23,12 @@
     return [...new Set([from, ...cues.map(({ position }) => position), to])].map((position) => {
       const cue = cues.find((one) => one.position === position);
       const text = cue && record ? cueText(record, cue, clip.pace) : "";
-      return { position, text, isAction: !!cue?.actions.length, label: cue && labelOf(cue, text) };
+      return {
+        position,
+        text,
+        isAction: !!cue?.actions.length,
+        label: cue && text ? labelOf(cue, text) : [],
+      };
     });
   });
   const last = $derived(ticks.length - 1);
@@ -32,6 +37,10 @@
       0,
       ticks.findLastIndex(({ position }) => position <= lab.position),
     ),
+  );
+  const valueText = $derived(
+    ticks[index]?.text ||
+      (index === 0 ? t("lesson.clipStart") : index === last ? t("lesson.clipEnd") : undefined),
   );
   const hasLabels = $derived(width / ticks.length >= LABEL_PX && isRoomy.current);
 
@@ -61,7 +70,7 @@
     value={index}
     data-scrubber
     aria-label={t("lesson.scrubber")}
-    aria-valuetext={ticks[index]?.text || t(index === 0 ? "lesson.clipStart" : "lesson.clipEnd")}
+    aria-valuetext={valueText}
     oninput={({ currentTarget }) => player.seek(ticks[currentTarget.valueAsNumber]?.position ?? 0)}
   />
   <div class="ticks" aria-hidden="true">
@@ -69,7 +78,7 @@
       <div class="tick" class:past={at <= index} class:now={at === index} class:action={isAction}>
         <i></i>
         {#if hasLabels}
-          {#each label ?? [] as line, row (row)}<span>{line}</span>{/each}
+          {#each label as line, row (row)}<span>{line}</span>{/each}
         {/if}
       </div>
     {/each}

@@ -152,8 +152,9 @@ export function actorNames(record: BranchRecord, cue: Cue): string[] {
   );
 }
 
-/** Returns a cue's caption in the current language. */
+/** Returns a cue's caption in the current language. A figure has its own labels instead. */
 export function cueText(record: BranchRecord, cue: Cue, { view }: Pace): string {
+  if (view === "none") return "";
   const scene = sceneAt(record, cue.position);
   if (cue.actions.length > 0) {
     const labels = cue.actions.map(({ line, message }) => actionLabel(line, message, scene));
