@@ -463,12 +463,12 @@
 
     .steady .board {
       flex: none;
-      /* A lower stage has no room for logs and epochs. */
-      height: max(23rem, 100dvh - 26rem);
+      /* A lower stage has no room for logs and epochs, but the caption must stay in view. */
+      height: clamp(18.5rem, 100%, max(23rem, 100dvh - 26rem));
     }
 
     [data-mode="task"] .steady .board {
-      height: max(19rem, 100dvh - 26rem);
+      height: max(19rem, 100dvh - 28rem);
     }
 
     .dock {

@@ -113,7 +113,7 @@ function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
   };
   for (const [host, text] of labels) pin("label", host, [callout(text, 15), callout(text, 12)]);
   for (const { sid, up } of parts.has("accepted-epoch") ? picture.servers : []) {
-    const text = `acceptedEpoch ${up?.epochs.accepted}`;
+    const text = `S${sid} acceptedEpoch ${up?.epochs.accepted}`;
     if (up) pin("accepted-epoch", serverHost(sid), [flag(text, "neutral")]);
   }
   const hosts = parts.has("flags")
