@@ -20,6 +20,7 @@ import { parseLesson, type Section } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
 import { checkAttempts } from "../tools/check-attempts";
 import { checkLesson, SEEDS } from "../tools/check-lesson";
+import { uncaptioned, undrawn } from "../tools/check-playback";
 import { structureDefects, textDefects } from "../tools/check-text";
 import { readLessonFiles } from "../tools/lesson-files";
 import { loadCore, realPort } from "./support/real";
@@ -221,6 +222,14 @@ describe("the player", () => {
         expect.stringMatching(/^S3 is elected leader/),
       ]),
     );
+  });
+
+  test("the checker finds an uncaptioned decision and an undrawn message", async () => {
+    const { lab, lesson } = await openAt("catching-up/repaired");
+    const [{ clip }, record] = [lesson.player, lab.recording?.record];
+    if (!clip || !record) throw new Error("nothing to replay");
+    expect([...uncaptioned(record, { ...clip, cues: [] })].join()).toContain("truncated at step");
+    expect([...undrawn(lesson.passage, [])]).toEqual(["TRUNC is named but not drawn"]);
   });
 
   test("replays and scrubs a step without leaving it, however it was reached", async () => {

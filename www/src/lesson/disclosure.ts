@@ -113,8 +113,11 @@ function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
   };
   for (const [host, text] of labels) pin("label", host, [callout(text, 15), callout(text, 12)]);
   for (const { sid, up } of parts.has("accepted-epoch") ? picture.servers : []) {
-    const text = `S${sid} acceptedEpoch ${up?.epochs.accepted}`;
-    if (up) pin("accepted-epoch", serverHost(sid), [flag(text, "neutral")]);
+    const text = `acceptedEpoch ${up?.epochs.accepted}`;
+    const [host, piece] = [serverHost(sid), flag(text, "neutral")];
+    const above = up && placeAbove(scene, host, piece);
+    if (above) notes.push(noteOf(`accepted-epoch ${host}`, above));
+    else if (up) pin("accepted-epoch", host, [piece]);
   }
   const hosts = parts.has("flags")
     ? scene.hosts
@@ -123,6 +126,13 @@ function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
         marks: item.marks.filter((mark) => !(isGroup(mark) && mark.spoiler)),
       }));
   return { ...scene, hosts, spots, highlights: [...scene.highlights, ...news] };
+}
+
+/** A label over the crown leaves the links to the messages. The top row has no room for it. */
+function placeAbove(scene: Scene, host: Host, piece: Piece): Placed | null {
+  const [zone, over] = [slotOf(scene.layout, host)?.zone, placeOver(scene, host, piece)];
+  if (!zone || !over || zone.y < scene.layout.height / 3) return null;
+  return { piece, box: { ...over.box, y: zone.y - zone.height / 8 - over.box.height } };
 }
 
 /** A label that has no room beside its host covers the lower edge of the piece. */
