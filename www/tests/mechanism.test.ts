@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { phasesOf, writeLines } from "../src/actions/access";
 import { drainRate, isRunningOut, nextDeadline } from "../src/model/deadlines";
 import type { Picture } from "../src/model/picture";
+import { writtenValue } from "../src/pieces/plain-message";
 import { stepPanels, timerPanel } from "../src/stage/dock/arrange";
 import { buildScene } from "../src/stage/scene";
 import { ownPicture } from "../src/stage/viewpoint";
@@ -176,6 +177,17 @@ test("no ring runs out during a new leader's first writes", async () => {
     const { deadlines, at_us, ensemble } = pictureOf(lab);
     if (ensemble?.available) expect(nextDeadline(deadlines, at_us), `${position}`).toBeUndefined();
   }
+});
+
+test("a write keeps its value on its way through a follower", async () => {
+  const lab = await labAfter(...STARTED, "c2: connect 1", "run for 1s", 'c2: create /a "lime"');
+  const values = [];
+  for (const phase of ["create", "REQUEST", "PROPOSAL", "COMMIT"]) {
+    const flying = () => pictureOf(lab).flights.find(({ flight }) => flight.kind === phase)?.flight;
+    while (!flying()) await lab.stepForward();
+    values.push(writtenValue(flying()!, pictureOf(lab).servers));
+  }
+  expect(values).toEqual(["lime", "lime", "lime", "lime"]);
 });
 
 test("a write creates its znode, changes its color, and has five phases in order", async () => {

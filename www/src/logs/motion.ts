@@ -50,11 +50,12 @@ export function drawMotion(
     const [from, to] = [layout.yOf(trip.from), layout.yOf(trip.to)];
     const margin = Math.sign(to - from) * Math.min(layout.tile.height + 8, layout.pitch / 2);
     const [start, end] = [from + margin, load.landsAt ?? to - margin];
-    const progress = trip.cut ? Math.min(0.5, trip.progress) : trip.progress ** (load.lag ?? 1);
+    // A blocked message waits beside its sender, where it cannot be taken for another row's entry.
+    const progress = trip.cut ? 0 : trip.progress ** (load.lag ?? 1);
     const y = start + (end - start) * progress;
     const { piece, ink } = load;
     if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
-    const isAddressed = load.landsAt !== undefined || trip.flight.kind === "COMMIT";
+    const isAddressed = !trip.cut && (load.landsAt !== undefined || trip.flight.kind === "COMMIT");
     const address =
       isAddressed && Math.abs(to - from) > layout.pitch ? [addressOf(piece.box, trip)] : [];
     carried.push({ id: trip.flight.id, y, marks: [...withState(piece, trip), ...address] });

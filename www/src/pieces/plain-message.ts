@@ -3,6 +3,7 @@ import type { MessageFrame, ServerFrame } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
 import { serverHost } from "../model/hosts";
+import { fieldOf } from "./datagrams";
 import { icon } from "./icons";
 import type { Mark, Piece } from "./marks";
 import { box, disc } from "./outlines";
@@ -26,6 +27,7 @@ export function writtenValue(
   servers: readonly ServerFrame[],
 ): string | undefined {
   const { kind, value, zxid, from } = message;
+  if (kind === "REQUEST") return /^"(.*)"$/s.exec(fieldOf(message, "data"))?.[1];
   if (!Object.hasOwn(WRITES, kind) || !zxid || value !== undefined)
     return message.reply ? undefined : value;
   const log = servers.find(({ sid }) => serverHost(sid) === from)?.log;
