@@ -119,6 +119,7 @@ async function saveDiagram(page: Page, path: string): Promise<void> {
   await page.locator("main").screenshot({ path });
   await page.keyboard.type(TOGGLE_DIAGRAM_AND_PANEL);
   await diagram.waitFor({ state: "hidden" });
+  await page.locator("aside [role=tabpanel]:focus").blur();
   await page.evaluate((position) => window.zablab.lab.seekPosition(position), position);
 }
 

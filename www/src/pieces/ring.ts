@@ -10,8 +10,8 @@ const POSITIONS = 90;
 /** `1.6 s`, or `120 ms` for a short wait. */
 export function timeLeftText({ due_us, span_us }: Deadline, at_us: number): string {
   const left_us = Math.max(0, due_us - at_us);
-  if (span_us < 1e6) return `${Math.ceil(left_us / 1e4) * 10} ms`;
-  return left_us >= 1e7
+  if (span_us < 1e6) return `${Math.round(left_us / 1e4) * 10} ms`;
+  return left_us > 9.9e6
     ? `${Math.ceil(left_us / 1e6)} s`
     : `${(Math.ceil(left_us / 1e5) / 10).toFixed(1)} s`;
 }
@@ -39,12 +39,13 @@ export function ringLabel(
   at_us: number,
   radius: number,
   isNext: boolean,
+  roomAtLeft = Infinity,
 ): Mark[] {
   const style = { size: isNext && radius > 50 ? 14 : 12, weight: 800, fill: "text" };
   const text = timeLeftText(deadline, at_us);
   const width = Math.ceil(textWidth(text.replace(/[0-9]/g, "0"), style)) + 6;
   const height = style.size + 5;
-  const x = Math.min(-radius - 2, -radius / 5 - width);
+  const x = Math.max(2 - radius - roomAtLeft, Math.min(-radius - 2, -radius / 5 - width));
   const y = deadline.kind === "session" ? -radius - 2 : radius - height;
   return [
     {

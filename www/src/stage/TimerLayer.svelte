@@ -43,7 +43,7 @@
       const radius = zone.width / 2;
       const layers = [ringMarks(deadline, at_us, radius)];
       if (isRunningOut(deadline, at_us))
-        layers.push(ringLabel(deadline, at_us, radius, deadline === next));
+        layers.push(ringLabel(deadline, at_us, radius, deadline === next, zone.x));
       return layers.map((marks, layer) => {
         const key = `${host} ${layer}`;
         return { key, host, zone, layer, marks: keepers.get(key, deduplicator)(marks) };
