@@ -176,8 +176,7 @@ impl FastElection {
         let was_dropped = self.dropped_by.as_mut().is_some_and(|peers| peers.remove(&from));
         let (order, reason) = self.compare(ctx.bugs, &vote, &self.votes.proposal);
         let outcome = if vote.election_epoch < self.round() {
-            ctx.effects.push(ElectionEffect::SendTo(from));
-            return VoteOutcome::OlderRound;
+            return self.on_older_vote(ctx, from, vote);
         } else if vote.election_epoch > self.round() {
             self.join_round(ctx, vote);
             VoteOutcome::JoinedRound

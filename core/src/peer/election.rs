@@ -626,7 +626,11 @@ impl Peer {
             ctx.milestone(Event::RoleChanged { role: Role::Leading, leader: Some(vote.leader) });
             self.role = RoleState::Leading(Leader::start(ctx));
         } else {
-            let learner = Learner::start(ctx, vote.leader);
+            let mut learner = Learner::start(ctx, vote.leader);
+            if matches!(&self.role, RoleState::Looking(Election::Fast(it)) if !it.may_support(&vote))
+            {
+                learner.withhold_promise();
+            }
             self.enter_role(ctx, RoleState::Learning(Box::new(learner)));
         }
     }

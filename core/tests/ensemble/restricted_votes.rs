@@ -50,6 +50,17 @@ impl Damaged {
         effects
     }
 
+    /// Connects to the leader that `elected` dials, and returns the currentEpoch in its ACKEPOCH.
+    fn promise(&mut self, elected: &[Effect]) -> Option<Epoch> {
+        let [(conn, _)] = dialed(elected, PortKind::Quorum)[..] else { panic!("{elected:?}") };
+        self.server.open_connection(conn, PortKind::Quorum);
+        let info = LeaderInfo { protocol_version: PROTOCOL_VERSION }.encode();
+        let epoch = Zxid::new(Epoch(2), 0);
+        let effects = self.server.packet(conn, PacketKind::LeaderInfo, epoch, Some(info));
+        let ack = packets(&effects, conn).pop().expect("ACKEPOCH");
+        AckEpoch::decode(ack.data.expect("data")).expect("valid ACKEPOCH").current_epoch
+    }
+
     fn outcome(&mut self) -> Option<i64> {
         self.server.outcome()
     }
@@ -199,4 +210,37 @@ fn the_round_after_a_repeated_vote_does_not_wait_for_all_voters_again() {
     server.notify(3, &vote(PeerState::Looking, 3, LAST));
     server.connect(2);
     assert!(names_candidate(&server.notify(2, &vote(PeerState::Looking, 3, LAST))));
+}
+
+/// Its own LOOKING vote may have made the others lead and follow, although one of them is ahead.
+#[test]
+fn its_ackepoch_counts_only_for_a_leader_that_it_could_have_elected() {
+    for (zxid, counts) in [(LAST, false), (DISCARDED, true)] {
+        let mut server = damaged();
+        server.notify(2, &vote(PeerState::Following, 3, zxid));
+        let elected = server.notify(3, &vote(PeerState::Leading, 3, zxid));
+        assert_eq!(server.promise(&elected).is_some(), counts, "{zxid}");
+    }
+    let mut server = damaged();
+    server.notify(2, &vote(PeerState::Looking, 3, LAST));
+    server.notify(3, &vote(PeerState::Looking, 3, LAST));
+    let elected = server.server.wait_ms(200);
+    assert!(server.promise(&elected).is_some(), "all voters agree");
+}
+
+/// Otherwise the sender would stay in its round, and a quorum with this server would have no leader.
+#[test]
+fn a_candidate_with_the_discarded_transactions_is_adopted_from_an_older_round() {
+    let in_round = |round, zxid| {
+        let mut notification = vote(PeerState::Looking, 2, zxid);
+        notification.vote.election_epoch = ElectionEpoch(round);
+        notification
+    };
+    let mut server = damaged();
+    server.notify(2, &in_round(5, Zxid(LAST.0 - 1)));
+    assert!(!names_candidate(&server.notify(2, &in_round(1, LAST))));
+    assert!(names_candidate(&server.notify(2, &in_round(1, DISCARDED))));
+    assert_eq!(server.outcome(), None, "the old vote does not count");
+    server.notify(2, &in_round(5, DISCARDED));
+    assert_eq!(server.outcome(), Some(2));
 }

@@ -7,11 +7,12 @@
 use alloc::vec::Vec;
 
 use super::FastElection;
-use crate::election::PeerVote;
+use crate::election::votes::VoteContext;
+use crate::election::{ElectionEffect, PeerVote};
 use crate::process::{Effect, Output};
 use crate::sorted::SortedMap;
 use crate::storage::mark::HistoryMark;
-use crate::trace::Event;
+use crate::trace::{Event, VoteOutcome};
 use crate::types::{ElectionEpoch, ServerId};
 use crate::wire::election::{PeerState, Vote};
 
@@ -80,12 +81,34 @@ impl FastElection {
         self.restriction_on(vote).is_some()
     }
 
-    /// Returns whether the proposal may win. The vote that a server reports as leader or follower
-    /// does not make it unanimous, because that vote may be older than the server's log.
+    /// Returns whether this server may count toward a quorum for `vote`. The vote that a server
+    /// reports as leader or follower does not make it unanimous, because that vote may be older
+    /// than the server's log.
+    pub(crate) fn may_support(&self, vote: &Vote) -> bool {
+        self.restriction_on(vote)
+            .is_none_or(|it| self.quorums.voters().all(|sid| it.cast.get(&sid) == Some(vote)))
+    }
+
+    /// Returns whether the proposal may win.
     pub(super) fn is_safe_for_damaged_log(&self) -> bool {
-        let proposal = &self.votes.proposal;
-        self.restriction_on(proposal)
-            .is_none_or(|it| self.quorums.voters().all(|sid| it.cast.get(&sid) == Some(proposal)))
+        self.may_support(&self.votes.proposal)
+    }
+
+    /// Answers a vote from an earlier round, which does not count. Its sender would ignore a
+    /// withheld answer and stay in that round, so a candidate that needs no restriction is adopted.
+    pub(super) fn on_older_vote(
+        &mut self,
+        ctx: &mut VoteContext,
+        from: ServerId,
+        vote: Vote,
+    ) -> VoteOutcome {
+        let (order, reason) = self.compare(ctx.bugs, &vote, &self.votes.proposal);
+        if order.is_gt() && self.withholds_vote() && !self.may_lack_commits(&vote) {
+            self.votes.propose(ctx, Vote { election_epoch: self.round(), ..vote }, reason);
+            return VoteOutcome::Adopted(reason);
+        }
+        ctx.effects.push(ElectionEffect::SendTo(from));
+        VoteOutcome::OlderRound
     }
 
     /// Returns whether this server's notifications must name no candidate instead of its proposal.

@@ -150,8 +150,8 @@ impl Discovery {
             return None;
         }
         ctx.milestone(Event::AcceptedEpochSet { epoch });
-        let current = ctx.store.epochs().current;
-        Some(Synchronization::begin(ctx, leader, epoch, Some(current)))
+        let current = leader.may_promise.then_some(ctx.store.epochs().current);
+        Some(Synchronization::begin(ctx, leader, epoch, current))
     }
 }
 

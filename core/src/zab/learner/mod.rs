@@ -66,6 +66,8 @@ enum LearnerPhase {
 struct LeaderConnection {
     sid: ServerId,
     conn: ConnId,
+    /// Whether this server's ACKEPOCH may count toward the leader's quorum.
+    may_promise: bool,
 }
 
 impl LeaderConnection {
@@ -80,10 +82,16 @@ impl Learner {
         ctx.milestone(Event::PhaseEntered { phase: Phase::Discovery });
         let role = ctx.effective_role();
         let touches = SessionTouches::begin(ctx);
-        let mut leader = LeaderConnection { sid: leader, conn: ConnId(0) };
+        let mut leader = LeaderConnection { sid: leader, conn: ConnId(0), may_promise: true };
         let phase = LearnerPhase::Discovery(Discovery::begin(ctx, &mut leader));
         let (acks, duplicates) = (AckQueue::default(), DuplicateFilter::default());
         Learner { phase, leader, role, last_heard: ctx.now.mono, acks, touches, duplicates }
+    }
+
+    /// Keeps this server out of the quorum of ACKEPOCHs, because the leader may lack transactions
+    /// that recovery discarded here. The leader then has to compare its history with an intact one.
+    pub(crate) fn withhold_promise(&mut self) {
+        self.leader.may_promise = false;
     }
 
     /// Stops the learner and disconnects from the leader.

@@ -51,7 +51,7 @@ pub(super) struct Synchronization {
 
 impl Synchronization {
     /// Sends ACKEPOCH with the last logged zxid. `current` is this server's currentEpoch, or `None`
-    /// if it had already accepted the leader's epoch.
+    /// if the leader must not count it, for example because it had already accepted the epoch.
     ///
     /// A ZooKeeper leader repeats a DIFF or TRUNC that this server cannot apply. After several
     /// failures the learner reports the zxid -1 to force a snapshot; such an ACKEPOCH does not
