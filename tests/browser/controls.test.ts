@@ -321,6 +321,8 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   }
   await action(page, "partition").tap();
   await button(page, "S2").tap();
+  const stage = await boxOf(page.locator("[data-stage]"));
+  expect((await boxOf(page.locator("[data-pending]"))).y).toBeGreaterThan(stage.y + stage.height);
   await acting(page, () => action(page, "applyPartition").tap());
   expect(await blockedLinks(page)).toBe("s1s3 s2s3");
   // The action dismisses the bar, and a tap on the selection brings it back.

@@ -237,7 +237,9 @@ test("the dock, a server's view and a write's phases stay off the stage", async 
   await page.getByRole("button", { name: "See as…" }).click();
   await page.getByRole("menuitemradio", { name: "What S2 knows" }).click();
   await page.getByText(/^S3, LEADING, .* ago/).waitFor({ state: "attached" });
-  expect(await page.locator("[data-message]").count()).toBe(0);
+  expect(await page.locator("[data-known] [data-message]").count()).toBe(0);
+  const truth = page.getByRole("region", { name: "The whole truth" });
+  expect(await truth.locator("[data-item=s3]").textContent()).toContain("DOWN");
   expect(await axeFindings(page)).toEqual([]);
   await close();
 });

@@ -125,8 +125,9 @@
     pointer-events: none;
   }
 
+  /* At the bottom of the window, it covers as little of the stage as possible. */
   .panel {
-    position: absolute;
+    position: fixed;
     z-index: 20;
     inset: auto 0 0.5rem;
     width: max-content;
@@ -141,7 +142,6 @@
 
   /* A form may be taller than the stage. */
   .form {
-    position: fixed;
     max-height: calc(100dvh - 1rem);
     overflow-y: auto;
   }

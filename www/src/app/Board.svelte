@@ -11,6 +11,7 @@
   import type { Selection } from "../model/picture";
   import { textWidth } from "../pieces/text";
   import DockedStage from "../stage/DockedStage.svelte";
+  import type { Dragged } from "../stage/drag";
   import LevelSwitch from "../stage/LevelSwitch.svelte";
   import { setLook } from "../stage/look";
   import { HIDDEN_AT } from "../stage/parts";
@@ -55,6 +56,10 @@
   /** A title that is wider than this, in em, takes two smaller lines. */
   const TITLE_WIDTH = 16;
 
+  /** From this width in rem, what a host knows stands beside what really happens. */
+  const SPLIT_WIDTH = 56;
+  const TRUTH_WIDTH = 9;
+
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
   let stage = $state<Stage>();
@@ -62,6 +67,7 @@
   let captionSlot = $state.raw<HTMLElement>();
   let toolsWidth = $state(0);
   let cornerWidth = $state(0);
+  let stageWidth = $state(0);
 
   const truncated = $derived(truncatedAt(lab, lab.position));
   const violated = $derived((lab.stepPicture?.broken.length ?? 0) > 0);
@@ -91,6 +97,21 @@
     if (actions?.highlighted) return actions.highlighted;
     if (lab.playing || lab.futureHidden || customCaption || !lab.stepPicture) return undefined;
     return new Set(captionOf(lab.stepPicture).hosts);
+  });
+
+  const isSplit = $derived(viewpoint !== null && stageWidth >= SPLIT_WIDTH * remInPixels());
+  const common = $derived({
+    path: lab.shownPath,
+    truncated,
+    overlay,
+    bugs: lab.bugs,
+    reduced: lab.reducedMotion,
+    present: workspace.presenting,
+    focus,
+    onselect: select,
+    onmenu: openMenu,
+    ondrag: (drag: Dragged) => actions?.drag(drag),
+    onlog: onlogs,
   });
 
   /** Returns false if a pending action consumed the selection. */
@@ -182,22 +203,24 @@
           present={workspace.presenting}
         >
           {#snippet children(shown)}
-            <Stage
-              bind:this={stage}
-              {...shown}
-              path={lab.shownPath}
-              {truncated}
-              {overlay}
-              bugs={lab.bugs}
-              reduced={lab.reducedMotion}
-              present={workspace.presenting}
-              {focus}
-              corners={viewport.phone ? [0, 0] : [reserve, toolsReserve]}
-              onselect={select}
-              onmenu={openMenu}
-              ondrag={(drag) => actions?.drag(drag)}
-              onlog={onlogs}
-            />
+            {@const left = viewport.phone ? 0 : reserve}
+            {@const right = viewport.phone ? 0 : toolsReserve}
+            <div class="halves" bind:clientWidth={stageWidth}>
+              {#if isSplit}
+                <section aria-label={t("viewpoint.truth")} data-export="skip">
+                  <Stage {...shown} {...common} viewpoint={null} corners={[left, TRUTH_WIDTH]} />
+                  <p class="truth" aria-hidden="true">{t("viewpoint.truth")}</p>
+                </section>
+              {/if}
+              <div data-known>
+                <Stage
+                  bind:this={stage}
+                  {...shown}
+                  {...common}
+                  corners={[isSplit ? 0 : left, right]}
+                />
+              </div>
+            </div>
             {#if hasTools && !viewport.phone}
               <div class="tools" data-export="skip" bind:offsetWidth={toolsWidth}>
                 <ViewpointMenu {lab} {viewpoint} {workspace} />
@@ -290,6 +313,28 @@
     top: 0.75rem;
     left: 0.875rem;
     display: grid;
+  }
+
+  .halves {
+    display: flex;
+    height: 100%;
+  }
+
+  .halves > * {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+  }
+
+  section {
+    border-right: 1px solid var(--line);
+  }
+
+  .truth {
+    position: absolute;
+    top: 1.25rem;
+    right: 0.875rem;
+    font-weight: 700;
   }
 
   .tools {

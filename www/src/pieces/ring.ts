@@ -1,11 +1,13 @@
 // A timer as a ring that drains, centered on the origin.
 import { type Deadline, isRunningOut, shareLeft } from "../model/deadlines";
-import type { Mark } from "./marks";
+import { fix, type Mark } from "./marks";
 import { arc, box, disc } from "./outlines";
 import { label, textWidth } from "./text";
 
 /** A ring has this many positions, so that it is not drawn again in every frame. */
 const POSITIONS = 90;
+/** A wait of at most this many seconds has a notch for each. */
+const NOTCHES_MAX = 12;
 
 /** `1.6 s`, or `120 ms` for a short wait. */
 export function timeLeftText({ due_us, span_us }: Deadline, at_us: number): string {
@@ -27,9 +29,13 @@ export function ringMarks(deadline: Deadline, at_us: number, radius: number): Ma
   const stroke = deadlineInk(deadline);
   if (!isRunningOut(deadline, at_us))
     return [{ d: arc(middle, share), stroke, strokeAlpha: 0.4, width: width * 0.45 }];
+  const seconds = Math.round(deadline.span_us / 1e6);
+  const pitch = (2 * Math.PI * middle * 1e6) / deadline.span_us;
+  const notches = { d: arc(middle, 1), stroke: "board", width, dash: `2 ${fix(pitch - 2)}` };
   return [
     { d: disc(middle), stroke: "groove", width },
     { d: arc(middle, share), stroke, width, ...(deadline.frozen && { dash: "6 2" }) },
+    ...(seconds >= 2 && seconds <= NOTCHES_MAX && !deadline.frozen ? [notches] : []),
   ];
 }
 
