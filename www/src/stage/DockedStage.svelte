@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from "svelte";
 
+  import { t } from "../i18n/t.svelte";
   import Dock from "./dock/Dock.svelte";
 
   type Shown = Omit<ComponentProps<typeof Dock>, "zoom">;
@@ -45,7 +46,12 @@
 <div class="container">
   <div class="frame">
     <div class="main">{@render children(shown)}</div>
-    {#if docked}<div class="side"><Dock {...shown} zoom={present ? PRESENT_ZOOM : 1} /></div>{/if}
+    {#if docked}
+      <div class="side">
+        <Dock {...shown} zoom={present ? PRESENT_ZOOM : 1} />
+        <p class="muted" aria-hidden="true">{t("stage.dock.empty")}</p>
+      </div>
+    {/if}
   </div>
 </div>
 
@@ -69,7 +75,21 @@
     min-height: 0;
   }
 
+  p {
+    position: absolute;
+    inset: 0;
+    align-content: center;
+    padding: 0 1rem;
+    font-size: var(--t-13);
+    text-align: center;
+  }
+
+  .side:has(:global([data-item])) p {
+    display: none;
+  }
+
   .side {
+    position: relative;
     flex: none;
     height: 4.625rem;
     padding: 0.3125rem 0.625rem 0.25rem;
