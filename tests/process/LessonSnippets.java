@@ -9,8 +9,10 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT_SEQUENTIAL;
 import static org.apache.zookeeper.ZooDefs.Ids.CREATOR_ALL_ACL;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
@@ -51,52 +53,16 @@ public class LessonSnippets {
     }
 
     private void readAndWrite() throws Exception {
-        // shown: create
-        zk.create("/config", "old".getBytes(),
-            OPEN_ACL_UNSAFE, PERSISTENT);
-        // end
-        // shown: get-data
-        var stat = new Stat();
-        byte[] data = zk.getData("/config", false, stat);
-        // end
-        check(new String(data).equals("old"));
-        // shown: set-data
-        // -1 matches any version.
-        zk.setData("/config", "new".getBytes(), -1);
-        // end
+        zk.create("/config", "new".getBytes(), OPEN_ACL_UNSAFE, PERSISTENT);
         // shown: sync-read
-        zk.sync("/config", (rc, path, ctx) -> {}, null);
-        // The read is queued behind the sync.
-        data = zk.getData("/config", false, null);
+        var synced = new CompletableFuture<Integer>();
+        zk.sync("/config",
+            (rc, path, ctx) -> synced.complete(rc), null);
+        // After a failed sync, the read may be stale.
+        if (synced.get() != 0) throw new IOException();
+        byte[] data = zk.getData("/config", false, null);
         // end
         check(new String(data).equals("new"));
-        // shown: create-order
-        zk.create("/order", "paid".getBytes(),
-            OPEN_ACL_UNSAFE, PERSISTENT);
-        // end
-        // shown: set-order
-        zk.setData("/order", "paid".getBytes(), -1);
-        // end
-        zk.delete("/order", -1);
-        // shown: pipeline-order
-        zk.create("/order", "new".getBytes(),
-            OPEN_ACL_UNSAFE, PERSISTENT,
-            (rc, path, ctx, name) -> {}, null);
-        zk.setData("/order", "paid".getBytes(), -1,
-            (rc, path, ctx, result) -> {}, null);
-        zk.setData("/order", "sent".getBytes(), -1);
-        // end
-        check(new String(zk.getData("/order", false, null)).equals("sent"));
-        byte[] myName = "C1".getBytes();
-        // shown: create-master
-        zk.create("/master", myName,
-            OPEN_ACL_UNSAFE, PERSISTENT);
-        // end
-        zk.delete("/master", -1);
-        // shown: get-config
-        byte[] members = zk.getConfig(false, null);
-        // end
-        check(new String(members).contains("server.1="));
 
         createEmpty("/host", "/port");
         StatCallback done = (rc, path, ctx, result) -> observed.add(path + " " + rc);

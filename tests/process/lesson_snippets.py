@@ -25,44 +25,12 @@ def connect(hosts: str, timeout_seconds: int = 10) -> KazooClient:
 
 
 def read_and_write(zk: KazooClient) -> None:
-    # shown: create
-    zk.create("/config", b"old")
-    # end
-    # shown: get-data
-    data, _ = zk.get("/config")
-    # end
-    assert data == b"old"
-    # shown: set-data
-    zk.set("/config", b"new")
-    # end
+    zk.create("/config", b"new")
     # shown: sync-read
     zk.sync("/config")
     data, _ = zk.get("/config")
     # end
     assert data == b"new"
-    # shown: get-config
-    members, _ = zk.get("/zookeeper/config")
-    # end
-    assert b"server.1=" in members
-
-    # shown: create-order
-    zk.create("/order", b"paid")
-    # end
-    # shown: set-order
-    zk.set("/order", b"paid")
-    # end
-    zk.delete("/order")
-    # shown: pipeline-order
-    zk.create_async("/order", b"new")
-    zk.set_async("/order", b"paid")
-    zk.set_async("/order", b"sent").get()
-    # end
-    assert zk.get("/order")[0] == b"sent"
-    my_name = b"C1"
-    # shown: create-master
-    zk.create("/master", my_name)
-    # end
-    zk.delete("/master")
 
     zk.create("/host")
     zk.create("/port")

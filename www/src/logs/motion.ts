@@ -177,9 +177,11 @@ function drawReport(
   const height = Math.min(31, layout.pitch - layout.tile.height + 2);
   const tip = layout.yOf(server.sid) - layout.tile.height / 2 + 3 - lift;
   const hasPin = column >= 0 || (last.epoch === 0 && table.columns.length > 0);
-  const marks = hasPin
-    ? [at(pinX(column, layout), tip, [pin(sync && matchOf(sync.why), height)])]
-    : [];
+  // With an injected bug, a leader can choose DIFF for an entry that it does not have.
+  const leader = table.rows.find((row) => row.server.sid === repair.leader);
+  const isUnproven = sync?.why === "diff.window" && !leader?.cells.has(column);
+  const match = sync && !isUnproven ? matchOf(sync.why) : null;
+  const marks = hasPin ? [at(pinX(column, layout), tip, [pin(match, height)])] : [];
   if (!repair.isAnnounced || table.columns.length === 0) return marks;
   const { piece, y } = modePill(repair, server.sid, table, layout);
   return [...marks, at(0, y, piece.marks, { spoiler: true })];

@@ -179,7 +179,9 @@ function logRow(
   const isCut = left > padding && (hasEarlier || tiles.length > count);
   if (isCut) marks.push(label("…", left / 2 + 1, height / 2 - 3, muted, "middle"));
   const options = { width: room / count - TILE_GAP, height: tile, size: zxid };
-  tiles.slice(-count).forEach(({ zxid, state }, index) => {
+  // A single tile shows the last zxid, which is not that of a truncated entry.
+  const last = count === 1 ? tiles.findLast(({ state }) => state !== "truncated") : undefined;
+  (last ? [last] : tiles.slice(-count)).forEach(({ zxid, state }, index) => {
     const x = (isCut ? left : padding) + (index * room) / count;
     marks.push(
       explained(`tile ${formatZxid(zxid)} ${state}`, x, padding, logTile(zxid, state, options)),
