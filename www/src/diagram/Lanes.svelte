@@ -108,7 +108,8 @@
   const plot = $derived(plotOf(track, layout, { from, to, origin, scale, heartbeats, filter }));
   const isFaint = ({ id }: MessageFrame): boolean =>
     highlighted !== null && id !== selected && !highlighted.has(id);
-  const markedTime = $derived(marked?.story);
+  // While the window scrolls, the labels are not placed again at every step.
+  const markedTime = $derived(still ? marked?.story : undefined);
   /** The selected message and its causal past are labeled first, and are drawn on top. */
   const rank = ({ arrow: { flight, from } }: Segment): number =>
     flight.id === selected ? 0 : isFaint(flight) ? 3 : from === markedTime ? 1 : 2;
