@@ -185,7 +185,8 @@ test("a write keeps its value on its way through a follower", async () => {
   for (const phase of ["create", "REQUEST", "PROPOSAL", "COMMIT"]) {
     const flying = () => pictureOf(lab).flights.find(({ flight }) => flight.kind === phase)?.flight;
     while (!flying()) await lab.stepForward();
-    values.push(writtenValue(flying()!, pictureOf(lab).servers));
+    const flight = flying();
+    values.push(flight && writtenValue(flight, pictureOf(lab).servers));
   }
   expect(values).toEqual(["lime", "lime", "lime", "lime"]);
 });

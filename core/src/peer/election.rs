@@ -627,7 +627,8 @@ impl Peer {
             self.role = RoleState::Leading(Leader::start(ctx));
         } else {
             let mut learner = Learner::start(ctx, vote.leader);
-            if matches!(&self.role, RoleState::Looking(Election::Fast(it)) if !it.may_support(&vote))
+            if let RoleState::Looking(Election::Fast(election)) = &self.role
+                && !election.may_support(&vote)
             {
                 learner.withhold_promise();
             }

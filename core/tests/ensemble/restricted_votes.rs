@@ -228,7 +228,7 @@ fn its_ackepoch_counts_only_for_a_leader_that_it_could_have_elected() {
     assert!(server.promise(&elected).is_some(), "all voters agree");
 }
 
-/// Otherwise the sender would stay in its round, and a quorum with this server would have no leader.
+/// Otherwise the sender stays in its round, and a quorum with this server has no leader.
 #[test]
 fn a_candidate_with_the_discarded_transactions_is_adopted_from_an_older_round() {
     let in_round = |round, zxid| {
