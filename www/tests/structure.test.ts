@@ -31,6 +31,7 @@ const ORDER = [
   "lesson",
   "challenge",
   "drills",
+  "problem",
   "reference",
   "routing",
   "course",

@@ -1,6 +1,6 @@
 <!-- Asks for a drill's decisions one by one. After a wrong answer, the run continues correctly. -->
 <script lang="ts">
-  import { tick } from "svelte";
+  import { type Snippet, tick, untrack } from "svelte";
 
   import { t } from "../i18n/t.svelte";
   import Code from "../rules/Code.svelte";
@@ -12,10 +12,18 @@
   import Feedback from "./Feedback.svelte";
   import { choiceName, explanationOf } from "./wording";
 
-  let { drill }: { drill: Drill } = $props();
+  type Props = {
+    drill: Drill;
+    /** The decisions that have already been made. */
+    given?: readonly string[] | undefined;
+    onanswer?: (index: number, choice: string, answer: string) => void;
+    /** Replaces the buttons under the summary. */
+    onward?: Snippet | undefined;
+  };
+  let { drill, given = [], onanswer, onward }: Props = $props();
 
-  let index = $state(0);
-  let answers = $state.raw<readonly string[]>([]);
+  let answers = $state.raw(untrack(() => given.slice(0, drill.decisions.length)));
+  let index = $state(untrack(() => answers.length));
   let heading: HTMLElement;
 
   const { decisions, me } = $derived(drill);
@@ -30,6 +38,25 @@
     await tick();
     window.scrollTo(0, 0);
     heading.focus({ preventScroll: true });
+  }
+
+  function choose(one: string): void {
+    answers = [...answers, one];
+    if (decision) onanswer?.(index, one, decision.answer);
+  }
+
+  /** Reveals the decision or goes to the next, for a presenter remote. False after the last. */
+  export function next(): boolean {
+    if (decision && choice === undefined) answers = [...answers, decision.answer];
+    else if (index + 1 < all) void go(index + 1);
+    else return false;
+    return true;
+  }
+
+  export function back(): boolean {
+    if (answers.length === 0) return false;
+    void go(answers.length - 1);
+    return true;
   }
 </script>
 
@@ -62,7 +89,7 @@
   {#if decision}
     {#key decision}
       <Board {drill} {decision} answered={choice !== undefined} />
-      <Choices {decision} {choice} onchoose={(one) => (answers = [...answers, one])} />
+      <Choices {decision} {choice} onchoose={choose} />
       {#if choice !== undefined}<Feedback
           {decision}
           {choice}
@@ -87,13 +114,15 @@
         {/each}
       </ol>
       <div class="drill-row">
-        <a class="button large primary" href={drillAddress(drill.name)}>
-          <Icon name="dice" />{t("drill.another")}
-        </a>
-        <button class="button large" onclick={() => go(0)}>{t("drill.again")}</button>
-        <a class="button large" href={drill.link}>{t("drill.watch")}</a>
+        {#if onward}{@render onward()}{:else}
+          <a class="button large primary" href={drillAddress(drill.name)}>
+            <Icon name="dice" />{t("drill.another")}
+          </a>
+          <button class="button large" onclick={() => go(0)}>{t("drill.again")}</button>
+          <a class="button large" href={drill.link}>{t("drill.watch")}</a>
+        {/if}
       </div>
-      <p class="muted">{t("drill.seed", { seed: String(drill.seed) })}</p>
+      {#if !onward}<p class="muted">{t("drill.seed", { seed: String(drill.seed) })}</p>{/if}
     </div>
   {/if}
 </div>

@@ -22,8 +22,9 @@
     hasPicture: boolean;
     /** The link to what follows the lesson. */
     onward?: Snippet | undefined;
+    standalone: boolean;
   };
-  let { lab, lesson, answers, label, hasPicture, onward }: Props = $props();
+  let { lab, lesson, answers, label, hasPicture, onward, standalone }: Props = $props();
 
   /** A click this soon after the buttons have changed was meant for the previous ones. */
   const MISCLICK_MS = 450;
@@ -61,7 +62,7 @@
   class:pictured={hasPicture && lesson.shown.figure === null}
 >
   <div class="side">
-    {#if canGoBack}
+    {#if canGoBack && !(standalone && lesson.practice)}
       <button
         class="button quiet"
         data-back
@@ -107,7 +108,7 @@
     </div>
   {:else if mode === "finished"}
     <div class="main">
-      {#if lesson.content.practice !== null}
+      {#if lesson.content.practice !== null && !standalone}
         <button class="button large" data-practice onclick={guarded(() => lesson.startPractice())}>
           <Icon name="dice" size={16} />
           {t(lesson.practice ? "lesson.practiceAgain" : "lesson.startPractice")}

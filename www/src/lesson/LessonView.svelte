@@ -35,8 +35,10 @@
     /** Further reading at the end of the lesson, and the link to what follows it. */
     related?: Snippet;
     onward?: Snippet;
+    /** True outside the course: no progress is recorded, and nothing leads to other steps or problems. */
+    standalone?: boolean;
   };
-  let { lab, id, lesson, embed, related, onward }: Props = $props();
+  let { lab, id, lesson, embed, related, onward, standalone = false }: Props = $props();
 
   /** The parts that could give away the answer to an open question. */
   const SPOILERS: readonly Part[] = ["flags", "status", "violations"];
@@ -135,7 +137,9 @@
     untrack(() => lesson.sync());
   });
 
-  $effect(() => recordVisit(id, step.name));
+  $effect(() => {
+    if (!standalone) recordVisit(id, step.name);
+  });
 
   $effect(() => {
     void [step, explanation];
@@ -292,6 +296,7 @@
       label={fill(passage.button)}
       {hasPicture}
       {onward}
+      {standalone}
     />
   </div>
   {#if hasTimeline && hasPicture}

@@ -115,7 +115,7 @@ export class Lesson {
     if (this.#hasDiverged) return "diverged";
     if (this.#isAdvancing || this.player.busy) return "playing";
     if (this.step.is === "question" && !this.#isExplained) return "question";
-    return this.#practice || this.step.name === END ? "finished" : "reading";
+    return this.#at === this.content.steps.length - 1 ? "finished" : "reading";
   }
 
   /** True if the user has changed the run outside a task. */

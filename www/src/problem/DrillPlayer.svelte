@@ -1,0 +1,63 @@
+<!-- The drill for a seed, in a simulator of its own. -->
+<script module lang="ts">
+  import { loadBundles, t } from "../i18n/t.svelte";
+
+  await loadBundles("drills", "rules");
+</script>
+
+<script lang="ts">
+  import { onDestroy } from "svelte";
+
+  import type { DrillName } from "../drills/catalogue";
+  import { type Drill, generateDrill } from "../drills/drill";
+  import styles from "../drills/drills.css?url";
+  import DrillView from "../drills/DrillView.svelte";
+  import { spareCore } from "../model/spare";
+  import LoadError from "../ui/LoadError.svelte";
+  import Styled from "../ui/Styled.svelte";
+  import type { Asking } from "./props";
+
+  type Props = Asking & { name: DrillName; seed: number; given?: readonly string[] | undefined };
+  let { name, seed, given, onchoose, onanswer, onward }: Props = $props();
+
+  const client = spareCore();
+  onDestroy(() => client.close());
+
+  let view = $state<DrillView>();
+  let queue: Promise<unknown> = Promise.resolve();
+  let loading = $state.raw<Promise<Drill>>();
+
+  const loaded = $derived(`${name}/${seed}`);
+  $effect(() => {
+    const [wanted, number] = loaded.split("/") as [DrillName, string];
+    const drill = queue.then(() => generateDrill(client, wanted, Number(number)));
+    queue = drill.catch(() => undefined);
+    loading = drill;
+  });
+
+  export const next = (): boolean => view?.next() ?? true;
+  export const back = (): boolean => view?.back() ?? true;
+</script>
+
+<Styled href={styles}>
+  {#await loading}
+    <p class="muted" role="status">{t("drill.loading")}</p>
+  {:then drill}
+    {#if drill}
+      {#key drill}
+        <DrillView
+          bind:this={view}
+          {drill}
+          {given}
+          {onward}
+          onanswer={(index, choice, answer) => {
+            onchoose?.(index, choice);
+            onanswer?.(index, choice, answer);
+          }}
+        />
+      {/key}
+    {/if}
+  {:catch}
+    <LoadError retry={() => Promise.resolve(window.location.reload())} />
+  {/await}
+</Styled>

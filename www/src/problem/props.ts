@@ -1,0 +1,15 @@
+// What the components that ask questions have in common.
+import type { Snippet } from "svelte";
+
+/** `index` counts the questions: a drill's decisions, or the predictions among a lesson's steps. */
+export type Asking = {
+  /** Called as soon as the user has chosen, before anything reveals the answer. */
+  onchoose?: ((index: number, choice: string) => void) | undefined;
+  /** Called when the correct answer is shown. */
+  onanswer?: ((index: number, choice: string, answer: string) => void) | undefined;
+  /** The buttons that follow the last step. */
+  onward?: Snippet | undefined;
+};
+
+/** What a presenter remote controls. Each method returns false if there is no further step. */
+export type Remote = { next(): boolean | Promise<boolean>; back(): boolean | Promise<boolean> };
