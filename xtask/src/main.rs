@@ -17,6 +17,7 @@ mod progress;
 mod release;
 mod shell;
 mod soak;
+mod spec;
 mod test;
 mod tidy;
 mod wasm;
@@ -40,6 +41,7 @@ usage: cargo xtask <command>
              `--recording` measures what the recording of `zablab up` adds to a write
   fuzz       fuzz one shard of seeds, given a run number and a shard number
   soak [...] run real servers under load and faults; `--help` lists the options
+  spec [...] check runs against Apache's TLA+ specification; `--help` lists the options
   calibrate  compare simulated outages with those of real servers
   startup    time the start of temporary ensembles, and start 20 at once
   portable   the builds and tests that also run on macOS and Windows
@@ -59,6 +61,7 @@ fn main() -> ExitCode {
         (Some("run"), _) => binary::run(&rest),
         (Some("bench"), _) => bench::bench(&rest),
         (Some("soak"), _) => soak::soak(&rest),
+        (Some("spec"), _) => spec::spec(&rest),
         (Some("calibrate"), true) => bench::calibrate(),
         (Some("startup"), true) => bench::startup(),
         (Some("package"), _) => release::package::package(&rest),

@@ -14,6 +14,7 @@ const ALLOWED: &[(&str, &str, &[&str])] = &[
     ("zablab-wasm", "wasm", &["zablab-core", "zablab-sim"]),
     ("zablab-tests", "tests", &["zablab-core", "zablab-sim"]),
     ("zablab-bench", "tests/bench", &["zablab-core"]),
+    ("zablab-spec", "tests/spec", &["zablab-core", "zablab-sim"]),
     ("xtask", "xtask", &[]),
 ];
 

@@ -1,0 +1,53 @@
+//! Decides which runs the specification can describe.
+
+use zablab_core::config::{ElectionAlg, PeerRole};
+use zablab_core::trace::Event;
+use zablab_core::wire::client::OpCode;
+use zablab_core::wire::quorum::PacketKind;
+use zablab_sim::{EventKind, Fault, Host, InitialServer, SimConfig, TraceEvent};
+
+/// The reason why a run is outside the specification.
+pub type Skip = &'static str;
+
+/// Checks the initial configuration of a run.
+pub fn check_config(config: &SimConfig) -> Result<(), Skip> {
+    let any = |test: fn(&InitialServer) -> bool| config.servers.values().any(test);
+    let reasons = [
+        (any(|it| it.paxos.is_some()), "Paxos"),
+        (config.standalone || config.voters().count() < 2, "a single voter"),
+        (any(|it| it.group.is_some() || it.weight.is_some()), "hierarchical quorums"),
+        (any(|it| it.joins), "membership changes"),
+        (config.timing.election != ElectionAlg::Fast, "an election algorithm before Zab 1.0"),
+        (any(|it| it.preset.counter.is_some()), "a preset zxid counter"),
+    ];
+    reasons.into_iter().find(|(applies, _)| *applies).map_or(Ok(()), |(_, why)| Err(why))
+}
+
+/// The specification needs each transaction of the initial histories.
+pub const EXISTING_DATA: Skip = "a recording that starts with existing data";
+
+/// Checks one event of a run.
+pub fn check_event(config: &SimConfig, event: &TraceEvent) -> Result<(), Skip> {
+    let votes = |sid| config.servers.get(&sid).is_some_and(|it| it.role == PeerRole::Participant);
+    match (event.host, &event.what) {
+        (_, EventKind::FaultInjected(Fault::ZooCfg { .. } | Fault::Myid { .. })) => {
+            Err("membership changes")
+        }
+        (_, EventKind::Core(Event::Proposed { op, .. })) if *op == OpCode::Reconfig.to_wire() => {
+            Err("membership changes")
+        }
+        (
+            _,
+            &EventKind::FaultInjected(
+                Fault::WipeDisk { server }
+                | Fault::RestoreDisk { server }
+                | Fault::FlipByte { server, .. },
+            ),
+        ) if votes(server) => Err("a voter's synced data is damaged"),
+        (
+            Some(Host::Server(server)),
+            EventKind::Core(Event::PacketSent { kind: PacketKind::ObserverInfo, .. }),
+        ) if votes(server) => Err("a voter without data joins as an observer"),
+        _ => Ok(()),
+    }
+}
