@@ -308,7 +308,7 @@ fn initial_disks(config: &SimConfig) -> BTreeMap<ServerId, Disk> {
     config.voters().map(disk).collect()
 }
 
-/// Returns whether a server had accepted an epoch or logged a transaction before its first election.
+/// Returns whether a server had an epoch or a transaction before its first election.
 fn starts_with_data(observations: &[Observation]) -> bool {
     let mut first = BTreeMap::new();
     for Observation { server, fact, .. } in observations {
