@@ -14,6 +14,12 @@ NoLimits == [unused |-> 0]
 \* Each step has one successor, so TLC need not fingerprint the histories.
 Progress == <<run, position>>
 
+\* Replaces the recursive search of ZxidToIndex, which takes TLC quadratic time.
+\* It is called only for a zxid in h, and returns -1 if that occurs twice.
+FindZxid(h, z, first, seen) ==
+    LET found == {k \in first..Len(h): h[k].zxid = z}
+    IN IF Cardinality(found) = 1 THEN CHOOSE k \in found: TRUE ELSE -1
+
 -----------------------------------------------------------------------------
 \* Comparisons with Zablab. They only restrict Apache's actions.
 

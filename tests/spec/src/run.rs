@@ -189,7 +189,10 @@ impl Run {
     /// Translates the run.
     pub fn trace(&self) -> Result<Trace, NoTrace> {
         let observations = self.observe().map_err(NoTrace::Skipped)?;
-        let disks = initial_disks(&self.config_without_snapshots());
+        let mut disks = initial_disks(&self.config_without_snapshots());
+        if self.timeline.origin().is_recorded() {
+            set_recorded_epochs(&mut disks, &observations).map_err(NoTrace::Skipped)?;
+        }
         let voters: Vec<ServerId> = disks.keys().copied().collect();
         let mut trace = order(&translate(&voters, &observations), &disks).map_err(|step| {
             NoTrace::Unmapped(format!("the actions from step {step} on have no valid order"))
@@ -234,11 +237,7 @@ impl Run {
         };
         let (branch, end) = (self.timeline.branch(), self.timeline.position());
         self.timeline.replay(branch, 0, end, |world, _, events| visit(world, events));
-        eligible?;
-        if origin.is_recorded() && starts_with_data(&observer.observations) {
-            return Err(eligibility::EXISTING_DATA);
-        }
-        Ok(observer.observations)
+        eligible.map(|()| observer.observations)
     }
 
     /// Describes each server after `step` steps.
@@ -308,13 +307,21 @@ fn initial_disks(config: &SimConfig) -> BTreeMap<ServerId, Disk> {
     config.voters().map(disk).collect()
 }
 
-/// Returns whether a server had an epoch or a transaction before its first election.
-fn starts_with_data(observations: &[Observation]) -> bool {
-    let mut first = BTreeMap::new();
-    for Observation { server, fact, .. } in observations {
-        if let Fact::Looking(disk) = fact {
-            first.entry(server).or_insert(disk);
+/// Takes a recording's initial epochs from each server's first election.
+fn set_recorded_epochs(
+    disks: &mut BTreeMap<ServerId, Disk>,
+    observations: &[Observation],
+) -> Result<(), Skip> {
+    for (sid, initial) in disks {
+        let first = observations.iter().find_map(|it| match &it.fact {
+            Fact::Looking(disk) if it.server == *sid => Some(disk),
+            _ => None,
+        });
+        match first {
+            Some(disk) if disk.last != Zxid::ZERO => return Err(eligibility::EXISTING_DATA),
+            Some(disk) => initial.epochs = disk.epochs,
+            None => {}
         }
     }
-    first.values().any(|disk| disk.last != Zxid::ZERO || disk.epochs.accepted != Epoch(0))
+    Ok(())
 }

@@ -101,7 +101,8 @@ fn configuration() -> String {
     let values: Vec<_> = MODEL_VALUES.split(' ').map(|name| format!("{name} = {name}")).collect();
     format!(
         "CONSTANTS Server <- Voters Parameters <- NoLimits MAXEPOCH <- MaxEpoch\n\
-         InitServerVars <- InitFromDisks\n{}\nINIT TraceInit\nNEXT TraceNext\nVIEW Progress\n",
+         InitServerVars <- InitFromDisks ZxidToIndexHepler <- FindZxid\n\
+         {}\nINIT TraceInit\nNEXT TraceNext\nVIEW Progress\n",
         values.join("\n")
     )
 }
