@@ -136,7 +136,8 @@ test("a student resumes and reviews a chapter, and a teacher reads the student's
   await page.getByText("You predicted: Yes, it has the highest id").waitFor();
   await expectAccessible("review", ".course");
 
-  await page.getByRole("link", { name: "Answer codes" }).click();
+  await page.getByRole("link", { name: "For teachers" }).click();
+  await page.getByRole("link", { name: "Answer codes", exact: true }).click();
   await page.getByRole("textbox", { name: "Name" }).fill("李明");
   const code = await page.getByLabel("Your answer code").inputValue();
   await page.getByLabel("Student codes").fill(`${code}\n${code.slice(0, -3)}`);

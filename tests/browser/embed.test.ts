@@ -139,7 +139,7 @@ test("an embed loads when it becomes visible, and exchanges messages with the gi
       .locator("main")
       .evaluate(() =>
         Object.keys(localStorage).filter(
-          (key) => key !== "zablab.place" && key !== "zablab.results",
+          (key) => !["zablab.place", "zablab.steps", "zablab.results"].includes(key),
         ),
       ),
   ).toEqual([]);

@@ -72,7 +72,9 @@ test("each page fits a phone, and the search finds a term in the other language"
     calm: true,
   });
   for (const name of ["scenarios", "index", "recipes", "testing", "teach", "handout", "glossary"]) {
-    await page.locator(`nav [href="#/learn/${name}"]`).click();
+    const link = page.locator(`:is(nav, [role=group]) > [href="#/learn/${name}"]`).first();
+    if (!(await link.isVisible())) await page.getByRole("link", { name: "参考资料" }).click();
+    await link.click();
     await page.locator(`[data-page=${name}] :is(.ref-row, figure)`).first().waitFor();
     expect(await sideways(page, "pre, nav"), name).toEqual([]);
     if (name === "recipes" || process.env["WHOLE"])

@@ -61,9 +61,10 @@ const SCREENS: Record<string, Screen> = {
   },
   lesson: route("#/lesson/leader-election", "[data-part] button"),
   practice: route("#/lesson/write-path/practice/1", "[data-answer]"),
+  mixed: route("#/learn/practice", "[data-topic]"),
   legend: route("#/pieces", "main h2:visible"),
   answers: route("#/learn/answers", "textarea"),
-  course: route("#/learn", "a[href='#/lesson/leader-election']"),
+  course: route("#/learn", "a[href^='#/lesson/leader-election']"),
 };
 
 const VARIANTS = WHOLE

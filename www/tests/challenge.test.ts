@@ -9,6 +9,7 @@ import { Challenge } from "../src/challenge/challenge.svelte";
 import { loadChallenge } from "../src/challenge/content";
 import { recordSolved, solvedChallenges } from "../src/challenge/progress";
 import { encodeSheet, findSheets } from "../src/course/code";
+import type { SavedAttempt } from "../src/lesson/attempt.svelte";
 import { isLesson } from "../src/lesson/catalogue";
 import { clearProgress, results } from "../src/lesson/progress";
 import type { Task } from "../src/lesson/steps";
@@ -16,6 +17,7 @@ import { type LessonText, parseAnswer, type Passage, replyOf } from "../src/less
 import { Lab } from "../src/model/lab.svelte";
 import { spareCore } from "../src/model/spare";
 import { parseAttempts, SOLVED, withoutPlayback } from "../tools/check-attempts";
+import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
 
 const ROOT = new URL("../../lessons/challenges/", import.meta.url);
@@ -135,6 +137,41 @@ describe.each(idsOf("break"))("%s", (id) => {
     expect(onsolved).not.toHaveBeenCalled();
   });
 });
+
+test.each(process.env["WHOLE"] ? idsOf("break") : ["half-quorum"])(
+  "%s can be solved although the attempt is saved and restored after every move",
+  async (id) => {
+    const attempts = parseAttempts(readFileSync(new URL(`${id}/attempts.md`, ROOT), "utf8"));
+    const { moves, expected } =
+      attempts.find((one) => one.expected === SOLVED) ?? defined(attempts[0]);
+    const { challenge, finish } = await open(id);
+    const state = (): unknown => [
+      lab.cursor,
+      lab.canUndo,
+      challenge.budget,
+      challenge.attempt?.outcome,
+    ];
+    expect(await challenge.attempt?.save()).toBeNull();
+    let saved: SavedAttempt | null = null;
+    for (const move of moves) {
+      const attempt = defined(challenge.attempt);
+      if (attempt.isOver) break;
+      const offer = /^offer (\S+)$/.exec(move)?.[1];
+      await finish(offer ? attempt.offer(offer) : move === "wait" ? attempt.wait() : lab.act(move));
+      const before = state();
+      saved = JSON.parse(JSON.stringify(await attempt.save())) as SavedAttempt;
+      await finish(challenge.restore({ attempt: saved, rejected: [], accepted: null }));
+      expect(state(), move).toEqual(before);
+    }
+    const outcome = challenge.attempt?.outcome;
+    expect(outcome && "name" in outcome ? outcome.name : outcome?.is).toBe(expected);
+
+    for (const change of [{ setup: "another release" }, { link: "#/lab/z1.damaged" }]) {
+      await finish(challenge.start({ ...defined(saved), ...change }));
+      expect([challenge.attempt?.hasBegun, lab.problem]).toEqual([false, null]);
+    }
+  },
+);
 
 test.each(idsOf("choose"))("%s: every rule but one has a counterexample", async (id) => {
   const { challenge, onsolved, finish } = await open(id);

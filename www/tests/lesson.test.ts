@@ -7,13 +7,7 @@ import { cardOf, LESSONS, loadLesson } from "../src/lesson/catalogue";
 import { cueText } from "../src/lesson/cues";
 import { settingAt } from "../src/lesson/layout";
 import type { Lesson } from "../src/lesson/lesson.svelte";
-import {
-  describeDraw,
-  explanationFor,
-  fill,
-  generatePractice,
-  SeedPicker,
-} from "../src/lesson/practice";
+import { explanationFor, fill, generatePractice } from "../src/lesson/practice";
 import { clearProgress, results, serializeResult } from "../src/lesson/progress";
 import { lessonOf } from "../src/lesson/steps";
 import { parseLesson, type Section } from "../src/lesson/text";
@@ -69,16 +63,6 @@ describe("the files of a lesson", () => {
         ]),
       ),
     ).toBe("6 3 set multi { x }");
-  });
-
-  test("repeat no practice draw until all have been used", () => {
-    const file = `# draw a b: 1..3\n${ASKS}\n`;
-    const seeds = new SeedPicker();
-    const draws = Array.from({ length: 7 }, () =>
-      describeDraw(generatePractice(file, seeds.pick(file)).draw),
-    );
-    expect(new Set(draws.slice(0, 6)).size).toBe(6);
-    expect(draws[6]).not.toBe(draws[5]);
   });
 
   test("choose the explanation by the answer and the draw", () => {

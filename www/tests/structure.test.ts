@@ -32,6 +32,7 @@ const ORDER = [
   "challenge",
   "drills",
   "problem",
+  "practice",
   "reference",
   "routing",
   "course",

@@ -38,7 +38,7 @@
   onDestroy(() => lab.dispose());
 
   const workspace = new Workspace(untrack(() => settings));
-  if (!isNewVisit) workspace.restore();
+  let reopensEditor = !isNewVisit && workspace.restore();
   const launcher = new Launcher(lab, !isNewVisit);
 
   let workbench = $state<Workbench>();
@@ -84,12 +84,21 @@
   $effect(() => {
     const { link } = visit;
     untrack(() => {
+      if (launcher.isOpen(link)) return;
       if (link !== null) {
         workspace.dialog = null;
         if (lab.picture) workspace.show("servers");
       }
-      void launcher.visit(link);
+      void launcher.visit(link).then(() => {
+        if (reopensEditor && !lab.futureHidden) workspace.edit();
+        reopensEditor = false;
+      });
     });
+  });
+
+  $effect(() => {
+    const { linkView } = lab;
+    if (linkView) untrack(() => workspace.showLinkView(linkView));
   });
 
   $effect(() => {
@@ -156,7 +165,11 @@
     {#if lab.exercise}
       {@const { exercise } = lab}
       <Lazy load={() => import("../exercise/ExerciseCard.svelte")}>
-        {#snippet children({ default: ExerciseCard })}<ExerciseCard {lab} {exercise} />{/snippet}
+        {#snippet children({ default: ExerciseCard })}<ExerciseCard
+            {lab}
+            {exercise}
+            restores
+          />{/snippet}
       </Lazy>
     {/if}
     {#if launcher.failedAddress !== null}
@@ -182,6 +195,7 @@
         {lab}
         {settings}
         {workspace}
+        name={launcher.name}
         viewElement={workbench?.viewElement()}
         onstart={start}
         onopened={leaveRun}

@@ -333,6 +333,14 @@
     }
   }
 
+  @media (height < 30em) {
+    footer {
+      position: sticky;
+      bottom: 0;
+      z-index: 1;
+    }
+  }
+
   footer .timeline.custom {
     min-height: 0;
   }

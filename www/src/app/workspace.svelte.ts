@@ -1,7 +1,9 @@
 // Which views, panels and dialogs of the lab are open.
 import type { Host } from "../core/types";
-import type { DiagramMode } from "../diagram/mode";
+import { DIAGRAM_MODES, type DiagramMode } from "../diagram/mode";
 import type { EditorStart } from "../editor/start";
+import type { LinkView } from "../model/link-query";
+import { readText, writeText } from "../model/stored";
 import type { Level } from "../stage/parts";
 import type { Settings } from "../ui/settings.svelte";
 import { viewport } from "../ui/viewport.svelte";
@@ -33,23 +35,33 @@ export class Workspace {
     this.#settings = settings;
   }
 
-  /** Saves the view and the tab for a reload. */
+  /** Saves the view, the tab and the open dialog for a reload. */
   save(): void {
-    try {
-      window.sessionStorage.setItem(STORAGE_KEY, `${this.view} ${this.tab}`);
-    } catch {
-      // Without storage, a reload shows the default view.
-    }
+    writeText("tab", STORAGE_KEY, [this.view, this.tab, this.diagramMode, this.dialog].join(" "));
   }
 
-  restore(): void {
-    try {
-      const saved = window.sessionStorage.getItem(STORAGE_KEY)?.split(" ") ?? [];
-      this.view = STAGE_VIEWS.find((view) => saved.includes(view)) ?? this.view;
-      this.tab = saved.find(isTab) ?? this.tab;
-    } catch {
-      // Without storage, nothing was saved.
-    }
+  /** Returns true if the editor was open. */
+  restore(): boolean {
+    const saved = readText("tab", STORAGE_KEY)?.split(" ") ?? [];
+    this.view = STAGE_VIEWS.find((view) => saved.includes(view)) ?? this.view;
+    this.tab = saved.find(isTab) ?? this.tab;
+    if (saved.includes("table")) this.diagramMode = "table";
+    return saved.includes("editor");
+  }
+
+  /** What a link to a view says about it. */
+  linkView(view: StageView): LinkView {
+    const mode = this.diagramMode === "arrows" ? "" : this.diagramMode;
+    const detail = view === "diagram" ? mode : view === "servers" ? this.viewpoint : null;
+    return { view, detail: detail ?? "" };
+  }
+
+  showLinkView({ view, detail }: LinkView): void {
+    const known = [...STAGE_VIEWS, "quorum" as const].find((name) => name === view);
+    if (known) this.show(known);
+    if (view === "servers") this.viewpoint = detail || null;
+    if (view === "diagram")
+      this.diagramMode = DIAGRAM_MODES.find((mode) => mode === detail) ?? "arrows";
   }
 
   get level(): Level {

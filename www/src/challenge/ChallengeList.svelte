@@ -14,7 +14,7 @@
   /** With `lesson`, only the challenges that the lesson prepares for are listed. */
   let { lesson }: { lesson?: string } = $props();
 
-  const solved = solvedChallenges();
+  const solved = $derived(solvedChallenges());
   const groups = $derived(
     (["break", "choose"] as const)
       .map((kind) => ({

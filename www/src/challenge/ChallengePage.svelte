@@ -22,6 +22,7 @@
   import { loadChallenge } from "./content";
   import { openInLab, ownLab } from "./page-lab.svelte";
   import { recordSolved } from "./progress";
+  import { keepChallenge, savedChallenge } from "./remember.svelte";
 
   /** Without the id of a challenge, the page lists all of them. */
   let { settings, id }: { settings: Settings; id: string } = $props();
@@ -32,6 +33,7 @@
   const siblings = $derived(CHALLENGES.filter(({ kind }) => kind === entry?.kind));
 
   let open = $state.raw<{ entry: ChallengeEntry; challenge: Challenge } | null>(null);
+  let isRestored = $state(false);
   let hasFailed = $state(false);
   let visits = 0;
 
@@ -39,6 +41,7 @@
     const visit = ++visits;
     open?.challenge.close();
     open = null;
+    isRestored = false;
     hasFailed = false;
     if (!entry) return;
     const content = await loadChallenge(entry.id).catch(console.warn);
@@ -46,7 +49,9 @@
     hasFailed = !content;
     if (!content) return;
     open = { entry, challenge: new Challenge(lab, content, () => recordSolved(entry.id)) };
-    await open.challenge.start();
+    const saved = savedChallenge(entry.id);
+    await (saved ? open.challenge.restore(saved) : open.challenge.start());
+    if (visit === visits) isRestored = true;
   }
 
   $effect(() => {
@@ -60,6 +65,7 @@
 
   onDestroy(() => void load(undefined));
   ownLab(lab, () => settings.reduced);
+  keepChallenge(() => (isRestored && open ? { id: open.entry.id, ...open } : null));
 </script>
 
 <div class="page" class:fixed={entry}>

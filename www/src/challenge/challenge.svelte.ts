@@ -4,7 +4,7 @@
 // wrong answer has a task of the same name, whose script is the counterexample.
 import type { Client } from "../core/client";
 import type { Allowance, ViolationFrame } from "../core/types";
-import { Attempt, judge } from "../lesson/attempt.svelte";
+import { Attempt, judge, type SavedAttempt } from "../lesson/attempt.svelte";
 import { type Pace, type Setting, settingAt } from "../lesson/layout";
 import { Player } from "../lesson/player.svelte";
 import type { LessonContent, LessonRun, Step, Task } from "../lesson/steps";
@@ -19,6 +19,10 @@ import { repeatCorrectly } from "./correct-run";
  */
 export type Phase = "attempt" | "question" | "script" | "result" | "safety";
 
+export type SavedChallenge = Pick<Challenge, "rejected" | "accepted"> & {
+  attempt: SavedAttempt | null;
+};
+
 export class Challenge {
   readonly content: LessonContent;
   readonly player: Player;
@@ -30,6 +34,8 @@ export class Challenge {
   budget = $state.raw<readonly Allowance[]>([]);
   /** The wrong answers given so far, the latest last. */
   rejected = $state.raw<readonly string[]>([]);
+  /** The correct answer, once the user has given it. */
+  accepted = $state<string | null>(null);
   /** True if the current result or safety argument follows the user's own success. */
   solved = $state(false);
   /** True if the repeated actions reach the goal even on correct servers. */
@@ -103,14 +109,25 @@ export class Challenge {
     return this.content.runs.get(this.step.run) as LessonRun;
   }
 
+  /** Continues where the user has left the challenge. */
+  async restore({ attempt, rejected, accepted }: SavedChallenge): Promise<void> {
+    this.rejected = rejected;
+    const navigation = this.#navigation + 1;
+    await this.start(attempt);
+    if (!accepted || navigation !== this.#navigation) return;
+    await this.ask();
+    void this.choose(accepted);
+  }
+
   /** Starts the challenge, or starts it over. */
-  async start(): Promise<void> {
+  async start(saved: SavedAttempt | null = null): Promise<void> {
     const step = this.#firstStep;
+    this.accepted = null;
     if (step.is !== "task") return this.ask();
     const isCurrent = this.#enter("attempt", step);
     const attempt = new Attempt(this.#lab, this.player, step, this.section, this.#pace);
     this.attempt = attempt;
-    await this.#load(() => attempt.start());
+    await this.#load(() => attempt.start(saved));
     if (isCurrent()) await this.sync();
   }
 
@@ -141,6 +158,7 @@ export class Challenge {
       return;
     }
     const isCurrent = this.#enter("safety", this.step);
+    this.accepted = key;
     this.#solve();
     if (this.step !== this.#firstStep) return;
     await this.#load(() => this.#lab.openPrepared(this.#run.link, this.step.position));

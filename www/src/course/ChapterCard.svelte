@@ -7,7 +7,7 @@
 
   let { chapter }: { chapter: Chapter } = $props();
 
-  const next = resumePoint();
+  const next = $derived(resumePoint());
   const minutes = $derived(chapter.lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0));
 </script>
 

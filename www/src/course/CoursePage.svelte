@@ -16,26 +16,17 @@
   import Answers from "./Answers.svelte";
   import "./course.css";
   import Home from "./Home.svelte";
+  import { pageAddress, pageOf, sectionOf, SECTIONS } from "./navigation";
   import Review from "./Review.svelte";
 
   /** `path` is the part of the route after `#/learn/`. */
   let { settings, path }: { settings: Settings; path: string } = $props();
 
-  const PAGES = [
-    "home",
-    "search",
-    "scenarios",
-    "glossary",
-    "index",
-    "rules",
-    "recipes",
-    "testing",
-    "teach",
-    "handout",
-    "answers",
-  ] as const;
-  const page = $derived(PAGES.find((item) => item === (path.split("/")[0] || "home")));
   const drill = $derived(parseDrill(path));
+  const page = $derived(drill ? "practice" : pageOf(path));
+  const section = $derived(sectionOf(page));
+  /** A problem needs the room of the navigation. */
+  const isSolving = $derived(drill !== null || /^practice\/./.test(path));
   const reviewed = $derived(
     CHAPTERS.find(({ name }) => path === `review/${name}`) ??
       PATHS.find((name) => path === `recap/${name}`),
@@ -43,7 +34,7 @@
 
   let main: HTMLElement;
   $effect(() => {
-    void [page, reviewed, drill?.name];
+    void [page, reviewed, isSolving];
     window.scrollTo(0, 0);
     main.focus({ preventScroll: true });
   });
@@ -59,24 +50,41 @@
   <div class="bar">
     <Header home="#/lab">
       <a class="button quiet" href="#/lab">{t("course.lab")}</a>
-      {#if drill}<a class="button quiet" href="#/learn">{t("course.page.home")}</a>{/if}
+      {#if isSolving}
+        <a class="button quiet" href="#/learn">{t("course.page.home")}</a>
+        <a class="button quiet" href="#/learn/practice">{t("course.page.practice")}</a>
+      {/if}
       {#snippet tools()}<SettingsMenu {settings} />{/snippet}
     </Header>
   </div>
-  {#if !drill}<nav aria-label={t("course.pages")}>
-      {#each PAGES as name (name)}
-        <a
-          href="#/learn{name === 'home' ? '' : `/${name}`}"
-          aria-current={name === page ? "page" : undefined}
-        >
+  {#if !isSolving}
+    <nav aria-label={t("course.pages")}>
+      {#each SECTIONS as { name, pages } (name)}
+        {@const kind = pages.length > 1 ? "true" : "page"}
+        <a href={pageAddress(pages[0])} aria-current={name === section?.name ? kind : undefined}>
           {t(`course.page.${name}`)}
         </a>
       {/each}
-    </nav>{/if}
+    </nav>
+  {/if}
   <main tabindex="-1" bind:this={main}>
-    {#if drill}
-      <Lazy load={() => import("../drills/DrillPage.svelte")}>
-        {#snippet children({ default: DrillPage })}<DrillPage {path} />{/snippet}
+    {#if section && section.pages.length > 1}
+      <div class="pages" role="group" aria-label={t(`course.page.${section.name}`)}>
+        {#each section.pages as name (name)}
+          <a
+            class="button"
+            class:quiet={name !== page}
+            href={pageAddress(name)}
+            aria-current={name === page ? "page" : undefined}
+          >
+            {t(name === "teach" ? "course.page.overview" : `course.page.${name}`)}
+          </a>
+        {/each}
+      </div>
+    {/if}
+    {#if page === "practice"}
+      <Lazy load={() => import("../practice/PracticePage.svelte")}>
+        {#snippet children({ default: PracticePage })}<PracticePage {settings} {path} />{/snippet}
       </Lazy>
     {:else if reviewed}
       {#key reviewed}<Review subject={reviewed} />{/key}
@@ -103,10 +111,16 @@
     margin-inline: auto;
     padding-inline: clamp(0.875rem, 3vw, 2rem);
   }
-  nav {
+  nav,
+  .pages {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 1.25rem;
+  }
+  .pages {
+    margin-bottom: 1rem;
+  }
+  nav {
+    gap: 0 clamp(0.75rem, 3vw, 1.25rem);
     padding-top: 0.25rem;
   }
   nav a {
@@ -136,6 +150,7 @@
 
   @media print {
     .bar,
+    .pages,
     nav {
       display: none;
     }

@@ -17,8 +17,8 @@
   let { reduced }: { reduced: boolean } = $props();
 
   const [opening, ...later] = CHAPTERS;
-  const done = finished();
-  const next = resumePoint();
+  const done = $derived(finished());
+  const next = $derived(resumePoint());
   const minutesOf = (lessons: readonly LessonId[]): number =>
     lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0);
   const wide = new MediaQuery("min-width: 60em");
@@ -45,6 +45,9 @@
         {:else}
           <b><Icon name="check" size={16} />{t("course.complete")}</b>{t("review.recap")}
         {/if}
+      </a>
+      <a class="button" href="#/learn/practice">
+        <b><Icon name="dice" size={16} />{t("course.page.practice")}</b>{t("course.practice.about")}
       </a>
       <a class="button" href="#/lab">
         <b><Icon name="partition" size={16} />{t("course.lab")}</b>{t("course.lab.about")}
@@ -134,7 +137,7 @@
     border-radius: var(--r-l);
   }
   .course-links .primary {
-    flex-basis: 17rem;
+    flex-basis: 100%;
   }
   .course-links b {
     gap: 0.5rem;

@@ -14,6 +14,7 @@
   import { cardOf, chapterOf } from "../lesson/catalogue";
   import LessonHeader from "../lesson/LessonHeader.svelte";
   import { endsChapter, lessonAfter, pathsOf } from "../lesson/paths";
+  import { keepStep, savedStep, stepPath } from "../lesson/remember.svelte";
   import { Lab } from "../model/lab.svelte";
   import Icon from "../ui/Icon.svelte";
   import Lazy from "../ui/Lazy.svelte";
@@ -30,6 +31,7 @@
   lab.setReading(readingTime);
 
   let open = $state.raw<OpenLesson | null>(null);
+  let isRestored = $state(false);
   let hasFailed = $state(false);
   let term = $state<string | null>(null);
   let visits = 0;
@@ -43,19 +45,22 @@
     void open?.lesson.close();
   });
   ownLab(lab, () => settings.reduced);
+  keepStep(() => (isRestored ? open : null));
 
   async function load(address: string): Promise<void> {
     const current = ++visits;
     closing = open?.lesson.close() ?? closing;
     open = null;
+    isRestored = false;
     term = null;
     await closing;
     lab.dismiss();
-    const opened = await openLesson(lab, address, () => current === visits);
+    const opened = await openLesson(lab, address, () => current === visits, savedStep);
     if (current !== visits) return;
     hasFailed = false;
     open = opened;
     await opened?.ready;
+    if (current === visits) isRestored = true;
     start();
   }
 
@@ -96,7 +101,7 @@
   $effect(() => {
     if (!open) return;
     const { id, lesson } = open;
-    const address = `#/lesson/${id}/${lesson.step.name}${lesson.practice ? `/${lesson.practice.seed}` : ""}`;
+    const address = `#/lesson/${id}/${stepPath(lesson)}`;
     document.title = `${cardOf(id).title[currentLanguage()]} · Zablab`;
     const [route, query] = window.location.hash.split(/(\?.*)/);
     // The hash changes before its event arrives. A requested address stays until it has opened.

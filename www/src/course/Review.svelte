@@ -13,7 +13,7 @@
 
   let { subject }: { subject: Chapter | Path } = $props();
 
-  const done = finished();
+  const done = $derived(finished());
   const lessons: readonly LessonId[] = $derived(
     typeof subject === "string" ? lessonsOf(subject) : subject.lessons,
   );

@@ -18,6 +18,8 @@
   import Menu from "../ui/Menu.svelte";
   import Tabs from "../ui/Tabs.svelte";
   import { Draft } from "./draft.svelte";
+  import { closeDraft, ownDraft, type SavedDraft, saveDraft } from "./drafts";
+  import DraftsMenu from "./DraftsMenu.svelte";
   import { readInput, sizeError } from "./files";
   import { fixLabel, issueText } from "./issues";
   import Preview from "./Preview.svelte";
@@ -37,7 +39,11 @@
 
   const id = $props.id();
   const draft = new Draft(untrack(() => lab));
-  onDestroy(() => draft.dispose());
+  onDestroy(() => {
+    // The last field's value may still be on its way to the script.
+    if (!isClosed) void draft.check().then(save);
+    draft.dispose();
+  });
 
   let dialog = $state<HTMLDialogElement>();
   let tab = $state<"setup" | "script">("setup");
@@ -49,6 +55,12 @@
   /** The script that a template or a dropped file has replaced. */
   let replaced = $state<string | null>(null);
   let running = $state(false);
+  /** The script that is not worth saving. Null until the editor has opened. */
+  let unedited = $state<string | null>(null);
+  let isRestored = $state(false);
+  let isSaved = $state(true);
+  /** True after Cancel or Run. Leaving the page keeps the draft open. */
+  let isClosed = false;
 
   const setup = $derived(draft.scenario?.setup);
   const error = $derived(draft.firstError);
@@ -60,14 +72,54 @@
   });
 
   async function open({ script, zooCfg, blank, notice: message = "" }: EditorStart): Promise<void> {
-    notice = message;
+    const own = script === undefined && !zooCfg && !blank ? ownDraft() : undefined;
+    [notice, replaced, unedited, isRestored] = [message, null, null, own !== undefined];
+    if (own) {
+      await draft.restore(own.script, own.zooCfg);
+      unedited = "";
+      return;
+    }
+    closeDraft();
     const given = script ?? (zooCfg ? ESTABLISHED_SCRIPT : blank ? NEW_SCRIPT : null);
     const current = given === null ? await runScript(lab, false) : null;
     if (current?.exact === false) notice = t("editor.inexact");
     await draft.load(given ?? current?.script ?? NEW_SCRIPT);
     original = draft.script;
+    unedited = script === undefined ? original : "";
     if (zooCfg) await applyZooCfg(zooCfg);
     if (script !== undefined) showLine(draft.firstError?.line ?? 1);
+  }
+
+  function save(): void {
+    const { script, zooCfg } = draft;
+    if (unedited === null || isClosed) return;
+    if (script === unedited && zooCfg === "") closeDraft();
+    else isSaved = saveDraft(script, zooCfg);
+  }
+  $effect(save);
+
+  function close(): void {
+    isClosed = true;
+    closeDraft();
+  }
+
+  function editRun(): void {
+    closeDraft();
+    void open({});
+  }
+
+  function openDraft({ script, zooCfg }: SavedDraft): void {
+    closeDraft();
+    [replaced, notice, isRestored] = [null, "", false];
+    void draft.restore(script, zooCfg);
+  }
+
+  /** A field applies its value when it loses the focus. */
+  const leaveField = (): void =>
+    dialog?.querySelector<HTMLElement>("[data-unapplied]:focus")?.blur();
+
+  function onbeforeunload(event: BeforeUnloadEvent): void {
+    if (!isSaved || dialog?.querySelector("[data-unapplied]")) event.preventDefault();
   }
 
   function showTab(name: typeof tab): void {
@@ -88,7 +140,9 @@
   }
 
   function replaceScript(script: string): Promise<void> {
-    [replaced, notice] = [draft.script, t("editor.replaced")];
+    // The replaced script stays among the drafts, unless it is a template itself.
+    if (!TEMPLATES.some((template) => template.script === draft.script)) closeDraft();
+    [replaced, notice, isRestored] = [draft.script, t("editor.replaced"), false];
     return draft.load(script);
   }
 
@@ -117,6 +171,7 @@
       // Like the examples, the run opens with its servers started.
       const position = setup?.startup_steps ?? 0;
       if (await lab.reach(position)) lab.seekPosition(position);
+      close();
       onopened();
       if (!lab.reducedMotion) lab.play();
       return;
@@ -163,7 +218,7 @@
       event.preventDefault();
       if (setup) void run();
     }
-    // Only Cancel discards changes.
+    // Only Cancel closes a modified draft.
     if (event.key === "Escape" && (isModified || event.target instanceof HTMLInputElement)) {
       event.preventDefault();
     }
@@ -175,12 +230,15 @@
   }
 </script>
 
-<svelte:window onbeforeunload={(event) => isModified && event.preventDefault()} />
+<svelte:window {onbeforeunload} onpopstate={leaveField} />
 
 <dialog
   bind:this={dialog}
   aria-labelledby="{id}-title"
-  {onclose}
+  onclose={() => {
+    close();
+    onclose();
+  }}
   {onkeydown}
   {ondragover}
   ondropcapture={ondrop}
@@ -220,6 +278,7 @@
           onselect={showTab}
           panelId="{id}-{tab}"
         />
+        <DraftsMenu onselect={openDraft} />
         <Menu
           label={t("editor.templates")}
           align="end"
@@ -242,7 +301,13 @@
               </button>
             {/if}
           </p>
+        {:else if isRestored}
+          <p class="notice">
+            {t("drafts.restored")}
+            <button class="button" onclick={editRun}>{t("drafts.useRun")}</button>
+          </p>
         {/if}
+        {#if !isSaved}<p class="notice error">{t("drafts.unsaved")}</p>{/if}
       </div>
       <div
         id="{id}-setup"
@@ -332,7 +397,7 @@
 
   .bar {
     display: grid;
-    grid-template-columns: 1fr auto;
+    grid-template-columns: 1fr auto auto;
     align-items: center;
     padding-inline: 0.25rem 0.5rem;
     box-shadow: inset 0 -1px var(--hair);

@@ -42,6 +42,7 @@
     {readonly}
     aria-label={unit ? `${label} (${unit})` : label}
     aria-invalid={issue !== null}
+    data-unapplied={typed !== null || undefined}
     aria-describedby={issue ? errorId : undefined}
     inputmode={numeric ? "decimal" : undefined}
     autocomplete="off"

@@ -40,6 +40,14 @@ export class Draft {
     return this.check();
   }
 
+  /** Loads a stored draft. Its script already has the values of its `zoo.cfg`, and later changes. */
+  restore(script: string, zooCfg: string): Promise<void> {
+    this.script = script;
+    this.zooCfg = this.#appliedZooCfg = zooCfg;
+    this.zooCfgResult = null;
+    return this.check();
+  }
+
   typeZooCfg(text: string): void {
     this.zooCfg = text;
     this.#checkLater();

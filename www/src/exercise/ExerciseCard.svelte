@@ -8,20 +8,27 @@
 <script lang="ts">
   import { tick, untrack } from "svelte";
 
+  import type { Frame } from "../core/types";
   import { captionFor } from "../i18n/caption";
   import { formatSeconds } from "../i18n/format";
   import type { LabApi, OpenExercise } from "../model/api";
   import Icon from "../ui/Icon.svelte";
+  import { currentAnswer, firstAnswer, forgetCurrentAnswer, recordAnswer } from "./answers";
   import { isCorrect, labelOf, promptOf } from "./wording";
 
-  type Props = { lab: LabApi; exercise: OpenExercise };
-  let { lab, exercise }: Props = $props();
+  /** With `restores`, the card returns to an answer that this browser has stored. */
+  type Props = { lab: LabApi; exercise: OpenExercise; restores?: boolean };
+  let { lab, exercise, restores = false }: Props = $props();
 
   const id = $props.id();
   let typed = $state("");
   let result = $state<HTMLElement>();
 
-  const { answer, guess } = $derived(exercise);
+  const { answer, guess, link, reasons: keySteps } = $derived(exercise);
+  const first = $derived.by(() => {
+    void guess;
+    return firstAnswer(link);
+  });
   const isRight = $derived(typeof guess === "string" && isCorrect(exercise, guess));
 
   const verdict = $derived.by(() => {
@@ -33,14 +40,29 @@
     });
   });
 
-  // The frames are read once, because the student may continue on another branch.
-  const reasons = $derived(
-    guess === undefined
-      ? []
-      : exercise.reasons.flatMap((position) => untrack(() => lab.frameAt(position)) ?? []),
-  );
+  // The reasons are steps of the first branch, although the student may continue on another.
+  let reasons = $state.raw<readonly Frame[]>([]);
+  $effect(() => {
+    const positions = guess === undefined ? [] : keySteps;
+    reasons = [];
+    if (positions.length === 0) return;
+    void untrack(() => lab.loadBranch(0)).then((loaded) => {
+      reasons = positions.flatMap((position) => loaded?.record.frame(position) ?? []);
+    });
+  });
+
+  $effect(() => {
+    const given = restores && guess === undefined ? currentAnswer(link) : undefined;
+    if (given !== undefined) untrack(() => void lab.answerExercise(given));
+  });
+
+  function startOver(): void {
+    forgetCurrentAnswer(link);
+    void lab.openLink(link);
+  }
 
   async function submit(choice: string | null): Promise<void> {
+    recordAnswer(link, choice);
     if (!(await lab.answerExercise(choice))) return;
     if (!lab.reducedMotion) lab.play();
     await tick();
@@ -90,6 +112,10 @@
         <button type="button" class="button" onclick={() => submit(null)}>
           {t("exercise.reveal")}
         </button>
+      {:else if restores && typeof first === "string"}
+        <button type="button" class="button quiet" onclick={() => submit(first)}>
+          {t("exercise.showFirst")}
+        </button>
       {/if}
     </form>
   {:else}
@@ -97,8 +123,11 @@
       <div class="verdict">
         <p class:text-ok={isRight} role="status">
           {#if isRight}<Icon name="check" size={16} />{/if}{verdict}
+          {#if typeof first === "string" && first !== guess}
+            {t("exercise.first", { guess: labelOf(exercise, first) })}
+          {/if}
         </p>
-        <button class="button quiet" onclick={() => lab.openLink(exercise.link)}>
+        <button class="button quiet" onclick={startOver}>
           <Icon name="undo" size={16} />{t("exercise.again")}
         </button>
       </div>
@@ -127,7 +156,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 0.5rem 1.5rem;
-    max-height: 38dvh;
+    max-height: max(38dvh, 14rem);
     padding: 0.75rem 1.125rem;
     border: 1px solid var(--hair);
     border-radius: var(--r-l);

@@ -10,7 +10,7 @@
 
   import type { Exercise } from "../core/types";
   import CopyField from "../ui/CopyField.svelte";
-  import { linkTo } from "../ui/links";
+  import { isLoopback, linkTo } from "../ui/links";
   import { type Kind, QUESTION_MAX, type Settings, SUBJECTS, TITLE_MAX } from "./settings";
   import { labelOf, promptOf } from "./wording";
 
@@ -142,6 +142,7 @@
       </a>
     {/if}
   </p>
+  {#if isLoopback(window.location.hostname)}<p class="muted">{t("share.localExercise")}</p>{/if}
 </div>
 
 <style>

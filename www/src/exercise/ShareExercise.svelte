@@ -5,6 +5,7 @@
   import { formatSeconds } from "../i18n/format";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
+  import { readStored, writeStored } from "../model/stored";
   import { actionLabel } from "../timeline/action-label";
   import CopyField from "../ui/CopyField.svelte";
   import { embedCode, linkTo } from "../ui/links";
@@ -16,6 +17,12 @@
 
   /** A run can have thousands of actions, so only the latest are offered as starting points. */
   const ACTIONS_MAX = 30;
+  /** The title and the question stay in the tab after the dialog has closed. */
+  const TEXT_KEY = "zablab.draft.exercise";
+
+  type Text = Pick<Settings, "title" | "question">;
+  const isText = ({ title, question }: Text): boolean =>
+    typeof title === "string" && typeof question === "string";
 
   const { cursor, picture, exercise, actions } = untrack(() => ({
     cursor: lab.cursor,
@@ -29,8 +36,14 @@
   let settings = $state.raw<Settings>(
     exercise
       ? { ...exercise, ...parseQuery(exercise.query) }
-      : { ...DEFAULTS, kind: paxos ? "chosen" : "leader" },
+      : { ...DEFAULTS, ...readStored("tab", TEXT_KEY, isText), kind: paxos ? "chosen" : "leader" },
   );
+
+  function onchange(changed: Settings): void {
+    settings = changed;
+    writeStored("tab", TEXT_KEY, { title: changed.title, question: changed.question });
+  }
+
   // An author usually watches the outcome first, so the default is the last action before it.
   let position = $state(
     exercise?.position ??
@@ -64,7 +77,7 @@
 
 <ExerciseForm
   {settings}
-  onchange={(changed) => (settings = changed)}
+  {onchange}
   preview={preview.current}
   servers={servers.map(({ sid }) => String(sid))}
   clients={picture?.clients.map(({ name }) => name) ?? []}

@@ -12,10 +12,11 @@ export const transcriptLines = (lab: LabApi, limit: number): { time: string; tex
     text: narrationText(lab, narration),
   }));
 
-export function transcriptText(lab: LabApi): string {
+export function transcriptText(lab: LabApi, title = lab.exercise?.title): string {
   const lines = transcriptLines(lab, Infinity);
   const width = lines.at(-1)?.time.length ?? 0;
-  const header = [t("page.title"), bugWarning(lab.bugs)].filter(Boolean);
+  const question = lab.exercise?.question;
+  const header = [t("page.title"), title, question, bugWarning(lab.bugs)].filter(Boolean);
   const body = lines.map(({ time, text }) => `${time.padStart(width)}  ${text}`);
   return [...header, "", ...body, ""].join("\n");
 }

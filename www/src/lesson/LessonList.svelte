@@ -3,12 +3,12 @@
   import { currentLanguage, t } from "../i18n/t.svelte";
   import Icon from "../ui/Icon.svelte";
   import { cardOf, type LessonId, numberOf } from "./catalogue";
-  import { finished, resumePoint } from "./progress";
+  import { finished, lessonAddress, resumePoint } from "./progress";
 
   let { lessons }: { lessons: readonly LessonId[] } = $props();
 
-  const completed = finished();
-  const next = resumePoint();
+  const completed = $derived(finished());
+  const next = $derived(resumePoint());
 </script>
 
 <ol>
@@ -17,7 +17,7 @@
     <li>
       <a
         class="item"
-        href="#/lesson/{id}"
+        href={lessonAddress(id)}
         title={about[currentLanguage()]}
         aria-current={id === next?.id ? "step" : undefined}
       >

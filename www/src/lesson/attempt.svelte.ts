@@ -1,7 +1,8 @@
 // The user's attempt at a task. It proceeds in turns: an action, some simulated time, and a pause.
 // The simulator judges every step against the goal and the task's `fail` and `advise` lines.
 import type { ActionId } from "../actions/available";
-import type { HistoryEntry, LabApi } from "../model/api";
+import type { HistoryEntry, LabApi, ViewState } from "../model/api";
+import { digest } from "../model/work";
 import { keywordOf } from "./cues";
 import type { Pace } from "./layout";
 import type { Player } from "./player.svelte";
@@ -15,6 +16,12 @@ export type Verdict = { outcome: Outcome | null; position: number };
 
 /** Something the user did: a script action, and the task's button if one performed it. */
 export type Move = { line: string; offer: string | null };
+
+/** The button that performed an action in the lab's history, and the index of the button's first one. */
+type Offered = { offer: string; first: number } | null | undefined;
+
+/** An attempt as JSON. `setup` is the digest of the task's script. */
+export type SavedAttempt = { setup: string; link: string; view: ViewState; offered: Offered[] };
 
 /** What a task offers on a selected piece if it has neither `@actions` nor `@offer`. */
 const DEFAULT_ACTIONS: readonly ActionId[] = ["crash", "start", "partition", "heal"];
@@ -61,8 +68,10 @@ export class Attempt {
   #skippedTurn = -1;
   /** The state of the lab that was last judged. */
   #judged = { edits: -1, moves: 0, position: -1 };
-  /** The button that performed each action in the lab's history, and the index of its first one. */
-  #offered: ({ offer: string; first: number } | undefined)[] = [];
+  #offered: Offered[] = [];
+  #revision = $state(0);
+  /** The run's link, as of an edit count. The scheduler repeats the steps after its end. */
+  #exported = { edits: -1, link: "" };
 
   constructor(lab: LabApi, player: Player, task: Task, section: Section, pace: Pace) {
     this.#lab = lab;
@@ -81,6 +90,11 @@ export class Attempt {
   get actions(): readonly ActionId[] {
     const { actions, offers } = this.section;
     return actions ?? (offers.size > 0 ? [] : DEFAULT_ACTIONS);
+  }
+
+  /** Changes at the start and at the end of each turn. */
+  get revision(): number {
+    return this.#revision;
   }
 
   /** True during a turn. */
@@ -118,12 +132,36 @@ export class Attempt {
     return this.#offered[index]?.first ?? index;
   }
 
-  /** Opens the task's own copy of the run, which has neither the solution nor earlier attempts. */
-  start(): Promise<void> {
+  /** Continues a saved attempt, or opens the task's own copy of the run, which has no solution. */
+  start(saved: SavedAttempt | null = null): Promise<void> {
     return this.#rewind(async () => {
+      if (saved && (await this.#restore(saved).catch(() => false))) return;
       this.#offered = [];
       await this.#lab.openPlayed(this.task.setup, Infinity);
     });
+  }
+
+  /** Returns null if the attempt has not begun, and undefined while its run is changing. */
+  async save(): Promise<SavedAttempt | null | undefined> {
+    const [lab, edits] = [this.#lab, this.#lab.editCount];
+    if (this.#isEditing || this.#revision === 0) return undefined;
+    if (!this.hasBegun) return null;
+    if (this.#exported.edits !== edits) {
+      const file = await lab.exportAs("zlab");
+      if (!file || lab.editCount !== edits) return undefined;
+      this.#exported = { edits, link: file.text };
+    }
+    const view = { ...lab.viewState(), source: null };
+    const offered = [...this.#offered];
+    return { setup: digest(this.task.setup), link: this.#exported.link, view, offered };
+  }
+
+  /** Returns false if the task or the simulator has changed since the attempt was saved. */
+  async #restore({ setup, link, view, offered }: SavedAttempt): Promise<boolean> {
+    const lab = this.#lab;
+    if (setup !== digest(this.task.setup)) return false;
+    this.#offered = [...offered];
+    return (await lab.openPrepared(link, Infinity)) && !lab.problem && lab.restoreView(view);
   }
 
   /** Presses one of the task's buttons. */
@@ -213,6 +251,7 @@ export class Attempt {
     this.stop();
     const turn = this.#turn;
     this.#isBusy = true;
+    this.#revision += 1;
     this.#judged = { edits: lab.editCount, moves: this.#history.length, position: -1 };
     if (duration_us > 0) this.#outcome = null;
     const end = await this.#positionAfter(duration_us, mustMove);
@@ -225,6 +264,7 @@ export class Attempt {
     if (turn !== this.#turn) return;
     this.#judged.position = lab.cursor.position;
     this.#outcome = verdict?.outcome ?? null;
+    this.#revision += 1;
     this.#isBusy = false;
   }
 

@@ -2,10 +2,11 @@
 //
 // The lesson's files contain no answers. The simulator answers a question by running a copy ahead.
 import type { LabApi } from "../model/api";
-import { Attempt, judge } from "./attempt.svelte";
+import { Attempt, judge, type SavedAttempt } from "./attempt.svelte";
 import { type Setting, settingAt } from "./layout";
 import { Player } from "./player.svelte";
-import { explanationFor, type OpenPractice, openPractice, SeedPicker } from "./practice";
+import { explanationFor, type OpenPractice, openPractice } from "./practice";
+import { pickSeed, recordSeed } from "./seeds";
 import { END, LESSON_BRANCH, type LessonContent, PRACTICE } from "./steps";
 import type { Question, Step, Task } from "./steps";
 import { type Passage, type Reply, replyOf, type Section, sectionOf } from "./text";
@@ -17,7 +18,6 @@ export class Lesson {
   readonly player: Player;
   readonly #lab: LabApi;
   readonly #onresult: OnResult;
-  readonly #seeds = new SeedPicker();
   #at = $state(0);
   #isExplained = $state(false);
   #practice = $state.raw<OpenPractice | null>(null);
@@ -191,7 +191,8 @@ export class Lesson {
     return this.goTo(isAtStart ? Math.max(0, this.#at - 1) : this.#at);
   }
 
-  goTo(index: number): Promise<void> {
+  /** Shows a step. A task continues the `saved` attempt. */
+  goTo(index: number, saved: SavedAttempt | null = null): Promise<void> {
     const previous = this.#opened?.run ?? (this.#attempt && "attempt");
     const isNext = index === this.#at + 1;
     this.#reset(Math.min(index, this.content.steps.length - 1), null);
@@ -205,7 +206,7 @@ export class Lesson {
     return this.#enqueue(async () => {
       if (this.#attempt !== attempt) return;
       this.#opened = null;
-      await attempt.start();
+      await attempt.start(saved);
     });
   }
 
@@ -225,6 +226,19 @@ export class Lesson {
     if (this.mode !== "question") return;
     this.#choice = key;
     await this.next();
+  }
+
+  /** Shows the result of an earlier answer, without playing the run or reporting the result again. */
+  async restoreAnswer(key: string): Promise<void> {
+    if (this.step.is !== "question" || this.#isExplained) return;
+    const isCurrent = this.#navigate();
+    await this.#enqueue(async () => {
+      await this.#computeAnswer(isCurrent);
+      if (!isCurrent() || this.#answer === null) return;
+      this.#choice = key;
+      this.#isExplained = true;
+      await this.#open();
+    });
   }
 
   /** Plays the script's solution of the open task. */
@@ -251,8 +265,9 @@ export class Lesson {
     return this.#enqueue(async () => {
       if (!isCurrent()) return;
       this.#opened = null;
-      const practice = await openPractice(this.#lab, file, this.#seeds.pick(file, seed), texts);
+      const practice = await openPractice(this.#lab, file, seed ?? (await pickSeed(file)), texts);
       if (!practice || !isCurrent()) return;
+      recordSeed(file, practice.seed);
       this.#reset(this.content.steps.length - 1, practice);
       this.#opened = { run: PRACTICE, edits: this.#lab.editCount };
     });

@@ -1,4 +1,5 @@
 // Generates practice questions from a script template and a seed. The simulator computes the answer.
+import type { Client } from "../core/client";
 import type { LabApi } from "../model/api";
 import { LESSON_BRANCH, type LessonTexts, PRACTICE, type Question } from "./steps";
 import { type Reply, type Section, sectionOf } from "./text";
@@ -6,8 +7,12 @@ import { type Reply, type Section, sectionOf } from "./text";
 /** The random values, by variable name. */
 export type Draw = ReadonlyMap<string, string>;
 
+/** One `# draw` line: the indexes of the picked values among `size`, and whether they are one range. */
+export type Drawn = { picks: number[]; size: number; isRange: boolean };
+
 export type Practice = {
   draw: Draw;
+  drawn: Drawn[];
   /** The script up to the question. */
   setup: string;
   /** The script up to the point where the answer is visible. */
@@ -50,14 +55,19 @@ const expandRange = (word: string): string[] => {
 export const generatePractice = (file: string, seed: number): Practice => {
   const random = createRandom(seed);
   const draw = new Map<string, string>();
+  const drawn: Drawn[] = [];
   for (const [line] of file.matchAll(/^# draw .*/gm)) {
     const [, names, words] = /^# draw ([\w ]+): (.+)/.exec(line.trim()) ?? [];
     if (!names || !words) throw new Error(`"${line}": expected "# draw NAME…: VALUE…"`);
-    let values = fill(words, draw).split(/ +/).flatMap(expandRange);
+    const all = fill(words, draw).split(/ +/).flatMap(expandRange);
+    const picks: number[] = [];
+    drawn.push({ picks, size: all.length, isRange: /^\d+\.\.\S+$/.test(words) });
+    let values = all;
     for (const name of names.trim().split(/ +/)) {
       const value = values[random(values.length)];
       if (value === undefined) throw new Error(`"${line}": no value is left for ${name}`);
       draw.set(name, value);
+      picks.push(all.indexOf(value));
       values = values.filter((other) => other !== value);
     }
   }
@@ -69,37 +79,25 @@ export const generatePractice = (file: string, seed: number): Practice => {
       `"${line}": expected "predict practice TERM after PREDICATE within DURATION" as the last line`,
     );
   const setup = `${lines.join("\n")}\n`;
-  return { draw, setup, script: `${setup}run until ${until}\n`, line };
+  return { draw, drawn, setup, script: `${setup}run until ${until}\n`, line };
 };
 
 /** Names a draw, as in `a=1 b=2`. */
 export const describeDraw = (draw: Draw): string =>
   [...draw].map((pair) => pair.join("=")).join(" ");
 
-/** Seeds are short enough to read out in class. */
-const SEED_MAX = 9_999;
-/** After this many seeds without a new draw, all draws count as used. */
-const SEARCH_MAX = 300;
+/** Evaluates a `predict` line at a position of the client's open run. */
+export async function predictAt(client: Client, position: number, line: string): Promise<string> {
+  await client.ask({ do: "seek", branch: LESSON_BRANCH, position });
+  const { answer } = await client.ask({ do: "predict", line });
+  if (answer === undefined) throw new Error(`"${line}" has no answer`);
+  return answer;
+}
 
-/** Picks seeds so that no draw repeats until all have been used, and none twice in a row. */
-export class SeedPicker {
-  #used: string[] = [];
-
-  /** Returns `wanted`, or else a seed with an unused draw. */
-  pick(file: string, wanted?: number): number {
-    const drawOf = (seed: number): string => describeDraw(generatePractice(file, seed).draw);
-    const first = Math.floor(Math.random() * SEED_MAX);
-    const seeds = Array.from({ length: SEARCH_MAX }, (_, n) => 1 + ((first + n) % SEED_MAX));
-    const unused = (): number | undefined =>
-      seeds.find((seed) => !this.#used.includes(drawOf(seed)));
-    let seed = wanted ?? unused();
-    if (seed === undefined) {
-      this.#used = this.#used.slice(-1);
-      seed = unused() ?? 1 + first;
-    }
-    this.#used.push(drawOf(seed));
-    return seed;
-  }
+/** Returns the key of the correct answer. It replaces the client's run. */
+export async function solvePractice(client: Client, { setup, line }: Practice): Promise<string> {
+  const { view } = await client.ask({ do: "open", played: setup });
+  return predictAt(client, view.length, line);
 }
 
 export type OpenPractice = {

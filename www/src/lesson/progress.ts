@@ -1,4 +1,10 @@
 // The user's progress and results, stored only in this browser.
+import { untrack } from "svelte";
+import { on } from "svelte/events";
+import { createSubscriber } from "svelte/reactivity";
+
+import { readText, writeText } from "../model/stored";
+import { clearWork } from "../model/work";
 import { currentId } from "../ui/old-ids";
 import { isLesson, type LessonId, LESSONS } from "./catalogue";
 import { lessonsOf, type Path } from "./paths";
@@ -7,6 +13,12 @@ import { END } from "./steps";
 const FINISHED = "zablab.lessons";
 const RESULTS = "zablab.results";
 const POSITION = "zablab.place";
+/** The last visited step of each lesson, as `LESSON:STEP`. */
+const STEPS = "zablab.steps";
+/** The latest practice results, oldest first, as `TOPIC:1` or `TOPIC:0`. */
+const OUTCOMES = "zablab.outcomes";
+/** The number of outcomes that are kept for each topic. */
+const OUTCOMES_MAX = 10;
 
 /** A question records the first answer, a task whether it was ever solved, and practice every attempt. */
 export type Result = {
@@ -41,32 +53,54 @@ export const parseResult = (text: string): Result | null => {
 /** Replaces the storage until the page is closed, if the browser refuses to write. */
 const memory = new Map<string, readonly string[]>();
 
+/** Makes the calling effect run again when another tab has changed the storage. */
+export const watchStorage = createSubscriber((update) => on(window, "storage", update));
+
 const read = (key: string): readonly string[] => {
-  try {
-    return memory.get(key) ?? window.localStorage.getItem(key)?.match(/\S+/g) ?? [];
-  } catch {
-    return [];
-  }
+  watchStorage();
+  return memory.get(key) ?? readText("browser", key)?.match(/\S+/g) ?? [];
 };
 
 const write = (key: string, values: readonly string[]): void => {
-  try {
-    window.localStorage.setItem(key, values.join(" "));
-  } catch {
-    memory.set(key, values);
-  }
+  if (writeText("browser", key, values.join(" "))) memory.delete(key);
+  else memory.set(key, values);
+};
+
+const valuesOf = (key: string, name: string): string[] =>
+  read(key).flatMap((pair) => (pair.startsWith(`${name}:`) ? pair.slice(name.length + 1) : []));
+
+/** Adds a value to those of a name, and keeps the latest `limit`. */
+const append = (key: string, name: string, value: string, limit: number): void => {
+  const others = read(key).filter((pair) => !pair.startsWith(`${name}:`));
+  const own = [...valuesOf(key, name), value].slice(-limit);
+  write(key, [...others, ...own.map((one) => `${name}:${one}`)]);
 };
 
 export const finished = (): LessonId[] =>
   LESSONS.filter((id) => read(FINISHED).map(currentId).includes(id));
 export const results = (): Result[] => read(RESULTS).flatMap((text) => parseResult(text) ?? []);
 export const clearProgress = (): void => {
-  for (const key of [FINISHED, RESULTS, POSITION]) write(key, []);
+  for (const key of [FINISHED, RESULTS, POSITION, STEPS, OUTCOMES]) write(key, []);
+  clearWork();
 };
 
-export const recordVisit = (id: LessonId, part: string): void => {
-  write(POSITION, [id, part]);
-  if (part === END) write(FINISHED, [...new Set([...finished(), id])]);
+/** Whether each of a topic's latest practice problems was solved, oldest first. */
+export const outcomes = (topic: string): boolean[] =>
+  valuesOf(OUTCOMES, topic).map((value) => value === "1");
+
+// An effect that tracked these reads would answer another tab's write with a write of its own.
+export const recordVisit = (id: LessonId, part: string): void =>
+  untrack(() => {
+    write(POSITION, [id, part]);
+    append(STEPS, id, part, 1);
+    if (part === END) write(FINISHED, [...new Set([...read(FINISHED).map(currentId), id])]);
+  });
+
+/** Returns the address of the step at which the user has left an unfinished lesson, or of its start. */
+export const lessonAddress = (id: LessonId): string => {
+  const [last = "", lastPart] = read(POSITION);
+  const part = currentId(last) === id ? lastPart : valuesOf(STEPS, id)[0];
+  return `#/lesson/${id}${part && !finished().includes(id) ? `/${part}` : ""}`;
 };
 
 /**
@@ -74,12 +108,12 @@ export const recordVisit = (id: LessonId, part: string): void => {
  * Returns null if all its lessons are finished.
  */
 export const resumePoint = (path?: Path): { id: LessonId; address: string } | null => {
-  const [[stored = "", part], done] = [read(POSITION), finished()];
+  const [[stored = ""], done] = [read(POSITION), finished()];
   const last = currentId(stored);
   const lessons = path ? lessonsOf(path) : LESSONS;
   const from = isLesson(last) ? Math.max(0, lessons.indexOf(last)) : 0;
   const id = [...lessons.slice(from), ...lessons].find((item) => !done.includes(item));
-  return id ? { id, address: `#/lesson/${id}${id === last && part ? `/${part}` : ""}` } : null;
+  return id ? { id, address: lessonAddress(id) } : null;
 };
 
 /** Records a result. A skipped question, whose `choice` is null, does not count. */
@@ -96,6 +130,7 @@ export const recordResult = (
   );
   const correct = Number(isCorrect);
   if (kind !== "task" && choice === null) return;
+  if (kind === "practice") append(OUTCOMES, lesson, String(correct), OUTCOMES_MAX);
   if (!previous)
     all.push({
       lesson,

@@ -15,6 +15,7 @@ import type {
 } from "../core/types";
 import type { BranchLabel, Lane } from "./branches";
 import type { Cursor, Position } from "./cursor";
+import type { LinkView } from "./link-query";
 import type { Outage, PhaseSpan } from "./phases";
 import type { Picture, Selection } from "./picture";
 import type { ActionAt, Arrival, BranchRecord, Moment } from "./record";
@@ -72,6 +73,9 @@ export type ViewState = {
   labels: BranchLabel[];
   history: HistoryState;
   source?: string | null;
+  title?: string | null;
+  /** The exercise, once it has been answered. The link then holds only its solution. */
+  answered?: OpenExercise;
 };
 
 /** The connection to the simulator. */
@@ -139,6 +143,12 @@ export interface OpenApi {
   /** Swaps the current run and the previous one. */
   openPreviousRun(): Promise<boolean>;
   viewState(): ViewState;
+  /** Returns to a state of the open run. */
+  restoreView(view: ViewState): Promise<boolean>;
+  /** The run's name, if its link or its example has one. */
+  title: string | null;
+  /** The view that the last opened link asks for. */
+  readonly linkView: LinkView | null;
 }
 
 /** The recorded steps. Story time is the timeline's coordinate, in ms of playback at speed 1. */

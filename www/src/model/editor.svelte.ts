@@ -20,6 +20,7 @@ export class Editor {
   previousRun = $state.raw<string | null>(null);
   /** The script that the run was opened from. */
   source = $state.raw<string | null>(null);
+  title = $state.raw<string | null>(null);
   /** The cursor just after the last action. */
   afterAction = $state.raw<Cursor | null>(null);
 
@@ -30,7 +31,7 @@ export class Editor {
   #lastCursors: Record<number, Cursor | undefined> = {};
   /** Whether the run contains work that opening another run should preserve. */
   #isModified = false;
-  #previousSource: string | null = null;
+  #previous: Pick<Editor, "source" | "title"> = { source: null, title: null };
   /** The last queued command, until it has finished. */
   #queue: Promise<boolean> | null = null;
 
@@ -51,8 +52,14 @@ export class Editor {
         const opened = await run.open(source, (preview) => {
           playback.placeholder = { preview, previous: playback.picture };
         });
-        if (previous !== null) [this.previousRun, this.#previousSource] = [previous, this.source];
-        if (!("answered" in source)) this.source = "played" in source ? source.played : null;
+        if (previous !== null) {
+          this.previousRun = previous;
+          this.#previous = { source: this.source, title: this.title };
+        }
+        if (!("answered" in source)) {
+          this.source = "played" in source ? source.played : null;
+          this.title = null;
+        }
         if (!opened.sameTrace) notice = { kind: "trace", message: "" };
         await this.#begin(run, source, opened.cursor, actions);
       } finally {
@@ -64,10 +71,10 @@ export class Editor {
 
   async openPrevious(): Promise<boolean> {
     if (this.previousRun === null) return false;
-    const source = this.#previousSource;
+    const { source, title } = this.#previous;
     this.#isModified = true;
     const opened = await this.open({ zlab: this.previousRun });
-    if (opened) this.source = source;
+    if (opened) [this.source, this.title] = [source, title];
     return opened;
   }
 

@@ -4,6 +4,7 @@ import type { EditorReply, EditorTask, Exercise, Frame, Host, TaskRange } from "
 import type { Export, ExportFormat, LabApi, StepBy, ViewState, Wait } from "./api";
 import type { Position } from "./cursor";
 import { Editor } from "./editor.svelte";
+import { type LinkView, parseLinkQuery } from "./link-query";
 import * as navigation from "./navigation";
 import type { Picture, Selection } from "./picture";
 import { Playback } from "./playback.svelte";
@@ -27,6 +28,7 @@ export class Lab implements LabApi {
   readonly #seen: SeenRange;
   readonly #selection: SelectionState;
   readonly #editor: Editor;
+  #linkView = $state.raw<LinkView | null>(null);
 
   constructor(port: Port = startWorker(), RunClass = Run) {
     this.#session = new Session(port, () => this.pause(), RunClass);
@@ -140,12 +142,32 @@ export class Lab implements LabApi {
   }
 
   async openLink(link: string, view?: ViewState): Promise<boolean> {
-    const opened = await this.#editor.open({ zlab: link });
+    const answered = view?.answered;
+    const opened = await this.#editor.open({ zlab: link, ...(answered && { answered }) });
     const { problem } = this.#session;
     if (!opened && problem) this.#session.problem = { ...problem, kind: "link" };
+    if (!opened) return false;
+    const query = parseLinkQuery(link);
+    [this.title, this.#linkView] = [view?.title ?? query.title, query.view];
     // The stored positions are meaningless if the trace has changed.
-    if (opened && view && problem?.kind !== "trace") await this.#editor.restore(view);
-    return opened;
+    if (view && problem?.kind !== "trace") await this.restoreView(view);
+    return true;
+  }
+
+  restoreView(view: ViewState): Promise<boolean> {
+    return this.#editor.restore(view);
+  }
+
+  get title(): string | null {
+    return this.#editor.title;
+  }
+
+  set title(title: string | null) {
+    this.#editor.title = title;
+  }
+
+  get linkView(): LinkView | null {
+    return this.#linkView;
   }
 
   openPlayed(script: string, from = 0, isRoutine?: (frame: Frame) => boolean): Promise<boolean> {
@@ -195,6 +217,8 @@ export class Lab implements LabApi {
       labels,
       history: this.#editor.history.state,
       source: this.source,
+      title: this.title,
+      ...(this.exercise?.guess !== undefined && { answered: this.exercise }),
     };
   }
 

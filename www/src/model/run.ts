@@ -37,7 +37,7 @@ const MUTATING: readonly Request["do"][] = ["open", "advance", "step", "act", "s
  */
 export type RunSource =
   | { script: string }
-  | { zlab: string }
+  | { zlab: string; answered?: OpenExercise }
   | { recording: string }
   | { prepared: string; from: number; answered?: OpenExercise }
   | { played: string; from: number; isRoutine?: ((frame: Frame) => boolean) | undefined };

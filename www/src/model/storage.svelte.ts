@@ -2,6 +2,7 @@
 import { untrack } from "svelte";
 
 import type { LabApi, ViewState } from "./api";
+import { readText, writeText } from "./stored";
 
 const RUN_KEY = "zablab.run";
 const VIEW_KEY = "zablab.view";
@@ -11,23 +12,8 @@ const FORMER_PREVIOUS_KEY = "zablab.left";
 /** Exporting takes time in proportion to the run, so it waits for a pause between actions. */
 const DEBOUNCE_MS = 500;
 
-function read(key: string): string | null {
-  try {
-    return window.sessionStorage.getItem(key);
-  } catch {
-    return null;
-  }
-}
-
-function write(key: string, value: string): boolean {
-  try {
-    window.sessionStorage.setItem(key, value);
-    return true;
-  } catch {
-    // Storage is full or blocked, so a reload starts a new run.
-    return false;
-  }
-}
+const read = (key: string): string | null => readText("tab", key);
+const write = (key: string, value: string): boolean => writeText("tab", key, value);
 
 /** Returns the link of the run that this tab had before the reload. */
 export const storedRun = (): string | null => read(RUN_KEY);
@@ -39,7 +25,7 @@ export function storeRun(link: string, view: ViewState | null = null): boolean {
   return isStored;
 }
 
-function storedView(): ViewState | undefined {
+export function storedView(): ViewState | undefined {
   try {
     const view = JSON.parse(read(VIEW_KEY) ?? "null") as Partial<ViewState> | null;
     const isComplete = view?.cursor && view.labels && view.history?.done && view.history.undone;

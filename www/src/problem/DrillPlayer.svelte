@@ -9,16 +9,17 @@
   import { onDestroy } from "svelte";
 
   import type { DrillName } from "../drills/catalogue";
-  import { type Drill, generateDrill } from "../drills/drill";
+  import { type Drill, generateDrill, TEMPLATES } from "../drills/drill";
   import styles from "../drills/drills.css?url";
   import DrillView from "../drills/DrillView.svelte";
+  import { recordSeed } from "../lesson/seeds";
   import { spareCore } from "../model/spare";
   import LoadError from "../ui/LoadError.svelte";
   import Styled from "../ui/Styled.svelte";
   import type { Asking } from "./props";
 
   type Props = Asking & { name: DrillName; seed: number; given?: readonly string[] | undefined };
-  let { name, seed, given, onchoose, onanswer, onward }: Props = $props();
+  let { name, seed, given, onchoose, onanswer, onresult, onward }: Props = $props();
 
   const client = spareCore();
   onDestroy(() => client.close());
@@ -33,6 +34,7 @@
     const drill = queue.then(() => generateDrill(client, wanted, Number(number)));
     queue = drill.catch(() => undefined);
     loading = drill;
+    recordSeed(TEMPLATES[wanted], Number(number));
   });
 
   export const next = (): boolean => view?.next() ?? true;
@@ -53,6 +55,8 @@
           onanswer={(index, choice, answer) => {
             onchoose?.(index, choice);
             onanswer?.(index, choice, answer);
+            if (choice !== answer || index === drill.decisions.length - 1)
+              onresult?.(choice === answer);
           }}
         />
       {/key}

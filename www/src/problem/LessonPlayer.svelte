@@ -25,10 +25,12 @@
     id: LessonId;
     /** Shows the generated problem for this seed instead of the steps. */
     seed?: number | undefined;
+    /** The answer that has already been given to the generated problem. */
+    given?: readonly string[] | undefined;
     /** Selects the steps to show, and the index of the first. */
     select?: (content: LessonContent) => { steps: LessonContent["steps"]; at: number };
   };
-  let { settings, id, seed, select, onchoose, onanswer, onward }: Props = $props();
+  let { settings, id, seed, given, select, onchoose, onanswer, onresult, onward }: Props = $props();
 
   const lab = new Lab();
   lab.setReading(readingTime);
@@ -57,14 +59,18 @@
     if (visit !== visits) return;
     const { steps, at } = select?.(content) ?? { steps: content.steps, at: 0 };
     const opened: Lesson = new Lesson(lab, { ...content, steps }, (step, _, choice) => {
-      if (step.is === "question" && choice !== null && opened.answer !== null)
-        onanswer?.(indexOf(opened, step), choice, opened.answer);
+      if (step.is !== "question" || choice === null || opened.answer === null) return;
+      onanswer?.(indexOf(opened, step), choice, opened.answer);
+      if (opened.practice) onresult?.(choice === opened.answer);
     });
     current = opened;
     hasFailed = false;
     if (seed === undefined) void opened.goTo(at);
     else await opened.startPractice(seed);
-    if (visit === visits && (seed === undefined || opened.practice)) lesson = opened;
+    if (visit === visits && opened.practice && given?.[0]) await opened.restoreAnswer(given[0]);
+    if (visit !== visits) return;
+    if (opened.practice && opened.explained) onresult?.(opened.choice === opened.answer);
+    if (seed === undefined || opened.practice) lesson = opened;
   }
 
   const loaded = $derived(`${id}/${seed}`);
@@ -79,7 +85,7 @@
   $effect(() => {
     const choice = lesson?.choice;
     untrack(() => {
-      if (choice && lesson?.step.is === "question")
+      if (choice && lesson?.step.is === "question" && !lesson.explained)
         onchoose?.(indexOf(lesson, lesson.step), choice);
     });
   });

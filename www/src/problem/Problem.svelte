@@ -1,4 +1,4 @@
-<!-- The generated problem or drill for a seed. It fills a flex column, and stores nothing. -->
+<!-- The generated problem or drill for a seed. It fills a flex column, and records no result. -->
 <script lang="ts">
   import type { LabApi } from "../model/api";
   import Lazy from "../ui/Lazy.svelte";
@@ -10,7 +10,7 @@
     settings: Settings;
     topic: Topic;
     seed: number;
-    /** The decisions of a drill that have already been made. */
+    /** The answers that have already been given. */
     given?: readonly string[] | undefined;
   };
   let { settings, topic, seed, given, ...asking }: Props = $props();
@@ -34,7 +34,7 @@
   {@const id = topic}
   <Lazy load={() => import("./LessonPlayer.svelte")}>
     {#snippet children({ default: LessonPlayer })}
-      <LessonPlayer bind:this={lesson} {settings} {id} {seed} {...asking} />
+      <LessonPlayer bind:this={lesson} {settings} {id} {seed} {given} {...asking} />
     {/snippet}
   </Lazy>
 {/if}

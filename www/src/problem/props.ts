@@ -7,6 +7,11 @@ export type Asking = {
   onchoose?: ((index: number, choice: string) => void) | undefined;
   /** Called when the correct answer is shown. */
   onanswer?: ((index: number, choice: string, answer: string) => void) | undefined;
+  /**
+   * Called for a generated problem when its result is known, even if its answers were `given`. A
+   * drill reports each mistake and its last decision, so only the first call counts.
+   */
+  onresult?: ((isCorrect: boolean) => void) | undefined;
   /** The buttons that follow the last step. */
   onward?: Snippet | undefined;
 };

@@ -17,7 +17,8 @@ export function embedCode(
   const address = new URL(url);
   address.search = `?embed&lang=${language}${view === "servers" ? "" : `&view=${view}`}`;
   const source = address.href.replaceAll("&", "&amp;");
-  return `<iframe src="${source}" title="${title}" width="800" height="${height}" style="border:0;max-width:100%" loading="lazy"></iframe>`;
+  const name = title.replace(/[&"<>]/g, (char) => `&#${char.charCodeAt(0)};`);
+  return `<iframe src="${source}" title="${name}" width="800" height="${height}" style="border:0;max-width:100%" loading="lazy"></iframe>`;
 }
 
 /** True for a loopback host: links to it do not work on other computers. */

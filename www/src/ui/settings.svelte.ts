@@ -1,4 +1,5 @@
 // User preferences, saved in local storage if it is available. The language is saved by i18n/files.ts.
+import { readText, removeStored, writeText } from "../model/stored";
 
 export const THEMES = ["auto", "light", "dark"] as const;
 export type Theme = (typeof THEMES)[number];
@@ -96,22 +97,14 @@ export class Settings {
   set<K extends keyof Saved>(key: K, value: Saved[K]): void {
     this.#saved = { ...this.#saved, [key]: value };
     this.#apply();
-    try {
-      window.localStorage.setItem(STORAGE_KEY, JSON.stringify(this.#saved));
-    } catch {
-      // Without storage, the setting lasts until the page is closed.
-    }
+    // Another tab may have changed other settings since this one was loaded.
+    writeText("browser", STORAGE_KEY, JSON.stringify({ ...stored(), [key]: value }));
   }
 
-  /** Deletes everything that the page has saved in local storage, including course progress. */
+  /** Deletes the settings, the course progress, the answers and the drafts. The open run stays. */
   clearStorage(): void {
-    try {
-      for (const key of Object.keys(window.localStorage)) {
-        if (key.startsWith("zablab.")) window.localStorage.removeItem(key);
-      }
-    } catch {
-      // Without storage, there is nothing to delete.
-    }
+    removeStored("browser", "zablab.");
+    for (const prefix of ["zablab.work.", "zablab.draft"]) removeStored("tab", prefix);
     this.#saved = DEFAULTS;
     this.#apply();
   }
@@ -124,21 +117,22 @@ export class Settings {
   }
 }
 
+function stored(): Record<string, unknown> {
+  try {
+    return { ...(JSON.parse(readText("browser", STORAGE_KEY) ?? "{}") as object) };
+  } catch {
+    return {};
+  }
+}
+
 /** Reads the saved settings. A missing or invalid field gets its default. */
 function load(): Saved {
-  try {
-    const stored = JSON.parse(window.localStorage.getItem(STORAGE_KEY) ?? "{}") as Record<
-      string,
-      unknown
-    >;
-    const valid = Object.entries(DEFAULTS).map(([key, fallback]) => {
-      return [key, typeof stored[key] === typeof fallback ? stored[key] : fallback];
-    });
-    const saved = Object.fromEntries(valid) as Saved;
-    if (!THEMES.includes(saved.theme)) saved.theme = DEFAULTS.theme;
-    if (!TEXT_SIZES.includes(saved.textSize)) saved.textSize = DEFAULTS.textSize;
-    return saved;
-  } catch {
-    return DEFAULTS;
-  }
+  const fields = stored();
+  const valid = Object.entries(DEFAULTS).map(([key, fallback]) => {
+    return [key, typeof fields[key] === typeof fallback ? fields[key] : fallback];
+  });
+  const saved = Object.fromEntries(valid) as Saved;
+  if (!THEMES.includes(saved.theme)) saved.theme = DEFAULTS.theme;
+  if (!TEXT_SIZES.includes(saved.textSize)) saved.textSize = DEFAULTS.textSize;
+  return saved;
 }

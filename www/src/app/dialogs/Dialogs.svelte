@@ -19,13 +19,15 @@
     lab: LabApi;
     settings: Settings;
     workspace: Workspace;
+    /** The name of the run, if it has one. */
+    name?: string;
     /** The element that contains the current view. */
     viewElement: HTMLElement | undefined;
     onstart: (setup: Example) => void;
     /** Called when another run has been opened. */
     onopened: () => void;
   };
-  let { lab, settings, workspace, viewElement, onstart, onopened }: Props = $props();
+  let { lab, settings, workspace, name = "", viewElement, onstart, onopened }: Props = $props();
 
   function onclose(): void {
     workspace.dialog = null;
@@ -45,7 +47,7 @@
     {#snippet children({ default: BugsDialog })}<BugsDialog {onstart} {onclose} />{/snippet}
   </Lazy>
 {:else if workspace.dialog === "share"}
-  <ShareDialog {lab} currentView={workspace.view} {viewElement} {onclose} />
+  <ShareDialog {lab} {workspace} {name} {viewElement} {onclose} />
 {:else if workspace.dialog === "help"}
   <HelpDialog {settings} {onclose} />
 {/if}

@@ -7,27 +7,33 @@
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Export, LabApi } from "../../model/api";
   import { linkToFile } from "../../model/file";
+  import { LINK_TITLE_MAX, linkQuery } from "../../model/link-query";
   import CopyField from "../../ui/CopyField.svelte";
   import Dialog from "../../ui/Dialog.svelte";
-  import { download } from "../../ui/download";
+  import { download, fileName } from "../../ui/download";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import { embedCode, isLoopback, linkTo } from "../../ui/links";
   import LoadError from "../../ui/LoadError.svelte";
-  import { STAGE_VIEWS, type StageView } from "../../ui/views";
+  import { STAGE_VIEWS } from "../../ui/views";
+  import type { Workspace } from "../workspace.svelte";
 
   type Props = {
     lab: LabApi;
-    currentView: StageView;
+    workspace: Workspace;
+    /** The name of the run, or an empty string. */
+    name: string;
     viewElement: HTMLElement | undefined;
     onclose: () => void;
   };
-  let { lab, currentView, viewElement, onclose }: Props = $props();
+  let { lab, workspace, name, viewElement, onclose }: Props = $props();
 
   /** Some mail and chat programs truncate longer links. */
   const SAFE_LINK_LENGTH = 8000;
 
-  let view = $state(untrack(() => currentView));
+  const currentView = untrack(() => workspace.view);
+  let view = $state(currentView);
+  let typedTitle = $state(untrack(() => name));
   let range = $state<DiagramRange>();
   let asExercise = $state(false);
   let fragment = $state("");
@@ -36,8 +42,16 @@
   let failedExport = $state.raw<(() => Promise<void>) | null>(null);
 
   const onScreen = $derived(view === currentView ? viewElement : undefined);
-  const link = $derived(fragment && linkTo(fragment));
-  const embed = $derived(link && embedCode(link, t("page.title"), currentLanguage(), view));
+  const title = $derived(typedTitle.trim());
+  // An unanswered exercise has its title in the run.
+  const query = $derived(linkQuery(lab.futureHidden ? "" : title, workspace.linkView(view)));
+  const link = $derived(fragment && linkTo(fragment + query));
+  const embed = $derived(
+    fragment && embedCode(linkTo(fragment), title || t("page.title"), currentLanguage(), view),
+  );
+
+  const saveAs = (file: string, content: BlobPart, type?: string): void =>
+    download(fileName(title, file), content, type);
 
   async function exportRun(format: "zlab" | "jsonl"): Promise<Export | null> {
     const file = await lab.exportAs(format);
@@ -54,14 +68,14 @@
 
   async function saveTrace(): Promise<void> {
     const file = await exportRun("jsonl");
-    if (file) download(file.name, file.text, file.type);
+    if (file) saveAs(file.name, file.text, file.type);
   }
 
   async function saveScript(): Promise<void> {
     const file = await runScript(lab, true);
     error = file ? "" : t("problem.refused", { message: lab.problem?.message ?? "" });
     isScriptInexact = file?.exact === false;
-    if (file) download("script.txt", file.script, "text/plain");
+    if (file) saveAs("script.txt", file.script, "text/plain");
   }
 
   async function withExporter(
@@ -84,12 +98,12 @@
 
   const saveImage = (format: "png" | "svg"): Promise<void> =>
     withExporter(async ({ exportImage }) => {
-      download(`${view}.${format}`, await exportImage(lab, view, format, onScreen, range));
+      saveAs(`${view}.${format}`, await exportImage(lab, view, format, onScreen, range));
     });
 
   const saveTranscript = (): Promise<void> =>
     withExporter(({ transcriptText }) =>
-      download("transcript.txt", transcriptText(lab), "text/plain"),
+      saveAs("transcript.txt", transcriptText(lab, title), "text/plain"),
     );
 </script>
 
@@ -115,7 +129,6 @@
       <Lazy load={() => import("../../exercise/ShareExercise.svelte")}>
         {#snippet children({ default: ShareExercise })}<ShareExercise {lab} />{/snippet}
       </Lazy>
-      {#if isLoopback(window.location.hostname)}<p class="muted">{t("share.localExercise")}</p>{/if}
     </section>
   {:else}
     {@render run()}
@@ -124,6 +137,11 @@
 
 {#snippet run()}
   <section>
+    {#if !lab.futureHidden}
+      <label class="field">
+        {t("share.name")}<input dir="auto" maxlength={LINK_TITLE_MAX} bind:value={typedTitle} />
+      </label>
+    {/if}
     <CopyField label={t("share.link")} value={link} action={t("share.copyLink")} primary />
     <p class="muted">
       {t(link.length > SAFE_LINK_LENGTH ? "share.long" : "share.note")}
@@ -135,9 +153,9 @@
     <div class="row">
       <h3>{t("share.slides")}</h3>
       <div class="segment" role="group" aria-label={t("view.label")}>
-        {#each new Set([...STAGE_VIEWS, currentView]) as name (name)}
-          <button aria-pressed={view === name} onclick={() => (view = name)}>
-            {t(`view.${name}`)}
+        {#each new Set([...STAGE_VIEWS, currentView]) as one (one)}
+          <button aria-pressed={view === one} onclick={() => (view = one)}>
+            {t(`view.${one}`)}
           </button>
         {/each}
       </div>
@@ -160,7 +178,7 @@
   <section>
     <h3>{t("share.files")}</h3>
     <div class="row">
-      {@render save(t("share.run"), () => download("run.zlab", linkToFile(fragment)))}
+      {@render save(t("share.run"), () => saveAs("run.zlab", linkToFile(fragment)))}
       {@render save(t("share.transcript"), saveTranscript)}
       {@render save(t("share.script"), saveScript)}
       {@render save(t("share.trace"), saveTrace)}
