@@ -29,10 +29,11 @@ use crate::lab::frames::{
     WatchType, ZnodeFrame, ZnodeKind,
 };
 use crate::lab::messages::{
-    BranchView, DoneForm, ExportFormat, Parent, Problem, ProblemKind, RecordingView, Request,
-    ServerShort, Short, Source, StepSelection, TaskRange, View,
+    BranchView, DoneForm, ExportFormat, Parent, Problem, ProblemKind, RecordingOutline,
+    RecordingView, Request, ServerShort, Short, Source, StepSelection, TaskRange, View,
+    WindowRequest,
 };
-use crate::recorded::{Stop, StopReason};
+use crate::recorded::{Marker, MarkerKind, Stop, StopReason};
 use crate::script::completion::{ScriptWord, ScriptWordKind};
 use crate::script::{Allowance, ForReader, Milestone};
 
@@ -43,12 +44,15 @@ const HEADER: &str = "\
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 ";
 
-/// Hand-written declarations of the two types that have no Rust equivalent.
+/// Hand-written declarations of the types that have no Rust equivalent.
 const HANDWRITTEN_TYPES: &str = "
 /** A trace event (docs/develop/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
 };
+
+/** A request to the simulator. */
+export type Request = RunRequest | WindowRequest;
 
 /** The response to a request. */
 export type Answer =
@@ -149,6 +153,7 @@ pub fn types() -> String {
     file.add::<ScriptWord>();
     file.add::<ScriptWordKind>();
     file.add::<Request>();
+    file.add::<WindowRequest>();
     file.add::<Source>();
     file.add::<StepSelection>();
     file.add::<ExportFormat>();
@@ -160,6 +165,9 @@ pub fn types() -> String {
     file.add::<BranchView>();
     file.add::<Parent>();
     file.add::<RecordingView>();
+    file.add::<RecordingOutline<'static>>();
+    file.add::<Marker>();
+    file.add::<MarkerKind>();
     file.add::<Stop>();
     file.add::<StopReason>();
     file.add::<DoneForm>();

@@ -6,6 +6,7 @@
 mod command;
 mod damage;
 mod feed;
+mod window;
 
 use std::fmt::Write;
 use std::path::PathBuf;
@@ -70,6 +71,7 @@ fn replay(file: &[u8]) -> (Replay, Vec<TraceEvent>) {
     (replay.expect("the recording opens"), events)
 }
 
+/// The recordings are from an earlier release, and must keep opening.
 /// `www/tests/replay.test.ts` expects the same results from the WebAssembly module.
 #[test]
 fn recordings_have_their_stored_trace_hashes() {

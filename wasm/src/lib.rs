@@ -10,7 +10,7 @@ use js_sys::JSON;
 use serde::Deserialize;
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{MessageError, RequestEnvelope, Response};
+use zablab_sim::lab::messages::{MessageError, Response};
 use zablab_sim::script;
 
 thread_local! {
@@ -56,8 +56,8 @@ impl Core {
     /// Executes `request` and returns the response as a JSON string. A string is about three times
     /// faster to build than objects, and cheaper to post to another thread.
     pub fn answer(&mut self, request: JsValue) -> String {
-        let answer = match decode_request(request) {
-            Ok(request) => self.lab.respond(request),
+        let answer = match to_json(request) {
+            Ok(request) => self.lab.respond_to_json(&request),
             Err(error) => Response::from_decode_error(&error),
         };
         answer.encode()
@@ -82,13 +82,13 @@ pub fn trace_hash(script: &str, seed: u64) -> Result<String, JsError> {
     Ok(format!("{hash:016x}"))
 }
 
-fn decode_request(request: JsValue) -> Result<RequestEnvelope, MessageError> {
-    let value = serde_json::Value::deserialize(serde_wasm_bindgen::Deserializer::from(request))
-        .map_err(|error| MessageError::Syntax {
+fn to_json(request: JsValue) -> Result<serde_json::Value, MessageError> {
+    serde_json::Value::deserialize(serde_wasm_bindgen::Deserializer::from(request)).map_err(
+        |error| MessageError::Syntax {
             why: error.to_string(),
             id: None,
-        })?;
-    RequestEnvelope::from_value(&value)
+        },
+    )
 }
 
 fn record_panic(info: &PanicHookInfo<'_>) {

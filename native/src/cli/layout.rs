@@ -11,6 +11,7 @@ use super::temporary::{PrivateDir, ReservedPorts};
 use crate::failure::Failure;
 use crate::in_use;
 use crate::live::HOST;
+use crate::live::recorder::SNAP_SIZE_LIMIT_KIB;
 
 /// The offset of a server's quorum port from its client port.
 const QUORUM_PORT_OFFSET: u16 = 1000;
@@ -93,6 +94,8 @@ pub struct Member {
     pub dir: PathBuf,
     /// The server's `tickTime`.
     pub tick_ms: u32,
+    /// Whether the server is recorded.
+    pub is_recorded: bool,
 }
 
 impl Member {
@@ -147,6 +150,7 @@ fn members(args: &UpArgs, data: &Path) -> Result<Vec<Member>, String> {
             election_port: client_port + ELECTION_PORT_OFFSET,
             dir: data.join(format!("{DIR_PREFIX}{id}")),
             tick_ms: args.tick_time,
+            is_recorded: !args.no_record,
         }
     };
     Ok((1..=count).map(member).collect())
@@ -198,6 +202,10 @@ fn zoo_cfg(member: &Member, members: &[Member]) -> String {
          4lw.commands.whitelist=*\n\
          admin.enableServer=false\n"
     );
+    if member.is_recorded {
+        writeln!(text, "snapSizeLimitInKb={SNAP_SIZE_LIMIT_KIB}")
+            .expect("writing to a String cannot fail");
+    }
     // A single server runs standalone, so it gets no `server.N` lines.
     for Member { id, quorum_port, election_port, observer, .. } in
         members.iter().filter(|_| members.len() > 1)

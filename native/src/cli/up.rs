@@ -137,8 +137,21 @@ async fn supervise(
     match report_events(args, live, events).await {}
 }
 
-/// Prints each later start and exit of a server.
+/// Prints each later start and exit of a server, and the early end of a recording.
 async fn report_events(
+    args: &UpArgs,
+    live: &Live,
+    events: &mut mpsc::UnboundedReceiver<ProcessEvent>,
+) -> Infallible {
+    // The stream may be closed.
+    let warn = |notice: &str| drop(writeln!(io::stderr(), "{notice}"));
+    tokio::select! {
+        never = live.report_recording_ends(warn) => never,
+        never = report_processes(args, live, events) => never,
+    }
+}
+
+async fn report_processes(
     args: &UpArgs,
     live: &Live,
     events: &mut mpsc::UnboundedReceiver<ProcessEvent>,

@@ -14,6 +14,7 @@ use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
 use crate::ids::ClientId;
 use crate::lab::frames::{Frame, FrameBuilder};
 use crate::lab::messages::{Payload, Problem, ProblemKind};
+use crate::recorded::Replayer;
 use crate::script::ast::{Action, Given};
 use crate::script::events::FlatEvent;
 use crate::script::{
@@ -32,6 +33,8 @@ pub(super) struct InteractiveRun {
     pub(super) given: Vec<Given>,
     /// The events emitted before the first step.
     pub(super) initial_events: Vec<TraceEvent>,
+    /// The trace hash before the first step, if the run has forgotten earlier recorded steps.
+    forgotten_hash: Option<TraceHash>,
     pub(super) timeline: Timeline,
     /// Per-step metadata for each branch, parallel to [`crate::timeline::Branch::steps`].
     pub(super) step_infos: Vec<Vec<StepInfo>>,
@@ -74,6 +77,7 @@ impl InteractiveRun {
         InteractiveRun {
             given,
             initial_events,
+            forgotten_hash: None,
             frame_builder: Some(FrameBuilder::new(&world, 0, &client_names)),
             timeline: Timeline::from_world(world),
             step_infos: vec![Vec::new()],
@@ -313,13 +317,25 @@ impl InteractiveRun {
     pub(super) fn hash_at(&self, branch: BranchId, position: usize) -> TraceHash {
         match self.branch_owning_step(branch, position) {
             Some((owner, place)) => self.step_infos[owner.0][place].hash,
-            None => TraceHash::new(self.timeline.origin().revision()).with(&self.initial_events),
+            None => self.forgotten_hash.unwrap_or_else(|| {
+                TraceHash::new(self.timeline.origin().revision()).with(&self.initial_events)
+            }),
         }
     }
 
     /// Adds the metadata of a step that a recording of real servers has appended to the timeline.
     pub(super) fn push_recorded_step(&mut self, hash: TraceHash) {
         self.step_infos[0].push(StepInfo { auto: true, after: Arc::clone(&self.first), hash });
+    }
+
+    /// Removes the first `count` recorded steps and all simulated branches, and moves to the start.
+    pub(super) fn forget_recorded_steps(&mut self, replayer: &mut Replayer, count: usize) {
+        self.forgotten_hash = Some(self.hash_at(BranchId::ROOT, count));
+        replayer.forget(&mut self.timeline, count);
+        self.step_infos.truncate(1);
+        self.step_infos[0].drain(..count);
+        self.request_budget = RequestBudget::default();
+        self.restore_position_state();
     }
 
     /// Moves to a position while replaying a recording; see [`super::open`].

@@ -1,4 +1,7 @@
 //! Appends a recording of real servers to the first branch of a run, as its bytes arrive.
+//!
+//! The branch is a window of the recording. When it is full, the replay waits until the page moves
+//! the window forward.
 
 pub(super) mod saved_branches;
 
@@ -9,8 +12,11 @@ use zablab_core::types::MonoTime;
 
 use super::frames::{Frame, FrameBuilder};
 use super::interactive_run::InteractiveRun;
-use super::messages::{Problem, ProblemKind, RecordingView};
+use super::messages::{
+    Payload, Problem, ProblemKind, RecordingOutline, RecordingView, WindowRequest,
+};
 use super::run_error;
+use crate::formats::trace_json::to_text;
 use crate::ids::{ClientId, Host};
 use crate::invariants::Invariant;
 use crate::recorded::Replayer;
@@ -18,6 +24,7 @@ use crate::script::ast::SchedulerKind;
 use crate::script::{MessageRules, SchedulingState, ScriptScheduler};
 use crate::timeline::BranchId;
 use crate::world::recorded::REAL_CLIENTS_MAX;
+use saved_branches::SavedBranches;
 
 /// The number of operations that count as one step towards the work limit of a request. Most steps
 /// have three, but inputs without effects add operations and no steps.
@@ -35,6 +42,10 @@ pub(super) struct Feed {
     is_pending: bool,
     /// The clients that have sent credentials so far.
     credentials: Vec<Option<Host>>,
+    /// The saved branches of the file, while they belong to another window.
+    saved: Option<SavedBranches>,
+    /// Identifies the last outline that the page received.
+    reported: (u64, bool, u64, bool),
 }
 
 impl Feed {
@@ -106,8 +117,8 @@ impl Feed {
             self.until = at;
         }
         if !self.is_pending
-            && let Some(saved) = self.replayer.take_saved_branches()
-            && let Err(problem) = saved_branches::restore(run, &saved)
+            && self.replayer.stop().is_some()
+            && let Err(problem) = self.restore_saved_branches(run)
         {
             run.jump(BranchId::ROOT, 0);
             self.replayer.reject_saved_branches(&format!("invalid branches: {}", problem.message));
@@ -115,10 +126,41 @@ impl Feed {
         frames
     }
 
+    fn restore_saved_branches(&mut self, run: &mut InteractiveRun) -> Result<(), Problem> {
+        if let Some(bytes) = self.replayer.take_saved_branches() {
+            self.saved = SavedBranches::decode(&bytes)?;
+        }
+        let from = run.timeline.origin().steps();
+        self.saved.take_if(|saved| saved.window().0 == from).map_or(Ok(()), |it| it.restore(run))
+    }
+
+    /// Moves the window forward, and returns its first frame.
+    pub(super) fn move_window(&mut self, run: &mut InteractiveRun, to: WindowRequest) -> Frame {
+        let count = to.from.saturating_sub(run.timeline.origin().steps());
+        let count = count.min(run.timeline.len(BranchId::ROOT) as u64) as usize;
+        run.forget_recorded_steps(&mut self.replayer, count);
+        (self.replayer.last_step, self.frame_builder, self.is_pending) = (to.to, None, true);
+        run.initial_frame()
+    }
+
+    /// Returns the outline, if it has changed since the last call.
+    pub(super) fn changed_outline(&mut self, run: Option<&InteractiveRun>) -> Payload {
+        let Some(timeline) = run.map(|run| &run.timeline) else { return Payload::Nothing };
+        let (from, full) = (timeline.origin().steps(), self.replayer.overflow(timeline).is_some());
+        let (markers, saved) = (&self.replayer.markers, self.saved.as_ref().map(|it| it.window()));
+        let state = (from, full, markers.revision, saved.is_some());
+        if std::mem::replace(&mut self.reported, state) == state {
+            return Payload::Nothing;
+        }
+        let (markers, omitted) = (&markers.list[..], markers.omitted);
+        Payload::Data(to_text(&RecordingOutline { from, full, markers, omitted, saved }))
+    }
+
     pub(super) fn view(&self, run: Option<&InteractiveRun>) -> RecordingView {
         let length = run.map_or(0, |run| run.timeline.len(BranchId::ROOT));
         let hash = run.map(|run| run.hash_at(BranchId::ROOT, length)).unwrap_or_default();
         let unchecked = Invariant::ALL.iter().filter(|it| !it.is_checked_in_recordings());
+        let overflow = run.and_then(|run| self.replayer.overflow(&run.timeline));
         RecordingView {
             bytes: self.replayer.received(),
             pending: self.is_pending,
@@ -129,7 +171,7 @@ impl Feed {
             simulated: run.is_some_and(|run| run.timeline.branch() != BranchId::ROOT),
             unchecked: unchecked.map(|invariant| invariant.id()).collect(),
             credentials: self.credentials.clone(),
-            stop: self.replayer.stop().cloned(),
+            stop: overflow.or_else(|| self.replayer.stop().cloned()),
         }
     }
 }

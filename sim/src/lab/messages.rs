@@ -6,6 +6,7 @@
 mod decode;
 mod exercise;
 mod recording;
+mod window;
 
 use serde::{Deserialize, Serialize, Serializer};
 use zablab_core::trace::{Phase, Role};
@@ -19,8 +20,10 @@ use crate::lab::editor::messages::{EditorReply, EditorTask};
 use crate::lab::frames::Frame;
 use crate::script::{Allowance, OverBudget, ParseError};
 
+pub(crate) use decode::decode_window;
 pub use exercise::Exercise;
 pub use recording::RecordingView;
+pub(crate) use window::{RecordingOutline, WindowRequest};
 
 #[doc(hidden)]
 pub use crate::compat::lab_messages::*;
@@ -43,6 +46,7 @@ pub struct RequestEnvelope {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(tag = "do", rename_all = "lowercase")]
+#[cfg_attr(feature = "ts", ts(rename = "RunRequest"))]
 pub enum Request {
     /// Opens a run.
     Open(Source),

@@ -22,7 +22,7 @@ use crate::formats::zlab::{ExactStep, ZlabError};
 use crate::lab::frames::Frame;
 use crate::lab::messages::{
     BranchView, Done, ExportFormat, Parent, Payload, Problem, ProblemKind, Request,
-    RequestEnvelope, Response, ServerShort, Short, Source, StepSelection, View,
+    RequestEnvelope, Response, ServerShort, Short, Source, StepSelection, View, WindowRequest,
 };
 use crate::script::{ActionTarget, Failure, FaultBudget, parse_action};
 use crate::step::Step;
@@ -81,6 +81,26 @@ impl Lab {
         Response { id: Some(request.id), result }
     }
 
+    /// Decodes and executes any request of the page. Unlike [`Lab::respond`], this includes
+    /// `window`, which has no variant in the exhaustive [`Request`].
+    pub fn respond_to_json(&mut self, request: &serde_json::Value) -> Response {
+        let response = match request["do"] == "window" {
+            true => messages::decode_window(request)
+                .map(|(id, window)| Response { id: Some(id), result: self.move_window(window) }),
+            false => RequestEnvelope::from_value(request).map(|request| self.respond(request)),
+        };
+        response.unwrap_or_else(|error| Response::from_decode_error(&error))
+    }
+
+    fn move_window(&mut self, window: WindowRequest) -> Result<Done, Problem> {
+        let (Some(feed), Some(run)) = (&mut self.feed, &mut self.run) else {
+            return Err(run_error("no recording is open"));
+        };
+        let frames = vec![feed.move_window(run, window)];
+        let more = feed.changed_outline(Some(run));
+        Ok(self.finish(Output { frames, more }))
+    }
+
     /// Executes a request.
     ///
     /// # Errors
@@ -97,7 +117,7 @@ impl Lab {
                 if let Some(run) = &mut self.run {
                     frames.append(&mut feed.advance(run, max_steps, !skip_frames));
                 }
-                Output { frames, more: Payload::Nothing }
+                Output { frames, more: feed.changed_outline(self.run.as_ref()) }
             }
             Request::Open(source) => {
                 let (run, made) = match source {

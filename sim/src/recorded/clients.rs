@@ -5,7 +5,9 @@ use zablab_core::recording::RecordedInput;
 use zablab_core::types::{ServerId, SessionId};
 
 use super::follower::Follower;
+use super::markers::{Marker, MarkerKind, printable};
 use super::stop::Stop;
+use crate::fault::Fault;
 use crate::ids::Host;
 use crate::world::recorded::{ClientOperation, Operation};
 
@@ -44,25 +46,73 @@ pub(super) fn replay_loss(
     sid: ServerId,
     loss: &RecordedInput,
 ) -> Result<(), Stop> {
-    match *loss {
+    let (kind, conn) = match *loss {
         RecordedInput::LostRequest { conn, ref frame } => {
             run(follower, ClientOperation::Resend((sid, conn), frame.clone()))?;
-            let lane = follower.world().net().incoming_half(Host::Server(sid), conn);
-            lane.map_or(Ok(()), |lane| run(follower, ClientOperation::Lose(lane)))
+            (MarkerKind::LoseRequest, conn)
         }
         RecordedInput::LostReply { conn, xid } => {
-            run(follower, ClientOperation::ExpectLostReply((sid, conn), xid))
+            run(follower, ClientOperation::ExpectLostReply((sid, conn), xid))?;
+            (MarkerKind::LoseReply, conn)
         }
-        _ => Ok(()),
+        _ => return Ok(()),
+    };
+    match follower.world().net().incoming_half(Host::Server(sid), conn) {
+        Some(lane) if kind == MarkerKind::LoseRequest => {
+            run(follower, ClientOperation::Lose(lane))?
+        }
+        Some(_) => {}
+        // The client is not drawn, so no step shows the loss.
+        None => follower.markers.push(Marker::new(kind, &follower.head.world)),
     }
+    Ok(())
 }
 
-/// Replays the announcement of a fault, if it is aimed at a session.
+/// Replays the announcement of a mark, or of a fault that is aimed at a session.
 pub(super) fn replay_action(follower: &mut Follower<'_>, line: &str) -> Result<(), Stop> {
-    let Some((action, id)) = line.split_once(" 0x") else { return Ok(()) };
-    match (action, u64::from_str_radix(id, 16).map(|id| SessionId(id.cast_signed()))) {
-        ("disconnect", Ok(session)) => run(follower, ClientOperation::Disconnect(session)),
-        ("expire", Ok(session)) => run(follower, ClientOperation::Expire(session)),
-        _ => Ok(()),
+    let (action, argument) = line.split_once(' ').unwrap_or((line, ""));
+    let id = argument.strip_prefix("0x").and_then(|id| u64::from_str_radix(id, 16).ok());
+    let (kind, session) = match (action, id.map(|id| SessionId(id.cast_signed()))) {
+        ("mark", _) => {
+            let marker = Marker::new(MarkerKind::Mark, follower.world());
+            follower.markers.push(Marker { text: printable(argument), ..marker });
+            return Ok(());
+        }
+        ("heal", _) if argument.is_empty() => return end_isolation(follower),
+        ("disconnect", Some(session)) => {
+            run(follower, ClientOperation::Disconnect(session))?;
+            (MarkerKind::Disconnect, session)
+        }
+        ("expire", Some(session)) => {
+            run(follower, ClientOperation::Expire(session))?;
+            (MarkerKind::Expire, session)
+        }
+        ("isolate", Some(session)) => {
+            isolate(follower, session)?;
+            (MarkerKind::Isolate, session)
+        }
+        _ => return Ok(()),
+    };
+    follower.markers.push(Marker::for_session(kind, &follower.head.world, session));
+    Ok(())
+}
+
+/// Partitions a session's client from all servers.
+fn isolate(follower: &mut Follower<'_>, session: SessionId) -> Result<(), Stop> {
+    let Some(a) = follower.world().committed().owner(session).map(Host::Client) else {
+        return Ok(());
+    };
+    for b in follower.world().nodes().map(|(sid, _)| Host::Server(sid)).collect::<Vec<_>>() {
+        follower.run(Operation::Fault(Fault::Cut { a, b }))?;
     }
+    Ok(())
+}
+
+fn end_isolation(follower: &mut Follower<'_>) -> Result<(), Stop> {
+    for (a, b) in follower.world().net().blocked_links().collect::<Vec<_>>() {
+        if let Host::Client(_) = a {
+            follower.run(Operation::Fault(Fault::Heal { a, b }))?;
+        }
+    }
+    after_operation(follower)
 }

@@ -2,19 +2,20 @@
 
 use zablab_core::types::ServerId;
 
+use super::markers::Markers;
 use super::stop::Stop;
 use crate::step::Step;
-use crate::timeline::Timeline;
+use crate::timeline::{BranchId, Timeline};
 use crate::trace::TraceEvent;
 use crate::world::World;
 use crate::world::recorded::Operation;
 
-/// The maximum number of steps in a replay. The page keeps a frame for each.
+/// The number of steps at which the timeline is full. The page keeps a frame for each.
 pub const STEPS_MAX: u64 = 100_000;
-/// The maximum number of operations in a replay, each of which is stored for rewinding.
-const OPERATIONS_MAX: u64 = 1_000_000;
+/// The number of operations at which the timeline is full. Each is stored for rewinding.
+const OPERATIONS_MAX: usize = 1_000_000;
 /// The maximum number of bytes that the replayed servers send, or read at startup.
-const MOVED_BYTES_MAX: u64 = 256 << 20;
+const MOVED_BYTES_MAX: u64 = 1 << 30;
 
 /// Receives each new step with the world after it and its trace events.
 pub(crate) type Visitor<'a> = &'a mut dyn FnMut(&World, &Step, &[TraceEvent]);
@@ -27,11 +28,18 @@ pub(super) struct Head {
     silent: Vec<Operation>,
     /// The number of operations run so far.
     pub(super) operations: u64,
+    /// The number of operations in the timeline's steps.
+    pub(super) stored: usize,
 }
 
 impl Head {
     pub(super) fn new(world: World) -> Head {
-        Head { world, silent: Vec::new(), operations: 0 }
+        Head { world, silent: Vec::new(), operations: 0, stored: 0 }
+    }
+
+    /// Returns true if the timeline must forget steps before another record is replayed.
+    pub(super) fn is_full(&self, timeline: &Timeline) -> bool {
+        timeline.len(BranchId::ROOT) as u64 >= STEPS_MAX || self.stored >= OPERATIONS_MAX
     }
 }
 
@@ -40,6 +48,7 @@ pub(super) struct Follower<'a> {
     pub(super) head: &'a mut Head,
     pub(super) timeline: &'a mut Timeline,
     pub(super) visit: Visitor<'a>,
+    pub(super) markers: &'a mut Markers,
     /// The server that the record belongs to, which is named if the replay diverges.
     pub(super) server: ServerId,
 }
@@ -52,11 +61,14 @@ impl Follower<'_> {
 
     /// Runs an operation. If it emits trace events, it ends a step.
     pub(super) fn run(&mut self, operation: Operation) -> Result<(), Stop> {
-        let Head { world, silent, operations } = &mut *self.head;
+        let Head { world, silent, operations, stored } = &mut *self.head;
+        // The timeline forgets steps only between records, so the last one may overfill it.
         match () {
-            _ if world.steps() >= STEPS_MAX => return Err(Stop::limit(STEPS_MAX, "steps")),
-            _ if *operations >= OPERATIONS_MAX => {
-                return Err(Stop::limit(OPERATIONS_MAX, "inputs"));
+            _ if self.timeline.len(BranchId::ROOT) as u64 >= 2 * STEPS_MAX => {
+                return Err(Stop::limit(STEPS_MAX, "steps of one record"));
+            }
+            _ if *stored + silent.len() >= 2 * OPERATIONS_MAX => {
+                return Err(Stop::limit(OPERATIONS_MAX as u64, "inputs at once"));
             }
             _ if world.moved_bytes() >= MOVED_BYTES_MAX => {
                 return Err(Stop::limit(MOVED_BYTES_MAX >> 20, "MiB of messages"));
@@ -68,6 +80,8 @@ impl Follower<'_> {
         if !world.events().is_empty() {
             let events = world.end_recorded_step();
             (self.visit)(world, &step, &events);
+            self.markers.on_step(world, &events);
+            *stored += silent.len();
             self.timeline.push_recorded(step, std::mem::take(silent).into(), world);
         }
         Ok(())

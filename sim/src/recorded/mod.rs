@@ -8,6 +8,7 @@ mod clients;
 mod ensemble;
 mod exits;
 mod follower;
+mod markers;
 mod partitions;
 mod replayer;
 mod servers;
@@ -18,6 +19,7 @@ use crate::timeline::{BranchId, Timeline};
 use crate::trace::TraceEvent;
 
 pub use follower::STEPS_MAX;
+pub use markers::{Marker, MarkerKind};
 pub(crate) use replayer::Replayer;
 pub use stop::{Stop, StopReason};
 
@@ -30,12 +32,17 @@ const TIME_MAX: u64 = 1 << 52;
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Replay {
-    /// The recorded steps, positioned after the last one. A further step starts a simulation.
+    /// The newest recorded steps, positioned after the last one. It has all of them unless there
+    /// are more than [`STEPS_MAX`]. A further step starts a simulation.
     pub timeline: Timeline,
     /// The hash of the steps' trace events.
     pub hash: TraceHash,
     /// Why there are no more steps.
     pub stop: Stop,
+    /// The faults, session expirations and marks, in order.
+    pub markers: Vec<Marker>,
+    /// The number of further markers that are missing from the middle of a long list.
+    pub omitted_markers: u64,
 }
 
 /// Replays a recording as far as possible, and passes each trace event to `on_event`.
@@ -48,12 +55,19 @@ pub fn replay(file: &[u8], mut on_event: impl FnMut(&TraceEvent)) -> Result<Repl
     let stop = |replayer: &Replayer| replayer.stop().cloned().expect("a complete file has an end");
     let mut timeline = Timeline::from_world(replayer.open().ok_or_else(|| stop(&replayer))?);
     let (mut hash, mut events) = (TraceHash::new(timeline.origin().revision()), Vec::new());
-    while replayer.advance(&mut timeline, &mut |_, _, new| events.extend_from_slice(new)).is_some()
-        && replayer.stop().is_none()
-    {
+    loop {
+        if replayer.overflow(&timeline).is_some() {
+            let count = timeline.len(BranchId::ROOT).div_ceil(2);
+            replayer.forget(&mut timeline, count);
+        }
+        replayer.advance(&mut timeline, &mut |_, _, new| events.extend_from_slice(new));
+        if replayer.stop().is_some() {
+            break;
+        }
         hash = hash.with(&events);
         events.drain(..).for_each(|event| on_event(&event));
     }
     timeline.seek(timeline.len(BranchId::ROOT));
-    Ok(Replay { timeline, hash, stop: stop(&replayer) })
+    let (stop, markers) = (stop(&replayer), replayer.markers);
+    Ok(Replay { timeline, hash, stop, markers: markers.list, omitted_markers: markers.omitted })
 }

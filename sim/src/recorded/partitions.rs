@@ -6,10 +6,12 @@ use crate::fault::Fault;
 use crate::ids::Host;
 use crate::link::Net;
 
-/// Returns the faults after which exactly the links in `blocked` are blocked.
+/// Returns the faults after which exactly the links in `blocked` are blocked between servers.
 pub(super) fn faults_for(net: &Net, blocked: &[(ServerId, ServerId)]) -> Vec<Fault> {
-    let old: Vec<(Host, Host)> = net.blocked_links().collect();
-    if blocked.is_empty() && !old.is_empty() {
+    let mut old: Vec<(Host, Host)> = net.blocked_links().collect();
+    let count = old.len();
+    old.retain(|link| matches!(link, (Host::Server(_), Host::Server(_))));
+    if blocked.is_empty() && count > 0 && old.len() == count {
         return vec![Fault::HealAll];
     }
     let mut new = Vec::new();

@@ -7,7 +7,8 @@ use zablab_core::recording::{Content, EndReason, ExitCause, Reader, Record};
 use zablab_core::types::{MonoTime, WallMs};
 
 use super::exits::{self, Prelude};
-use super::follower::{Follower, Head, Visitor};
+use super::follower::{Follower, Head, STEPS_MAX, Visitor};
+use super::markers::Markers;
 use super::servers::{self, Announcements};
 use super::stop::{Stop, StopReason};
 use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
@@ -37,6 +38,9 @@ pub(crate) struct Replayer {
     stop: Option<Stop>,
     /// The last saved branches in the file.
     saved: Option<Bytes>,
+    pub(crate) markers: Markers,
+    /// The step after which no further record is replayed.
+    pub(crate) last_step: Option<u64>,
 }
 
 impl Replayer {
@@ -63,6 +67,20 @@ impl Replayer {
     /// Returns why the replay stopped, if it has.
     pub(crate) fn stop(&self) -> Option<&Stop> {
         self.stop.as_ref()
+    }
+
+    /// Returns the reason for waiting, if the replay continues only after [`Replayer::forget`].
+    pub(crate) fn overflow(&self, timeline: &Timeline) -> Option<Stop> {
+        let is_full = self.last_step.is_none() && self.head.as_ref()?.is_full(timeline);
+        is_full.then(|| Stop { at_us: self.now, ..Stop::limit(STEPS_MAX, "steps at once") })
+    }
+
+    /// Removes the first `count` steps and all simulated branches from the timeline.
+    pub(crate) fn forget(&mut self, timeline: &mut Timeline, count: usize) {
+        let operations = timeline.forget_recorded(count);
+        if let Some(head) = &mut self.head {
+            head.stored -= operations;
+        }
     }
 
     /// Takes the saved branches of a complete file. Call it when no record is left.
@@ -100,18 +118,32 @@ impl Replayer {
     }
 
     /// Replays the next record. Returns the number of operations that this took, or `None` if no
-    /// record is available.
+    /// record is available or the timeline is full.
     ///
     /// If the replay diverges, the record's steps are removed from the timeline. The caller must
     /// then discard what `visit` has seen of them.
     pub(crate) fn advance(&mut self, timeline: &mut Timeline, visit: Visitor<'_>) -> Option<u64> {
+        if self.overflow(timeline).is_some() {
+            return None;
+        }
         let Some(mut head) = self.head.take() else {
             self.skip_to_saved_branches();
             return None;
         };
         let (len, operations) = (timeline.len(BranchId::ROOT), head.operations);
-        let server = zablab_core::recording::ENSEMBLE;
-        match self.replay_next(&mut Follower { head: &mut head, timeline, visit, server }) {
+        let (server, steps) = (zablab_core::recording::ENSEMBLE, head.world.steps());
+        let mut markers = std::mem::take(&mut self.markers);
+        let result = match self.last_step {
+            Some(last) if steps >= last || head.is_full(timeline) => {
+                Err(Stop::limit(len as u64, "steps at once"))
+            }
+            _ => {
+                let (head, markers) = (&mut head, &mut markers);
+                self.replay_next(&mut Follower { head, timeline, visit, markers, server })
+            }
+        };
+        self.markers = markers;
+        match result {
             Ok(has_advanced) => {
                 let work = head.operations - operations;
                 self.head = Some(head);
@@ -119,6 +151,7 @@ impl Replayer {
             }
             Err(stop) => {
                 timeline.discard_recorded(len);
+                self.markers.truncate(steps);
                 self.stop = Some(Stop { at_us: self.now, ..stop });
                 Some(0)
             }

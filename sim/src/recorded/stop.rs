@@ -4,6 +4,8 @@ use serde::Serialize;
 use zablab_core::recording::{EndReason, RecordingError};
 use zablab_core::types::{MonoTime, ServerId};
 
+use super::markers::printable;
+
 /// Where and why a replay stopped.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -67,9 +69,7 @@ impl Stop {
             EndReason::Stopped | EndReason::Saved => StopReason::End,
             _ => StopReason::Full,
         };
-        // The text comes from the file, and may be printed to a terminal.
-        let detail: String = detail.chars().filter(|c| !c.is_control()).take(200).collect();
-        Stop::new(reason, format!("the recording ends: {detail}"))
+        Stop::new(reason, format!("the recording ends: {}", printable(detail)))
     }
 }
 

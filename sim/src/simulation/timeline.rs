@@ -22,6 +22,8 @@ use crate::world::recorded::Operation;
 pub const CHECKPOINTS_MAX: usize = 32;
 /// The initial number of steps between two checkpoints.
 const SPACING_MIN: usize = 64;
+/// The same after recorded steps were forgotten. The world of a long recording may be large.
+const LONG_RECORDING_SPACING: usize = 8192;
 
 /// The index of a branch, in order of creation. Branch 0 is the root.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
@@ -154,6 +156,24 @@ impl Timeline {
         self.branches[0].steps.truncate(len);
         self.recorded.truncate(len);
         self.checkpoints.retain(|(of, at), _| *of != BranchId::ROOT || *at <= len);
+    }
+
+    /// Removes all branches but the root, and makes the world after its first `count` recorded
+    /// steps the origin and the current one. Returns the number of operations in those steps.
+    pub(crate) fn forget_recorded(&mut self, count: usize) -> usize {
+        if count > 0 {
+            self.spacing = self.spacing.max(LONG_RECORDING_SPACING);
+        }
+        self.go_to(BranchId::ROOT, count);
+        (self.origin, self.position) = (self.world.clone(), 0);
+        self.branches.truncate(1);
+        self.branches[0].steps.drain(..count);
+        for ((branch, at), world) in std::mem::take(&mut self.checkpoints) {
+            if branch == BranchId::ROOT && at > count {
+                self.checkpoints.insert((branch, at - count), world);
+            }
+        }
+        self.recorded.drain(..count).map(|operations| operations.len()).sum()
     }
 
     /// Creates an empty branch at the current position and switches to it.

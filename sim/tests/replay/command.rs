@@ -28,6 +28,15 @@ fn a_complete_replay_succeeds() {
 }
 
 #[test]
+fn faults_are_listed() {
+    let (_, output, _) = run("faults.zrec", &fixture("failover"), &[]);
+    assert!(output.contains("\nat 938 ms: kill server 3\n"), "{output}");
+    let (_, output, _) = run("faults.zrec", &fixture("failover"), &["--json"]);
+    let result: Value = serde_json::from_str(&output).expect("the output is JSON");
+    assert_eq!(result["markers"][0]["kind"], "kill");
+}
+
+#[test]
 fn a_divergence_is_a_failed_check() {
     let (records, index) = diverging_records();
     let (code, output, _) = run("diverging.zrec", &encode(&records), &["--json"]);

@@ -1,11 +1,11 @@
-//! Recordings that are damaged, too long, or different from their replay.
+//! Recordings that are damaged, full, or different from their replay.
 
 use zablab_core::prng::Prng;
 use zablab_core::process::Input;
 use zablab_core::recording::{Batch, Content, EndReason, Record, RecordedInput};
-use zablab_core::types::{ConnId, ServerId, WriteSeq, Zxid};
+use zablab_core::types::{ConnId, WriteSeq, Zxid};
 use zablab_sim::lab::messages::Request;
-use zablab_sim::recorded::{self, STEPS_MAX, StopReason};
+use zablab_sim::recorded::StopReason;
 
 use super::feed::open_file;
 use super::{all_recordings, decode, encode, fixture, replay, rounds};
@@ -57,7 +57,7 @@ fn an_unreadable_file_says_why() {
 }
 
 /// Returns the records of `standalone` until its server has started.
-fn started_server() -> Vec<Record> {
+pub(super) fn started_server() -> Vec<Record> {
     let mut records = decode(&fixture("standalone"));
     let first = records.iter().position(|record| matches!(record.content, Content::Batch(_)));
     records.truncate(first.expect("the server starts") + 1);
@@ -71,17 +71,6 @@ fn a_full_recording_says_why() {
     records.push(Record { content, ..records[0].clone() });
     let stop = replay(&encode(&records)).0.stop;
     assert_eq!((stop.reason, &*stop.message), (StopReason::Full, "the recording ends: no room"));
-}
-
-#[test]
-fn the_number_of_steps_is_limited() {
-    let mut records = started_server();
-    let contents = [Content::Paused, Content::Resumed].into_iter().cycle();
-    let record = |content| Record { server: ServerId(1), time_us: 0, content };
-    records.extend(contents.take(STEPS_MAX as usize + 10).map(record));
-    let replay = recorded::replay(&encode(&records), |_| {}).expect("the recording opens");
-    assert_eq!(replay.stop.reason, StopReason::Limit);
-    assert_eq!(replay.timeline.position() as u64, STEPS_MAX);
 }
 
 fn mutate_batch(batch: &mut Batch, prng: &mut Prng) {

@@ -48,7 +48,7 @@
 </script>
 
 {#snippet caption()}
-  <PresentCaption {lab} onplay={() => frame?.focusView()}><StatusCaption {live} /></PresentCaption>
+  <PresentCaption {lab} {recording} onplay={() => frame?.focusView()}><StatusCaption {live} /></PresentCaption>
 {/snippet}
 
 {#snippet noTimeline()}{/snippet}

@@ -48,7 +48,7 @@
 
 <Workbench bind:this={workbench} {...props} {lab} heading={props.title} items={menu}>
   {#snippet afterPresent()}
-    {#if lab.hasSteps}
+    {#if lab.hasRecording}
       <HeaderButton
         icon="download"
         label={t("recording.save")}
@@ -72,7 +72,7 @@
 
 {#if props.visible}<DropZone {lab} ondrop={onclose} />{/if}
 
-{#if props.workspace.dialog === "share" && lab.hasSteps}
+{#if props.workspace.dialog === "share" && lab.hasRecording}
   <Lazy load={() => import("../live/recording/SaveDialog.svelte")} {onclose}>
     {#snippet children({ default: SaveDialog })}
       <SaveDialog

@@ -11,6 +11,7 @@
   import { isolate } from "../i18n/format";
   import { openedRecording } from "../live/recording/file.svelte";
   import NoRecording from "../live/recording/NoRecording.svelte";
+  import PartNotice from "../live/recording/PartNotice.svelte";
   import RecordingNotice from "../live/recording/RecordingNotice.svelte";
   import { RECORDED_OVERLAY } from "../live/stage/overlay";
   import type { Settings } from "../ui/settings.svelte";
@@ -22,8 +23,12 @@
   const workspace = new Workspace(untrack(() => settings));
   const opened = $derived(openedRecording());
 
+  let frame = $state<RecordingFrame>();
+
   $effect(() => {
     if (!opened) return;
+    // Another part of a file replaces the frame, and with it the focused button.
+    untrack(() => frame?.focusView());
     const { lab } = opened;
     // For the browser tests and the developer console.
     Object.defineProperty(window, "zablabRecording", { value: { lab }, configurable: true });
@@ -33,16 +38,17 @@
 
 {#if opened}
   {#key opened}
-    {@const { lab, name } = untrack(() => opened)}
+    {@const { lab, file } = untrack(() => opened)}
     <RecordingFrame
+      bind:this={frame}
       {lab}
       {settings}
       {workspace}
       visible
       overlay={RECORDED_OVERLAY}
-      title={isolate(name)}
+      title={isolate(file.name)}
     >
-      {#snippet notice()}<RecordingNotice {lab} />{/snippet}
+      {#snippet notice()}<RecordingNotice {lab} /><PartNotice {lab} />{/snippet}
     </RecordingFrame>
   {/key}
 {:else}

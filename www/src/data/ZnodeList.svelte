@@ -140,7 +140,7 @@
 
 <style>
   .list {
-    max-height: min(19.25rem, 34vh);
+    max-height: var(--list-height, min(19.25rem, 34vh));
     border-radius: 0.5rem;
     overflow: hidden auto;
   }

@@ -43,7 +43,7 @@
     {#if latest}
       {#key latest}
         <div class="buttons">
-          <CopyLink {lab} position={latest.position} />
+          {#if !lab.replay}<CopyLink {lab} position={latest.position} />{/if}
           <button type="button" class="button" onclick={showChecks}>
             {t("checks.open", { count: reports.length })}
           </button>

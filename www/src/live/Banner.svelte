@@ -11,17 +11,19 @@
     title: string;
     /** Text in backticks is shown as code. */
     text?: string;
+    /** True if the text may contain user data, whose backticks must stay. */
+    verbatim?: boolean;
     /** Without an icon, the banner shows a green light. */
     icon?: IconName | undefined;
     /** Buttons. */
     children?: Snippet | undefined;
   };
-  let { tone, title, text = "", icon, children }: Props = $props();
+  let { tone, title, text = "", verbatim = false, icon, children }: Props = $props();
 </script>
 
 <section class="banner {tone}" aria-label={title} data-banner={tone}>
   {#if icon}<Icon name={icon} size={16} />{:else}<span class="light"></span>{/if}
-  <p role={tone === "past" ? undefined : "status"}><b>{title}</b> <CodeText {text} /></p>
+  <p role={tone === "past" ? undefined : "status"}><b>{title}</b> {#if verbatim}{text}{:else}<CodeText {text} />{/if}</p>
   {#if children}<div class="buttons">{@render children()}</div>{/if}
 </section>
 
@@ -76,6 +78,7 @@
   p {
     flex: 1 1 12rem;
     min-width: 0;
+    overflow-wrap: anywhere;
   }
 
   b {

@@ -1,8 +1,9 @@
 // The model of the live page. At the present, it shows the real ensemble and sends actions to it.
-import type { Hex } from "../core/types";
+import type { Frame, Hex, ZnodeFrame } from "../core/types";
 import { t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
 import type { Picture } from "../model/picture";
+import { BrowserReads } from "./recording/browser-reads";
 import { RecordedLab } from "./recording/lab.svelte";
 import { nameClients } from "./stage/client-names";
 import { presentPicture, statusPicture } from "./stage/picture";
@@ -16,7 +17,12 @@ export type Ensemble = {
   perform(action: string): Promise<boolean>;
 };
 
+const isRestricted = (znode: ZnodeFrame | undefined): boolean =>
+  znode?.acl.every(({ id, perms }) => id !== "world:anyone" || !perms.includes("r")) === true;
+
 export class LiveLab extends RecordedLab {
+  readonly browserReads = new BrowserReads();
+
   readonly #ensemble: Ensemble;
   #previousNames: ReadonlyMap<Hex, string> | undefined;
 
@@ -76,8 +82,14 @@ export class LiveLab extends RecordedLab {
     return this.#fromStatus ? "ready" : super.status;
   }
 
+  /** At the present, the stage shows only the values that any client may read. */
   override get shownPath(): string | null {
-    return this.#fromStatus ? null : super.shownPath;
+    const path = super.shownPath;
+    if (!this.#atPresent) return path;
+    if (this.#fromStatus || path === null || !this.replayed) return null;
+    const { data, servers } = this.replayed;
+    const trees = [data.committed, ...servers.map(({ sid }) => data.on(sid))];
+    return trees.some((tree) => isRestricted(tree.get(path))) ? null : path;
   }
 
   override get canUndo(): boolean {
@@ -96,6 +108,10 @@ export class LiveLab extends RecordedLab {
 
   override step(text: string): Promise<boolean> {
     return this.#atPresent ? this.#refuseSimulated() : super.step(text);
+  }
+
+  protected override onframe(frame: Frame): void {
+    if (this.browserReads.includes(frame)) frame.noise = true;
   }
 
   #refuseSimulated(): Promise<boolean> {

@@ -77,6 +77,8 @@ export type WatchStatus = {
 export type RecordingStatus = {
   id: string;
   bytes: number;
+  /** The size in bytes at which the recording ends. */
+  capacity: number;
   state: "on" | "full" | "off";
   reason: string | null;
   /** The reason in English. */

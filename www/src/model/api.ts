@@ -292,6 +292,8 @@ export interface ReplayApi {
   readonly atPresent: boolean;
   /** The ids of the invariants that cannot be checked on the current branch. */
   readonly unchecked: readonly string[];
+  /** The labels that the recording adds to the timeline of the current branch. */
+  readonly ticks: readonly { position: number; label: string; isFault: boolean }[];
   /** Plays with captions from a step of the current branch. */
   playFrom(position: number): void;
 }

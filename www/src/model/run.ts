@@ -9,8 +9,8 @@ import type {
   ExportFormat,
   Frame,
   Request,
-  Source,
   TaskRange,
+  WindowRequest,
 } from "../core/types";
 import { Branches, type BranchLabel } from "./branches";
 import type { Cursor, Position } from "./cursor";
@@ -33,19 +33,21 @@ const MUTATING: readonly Request["do"][] = ["open", "advance", "step", "act", "s
 /**
  * The source of a run. `prepared` is the link of a prepared run, whose steps after `from` the user has
  * not seen. `played` is a script that is run to its end and treated likewise. `recording` is the
- * start of a `.zrec` file in base64.
+ * start of a `.zrec` file in base64, and `window` reopens that recording at a later step.
  */
 export type RunSource =
   | { script: string }
   | { zlab: string; answered?: OpenExercise }
   | { recording: string }
+  | { window: Omit<WindowRequest, "do"> }
   | { prepared: string; from: number; answered?: OpenExercise }
   | { played: string; from: number; isRoutine?: ((frame: Frame) => boolean) | undefined };
 
-const requestOf = (from: RunSource): Source => {
-  if ("prepared" in from) return { link: from.prepared };
-  if ("played" in from) return { played: from.played };
-  return "zlab" in from ? { link: from.zlab } : from;
+const requestOf = (from: RunSource): Request => {
+  if ("window" in from) return { do: "window", ...from.window };
+  if ("prepared" in from) return { do: "open", link: from.prepared };
+  if ("played" in from) return { do: "open", played: from.played };
+  return { do: "open", ...("zlab" in from ? { link: from.zlab } : from) };
 };
 
 export class Run {
@@ -105,7 +107,7 @@ export class Run {
     onreplace: (preview: BranchRecord | null) => void,
   ): Promise<{ cursor: Cursor; sameTrace: boolean }> {
     return this.serialize(async () => {
-      const done = await this.request({ do: "open", ...requestOf(source) });
+      const done = await this.request(requestOf(source));
       // An exercise opens at its question, whether it comes from a script or a link.
       const from = done.exercise ? { zlab: done.exercise.link } : source;
       const isPrepared = "prepared" in from || "played" in from;
@@ -377,7 +379,7 @@ export class Run {
   protected async request(request: Request): Promise<Done> {
     const done = await this.#client.ask(request);
     this.simulatorAt = { branch: done.view.branch, position: done.view.position };
-    if (request.do === "open") this.#journal = [];
+    if (request.do === "open" || request.do === "window") this.#journal = [];
     else {
       this.#branches.update(done.view.branches);
       for (const frame of done.frames) {

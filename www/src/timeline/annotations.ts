@@ -102,6 +102,9 @@ export function annotationsOf(
         capitalize(actionLabel(action.line, action.message, names)),
       ),
     ),
+    ...(lab.replay?.ticks ?? []).map(({ position, label, isFault }) =>
+      at(position, isFault ? "fault" : "request", label),
+    ),
     ...lab.marks
       .filter(({ mark, position }) => mark === "broken" && position >= violationsFrom)
       .map(({ position }) => at(position, "violation", t("timeline.violation"))),

@@ -1,19 +1,25 @@
 //! Connects the recording to the control plane: the records of `up`, and `GET /live/recording`.
 
+use std::convert::Infallible;
 use std::os::unix::process::ExitStatusExt;
 use std::sync::{Arc, PoisonError};
+use std::time::Duration;
 
 use axum::response::Response;
+use tokio::time::sleep;
 use zablab_core::recording::{Content, ExitCause};
 use zablab_core::types::ServerId;
 
-use super::Recording;
+use super::{Recording, RecordingStatus};
 use crate::live::Live;
 use crate::live::action::Action;
 use crate::live::api::{ApiError, ApiRequest, stream_response};
 use crate::live::partition::{BlockedLinks, Link};
 use crate::live::supervisor::Exit;
 use crate::text;
+
+/// How often `up` checks whether a server has ended the recording.
+const STATUS_INTERVAL: Duration = Duration::from_millis(500);
 
 impl Live {
     /// Returns the current recording.
@@ -32,6 +38,20 @@ impl Live {
         }
     }
 
+    /// Passes a notice to `print` for each recording that ends while its servers still run.
+    pub async fn report_recording_ends(&self, print: impl Fn(&str)) -> Infallible {
+        let mut reported = None;
+        loop {
+            let status = self.recording().status();
+            if let Some(notice) = end_notice(&status)
+                && reported.replace(status.id.clone()) != Some(status.id)
+            {
+                print(&notice);
+            }
+            sleep(STATUS_INTERVAL).await;
+        }
+    }
+
     pub(in crate::live) fn record_action(&self, action: &Action) {
         self.recording().append(0, Content::Action { line: action.to_string() });
     }
@@ -47,6 +67,17 @@ impl Live {
         let ids = |link: &Link| (ServerId(link.from.into()), ServerId(link.to.into()));
         self.recording().append(0, Content::Links { blocked: blocked.0.iter().map(ids).collect() });
     }
+}
+
+/// Says why a recording ended early and what to do, unless the user ended it.
+fn end_notice(status: &RecordingStatus) -> Option<String> {
+    let advice = match status.reason? {
+        "stopped" | "saved" | "disabled" => return None,
+        "data-too-large" => "; to record, use --temporary or another --data",
+        "full" => "; to record again, choose \"New recording\" in the lab",
+        _ => "",
+    };
+    Some(format!("not recording: {}{advice}", status.message.as_ref()?))
 }
 
 /// Handles `GET /live/recording`.

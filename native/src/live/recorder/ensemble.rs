@@ -38,6 +38,8 @@ pub struct Recording {
 pub struct RecordingStatus {
     pub id: String,
     pub bytes: u64,
+    /// The size in bytes at which the recording ends.
+    pub capacity: u64,
     /// `on`, `full` or `off`.
     pub state: &'static str,
     /// Unless the state is `on`: `disabled` or an [`EndReason::code`].
@@ -128,7 +130,8 @@ impl Recording {
             None if self.file.is_some() => ("on", None, None),
             None => ("off", Some("disabled"), Some("recording is disabled by --no-record".into())),
         };
-        RecordingStatus { id: self.id.clone(), bytes, state, reason, message }
+        let capacity = RECORDING_BYTES_MAX;
+        RecordingStatus { id: self.id.clone(), bytes, capacity, state, reason, message }
     }
 
     /// Returns the bytes from `offset` on, and follows the file until the recording ends.

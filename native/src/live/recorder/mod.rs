@@ -22,6 +22,9 @@ pub use start::PendingStart;
 const RECORDING_BYTES_MAX: u64 = 32 << 20;
 /// A server's files are stored at each start, and the lab keeps them in memory.
 ///
-/// Runtime limit (live mode, bytes): Snapshots and logs with which a recorded server starts. The
+/// Runtime limit (live mode, bytes): The newest snapshot and later logs when a server starts. The
 /// recording ends, and the servers keep running.
 const START_DATA_BYTES_MAX: usize = 8 << 20;
+/// The `snapSizeLimitInKb` of recorded servers. It keeps the logs that a start needs well below
+/// [`START_DATA_BYTES_MAX`].
+pub const SNAP_SIZE_LIMIT_KIB: u32 = 2048;

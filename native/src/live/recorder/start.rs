@@ -7,16 +7,18 @@ use tracing::{info, warn};
 use zablab_core::config::{Revision, ServerConfig};
 use zablab_core::recording::{Content, EndReason, Start, server_config};
 use zablab_core::storage::txnlog::HEADER_LEN;
-use zablab_core::storage::{FileId, ReadError};
+use zablab_core::storage::{FileId, PurgePlan, ReadError};
 use zablab_core::types::ServerId;
 
 use super::file::{Ending, RecordingFile};
 use super::{Recorder, START_DATA_BYTES_MAX};
-use crate::storage::{Disk, Reader, is_copied_mark};
+use crate::storage::{Disk, PlannedPurge, Reader, is_copied_mark};
 use crate::text;
 
 /// The number of bytes read from a data file at once.
 const READ_BYTES: usize = 64 << 10;
+/// Up to this total size, old snapshots and logs are recorded too.
+const ALL_FILES_BYTES_MAX: usize = 1 << 20;
 
 /// A server's state before recovery. It is recorded once recovery has succeeded.
 #[derive(Debug)]
@@ -91,22 +93,50 @@ fn read_zoo_cfg(server: ServerId, config: &ServerConfig) -> Result<String, Endin
     }
 }
 
+/// Reads all data files if they are small, and otherwise only those that recovery needs.
 fn read_data_files(server: ServerId, disk: &Disk) -> Result<Vec<(FileId, Bytes)>, Ending> {
-    let listed = disk.list().map_err(|error| unreadable(server, "its data directory", error))?;
-    let (mut reader, mut files, mut room) = (disk.reader(), Vec::new(), START_DATA_BYTES_MAX);
-    for file in listed.into_iter().filter(|file| file.is_data_file() && !is_copied_mark(disk, file))
-    {
-        let contents = read_file(&mut reader, &file, room)
-            .map_err(|error| unreadable(server, &file.name, error))?;
-        let Some(contents) = contents else {
-            let mebibytes = START_DATA_BYTES_MAX >> 20;
-            let detail = format!("server {server} started with more than {mebibytes} MiB of data");
-            return Err(Ending::new(EndReason::DataTooLarge, detail));
-        };
-        room -= contents.len();
-        files.push((file, contents.into()));
+    let unlisted = |error| unreadable(server, "its data directory", error);
+    let mut files = disk.list().map_err(unlisted)?;
+    files.retain(|file| file.is_data_file() && !is_copied_mark(disk, file));
+    if let Some(all) = read_files(server, disk, &files, ALL_FILES_BYTES_MAX)? {
+        return Ok(all);
     }
-    Ok(files)
+    remove_superseded(&mut files, &PlannedPurge::new(disk, 1).map_err(unlisted)?.purge);
+    read_files(server, disk, &files, START_DATA_BYTES_MAX)?.ok_or_else(|| {
+        let mebibytes = START_DATA_BYTES_MAX >> 20;
+        let detail =
+            format!("the newest snapshot and logs of server {server} exceed {mebibytes} MiB");
+        Ending::new(EndReason::DataTooLarge, detail)
+    })
+}
+
+/// Removes the files from the list that precede the only snapshot that `purge` retains.
+fn remove_superseded(files: &mut Vec<FileId>, purge: &PurgePlan) {
+    let Some(snapshot) = purge.oldest else { return };
+    let starts = files.iter().filter_map(FileId::log_start);
+    let first_log = starts.filter(|start| start.0 <= snapshot.0.saturating_add(1)).max();
+    files.retain(|file| match file.log_start() {
+        Some(start) => Some(start) >= first_log,
+        None => !purge.snapshots.contains(file),
+    });
+}
+
+/// Returns `None` if the files have more than `room` bytes in total.
+fn read_files(
+    server: ServerId,
+    disk: &Disk,
+    files: &[FileId],
+    mut room: usize,
+) -> Result<Option<Vec<(FileId, Bytes)>>, Ending> {
+    let (mut reader, mut read) = (disk.reader(), Vec::new());
+    for file in files {
+        let contents = read_file(&mut reader, file, room)
+            .map_err(|error| unreadable(server, &file.name, error))?;
+        let Some(contents) = contents else { return Ok(None) };
+        room -= contents.len();
+        read.push((file.clone(), contents.into()));
+    }
+    Ok(Some(read))
 }
 
 /// Reads a file, without the preallocated zeros if it is a log. Returns `None` if the result would

@@ -8,9 +8,10 @@ use std::process::ExitCode;
 
 use serde_json::{Value, json};
 use zablab_core::recording::FILE_HEADER;
+use zablab_sim::Host;
 use zablab_sim::formats::trace_json;
 use zablab_sim::invariants::Violation;
-use zablab_sim::recorded::{self, FILE_LEN_MAX, Replay, StopReason};
+use zablab_sim::recorded::{self, FILE_LEN_MAX, Marker, Replay, StopReason};
 
 /// Returns the content of a file, if it begins like a recording of any version.
 pub(crate) fn read(path: &Path) -> Option<Vec<u8>> {
@@ -35,7 +36,8 @@ pub(crate) fn main(file: &[u8], as_json: bool, with_trace: bool) -> Result<ExitC
             print(&trace_json::encode(event));
         }
     });
-    let Replay { timeline, hash, stop, .. } = replay.map_err(|stop| stop.message)?;
+    let Replay { timeline, hash, stop, markers, omitted_markers, .. } =
+        replay.map_err(|stop| stop.message)?;
     let mut world = timeline.world().clone();
     let (steps, ms, hash) = (world.steps(), world.now().as_ms(), format!("{:016x}", hash.value()));
     let violation = world.finish().first().cloned();
@@ -46,11 +48,17 @@ pub(crate) fn main(file: &[u8], as_json: bool, with_trace: bool) -> Result<ExitC
         let same = stop.reason != StopReason::Diverged;
         let result = json!({
             "steps": steps, "ms": ms, "same": same, "violation": violation, "hash": hash,
-            "stop": stop,
+            "stop": stop, "markers": markers, "omitted_markers": omitted_markers,
         });
         print(&result);
     } else {
         print(&format!("{steps} steps, {ms} ms recorded, trace hash {hash}"));
+        markers.iter().for_each(|marker| print(&marker_line(marker)));
+        if omitted_markers > 0 {
+            print(&format!("{omitted_markers} more faults and marks in between are not listed"));
+        } else if markers.is_empty() {
+            print(&"no faults or marks");
+        }
         if stop.reason != StopReason::End && !is_unreadable {
             print(&format!("stopped at {} ms: {}", stop.at_us.as_ms(), stop.message));
         }
@@ -64,6 +72,19 @@ pub(crate) fn main(file: &[u8], as_json: bool, with_trace: bool) -> Result<ExitC
         true => Err(stop.message),
         false => Ok(ExitCode::from(u8::from(violation.is_some() || !is_complete))),
     }
+}
+
+/// Describes a marker, such as `at 52 ms: lose-reply create /lock, client C2, session 0x1f`.
+fn marker_line(marker: &Marker) -> String {
+    let kind = json!(marker.kind);
+    let what = format!("{} {}", kind.as_str().unwrap_or_default(), marker.text);
+    let host = marker.host.map(|host| match host {
+        Host::Server(sid) => format!(" server {}", sid.0.max(1)),
+        Host::Client(_) => format!(", client {}", host.to_string().to_uppercase()),
+    });
+    let session = marker.session.map(|session| format!(", session {session}"));
+    let (host, session) = (host.unwrap_or_default(), session.unwrap_or_default());
+    format!("at {} ms: {}{host}{session}", marker.at_us.as_ms(), what.trim_end())
 }
 
 /// Describes a violation for `replay --json`.

@@ -7,7 +7,7 @@ use zablab_core::types::{MonoTime, ServerId};
 
 use super::{
     ExportFormat, MessageError, REQUEST_LEN_MAX, Request, RequestEnvelope, Source, StepSelection,
-    TaskRange, VERSION,
+    TaskRange, VERSION, WindowRequest,
 };
 use crate::formats::trace_json::SAFE_INTEGER_MAX;
 use crate::formats::zlab::ExactStep;
@@ -149,8 +149,8 @@ impl TryFrom<StepFields> for StepSelection {
     }
 }
 
-/// Decodes a request. Unknown fields are ignored, and `null` fields count as absent.
-pub(super) fn decode_request(value: &Value) -> Result<RequestEnvelope, MessageError> {
+/// Checks a request's version and limits, and returns its header and fields.
+fn decode_header(value: &Value) -> Result<(Header, &Map<String, Value>), MessageError> {
     let id = value["id"].as_u64().filter(|id| *id <= SAFE_INTEGER_MAX);
     let Value::Object(fields) = value else {
         return Err(MessageError::Syntax { why: "expected a JSON object".to_owned(), id });
@@ -160,8 +160,22 @@ pub(super) fn decode_request(value: &Value) -> Result<RequestEnvelope, MessageEr
         return Err(MessageError::Version { version, id });
     }
     check_limits(fields, id)?;
-    let header: Header = deserialize(value, id)?;
-    let mut fields = fields.clone();
+    Ok((deserialize(value, id)?, fields))
+}
+
+/// Decodes a `window` request, and returns it with its id.
+pub(crate) fn decode_window(value: &Value) -> Result<(u64, WindowRequest), MessageError> {
+    let (Header { id, .. }, _) = decode_header(value)?;
+    let Some(from) = value["from"].as_u64() else {
+        return Err(MessageError::Syntax { why: "from: expected a step".to_owned(), id: Some(id) });
+    };
+    Ok((id, WindowRequest { from, to: value["to"].as_u64() }))
+}
+
+/// Decodes a request. Unknown fields are ignored, and `null` fields count as absent.
+pub(super) fn decode_request(value: &Value) -> Result<RequestEnvelope, MessageError> {
+    let (header, fields) = decode_header(value)?;
+    let (id, mut fields) = (Some(header.id), fields.clone());
     fields.retain(|_, value| !value.is_null());
     let tagged = Value::from_iter([(header.r#do, Value::Object(fields))]);
     let TaggedRequest(request) = deserialize(&tagged, id)?;

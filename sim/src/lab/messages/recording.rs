@@ -27,7 +27,7 @@ pub struct RecordingView {
     /// The ids of the invariants that are checked neither in the recording nor in its branches.
     pub unchecked: Vec<&'static str>,
     /// The clients that sent credentials in the recorded steps. Null stands for any that are not
-    /// shown.
+    /// shown, or whose name now belongs to another session.
     pub credentials: Vec<Option<Host>>,
     /// Why there will be no more recorded steps.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -7,8 +7,9 @@ use std::os::unix::fs::PermissionsExt;
 
 use serde_json::json;
 use zablab_core::recording::{Content, EndReason, Reader};
+use zablab_core::wire::client::CreateMode;
 
-use super::replay::client::{Client, set_data};
+use super::replay::client::{Client, create, set_data};
 use super::{Control, cli};
 use crate::processes::ensemble::Ensemble;
 
@@ -91,11 +92,14 @@ fn streams_the_file_until_a_restart_replaces_it() {
 fn the_server_outlives_the_size_limits() {
     let ensemble = Ensemble::start(1);
     let (control, hosts) = (ensemble.control(), ensemble.all_hosts());
-    cli(&hosts, "create /large");
     let mut client = Client::connect(ensemble.port(1), None).expect("the server is serving");
+    for path in (0..9).map(|index| format!("/large{index}")) {
+        let requests = [create(&path, CreateMode::Persistent), set_data(&path, 1_000_000)];
+        client.call(&requests).expect("the server is serving");
+    }
     // The server rejects writes to the missing znode, which keeps its log small.
-    for path in [["/large"; 9].as_slice(), &["/missing"; 26]].concat() {
-        client.call(&[set_data(path, 1_000_000)]).expect("the server is serving");
+    for _ in 0..26 {
+        client.call(&[set_data("/missing", 1_000_000)]).expect("the server is serving");
     }
     assert_state(&control, "full", Some("full"));
     let size = control.status()["recording"]["bytes"].as_u64().expect("a size");
@@ -106,7 +110,7 @@ fn the_server_outlives_the_size_limits() {
     restart(&control);
     assert_state(&control, "off", Some("data-too-large"));
     assert_eq!(end_reason(&read_to_end(follow(&control, ""))), Some(EndReason::DataTooLarge));
-    cli(&hosts, "delete /large");
+    cli(&hosts, "delete /large0");
 }
 
 #[test]

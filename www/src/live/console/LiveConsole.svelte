@@ -36,6 +36,7 @@
     session.post<Completion>("complete", { line }).catch(() => ({ head: line, candidates: [] }));
 
   function onenter(text: string): boolean {
+    live.lab.browserReads.onCommand(text);
     input.enter(text);
     return true;
   }

@@ -4,23 +4,30 @@
 
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
+  import type { RecordingStatus } from "../status";
   import { lastElection, lastWrite } from "./highlights";
   import type { RecordedLab } from "./lab.svelte";
 
   type Props = {
     lab: RecordedLab;
+    /** The state of the recording in `zablab up`. */
+    recording: RecordingStatus | undefined;
     /** Called after a click, which removes the buttons. */
     onplay: () => void;
     /** The state of the ensemble. */
     children: Snippet;
   };
-  let { lab, onplay, children }: Props = $props();
+  let { lab, recording, onplay, children }: Props = $props();
 
   /** A recording that has stopped no longer contains the last write or election. */
   const starts = $derived({
     write: lab.current && lab.recording ? lastWrite(lab.recording.record) : null,
     election: lab.current ? lastElection(lab.phases) : null,
   });
+
+  const percentLeft = $derived(
+    recording?.state === "on" ? Math.round(100 * (1 - recording.bytes / recording.capacity)) : null,
+  );
 
   function play(position: number): void {
     lab.replay.playFrom(position);
@@ -31,8 +38,13 @@
 <div class="present">
   <div class="state">
     {@render children()}
-    {#if lab.hasSteps && !lab.stop}
-      <small>{t(lab.current ? "recording.present" : "recording.catchingUp")}</small>
+    {#if lab.hasRecording && !lab.stop}
+      <small>
+        {#if percentLeft !== null}{t("recording.capacity", { percent: percentLeft })}{/if}
+        {#if !lab.current}{t("recording.catchingUp")}
+        {:else if lab.firstStep > 0}{t("recording.present.window")}
+        {:else}{t("recording.present")}{/if}
+      </small>
     {/if}
   </div>
   {#each ["write", "election"] as const as kind (kind)}

@@ -5,7 +5,9 @@
   import Icon from "../../ui/Icon.svelte";
   import Banner from "../Banner.svelte";
   import type { RecordedLab } from "./lab.svelte";
-  import { ageText } from "./wording";
+  import MarkerMenu from "./MarkerMenu.svelte";
+  import { isFault } from "./window";
+  import { ageText, markerText } from "./wording";
 
   type Props = {
     lab: RecordedLab;
@@ -30,6 +32,11 @@
     }),
   );
 
+  /** The fault that the cursor is on. */
+  const fault = $derived(
+    lab.markers.find((it) => it.step === lab.firstStep + lab.position && isFault(it)),
+  );
+
   async function simulate(): Promise<void> {
     lab.pause();
     if (await lab.simulateFromHere()) onleave();
@@ -50,6 +57,7 @@
 {/snippet}
 
 {#snippet branch()}
+  <MarkerMenu {lab} />
   <button class="button" onclick={simulate}>
     <Icon name="branch" size={16} />{t("recording.simulate")}
   </button>
@@ -72,7 +80,10 @@
     tone="past"
     icon="clock"
     title={t("recording.title")}
-    text={t("recording.file.text", { date })}
+    text={fault
+      ? t(fault === lab.markers.find(isFault) ? "recording.file.firstFault" : "recording.file.fault", { fault: markerText(fault) })
+      : t("recording.file.text", { date })}
+    verbatim
   >
     {@render branch()}
   </Banner>

@@ -19,7 +19,7 @@
   let { lab, recording, onrestart, visible = true }: Props = $props();
 
   /** For these reasons, a new recording would end at once too. */
-  const PERMANENT = ["disabled", "data-too-large", "too-many-servers", "unsupported"];
+  const PERMANENT = ["disabled", "too-many-servers", "unsupported"];
 
   let confirming = $state(false);
 
@@ -29,18 +29,20 @@
   });
 
   const notice = $derived.by(() => {
-    if (lab.isOutdated) return { text: t("recording.outdated"), detail: "" };
+    if (lab.waitsWith) return { text: t(`recording.outdated.${lab.waitsWith}`), detail: "" };
     const { stop, hasSteps, isFile } = lab;
     const isOff = recording?.state === "off";
     const detail = recording?.message ?? "";
-    if (isOff && !hasSteps) return { text: t("recording.stop.off"), detail };
-    const rest = hasSteps ? t(isFile ? "recording.stop.file" : "recording.stop.live") : "";
+    const advice = recording?.reason === "data-too-large" ? t("recording.stop.dataTooLarge") : "";
+    if (isOff && !hasSteps) return { text: `${t("recording.stop.off")} ${advice}`, detail };
+    const shown = hasSteps ? t(isFile ? "recording.stop.file" : "recording.stop.live") : "";
+    const rest = `${shown} ${advice}`;
     // The replay may be far behind the end of the recording.
     const hasEnded = isOff || recording?.state === "full";
     if (!stop) return hasEnded ? { text: `${t("recording.stop.ended")} ${rest}`, detail } : null;
     if (stop.reason === "failed") return { text: stopText(stop), detail: stop.message };
     if (isFile && stop.reason === "end") return null;
-    const isLimit = stop.reason === "limit" || (stop.reason === "full" && !isOff);
+    const isLimit = stop.reason === "full" && !isOff && !isFile;
     return { text: `${stopText(stop)} ${rest}`, detail: isLimit ? "" : stop.message };
   });
 </script>
@@ -52,7 +54,7 @@
       {notice.text}
       {#if notice.detail}<small lang="en">({notice.detail})</small>{/if}
     </p>
-    {#if lab.isOutdated}
+    {#if lab.waitsWith}
       <!-- Elsewhere, the banner has this button. -->
       {#if lab.mode === "present"}
         <button class="button" onclick={() => lab.backToNow()}>{t("recording.backToNow")}</button>

@@ -6,11 +6,13 @@
 </script>
 
 <script lang="ts">
+  import { formatSeconds } from "../../i18n/format";
   import Dialog from "../../ui/Dialog.svelte";
   import { download } from "../../ui/download";
   import Icon from "../../ui/Icon.svelte";
   import type { StageView } from "../../ui/views";
   import type { RecordedLab } from "./lab.svelte";
+  import { stopText } from "./wording";
 
   type Props = {
     lab: RecordedLab;
@@ -39,8 +41,10 @@
   }
 
   async function saveRecording(): Promise<void> {
-    download("recording.zrec", await lab.save());
-    onclose();
+    const { file, isComplete } = await lab.save();
+    download("recording.zrec", file);
+    if (isComplete) onclose();
+    else error = t("recording.save.incomplete", { time: formatSeconds(lab.replayedTime) });
   }
 
   async function saveImage(format: "png" | "svg"): Promise<void> {
@@ -84,6 +88,7 @@
         <p>{t("recording.save.noCredentials")}</p>
       {/if}
     </div>
+    {#if lab.stop?.reason === "full"}<p>{stopText(lab.stop)} {t("recording.save.ended")}</p>{/if}
     <p class="muted">{t("recording.save.usage")}</p>
     <div class="row">
       <button class="button primary" onclick={() => attempt(saveRecording)}>

@@ -1,12 +1,14 @@
-// Finds where the last write and the last election of a recording begin.
+// Finds the last write, the last election and the last result of a recording.
 import type { Narration } from "../../core/types";
 import type { PhaseSpan } from "../../model/phases";
-import type { BranchRecord } from "../../model/record";
+import type { BranchRecord, Moment } from "../../model/record";
 
-/** Bounds the search for a write, which is repeated whenever the recording grows. */
+/** Bounds the search for the request that led to a proposal. */
 const MOMENTS_SEARCHED = 2_000;
 /** create, delete, setData, setACL, multi, create2, reconfig, createContainer and createTTL. */
 const WRITES = new Set([1, 2, 5, 7, 14, 15, 16, 19, 21]);
+/** The sentences that replace a `ClientReturned` event of a real client. */
+const RESULTS = new Set(["client.value", "client.multi.failed"]);
 
 type Operation = { code: number; path: string | null };
 
@@ -19,17 +21,25 @@ function operationOf(narration: readonly Narration[], key: string): Operation | 
   return undefined;
 }
 
+/** The result for the first `length` positions of a record, so that only new steps are searched. */
+const searched = new WeakMap<BranchRecord, { length: number; write: number | null }>();
+
 /** The step in which a client sent the last proposed write. Sessions and errors do not count. */
 export function lastWrite(record: BranchRecord): number | null {
-  const moments = record.moments(Infinity, MOMENTS_SEARCHED, false);
+  const known = searched.get(record) ?? { length: 0, write: null };
   // The opcodes of `createSession`, `closeSession` and `error` are negative.
-  const index = moments.findLastIndex(
-    ({ narration }) => (operationOf(narration, "proposed")?.code ?? 0) > 0,
-  );
-  const proposal = moments[index];
-  if (!proposal) return null;
+  const proposal = record
+    .momentsBetween(known.length, Infinity, false)
+    .findLast(({ narration }) => (operationOf(narration, "proposed")?.code ?? 0) > 0);
+  const write = proposal ? requestOf(record, proposal) : known.write;
+  searched.set(record, { length: record.length, write });
+  return write;
+}
+
+function requestOf(record: BranchRecord, proposal: Moment): number {
   const written = operationOf(proposal.narration, "proposed")?.path ?? null;
-  const request = moments.slice(0, index + 1).findLast(({ narration }) => {
+  const moments = record.moments(proposal.position, MOMENTS_SEARCHED, false);
+  const request = moments.findLast(({ narration }) => {
     const asked = operationOf(narration, "client.asks");
     if (!asked || !WRITES.has(asked.code)) return false;
     // The name of a sequential znode extends the requested one, and a `multi` has no path.
@@ -44,4 +54,12 @@ export function lastElection(phases: readonly PhaseSpan[]): number | null {
   if (election < 0) return null;
   const before = phases.slice(0, election).findLastIndex(({ phase }) => phase === "broadcast");
   return phases[before + 1]?.from.position ?? null;
+}
+
+/** The last step in which a client received a result, which excludes closing its session. */
+export function lastResult(record: BranchRecord): number | null {
+  const isResult = (item: Narration): boolean =>
+    "event" in item ? item.event === "ClientReturned" : RESULTS.has(item.tells);
+  const moments = record.moments(Infinity, Infinity, false);
+  return moments.findLast(({ narration }) => narration.some(isResult))?.position ?? null;
 }

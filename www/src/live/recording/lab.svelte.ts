@@ -1,19 +1,35 @@
 // The lab for a recording of real servers, live or from a file. Branch 0 is the recording, and every
 // other branch is simulated.
 import type { Port } from "../../core/client";
-import type { Host } from "../../core/types";
+import type { Frame, Host, Marker } from "../../core/types";
 import type { LabApi, ReplayApi, StepBy, ViewState } from "../../model/api";
 import { type Cursor, START } from "../../model/cursor";
+import { sidOf } from "../../model/hosts";
 import { Lab } from "../../model/lab.svelte";
-import { Follower, type Stop } from "./follower.svelte";
+import type { RunSource } from "../../model/run";
+import { Follower, type FollowerHooks, type Stop } from "./follower.svelte";
+import { lastResult } from "./highlights";
 import { fromBase64, RecordedRun } from "./run";
 import { mayContainData, storedView, type StoredView, storeView } from "./stored-view";
+import { ticksOf } from "./ticks";
+import { isFault, type Window, windowAround, WINDOW_STEPS } from "./window";
 
 /** `present` follows the real servers, and `file` is the recorded branch of a saved recording. */
 export type Mode = "present" | "past" | "simulated" | "file";
 
 /** Returns a recording's bytes from an offset on. */
 export type OpenStream = (from: number) => AsyncIterable<Uint8Array>;
+
+/** What a replay through to the end has found out about a file. */
+export type Summary = {
+  steps: number;
+  markers: readonly Marker[];
+  stop: Stop | null;
+  credentials: readonly (Host | null)[];
+};
+
+/** A step of a file that has already been replayed once, and the client to select there. */
+export type Destination = { summary: Summary; step: number; host: Host | null };
 
 /** The minimum time between two redraws for new steps, at the present and while catching up. */
 const REDRAW_MS = 60;
@@ -24,13 +40,20 @@ const NO_HISTORY: ViewState["history"] = { done: [], undone: [] };
 
 export class RecordedLab extends Lab implements LabApi {
   readonly replay: ReplayApi;
+  /** Returns the bytes of a live recording from an offset up to the present. */
+  readRest: ((id: string, from: number) => Promise<Blob>) | null = null;
 
   #follower = $state.raw<Follower | null>(null);
   #isFile = $state(false);
   /** The cursor that follows the real servers. It is compared by identity, so every move leaves it. */
   #present = $state.raw<Cursor | null>(START);
-  /** While a newer recording waits for the user to leave this one, starts following it. */
-  #followNewer = $state.raw<(() => void) | null>(null);
+  /** While a newer recording or window waits for the user to leave this one, continues with it. */
+  #newer = $state.raw<{ kind: "recording" | "window"; follow: () => void } | null>(null);
+  /** Set for a file. */
+  #summary = $state.raw<Summary | null>(null);
+  /** The signal of the stream that is being read. */
+  #signal: AbortSignal | undefined;
+  #restoring: Promise<void> | undefined;
   /** The id of the recording that the user has agreed to discard. */
   #discarded: string | null = null;
   #keepsCursor = false;
@@ -52,8 +75,18 @@ export class RecordedLab extends Lab implements LabApi {
 
   readonly #hasSteps = $derived.by(() => (this.#run.branches.record(0)?.length ?? 0) > 1);
 
+  readonly #outline = $derived.by(() => this.#run.outline);
+
+  readonly #ticks = $derived.by(() => {
+    const { branch } = this.cursor;
+    const end = branch === 0 ? this.steps : this.#run.branches.shared(0, branch);
+    return ticksOf(this.markers, this.phases, this.firstStep, end);
+  });
+
   constructor(port?: Port) {
     super(port, RecordedRun);
+    this.#run.onframe = (frame) => this.onframe(frame);
+    const ticks = (): ReplayApi["ticks"] => this.#ticks;
     const atPresent = (): boolean => this.mode === "present";
     const unchecked = (): readonly string[] => this.#run.view?.unchecked ?? [];
     this.replay = {
@@ -62,6 +95,9 @@ export class RecordedLab extends Lab implements LabApi {
       },
       get unchecked() {
         return unchecked();
+      },
+      get ticks() {
+        return ticks();
       },
       playFrom: (position) => this.#playFrom(position),
     };
@@ -78,13 +114,42 @@ export class RecordedLab extends Lab implements LabApi {
   /** True if the last recorded step shows the real servers as they are now. */
   get current(): boolean {
     return (
-      this.#follower?.caughtUp === true && this.stop === null && !this.#isFile && !this.isOutdated
+      this.#follower?.caughtUp === true && this.stop === null && !this.#isFile && !this.waitsWith
     );
   }
 
-  /** True while a newer recording waits for `backToNow`. */
-  get isOutdated(): boolean {
-    return this.#followNewer !== null;
+  /** What waits for `backToNow`: a new recording, or steps that do not fit into the window. */
+  get waitsWith(): "recording" | "window" | null {
+    return this.#newer?.kind ?? null;
+  }
+
+  /** True once the recording has begun, even if no step is shown yet. */
+  get hasRecording(): boolean {
+    return this.#follower?.isOpen === true;
+  }
+
+  /** The number of steps before the window. Positions count from there. */
+  get firstStep(): number {
+    return this.#outline.from;
+  }
+
+  /** The number of recorded steps that are shown. */
+  get steps(): number {
+    return (this.#run.branches.record(0)?.length ?? 1) - 1;
+  }
+
+  /** The faults, expirations and marks, including those outside the window. */
+  get markers(): readonly Marker[] {
+    return this.#summary?.markers ?? this.#outline.markers;
+  }
+
+  get summary(): Summary | null {
+    return this.#summary;
+  }
+
+  /** The time of the last step that has been replayed, in microseconds. */
+  get replayedTime(): number {
+    return this.#run.view?.until_us ?? 0;
   }
 
   /** True if there is a simulated branch. */
@@ -98,7 +163,9 @@ export class RecordedLab extends Lab implements LabApi {
   }
 
   get stop(): Stop | null {
-    return this.#follower?.stop ?? null;
+    const stop = this.#follower?.stop ?? null;
+    // The end of a window is not the end of its file.
+    return this.#summary && stop?.reason === "limit" ? this.#summary.stop : stop;
   }
 
   /** The Unix time at which the recording began, in milliseconds. */
@@ -112,9 +179,12 @@ export class RecordedLab extends Lab implements LabApi {
     return branches.record(0)?.frame(branches.shared(0, this.cursor.branch))?.at_us ?? 0;
   }
 
-  /** The clients that have sent credentials. Null stands for clients that are not drawn. */
+  /** The clients that have sent credentials. Null stands for those without a name. */
   get credentials(): readonly (Host | null)[] {
-    return this.#run.view?.credentials ?? [];
+    const shown = this.#run.view?.credentials ?? [];
+    const isPartial = this.firstStep + this.steps < (this.#summary?.steps ?? 0);
+    // After the window, the same names may belong to other sessions.
+    return isPartial && this.#summary?.credentials.length ? [null] : shown;
   }
 
   /**
@@ -124,8 +194,9 @@ export class RecordedLab extends Lab implements LabApi {
    */
   follow(id: string, open: OpenStream, signal?: AbortSignal): Promise<void> {
     const reading = this.#reading.then(async () => {
-      if (id !== this.#id && this.#isInUse()) await this.#untilLeft(signal);
+      if (id !== this.#id && this.#isInUse()) await this.#untilLeft("recording", signal);
       if (signal?.aborted) return;
+      this.#signal = signal;
       const follower = (id === this.#id && this.#follower) || this.#startFollowing(id);
       if (!follower.stop) await follower.read(open(follower.received), signal);
     });
@@ -144,29 +215,66 @@ export class RecordedLab extends Lab implements LabApi {
     }
   }
 
-  /** Opens a recording at its saved cursor, or else at its end. On failure, see `stop`. */
-  async openFile(file: Blob, signal?: AbortSignal): Promise<boolean> {
+  /**
+   * Opens a recording at `destination`, or at its saved cursor, or at its first fault, or at the
+   * last result that a client received. On failure, see `stop`.
+   */
+  async openFile(file: Blob, signal?: AbortSignal, destination?: Destination): Promise<boolean> {
     this.#isFile = true;
-    const follower = this.#createFollower();
-    await follower.readFile(new Uint8Array(await file.arrayBuffer()), signal);
-    const saved = this.#run.simulatorAt;
-    const record = this.#run.branches.record(0);
+    const run = this.#run;
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const read = (window: Window | null): Promise<void> =>
+      this.#createFollower(window).readFile(bytes, signal);
+    const isRestored = (): boolean => run.branches.has(1) || Boolean(run.simulatorAt?.position);
+
+    await read(destination ? windowAround(destination.step, destination.summary.steps) : null);
+    if (!this.hasRecording || signal?.aborted) return false;
+    const { from, markers, saved } = run.outline;
+    const { stop, credentials } = this;
+    const summary = destination?.summary ?? { steps: from + run.length, markers, stop, credentials };
+    const wanted = destination ?? markers.find(isFault);
+    // The first pass over a long file ends with its newest steps.
+    if (!destination && !isRestored() && (saved || from > 0)) {
+      const window = saved
+        ? { from: saved[0], to: saved[1] }
+        : windowAround(wanted?.step ?? Infinity, summary.steps);
+      const isKept = !saved && window.from >= Math.max(from, summary.steps - 2 * WINDOW_STEPS);
+      await (isKept ? this.#follower?.show(window.from) : read(window));
+    }
+    await this.#follower?.show();
+    this.#summary = summary;
+
+    const record = run.branches.record(0);
     if (!record || record.length < 2 || signal?.aborted) return false;
+    const cursor = !destination && run.simulatorAt?.position ? run.simulatorAt : null;
     record.close();
     await this.#seeBranches(this.lanes.map(({ id, length }) => [id, length]));
-    const place = saved?.position ? saved : { branch: 0, position: record.length - 1 };
-    await this.#run.load(place.branch);
-    this.parts.playback.move({ ...place, fraction: 0 });
+    if (cursor || !wanted || !(await this.showStep(wanted.step, wanted.host))) {
+      const place = cursor ?? { branch: 0, position: lastResult(record) ?? record.length - 1 };
+      await run.load(place.branch);
+      this.parts.playback.move({ ...place, fraction: 0 });
+    }
     return true;
   }
 
-  /** Returns the recording with its simulated branches, as a `.zrec` file. */
-  save(): Promise<Blob> {
+  /**
+   * Returns the recording with its simulated branches, as a `.zrec` file. It is incomplete if its
+   * newest part could not be read from `zablab up`.
+   */
+  save(): Promise<{ file: Blob; isComplete: boolean }> {
     return this.parts.playback.during(async () => {
       await this.parts.editor.idle();
-      const branches = fromBase64(await this.#run.exportAs(this.cursor, "recording"));
-      const parts = [this.#follower?.bytes() ?? "", branches];
-      return new Blob(parts, { type: "application/octet-stream" });
+      // The present is not a place to return to.
+      const cursor = this.mode === "present" ? START : this.cursor;
+      const branches = fromBase64(await this.#run.exportAs(cursor, "recording"));
+      const [id, known] = [this.#id, this.#follower?.bytes() ?? new Blob()];
+      const hasEnded = this.stop?.reason === "end" || this.stop?.reason === "full";
+      const rest =
+        id === null || hasEnded || !this.readRest
+          ? ""
+          : await this.readRest(id, known.size).catch(() => null);
+      const file = new Blob([known, rest ?? "", branches], { type: "application/octet-stream" });
+      return { file, isComplete: rest !== null };
     });
   }
 
@@ -174,7 +282,8 @@ export class RecordedLab extends Lab implements LabApi {
   storeView(): void {
     if (this.#id === null || this.#stored || !this.#follower?.isOpen) return;
     const { branches, journal } = this.#run;
-    const base = { id: this.#id, steps: branches.length(0), atPresent: this.mode === "present" };
+    const atPresent = this.mode === "present";
+    const base = { id: this.#id, from: this.firstStep, steps: branches.length(0), atPresent };
     if (this.hasBranches && !journal.some(mayContainData)) {
       const requests = journal.filter((it) => it.do !== "open");
       const seen = this.lanes.map(({ id, seen }) => [id, seen] as const);
@@ -195,7 +304,18 @@ export class RecordedLab extends Lab implements LabApi {
   /** Follows the real servers again, in a newer recording if there is one. */
   backToNow(): void {
     this.#moveToPresent();
-    this.#followNewer?.();
+    this.#newer?.follow();
+  }
+
+  /** Shows a step that is counted from the start of the recording. False if it is not shown. */
+  async showStep(step: number, host: Host | null = null): Promise<boolean> {
+    const position = step - this.firstStep;
+    if (position < 0 || position > this.steps) return false;
+    this.pause();
+    if (this.cursor.branch !== 0) await this.switchBranch(0);
+    this.parts.playback.move({ branch: 0, position, fraction: 0 });
+    if (host && sidOf(host) === null) this.select({ kind: "client", host });
+    return true;
   }
 
   /** Continues from the cursor on a simulated branch, without a fault. */
@@ -266,6 +386,11 @@ export class RecordedLab extends Lab implements LabApi {
     super.dispose();
   }
 
+  /** Lets a subclass adjust each new frame of the recording. */
+  protected onframe(frame: Frame): void {
+    void frame;
+  }
+
   get #run(): RecordedRun {
     return this.parts.session.run as RecordedRun;
   }
@@ -282,13 +407,13 @@ export class RecordedLab extends Lab implements LabApi {
     return this.#id !== this.#discarded && (this.mode !== "present" || this.hasBranches);
   }
 
-  async #untilLeft(signal?: AbortSignal): Promise<void> {
+  async #untilLeft(kind: "recording" | "window", signal?: AbortSignal): Promise<void> {
     if (signal?.aborted) return;
     await new Promise<void>((resolve) => {
-      this.#followNewer = resolve;
+      this.#newer = { kind, follow: resolve };
       signal?.addEventListener("abort", () => resolve(), { once: true });
     });
-    this.#followNewer = null;
+    this.#newer = null;
   }
 
   /** Moves to the last recorded step, and follows the real servers from there. */
@@ -298,7 +423,7 @@ export class RecordedLab extends Lab implements LabApi {
     playback.pause();
     this.#present = { branch: 0, position, fraction: 0 };
     playback.move(this.#present);
-    if (this.#followNewer && !this.hasBranches) this.#followNewer();
+    if (!this.hasBranches) this.#newer?.follow();
   }
 
   #arrive(): Promise<boolean> {
@@ -318,22 +443,40 @@ export class RecordedLab extends Lab implements LabApi {
 
   #startFollowing(id: string): Follower {
     this.#id = id;
-    this.#stored = storedView(id);
-    return this.#createFollower();
+    const stored = storedView(id);
+    const isNeeded = stored !== null && (!stored.atPresent || stored.requests.length > 0);
+    this.#stored = isNeeded ? stored : null;
+    return this.#createFollower(isNeeded ? { from: stored.from ?? 0 } : null);
   }
 
-  #createFollower(): Follower {
-    this.#follower = new Follower(this.#run, {
-      open: async (recording) => {
-        this.#isOpening = !this.#isFile;
-        const opened = await this.parts.editor.open({ recording });
-        this.#present = this.cursor;
-        this.#isOpening = false;
-        if (!opened) throw new Error(this.problem?.message ?? this.failure ?? "");
-      },
+  #createFollower(window: Window | null): Follower {
+    const hooks: FollowerHooks = {
+      open: (source) => this.#open(source),
+      release: () => this.#releaseWindow(),
       changed: () => this.#requestRedraw(),
-    });
+    };
+    this.#follower = new Follower(this.#run, hooks, window);
     return this.#follower;
+  }
+
+  async #open(source: RunSource): Promise<void> {
+    const { selection } = this;
+    this.#isOpening = !this.#isFile;
+    const opened = await this.parts.editor.open(source);
+    this.#present = this.cursor;
+    this.#isOpening = false;
+    if (!opened) throw new Error(this.problem?.message ?? this.failure ?? "");
+    if ("window" in source) this.select(selection);
+  }
+
+  async #releaseWindow(): Promise<boolean> {
+    if (this.#isFile) return true;
+    // A stored view may be about to return to this window.
+    this.#showNewSteps();
+    await this.#restoring;
+    this.#stored = null;
+    if (this.#isInUse()) await this.#untilLeft("window", this.#signal);
+    return !this.#signal?.aborted;
   }
 
   /** Shows new steps at once after a quiet time, and otherwise at a limited rate. */
@@ -356,7 +499,9 @@ export class RecordedLab extends Lab implements LabApi {
     this.parts.session.invalidate();
     if (this.mode === "present") this.#moveToPresent();
     const stored = this.#stored;
-    if (stored && record.length > stored.steps) void this.#restore(stored);
+    if (stored && (stored.from ?? 0) === this.firstStep && record.length > stored.steps) {
+      this.#restoring = this.#restore(stored);
+    }
   }
 
   async #restore({ requests, seen, view, atPresent }: StoredView): Promise<void> {

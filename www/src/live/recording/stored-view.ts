@@ -8,6 +8,8 @@ const KEY = "zablab.liveView";
 export type StoredView = {
   /** The id of the recording. */
   id: string;
+  /** The first step of the window, from which all positions count. Absent means 0. */
+  from?: number;
   /** The number of recorded steps that the requests may refer to. */
   steps: number;
   /** The requests that create the simulated branches. */

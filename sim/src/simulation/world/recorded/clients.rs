@@ -70,7 +70,8 @@ pub(crate) struct RealClients {
     lost_replies: Vec<(ServerConn, Xid)>,
     /// The session that the latest `expire` fault closes.
     pub(crate) expired_by_fault: Option<SessionId>,
-    /// The clients that have sent credentials. `None` stands for those that are not shown.
+    /// The clients that have sent credentials. `None` stands for those that are not shown, or
+    /// whose name now belongs to another session.
     pub(crate) authenticated: Vec<Option<Host>>,
 }
 
@@ -175,6 +176,9 @@ impl World {
             let lane = self.lane_to_client(*id)?;
             let (_, segment) = self.first_segment(lane)?;
             let server = self.net.link(lane.link)?.acceptor;
+            if self.net.is_blocked(server.host, Host::Client(*id)) {
+                return None;
+            }
             let is_lost = |((sid, conn), xid): &(ServerConn, Xid)| {
                 (server.host, server.conn) == (Host::Server(*sid), Some(*conn))
                     && reply_xid(segment) == Some(*xid)
@@ -312,7 +316,18 @@ impl World {
     fn add_real_client(&mut self, sid: ServerId, request: &ConnectRequest) -> Option<ClientId> {
         let id = self.free_client_id()?;
         self.remove_client(id);
-        let servers: Vec<ServerId> = self.nodes.keys().copied().collect();
+        let (host, servers) = (Host::Client(id), self.nodes.keys().copied().collect::<Vec<_>>());
+        // The new session inherits only the name of the previous one.
+        let authenticated = &mut self.recording_mut().clients.authenticated;
+        if authenticated.contains(&Some(host)) {
+            authenticated.retain(|other| other.is_some_and(|other| other != host));
+            authenticated.push(None);
+        }
+        for b in servers.iter().map(|sid| Host::Server(*sid)) {
+            if self.net.is_blocked(host, b) {
+                self.net.inject(self.now, Fault::Heal { a: host, b });
+            }
+        }
         let timeout_ms = request.timeout_ms.max(1).unsigned_abs();
         let read_only = request.read_only == Some(true);
         let client = self.clients.entry(id).or_default();

@@ -201,6 +201,24 @@ fn every_kind_of_synchronization_replays() -> io::Result<()> {
     Ok(())
 }
 
+#[test]
+fn old_logs_are_left_out_of_a_recording() -> io::Result<()> {
+    let run = Run::start(3, "10s", None);
+    let (_, mut client) = run.connect_to_leader()?;
+    client.call(&[create("/large", CreateMode::Persistent)])?;
+    for len in [[1_000_000; 9].as_slice(), &[1]].concat() {
+        client.call(&[set_data("/large", len)])?;
+    }
+    // These servers start within the recording, and then at the beginning of the next one.
+    run.lag(2, 0)?;
+    assert_eq!(run.control.request("POST /live/restart", "").0, 200);
+    run.lag(MANY_WRITES, LARGE_TREE_BYTES)?;
+    run.orphan_a_proposal()?;
+    assert_eq!(run.control.status()["recording"]["state"], "on");
+    run.check("old-logs", &mut Synchronizations::default());
+    Ok(())
+}
+
 /// Sends random requests to random servers while `is_active` is set, until `is_done` is set.
 fn generate_load(run: &Run, mut prng: Prng, is_active: &AtomicBool, is_done: &AtomicBool) {
     let ports: Vec<u16> = run.ensemble.ids().map(|id| run.ensemble.port(id)).collect();

@@ -1,0 +1,176 @@
+//! Lists the faults, session expirations and marks of a recording.
+
+use serde::Serialize;
+use zablab_core::trace::Event;
+use zablab_core::types::{MonoTime, SessionId};
+use zablab_core::wire::client::OpCode;
+
+use crate::fault::Fault;
+use crate::ids::{HalfConnectionId, Host, Side};
+use crate::trace::{EventKind, TraceEvent};
+use crate::world::World;
+
+/// The maximum number of markers. Beyond it, those in the middle are dropped.
+const MARKERS_MAX: usize = 1000;
+/// The maximum number of characters that are shown of a text from the file.
+const TEXT_MAX: usize = 200;
+
+/// A point of interest in a recording.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Marker {
+    /// What happened.
+    pub kind: MarkerKind,
+    /// The number of steps from the start of the recording after which it is visible.
+    pub step: u64,
+    /// The time in microseconds since the recording began.
+    pub at_us: MonoTime,
+    /// The affected server or client, unless the client is not drawn.
+    pub host: Option<Host>,
+    /// The affected session.
+    pub session: Option<SessionId>,
+    /// The text of a mark, or the operation and path of a lost request or reply.
+    pub text: String,
+}
+
+/// The kind of a [`Marker`]. Except for `Expired`, it is named after its `zablab fault` action.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum MarkerKind {
+    /// The user marked this point.
+    Mark,
+    /// A session timed out.
+    Expired,
+    /// A request was dropped.
+    LoseRequest,
+    /// A reply was dropped.
+    LoseReply,
+    /// A session's connection was closed.
+    Disconnect,
+    /// A session was ended.
+    Expire,
+    /// A session was partitioned from all servers.
+    Isolate,
+    /// A server was killed.
+    Kill,
+    /// A server was suspended.
+    Pause,
+    /// Links between servers were blocked.
+    Partition,
+}
+
+impl Marker {
+    /// Creates a marker after the last step of `world`.
+    pub(super) fn new(kind: MarkerKind, world: &World) -> Marker {
+        let (step, at_us) = (world.steps(), world.now());
+        Marker { kind, step, at_us, host: None, session: None, text: String::new() }
+    }
+
+    pub(super) fn for_session(kind: MarkerKind, world: &World, session: SessionId) -> Marker {
+        let host = world.committed().owner(session).map(Host::Client);
+        Marker { host, session: Some(session), ..Marker::new(kind, world) }
+    }
+
+    /// Describes the loss of the first message of a client's half-connection.
+    fn for_loss(world: &World, lane: HalfConnectionId) -> Option<Marker> {
+        let host @ Host::Client(id) = world.net().link(lane.link)?.opener.host else { return None };
+        let client = world.client(id)?;
+        let (kind, call) = match lane.to {
+            Side::Opener => (MarkerKind::LoseReply, client.pending_calls().next()),
+            Side::Acceptor => (MarkerKind::LoseRequest, client.pending_calls().last()),
+        };
+        let text = call.map_or_else(String::new, |call| {
+            // `Create2` and `GetChildren2` are the same calls in a client's API.
+            let mut op = format!("{:?}", call.request.op());
+            op[..1].make_ascii_lowercase();
+            let path = call.request.path().map_or("", |path| &**path);
+            printable(&format!("{} {path}", op.trim_end_matches('2')))
+        });
+        let session = client.real.map(|real| real.session);
+        Some(Marker { host: Some(host), session, text, ..Marker::new(kind, world) })
+    }
+}
+
+/// Shortens a text from the file, and makes it safe to print to a terminal.
+pub(super) fn printable(text: &str) -> String {
+    let chars = text.trim().chars().map(|c| if c.is_whitespace() { ' ' } else { c });
+    chars.filter(|c| !c.is_control()).take(TEXT_MAX).collect()
+}
+
+/// The markers of a replay so far, in order.
+#[derive(Debug, Default)]
+pub(crate) struct Markers {
+    pub(crate) list: Vec<Marker>,
+    /// The number of markers that were dropped from the middle of the list.
+    pub(crate) omitted: u64,
+    /// Increases whenever the list changes.
+    pub(crate) revision: u64,
+    /// True from an `expire` action until its `closeSession` request.
+    is_expiring: bool,
+}
+
+impl Markers {
+    pub(super) fn push(&mut self, marker: Marker) {
+        // A partition takes one step for each pair of servers.
+        let is_part = |last: &mut Marker| {
+            marker.kind == MarkerKind::Partition
+                && (last.kind, last.at_us) == (marker.kind, marker.at_us)
+        };
+        self.list.pop_if(is_part);
+        if self.list.len() == MARKERS_MAX {
+            self.list.remove(MARKERS_MAX / 2);
+            self.omitted += 1;
+        }
+        self.is_expiring |= marker.kind == MarkerKind::Expire;
+        self.list.push(marker);
+        self.revision += 1;
+    }
+
+    /// Removes the markers after a step.
+    pub(super) fn truncate(&mut self, step: u64) {
+        self.list.retain(|marker| marker.step <= step);
+        self.revision += 1;
+    }
+
+    /// Adds the markers for the events of the step that led to `world`.
+    pub(super) fn on_step(&mut self, world: &World, events: &[TraceEvent]) {
+        let on = |kind, host| Some(Marker { host, ..Marker::new(kind, world) });
+        for event in events {
+            let marker = match event.what {
+                EventKind::FaultInjected(Fault::Lose { lane, .. }) => Marker::for_loss(world, lane),
+                EventKind::FaultInjected(Fault::Crash { server, .. }) => {
+                    on(MarkerKind::Kill, Some(Host::Server(server)))
+                }
+                EventKind::FaultInjected(Fault::Pause { host }) => {
+                    on(MarkerKind::Pause, Some(host))
+                }
+                EventKind::FaultInjected(
+                    Fault::Cut { a: Host::Server(_), .. } | Fault::CutOneWay { .. },
+                ) => on(MarkerKind::Partition, None),
+                EventKind::Core(Event::SessionExpired { session }) => {
+                    Some(Marker::for_session(MarkerKind::Expired, world, session))
+                }
+                EventKind::Core(Event::Requested { session, op, .. })
+                    if self.is_expiring && op == OpCode::CloseSession.to_wire() =>
+                {
+                    self.move_expiry(world, session);
+                    None
+                }
+                _ => None,
+            };
+            marker.into_iter().for_each(|marker| self.push(marker));
+        }
+    }
+
+    /// Moves the marker of an `expire` action to the step in which it takes effect.
+    fn move_expiry(&mut self, world: &World, session: SessionId) {
+        let is_its = |it: &Marker| it.kind == MarkerKind::Expire && it.session == Some(session);
+        let Some(index) = self.list.iter().rposition(is_its) else { return };
+        let marker = self.list.remove(index);
+        self.push(Marker { step: world.steps(), at_us: world.now(), ..marker });
+        self.is_expiring = false;
+    }
+}
