@@ -52,7 +52,7 @@ export type TraceLine = {
 };
 
 /** A request to the simulator. */
-export type Request = RunRequest | WindowRequest;
+export type Request = RunRequest | ({ do: \"window\" } & RecordingWindow);
 
 /** The response to a request. */
 export type Answer =

@@ -67,7 +67,7 @@ const STATUS: Status = {
     })),
   },
   watches: { total: 0, items: [] },
-  recording: { id: "1", bytes: 0, state: "off", reason: null },
+  recording: { id: "1", bytes: 0, capacity: 1, state: "off", reason: null },
   rules: [],
 };
 const pictureOf = (selection: Selection) =>

@@ -108,7 +108,7 @@ describe("a live recording", () => {
     const newer = lab.follow("b", async function* () {
       yield bytes.subarray(0, half);
     });
-    await vi.waitUntil(() => lab.isOutdated);
+    await vi.waitUntil(() => lab.waitsWith);
     expect(lab.mode).toBe("simulated");
     await lab.switchBranch(0);
     lab.toEnd();
@@ -116,7 +116,7 @@ describe("a live recording", () => {
     expect([lab.mode, lab.current, lab.hasBranches]).toEqual(["present", false, true]);
     lab.backToNow();
     await newer;
-    expect([lab.mode, lab.isOutdated, lab.hasBranches]).toEqual(["present", false, false]);
+    expect([lab.mode, lab.waitsWith, lab.hasBranches]).toEqual(["present", null, false]);
   });
 
   test("is replaced at once after its own restart", async () => {
@@ -191,6 +191,16 @@ describe("a live recording", () => {
     expect(lab.mode).toBe("past");
   });
 
+  test("is saved with the bytes that it has not replayed, or says that it is not", async () => {
+    const lab = await following(half);
+    lab.readRest = (_, from) => Promise.resolve(new Blob([bytes.subarray(from)]));
+    const { file, isComplete } = await lab.save();
+    expect([isComplete, (await fromFile(file)).lab.steps]).toEqual([true, 107]);
+    lab.readRest = () => Promise.reject(new Error("unreachable"));
+    const cut = await lab.save();
+    expect([cut.isComplete, (await fromFile(cut.file)).lab.steps]).toEqual([false, lab.steps]);
+  });
+
   test("stops reading at a damaged record, and keeps the steps before it", async () => {
     const lab = new RecordedLab(realPort());
     const damaged = bytes.slice().fill(0xff, half, half + 8);
@@ -207,6 +217,7 @@ describe("a live recording", () => {
 describe("a saved recording", () => {
   test("has the branch in which another server won", async () => {
     const { lab } = await fromFile(failover);
+    lab.toEnd();
     const winner = leaderOf(lab);
     lab.seekPosition(lastElection(lab.phases) ?? 0);
     const killed = lab.picture?.servers.find(({ up }) => !up)?.sid;
@@ -215,7 +226,7 @@ describe("a saved recording", () => {
     await lab.advanceBy(3_000);
     expect([lab.mode, leaderOf(lab)]).toEqual(["simulated", killed]);
 
-    const { lab: reopened } = await fromFile(await lab.save());
+    const { lab: reopened } = await fromFile((await lab.save()).file);
     expect([reopened.mode, reopened.stop?.reason, leaderOf(reopened)]).toEqual([
       "simulated",
       "end",
@@ -225,17 +236,24 @@ describe("a saved recording", () => {
     expect([reopened.mode, leaderOf(reopened)]).toEqual(["file", winner]);
   });
 
-  test("opens at its end, and plays from its start", async () => {
+  test("opens at its first fault", async () => {
+    const { lab } = await fromFile(failover);
+    expect([lab.mode, caption(lab)]).toEqual(["file", expect.stringMatching(/^S3 crashes/)]);
+  });
+
+  test("without a fault opens at its last result, and plays from its start", async () => {
     const { lab } = await fromFile(bytes);
-    expect([lab.mode, lab.cursor.position]).toEqual(["file", recordedSteps(lab)]);
+    expect(caption(lab)).toMatch(/^C1/);
+    expect(lab.picture?.clients.map(({ state }) => state)).toEqual(["Connected"]);
+    lab.toEnd();
     lab.toggle();
     expect([lab.playing, lab.cursor.position]).toEqual([true, 0]);
   });
 
   test("can be saved again, with a further branch", async () => {
-    const { lab } = await fromFile(await (await following()).save());
+    const { lab } = await fromFile((await (await following()).save()).file);
     await lab.act("crash 1");
-    const { lab: reopened } = await fromFile(await lab.save());
+    const { lab: reopened } = await fromFile((await lab.save()).file);
     expect([reopened.lanes.length, reopened.cursor]).toEqual([2, lab.cursor]);
   });
 

@@ -48,7 +48,9 @@
 </script>
 
 {#snippet caption()}
-  <PresentCaption {lab} {recording} onplay={() => frame?.focusView()}><StatusCaption {live} /></PresentCaption>
+  <PresentCaption {lab} {recording} onplay={() => frame?.focusView()}>
+    <StatusCaption {live} />
+  </PresentCaption>
 {/snippet}
 
 {#snippet noTimeline()}{/snippet}

@@ -1629,7 +1629,7 @@ export type ScriptWordKind = "command" | "setting" | "operation" | "function" | 
 /**
  * A request from the page to the simulator.
  */
-export type Request = { "do": "open" } & Source | { "do": "feed", 
+export type RunRequest = { "do": "open" } & Source | { "do": "feed", 
 /**
  * The next bytes of the recording, in base64. May be empty.
  */
@@ -1726,6 +1726,20 @@ from: number, } | { "do": "export",
  * The export format.
  */
 as: ExportFormat, };
+
+/**
+ * Moves the window of the open recording forward, discards all simulated branches, and returns the
+ * new frame 0. Positions count from the start of the window.
+ */
+export type RecordingWindow = { 
+/**
+ * The number of steps from the start of the recording to discard, as far as they exist.
+ */
+from: number, 
+/**
+ * The step at which the replay ends for good.
+ */
+to?: number, };
 
 /**
  * The source that a run is opened from.
@@ -1911,13 +1925,73 @@ simulated: boolean,
 unchecked: Array<string>, 
 /**
  * The clients that sent credentials in the recorded steps. Null stands for any that are not
- * shown.
+ * shown, or whose name now belongs to another session.
  */
 credentials: Array<Host | null>, 
 /**
  * Why there will be no more recorded steps.
  */
 stop?: ReplayStop, };
+
+/**
+ * The window and the markers of a recording. `feed` and `window` return it as JSON in `data`
+ * whenever it has changed.
+ */
+export type RecordingOutline = { 
+/**
+ * The number of steps before the window.
+ */
+from: number, 
+/**
+ * Whether the replay is waiting for the window to move.
+ */
+full: boolean, 
+/**
+ * The faults, session expirations and marks so far, including those before the window.
+ */
+markers: Array<Marker>, 
+/**
+ * The number of further markers that are not listed.
+ */
+omitted: number, 
+/**
+ * The first and last step of the window that the file's saved branches and cursor need.
+ */
+saved: [number, number] | null, };
+
+/**
+ * A point of interest in a recording.
+ */
+export type Marker = { 
+/**
+ * What happened.
+ */
+kind: MarkerKind, 
+/**
+ * The number of steps from the start of the recording after which it is visible.
+ */
+step: number, 
+/**
+ * The time in microseconds since the recording began.
+ */
+at_us: Micros, 
+/**
+ * The affected server or client, unless the client is not drawn.
+ */
+host: Host | null, 
+/**
+ * The affected session.
+ */
+session: Hex | null, 
+/**
+ * The text of a mark, or the operation and path of a lost request or reply.
+ */
+text: string, };
+
+/**
+ * The kind of a [`Marker`]. Except for `Expired`, it is named after its `zablab fault` action.
+ */
+export type MarkerKind = "mark" | "expired" | "lose-request" | "lose-reply" | "disconnect" | "expire" | "isolate" | "kill" | "pause" | "partition";
 
 /**
  * Where and why a replay stopped.
@@ -2099,6 +2173,9 @@ predicate: string, };
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
 };
+
+/** A request to the simulator. */
+export type Request = RunRequest | ({ do: "window" } & RecordingWindow);
 
 /** The response to a request. */
 export type Answer =

@@ -23,7 +23,10 @@
 
 <section class="banner {tone}" aria-label={title} data-banner={tone}>
   {#if icon}<Icon name={icon} size={16} />{:else}<span class="light"></span>{/if}
-  <p role={tone === "past" ? undefined : "status"}><b>{title}</b> {#if verbatim}{text}{:else}<CodeText {text} />{/if}</p>
+  <p role={tone === "past" ? undefined : "status"}>
+    <b>{title}</b>
+    {#if verbatim}{text}{:else}<CodeText {text} />{/if}
+  </p>
   {#if children}<div class="buttons">{@render children()}</div>{/if}
 </section>
 

@@ -8,9 +8,9 @@ import type {
   Exercise,
   ExportFormat,
   Frame,
+  RecordingWindow,
   Request,
   TaskRange,
-  WindowRequest,
 } from "../core/types";
 import { Branches, type BranchLabel } from "./branches";
 import type { Cursor, Position } from "./cursor";
@@ -39,7 +39,7 @@ export type RunSource =
   | { script: string }
   | { zlab: string; answered?: OpenExercise }
   | { recording: string }
-  | { window: Omit<WindowRequest, "do"> }
+  | { window: RecordingWindow }
   | { prepared: string; from: number; answered?: OpenExercise }
   | { played: string; from: number; isRoutine?: ((frame: Frame) => boolean) | undefined };
 

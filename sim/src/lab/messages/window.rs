@@ -6,10 +6,9 @@ use crate::recorded::Marker;
 
 /// Moves the window of the open recording forward, discards all simulated branches, and returns the
 /// new frame 0. Positions count from the start of the window.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(tag = "do", rename = "window")]
-#[cfg_attr(feature = "ts", ts(rename = "WindowRequest"))]
+#[cfg_attr(feature = "ts", ts(rename = "RecordingWindow"))]
 pub(crate) struct WindowRequest {
     /// The number of steps from the start of the recording to discard, as far as they exist.
     pub(crate) from: u64,

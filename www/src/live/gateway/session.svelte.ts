@@ -128,7 +128,8 @@ const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 /** Returns the session of a live page, and opens it on first use. */
 export const sessionOf = oncePer(
-  (live: Live) => new PageSession(live.api, live.signal, (id) => {
+  (live: Live) =>
+    new PageSession(live.api, live.signal, (id) => {
       live.ownSession = id;
       if (id) live.lab.browserReads.sessions.add(id);
     }),

@@ -81,7 +81,12 @@
     icon="clock"
     title={t("recording.title")}
     text={fault
-      ? t(fault === lab.markers.find(isFault) ? "recording.file.firstFault" : "recording.file.fault", { fault: markerText(fault) })
+      ? t(
+          fault === lab.markers.find(isFault)
+            ? "recording.file.firstFault"
+            : "recording.file.fault",
+          { fault: markerText(fault) },
+        )
       : t("recording.file.text", { date })}
     verbatim
   >

@@ -17,7 +17,11 @@ export const openedRecording = (): typeof current => current;
 export const loadingPart = (): boolean => isLoadingPart;
 
 /** Shows a step of a recording. A step outside the window of a file reopens the file there. */
-export async function goToStep(lab: RecordedLab, step: number, host: Host | null = null): Promise<void> {
+export async function goToStep(
+  lab: RecordedLab,
+  step: number,
+  host: Host | null = null,
+): Promise<void> {
   const { summary } = lab;
   if ((await lab.showStep(step, host)) || !summary || !current || isLoadingPart) return;
   isLoadingPart = true;
@@ -30,7 +34,11 @@ export async function goToStep(lab: RecordedLab, step: number, host: Host | null
  * Replays a file and shows it. If that fails, it returns the reason and nothing changes.
  * It asks before it discards simulated branches.
  */
-export async function openRecording(file: File, signal?: AbortSignal, destination?: Destination): Promise<string | null> {
+export async function openRecording(
+  file: File,
+  signal?: AbortSignal,
+  destination?: Destination,
+): Promise<string | null> {
   await loadBundles("recording");
   if (file.size > FILE_SIZE_MAX) {
     return t("recording.open.tooLarge", { max: FILE_SIZE_MAX / 2 ** 20 });

@@ -3,9 +3,9 @@
 //
 // Frames cost far more than steps. A backlog is therefore replayed without them, and only the
 // frames of the window in which it ends are fetched.
-import type { ReplayStop } from "../../core/types";
+import type { RecordingWindow, ReplayStop } from "../../core/types";
 import { type RecordedRun, toBase64 } from "./run";
-import { newestPart, type Window, WINDOW_STEPS } from "./window";
+import { newestPart, WINDOW_STEPS } from "./window";
 
 /** The bytes per request. */
 const FEED_BYTES = 64 * 1024;
@@ -22,7 +22,7 @@ export type Stop =
 
 export type FollowerHooks = {
   /** Opens the run from the start of the recording, or moves its window. Rejects if that fails. */
-  open: (source: { recording: string } | { window: Window }) => Promise<void>;
+  open: (source: { recording: string } | { window: RecordingWindow }) => Promise<void>;
   /** Waits until the user can do without the full window. Returns false to stop reading. */
   release: () => Promise<boolean>;
   /** Called when the first branch may have grown, or the replay has stopped. */
@@ -39,14 +39,14 @@ export class Follower {
   readonly #run: RecordedRun;
   readonly #hooks: FollowerHooks;
   /** The window to show, until the replay reaches it. */
-  #wanted: Window | null;
+  #wanted: RecordingWindow | null;
   #skipsFrames = true;
   #parts: BlobPart[] = [];
   #received = 0;
   #last: Promise<unknown> = Promise.resolve();
 
   /** Without `wanted`, it shows the newest steps. */
-  constructor(run: RecordedRun, hooks: FollowerHooks, wanted: Window | null = null) {
+  constructor(run: RecordedRun, hooks: FollowerHooks, wanted: RecordingWindow | null = null) {
     this.#run = run;
     this.#hooks = hooks;
     this.#wanted = wanted;

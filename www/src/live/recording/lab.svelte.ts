@@ -1,7 +1,7 @@
 // The lab for a recording of real servers, live or from a file. Branch 0 is the recording, and every
 // other branch is simulated.
 import type { Port } from "../../core/client";
-import type { Frame, Host, Marker } from "../../core/types";
+import type { Frame, Host, Marker, RecordingWindow } from "../../core/types";
 import type { LabApi, ReplayApi, StepBy, ViewState } from "../../model/api";
 import { type Cursor, START } from "../../model/cursor";
 import { sidOf } from "../../model/hosts";
@@ -12,7 +12,7 @@ import { lastResult } from "./highlights";
 import { fromBase64, RecordedRun } from "./run";
 import { mayContainData, storedView, type StoredView, storeView } from "./stored-view";
 import { ticksOf } from "./ticks";
-import { isFault, type Window, windowAround, WINDOW_STEPS } from "./window";
+import { isFault, windowAround, WINDOW_STEPS } from "./window";
 
 /** `present` follows the real servers, and `file` is the recorded branch of a saved recording. */
 export type Mode = "present" | "past" | "simulated" | "file";
@@ -223,7 +223,7 @@ export class RecordedLab extends Lab implements LabApi {
     this.#isFile = true;
     const run = this.#run;
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const read = (window: Window | null): Promise<void> =>
+    const read = (window: RecordingWindow | null): Promise<void> =>
       this.#createFollower(window).readFile(bytes, signal);
     const isRestored = (): boolean => run.branches.has(1) || Boolean(run.simulatorAt?.position);
 
@@ -231,7 +231,12 @@ export class RecordedLab extends Lab implements LabApi {
     if (!this.hasRecording || signal?.aborted) return false;
     const { from, markers, saved } = run.outline;
     const { stop, credentials } = this;
-    const summary = destination?.summary ?? { steps: from + run.length, markers, stop, credentials };
+    const summary = destination?.summary ?? {
+      steps: from + run.length,
+      markers,
+      stop,
+      credentials,
+    };
     const wanted = destination ?? markers.find(isFault);
     // The first pass over a long file ends with its newest steps.
     if (!destination && !isRestored() && (saved || from > 0)) {
@@ -449,7 +454,7 @@ export class RecordedLab extends Lab implements LabApi {
     return this.#createFollower(isNeeded ? { from: stored.from ?? 0 } : null);
   }
 
-  #createFollower(window: Window | null): Follower {
+  #createFollower(window: RecordingWindow | null): Follower {
     const hooks: FollowerHooks = {
       open: (source) => this.#open(source),
       release: () => this.#releaseWindow(),

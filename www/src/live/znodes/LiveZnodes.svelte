@@ -107,7 +107,10 @@
 <svelte:document bind:visibilityState={visibility} />
 
 <!-- Without a selection, the tree also gets the room of the details. -->
-<div class="znode-stack" style:--list-height={tree.selected === null ? "max(34vh, 100vh - 24rem)" : null}>
+<div
+  class="znode-stack"
+  style:--list-height={tree.selected === null ? "max(34vh, 100vh - 24rem)" : null}
+>
   <div>
     <SessionNotice {session} />
     <form class="znode-row" role="search" onsubmit={onsearch}>
