@@ -1,0 +1,106 @@
+// Recordings with more steps than the page keeps. ZABLAB_LONG_TESTS=1 adds the slow cases.
+import { readFile } from "node:fs/promises";
+import { crc32 } from "node:zlib";
+
+import { beforeAll, expect, test, vi } from "vitest";
+
+import { loadBundles } from "../src/i18n/t.svelte";
+import { RecordedLab } from "../src/live/recording/lab.svelte";
+import { windowAround, WINDOW_STEPS } from "../src/live/recording/window";
+import { loadCore, realPort } from "./support/real";
+
+const SLOW = process.env["ZABLAB_LONG_TESTS"] !== undefined;
+const TIMEOUT_MS = 90_000;
+
+/** Encodes a record of server 1 at time 0 (docs/develop/live-formats.md). */
+function record(...fields: number[]): number[] {
+  const body = Buffer.from([1, 0, ...fields, 0, 0, 0, 0]);
+  body.writeUInt32BE(crc32(body.subarray(0, -4)), body.length - 4);
+  const escaped = [...body].flatMap((it) => (it >= 0xf5 && it <= 0xf7 ? [0xf7, it - 0x80] : it));
+  return [0xf5, ...escaped, 0xf6];
+}
+
+const mark = (text: string): Buffer =>
+  Buffer.from(record(6, 5 + text.length, ...Buffer.from(`mark ${text}`)));
+
+/** Pauses and resumes the server. */
+function steps(count: number): Buffer {
+  const pair = Buffer.from([...record(7), ...record(8)]);
+  return Buffer.alloc((pair.length * count) / 2, pair);
+}
+
+const standalone = await readFile(
+  new URL("../../sim/tests/recordings/standalone.zrec", import.meta.url),
+);
+/** The first three records, after which the server is running. */
+const head = standalone.subarray(
+  0,
+  [1, 2, 3].reduce((at) => standalone.indexOf(0xf6, at) + 1, 0),
+);
+const long = Buffer.concat([head, steps(101_000), mark("<b>end</b>")]);
+
+const follow = (lab: RecordedLab, bytes: Buffer): Promise<void> =>
+  lab.follow("a", async function* (from) {
+    yield new Uint8Array(bytes.subarray(from));
+  });
+
+async function open(file: Blob, destination?: Parameters<RecordedLab["openFile"]>[2]) {
+  const lab = new RecordedLab(realPort());
+  expect(await lab.openFile(file, undefined, destination)).toBe(true);
+  return lab;
+}
+
+beforeAll(() => Promise.all([loadCore(), loadBundles("recording")]));
+
+test("a window contains its step, and is as long as the recording allows", () => {
+  expect([5, 50_000, 119_000, Infinity].map((step) => windowAround(step, 120_000))).toEqual([
+    { from: 0, to: 20_000 },
+    { from: 40_000, to: 60_000 },
+    { from: 100_000 },
+    { from: 100_000 },
+  ]);
+});
+
+test("a long live recording shows its newest steps", { timeout: TIMEOUT_MS }, async () => {
+  const lab = new RecordedLab(realPort());
+  await follow(lab, long);
+  lab.backToNow();
+  expect([lab.stop, lab.steps, lab.position]).toEqual([null, WINDOW_STEPS, WINDOW_STEPS]);
+  await vi.waitFor(
+    () =>
+      expect(lab.replay.ticks).toEqual([
+        { position: WINDOW_STEPS, label: "<b>end</b>", isFault: false },
+      ]),
+    TIMEOUT_MS,
+  );
+});
+
+test.runIf(SLOW)("a long file opens at any of its parts", { timeout: TIMEOUT_MS }, async () => {
+  const file = new Blob([long]);
+  const first = await open(file);
+  const { summary } = first;
+  expect([first.firstStep, first.position, first.stop?.reason]).toEqual([
+    0,
+    first.markers[0]?.step,
+    "end",
+  ]);
+  if (!summary) return expect.unreachable();
+  const middle = await open(file, { summary, step: 50_000, host: null });
+  expect(middle.firstStep + middle.position).toBe(50_000);
+  await middle.act("crash all");
+  const saved = await open((await middle.save()).file);
+  expect([saved.firstStep, saved.cursor]).toEqual([middle.firstStep, middle.cursor]);
+});
+
+test.runIf(SLOW)("a full window waits for its branches", { timeout: TIMEOUT_MS }, async () => {
+  const lab = new RecordedLab(realPort());
+  await follow(lab, Buffer.concat([head, steps(100)]));
+  await lab.showStep(50);
+  await lab.simulateFromHere();
+  const reading = follow(lab, long);
+  await vi.waitUntil(() => lab.waitsWith === "window", TIMEOUT_MS);
+  expect([lab.mode, lab.firstStep, lab.stop]).toEqual(["simulated", 0, null]);
+  lab.backToNow();
+  await reading;
+  expect([lab.mode, lab.hasBranches, lab.steps]).toEqual(["present", false, WINDOW_STEPS]);
+});
