@@ -13,9 +13,10 @@ use super::damage::started_server;
 use super::{decode, encode, fixture, replay};
 
 /// What the lab appended to `standalone` before there were windows: `crash all` after 20 steps.
-const OLD_BRANCHES: &str = "9QAACgEA0q5Divb1AAALowFaTEFCAQAAAOktz0sKwzAMBNC9TzEnCJacX4/jqE4TSG1w4i56+k\
-    6gCyGkeQj0jcsRF9SWIc5KTfCddN6993ZPyrBjT/k6YQJTWID3dbABNsIm2Ax7MPIs5kIgFEIiNEIkVEImdEqn93cdOqVTOq\
-    VTOqVTOqULdIEuqFtqzLa52K4Cnf4j1lre8IgX1Dur8dzA3upZKoRfbPd35mlj6EcdvJ9tTf3qft8pBdz2";
+const OLD_BRANCHES: &str = "\
+    9QAACgEA0q5Divb1AAALowFaTEFCAQAAAOktz0sKwzAMBNC9TzEnCJacX4/jqE4TSG1w4i56+k6gCyGkeQj0\
+    jcsRF9SWIc5KTfCddN6993ZPyrBjT/k6YQJTWID3dbABNsIm2Ax7MPIs5kIgFEIiNEIkVEImdEqn93cdOqVT\
+    OqVTOqVTOqULdIEuqFtqzLa52K4Cnf4j1lre8IgX1Dur8dzA3upZKoRfbPd35mlj6EcdvJ9tTf3qft8pBdz2";
 
 fn ask(lab: &mut Lab, mut request: Value) -> Value {
     (request["v"], request["id"]) = (1.into(), 1.into());

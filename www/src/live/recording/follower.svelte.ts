@@ -115,9 +115,11 @@ export class Follower {
 
   #catchUp(): Promise<void> {
     if (this.caughtUp) return Promise.resolve();
+    const received = this.#received;
     return this.#attempt(async () => {
       await this.#showNewest();
-      this.caughtUp = this.isOpen && !this.#run.outline.full;
+      // More bytes may have arrived while the frames were fetched.
+      this.caughtUp = this.isOpen && !this.#run.outline.full && received === this.#received;
     });
   }
 
