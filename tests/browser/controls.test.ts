@@ -100,9 +100,9 @@ test("the keyboard moves through time, injects faults and sends requests", async
   };
 
   await press("2");
-  for (const key of [",", "ArrowLeft", "<", "PageDown", "Shift+ArrowLeft", "Home"])
+  for (const key of [",", "ArrowLeft", "<", "PageUp", "Shift+ArrowLeft", "Home"])
     expect(await direction(key), key).toBe(-1);
-  for (const key of [".", "ArrowRight", ">", "PageUp", "Shift+ArrowRight", "End", "End"])
+  for (const key of [".", "ArrowRight", ">", "PageDown", "Shift+ArrowRight", "End", "End"])
     expect(await direction(key), key).toBe(1);
   await press("End");
   await page.getByText("The system is idle").waitFor();

@@ -142,9 +142,10 @@ test("a student resumes and reviews a chapter, and a teacher reads the student's
   const code = await page.getByLabel("Your answer code").inputValue();
   await page.getByLabel("Student codes").fill(`${code}\n${code.slice(0, -3)}`);
   await page.getByText("1 of 1 chose: Yes, it has the highest id").waitFor();
-  expect(await page.locator(".class tbody tr > *").allInnerTexts()).toEqual([
+  expect(await page.locator("[data-progress] tbody tr > *").allInnerTexts()).toEqual([
     "李明",
     "–",
+    "0/1",
     "0/1",
     "–",
     "–",

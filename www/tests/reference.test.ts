@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 
 import protocol from "../src/i18n/messages/en/protocol.json";
 import { kindOf } from "../src/i18n/importance";
-import { cardOf, isLesson, LESSONS } from "../src/lesson/catalogue";
+import { isLesson, LESSONS } from "../src/lesson/catalogue";
 import { Lab } from "../src/model/lab.svelte";
 import { spareCore } from "../src/model/spare";
 import { addressOf, ENTRIES, describeEntry } from "../src/reference/entries";
@@ -18,7 +18,7 @@ import {
   SCENARIOS,
 } from "../src/reference/scenarios";
 import { marksOf, scriptOf } from "../src/reference/scripts";
-import { loadAllLessons, correctionsOf, CLASS_PLANS } from "../src/reference/teaching";
+import { loadAllLessons, correctionsOf } from "../src/reference/teaching";
 import { STEP_CODE } from "../src/reference/testing";
 import { TEXTS, loadArticles } from "../src/reference/texts";
 import { currentId } from "../src/ui/old-ids";
@@ -233,10 +233,3 @@ test.each(MISCONCEPTIONS.map(({ key, en }) => [key, en.title]))(
     expect(correctionsOf(await loadAllLessons(), Number(key))).not.toEqual([]);
   },
 );
-
-test("the class plans take 45 and 90 minutes, and allow enough time for each lesson", () => {
-  expect(CLASS_PLANS.map(({ minutes }) => minutes)).toEqual([45, 45, 90]);
-  for (const { from, to, lesson } of CLASS_PLANS.flatMap(({ steps }) => steps)) {
-    if (lesson) expect(to - from, lesson).toBeGreaterThanOrEqual(cardOf(lesson).minutes);
-  }
-});

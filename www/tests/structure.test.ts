@@ -35,9 +35,10 @@ const ORDER = [
   "practice",
   "reference",
   "routing",
+  "embed",
+  "playlist",
   "course",
   "live",
-  "embed",
   "app",
   "main.ts",
 ];

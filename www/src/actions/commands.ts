@@ -5,7 +5,7 @@ import { type ActionId, findAction } from "./available";
 import { type Command, commandFor, type PageCommand } from "./keys";
 import { showNotice } from "./notice.svelte";
 import type { PendingAction, TargetedAction } from "./pending";
-import { changeSpeed, goToEnd, stepBack, stepForward } from "./playback";
+import { changeSpeed, goToEnd, goToKeyMoment, stepBack, stepForward } from "./playback";
 
 /** The parts of the page that actions need. */
 export type Page = {
@@ -13,6 +13,8 @@ export type Page = {
   /** Moves the keyboard focus to a server. */
   focusServer?(sid: number): void;
   command?(name: PageCommand): void;
+  /** The positions of the open scenario's key moments. */
+  keyMoments?(): readonly number[];
 };
 
 /** The part of `ActionController` that keys use. */
@@ -30,8 +32,6 @@ export interface CommandTarget {
   cancel(): boolean;
 }
 
-/** PageUp and PageDown move by this fraction of the track. */
-const PAGE_FRACTION = 0.01;
 const TEXT_FIELD = "input:not([type=range], [type=checkbox], [type=radio]), textarea";
 
 export function handleKey(
@@ -119,9 +119,9 @@ function execute(
     case "end":
       return void goToEnd(lab);
     case "pageForward":
-      return lab.seekStory(lab.storyNow + lab.duration * PAGE_FRACTION);
+      return void goToKeyMoment(lab, page.keyMoments?.() ?? [], 1);
     case "pageBack":
-      return lab.seekStory(lab.storyNow - lab.duration * PAGE_FRACTION);
+      return void goToKeyMoment(lab, page.keyMoments?.() ?? [], -1);
     case "slower":
       return changeSpeed(lab, -1);
     case "faster":

@@ -27,6 +27,21 @@ export function stepBack(lab: LabApi, by: StepBy = {}): void {
   if (!lab.stepBack(by)) showNotice("actions.notice.atStart");
 }
 
+/** Goes to a scenario's next or previous key moment, or without one to a timeline marker. */
+export async function goToKeyMoment(
+  lab: LabApi,
+  moments: readonly number[],
+  by: 1 | -1,
+): Promise<void> {
+  const own = lab.cursor.branch === 0 ? moments : [];
+  const to = by > 0 ? own.find((at) => at > lab.position) : own.findLast((at) => at < lab.position);
+  if (to === undefined)
+    return by > 0 ? stepForward(lab, { chapter: true }) : stepBack(lab, { chapter: true });
+  clearNotice();
+  lab.pause();
+  if (await lab.reach(to)) lab.seekPosition(to);
+}
+
 export async function runUntilQuiet(lab: LabApi): Promise<void> {
   clearNotice();
   if (!(await moves(lab, () => lab.runUntilQuiet()))) showNotice("actions.notice.quiet");

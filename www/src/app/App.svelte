@@ -66,6 +66,13 @@
   <Lazy load={() => import("../challenge/ChallengePage.svelte")}>
     {#snippet children({ default: ChallengePage })}<ChallengePage {settings} {id} />{/snippet}
   </Lazy>
+{:else if route.name === "playlist"}
+  {@const { use, path } = route}
+  <Lazy load={() => import("../playlist/PlaylistPage.svelte")}>
+    {#snippet children({ default: PlaylistPage })}
+      {#key use + path}<PlaylistPage {settings} {use} {path} />{/key}
+    {/snippet}
+  </Lazy>
 {:else if route.name === "learn"}
   {@const { path } = route}
   <Lazy load={() => import("../course/CoursePage.svelte")}>

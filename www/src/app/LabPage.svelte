@@ -118,6 +118,7 @@
   title={launcher.title}
   heading={t("page.heading")}
   guided={launcher.guided}
+  keyMoments={launcher.guide?.moments.map(({ position }) => position) ?? []}
 >
   {#snippet beforePresent()}
     {#if hasLiveEnsemble && !viewport.phone}

@@ -32,6 +32,8 @@
     heading: string;
     /** True while a scenario is open. */
     guided?: boolean;
+    /** The positions of the scenario's key moments. */
+    keyMoments?: readonly number[];
     /** Buttons in the header. */
     beforePresent?: Snippet | undefined;
     afterPresent?: Snippet | undefined;
@@ -53,6 +55,7 @@
     items,
     heading,
     guided = false,
+    keyMoments = [],
     overlay,
     views,
     beforePresent,
@@ -88,6 +91,7 @@
     actions = new ActionController(lab, {
       select: (selection) => lab.select(selection),
       focusServer: (sid) => board?.focusServer(sid),
+      keyMoments: () => keyMoments,
       command: (command) =>
         runPageCommand(command, {
           lab,

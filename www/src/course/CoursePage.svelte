@@ -88,6 +88,15 @@
       </Lazy>
     {:else if reviewed}
       {#key reviewed}<Review subject={reviewed} />{/key}
+    {:else if page === "teach"}
+      <Lazy load={() => import("../playlist/TeacherPage.svelte")}>
+        {#snippet children({ default: TeacherPage })}<TeacherPage {settings} {path} />{/snippet}
+      </Lazy>
+    {:else if page === "mark"}
+      <h1>{t("course.page.mark")}</h1>
+      <Lazy load={() => import("./Marking.svelte")}>
+        {#snippet children({ default: Marking })}<Marking />{/snippet}
+      </Lazy>
     {:else if page === "answers"}
       <Answers />
     {:else if page && page !== "home"}

@@ -1,18 +1,15 @@
 // Answer codes: a student's name and results, encoded as one word to send to a teacher.
 // The checksum detects truncation and typing errors. It does not prevent forgery.
-import { type Result, parseResult, serializeResult } from "../lesson/progress";
+import { LESSONS, numberOf } from "../lesson/catalogue";
+import { type Result, parseResult, scoreOf, serializeResult } from "../lesson/progress";
+import { checksum as fnv } from "../playlist/checksum";
 import { currentId } from "../ui/old-ids";
 
 export type Sheet = { name: string; finished: readonly string[]; results: readonly Result[] };
 
 const PREFIX = "zablab1";
 
-/** FNV-1a. */
-const checksum = (text: string): string =>
-  (
-    [...text].reduce((sum, char) => Math.imul(sum ^ char.charCodeAt(0), 0x01000193), 0x811c9dc5) >>>
-    0
-  ).toString(36);
+const checksum = (text: string): string => fnv(text).toString(36);
 
 export const encodeSheet = ({ name, finished, results }: Sheet): string => {
   const text = [
@@ -41,12 +38,12 @@ const decodeSheet = (body: string): Sheet | null => {
 
 /** Finds the distinct codes in a text, even if wrapped, and the line numbers of damaged ones. */
 export const findSheets = (text: string): { sheets: Sheet[]; damaged: number[] } => {
-  const [before = "", ...codes] = text.split(`${PREFIX}.`);
+  const [before = "", ...codes] = text.normalize("NFKC").split(new RegExp(`${PREFIX}\\.`, "i"));
   const sheets = new Map<string, Sheet>();
   const damaged: number[] = [];
   let line = before.split("\n").length;
   for (const code of codes) {
-    const [body = "", rest = ""] = code.replace(/\s/g, "").split(".");
+    const [body = "", rest = ""] = code.replace(/[\s>\p{Cf}]/gu, "").split(".");
     const sheet = rest.startsWith(checksum(body)) ? decodeSheet(body) : null;
     if (sheet) sheets.set(body, sheet);
     else damaged.push(line);
@@ -54,6 +51,28 @@ export const findSheets = (text: string): { sheets: Sheet[]; damaged: number[] }
   }
   return { sheets: [...sheets.values()], damaged };
 };
+
+/** The numbers of the finished lessons. */
+export const lessonsIn = ({ finished }: Sheet): number[] =>
+  LESSONS.filter((id) => finished.includes(id)).map(numberOf);
+
+export const SCORES = ["question", "task", "practice", "challenge"] as const;
+type Scores = Record<(typeof SCORES)[number] | "total", ReturnType<typeof scoreOf>>;
+
+/** Challenges are saved as the tasks of a lesson named `challenge`. */
+export function scoresIn({ results }: Sheet): Scores {
+  const challenges = results.filter(({ lesson }) => lesson === "challenge");
+  const lessons = results.filter(({ lesson }) => lesson !== "challenge");
+  const scores = {
+    question: scoreOf(lessons, "question"),
+    task: scoreOf(lessons, "task"),
+    practice: scoreOf(lessons, "practice"),
+    challenge: scoreOf(challenges, "task"),
+  };
+  const sum = (field: "correct" | "tries"): number =>
+    SCORES.reduce((total, kind) => total + scores[kind][field], 0);
+  return { ...scores, total: { correct: sum("correct"), tries: sum("tries") } };
+}
 
 export type Mistake = { lesson: string; part: string; choice: string; count: number; of: number };
 

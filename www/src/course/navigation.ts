@@ -5,7 +5,7 @@ export const SECTIONS = [
   { name: "practice", pages: ["practice"] },
   { name: "scenarios", pages: ["scenarios"] },
   { name: "reference", pages: ["search", "glossary", "index", "rules", "recipes", "testing"] },
-  { name: "teach", pages: ["teach", "handout", "answers"] },
+  { name: "teach", pages: ["teach", "mark", "handout", "answers"] },
 ] as const;
 
 export type Section = (typeof SECTIONS)[number];

@@ -31,11 +31,13 @@
   type Props = {
     lab: LabApi;
     start: EditorStart;
+    /** Replaces the label of the Run button. */
+    action?: string;
     /** Called when the script has replaced the run. */
     onopened: () => void;
     onclose: () => void;
   };
-  let { lab, start, onopened, onclose }: Props = $props();
+  let { lab, start, action, onopened, onclose }: Props = $props();
 
   const id = $props.id();
   const draft = new Draft(untrack(() => lab));
@@ -256,7 +258,7 @@
         onclick={run}
       >
         <Icon name={error ? "error" : "play"} size={16} />
-        {error ? t("editor.fixLine", { line: String(error.line) }) : t("editor.run")}
+        {error ? t("editor.fixLine", { line: String(error.line) }) : (action ?? t("editor.run"))}
       </button>
     {/snippet}
   </Header>

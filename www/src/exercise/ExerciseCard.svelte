@@ -16,9 +16,9 @@
   import { currentAnswer, firstAnswer, forgetCurrentAnswer, recordAnswer } from "./answers";
   import { isCorrect, labelOf, promptOf } from "./wording";
 
-  /** With `restores`, the card returns to an answer that this browser has stored. */
-  type Props = { lab: LabApi; exercise: OpenExercise; restores?: boolean };
-  let { lab, exercise, restores = false }: Props = $props();
+  /** With `restores`, the card returns to an answer that this browser has stored. Without `records`, it ignores storage. */
+  type Props = { lab: LabApi; exercise: OpenExercise; restores?: boolean; records?: boolean };
+  let { lab, exercise, restores = false, records = true }: Props = $props();
 
   const id = $props.id();
   let typed = $state("");
@@ -27,7 +27,7 @@
   const { answer, guess, link, reasons: keySteps } = $derived(exercise);
   const first = $derived.by(() => {
     void guess;
-    return firstAnswer(link);
+    return records ? firstAnswer(link) : undefined;
   });
   const isRight = $derived(typeof guess === "string" && isCorrect(exercise, guess));
 
@@ -57,12 +57,12 @@
   });
 
   function startOver(): void {
-    forgetCurrentAnswer(link);
+    if (records) forgetCurrentAnswer(link);
     void lab.openLink(link);
   }
 
   async function submit(choice: string | null): Promise<void> {
-    recordAnswer(link, choice);
+    if (records) recordAnswer(link, choice);
     if (!(await lab.answerExercise(choice))) return;
     if (!lab.reducedMotion) lab.play();
     await tick();
@@ -80,6 +80,14 @@
     if (lab.futureHidden && lab.problem?.kind === "run") lab.refuse(t("exercise.answerFirst"));
   });
 </script>
+
+{#snippet handIn()}
+  {#if restores}
+    <a class="button quiet" href={exercise.link.replace("#/lab/", "#/assignment/")}>
+      {t("exercise.handIn")}
+    </a>
+  {/if}
+{/snippet}
 
 <section aria-labelledby={id}>
   <div class="question">
@@ -117,6 +125,7 @@
           {t("exercise.showFirst")}
         </button>
       {/if}
+      {@render handIn()}
     </form>
   {:else}
     <div class="result" bind:this={result} tabindex="-1">
@@ -127,6 +136,7 @@
             {t("exercise.first", { guess: labelOf(exercise, first) })}
           {/if}
         </p>
+        {@render handIn()}
         <button class="button quiet" onclick={startOver}>
           <Icon name="undo" size={16} />{t("exercise.again")}
         </button>

@@ -140,6 +140,14 @@
       <a href={linkTo(exercise.link)} target="_blank" rel="noopener">
         {t("exercise.form.preview")}
       </a>
+      ·
+      <a
+        href={linkTo(exercise.link.replace("#/lab/", "#/learn/teach/add/"))}
+        target="_blank"
+        rel="noopener"
+      >
+        {t("exercise.form.assign")}
+      </a>
     {/if}
   </p>
   {#if isLoopback(window.location.hostname)}<p class="muted">{t("share.localExercise")}</p>{/if}

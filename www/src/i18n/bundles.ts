@@ -21,6 +21,7 @@ import type live from "./messages/en/live.json";
 import type logs from "./messages/en/logs.json";
 import type narration from "./messages/en/narration.json";
 import type pieces from "./messages/en/pieces.json";
+import type playlist from "./messages/en/playlist.json";
 import type practice from "./messages/en/practice.json";
 import type protocol from "./messages/en/protocol.json";
 import type quorum from "./messages/en/quorum.json";
@@ -54,6 +55,7 @@ type Bundles = {
   logs: typeof logs;
   narration: typeof narration;
   pieces: typeof pieces;
+  playlist: typeof playlist;
   practice: typeof practice;
   protocol: typeof protocol;
   quorum: typeof quorum;

@@ -50,6 +50,9 @@
           <Icon name="expand" size={16} />{t("lesson.lab")}
         </button>
       {/if}
+      <a class="button quiet lab" href="#/lecture/lesson/{open.id}/{lesson.step.name}">
+        <Icon name="present" size={16} />{t("header.present")}
+      </a>
       <Menu label={t("lesson.steps", { at, all })} align="end" items={entriesOf(lesson)}>
         {#snippet trigger()}
           <span class="progress">

@@ -30,7 +30,8 @@
     /** Selects the steps to show, and the index of the first. */
     select?: (content: LessonContent) => { steps: LessonContent["steps"]; at: number };
   };
-  let { settings, id, seed, given, select, onchoose, onanswer, onresult, onward }: Props = $props();
+  let { settings, id, seed, given, select, onchoose, onskip, onanswer, onresult, onward }: Props =
+    $props();
 
   const lab = new Lab();
   lab.setReading(readingTime);
@@ -90,16 +91,22 @@
     });
   });
 
+  $effect(() => {
+    if (lesson?.step.is !== "question" || lesson.choice !== null) return;
+    const index = indexOf(lesson, lesson.step);
+    if (lesson.mode === "playing" || lesson.explained) untrack(() => onskip?.(index));
+  });
+
   /** A task is solved by the script, because a remote cannot act on the run. */
   export function next(): boolean {
-    if (!lesson) return true;
+    if (!lesson) return !hasFailed;
     if (lesson.mode === "finished") return false;
     void (lesson.mode === "task" ? lesson.showSolution() : lesson.next());
     return true;
   }
 
   export function back(): boolean {
-    if (!lesson) return true;
+    if (!lesson) return !hasFailed;
     const hasBegun = lesson.explained || (lesson.mode === "playing" && lesson.step.is !== "mark");
     if (!hasBegun && (lesson.practice || lesson.at === 0)) return false;
     void (lesson.practice ? lesson.resume() : lesson.back());

@@ -5,6 +5,8 @@ import type { Snippet } from "svelte";
 export type Asking = {
   /** Called as soon as the user has chosen, before anything reveals the answer. */
   onchoose?: ((index: number, choice: string) => void) | undefined;
+  /** Called if a lesson's run plays on to an answer that the user has not chosen. */
+  onskip?: ((index: number) => void) | undefined;
   /** Called when the correct answer is shown. */
   onanswer?: ((index: number, choice: string, answer: string) => void) | undefined;
   /**

@@ -6,6 +6,8 @@
 </script>
 
 <script lang="ts">
+  import type { Snippet } from "svelte";
+
   import Lazy from "../ui/Lazy.svelte";
   import Examples from "./Examples.svelte";
   import Glossary from "./Glossary.svelte";
@@ -28,8 +30,9 @@
     | "testing"
     | "teach"
     | "handout";
-  /** `anchor` names the entry to scroll to. */
-  let { page, anchor = "" }: { page: Page; anchor?: string | undefined } = $props();
+  /** `anchor` names the entry to scroll to, and `lead` follows the heading. */
+  type Props = { page: Page; anchor?: string | undefined; lead?: Snippet };
+  let { page, anchor = "", lead }: Props = $props();
 
   const loadRecipes = () => Promise.all([import("./Recipes.svelte"), loadArticles("recipes")]);
   const loadTesting = () => Promise.all([import("./Testing.svelte"), loadArticles("testing")]);
@@ -49,6 +52,7 @@
     <h1>{t(`ref.${page}`)}</h1>
     <p class="muted">{t(`ref.${page}.about`)}</p>
   </header>
+  {@render lead?.()}
   {#if page === "search"}
     <Search focused>
       <Lazy load={() => loadArticles("examples")}>

@@ -1,11 +1,11 @@
-<!-- Material for teachers: class plans, embed codes, misconceptions and discussion questions. -->
+<!-- Material for teachers: embed codes, misconceptions and discussion questions. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
   import { isLesson } from "../lesson/catalogue";
   import RichText from "../lesson/RichText.svelte";
   import EmbedLine from "./EmbedLine.svelte";
   import LessonLink from "./LessonLink.svelte";
-  import { CLASS_PLANS, correctionsOf, type LoadedLesson } from "./teaching";
+  import { correctionsOf, type LoadedLesson } from "./teaching";
   import type { Article } from "./texts";
 
   type Props = {
@@ -42,40 +42,6 @@
     {/each}
   </dl>
 </section>
-
-<div class="ref-two">
-  {#each CLASS_PLANS as { name, minutes, steps } (name)}
-    <div class="column">
-      <section class="ref-card">
-        <h2>{t(`teach.plan.${name}`, { minutes })}</h2>
-        <table>
-          <thead><tr><th>{t("teach.minutes")}</th><th>{t("teach.what")}</th></tr></thead>
-          <tbody>
-            {#each steps as { from, to, activity, lesson } (from)}
-              <tr>
-                <td>{from}–{to}</td>
-                <td>
-                  {#if lesson}<LessonLink id={lesson} titled /><br />{/if}<span
-                    class:muted={lesson}
-                  >
-                    {t(`teach.activity.${activity}`)}
-                  </span>
-                </td>
-              </tr>
-            {/each}
-          </tbody>
-        </table>
-      </section>
-      {#if name === "using"}
-        <section class="ref-card">
-          <h2>{t("teach.codes")}</h2>
-          <p>{t("teach.codes.about")}</p>
-          <a href="#/learn/answers">{t("teach.codes.open")}</a>
-        </section>
-      {/if}
-    </div>
-  {/each}
-</div>
 
 <EmbedLine {lessons} />
 
@@ -129,28 +95,3 @@
     {/each}
   </dl>
 </section>
-
-<style>
-  .column {
-    display: grid;
-    gap: 1.25rem;
-  }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-  }
-  th {
-    color: var(--muted);
-    font-size: var(--t-14);
-    text-align: start;
-  }
-  td {
-    padding-block: 0.375rem;
-    border-top: 1px solid var(--hair);
-    vertical-align: top;
-  }
-  tr > :first-child {
-    padding-inline-end: 1rem;
-    white-space: nowrap;
-  }
-</style>

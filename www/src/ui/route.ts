@@ -1,10 +1,11 @@
-// Hash routes: `#/start`, `#/lab`, `#/lab/z1.…`, `#/lesson/leader-election`, `#/bug/M02`, `#/scenario/stale-read`, `#/challenge/half-quorum`, `#/learn`, `#/live/TOKEN`, `#/recording` and `#/pieces`.
+// Hash routes: `#/start`, `#/lab`, `#/lab/z1.…`, `#/lesson/leader-election`, `#/bug/M02`, `#/scenario/stale-read`, `#/challenge/half-quorum`, `#/learn`, `#/lecture/CODE`, `#/assignment/CODE`, `#/live/TOKEN`, `#/recording` and `#/pieces`.
 
 /** `link` names the run, lesson, scenario or known bug that the lab opens. */
 export type Route =
   | { name: "lab"; link: string | null }
   | { name: "learn"; path: string }
   | { name: "challenge"; id: string }
+  | { name: "playlist"; use: "lecture" | "assignment"; path: string }
   | { name: "live" }
   | { name: "start" | "pieces" | "recording" };
 
@@ -17,6 +18,13 @@ export function routeOf(hash: string): Route {
   if (/^#\/live(\/|$)/.test(path)) return { name: "live" };
   if (/^#\/challenge(\/|$)/.test(path)) return { name: "challenge", id: path.split("/")[2] ?? "" };
   if (/^#\/learn(\/|$)/.test(path)) return { name: "learn", path: path.slice("#/learn/".length) };
+  const [start, lecture] = /^#\/(?:(lecture)|assignment)\//i.exec(path) ?? [];
+  if (start)
+    return {
+      name: "playlist",
+      use: lecture ? "lecture" : "assignment",
+      path: path.slice(start.length),
+    };
   return { name: "lab", link: /^#\/(lab|lesson|scenario|bug)\/./.test(path) ? path : null };
 }
 

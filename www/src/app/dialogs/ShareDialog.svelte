@@ -147,6 +147,9 @@
       {t(link.length > SAFE_LINK_LENGTH ? "share.long" : "share.note")}
       {#if link}<a href={link} target="_blank" rel="noopener">{t("share.newTab")}</a>{/if}
     </p>
+    {#if fragment}
+      <p><a href={fragment.replace("#/lab/", "#/learn/teach/add/")}>{t("share.toPlaylist")}</a></p>
+    {/if}
     {#if isLoopback(window.location.hostname)}<p class="muted">{t("share.local")}</p>{/if}
   </section>
   <section>

@@ -1,0 +1,39 @@
+<!-- Finds the assignment of each hand-in code, in the pasted text or in this browser, and marks the codes. -->
+<script lang="ts">
+  import { onDestroy } from "svelte";
+
+  import { t } from "../i18n/t.svelte";
+  import { spareCore } from "../model/spare";
+  import type { Article } from "../reference/texts";
+  import AssignmentMarks from "./AssignmentMarks.svelte";
+  import { findAssigned } from "./drafts";
+  import type { HandIn } from "./hand-in";
+  import { groupBy } from "./marks";
+  import { exerciseAssignment, findPlaylists, findRunLinks, idOf } from "./playlist";
+  import { Solver } from "./variants";
+
+  type Props = { text: string; codes: readonly HandIn[]; scenarios: readonly Article[] };
+  let { text, codes, scenarios }: Props = $props();
+
+  const client = spareCore();
+  onDestroy(() => client.close());
+  const solver = new Solver(client);
+
+  const pasted = $derived([
+    ...findPlaylists(text).values,
+    ...findRunLinks(text).map(exerciseAssignment),
+  ]);
+  const groups = $derived([...groupBy(codes, ({ assignment }) => assignment)]);
+</script>
+
+{#each groups as [id, own] (id)}
+  {@const playlist = pasted.find((one) => idOf(one) === id) ?? findAssigned(id)}
+  {#if playlist}
+    <AssignmentMarks {playlist} codes={own} {solver} {scenarios} />
+  {:else}
+    {@const students = [...groupBy(own, ({ student }) => student).keys()]}
+    <p class="playlist-card text-danger" role="alert">
+      {t("mark.unknown", { count: students.length, student: students[0] ?? "" })}
+    </p>
+  {/if}
+{/each}

@@ -1,0 +1,77 @@
+<!-- Adds the author's own material: a run from the editor, a link or a file, a slide, or a question. -->
+<script lang="ts">
+  import { Refused } from "../core/client";
+  import { t } from "../i18n/t.svelte";
+  import { spareCore } from "../model/spare";
+  import { storedRun } from "../model/storage.svelte";
+  import FileButton from "./FileButton.svelte";
+  import { readFiles, refusePaste, tooLarge } from "./input";
+  import { findRunLinks, type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "./playlist";
+
+  let { onadd, onbuild }: { onadd: (item: Item) => void; onbuild: () => void } = $props();
+
+  const labRun = storedRun();
+
+  let pasted = $state("");
+  let error = $state("");
+
+  /** Adds a link or a script, if the simulator can open it. */
+  async function addRun(text: string): Promise<void> {
+    if (text.length > PLAYLIST_SIZE_MAX) return void (error = t("playlist.full"));
+    const [link] = findRunLinks(text.replace(/\s/g, ""));
+    const client = spareCore();
+    try {
+      const { exercise } = await client.ask({
+        do: "open",
+        ...(link ? { link: text } : { played: text }),
+      });
+      const title = (exercise?.title || (exercise?.question ?? "")).slice(0, TITLE_MAX);
+      const exported =
+        link && (exercise?.link ?? (await client.ask({ do: "export", as: "zlab" })).data);
+      onadd({ is: "run", title, source: exported || text });
+      [pasted, error] = ["", ""];
+    } catch (cause) {
+      error =
+        cause instanceof Refused
+          ? t("playlist.own.invalid", { message: cause.message })
+          : t("playlist.failed");
+    } finally {
+      client.close();
+    }
+  }
+
+  async function addFiles(files: File[]): Promise<void> {
+    const { text, errors } = await readFiles(files.slice(0, 1));
+    if (errors.length > 0) error = errors.join(" ");
+    else await addRun(text);
+  }
+</script>
+
+<div class="playlist-row">
+  <button class="button" onclick={onbuild}>{t("playlist.own.build")}</button>
+  {#if labRun}<button class="button" onclick={() => addRun(labRun)}>
+      {t("playlist.own.lab")}
+    </button>{/if}
+  <button class="button" onclick={() => onadd({ is: "slide", title: "" })}>
+    {t("playlist.own.slide")}
+  </button>
+  <button class="button" onclick={() => onadd({ is: "question", title: "" })}>
+    {t("playlist.own.question")}
+  </button>
+</div>
+<label class="field">
+  {t("playlist.own.paste")}
+  <textarea
+    class="mono"
+    rows="3"
+    spellcheck="false"
+    bind:value={pasted}
+    onpaste={(event) => (error = refusePaste(event) ? tooLarge() : "")}></textarea>
+</label>
+<div class="playlist-row">
+  <button class="button" disabled={pasted.trim() === ""} onclick={() => addRun(pasted)}>
+    {t("playlist.own.add")}
+  </button>
+  <FileButton label={t("playlist.openFile")} onfiles={addFiles} />
+</div>
+{#if error}<p class="text-danger" role="alert">{error}</p>{/if}

@@ -1,0 +1,38 @@
+<!-- The playlist pages under `#/learn/teach`: the hub, `add/RUN` and `edit/DRAFT`. -->
+<script module lang="ts">
+  import { loadBundles } from "../i18n/t.svelte";
+
+  await loadBundles("playlist", "dialogs", "drills", "reference");
+</script>
+
+<script lang="ts">
+  import ReferencePage from "../reference/ReferencePage.svelte";
+  import { loadArticles } from "../reference/texts";
+  import Lazy from "../ui/Lazy.svelte";
+  import type { Settings } from "../ui/settings.svelte";
+  import Styled from "../ui/Styled.svelte";
+  import Hub from "./Hub.svelte";
+  import styles from "./playlist.css?url";
+  import { findRunLinks } from "./playlist";
+
+  /** `path` is the part of the route after `#/learn/`. */
+  let { settings, path }: { settings: Settings; path: string } = $props();
+
+  const [, action, name = ""] = $derived(path.split("/"));
+</script>
+
+<Styled href={styles}>
+  {#if action === "edit"}
+    <Lazy load={() => Promise.all([import("./Editor.svelte"), loadArticles("scenarios")])}>
+      {#snippet children([{ default: Editor }, scenarios])}
+        {#key name}<Editor {settings} {name} {scenarios} />{/key}
+      {/snippet}
+    </Lazy>
+  {:else}
+    <ReferencePage page="teach">
+      {#snippet lead()}<Hub
+          adding={action === "add" ? findRunLinks(name)[0] : undefined}
+        />{/snippet}
+    </ReferencePage>
+  {/if}
+</Styled>

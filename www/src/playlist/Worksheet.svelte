@@ -1,0 +1,171 @@
+<!-- The items of an assignment for one student, and the hand-in code after the last. -->
+<script lang="ts">
+  import { untrack } from "svelte";
+
+  import { t } from "../i18n/t.svelte";
+  import type { Article } from "../reference/texts";
+  import CopyField from "../ui/CopyField.svelte";
+  import { download } from "../ui/download";
+  import Icon from "../ui/Icon.svelte";
+  import type { Settings } from "../ui/settings.svelte";
+  import { encodeHandIn, REASON_MAX } from "./hand-in";
+  import { fileName } from "./input";
+  import ItemPlayer from "./ItemPlayer.svelte";
+  import { itemTitle } from "./items";
+  import { labelsOf, markOf, roundPoints, totalOf } from "./marks";
+  import type { Playlist } from "./playlist";
+  import type { Sheet } from "./sheet";
+  import { hasUnsaved } from "./stored.svelte";
+
+  type Props = {
+    settings: Settings;
+    playlist: Playlist;
+    scenarios: readonly Article[];
+    sheet: Sheet;
+  };
+  let { settings, playlist, scenarios, sheet }: Props = $props();
+
+  const { items } = $derived(playlist);
+  const saved: unknown = window.history.state;
+
+  let at = $state(typeof saved === "number" ? saved : 0);
+  /** Counts the changes that other tabs have made to the open item. */
+  let changes = $state(0);
+
+  const item = $derived(items[at]);
+  const variant = $derived(sheet.variants[at] ?? null);
+  const handIn = $derived(sheet.handIn);
+  const marks = $derived(
+    handIn.answers.map((one, index) => markOf(one, sheet.variants[index] ?? null)),
+  );
+  const pending = $derived([...items.keys()].filter((index) => sheet.isPending(index)));
+
+  /** The choices that the open player knows. */
+  let known = "";
+  function givenChoices(): string[] {
+    const { choices } = sheet.answer(at);
+    known = JSON.stringify(choices);
+    return marks[at] === "changed" ? [] : choices.filter((choice): choice is string => !!choice);
+  }
+
+  function choose(question: number, choice: string): void {
+    sheet.choose(at, question, choice);
+    known = JSON.stringify(sheet.answer(at).choices);
+  }
+
+  function onstorage(): void {
+    if (item && known !== JSON.stringify(sheet.answer(at).choices)) changes += 1;
+  }
+
+  function go(to: number): void {
+    at = to;
+    window.history.replaceState(to, "");
+    window.scrollTo(0, 0);
+  }
+
+  function resultOf(index: number): string {
+    const [answer, mark] = [sheet.answer(index), marks[index] ?? null];
+    if (mark === "changed") return t("assignment.changed");
+    if (mark === null)
+      return t(sheet.isPending(index) ? "assignment.write" : "assignment.unmarked");
+    if (answer.choices.length === 0) return t("assignment.unanswered");
+    const { given } = labelsOf(answer, sheet.variants[index] ?? null, mark);
+    return t("assignment.result", { given, points: roundPoints(mark) });
+  }
+</script>
+
+<svelte:window {onstorage} />
+
+<nav class="playlist-row" aria-label={t("playlist.items")}>
+  {#each items as one, index (index)}
+    <button
+      class="button"
+      aria-pressed={index === at}
+      title={itemTitle(one, scenarios)}
+      onclick={() => go(index)}
+    >
+      {index + 1}
+      {#if !pending.includes(index) && (marks[index] !== null || sheet.variants[index]?.isOpen)}
+        <span class="muted">{t("assignment.answered")}</span>
+      {/if}
+    </button>
+  {/each}
+  <button class="button" aria-pressed={!item} onclick={() => go(items.length)}>
+    {t("assignment.handIn")}
+  </button>
+</nav>
+{#if hasUnsaved()}<p class="text-danger" role="alert">{t("assignment.unsaved")}</p>{/if}
+{#if item}
+  {#if item.text && item.is !== "slide" && item.is !== "question"}
+    <p class="playlist-note" dir="auto">{item.text}</p>
+  {/if}
+  {#key `${at} ${changes}`}
+    {@const given = untrack(givenChoices)}
+    {#if variant}
+      <ItemPlayer
+        {settings}
+        {item}
+        seed={variant.seed}
+        {given}
+        onchoose={choose}
+        onskip={(question) => choose(question, "")}
+      >
+        {#snippet onward()}{/snippet}
+      </ItemPlayer>
+    {:else}
+      <p class="playlist-slide" role="alert">{t("playlist.unknownItem")}</p>
+    {/if}
+  {/key}
+  <div class="playlist-reply">
+    <p role="status" data-result>{resultOf(at)}</p>
+    {#if marks[at] !== null || variant?.isOpen}
+      <label class="field">
+        {t(variant?.isOpen ? "assignment.text" : "assignment.reason", { max: REASON_MAX })}
+        <textarea
+          dir="auto"
+          rows={item.is === "question" ? 5 : 1}
+          maxlength={REASON_MAX}
+          value={handIn.answers[at]?.reason}
+          oninput={({ currentTarget }) => sheet.setReason(at, currentTarget.value)}></textarea>
+      </label>
+    {/if}
+    <button class="button large" class:primary={!pending.includes(at)} onclick={() => go(at + 1)}>
+      {t(at + 1 < items.length ? "playlist.next" : "assignment.finish")}<Icon
+        name="forward"
+        size={16}
+      />
+    </button>
+  </div>
+{:else}
+  {@const code = encodeHandIn(handIn)}
+  {@const { points, of } = totalOf(marks)}
+  <section class="playlist-card playlist-narrow">
+    <h2>{t("assignment.handIn")}</h2>
+    <ol>
+      {#each items as one, index (index)}
+        <li><b>{itemTitle(one, scenarios)}</b><br />{resultOf(index)}</li>
+      {/each}
+    </ol>
+    {#if of > 0}<p data-total><b>{t("assignment.total", { points: points ?? "?", of })}</b></p>{/if}
+    {#if pending.length > 0}
+      <p class="text-danger">
+        {t("assignment.pending", { items: pending.map((index) => String(index + 1)) })}
+      </p>
+    {/if}
+    <p>{t("assignment.send")}</p>
+    <CopyField label={t("assignment.code")} value={code} action={t("assignment.copy")} primary />
+    <p>
+      <button
+        class="button"
+        onclick={() =>
+          download(
+            fileName(`${handIn.student} ${playlist.title}`, "txt"),
+            `${code}\n`,
+            "text/plain",
+          )}
+      >
+        <Icon name="download" size={16} />{t("playlist.save")}
+      </button>
+    </p>
+  </section>
+{/if}

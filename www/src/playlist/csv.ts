@@ -1,0 +1,20 @@
+// Writes CSV that a spreadsheet opens as it is meant: in UTF-8, and with text that stays text.
+
+export type Cell = string | number | null;
+
+const FORMULA = /^[\s\p{Cc}\p{Cf}]*[=+\-@]|^[\t\r\n]/u;
+/** Text that would become a number, a date or a time, such as `007`, `1E5`, `3/4` or `1:9`. */
+const NUMERIC = /^[\s$¥(]*\.?\d[\d\s.,:/+\-e%)]*$/i;
+/** A spreadsheet shows these numbers digit for digit. */
+const PLAIN_INTEGER = /^(0|[1-9]\d{0,10})$/;
+
+function formatCell(cell: Cell): string {
+  if (typeof cell !== "string") return String(cell ?? "");
+  const plain = cell.normalize("NFKC");
+  const isConverted = FORMULA.test(plain) || (NUMERIC.test(plain) && !PLAIN_INTEGER.test(cell));
+  return `"${isConverted ? "'" : ""}${cell.replaceAll('"', '""')}"`;
+}
+
+/** Without the byte-order mark, Excel assumes the system's legacy encoding. */
+export const formatCsv = (rows: readonly (readonly Cell[])[]): string =>
+  `\uFEFF${rows.map((row) => `${row.map(formatCell).join(",")}\r\n`).join("")}`;

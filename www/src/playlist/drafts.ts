@@ -1,0 +1,53 @@
+// The teacher's playlists in this browser: the drafts, and each version that students were sent.
+import { encodePlaylist, findPlaylists, idOf, type Playlist } from "./playlist";
+import { readStored, storedNames, writeStored } from "./stored.svelte";
+
+const DRAFT = "zablab.playlist.draft.";
+const DELETED = "zablab.playlist.deleted.";
+const ASSIGNED = "zablab.playlist.assigned.";
+
+const read = (key: string): Playlist | null =>
+  findPlaylists(readStored(key) ?? "").values[0] ?? null;
+
+export const readDraft = (name: string): Playlist | null => read(DRAFT + name);
+
+export const saveDraft = (name: string, playlist: Playlist): void =>
+  void writeStored(DRAFT + name, encodePlaylist(playlist));
+
+export const editorAddress = (name: string): string => `#/learn/teach/edit/${name}`;
+
+/** Stores a new draft, and returns its name. Names sort by age. */
+export function createDraft(playlist: Playlist): string {
+  const name = Date.now().toString(36) + Math.random().toString(36).slice(2, 5);
+  saveDraft(name, playlist);
+  return name;
+}
+
+export type Draft = { name: string; playlist: Playlist };
+
+const list = (prefix: string): Draft[] =>
+  storedNames(prefix)
+    .reverse()
+    .flatMap((name) => {
+      const playlist = read(prefix + name);
+      return playlist ? { name, playlist } : [];
+    });
+
+/** Newest first. */
+export const listDrafts = (): Draft[] => list(DRAFT);
+export const listDeleted = (): Draft[] => list(DELETED);
+
+function move(from: string, to: string): void {
+  const code = readStored(from);
+  if (code !== null && writeStored(to, code)) writeStored(from, null);
+}
+
+export const deleteDraft = (name: string): void => move(DRAFT + name, DELETED + name);
+export const restoreDraft = (name: string): void => move(DELETED + name, DRAFT + name);
+
+/** Keeps this version, so that its codes can be marked after the draft has changed. */
+export const rememberAssigned = (playlist: Playlist): void =>
+  void writeStored(ASSIGNED + idOf(playlist), encodePlaylist(playlist));
+
+export const findAssigned = (id: string): Playlist | undefined =>
+  read(ASSIGNED + id) ?? listDrafts().find(({ playlist }) => idOf(playlist) === id)?.playlist;

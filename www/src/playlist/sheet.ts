@@ -1,0 +1,83 @@
+// A student's work on an assignment, as this browser stores it. A choice is never overwritten.
+import { version as release } from "../../package.json";
+import type { Answer, HandIn } from "./hand-in";
+import { readStored, writeStored } from "./stored.svelte";
+import type { Variant } from "./variants";
+
+export type Student = { id: string; name: string };
+
+const PREFIX = "zablab.assignment.1.";
+
+function readList(key: string): (string | null)[] {
+  try {
+    const list: unknown = JSON.parse(readStored(key) ?? "[]");
+    return Array.isArray(list) ? list.map((one) => (typeof one === "string" ? one : null)) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** The student who last worked on an assignment in this browser. */
+export function lastStudent(assignment: string): Student | null {
+  const [id, name] = readList(PREFIX + assignment);
+  return id ? { id, name: name ?? "" } : null;
+}
+
+export const rememberStudent = (assignment: string, { id, name }: Student): void =>
+  void writeStored(PREFIX + assignment, JSON.stringify([id, name]));
+
+export class Sheet {
+  readonly #assignment: string;
+  readonly #student: Student;
+  readonly variants: readonly (Variant | null)[];
+
+  /** The student's id is normalized. */
+  constructor(assignment: string, student: Student, variants: readonly (Variant | null)[]) {
+    this.#assignment = assignment;
+    this.#student = student;
+    this.variants = variants;
+  }
+
+  #key(item: number, field: "choices" | "reason"): string {
+    return `${PREFIX}${this.#assignment}.${item}.${field}.${this.#student.id}`;
+  }
+
+  answer(item: number): Answer {
+    const [version, ...choices] = readList(this.#key(item, "choices"));
+    return {
+      version: version ?? this.variants[item]?.version ?? "",
+      choices,
+      reason: readStored(this.#key(item, "reason")) ?? "",
+    };
+  }
+
+  /** Records a choice, unless the question has one or was first answered in another version. */
+  choose(item: number, question: number, choice: string): void {
+    const { version, choices } = this.answer(item);
+    const variant = this.variants[item];
+    if (version !== variant?.version || question >= variant.questions.length) return;
+    if (typeof choices[question] === "string") return;
+    const updated = [...choices];
+    updated[question] = choice;
+    writeStored(this.#key(item, "choices"), JSON.stringify([version, ...updated]));
+  }
+
+  setReason(item: number, reason: string): void {
+    writeStored(this.#key(item, "reason"), reason);
+  }
+
+  /** True if the item still has a question without an answer. */
+  isPending(item: number): boolean {
+    const { choices, reason, version } = this.answer(item);
+    const variant = this.variants[item];
+    if (variant?.isOpen) return reason.trim() === "";
+    if (version !== variant?.version) return false;
+    return variant.questions.some((_, at) => typeof choices[at] !== "string");
+  }
+
+  get handIn(): HandIn {
+    const { id: student, name } = this.#student;
+    const answers = this.variants.map((_, item) => this.answer(item));
+    return { assignment: this.#assignment, release, student, name, answers };
+  }
+}

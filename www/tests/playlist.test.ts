@@ -1,0 +1,219 @@
+// Playlists and hand-in codes: their encoding, the variants, the marks and the CSV.
+import fc from "fast-check";
+import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+
+import { loadBundles } from "../src/i18n/t.svelte";
+import { cardOf, isLesson, loadLesson } from "../src/lesson/catalogue";
+import { Lesson } from "../src/lesson/lesson.svelte";
+import { readTextFile } from "../src/model/file";
+import { Lab } from "../src/model/lab.svelte";
+import { spareCore } from "../src/model/spare";
+import { armor } from "../src/playlist/armor";
+import { formatCsv } from "../src/playlist/csv";
+import { encodeHandIn, findHandIns, type HandIn, normalizeId } from "../src/playlist/hand-in";
+import { readFiles } from "../src/playlist/input";
+import { commonMistakes, markOf, markStudent } from "../src/playlist/marks";
+import { lecturePlans, minutesOf } from "../src/playlist/plans";
+import { encodePlaylist, findPlaylists, idOf, type Playlist } from "../src/playlist/playlist";
+import { reportOf } from "../src/playlist/report";
+import { Sheet } from "../src/playlist/sheet";
+import { Solver } from "../src/playlist/variants";
+import { TOPICS } from "../src/problem/topics";
+import { defined } from "./support/defined";
+import { loadCore, realPort } from "./support/real";
+
+const STUDENTS = Number(process.env["STUDENTS"] ?? 4);
+
+const assignmentOf = (topics: readonly string[]): Playlist => ({
+  use: "assignment",
+  title: "第3周 <b>",
+  items: topics.map((id) => ({ is: "problem", id, seed: 1 })),
+});
+const newSolver = (): Solver => new Solver(spareCore(realPort()));
+
+const HAND_IN: HandIn = {
+  assignment: "abc",
+  release: "0.1.0",
+  student: "007",
+  name: "=李明",
+  answers: [{ version: "v", choices: ["first", null, ""], reason: 'zxid "更大"\n😀' }],
+};
+
+beforeAll(() => Promise.all([loadCore(), loadBundles("playlist", "drills", "exercise")]));
+beforeEach(() => {
+  const stored = new Map<string, string>();
+  const localStorage = {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+  };
+  vi.stubGlobal("window", { localStorage });
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+describe("a code", () => {
+  const wrap = (text: string, end: string): string => text.replace(/.{5}/g, `$&${end}`);
+  const playlist = assignmentOf(["newest-wins"]);
+
+  test.each<[string, (code: string) => BlobPart]>([
+    ["in a chat log", (code) => `李明 10:31\n老师好：${code}。thanks 2`],
+    ["wrapped and quoted", (code) => wrap(code, "\r\n> ")],
+    ["quoted-printable", (code) => wrap(code, "=\r")],
+    ["with invisible characters", (code) => wrap(code, "\u200b\u00ad")],
+    ["percent-encoded", (code) => wrap(code, "%20")],
+    ["in capitals", (code) => code.toUpperCase()],
+    [
+      "full-width",
+      (code) => code.replace(/./g, (char) => String.fromCharCode(char.charCodeAt(0) + 0xfee0)),
+    ],
+    ["in UTF-16", (code) => Buffer.from(`\ufeff作业\r\n${code}`, "utf16le")],
+    ["in GBK", (code) => Buffer.from(`\xd7\xf7\xd2\xb5${code}`, "latin1")],
+  ])("is read %s", async (_, save) => {
+    const read = async (code: string): Promise<string> =>
+      ((await readTextFile(new Blob([save(code)]))) as { text: string }).text;
+    expect(findHandIns(await read(encodeHandIn(HAND_IN))).values).toEqual([HAND_IN]);
+    expect(findPlaylists(await read(encodePlaylist(playlist))).values).toEqual([playlist]);
+  });
+
+  test("is reported with its line if any character is missing or wrong", () => {
+    const code = encodeHandIn(HAND_IN);
+    for (let at = "zabhand1".length; at < code.length; at += 1) {
+      for (const typo of ["", code[at] === "a" ? "q" : "a"]) {
+        const found = findHandIns(`${code}\n\n${code.slice(0, at)}${typo}${code.slice(at + 1)}`);
+        // A change to padding bits leaves the content intact.
+        if (found.values.length === 2) expect(found.values[1]).toEqual(HAND_IN);
+        else expect(found).toEqual({ values: [HAND_IN], damaged: [3], newer: [] });
+      }
+    }
+  });
+
+  test("of a later format, or with the wrong fields, is refused", () => {
+    expect(findHandIns(encodeHandIn(HAND_IN).replace("1", "2")).newer).toEqual([1]);
+    const invalid = armor("zabplay", { ...playlist, items: [{ is: "run", title: 1 }] });
+    expect(findPlaylists(invalid).damaged).toEqual([1]);
+  });
+
+  test("in an oversized file is not read", async () => {
+    const file = { size: 50e6, arrayBuffer: expect.unreachable } as unknown as File;
+    expect((await readFiles([file])).errors.join()).toContain("larger than 2 MiB");
+  });
+});
+
+test("ids that differ in case, width, spaces or dashes are one student", () => {
+  const ids = ["ab-12", " AB - 12 ", "ａｂ－１２", "a\u200bb–1\u30002"];
+  expect(ids.map(normalizeId)).toEqual(ids.map(() => "AB-12"));
+});
+
+test("text stays text in the CSV", () => {
+  const cells = [
+    "李明",
+    "=1+1",
+    " ＠a",
+    "-2",
+    'a,"b"\n',
+    "007",
+    "202312345678",
+    "1:9",
+    "2023",
+    0.5,
+    null,
+  ];
+  expect(formatCsv([cells])).toBe(
+    `\ufeff"李明","'=1+1","' ＠a","'-2","a,""b""\n","'007","'202312345678","'1:9","2023",0.5,\r\n`,
+  );
+});
+
+test("the lecture plans take 45 and 90 minutes, and allow enough time for each lesson", () => {
+  expect(lecturePlans().map(minutesOf)).toEqual([45, 45, 90]);
+  for (const item of lecturePlans().flatMap(({ items }) => items)) {
+    if (item.is === "lesson" && isLesson(item.id))
+      expect(item.minutes, item.id).toBeGreaterThanOrEqual(cardOf(item.id).minutes);
+  }
+});
+
+// After a change to this file, the codes that students already have for that topic cannot be marked.
+test("the versions of the generated problems are the recorded ones", async () => {
+  const solver = newSolver();
+  let lines = "";
+  for (const topic of TOPICS) {
+    const [variant] = await solver.variantsOf(assignmentOf([topic]), "A1");
+    lines += `${topic} ${variant?.seed} ${variant?.version}\n`;
+  }
+  await expect(lines).toMatchFileSnapshot("fixtures/problem-versions.txt");
+});
+
+test(
+  "the teacher computes the variants and marks that the student saw",
+  { timeout: STUDENTS * 30_000 },
+  async () => {
+    const [own, teacher, lab] = [newSolver(), newSolver(), new Lab(realPort())];
+    const ids = fc.sample(fc.string({ unit: "grapheme", minLength: 1 }), {
+      numRuns: STUDENTS,
+      seed: 51,
+    });
+    const results = new Set<unknown>();
+    for (const [n, typed] of ids.entries()) {
+      const id = normalizeId(`s${n}${typed}`);
+      const topics = [n, n + 11].map((at) => defined(TOPICS.at(-1 - (at % TOPICS.length))));
+      const playlist = assignmentOf(topics);
+      const sheet = new Sheet(idOf(playlist), { id, name: "" }, await own.variantsOf(playlist, id));
+      const seen: number[] = [];
+      for (const [item, topic] of topics.entries()) {
+        const { seed, questions } = defined(sheet.variants[item]);
+        let answers = questions.map(({ answer }) => answer);
+        if (isLesson(topic)) {
+          // The student's page shows the verdict of the lesson player, which has its own run.
+          const lesson = new Lesson(lab, await loadLesson(topic), () => undefined);
+          await lesson.startPractice(seed);
+          await lesson.restoreAnswer("none");
+          answers = [defined(lesson.answer)];
+          await lesson.close();
+        }
+        const choices = answers.map((answer, at) => ((n + item + at) % 3 === 0 ? "wrong" : answer));
+        for (const [at, choice] of choices.entries()) sheet.choose(item, at, choice);
+        seen.push(choices.filter((choice) => choice !== "wrong").length / choices.length);
+      }
+      const code = defined(findHandIns(encodeHandIn(sheet.handIn)).values[0]);
+      const sent = defined(findPlaylists(encodePlaylist(playlist)).values[0]);
+      const { items } = markStudent([code], await teacher.variantsOf(sent, code.student));
+      expect(items.map(({ variant }) => variant?.seed)).toEqual(
+        sheet.variants.map((one) => one?.seed),
+      );
+      expect(
+        items.map(({ mark }) => mark),
+        `${id} ${topics.join()}`,
+      ).toEqual(seen);
+      for (const mark of seen) results.add(mark);
+    }
+    lab.dispose();
+    expect([...results]).toEqual(expect.arrayContaining([0, 1]));
+  },
+);
+
+test("only a first answer counts, and an answer to another version is not marked", async () => {
+  const playlist = assignmentOf(["newest-wins"]);
+  const variants = await newSolver().variantsOf(playlist, "A1");
+  const variant = defined(variants[0]);
+  const right = defined(variant.questions[0]).answer;
+  const open = (): Sheet => new Sheet(idOf(playlist), { id: "A1", name: "" }, variants);
+  const empty = open().handIn;
+  open().choose(0, 0, "wrong");
+  open().choose(0, 0, right);
+  const first = open().handIn;
+  expect(markOf(open().answer(0), variant)).toBe(0);
+
+  const answered = (version: string): HandIn => ({
+    ...first,
+    answers: [{ version, choices: [right], reason: "" }],
+  });
+  const retry = answered(variant.version);
+  expect(markStudent([retry, empty], variants).items).toMatchObject([
+    { mark: 1, isDisputed: false },
+  ]);
+  const disputed = markStudent([retry, first], variants);
+  expect(disputed.items).toMatchObject([{ mark: 0, isDisputed: true }]);
+  expect(commonMistakes([disputed])).toMatchObject([{ choice: "wrong", count: 1, of: 1 }]);
+
+  const [, row] = reportOf([markStudent([answered("other")], variants)]);
+  expect(row?.slice(0, 5)).toEqual(["A1", "", null, 1, null]);
+  expect(row?.at(-1)).toContain("Cannot mark item 1");
+});
