@@ -26,8 +26,15 @@ pub fn check_config(config: &SimConfig) -> Result<(), Skip> {
 /// The specification needs each transaction of the initial histories.
 pub const EXISTING_DATA: Skip = "a recording that starts with existing data";
 
-/// Checks one event of a run.
-pub fn check_event(config: &SimConfig, event: &TraceEvent) -> Result<(), Skip> {
+const DAMAGE: Skip = "a voter's synced data is damaged";
+
+/// Checks the events of one step.
+pub fn check_step(config: &SimConfig, events: &[TraceEvent]) -> Result<(), Skip> {
+    let has_crash = events.iter().any(|event| matches!(event.what, EventKind::Crashed { .. }));
+    events.iter().try_for_each(|event| check_event(config, event, has_crash))
+}
+
+fn check_event(config: &SimConfig, event: &TraceEvent, has_crash: bool) -> Result<(), Skip> {
     let votes = |sid| config.servers.get(&sid).is_some_and(|it| it.role == PeerRole::Participant);
     match (event.host, &event.what) {
         (_, EventKind::FaultInjected(Fault::ZooCfg { .. } | Fault::Myid { .. })) => {
@@ -43,7 +50,13 @@ pub fn check_event(config: &SimConfig, event: &TraceEvent) -> Result<(), Skip> {
                 | Fault::RestoreDisk { server }
                 | Fault::FlipByte { server, .. },
             ),
-        ) if votes(server) => Err("a voter's synced data is damaged"),
+        ) if votes(server) => Err(DAMAGE),
+        // Only a stopped server loses synced sectors, and only from revision 3 on.
+        (_, &EventKind::FaultInjected(Fault::LoseSectors { server, .. }))
+            if votes(server) && !has_crash && config.timing.revision.number() >= 3 =>
+        {
+            Err(DAMAGE)
+        }
         (
             Some(Host::Server(server)),
             EventKind::Core(Event::PacketSent { kind: PacketKind::ObserverInfo, .. }),

@@ -228,8 +228,7 @@ impl Run {
             observe_start(origin, &mut observer);
         }
         let mut visit = |world: &World, events: &[TraceEvent]| {
-            let check = |event| eligibility::check_event(world.config(), event);
-            eligible = eligible.and_then(|()| events.iter().try_for_each(check));
+            eligible = eligible.and_then(|()| eligibility::check_step(world.config(), events));
             if eligible.is_ok() {
                 observer.add(step, world, events);
             }

@@ -144,10 +144,12 @@ fn runs_outside_the_specification_are_skipped_with_a_reason() {
     for (text, why) in [
         ("given servers 1\nstart 1\n", "a single voter"),
         ("given servers 3\ngiven counter all: 7\n", "a preset zxid counter"),
+        ("given revision 3\nlose-sectors 1 2\n", "a voter's synced data is damaged"),
         ("given servers 3\nwipe 1\n", "a voter's synced data is damaged"),
     ] {
         assert_eq!(translate(&script(text)).err(), Some(NoTrace::Skipped(why)), "{text}");
     }
+    assert!(translate(&script("given revision 3\nstart 1\nlose-sectors 1 2\n")).is_ok());
     assert!(translate(&script("given servers 3\ngiven observers 3\nwipe 3\n")).is_ok());
 }
 
