@@ -52,6 +52,12 @@ impl TimeLimits {
         let waits = ELECTION_WAITS * NOTIFICATION_INTERVAL_MAX_MS;
         (waits + ticks * self.tick_ms) * SLACK_PERCENT / 100
     }
+
+    /// Returns the time in ms after which every server has given up on a silent peer. A learner
+    /// that is synchronizing may also be silent for initLimit.
+    pub(super) fn silence_limit_ms(&self) -> u64 {
+        (self.init_ticks + self.sync_ticks + 2) * self.tick_ms * SLACK_PERCENT / 100
+    }
 }
 
 /// Tracks the timestamps that the time-based invariants need.
@@ -276,9 +282,7 @@ impl LivenessChecker {
 
     /// Checks Q1: a leader that has lost contact with its quorum does not answer clients.
     fn check_quorum_contact(&self, facts: &ShadowState, id: ServerId, report: &mut ViolationLog) {
-        // A learner that is synchronizing may also be silent for initLimit.
-        let ticks = self.limits.init_ticks + self.limits.sync_ticks + 2;
-        let limit_ms = ticks * self.limits.tick_ms * SLACK_PERCENT / 100;
+        let limit_ms = self.limits.silence_limit_ms();
         if self.now < self.on_time_since.plus_ms(limit_ms) {
             return;
         }

@@ -11,9 +11,9 @@
 //! `clients`, `reads` and `acl` (K: client replies), `watches` (W: notifications) and `trees` (Z16:
 //! replica state). They share the state in `shadow`, and keep any extra state themselves. `paxos`
 //! (X) has its own state and hooks. `oracle` has independent implementations of the vote order, the
-//! quorum rule and the ACL check. `applying` limits how long a hung disk may freeze a server, and
-//! `exclusion` decides which misconfigured servers are not checked. Properties that depend on
-//! wall-clock time are not checked.
+//! quorum rule and the ACL check. `applying` and `pauses` limit how long a hung disk or a pause may
+//! leave a server with stale data, and `exclusion` decides which misconfigured servers are not
+//! checked. Properties that depend on wall-clock time are not checked.
 //!
 //! Sources: Junqueira, Reed and Serafini 2011, and Apache ZooKeeper's TLA+ specifications.
 
@@ -27,6 +27,7 @@ mod histories;
 mod liveness;
 mod local;
 mod oracle;
+mod pauses;
 mod paxos;
 mod pending_map;
 mod reads;
@@ -285,6 +286,7 @@ pub struct Checker {
     watches: WatchChecker,
     liveness: LivenessChecker,
     applying: ApplyChecker,
+    pauses: pauses::PauseChecker,
     paxos: paxos::PaxosChecker,
     foreign: ForeignReplies,
     /// True if the fault model is that of revision 3 or later.
@@ -305,6 +307,7 @@ impl Checker {
             watches: WatchChecker::default(),
             liveness: LivenessChecker::new(limits),
             applying: ApplyChecker::new(limits),
+            pauses: pauses::PauseChecker::new(limits),
             paxos: paxos::PaxosChecker::default(),
             foreign: ForeignReplies::default(),
             has_extended_faults: false,
@@ -445,6 +448,7 @@ impl Checker {
     pub fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
         self.liveness.on_time(now, on_time_since);
         self.applying.on_time(now, on_time_since);
+        self.pauses.on_time(now);
     }
 
     /// Called periodically while communication between servers is disrupted.
@@ -592,6 +596,10 @@ impl Checker {
         self.liveness.on_event(&self.shadow_state, server, event, &mut self.report);
         if self.has_extended_faults {
             self.applying.on_event(&self.shadow_state, server, event);
+            self.pauses.on_event(&self.shadow_state, server, event, &mut self.report);
+            if let Event::CurrentEpochSet { epoch } = event {
+                self.broadcast.check_promises(&self.shadow_state, server, *epoch, &mut self.report);
+            }
         }
         self.shadow_state.on_event(server, event);
         self.broadcast.after_event(&self.shadow_state, server, event, &mut self.report);
