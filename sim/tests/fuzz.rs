@@ -38,7 +38,7 @@ fn correct_ensemble_survives_site_faults_and_durations() {
 
 #[test]
 fn correct_ensemble_survives_incidents() {
-    for name in ["damage-voter", "hang-disk", "interrupt-sync", "mistakes"] {
+    for name in ["damage-voter", "hang-disk", "interrupt-sync", "mistakes", "boundaries"] {
         assert!(!FaultSet::ALL.contains(Kind::Drawn(name)), "{name} would change recorded seeds");
         let faults = FaultSet::ALL.without(Kind::ZooCfg).with(Kind::Drawn(name));
         let mut coverage = fuzz::Coverage::default();
@@ -103,6 +103,18 @@ fn every_simple_bug_is_caught() {
     assert_eq!(caught(Bug::M02, 3), Some("L2"));
     assert_eq!(caught(Bug::M13, 3), Some("L1"));
     assert!(caught(Bug::M30, 4).is_some());
+}
+
+/// Random faults alone almost never produce the orders that these bugs need.
+#[test]
+fn faults_at_boundaries_find_rare_bugs() {
+    let faults = FaultSet::NONE.with(Kind::Drawn("boundaries"));
+    for (bug, invariant) in [(Bug::M51, "K9"), (Bug::M52, "Q1"), (Bug::M53, "E2")] {
+        let bugs = BugSet::default().with(bug);
+        let found = (1..=300)
+            .find_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
+        assert_eq!(found.map(|failure| failure.name()), Some(invariant), "{bug}");
+    }
 }
 
 #[test]

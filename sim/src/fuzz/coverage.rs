@@ -103,8 +103,8 @@ pub struct FaultSet(u64);
 
 impl FaultSet {
     /// All faults except [`Kind::Sites`], [`Kind::Durations`] and the incidents (`damage-voter`,
-    /// `hang-disk`, `interrupt-sync`, `mistakes`), which would change the schedules of recorded
-    /// seeds.
+    /// `hang-disk`, `interrupt-sync`, `mistakes`, `boundaries`), which would change the schedules
+    /// of recorded seeds.
     pub const ALL: FaultSet = FaultSet(!(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS));
     /// No faults are enabled.
     pub const NONE: FaultSet = FaultSet(0);
@@ -135,8 +135,11 @@ pub(super) const HANG_DISK: Kind = Kind::Drawn("hang-disk");
 pub(super) const INTERRUPT_SYNC: Kind = Kind::Drawn("interrupt-sync");
 /// Gives servers a wrong member list, a wrong `myid` or an old backup.
 pub(super) const MISTAKES: Kind = Kind::Drawn("mistakes");
+/// Aims chains of faults at the boundaries between the protocol's steps.
+pub(super) const BOUNDARIES: Kind = Kind::Drawn("boundaries");
 /// All kinds of incident.
-pub(super) const INCIDENTS: [Kind; 4] = [DAMAGE_VOTER, HANG_DISK, INTERRUPT_SYNC, MISTAKES];
+pub(super) const INCIDENTS: [Kind; 5] =
+    [DAMAGE_VOTER, HANG_DISK, INTERRUPT_SYNC, MISTAKES, BOUNDARIES];
 
 const FIRST_INCIDENT_BIT: u64 = 1 << 56;
 const INCIDENT_BITS: u64 = ((1 << INCIDENTS.len()) - 1) * FIRST_INCIDENT_BIT;

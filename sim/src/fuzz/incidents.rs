@@ -4,6 +4,7 @@
 //! restart two servers". Random faults continue during some incidents and pause during others.
 //! Incidents are enabled by name, need the latest revision, and use their own random numbers.
 
+mod boundaries;
 mod damage;
 mod disks;
 mod mistakes;
@@ -15,23 +16,32 @@ use zablab_core::prng::Prng;
 use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
 
 use super::coverage::{
-    Coverage, DAMAGE_VOTER, HANG_DISK, INCIDENTS, INTERRUPT_SYNC, Kind, MISTAKES,
+    BOUNDARIES, Coverage, DAMAGE_VOTER, HANG_DISK, INCIDENTS, INTERRUPT_SYNC, Kind, MISTAKES,
 };
 use super::{FuzzParams, targets};
+use crate::event_queue::QueueEntry;
 use crate::fault::{CrashOutcome, Fault, ServerSet};
+use crate::ids::{ClientId, Host};
 use crate::script::ast::{Given, ServerSelector};
+use crate::step::Step;
+use crate::trace::TraceEvent;
 use crate::world::World;
+use boundaries::Aim;
 use mistakes::Mistake;
 
 /// Separates this generator's sequence from that of the run's main generator.
 const SEED_MASK: u64 = 0x1c1d_1c1d_1c1d_1c1d;
 /// The number of steps after which a stage stops waiting for its condition.
 const PATIENCE_STEPS: u64 = 1500;
+/// The number of steps within which a connected client of an idle ensemble sends a heartbeat.
+const HEARTBEAT_STEPS: u64 = 100;
 
 /// One stage of an incident.
 #[derive(Clone, Copy, Debug)]
 enum Stage {
     Inject(Fault),
+    /// Disconnects a client, which does not reconnect by itself.
+    Disconnect(ClientId),
     /// Pauses random faults and message reordering, or resumes them.
     Calm(bool),
     /// Keeps random faults from starting these servers.
@@ -44,6 +54,12 @@ enum Stage {
     AwaitLeader,
     /// Sends writes until this many more transactions are committed.
     Commit(usize),
+    /// Sends writes for this many steps.
+    Burst(u64),
+    /// Waits until a client's heartbeat is due, and lets that client send a request instead.
+    RequestBeforeHeartbeat,
+    /// Waits for a protocol event, and adds the stages of a fault that hits one of its servers.
+    Aim,
     /// Lets this many milliseconds pass without client requests.
     Idle(u64),
     /// Corrupts synced data on a server's disk.
@@ -68,6 +84,10 @@ enum Stage {
 pub(super) enum Demand {
     /// This fault.
     Fault(Fault),
+    /// That this client disconnects.
+    Disconnect(ClientId),
+    /// A random request from this client.
+    Request(ClientId),
     /// A high rate of writes.
     Writes,
     /// No client requests.
@@ -82,6 +102,8 @@ enum Progress {
     Waiting(Demand),
     /// The stage is over, and these stages follow it.
     Done(Vec<Stage>),
+    /// The stage ends with this step.
+    Last(Demand),
 }
 
 /// The kind of incident that a run repeats, with the servers that it affects.
@@ -90,6 +112,7 @@ enum Incident {
     DamageVoters(Vec<ServerId>),
     HangDisk,
     InterruptSync,
+    Boundaries,
     Mistake(Mistake),
 }
 
@@ -107,6 +130,7 @@ pub(super) struct Incidents {
     incident: Option<Incident>,
     stages: VecDeque<Stage>,
     start: StageStart,
+    aim: Aim,
     /// The number of steps in the current stage so far.
     waited: u64,
     is_calm: bool,
@@ -136,6 +160,7 @@ impl Incidents {
             incident,
             stages: VecDeque::new(),
             start: StageStart::default(),
+            aim: Aim::default(),
             waited: 0,
             is_calm: false,
             kept_down: ServerSet::default(),
@@ -171,8 +196,14 @@ impl Incidents {
         !matches!(fault, Fault::Start { server } if self.kept_down.contains(server))
     }
 
-    /// Advances the current incident by one step, or begins the next incident.
-    pub(super) fn next(&mut self, world: &World, coverage: &mut Coverage) -> Demand {
+    /// Advances the current incident by one step, or begins the next incident. `events` are those
+    /// of the previous step.
+    pub(super) fn next(
+        &mut self,
+        world: &World,
+        events: &[TraceEvent],
+        coverage: &mut Coverage,
+    ) -> Demand {
         if self.stages.is_empty() {
             let Some(incident) = &self.incident else { return Demand::Nothing };
             coverage.increment(incident.kind());
@@ -182,26 +213,28 @@ impl Incidents {
             if self.waited == 0 {
                 let committed = world.checker().committed_count();
                 self.start = StageStart { time: world.now(), committed };
+                self.aim = Aim::default();
             }
-            let following = match self.run_stage(stage, world) {
+            let (following, demand) = match self.run_stage(stage, world, events) {
                 Progress::Waiting(demand) if self.waited < PATIENCE_STEPS => {
                     self.waited += 1;
                     return demand;
                 }
-                Progress::Waiting(_) => Vec::new(),
-                Progress::Done(following) => following,
+                Progress::Waiting(_) => (Vec::new(), None),
+                Progress::Done(following) => (following, None),
+                Progress::Last(demand) => (Vec::new(), Some(demand)),
             };
             self.waited = 0;
             self.stages.pop_front();
             following.into_iter().rev().for_each(|stage| self.stages.push_front(stage));
-            if let Stage::Inject(fault) = stage {
-                return Demand::Fault(fault);
+            if let Some(demand) = demand {
+                return demand;
             }
         }
         Demand::Nothing
     }
 
-    fn run_stage(&mut self, stage: Stage, world: &World) -> Progress {
+    fn run_stage(&mut self, stage: Stage, world: &World, events: &[TraceEvent]) -> Progress {
         let wait_until = |is_done: bool, demand| match is_done {
             true => Progress::Done(Vec::new()),
             false => Progress::Waiting(demand),
@@ -211,7 +244,8 @@ impl Incidents {
         };
         let prng = &mut self.prng;
         match stage {
-            Stage::Inject(_) => Progress::Done(Vec::new()),
+            Stage::Inject(fault) => Progress::Last(Demand::Fault(fault)),
+            Stage::Disconnect(client) => Progress::Last(Demand::Disconnect(client)),
             Stage::Calm(is_calm) => {
                 self.is_calm = is_calm;
                 Progress::Done(Vec::new())
@@ -228,6 +262,16 @@ impl Incidents {
                 let demand = if has_leader(world) { Demand::Writes } else { Demand::NoRequests };
                 wait_until(committed >= count, demand)
             }
+            Stage::Burst(steps) => wait_until(self.waited >= steps, Demand::Writes),
+            Stage::RequestBeforeHeartbeat => {
+                match world.event_queue().first().map(QueueEntry::step) {
+                    Some(Step::Tick { host: Host::Client(id) }) => {
+                        Progress::Last(Demand::Request(id))
+                    }
+                    _ => wait_until(self.waited >= HEARTBEAT_STEPS, Demand::NoRequests),
+                }
+            }
+            Stage::Aim => wait_for(self.aim.poll(prng, world, events), Demand::Nothing),
             Stage::Idle(ms) => {
                 wait_until(world.now() >= self.start.time.plus_ms(ms), Demand::NoRequests)
             }
@@ -259,6 +303,7 @@ impl Incident {
         match kind {
             HANG_DISK => return Some(Incident::HangDisk),
             INTERRUPT_SYNC => return Some(Incident::InterruptSync),
+            BOUNDARIES => return Some(Incident::Boundaries),
             _ if plan.servers < 3 => return None,
             _ => {}
         }
@@ -283,6 +328,7 @@ impl Incident {
             Incident::DamageVoters(_) => DAMAGE_VOTER,
             Incident::HangDisk => HANG_DISK,
             Incident::InterruptSync => INTERRUPT_SYNC,
+            Incident::Boundaries => BOUNDARIES,
             Incident::Mistake(_) => MISTAKES,
         }
     }
@@ -297,6 +343,7 @@ impl Incident {
             Incident::DamageVoters(victims) => damage::stages(prng, world, victims),
             Incident::HangDisk => vec![Stage::Commit(1), Stage::Hang],
             Incident::InterruptSync => disks::interrupt_sync(prng, world),
+            Incident::Boundaries => boundaries::stages(prng, world),
             Incident::Mistake(mistake) => mistake.stages(prng, world),
         });
         stages.extend([Stage::KeepDown(ServerSet::default()), Stage::Calm(false)]);

@@ -29,6 +29,7 @@ pub(crate) use coverage::unexpected_stop;
 pub use coverage::{Coverage, FaultSet, Kind, UnknownFault};
 pub use schedule::{Schedule, UnrepresentableStep};
 pub use shrink::{ShrinkResult, shrink};
+pub use workload::RequestSource;
 
 use crate::bugs::BugSet;
 use crate::fault::Fault;
@@ -36,6 +37,7 @@ use crate::invariants::Violation;
 use crate::scheduler::{Fifo, Random, Scheduler};
 use crate::script::ast::Given;
 use crate::step::Step;
+use crate::trace::TraceEvent;
 use crate::world::World;
 use healing::Healing;
 use incidents::{Demand, Incidents};
@@ -133,7 +135,7 @@ impl fmt::Display for Failure {
 
 /// Runs one schedule to completion or to its first failure.
 pub fn run(plan: FuzzParams) -> FuzzReport {
-    let (mut run, given) = FuzzRun::new(&plan);
+    let (mut run, given) = FuzzRun::new(&plan, &[]);
     let mut failure = run.run_fault_phase().err();
     let mut healing = None;
     if failure.is_none() {
@@ -142,6 +144,20 @@ pub fn run(plan: FuzzParams) -> FuzzReport {
     }
     let schedule = Schedule { given, steps: run.execution.steps };
     FuzzReport { plan, schedule, coverage: run.execution.coverage, failure, healing }
+}
+
+/// Runs one schedule with other client requests and additional `settings`, for an external checker.
+/// The run continues after a failure. Returns the final world, which has the clients' histories.
+pub fn run_with_requests(plan: FuzzParams, settings: &[Given], requests: RequestSource) -> World {
+    let (mut run, _) = FuzzRun::new(&plan, settings);
+    run.load.replace_requests(requests);
+    run.execution.ignores_failures = true;
+    // The external checker gives the verdict.
+    let _ = run.run_fault_phase().and_then(|()| {
+        let healing = Healing { from: run.execution.steps.len(), load: run.load.clone() };
+        healing.run_healing(&mut run.execution, usize::MAX)
+    });
+    run.execution.world
 }
 
 struct FuzzRun {
@@ -158,24 +174,40 @@ struct FuzzRun {
 struct Execution {
     world: World,
     steps: Vec<Step>,
+    /// The events of the last step.
+    events: Vec<TraceEvent>,
     coverage: Coverage,
+    ignores_failures: bool,
 }
 
 impl Execution {
+    fn new(world: World, coverage: Coverage) -> Execution {
+        Execution {
+            world,
+            steps: Vec::new(),
+            events: Vec::new(),
+            coverage,
+            ignores_failures: false,
+        }
+    }
+
     /// Applies a step, and returns any failure that it causes.
     fn apply(&mut self, step: Step) -> Result<(), Failure> {
-        let events = self.world.apply(&step);
+        self.events = self.world.apply(&step);
         self.steps.push(step);
-        self.coverage.record_events(&self.world, &events);
+        self.coverage.record_events(&self.world, &self.events);
+        if self.ignores_failures {
+            return Ok(());
+        }
         schedule::first_violation(&self.world)
-            .or_else(|| coverage::unexpected_stop(&self.world, &events))
+            .or_else(|| coverage::unexpected_stop(&self.world, &self.events))
             .map_or(Ok(()), Err)
     }
 }
 
 impl FuzzRun {
     /// Creates a run, and returns it with its initial configuration.
-    fn new(plan: &FuzzParams) -> (FuzzRun, Vec<Given>) {
+    fn new(plan: &FuzzParams, settings: &[Given]) -> (FuzzRun, Vec<Given>) {
         let mut prng = Prng::new(plan.seed);
         let mut swarm = Swarm::generate(&mut prng, plan);
         let load = Workload::generate(&mut prng, plan);
@@ -186,11 +218,12 @@ impl FuzzRun {
         }
         let mut site_faults = SiteFaults::new(plan, swarm.requires_timely_delivery());
         given.extend(site_faults.initial_config(plan.servers));
+        given.extend_from_slice(settings);
         given.push(Given::Clients(load.names()));
         let scheduler = Random::new(prng.next_u64());
         let world = Schedule { given: given.clone(), steps: Vec::new() }.headless_world();
         let coverage = Coverage::new(world.config());
-        let execution = Execution { world, steps: Vec::new(), coverage };
+        let execution = Execution::new(world, coverage);
         (FuzzRun { execution, prng, scheduler, swarm, site_faults, incidents, load }, given)
     }
 
@@ -220,8 +253,8 @@ impl FuzzRun {
 
     /// Chooses a fault, a client operation or a scheduled step.
     fn next_step(&mut self) -> Option<Step> {
-        let Execution { world, coverage, .. } = &mut self.execution;
-        let demand = self.incidents.next(world, coverage);
+        let Execution { world, events, coverage, .. } = &mut self.execution;
+        let demand = self.incidents.next(world, events, coverage);
         if let Demand::Fault(fault) = demand {
             self.swarm.cancel_queued_faults();
             return Some(Step::Fault(fault));
@@ -240,6 +273,8 @@ impl FuzzRun {
         let operation = match demand {
             Demand::Writes => self.load.next_write(&mut self.prng, world),
             Demand::Nothing => self.load.next_operation(&mut self.prng, world),
+            Demand::Request(client) => Some(self.load.next_request(&mut self.prng, world, client)),
+            Demand::Disconnect(client) => Some(workload::disconnect(client)),
             Demand::NoRequests | Demand::Fault(_) => None,
         };
         operation.or_else(|| match is_calm || self.swarm.requires_timely_delivery() {

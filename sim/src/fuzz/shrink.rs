@@ -340,7 +340,7 @@ impl Shrinker {
             (None, None) => world.finish().first().cloned().map(Failure::Broken),
             (None, Some(healing)) => {
                 let coverage = Coverage::new(world.config());
-                let mut execution = Execution { world, steps: Vec::new(), coverage };
+                let mut execution = Execution::new(world, coverage);
                 // Some bugs keep servers so busy that healing would take millions of steps.
                 let failure = healing
                     .run_healing(&mut execution, self.total_steps.saturating_sub(steps.len()))

@@ -35,6 +35,9 @@ const BURST_ONE_IN: u64 = 3;
 /// The number of unanswered requests at which a client pauses its burst.
 const BURST_PENDING_MAX: usize = 24;
 
+/// Generates a client's next request from its earlier calls and a number that is unique in the run.
+pub type RequestSource = fn(&mut Prng, &[Call], u64) -> Request;
+
 /// The client workload of one run.
 #[derive(Clone, Debug)]
 pub(super) struct Workload {
@@ -48,6 +51,8 @@ pub(super) struct Workload {
     /// Whether clients may exit without closing their sessions.
     may_kill_clients: bool,
     next_name: u64,
+    /// Replaces the usual mix of requests.
+    requests: Option<RequestSource>,
 }
 
 impl Workload {
@@ -60,7 +65,12 @@ impl Workload {
             session_one_in: [10, 40, 200][prng.below(3) as usize],
             timeout_ticks: 2 + prng.below(6) as u32,
             next_name: 0,
+            requests: None,
         }
+    }
+
+    pub(super) fn replace_requests(&mut self, requests: RequestSource) {
+        self.requests = Some(requests);
     }
 
     /// Returns the client names: the regular clients, followed by one client per server for the
@@ -93,15 +103,30 @@ impl Workload {
             return Some(self.connect(prng, world, client));
         }
         if prng.below(self.session_one_in) > 0 {
-            let op = ClientOp::Request(self.request(prng, world));
-            return Some(Step::Act { client, op: Arc::new(op) });
+            return Some(self.next_request(prng, world, client));
         }
         match prng.below(4) {
             0 if self.may_kill_clients => Some(Step::Fault(Fault::DropClient { client })),
-            1 => Some(Step::Act { client, op: Arc::new(ClientOp::Disconnect) }),
+            1 => Some(disconnect(client)),
             2 => Some(Step::Act { client, op: Arc::new(ClientOp::Close) }),
             _ => Some(self.connect(prng, world, client)),
         }
+    }
+
+    /// Returns a random request of this client.
+    pub(super) fn next_request(
+        &mut self,
+        prng: &mut Prng,
+        world: &World,
+        client: ClientId,
+    ) -> Step {
+        let request = match self.requests {
+            Some(next) => {
+                next(prng, world.client(client).map_or(&[], Client::history), self.name())
+            }
+            None => self.request(prng, world),
+        };
+        Step::Act { client, op: Arc::new(ClientOp::Request(request)) }
     }
 
     /// Randomly returns a write, at a rate that fills batches of several sectors.
@@ -218,6 +243,10 @@ impl Workload {
         self.next_name += 1;
         self.next_name
     }
+}
+
+pub(super) fn disconnect(client: ClientId) -> Step {
+    Step::Act { client, op: Arc::new(ClientOp::Disconnect) }
 }
 
 fn has_written(client: &Client) -> bool {

@@ -74,6 +74,6 @@ fn large_batch_writers(world: &World) -> Vec<ServerId> {
     writing.map(|(sid, _)| sid).collect()
 }
 
-fn set_latency(server: ServerId, sync_us: u64) -> Stage {
+pub(super) fn set_latency(server: ServerId, sync_us: u64) -> Stage {
     Stage::Inject(Fault::SlowDisk { server, sync_us })
 }
