@@ -3,6 +3,8 @@
 //! A code page cannot be detected from the bytes, so non-Unicode text is read as ISO 8859-1, as in
 //! Java's `Properties.load`.
 
+pub mod pasted;
+
 use alloc::string::String;
 use alloc::vec::Vec;
 

@@ -52,7 +52,8 @@ export type TraceLine = {
 };
 
 /** A request to the simulator. */
-export type Request = RunRequest | ({ do: \"window\" } & RecordingWindow);
+export type Request = RunRequest | ({ do: \"window\" } & RecordingWindow)
+  | { do: \"commands\", text: string };
 
 /** The response to a request. */
 export type Answer =
@@ -119,6 +120,8 @@ pub fn types() -> String {
     file.add::<ConsoleEntry>();
     file.add::<ConsoleEntryKind>();
     file.add::<ConsoleHint>();
+    file.add::<zablab_core::zkcli::pasted::CommandLine>();
+    file.add::<zablab_core::zkcli::pasted::Note>();
     file.add::<CallFrame>();
     file.add::<NotificationFrame>();
     file.add::<ClaimFrame>();

@@ -6,6 +6,7 @@ mod electors;
 mod frames;
 mod fuzz;
 mod lab;
+mod pasted;
 mod paxos;
 mod recipes;
 mod replay;

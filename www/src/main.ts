@@ -4,6 +4,7 @@ import { mount } from "svelte";
 
 import App from "./app/App.svelte";
 import { start } from "./i18n/t.svelte";
+import { limitPastes } from "./ui/paste-limit";
 
 const target = document.getElementById("app");
 if (!target) throw new Error("index.html has no #app");
@@ -14,5 +15,6 @@ try {
   target.dataset["failed"] = "";
   throw error;
 }
+limitPastes();
 target.replaceChildren();
 mount(App, { target });

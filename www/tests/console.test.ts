@@ -1,7 +1,7 @@
 // The console's input handling, queue and playback, against the real simulator.
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 
-import { commandsIn, extendLine } from "../src/console/input";
+import { extendLine } from "../src/console/input";
 import { ConsoleState } from "../src/console/state.svelte";
 import { displayText, transcriptAt } from "../src/console/transcript";
 import type { Lab } from "../src/model/lab.svelte";
@@ -36,12 +36,14 @@ function printed(lab: Lab, name: string): string[] {
   return entries.map((entry) => (entry.prompt ?? "") + displayText(entry));
 }
 
-test("a pasted session yields its commands", () => {
-  expect(commandsIn("ls /\r\n\n# a comment\n  get /a ")).toEqual(["ls /", "get /a"]);
-  expect(commandsIn("ls\u00a0/\nset /a b\u3000c")).toEqual(["ls /", "set /a b\u3000c"]);
-  const session =
-    "[zk: [::1]:2181(CONNECTED) 0] ls /\n[zookeeper]\n[zkshell: 9]get /a\n[zk] ls [1]";
-  expect(commandsIn(session)).toEqual(["ls /", "get /a", "ls [1]"]);
+test("a run stores pasted commands in zkCli's own syntax", async () => {
+  const lab = await labAfter(...SERVING);
+  const state = new ConsoleState(lab);
+  await state.enter("[zk] create –e /a “x y” # note\r\nCreated /a\n[zkshell: 9]get /a");
+  await drawUntil(() => !state.runner.running);
+  expect(state.history).toEqual(['create -e /a "x y"', "get /a"]);
+  expect(state.entered.map(({ note }) => note)).toEqual([{ is: "replaced", character: "–" }, null]);
+  expect(printed(lab, "c1").at(-1)).toBe("x y");
 });
 
 test("completion adds only what all candidates share", () => {
@@ -53,9 +55,9 @@ test("completion adds only what all candidates share", () => {
 test("commands run in order before there is a client or a leader, and rewind", async () => {
   const lab = await labAfter("given servers 3", "start all");
   const state = new ConsoleState(lab);
-  state.enter("create /a one\nget -w /a");
+  await state.enter("create /a one\nget -w /a");
   state.addTab(3);
-  state.enter("set /a two");
+  await state.enter("set /a two");
   expect(await drawUntil(() => !state.runner.running)).toBeLessThan(2_000);
   expect(printed(lab, "c1").slice(2)).toEqual([
     "Created /a",
@@ -74,7 +76,7 @@ test("pausing keeps the remaining commands until the user sends or discards them
   const lab = await labAfter(...SERVING);
   const state = new ConsoleState(lab);
   const { runner } = state;
-  state.enter("create /a\nls /");
+  await state.enter("create /a\nls /");
   await drawUntil(() => lab.playing);
   lab.pause();
   await drawUntil(() => !runner.running);
@@ -84,9 +86,11 @@ test("pausing keeps the remaining commands until the user sends or discards them
   await drawUntil(() => !runner.running);
   expect(printed(lab, "c1").at(-1)).toBe("[a, zookeeper]");
 
-  expect(state.enter(`set /a ${"x".repeat(1_000)}`)).toBe(false);
+  const tooLong = `set /a ${"x".repeat(1_000)}`;
+  await state.enter(tooLong);
+  expect([runner.error?.kind, state.draft]).toEqual(["tooLong", tooLong]);
   await lab.act("c1: pause");
-  state.enter("ls /");
+  await state.enter("ls /");
   await drawUntil(() => !runner.running);
   expect([runner.error?.kind, runner.queue.length]).toEqual(["paused", 1]);
 });

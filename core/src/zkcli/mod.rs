@@ -10,6 +10,7 @@ mod deprecated;
 mod error;
 mod history;
 pub mod output;
+pub mod pasted;
 mod quota;
 mod read;
 mod reconfig;

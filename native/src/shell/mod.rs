@@ -20,7 +20,8 @@ use tokio::time::{sleep, timeout};
 use zablab_core::client::ConnectString;
 use zablab_core::config::Login;
 use zablab_core::zkcli::output::{CommandOutput, format_prompt};
-use zablab_core::zkcli::{Builtin, CliError, Command, History};
+use zablab_core::zkcli::pasted::{CommandLine, read_commands};
+use zablab_core::zkcli::{Builtin, CliError, Command, History, split};
 
 use self::complete::Completion;
 use self::connection::{Connection, SessionOptions};
@@ -121,6 +122,9 @@ impl Shell {
     }
 
     async fn run(&mut self) -> Result<u8, String> {
+        if let Some(command) = pasted_arguments(&self.setup.words) {
+            return Ok(self.enter(&command).await.code);
+        }
         if !self.setup.words.is_empty() {
             let warn = |text: &str| self.screen.print_stderr(text);
             let command = self.history.enter_words(&self.setup.words, warn);
@@ -137,21 +141,19 @@ impl Shell {
             }
         };
         let mut code = 0;
-        loop {
-            match prompt.next(self.prompt()).await {
+        'input: loop {
+            let text = match prompt.next(self.prompt()).await {
                 ReadResult::End => break,
-                ReadResult::Interrupted => {}
-                ReadResult::Line(line) if line.trim().is_empty() => {}
-                ReadResult::Line(line) => {
-                    let command =
-                        self.history.enter_line(&line, |text| self.screen.print_stderr(text));
-                    let ended = self.execute(command).await;
-                    // As in `zkCli.sh`, `quit` keeps the exit code of the command before it.
-                    if ended.quits {
-                        break;
-                    }
-                    code = ended.code;
+                ReadResult::Interrupted => continue,
+                ReadResult::Line(text) => text,
+            };
+            for command in read_commands(&text) {
+                let ended = self.enter(&command).await;
+                // As in `zkCli.sh`, `quit` keeps the exit code of the command before it.
+                if ended.quits {
+                    break 'input;
                 }
+                code = ended.code;
             }
         }
         Ok(if self.is_interactive { 0 } else { code })
@@ -184,6 +186,15 @@ impl Shell {
 
     fn prompt(&self) -> String {
         format_prompt(&self.setup.server, self.current.get().state(), self.history.next_number())
+    }
+
+    async fn enter(&mut self, entered: &CommandLine) -> Outcome {
+        let command = self.history.enter_line(&entered.line, |text| self.screen.print_stderr(text));
+        let outcome = self.execute(command).await;
+        if let Some(note) = entered.note {
+            self.screen.print_stderr(&note.to_string());
+        }
+        outcome
     }
 
     async fn execute(&mut self, parsed: Result<Command, CliError>) -> Outcome {
@@ -250,6 +261,14 @@ impl Shell {
         }
         self.history.builtin_output(builtin, self.screen.prints_watches())
     }
+}
+
+/// Reads the program's arguments as a pasted line if they have characters outside ASCII, and if
+/// joining them loses no quoting.
+fn pasted_arguments(words: &[String]) -> Option<CommandLine> {
+    let line = words.join(" ");
+    let is_lossless = !line.contains(['\r', '\n']) && split(&line).is_ok_and(|it| it == words);
+    read_commands(&line).pop().filter(|_| is_lossless && !line.is_ascii())
 }
 
 fn open(setup: &ShellOptions, hosts: ConnectString, screen: &Arc<Console>) -> Connection {

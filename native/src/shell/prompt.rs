@@ -4,7 +4,7 @@
 
 use std::env;
 use std::fs::{self, OpenOptions};
-use std::io::{self, BufRead, Write};
+use std::io::{self, BufRead, BufReader, Cursor, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, mpsc as blocking};
@@ -14,19 +14,21 @@ use rustyline::error::ReadlineError;
 use rustyline::history::MemHistory;
 use rustyline::{CompletionType, Config, Editor};
 use tokio::sync::mpsc;
+use zablab_core::text::pasted::normalize;
 
 use super::complete::Completion;
 use super::console::Console;
+use crate::text::{ascii_compatible, is_utf16_or_utf32};
 
 /// The maximum number of lines in the history.
 const HISTORY_MAX: usize = 1000;
-/// Commands with this prefix contain credentials and are not saved in the history file.
-const SECRET_COMMAND_PREFIX: &str = "addauth";
+/// Lines with this command contain credentials and are not saved in the history file.
+const SECRET_COMMAND: &str = "addauth";
 
 /// The result of reading a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadResult {
-    /// A line of input.
+    /// A line of input, or several pasted lines.
     Line(String),
     /// The user cancelled the line with Ctrl-C.
     Interrupted,
@@ -78,12 +80,12 @@ impl Prompt {
 
     /// Creates a reader for standard input that shows no prompt.
     pub fn stdin() -> Prompt {
-        Prompt::start(|_| {
+        let mut lines = None;
+        Prompt::start(move |_| {
+            let lines = lines.get_or_insert_with(|| as_utf8(BufReader::new(io::stdin())));
             let mut line = Vec::new();
-            match io::stdin().lock().read_until(b'\n', &mut line) {
-                Ok(1..) => {
-                    ReadResult::Line(String::from_utf8_lossy(&line).trim_ascii_end().to_owned())
-                }
+            match lines.read_until(b'\n', &mut line) {
+                Ok(1..) => ReadResult::Line(String::from_utf8_lossy(&line).into_owned()),
                 Ok(0) | Err(_) => ReadResult::End,
             }
         })
@@ -111,6 +113,17 @@ impl Prompt {
     }
 }
 
+/// Converts UTF-16, which PowerShell and Notepad write. Other input is passed on as it arrives.
+fn as_utf8(mut input: impl BufRead + Send + 'static) -> Box<dyn BufRead + Send> {
+    if !input.fill_buf().is_ok_and(is_utf16_or_utf32) {
+        return Box::new(input);
+    }
+    let mut bytes = Vec::new();
+    // A truncated last command must not run.
+    let text = input.read_to_end(&mut bytes).map(|_| ascii_compatible(&bytes));
+    Box::new(Cursor::new(text.unwrap_or_default()))
+}
+
 /// Returns the path of the history file in the XDG state directory.
 fn history_file() -> Option<PathBuf> {
     let dir = |name| env::var_os(name).filter(|path| !path.is_empty()).map(PathBuf::from);
@@ -132,7 +145,7 @@ fn load(file: &Path) -> Vec<String> {
 
 /// Appends a line to the history file, which only its owner can read.
 fn append(file: &Path, line: &str) -> io::Result<()> {
-    if line.trim_start().starts_with(SECRET_COMMAND_PREFIX) {
+    if normalize(line).contains(SECRET_COMMAND) {
         return Ok(());
     }
     if let Some(dir) = file.parent() {
@@ -148,11 +161,19 @@ mod tests {
     use crate::testing::TempDir;
 
     #[test]
+    fn a_utf_16_script_is_converted() {
+        let text = "\u{feff}set /a 值\r\nls /";
+        let bytes: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let lines: io::Result<Vec<String>> = as_utf8(Cursor::new(bytes)).lines().collect();
+        assert_eq!(lines.expect("UTF-8"), ["set /a 值", "ls /"]);
+    }
+
+    #[test]
     fn history_is_trimmed_and_omits_credentials() {
         let dir = TempDir::new();
         let file = dir.path().join("state").join("history");
         assert_eq!(load(&file), [] as [&str; 0]);
-        for line in ["ls /", "  addauth digest bob:secret", "get /a"] {
+        for line in ["ls /", "  addauth digest bob:secret", "> addauth digest a:b", "get /a"] {
             append(&file, line).expect("write failed");
         }
         assert_eq!(load(&file), ["ls /", "get /a"]);

@@ -2,11 +2,13 @@
 
 use serde::Serialize;
 use zablab_core::config::{ConfigError, ProtocolConfig};
+use zablab_core::text::pasted::{normalize, split_lines, starts_comment, strip_markup};
 use zablab_core::text::{ascii_compatible, decode};
 
 use super::zlab::LINK_PREFIX;
+use super::zoo_cfg::PastedConfig;
+use crate::script::SCRIPT_LEN_MAX;
 use crate::script::parse::{parse_line, skip_header, split_comment};
-use crate::script::parsing::typography::{split_lines, to_ascii};
 
 /// The number of commands that are examined to recognize a script without a header.
 const SAMPLE_LINES: usize = 50;
@@ -22,7 +24,7 @@ pub enum TextKind {
     Script,
     /// A share link, possibly with other text.
     Link,
-    /// A `zoo.cfg` or a dynamic configuration file.
+    /// A `zoo.cfg`, a dynamic configuration file or a Compose file.
     ZooCfg,
     /// Anything else.
     Unknown,
@@ -31,12 +33,19 @@ pub enum TextKind {
 /// Recognizes a text by its content.
 pub fn identify(text: &str) -> TextKind {
     let lines = split_lines(text);
-    let has_content = |line: &&&str| {
-        line.chars().map(to_ascii).find(|c| !c.is_whitespace()).is_some_and(|c| c != '#')
+    let mut in_output = false;
+    let code = lines.iter().map(|line| normalize(strip_markup(line).text)).filter(|line| {
+        let line = line.trim();
+        in_output = line == "----" || (in_output && !line.is_empty());
+        !in_output && !line.is_empty() && !starts_comment(line)
+    });
+    let sample: Vec<String> = code.take(SAMPLE_LINES).collect();
+    // The parser explains a keyword in the wrong letter case.
+    let is_command = |line: &&String| {
+        let lower = line.to_ascii_lowercase();
+        lower.starts_with("given ") || parse_line(line).is_ok() || parse_line(&lower).is_ok()
     };
-    let sample: Vec<&str> = lines.iter().filter(has_content).take(SAMPLE_LINES).copied().collect();
-    let is_command = |line: &&&str| line.starts_with("given ") || parse_line(line).is_ok();
-    let is_zoo_cfg = || match ProtocolConfig::parse(text, &[]) {
+    let is_zoo_cfg = || match ProtocolConfig::parse(&PastedConfig::read(text).text(), &[]) {
         Ok(config) => config.keys.iter().any(|key| key.is_known),
         Err(error) => !matches!(error, ConfigError::BadEscape { .. }),
     };
@@ -47,7 +56,7 @@ pub fn identify(text: &str) -> TextKind {
         _ if skip_header(&lines) != Ok(0) => TextKind::Script,
         _ if 2 * sample.iter().filter(is_command).count() >= sample.len() => TextKind::Script,
         _ if has_link => TextKind::Link,
-        _ if is_zoo_cfg() => TextKind::ZooCfg,
+        _ if text.len() <= SCRIPT_LEN_MAX && is_zoo_cfg() => TextKind::ZooCfg,
         _ => TextKind::Unknown,
     }
 }

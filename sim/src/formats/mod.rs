@@ -5,6 +5,7 @@
 pub mod input;
 pub mod trace_json;
 pub mod zlab;
+pub(crate) mod zoo_cfg;
 
 #[doc(hidden)]
 pub use crate::compat::formats::*;

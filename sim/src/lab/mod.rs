@@ -4,6 +4,7 @@
 //! `messages` module defines the requests and responses; `zablab-wasm` transports them.
 
 mod completion;
+mod console_input;
 pub mod editor;
 mod exercise;
 mod export;
@@ -82,8 +83,11 @@ impl Lab {
     }
 
     /// Decodes and executes any request of the page. Unlike [`Lab::respond`], this includes
-    /// `window`, which has no variant in the exhaustive [`Request`].
+    /// `window` and `commands`, which have no variant in the exhaustive [`Request`].
     pub fn respond_to_json(&mut self, request: &serde_json::Value) -> Response {
+        if let Some(response) = self.respond_with_commands(request) {
+            return response;
+        }
         let response = match request["do"] == "window" {
             true => messages::decode_window(request)
                 .map(|(id, window)| Response { id: Some(id), result: self.move_window(window) }),

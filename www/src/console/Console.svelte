@@ -10,11 +10,13 @@
 
   import type { LabApi } from "../model/api";
   import Icon from "../ui/Icon.svelte";
+  import { SCRIPT_LENGTH_MAX } from "../ui/paste-limit";
   import type { Settings } from "../ui/settings.svelte";
   import Tabs from "../ui/Tabs.svelte";
   import ConsolePanel from "./ConsolePanel.svelte";
   import Entries from "./Entries.svelte";
   import type { Completion } from "./input";
+  import Notes from "./Notes.svelte";
   import Queue from "./Queue.svelte";
   import { consoleStateOf } from "./state.svelte";
   import { transcriptAt } from "./transcript";
@@ -66,7 +68,7 @@
   });
 
   $effect(() => {
-    void [length, selected, session.runner.queue, session.runner.error];
+    void [length, selected, session.runner.queue, session.runner.error, session.entered];
     void panel?.scrollToPrompt();
   });
 </script>
@@ -80,9 +82,10 @@
   prompt={transcript.busy ? "" : (transcript.prompt ?? "[zk] ")}
   label={t("console.command", { name })}
   {placeholder}
+  pasteLimit={SCRIPT_LENGTH_MAX}
   {history}
   {complete}
-  onenter={(text, paused) => session.enter(text, paused || !plays)}
+  onenter={(text, paused) => void session.enter(text, paused || !plays)}
   onrequest={(request) => session.show(request)}
 >
   {#snippet side()}
@@ -111,6 +114,7 @@
       explain={(hint) => t(`console.hint.${hint}`)}
     />
   {/key}
+  <Notes commands={session.entered} />
   <Queue runner={session.runner} {selected} accepted={transcript.queued} />
 </ConsolePanel>
 

@@ -12,11 +12,12 @@
     prompt: string;
     label: string;
     placeholder: string;
+    /** The most characters in one paste. */
+    pasteLimit: number;
     /** Earlier commands, oldest first. */
     history: readonly string[];
     complete: (line: string) => Promise<Completion>;
-    /** Returns false if the text was not accepted. */
-    onenter: (text: string, paused: boolean) => boolean;
+    onenter: (text: string, paused: boolean) => void;
     /** Called when the prompt should be scrolled into view. */
     onactivity: () => void;
   };
@@ -25,6 +26,7 @@
     prompt,
     label,
     placeholder,
+    pasteLimit,
     history,
     complete,
     onenter,
@@ -54,7 +56,7 @@
   }
 
   function send(lines: string, paused = false): void {
-    if (!onenter(lines, paused)) return;
+    onenter(lines, paused);
     depth = 0;
     void fill("");
   }
@@ -114,6 +116,7 @@
     bind:this={input}
     bind:value={text}
     name="command"
+    data-paste-limit={pasteLimit}
     aria-label={label}
     {placeholder}
     autocomplete="off"

@@ -1,9 +1,8 @@
 // The state of the console that is not part of the run. It outlives folding the panel.
 import type { ConsoleRequest } from "../actions/console.svelte";
 import { connectLine, newClientName, startingAt } from "../actions/script";
-import type { ClientFrame, Sid } from "../core/types";
+import type { ClientFrame, CommandLine, Sid } from "../core/types";
 import type { LabApi } from "../model/api";
-import { commandsIn } from "./input";
 import { oncePer } from "./once-per";
 import { type Command, CommandRunner } from "./runner.svelte";
 
@@ -13,6 +12,8 @@ export class ConsoleState {
   draft = $state("");
   /** The lines entered in any tab and any run, oldest first. */
   history = $state.raw<readonly string[]>([]);
+  /** The commands of the last entered text. */
+  entered = $state.raw<readonly CommandLine[]>([]);
 
   readonly #lab: LabApi;
   #selected = $state<string | null>(null);
@@ -81,10 +82,17 @@ export class ConsoleState {
     if (text !== undefined) this.draft = text;
   }
 
-  /** Enters one or more lines in the selected tab. Returns false if they were not accepted. */
-  enter(text: string, paused = false): boolean {
+  /** Enters one or more lines in the selected tab. A refused line returns to the prompt. */
+  async enter(text: string, paused = false): Promise<void> {
     const client = this.selected;
-    const commands = commandsIn(text).map((line): Command => ({ client, line, paused }));
+    const entered = await this.#lab.readCommands(text);
+    this.entered = entered ?? [];
+    if (entered && this.#submit(client, entered, paused)) return;
+    if (this.draft === "" && !/[\r\n]/.test(text)) this.draft = text;
+  }
+
+  #submit(client: string, entered: readonly CommandLine[], paused: boolean): boolean {
+    const commands = entered.map(({ line }): Command => ({ client, line, paused }));
     const server = this.#added.find(({ name }) => name === client)?.server;
     const isFirst = !this.#exists(client) && this.runner.queue.every((c) => c.client !== client);
     if (commands[0] && isFirst && server !== undefined) {
@@ -103,6 +111,7 @@ export class ConsoleState {
     this.#runs = runs;
     this.#selected = null;
     this.#added = [];
+    this.entered = [];
     this.runner.discard();
   }
 

@@ -1029,6 +1029,24 @@ export type ConsoleEntryKind = "command" | "output" | "warning" | "error" | "eve
 export type ConsoleHint = "exited" | "crashed" | "sessionEnded" | "connectionLoss" | "ttlDisabled" | "reconfigDisabled" | "unknownCommand" | "truncated";
 
 /**
+ * A command line, ready for [`super::History::enter_line`].
+ */
+export type CommandLine = { 
+/**
+ * The command in zkCli's syntax.
+ */
+line: string, 
+/**
+ * A remark about a character that the user may not have noticed.
+ */
+note: CommandNote | null, };
+
+/**
+ * What happened to a character of a command line.
+ */
+export type CommandNote = { "is": "replaced", "character": string } | { "is": "kept", "character": string } | { "is": "notComment", "character": string } | { "is": "undecoded", "character": string };
+
+/**
  * A client request and its result.
  */
 export type CallFrame = { 
@@ -1586,7 +1604,7 @@ export type Issue = {
  */
 code: IssueCode, 
 /**
- * The values of the message's placeholders.
+ * The values of the message's placeholders. `case` selects a more specific message.
  */
 args: { [key in string]: string }, 
 /**
@@ -2175,7 +2193,8 @@ export type TraceLine = {
 };
 
 /** A request to the simulator. */
-export type Request = RunRequest | ({ do: "window" } & RecordingWindow);
+export type Request = RunRequest | ({ do: "window" } & RecordingWindow)
+  | { do: "commands", text: string };
 
 /** The response to a request. */
 export type Answer =

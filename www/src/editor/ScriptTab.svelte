@@ -4,6 +4,7 @@
 
   import type { ScriptWord } from "../core/types";
   import { t } from "../i18n/t.svelte";
+  import { SCRIPT_LENGTH_MAX } from "../ui/paste-limit";
   import { ScriptView } from "./code/view";
   import type { Draft } from "./draft.svelte";
   import { issueText } from "./issues";
@@ -69,7 +70,7 @@
 {/snippet}
 
 <div class="script">
-  <div class="code" bind:this={host}></div>
+  <div class="code" data-paste-limit={SCRIPT_LENGTH_MAX} bind:this={host}></div>
   <p class="visually-hidden" role="status">
     {first ? t("script.atLine", { line: String(first.line), text: issueText(first.issue) }) : ""}
   </p>

@@ -8,7 +8,7 @@
   import { SERVERS_MAX } from "../model/presets";
   import Icon from "../ui/Icon.svelte";
   import type { Draft } from "./draft.svelte";
-  import { issueText } from "./issues";
+  import { fixLabel, issueText } from "./issues";
   import Switch from "./Switch.svelte";
   import ValueField from "./ValueField.svelte";
 
@@ -21,6 +21,9 @@
   let addButton = $state<HTMLButtonElement>();
 
   const count = $derived(setup.servers.length);
+  const logsWarning = $derived(
+    draft.scenario?.diagnostics.find(({ issue }) => issue.args["case"]?.startsWith("logs-")),
+  );
   const newSite = $derived.by(() => {
     let number = 1;
     while (setup.sites.includes(`dc${number}`)) number += 1;
@@ -134,6 +137,13 @@
       {t("setup.established")}
     </label>
     <p class="muted">{t(setup.logs_editable ? "setup.zxidHint" : "issue.logs-in-script")}</p>
+  </div>
+  <div role="status">
+    {#if logsWarning}
+      {@const { line, fix } = logsWarning}
+      <p class="text-danger">{issueText(logsWarning.issue)}</p>
+      {#if fix}<button class="button" onclick={() => draft.fix(line)}>{fixLabel(fix)}</button>{/if}
+    {/if}
   </div>
   {#if issue}<p class="text-danger" role="alert">{issueText(issue)}</p>{/if}
 </div>

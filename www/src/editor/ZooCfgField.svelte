@@ -2,6 +2,7 @@
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
   import Icon from "../ui/Icon.svelte";
+  import { SCRIPT_LENGTH_MAX } from "../ui/paste-limit";
   import type { Draft } from "./draft.svelte";
   import { issueText } from "./issues";
 
@@ -20,6 +21,8 @@
   {id}
   class="input mono"
   rows="9"
+  maxlength={2 * SCRIPT_LENGTH_MAX}
+  data-paste-limit={SCRIPT_LENGTH_MAX}
   wrap="off"
   spellcheck="false"
   autocapitalize="off"

@@ -1,5 +1,7 @@
 // Translates the simulator's diagnostics.
 import type { Change, Issue } from "../core/types";
+import type { Key } from "../i18n/bundles";
+import { characterName } from "../i18n/character";
 import { t } from "../i18n/t.svelte";
 
 /** Longer values, such as a pasted paragraph that was taken for a key, are shortened. */
@@ -12,13 +14,19 @@ function shorten(text: string): string {
 }
 
 export function issueText({ code, args, detail }: Issue): string {
-  const values = Object.entries(args).map(([name, value = ""]) => [name, shorten(value)]);
-  const text = t(`issue.${code}`, Object.fromEntries(values) as Record<string, string>);
+  const values = Object.entries(args).map(([name, value = ""]) => {
+    return [name, name === "character" ? characterName(value) : shorten(value)];
+  });
+  const text = t(
+    `issue.${args["case"] ?? code}` as Key,
+    Object.fromEntries(values) as Record<string, string>,
+  );
   return detail === null ? text : t("issue.withDetail", { text, detail: shorten(detail) });
 }
 
 export function fixLabel(fix: Change): string {
   if (fix.set === "servers") return t("fix.servers", { sid: fix.count });
+  if (fix.set === "last-zxid") return t("fix.logs");
   if (fix.set === "move-up") return t("fix.moveUp");
   return t(fix.set === "established" ? "fix.established" : "fix.replace");
 }

@@ -2,6 +2,7 @@
 // is reactive. Components depend on this file and on picture.ts, never on the worker.
 import type {
   Allowance,
+  CommandLine,
   EditorReply,
   EditorTask,
   Exercise,
@@ -105,6 +106,8 @@ export interface SessionApi {
   restrict(allow: string, from: number): Promise<Allowance[] | undefined>;
   /** Completes a zkCli command: the text before its last word, then one candidate per line. */
   complete(client: string, line: string): Promise<string | undefined>;
+  /** Finds the zkCli commands in typed or pasted text. Returns null if that fails. */
+  readCommands(text: string): Promise<CommandLine[] | null>;
   exportAs(format: ExportFormat): Promise<Export | null>;
   /** Executes a task of the scenario editor, which leaves the run unchanged. */
   editorTask(task: EditorTask): Promise<EditorReply | null>;

@@ -1,6 +1,14 @@
 // The lab as components see it. It only connects its parts; api.ts documents every member.
 import { type Port, startWorker } from "../core/client";
-import type { EditorReply, EditorTask, Exercise, Frame, Host, TaskRange } from "../core/types";
+import type {
+  CommandLine,
+  EditorReply,
+  EditorTask,
+  Exercise,
+  Frame,
+  Host,
+  TaskRange,
+} from "../core/types";
 import type { Export, ExportFormat, LabApi, StepBy, ViewState, Wait } from "./api";
 import type { Position } from "./cursor";
 import { Editor } from "./editor.svelte";
@@ -96,6 +104,10 @@ export class Lab implements LabApi {
 
   complete(client: string, line: string): Promise<string | undefined> {
     return this.#session.query((run) => run.complete(this.cursor, client, line), undefined);
+  }
+
+  readCommands(text: string): Promise<CommandLine[] | null> {
+    return this.#session.query((run) => run.readCommands(text), null);
   }
 
   exportAs(format: ExportFormat): Promise<Export | null> {

@@ -2,6 +2,7 @@
 // has a single current position, so requests are serialized.
 import { type Client, Refused } from "../core/client";
 import type {
+  CommandLine,
   Done,
   EditorReply,
   EditorTask,
@@ -270,6 +271,13 @@ export class Run {
     return this.serialize(async () => {
       await this.#seek(place.branch, place.position);
       return (await this.request({ do: "complete", client, line })).data;
+    });
+  }
+
+  readCommands(text: string): Promise<CommandLine[]> {
+    return this.serialize(async () => {
+      const { data = "[]" } = await this.#client.ask({ do: "commands", text });
+      return JSON.parse(data) as CommandLine[];
     });
   }
 

@@ -11,6 +11,7 @@ use zablab_core::client::{CallError, WatchView};
 use zablab_core::types::Path;
 use zablab_core::wire::client::{EventType, Request, Response, WatcherType};
 use zablab_core::zkcli::output::CommandOutput;
+use zablab_core::zkcli::pasted::read_commands;
 use zablab_core::zkcli::transcript::{ConsoleHint, Transcript};
 use zablab_core::zkcli::{self, Builtin, Candidates, CliError, CliSession, Command, History, Root};
 
@@ -41,18 +42,20 @@ pub struct CompleteRequest {
     line: String,
 }
 
-/// Queues command lines. Their output arrives with later polls.
+/// Queues the commands in typed or pasted lines, and returns them with their notes. Their output
+/// arrives with later polls.
 ///
 /// # Errors
 /// Fails, and queues no line, if the queue is full.
 pub fn enter(page: &Page, request: EnterRequest) -> Result<Value, ApiError> {
+    let commands = read_commands(&request.lines.join("\n"));
     page.update(|state| {
-        let lines = state.queue.iter().chain(&request.lines);
+        let lines = state.queue.iter().chain(commands.iter().map(|it| &it.line));
         if lines.map(|line| memory_size(line)).sum::<usize>() > QUEUE_BYTES_MAX {
             return Err(ApiError::not_possible("too many commands are waiting"));
         }
-        state.queue.extend(request.lines.into_iter().filter(|line| !line.trim().is_empty()));
-        Ok(json!({}))
+        state.queue.extend(commands.iter().map(|it| it.line.clone()));
+        Ok(json!({ "commands": commands }))
     })
 }
 

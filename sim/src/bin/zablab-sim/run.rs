@@ -5,11 +5,12 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
+use zablab_core::text::pasted::describe;
 use zablab_sim::TraceEvent;
 use zablab_sim::formats::input::DecodedText;
 use zablab_sim::formats::zlab::RecordedRun;
 use zablab_sim::formats::{trace_json, zlab};
-use zablab_sim::script::suggest::suggest_for;
+use zablab_sim::script::suggest::{lookalikes_in_paths, suggest_for};
 use zablab_sim::script::{self, CompletedRun, Script};
 
 use crate::input::{self, Input};
@@ -109,6 +110,10 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
         Some(line) => format!("{error}\n  did you mean: {line}"),
         None => error.to_string(),
     })?;
+    for (line, c) in lookalikes_in_paths(text) {
+        let (path, c) = (path.display(), describe(c));
+        eprintln!("{path}: line {line}: the path contains {c}; quote the path if that is intended");
+    }
     let played = match script::play(&script, !options.rewrite) {
         Ok(played) => played,
         Err(error) => {

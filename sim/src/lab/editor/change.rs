@@ -36,6 +36,9 @@ pub(super) fn apply(
             let server = row(&mut servers, *sid)?;
             server.last_zxid = logs::parse_last_zxid(text, server.epoch)?;
             server.epoch = server.last_zxid.map_or(server.epoch, |it| it.epoch().max(server.epoch));
+            if servers == old.servers {
+                table::write_logs(document, &servers);
+            }
         }
         Change::SiteName { name, text } => rename_site(document, &old, &mut servers, name, text)?,
         Change::Established { on } => table::write_startup(document, &servers, *on),

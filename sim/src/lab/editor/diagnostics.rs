@@ -1,15 +1,19 @@
 //! Finds the errors in a script, and the lines that probably do not do what their author meant.
 
+use zablab_core::text::pasted::{is_invisible, split_lines};
+
 use super::messages::{Change, Diagnostic, Issue, IssueCode, Setup, SetupKind};
 use crate::io::InitialDiskError;
 use crate::script::ast::{Action, Command, Given, Line, Script};
 use crate::script::completion::example;
 use crate::script::parse::{parse_recovering, split_comment};
-use crate::script::parsing::typography::split_lines;
+use crate::script::parsing::lexer::ANY_TOKEN;
 use crate::script::runner::{LineOutcome, dry_run};
-use crate::script::suggest::suggest;
+use crate::script::suggest::{lookalikes_in_paths, suggest};
 use crate::script::syntax::args::Duration;
-use crate::script::{Failure, InitialStateError, LINE_LEN_MAX, ParseError, SERVERS_MAX};
+use crate::script::{
+    Failure, InitialStateError, LINE_LEN_MAX, ParseError, SCRIPT_LEN_MAX, SERVERS_MAX,
+};
 
 /// The most diagnostics in one response.
 const DIAGNOSTICS_MAX: usize = 30;
@@ -21,6 +25,9 @@ const SHORTFALL_US: u64 = 100_000;
 
 /// Returns the syntax errors of a script, and the problems that running it reveals before them.
 pub(super) fn check(text: &str, setup: &Setup) -> Vec<Diagnostic> {
+    if let Err(issue) = check_size(text) {
+        return vec![diagnostic(1, issue, true)];
+    }
     let (mut script, errors) = parse_recovering(text);
     let lines = split_lines(text);
     let source = |number: u32| lines.get(number as usize - 1).copied().unwrap_or_default();
@@ -49,11 +56,24 @@ pub(super) fn check(text: &str, setup: &Setup) -> Vec<Diagnostic> {
     if errors.is_empty() && !is_running && !script.lines.iter().any(starts) {
         all.insert(0, diagnostic(1, IssueCode::NothingStarts.with(&[]), false));
     }
+    let lookalikes = lookalikes_in_paths(text).into_iter().take(DIAGNOSTICS_MAX);
+    all.extend(lookalikes.map(|(line, c)| {
+        let issue = IssueCode::UnknownCharacter.case("path-character", &[("character", &c)]);
+        diagnostic(line, issue, false)
+    }));
     all.extend(syntax_errors);
     all
 }
 
-fn diagnostic(line: u32, issue: Issue, is_error: bool) -> Diagnostic {
+/// Fails if a script or a `zoo.cfg` is too large to process.
+pub(super) fn check_size(text: &str) -> Result<(), Issue> {
+    match text.len() {
+        0..=SCRIPT_LEN_MAX => Ok(()),
+        len => Err(IssueCode::TooLarge.with(&[("found", &len), ("max", &SCRIPT_LEN_MAX)])),
+    }
+}
+
+pub(super) fn diagnostic(line: u32, issue: Issue, is_error: bool) -> Diagnostic {
     Diagnostic { line, column: 1, is_error, issue, example: None, fix: None }
 }
 
@@ -62,7 +82,6 @@ fn syntax_error(error: &ParseError, source: &str) -> Diagnostic {
     let (fix, example) = match issue.code {
         IssueCode::GivenOrder => (Some(Change::MoveUp { line }), None),
         IssueCode::Empty
-        | IssueCode::TooLarge
         | IssueCode::TooManyLines
         | IssueCode::LineTooLong
         | IssueCode::Version => (None, None),
@@ -83,9 +102,6 @@ pub(super) fn describe_syntax_error(error: &ParseError) -> Issue {
     let range = expected.rsplit_once(" from ").and_then(|(_, range)| range.split_once(" to "));
     let is_word = found.starts_with(|c: char| c.is_ascii_alphabetic());
     let at = |code: IssueCode| code.with(&[("found", &found)]);
-    if let Some(max) = limit(" bytes") {
-        return IssueCode::TooLarge.with(&[("found", &found), ("max", &max)]);
-    }
     if let Some(max) = limit(" lines") {
         return IssueCode::TooManyLines.with(&[("found", &found), ("max", &max)]);
     }
@@ -100,7 +116,13 @@ pub(super) fn describe_syntax_error(error: &ParseError) -> Issue {
         _ if expected.starts_with("\"zablab") => at(IssueCode::Version),
         _ if expected.starts_with("given lines") => IssueCode::GivenOrder.with(&[]),
         _ if expected.starts_with("a tick of") => IssueCode::ZeroTick.with(&[]),
-        _ if expected.starts_with("a word, a number") => at(IssueCode::UnknownCharacter),
+        ANY_TOKEN => match named_character(&error.found) {
+            Some(c) => {
+                let case = if is_invisible(c) { "split-word" } else { "foreign-character" };
+                IssueCode::UnknownCharacter.case(case, &[("found", &c), ("character", &c)])
+            }
+            None => at(IssueCode::UnknownCharacter),
+        },
         _ if expected.starts_with("a duration") => IssueCode::ExpectedDuration.with(&[]),
         _ if expected.starts_with("a zxid") => IssueCode::ExpectedZxid.with(&[]),
         _ if expected.starts_with("a string") => IssueCode::ExpectedString.with(&[]),
@@ -116,6 +138,12 @@ pub(super) fn describe_syntax_error(error: &ParseError) -> Issue {
         }
         _ => IssueCode::Syntax.because(&format!("expected {expected}, found {}", error.found)),
     }
+}
+
+/// Returns the character whose code point a message names.
+fn named_character(message: &str) -> Option<char> {
+    let code = message.rsplit_once("U+")?.1.trim_end_matches(')');
+    char::from_u32(u32::from_str_radix(code, 16).ok()?)
 }
 
 fn warning(

@@ -3,10 +3,12 @@
 use std::fmt::{self, Display, Formatter};
 use std::ops::Range;
 
+use zablab_core::text::pasted::split_lines;
+
 use crate::legacy::keywords::current_keyword;
+use crate::script::SCRIPT_LEN_MAX;
 use crate::script::ast::{Action, ClientAction, Command, Given};
 use crate::script::parse::{parse_line, parse_recovering, skip_header, split_comment};
-use crate::script::parsing::typography::split_lines;
 
 /// The lines of a script.
 #[derive(Debug)]
@@ -47,6 +49,8 @@ impl SourceLine {
 
 impl Document {
     pub(super) fn parse(text: &str) -> Document {
+        // The parser reports the size without reading the lines.
+        let text = if text.len() > SCRIPT_LEN_MAX { "" } else { text };
         let mut commands = parse_recovering(text).0.lines.into_iter().peekable();
         let mut rest = (1..).zip(split_lines(text));
         let mut lines = Vec::new();
@@ -69,6 +73,11 @@ impl Document {
             Some(Command::Given(given)) => Some(given),
             _ => None,
         })
+    }
+
+    /// Returns the number of the first `given` line that starts with `words`.
+    pub(super) fn line_of_setting(&self, words: &str) -> Option<u32> {
+        self.lines.iter().find(|line| line.is_setting(words)).map(|line| line.number)
     }
 
     /// Iterates over the `start` and `connect` actions that directly follow the `given` lines.

@@ -227,7 +227,7 @@ pub struct Diagnostic {
 pub struct Issue {
     /// Selects the message.
     pub code: IssueCode,
-    /// The values of the message's placeholders.
+    /// The values of the message's placeholders. `case` selects a more specific message.
     pub args: BTreeMap<&'static str, String>,
     /// The original English error, if it says more than the message.
     pub detail: Option<String>,
@@ -293,6 +293,12 @@ impl IssueCode {
     pub(super) fn with(self, args: &[(&'static str, &dyn ToString)]) -> Issue {
         let args = args.iter().map(|(name, value)| (*name, value.to_string())).collect();
         Issue { code: self, args, detail: None }
+    }
+
+    /// Like [`IssueCode::with`], for a message that has no code of its own, because this enum is
+    /// exhaustive. The page shows `issue.CASE`.
+    pub(super) fn case(self, case: &str, args: &[(&'static str, &dyn ToString)]) -> Issue {
+        self.with(&[args, &[("case", &case)]].concat())
     }
 
     /// Creates an issue that quotes an English error.

@@ -4,6 +4,7 @@
 mod change;
 mod diagnostics;
 mod document;
+mod log_warning;
 mod logs;
 pub mod messages;
 mod run_script;
@@ -19,6 +20,7 @@ use super::messages::Problem;
 use super::run_error;
 use crate::formats::input::identify;
 use crate::script::completion::words;
+use diagnostics::check_size;
 use document::Document;
 use messages::{Change, EditorReply, EditorTask, Scenario};
 
@@ -44,6 +46,7 @@ pub(super) fn execute(
 /// Applies a change and analyzes the result. A rejected change leaves the script as it is.
 fn edit(script: String, change: Option<&Change>) -> Scenario {
     let changed = change.map(|change| {
+        check_size(&script)?;
         let mut document = Document::parse(&script);
         change::apply(&mut document, change).map(|report| (document.to_string(), report))
     });
@@ -52,7 +55,11 @@ fn edit(script: String, change: Option<&Change>) -> Scenario {
         Some(Ok((script, report))) => (script, report, None),
         Some(Err(issue)) => (script, None, Some(issue)),
     };
-    let setup = setup::read(&Document::parse(&script));
-    let diagnostics = diagnostics::check(&script, &setup);
+    let document = Document::parse(&script);
+    let (setup, changed_sync) = setup::read_with_warning(&document);
+    let mut diagnostics = diagnostics::check(&script, &setup);
+    diagnostics
+        .extend(changed_sync.and_then(|it| log_warning::shortened_logs(&document, &setup, it)));
+    diagnostics.sort_by_key(|it| it.line);
     Scenario { script, setup, diagnostics, rejected, zoo_cfg }
 }

@@ -1,11 +1,12 @@
 //! Writes the current branch of a run as a script, keeping the text that the run was opened from.
 
+use zablab_core::text::pasted::split_lines;
+
 use crate::formats::zlab::Move;
 use crate::lab::export::{check_simulated, given_lines, steps_to_moves};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::script::ast::{Action, Command, Given, ServerSelector};
-use crate::script::parsing::typography::split_lines;
 use crate::script::runner::{LineOutcome, dry_run};
 use crate::script::{HEADER, STEPS_MAX, parse};
 use crate::step::Step;

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use zablab_core::text::pasted::normalize;
+
 use super::diagnostics::{describe_syntax_error, format_ms};
 use super::document::Document;
 use super::messages::{Issue, IssueCode};
 use crate::script::DURATION_MAX_US;
 use crate::script::ast::Given;
 use crate::script::parse::parse_line;
-use crate::script::parsing::typography::to_ascii;
 use crate::script::suggest::{scale_to_us, split_number};
 use crate::script::syntax::args::Duration;
 use crate::sim_config::SimConfig;
@@ -82,7 +83,7 @@ pub(super) fn write(document: &mut Document, key: &str, text: &str) -> Result<()
 
 /// Returns the text of a field with ASCII digits and punctuation, and without spaces.
 pub(super) fn plain(text: &str) -> String {
-    text.chars().map(to_ascii).filter(|c| !c.is_whitespace()).collect()
+    normalize(text).replace(char::is_whitespace, "")
 }
 
 /// Parses a number of milliseconds, or a number with another time unit.

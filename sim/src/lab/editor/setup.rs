@@ -7,11 +7,12 @@ use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::types::ServerId;
 
 use super::document::Document;
+use super::logs::Logs;
 use super::messages::{ServerSetup, Setup, SetupKind, SiteLatency};
-use super::{logs, settings};
+use super::settings;
 use crate::script::ast::{Action, Command, Given, Line, Script};
 use crate::script::initial_state::{InitialState, resolve_servers};
-use crate::sim_config::{InitialServer, SimConfig};
+use crate::sim_config::{InitialServer, SimConfig, Timing};
 
 /// The most invalid `given` lines that are skipped one by one.
 const RETRIES_MAX: usize = 20;
@@ -20,7 +21,13 @@ const LISTED_ACTIONS_MAX: usize = 4;
 
 /// Returns the initial state that a script's valid lines describe.
 pub(super) fn read(document: &Document) -> Setup {
-    let (config, is_complete) = configuration(document);
+    read_with_warning(document).0
+}
+
+/// Like [`read`]. Also returns a learner and a leader whose shortened logs may change the
+/// synchronization mode.
+pub(super) fn read_with_warning(document: &Document) -> (Setup, Option<(ServerId, ServerId)>) {
+    let (config, is_complete) = configuration(document.givens().cloned().collect());
     let kind = match () {
         _ if config.standalone => SetupKind::Standalone,
         _ if config.servers.values().any(|server| server.paxos.is_some()) => SetupKind::Paxos,
@@ -40,10 +47,12 @@ pub(super) fn read(document: &Document) -> Setup {
     let connects = document.startup_actions().filter(|it| matches!(it, Action::Client { .. }));
     let clients = connects.count();
     let later_actions = document.later_actions().filter(|it| !matches!(it, Action::Wait(_)));
-    Setup {
+    let logs = Logs::of_script(document, &config, &servers).filter(|_| is_complete);
+    let changed_sync = logs.and_then(|logs| logs.changed_sync(&config.timing));
+    let setup = Setup {
         kind,
         established: config.established,
-        logs_editable: is_complete && logs::are_derived(document, &config, &servers),
+        logs_editable: logs.is_some(),
         clients: clients as u32,
         later_actions: later_actions.take(LISTED_ACTIONS_MAX).map(Action::to_string).collect(),
         startup_steps: started.len() + clients,
@@ -56,14 +65,21 @@ pub(super) fn read(document: &Document) -> Setup {
             .then(|| config.quorums().quorum_size(&InjectedBugs::CORRECT, &[])),
         sync_timeout_ms: config.config().sync_limit_ms(),
         servers,
-    }
+    };
+    (setup, changed_sync)
+}
+
+/// Returns the settings of a script, without building its logs.
+pub(super) fn timing(document: &Document) -> Timing {
+    let is_setting = |given: &&Given| !matches!(given, Given::Log { .. } | Given::Snapshot(..));
+    configuration(document.givens().filter(is_setting).cloned().collect()).0.timing.clone()
 }
 
 /// Builds the configuration without the invalid `given` lines. The flag is false if that omits
 /// records of a log.
-fn configuration(document: &Document) -> (Arc<SimConfig>, bool) {
+fn configuration(givens: Vec<Given>) -> (Arc<SimConfig>, bool) {
     let line = |(number, given)| Line { number, command: Command::Given(given), expected: None };
-    let mut script = Script { lines: (1..).zip(document.givens().cloned()).map(line).collect() };
+    let mut script = Script { lines: (1..).zip(givens).map(line).collect() };
     let mut is_complete = true;
     for _ in 0..RETRIES_MAX {
         match InitialState::from_script(&script) {

@@ -3,9 +3,9 @@
 use zablab_core::types::{Epoch, ServerId};
 
 use super::document::{Document, group_servers, server_list};
-use super::logs;
+use super::logs::Logs;
 use super::messages::{ServerSetup, Setup, SetupKind};
-use super::setup::site_names;
+use super::setup::{site_names, timing};
 use crate::lab::CLIENTS_MAX;
 use crate::script::ast::{Action, ClientAction, Given, ServerSelector, SiteName};
 
@@ -39,8 +39,13 @@ pub(super) fn write(document: &mut Document, old: &Setup, servers: &[ServerSetup
     if differs(|a, b| a.site == b.site) {
         write_sites(document, servers);
     }
-    if old.logs_editable && differs(|a, b| a.last_zxid == b.last_zxid) {
-        logs::write(document, servers);
+    // The length of the logs also depends on which server leads first.
+    let has_same_vote: fn(&ServerSetup, &ServerSetup) -> bool =
+        |a, b| (a.last_zxid, a.epoch, a.up, a.observer) == (b.last_zxid, b.epoch, b.up, b.observer);
+    let is_shortened = document.line_of_setting("snapshot").is_some();
+    let has_new_zxids = differs(|a, b| a.last_zxid == b.last_zxid);
+    if old.logs_editable && (has_new_zxids || (is_shortened && differs(has_same_vote))) {
+        write_logs(document, servers);
     }
     if differs(|a, b| (a.epoch, a.last_zxid) == (b.epoch, b.last_zxid)) {
         let is_implied =
@@ -52,6 +57,11 @@ pub(super) fn write(document: &mut Document, old: &Setup, servers: &[ServerSetup
     if differs(|a, b| a.up == b.up) {
         write_startup(document, servers, old.established);
     }
+}
+
+/// Rewrites the logs for the script's current settings.
+pub(super) fn write_logs(document: &mut Document, servers: &[ServerSetup]) {
+    Logs::new(servers, &timing(document)).write(document);
 }
 
 fn write_sites(document: &mut Document, servers: &[ServerSetup]) {

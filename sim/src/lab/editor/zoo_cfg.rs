@@ -1,46 +1,27 @@
 //! Applies a `zoo.cfg` to a script. The server's own parser reads the file.
 
-use zablab_core::config::{
-    Config, ConfigError, Ensemble, PeerRole, ProtocolConfig, Revision, dynamic,
-};
+use zablab_core::config::{ConfigError, Ensemble, PeerRole, ProtocolConfig, Revision, dynamic};
 
+use super::diagnostics::check_size;
 use super::document::{Document, group_servers};
 use super::messages::{Issue, IssueCode, SetupKind, ZooCfgReport};
 use super::{setup, table};
+use crate::formats::zoo_cfg::{KEYS, PastedConfig, Remark};
 use crate::script::ast::Given;
 use crate::script::parse::parse_line;
-use crate::script::{HEADER, SERVERS_MAX};
-
-type ToSetting = fn(&Config) -> Given;
-
-/// The keys that the simulator uses, each with the setting that it becomes.
-const KEYS: [(&str, ToSetting); 19] = [
-    ("tickTime", |it| Given::Tick(u64::from(it.tick_time_ms) * 1000)),
-    ("initLimit", |it| Given::InitLimit(it.init_limit)),
-    ("syncLimit", |it| Given::SyncLimit(it.sync_limit)),
-    ("minSessionTimeout", |it| Given::MinSessionTimeout(it.min_session_timeout_ms as u64 * 1000)),
-    ("maxSessionTimeout", |it| Given::MaxSessionTimeout(it.max_session_timeout_ms as u64 * 1000)),
-    ("electionAlg", |it| Given::ElectionAlg(it.election)),
-    ("snapCount", |it| Given::SnapCount(u32::try_from(it.snap_count).unwrap_or(u32::MAX))),
-    ("commitLogCount", |it| Given::Window(it.commit_log_count as u32)),
-    ("snapshotSizeFactor", |it| Given::LogDiff(it.log_diff_percent)),
-    ("db.autocreate", |it| Given::Autocreate(it.autocreate)),
-    ("reconfigEnabled", |it| Given::Reconfig(it.rules.reconfig)),
-    ("skipACL", |it| Given::SkipAcl(it.rules.skip_acl)),
-    ("readonlymode.enabled", |it| Given::ReadOnlyMode(it.sessions.read_only_mode)),
-    ("localSessionsEnabled", |it| Given::LocalSessions(it.sessions.local)),
-    ("localSessionsUpgradingEnabled", |it| Given::LocalSessionsUpgrading(it.sessions.upgrades)),
-    ("extendedTypesEnabled", |it| Given::ExtendedTypes(it.rules.extended_types)),
-    ("enforceQuota", |it| Given::EnforceQuota(it.rules.enforce_quota)),
-    ("sync.quorum", |it| Given::SyncQuorum(it.sync_quorum)),
-    ("sync.cross_epoch", |it| Given::CrossEpoch(it.cross_epoch)),
-];
+use crate::script::{DURATION_MAX_US, HEADER, SERVERS_MAX};
 
 /// Applies the servers and settings of a file. A whole `zoo.cfg`, recognized by its `dataDir`, also
 /// resets the settings that it omits. An excerpt changes only the keys that it has.
 pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport, Issue> {
-    let text = text.replace('\u{feff}', "");
-    let file = ProtocolConfig::parse(&text, &KEYS.map(|(key, _)| key)).map_err(describe)?;
+    check_size(text)?;
+    let mut pasted = PastedConfig::read(text);
+    let mut notes: Vec<Issue> = pasted.remarks.iter().map(describe_remark).collect();
+    notes.extend(add_grouped_servers(&mut pasted));
+    let inherited = add_inherited_timing(&mut pasted, document);
+    let file = ProtocolConfig::parse(&pasted.text(), &KEYS.map(|(key, _)| key));
+    let mut file = file.map_err(|error| describe(error, &pasted))?;
+    file.keys.retain(|it| !inherited.contains(&it.key.as_str()));
     if !file.keys.iter().any(|key| key.is_known) {
         return Err(IssueCode::ZooCfgUnrecognized.with(&[]));
     }
@@ -51,11 +32,19 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
     }
     let has = |wanted: &str| file.keys.iter().any(|it| it.key == wanted);
     let is_read = |wanted: &str| file.keys.iter().any(|it| it.key == wanted && it.is_read);
-    let mut notes = Vec::new();
+    let mut servers = file.ensemble.servers.len();
     match file.ensemble.servers.is_empty() {
         true if has(dynamic::DYNAMIC_KEY) => notes.push(IssueCode::ZooCfgDynamic.with(&[])),
         true if has("dataDir") => notes.push(IssueCode::ZooCfgNoServers.with(&[])),
+        true if file.ensemble.hierarchy.is_some() => {
+            notes.push(IssueCode::ZooCfgNoServers.case("zoo-cfg-no-groups", &[]));
+        }
         true => {}
+        false if servers > SERVERS_MAX as usize => {
+            let args: [(_, &dyn ToString); 2] = [("found", &servers), ("max", &SERVERS_MAX)];
+            notes.push(IssueCode::ZooCfgTooManyServers.with(&args));
+            servers = 0;
+        }
         false => notes.extend(apply_ensemble(document, &file.ensemble)?),
     }
     if has("dataDir") && !is_read("tickTime") {
@@ -63,7 +52,18 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
     }
     let mut applied = Vec::new();
     for (key, setting) in KEYS {
-        let line = setting(&file.core).to_string();
+        let mut setting = setting(&file.core);
+        if let Given::Tick(us) | Given::MinSessionTimeout(us) | Given::MaxSessionTimeout(us) =
+            &mut setting
+            && *us > DURATION_MAX_US
+            && is_read(key)
+        {
+            let (value, max) = (*us / 1000, DURATION_MAX_US / 1000);
+            let args: [(_, &dyn ToString); 3] = [("key", &key), ("value", &value), ("max", &max)];
+            notes.push(IssueCode::ZooCfgValue.case("zoo-cfg-limit", &args));
+            *us = DURATION_MAX_US;
+        }
+        let line = setting.to_string();
         let keyword = line.split(' ').next().unwrap_or_default().to_owned();
         // The server's default tick differs from the simulator's.
         if is_read(key) || (key == "tickTime" && has("dataDir")) {
@@ -77,6 +77,10 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
         }
     }
     document.set_givens("revision", vec![Given::Revision(Revision::LATEST).to_string()]);
+    // The length of the logs depends on `commitLogCount` and `snapshotSizeFactor`.
+    if let (setup, Some(_)) = setup::read_with_warning(document) {
+        table::write_logs(document, &setup.servers);
+    }
     let unknown = file.keys.iter().filter(|it| !it.is_known);
     notes.extend(unknown.map(|it| match it.similar {
         Some(similar) => {
@@ -86,18 +90,44 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
     }));
     let ignored = file.keys.iter().filter(|it| it.is_known && !it.is_read);
     let ignored = ignored.map(|it| it.key.clone()).collect();
-    Ok(ZooCfgReport { servers: file.ensemble.servers.len(), applied, ignored, notes })
+    Ok(ZooCfgReport { servers, applied, ignored, notes })
+}
+
+/// Adds a `server.N` line for each member of a group, if an excerpt has none. Returns a note if so.
+fn add_grouped_servers(pasted: &mut PastedConfig) -> Option<Issue> {
+    if pasted.properties().any(|(key, _)| key.starts_with("server.")) {
+        return None;
+    }
+    let groups = pasted.properties().filter(|(key, _)| key.starts_with("group."));
+    let ids = groups.flat_map(|(_, ids)| ids.split(':').flat_map(|id| id.trim().parse::<u64>()));
+    let lines: Vec<_> = ids.map(|id| (0, format!("server.{id}=host:1:2"))).collect();
+    let note = IssueCode::ZooCfgNoServers.case("zoo-cfg-grouped-servers", &[]);
+    let note = (!lines.is_empty()).then_some(note);
+    pasted.lines.splice(0..0, lines);
+    note
+}
+
+/// Adds the script's values for the timing keys that an excerpt omits, because the session timeouts
+/// are checked against each other and default to multiples of the tick. Returns those keys.
+fn add_inherited_timing(pasted: &mut PastedConfig, document: &Document) -> Vec<&'static str> {
+    let timing = setup::timing(document);
+    let has = |wanted: &str| pasted.properties().any(|(key, _)| key == wanted);
+    let values = [
+        ("tickTime", Some(timing.tick_time_ms as i32)),
+        ("minSessionTimeout", timing.min_session_ms),
+        ("maxSessionTimeout", timing.max_session_ms),
+    ];
+    let missing = values.into_iter().filter(|(key, _)| !has(key) && !has("dataDir"));
+    let (keys, lines): (Vec<_>, Vec<_>) =
+        missing.filter_map(|(key, ms)| Some((key, (0, format!("{key}={}", ms?.max(1)))))).unzip();
+    pasted.lines.splice(0..0, lines);
+    keys
 }
 
 /// Numbers the servers from 1 in the order of their ids, which preserves election results. Returns
 /// a note if that changes an id.
 fn apply_ensemble(document: &mut Document, ensemble: &Ensemble) -> Result<Option<Issue>, Issue> {
     let count = ensemble.servers.len();
-    if count > SERVERS_MAX as usize {
-        return Err(
-            IssueCode::ZooCfgTooManyServers.with(&[("found", &count), ("max", &SERVERS_MAX)])
-        );
-    }
     if ensemble.voters().next().is_none() {
         return Err(IssueCode::NoVoter.with(&[]));
     }
@@ -123,7 +153,27 @@ fn apply_ensemble(document: &mut Document, ensemble: &Ensemble) -> Result<Option
     Ok(is_renumbered.then(|| IssueCode::ZooCfgRenumbered.with(&[("ids", &mapping.join(", "))])))
 }
 
-fn describe(error: ConfigError) -> Issue {
+fn describe_remark(remark: &Remark) -> Issue {
+    let case = |case, args: &[(_, &dyn ToString)]| IssueCode::ZooCfgUnknownKey.case(case, args);
+    match remark {
+        Remark::Character(line, c) => {
+            case("zoo-cfg-character", &[("line", line), ("character", c)])
+        }
+        Remark::LetterCase(key, similar) => {
+            case("zoo-cfg-letter-case", &[("key", key), ("similar", similar)])
+        }
+        Remark::Environment => case("zoo-cfg-environment", &[]),
+        Remark::Conflict(key) => case("zoo-cfg-conflict", &[("key", key)]),
+    }
+}
+
+fn describe(mut error: ConfigError, pasted: &PastedConfig) -> Issue {
+    if let ConfigError::BadValue { line, .. }
+    | ConfigError::NoNumber { line, .. }
+    | ConfigError::BadEscape { line } = &mut error
+    {
+        *line = pasted.lines.get((*line as usize).wrapping_sub(1)).map_or(*line, |it| it.0);
+    }
     match &error {
         ConfigError::BadValue { key, value, line, expected }
         | ConfigError::NoNumber { key, value, line, expected } => Issue {

@@ -17,7 +17,7 @@ use crate::link::Link;
 use crate::op::ClientOp;
 use crate::script::SESSION_TIMEOUT_MS;
 use crate::script::actions::{Action, ActionEffect, MessageOp};
-use crate::script::syntax::args::{Direction, HostName, ServerSelector};
+use crate::script::syntax::args::{Direction, HostName, ServerSelector, parse_server_name};
 use crate::script::syntax::client_action::ClientAction;
 use crate::script::syntax::client_requests;
 use crate::step::Step;
@@ -136,6 +136,13 @@ impl Executor<'_> {
                     }
                 }
             }
+            ActionEffect::Way(links, inject) if links.is_all_links() => {
+                let client = self.host(&links.from)?;
+                for server in self.servers(&ServerSelector::All)?.into_iter().map(Host::Server) {
+                    self.inject(inject(client, server));
+                    self.inject(inject(server, client));
+                }
+            }
             ActionEffect::Way(direction, inject) => {
                 let (from, to) = self.endpoints(direction)?;
                 self.inject(inject(from, to));
@@ -218,7 +225,10 @@ impl Executor<'_> {
     fn host(&self, name: &HostName) -> Result<Host, Failure> {
         match name {
             HostName::Server(sid) => self.check_servers(&[*sid]).map(|()| Host::Server(*sid)),
-            HostName::Client(name) => self.client(name).map(Host::Client),
+            HostName::Client(name) => match (self.client(name), parse_server_name(name)) {
+                (Err(_), Some(sid)) => self.host(&HostName::Server(sid)),
+                (client, _) => client.map(Host::Client),
+            },
         }
     }
 

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use zablab_core::config::PeerRole;
 use zablab_core::paxos::Roles;
-use zablab_core::sorted::SortedMap;
+use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::tree::acl_cache::{self, world_anyone};
 use zablab_core::tree::{Database, path};
 use zablab_core::txn::{CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
@@ -208,20 +208,27 @@ fn resolve_existing_servers(
 
 /// Assigns ids to a script's clients in order of first appearance.
 fn assign_client_ids(script: &Script) -> SortedMap<String, ClientId> {
-    let mut names: Vec<&str> = Vec::new();
-    let mut see = |name| {
-        if !names.contains(&name) {
-            names.push(name);
-        }
-    };
+    let (mut names, mut created) = (Vec::new(), SortedSet::new());
     for line in &script.lines {
+        let mentioned = match &line.command {
+            Command::Given(Given::Clients(all)) => all.iter().map(String::as_str).collect(),
+            Command::Given(Given::Log { txn: Some(GivenTxn::Session(name, _)), .. }) => {
+                vec![&**name]
+            }
+            Command::Act(action) => action.client_names(),
+            _ => continue,
+        };
         match &line.command {
-            Command::Given(Given::Clients(all)) => all.iter().for_each(|name| see(name)),
-            Command::Given(Given::Log { txn: Some(GivenTxn::Session(name, _)), .. }) => see(name),
-            Command::Act(action) => action.clients().into_iter().for_each(&mut see),
-            _ => {}
+            Command::Act(action) => created.extend(action.clients()),
+            _ => created.extend(mentioned.iter().copied()),
+        }
+        for name in mentioned {
+            if !names.contains(&name) {
+                names.push(name);
+            }
         }
     }
+    names.retain(|name| created.contains(name));
     (1..).zip(names).map(|(number, name)| (name.to_owned(), ClientId(number))).collect()
 }
 

@@ -10,6 +10,7 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 use zablab_core::sorted::{SortedMap, SortedSet};
+use zablab_core::text::pasted::split_lines;
 use zablab_core::types::MonoTime;
 
 use super::events::{FlatEvent, is_ignored};
@@ -31,7 +32,6 @@ use crate::script::STEPS_MAX;
 use crate::script::ast::{
     Action, Command, OutputBlock, Pattern, Predicate, Prediction, SchedulerKind, Script,
 };
-use crate::script::parsing::typography::split_lines;
 use crate::script::syntax::args::Duration;
 use crate::script::syntax::fault_budget::FaultBudget;
 use crate::step::Step;

@@ -2,8 +2,9 @@
 //!
 //! See [`super::parse`] for the grammar.
 
+use zablab_core::text::pasted::{self, closing_quotes, to_ascii};
+
 use super::error::ParseError;
-use super::typography::{closing_quotes, to_ascii};
 use crate::script::{DURATION_MAX_US, LINE_LEN_MAX};
 
 /// A token of a script line.
@@ -33,6 +34,9 @@ pub(crate) struct Tokens {
     /// The marks referenced by `since` so far, each with its column.
     pub(crate) since: Vec<(u32, String)>,
 }
+
+/// The expected input in the error for a character that is part of no token.
+pub(crate) const ANY_TOKEN: &str = "a word, a number, a string, a path or an operator";
 
 /// The punctuation tokens. Longer operators are listed before their prefixes, so that the longest
 /// one matches.
@@ -279,8 +283,7 @@ fn token(chars: &[char], written: &[char], at: &mut usize) -> Result<Token, Mism
             return Ok(Token::Sign(sign));
         }
     }
-    let found = format!("\"{}\"", written[*at].escape_debug());
-    Err(("a word, a number, a string, a path or an operator".into(), found))
+    Err((ANY_TOKEN.into(), pasted::describe(written[*at])))
 }
 
 /// Scans a word. A hyphen counts only before a letter or digit, so that `c->1` is three tokens.

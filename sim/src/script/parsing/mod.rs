@@ -9,4 +9,3 @@ pub(crate) mod parse_args;
 pub(crate) mod parse_client;
 pub(crate) mod parse_predicate;
 pub mod suggest;
-pub(crate) mod typography;

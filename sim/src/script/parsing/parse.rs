@@ -3,11 +3,13 @@
 //! The parser does not check that servers exist; that happens when the script runs.
 
 mod exercise;
+mod pasted;
 
 use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
 use zablab_core::paxos::{Ballot, PaxosCommand, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::sorted::SortedSet;
+use zablab_core::text::pasted::{is_fence, split_lines, starts_comment, strip_markup, to_ascii};
 use zablab_core::types::Epoch;
 
 use crate::clock::PPM_MAX;
@@ -16,22 +18,25 @@ use crate::paxos::{PROCESSES_PER_ROLE_MAX, parse_process_name};
 use super::error::ParseError;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{
-    optional_string, repeat_count, server_set, server_set_prefix, sid, site_name, zxid,
+    is_direction_next, optional_string, repeat_count, server_set, server_set_prefix, sid,
+    site_name, zxid,
 };
 use super::parse_client::client_action;
-use super::parse_predicate::{parse_literal, parse_pattern, parse_term, predicate};
-use super::typography::{split_lines, to_ascii};
+use super::parse_predicate::{
+    parse_literal, parse_pattern, parse_term, predicate, resolve_server_name,
+};
 use crate::legacy::keywords::current_keyword;
 use crate::script::actions::{self, Action};
 use crate::script::ast::{
     Command, Given, GivenTxn, Line, OutputBlock, PaxosKind, Predicate, Prediction, SchedulerKind,
     Script,
 };
-use crate::script::syntax::args::{Duration, ServerSelector};
+use crate::script::syntax::args::{Direction, Duration, ServerSelector};
 use crate::script::syntax::fault_budget::FaultBudget;
 use crate::script::syntax::request_budget::{BudgetExceeded, RequestBudget};
 use crate::script::{DURATION_MAX_US, HEADER, LINES_MAX, REPEAT_MAX, SCRIPT_LEN_MAX, SERVERS_MAX};
 
+pub(crate) use self::pasted::tokenize;
 #[doc(hidden)]
 pub use crate::compat::script_parse::*;
 
@@ -86,8 +91,9 @@ pub(crate) fn parse_recovering(text: &str) -> (Script, Vec<ParseError>) {
 /// Returns the index of the line after the header, or 0 if the script has no header.
 pub(crate) fn skip_header(lines: &[&str]) -> Result<usize, ParseError> {
     for (index, line) in lines.iter().enumerate() {
-        let plain: String = line.chars().map(to_ascii).take_while(|c| *c != '#').collect();
-        let plain = plain.to_ascii_lowercase();
+        let plain: String = strip_markup(line).text.chars().map(to_ascii).collect();
+        let plain = plain.replace("//", "#").to_ascii_lowercase();
+        let plain = plain.split('#').next().unwrap_or_default();
         match plain.split_whitespace().collect::<Vec<_>>()[..] {
             [] => {}
             ["zablab", "script", "1"] => return Ok(index + 1),
@@ -112,7 +118,7 @@ fn parse_next_line(
     if text.trim() == "----" {
         return Err(ParseError::new(number, 1, "a command before its output", "\"----\""));
     }
-    let mut tokens = Tokens::new(number, text)?;
+    let mut tokens = tokenize(number, text)?;
     if tokens.is_done() {
         return Ok(None);
     }
@@ -144,13 +150,14 @@ fn parse_next_line(
 
 /// Parses one command, without the rules that depend on other lines.
 pub(crate) fn parse_line(text: &str) -> Result<Command, ParseError> {
-    parse_command(&mut Tokens::new(1, text)?)
+    parse_command(&mut tokenize(1, text)?)
 }
 
-/// Splits a line into its command and its comment, which includes the `#`.
+/// Splits a line into its command and its comment, which includes the `#` or `//`.
 pub(crate) fn split_comment(text: &str) -> (&str, &str) {
-    let column = Tokens::new(1, text).map_or(u32::MAX, |tokens| tokens.end_column());
-    text.split_at(text.char_indices().nth(column as usize - 1).map_or(text.len(), |(at, _)| at))
+    let column = tokenize(1, text).map_or(u32::MAX, |tokens| tokens.end_column());
+    let end = text.char_indices().nth(column as usize - 1).map(|(at, _)| at);
+    text.split_at(end.filter(|at| starts_comment(&text[*at..])).unwrap_or(text.len()))
 }
 
 /// Parses a single action, as sent by the page or stored in a `.zlab` file.
@@ -158,8 +165,7 @@ pub(crate) fn split_comment(text: &str) -> (&str, &str) {
 /// # Errors
 /// Fails if the text is not a valid action. The error's line number is 1.
 pub fn parse_action(text: &str) -> Result<Action, ParseError> {
-    let mut tokens = Tokens::new(1, text)?;
-    match parse_command(&mut tokens)? {
+    match parse_line(text)? {
         Command::Act(action) => Ok(action),
         _ => Err(ParseError::new(1, 1, "an action", format!("\"{text}\""))),
     }
@@ -223,7 +229,7 @@ fn output_block(lines: &[&str], at: &mut usize) -> Option<OutputBlock> {
     let number = line_number(*at);
     *at += 1;
     let mut output = Vec::new();
-    while let Some(text) = lines.get(*at) {
+    while let Some(text) = lines.get(*at).filter(|text| !is_fence(text)) {
         *at += 1;
         if text.trim_end().is_empty() {
             break;
@@ -291,7 +297,7 @@ fn optional_timeout(tokens: &mut Tokens) -> Result<u64, ParseError> {
 
 pub(super) fn parse_prediction(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
     let name = tokens.word("a name")?;
-    let (term, _) = parse_term(tokens)?;
+    let (term, kind) = parse_term(tokens)?;
     tokens.keyword("after")?;
     let after = predicate(tokens)?;
     let within_us = optional_timeout(tokens)?;
@@ -299,6 +305,7 @@ pub(super) fn parse_prediction(tokens: &mut Tokens) -> Result<Prediction, ParseE
     if tokens.take_word("as") {
         while map.is_empty() || !tokens.is_done() {
             let value = if tokens.take_punct("*") { None } else { Some(parse_literal(tokens)?) };
+            let value = value.map(|literal| resolve_server_name(literal, kind));
             tokens.sign("=")?;
             map.push((value, tokens.word("an answer")?));
         }
@@ -564,6 +571,9 @@ fn parse_given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
 }
 
 fn action(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
+    if let Some(action) = client_partition(word, tokens)? {
+        return Ok(action);
+    }
     Action::read(word, tokens)?.map_or_else(
         || {
             tokens.error_at_previous(format!(
@@ -575,6 +585,24 @@ fn action(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
         },
         Ok,
     )
+}
+
+/// Parses `isolate CLIENT`, `partition CLIENT from all` or `heal CLIENT from all`.
+fn client_partition(word: &str, tokens: &mut Tokens) -> Result<Option<Action>, ParseError> {
+    let is_client = matches!(word, "isolate" | "partition" | "heal")
+        && matches!(tokens.peek(), Some(Token::Word(name)) if name != "site")
+        && !is_direction_next(tokens)
+        && sid(&mut tokens.clone()).is_err()
+        && server_set(&mut tokens.clone()).is_err();
+    if !is_client {
+        return Ok(None);
+    }
+    let links = Direction::all_links_of(tokens.word("a client's name")?);
+    if word != "isolate" {
+        tokens.keyword("from")?;
+        tokens.keyword("all")?;
+    }
+    Ok(Some(if word == "heal" { Action::HealOneWay(links) } else { Action::CutOneWay(links) }))
 }
 
 fn sequence_number(tokens: &mut Tokens) -> Result<i32, ParseError> {

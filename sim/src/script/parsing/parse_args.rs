@@ -11,7 +11,7 @@ use crate::fault::{CorruptionTarget, CrashOutcome};
 use crate::paxos::parse_process_name;
 use crate::script::syntax::args::{
     Bounded, ClientName, ClockJump, Direction, Duration, HostName, MessageKind, Pair,
-    ServerDirection, ServerSelector, SiteName,
+    ServerDirection, ServerSelector, SiteName, parse_server_name,
 };
 use crate::script::vocabulary::{
     ELECTION_DATAGRAMS, PACKETS, PAXOS_MESSAGES, eq_ignoring_separators,
@@ -253,7 +253,7 @@ pub(super) fn site_name(tokens: &mut Tokens) -> Result<SiteName, ParseError> {
 
 pub(crate) fn sid(tokens: &mut Tokens) -> Result<ServerId, ParseError> {
     if let Some(Token::Word(name)) = tokens.peek()
-        && let Some(process) = parse_process_name(name)
+        && let Some(process) = parse_process_name(name).or(parse_server_name(name))
     {
         tokens.take();
         return Ok(process);

@@ -13,6 +13,7 @@ use crate::script::ast::{
     Call, Comparison, FieldTest, Pattern, Predicate, ServerArg, ServerSelector, Term,
 };
 use crate::script::events::fields_of;
+use crate::script::syntax::args::parse_server_name;
 use crate::script::vocabulary::{
     ClientFn, NodeFn, PaxosFn, ServerFn, ValueType, eq_ignoring_separators,
 };
@@ -65,9 +66,22 @@ pub(super) fn parse_literal(tokens: &mut Tokens) -> Result<Term, ParseError> {
     }
 }
 
+/// Converts a name such as `S2` to the server's id if it is compared with a number.
+pub(super) fn resolve_server_name(literal: Term, kind: Option<ValueType>) -> Term {
+    match &literal {
+        Term::Word(name) if kind == Some(ValueType::Int) => {
+            parse_server_name(name).map_or(literal, |sid| Term::Int(sid.0.into()))
+        }
+        _ => literal,
+    }
+}
+
 fn parse_pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
     tokens.sign("(")?;
-    let first = tokens.number("a number", i128::from(i64::MIN), i128::from(i64::MAX))?;
+    let first = match tokens.peek() {
+        Some(Token::Word(_)) => sid(tokens)?.0.into(),
+        _ => tokens.number("a number", i128::from(i64::MIN), i128::from(i64::MAX))?,
+    };
     tokens.sign(",")?;
     let term = if matches!(tokens.peek(), Some(Token::Sign("("))) || is_short_zxid_next(tokens) {
         let zxid = zxid(tokens)?;
@@ -144,7 +158,8 @@ fn field_value(
         return Ok(parse_term(tokens)?.0);
     }
     let at_value = tokens.clone();
-    let value = parse_literal(tokens)?;
+    let kind = words.filter(|words| words.is_empty()).map(|_| ValueType::Int);
+    let value = resolve_server_name(parse_literal(tokens)?, kind);
     match (&value, words) {
         (Term::Word(_), Some([])) => at_value.error("a number or a pair"),
         (_, None | Some([])) => Ok(value),
@@ -234,6 +249,8 @@ fn parse_comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
     };
     let at_right = tokens.clone();
     let (right, right_kind) = parse_term(tokens)?;
+    let (left, right) =
+        (resolve_server_name(left, right_kind), resolve_server_name(right, left_kind));
     let ordered = !matches!(comparison, Comparison::Equal | Comparison::NotEqual);
     let fits = match (left_kind, right_kind) {
         (Some(a), Some(b)) => (a == b).then_some(a),

@@ -1,9 +1,11 @@
 //! Suggests a valid line for one that has a syntax error.
 
+use zablab_core::text::pasted::{is_invisible, is_lookalike, split_lines, to_ascii};
+
 use super::completion::{ScriptWordKind, words};
 use super::error::ParseError;
-use super::parse::parse_line;
-use super::typography::{split_lines, to_ascii};
+use super::lexer::Token;
+use super::parse::{parse_line, tokenize};
 
 /// The most repairs that one suggestion combines.
 const REPAIRS_MAX: usize = 3;
@@ -41,6 +43,23 @@ const SYNONYMS: &[(&str, &str)] = &[
 /// Returns a repair for the line of `script` at which parsing failed with `error`.
 pub fn suggest_for(script: &str, error: &ParseError) -> Option<String> {
     suggest(split_lines(script).get(error.line as usize - 1)?)
+}
+
+/// Returns the number of each line whose unquoted path has a character that was probably not meant
+/// as part of it, with that character.
+pub fn lookalikes_in_paths(script: &str) -> Vec<(u32, char)> {
+    let find = |line: &str| {
+        let mut tokens = tokenize(1, line).ok()?;
+        std::iter::from_fn(|| tokens.take()).find_map(|token| {
+            let Token::Path(path) = token else { return None };
+            // Full-width punctuation is normal in a Chinese name.
+            let is_foreign = path.chars().any(|c| !c.is_ascii() && !is_lookalike(c));
+            path.chars()
+                .find(|c| is_invisible(*c) || *c == '／' || (is_lookalike(*c) && !is_foreign))
+        })
+    };
+    let lines = (1..).zip(split_lines(script)).filter(|(_, line)| !line.is_ascii());
+    lines.filter_map(|(number, line)| Some((number, find(line)?))).collect()
 }
 
 /// Returns a similar line that parses, or `None` if `line` is valid or no repair is known.
@@ -89,10 +108,8 @@ fn repairs(line: &str, error: &ParseError) -> Vec<String> {
         Some(keyword) => add(true, format!("{head}{keyword} {rest}")),
         None => {}
     }
-    let number = word.trim_start_matches(['S', 's']);
-    add(number != word && number.parse::<u8>().is_ok(), format!("{head}{number}{tail}"));
+    add(rest.starts_with(is_invisible), line.replace(is_invisible, ""));
     add(word == "server", format!("{head}{}", tail.trim_start()));
-    add(rest.starts_with("//"), format!("{head}#{}", rest.trim_start_matches('/')));
     if let Some(value) = rest.strip_prefix('=') {
         add(true, format!("{head}=={value}"));
         add(true, format!("{before} {}", value.trim_start()));
@@ -188,7 +205,7 @@ mod tests {
     fn common_mistakes_get_the_intended_line() {
         for (written, intended) in [
             ("crush 2", "crash 2"),
-            ("Kill S3 # the leader", "crash 3 # the leader"),
+            ("Kill S3 # the leader", "crash S3 # the leader"),
             ("given tick 500", "given tick 500ms"),
             ("given ticktime 500", "given tickTime 500"),
             ("tickTime=500", "given tickTime=500"),
@@ -203,7 +220,7 @@ mod tests {
             ("create /a hello", "c1: create /a \"hello\""),
             ("c1: set /a \"x", "c1: set /a \"x\""),
             ("expect exists（1，/a）", "expect exists(1,/a)"),
-            ("heal // done", "heal # done"),
+            ("cra\u{200b}sh 1", "crash 1"),
         ] {
             assert_eq!(suggest(written).as_deref(), Some(intended), "{written}");
         }

@@ -13,7 +13,7 @@ use zablab_core::types::{ElectionEpoch, ServerId, Tag};
 
 use super::args::{
     Bounded, ClientName, ClockJump, Direction, Duration, FaultCount, HostName, MessageKind, Pair,
-    Percent, Ppm, Quoted, ServerDirection, ServerSelector,
+    Percent, Ppm, Quoted, ServerDirection, ServerSelector, parse_server_name,
 };
 use super::client_action::ClientAction;
 use super::client_requests;
@@ -492,10 +492,23 @@ impl Action {
         }
     }
 
-    /// Returns the names of the clients that this action mentions.
+    /// Returns the clients that this action creates if they do not exist. In a link, `S1` is a
+    /// server unless a client has that name, and only an existing client can be isolated.
     pub(crate) fn clients(&self) -> Vec<&str> {
+        let mut names = self.client_names();
+        match self {
+            Action::For(action, _) => return action.clients(),
+            Action::Client { .. } => {}
+            Action::CutOneWay(way) | Action::HealOneWay(way) if way.is_all_links() => names.clear(),
+            _ => names.retain(|name| parse_server_name(name).is_none()),
+        }
+        names
+    }
+
+    /// Returns the names in this action that may refer to clients.
+    pub(crate) fn client_names(&self) -> Vec<&str> {
         if let Action::For(action, _) = self {
-            return action.clients();
+            return action.client_names();
         }
         if let Action::Client { client, .. } = self {
             return vec![client];
@@ -531,6 +544,10 @@ impl Display for Action {
         match self {
             Action::Client { client, op } => write!(f, "{client}: {op}"),
             Action::For(action, duration) => write!(f, "{action} for {duration}"),
+            Action::CutOneWay(way) if way.is_all_links() => write!(f, "isolate {}", way.from),
+            Action::HealOneWay(way) if way.is_all_links() => {
+                write!(f, "heal {} from all", way.from)
+            }
             Action::Paxos { at, ask } => {
                 write!(f, "{}: ", paxos::process_name(*at))?;
                 match ask {

@@ -59,6 +59,30 @@ pub struct Direction {
     pub to: HostName,
 }
 
+/// The receiver in [`Direction::all_links_of`]. No client can have this name.
+const ALL_SERVERS: &str = "*";
+
+impl Direction {
+    /// Stands for both directions between a client and every server. `Action` is exhaustive, so
+    /// isolating a client cannot have a variant of its own.
+    pub(crate) fn all_links_of(client: String) -> Direction {
+        Direction { from: HostName::Client(client), to: HostName::Client(ALL_SERVERS.to_owned()) }
+    }
+
+    /// Returns true for the result of [`Direction::all_links_of`].
+    pub(crate) fn is_all_links(&self) -> bool {
+        matches!(&self.to, HostName::Client(name) if name == ALL_SERVERS)
+    }
+}
+
+/// Parses the name that the lab shows for a server, such as `S1`.
+pub(crate) fn parse_server_name(name: &str) -> Option<ServerId> {
+    match name.as_bytes() {
+        [b'S' | b's', digit @ b'0'..=b'9'] => Some(ServerId(i64::from(digit - b'0'))),
+        _ => None,
+    }
+}
+
 /// A filter on the message type.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MessageKind {

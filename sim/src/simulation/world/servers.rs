@@ -3,12 +3,14 @@
 use bytes::Bytes;
 use zablab_core::config::Ensemble;
 use zablab_core::endpoint::Endpoint;
+use zablab_core::limits::COMMITTED_LOG_LEN;
 use zablab_core::paxos;
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::reason::Reason;
 use zablab_core::sorted::SortedSet;
-use zablab_core::storage::{Write, snapshot};
+use zablab_core::storage::{Recovered, Write, snapshot};
 use zablab_core::trace::Event;
+use zablab_core::txn::LogRecord;
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::quorum::PacketKind;
 
@@ -435,7 +437,9 @@ impl World {
         node.starts += 1;
         node.clock.restart(self.now);
         self.checker.on_membership(sid, &membership, self.config.timing.reconfig);
-        self.checker.on_start(sid, &recovered);
+        let given = self.config.servers.get(&sid).filter(|_| node.starts == 1);
+        let whole = given.and_then(|given| with_whole_log(&recovered, &given.disk.log));
+        self.checker.on_start(sid, whole.as_ref().unwrap_or(&recovered));
         self.checker.on_config(sid, &membership, self.config.timing.reconfig);
         let notes = recovered.notes.clone();
         let seed = seed.unwrap_or_else(|| process_seed(self.config.seed, sid, node.starts));
@@ -559,4 +563,12 @@ fn opener_address(host: Host, lane: HalfConnectionId) -> String {
         Host::Server(sid) => format!("{}:{port}", sim_config::address(sid, PortKind::Client).host),
         Host::Client(id) => format!("{}:{port}", sim_config::client_address(id)),
     }
+}
+
+/// Recovery keeps only the end of a long initial log, but the invariants must know all of it to
+/// check a DIFF or TRUNC that reaches further back. Returns `None` if nothing is missing.
+fn with_whole_log(recovered: &Recovered, given: &[LogRecord]) -> Option<Recovered> {
+    let first = recovered.recent.first().filter(|_| recovered.recent.len() == COMMITTED_LOG_LEN)?;
+    let older = &given[..given.binary_search_by_key(&first.zxid(), LogRecord::zxid).ok()?];
+    Some(Recovered { recent: [older, &recovered.recent].concat(), ..recovered.clone() })
 }

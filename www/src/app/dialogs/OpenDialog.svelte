@@ -4,6 +4,7 @@
   import type { EditorStart } from "../../editor/start";
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../model/api";
+  import { FILE_SIZE_MAX } from "../../model/file";
   import Dialog from "../../ui/Dialog.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { openRun } from "../open-run";
@@ -64,6 +65,7 @@
       <!-- svelte-ignore a11y_autofocus -->
       <input
         name="link"
+        data-paste-limit={FILE_SIZE_MAX}
         required
         autofocus
         autocomplete="off"

@@ -5,6 +5,7 @@ import { EditorView, keymap, lineNumbers } from "@codemirror/view";
 
 import type { Diagnostic, ScriptWord } from "../../core/types";
 import { t } from "../../i18n/t.svelte";
+import { SCRIPT_LENGTH_MAX } from "../../ui/paste-limit";
 import { diagnostics, setDiagnostics } from "./diagnostics";
 import { completion, highlighting } from "./language";
 import { theme } from "./theme";
@@ -44,6 +45,11 @@ export class ScriptView {
         diagnostics(onfix),
         keymap.of([{ key: "Enter", run: insertNewline }, ...standardKeymap, ...historyKeymap]),
         EditorState.phrases.of({ Completions: t("script.completions") }),
+        // Repeated pastes stop growing a script that is already reported as too large.
+        EditorState.changeFilter.of(
+          ({ newDoc, startState }) =>
+            newDoc.length <= Math.max(2 * SCRIPT_LENGTH_MAX, startState.doc.length),
+        ),
         EditorView.lineWrapping,
         EditorView.scrollMargins.of(() => ({ bottom: DIAGNOSTIC_HEIGHT_PX })),
         EditorView.contentAttributes.of({ "aria-label": t("editor.script"), tabindex: "0" }),

@@ -11,6 +11,8 @@
   import ConsolePanel from "../../console/ConsolePanel.svelte";
   import Entries from "../../console/Entries.svelte";
   import type { Completion } from "../../console/input";
+  import Notes from "../../console/Notes.svelte";
+  import { TEXT_LENGTH_MAX } from "../../ui/paste-limit";
   import type { Settings } from "../../ui/settings.svelte";
   import type { Hint } from "../gateway/protocol";
   import { sessionOf } from "../gateway/session.svelte";
@@ -35,14 +37,13 @@
   const complete = (line: string): Promise<Completion> =>
     session.post<Completion>("complete", { line }).catch(() => ({ head: line, candidates: [] }));
 
-  function onenter(text: string): boolean {
+  function onenter(text: string): void {
     live.lab.browserReads.onCommand(text);
     input.enter(text);
-    return true;
   }
 
   $effect.pre(() => {
-    void [output.entries, output.queued, input.error, session.problem];
+    void [output.entries, output.queued, input.error, input.entered, session.problem];
     untrack(() => {
       if (panel?.showsPrompt()) void panel.scrollToPrompt();
     });
@@ -57,6 +58,7 @@
   prompt={output.busy ? "" : output.prompt}
   label={t("gateway.console.command")}
   placeholder={input.history.length === 0 ? t("console.placeholder") : ""}
+  pasteLimit={TEXT_LENGTH_MAX}
   history={input.history}
   {complete}
   {onenter}
@@ -76,6 +78,7 @@
     omittedText={t("gateway.console.omitted")}
     {explain}
   />
+  <Notes commands={input.entered} />
   {#if output.busy && output.queued > 0}
     <p>
       {t("console.queued", { count: output.queued })}

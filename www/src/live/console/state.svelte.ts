@@ -1,6 +1,6 @@
 // The input of the live console. It outlives folding the panel.
-import { commandsIn } from "../../console/input";
 import { oncePer } from "../../console/once-per";
+import type { CommandLine } from "../../core/types";
 import { messageOf } from "../api";
 import type { PageSession } from "../gateway/session.svelte";
 
@@ -11,6 +11,8 @@ export class ConsoleInput {
   draft = $state("");
   /** The entered lines, oldest first. */
   history = $state.raw<readonly string[]>([]);
+  /** The commands of the last entered text. */
+  entered = $state.raw<readonly CommandLine[]>([]);
   /** Why the last request failed. */
   error = $state<string | null>(null);
 
@@ -24,20 +26,24 @@ export class ConsoleInput {
 
   /** Sends one or more typed or pasted lines. */
   enter(text: string): void {
-    const lines = commandsIn(text);
-    this.history = [...this.history, ...lines].slice(-HISTORY_MAX);
-    if (lines.length > 0) this.#send("enter", { lines });
+    if (text.trim() === "") return;
+    this.#send(async () => {
+      const body = { lines: [text] };
+      const { commands } = await this.#session.post<{ commands: CommandLine[] }>("enter", body);
+      this.entered = commands;
+      this.history = [...this.history, ...commands.map(({ line }) => line)].slice(-HISTORY_MAX);
+    });
   }
 
   /** Discards the commands that have not started. */
   discard(): void {
-    this.#send("discard", {});
+    this.#send(() => this.#session.post("discard"));
   }
 
-  #send(operation: string, body: object): void {
+  #send(request: () => Promise<unknown>): void {
     this.error = null;
     this.#lastRequest = this.#lastRequest
-      .then(() => this.#session.post(operation, body))
+      .then(request)
       .catch((error: unknown) => (this.error = messageOf(error)));
   }
 }

@@ -1,0 +1,145 @@
+//! Extracts `zoo.cfg` lines from text as people paste it: from a tutorial, a chat or a Compose
+//! file. The server's own parser then reads them.
+
+mod environment;
+
+use zablab_core::config::Config;
+use zablab_core::text::pasted::{
+    closing_quotes, is_lookalike, normalize, split_lines, starts_comment, strip_markup,
+};
+
+use crate::script::ast::Given;
+
+type ToSetting = fn(&Config) -> Given;
+
+/// The keys that the simulator uses, each with the setting that it becomes.
+pub(crate) const KEYS: [(&str, ToSetting); 19] = [
+    ("tickTime", |it| Given::Tick(u64::from(it.tick_time_ms) * 1000)),
+    ("initLimit", |it| Given::InitLimit(it.init_limit)),
+    ("syncLimit", |it| Given::SyncLimit(it.sync_limit)),
+    ("minSessionTimeout", |it| Given::MinSessionTimeout(it.min_session_timeout_ms as u64 * 1000)),
+    ("maxSessionTimeout", |it| Given::MaxSessionTimeout(it.max_session_timeout_ms as u64 * 1000)),
+    ("electionAlg", |it| Given::ElectionAlg(it.election)),
+    ("snapCount", |it| Given::SnapCount(u32::try_from(it.snap_count).unwrap_or(u32::MAX))),
+    ("commitLogCount", |it| Given::Window(it.commit_log_count as u32)),
+    ("snapshotSizeFactor", |it| Given::LogDiff(it.log_diff_percent)),
+    ("db.autocreate", |it| Given::Autocreate(it.autocreate)),
+    ("reconfigEnabled", |it| Given::Reconfig(it.rules.reconfig)),
+    ("skipACL", |it| Given::SkipAcl(it.rules.skip_acl)),
+    ("readonlymode.enabled", |it| Given::ReadOnlyMode(it.sessions.read_only_mode)),
+    ("localSessionsEnabled", |it| Given::LocalSessions(it.sessions.local)),
+    ("localSessionsUpgradingEnabled", |it| Given::LocalSessionsUpgrading(it.sessions.upgrades)),
+    ("extendedTypesEnabled", |it| Given::ExtendedTypes(it.rules.extended_types)),
+    ("enforceQuota", |it| Given::EnforceQuota(it.rules.enforce_quota)),
+    ("sync.quorum", |it| Given::SyncQuorum(it.sync_quorum)),
+    ("sync.cross_epoch", |it| Given::CrossEpoch(it.cross_epoch)),
+];
+
+/// The other keys that affect the import. Those that end with a dot are followed by an id.
+const STRUCTURAL_KEYS: [&str; 5] = ["server.", "group.", "weight.", "dataDir", "dynamicConfigFile"];
+
+/// A line and its number in the pasted text.
+pub(crate) type Line = (u32, String);
+
+/// The lines of a `zoo.cfg`.
+#[derive(Debug, Default)]
+pub(crate) struct PastedConfig {
+    pub(crate) lines: Vec<Line>,
+    pub(crate) remarks: Vec<Remark>,
+}
+
+/// A difference between the pasted text and a file that ZooKeeper reads.
+#[derive(Debug)]
+pub(crate) enum Remark {
+    /// This line is the first in which a character was replaced or removed.
+    Character(u32, char),
+    /// A key was written in this letter case instead of the second.
+    LetterCase(String, String),
+    /// The settings come from a container's environment variables.
+    Environment,
+    /// Several containers give this variable different values.
+    Conflict(String),
+}
+
+impl PastedConfig {
+    pub(crate) fn read(text: &str) -> PastedConfig {
+        let written = split_lines(text);
+        let code: Vec<&str> =
+            written.iter().map(|it| strip_comment(strip_markup(it).text)).collect();
+        let mut config = environment::read(&written, &code).unwrap_or_default();
+        if config.lines.is_empty() {
+            (1..).zip(code).for_each(|(number, line)| config.add_line(number, line));
+        }
+        config.correct_keys();
+        config
+    }
+
+    /// Returns the lines as the text of a file.
+    pub(crate) fn text(&self) -> String {
+        self.lines.iter().map(|(_, line)| format!("{line}\n")).collect()
+    }
+
+    /// Iterates over the key and the value of each line.
+    pub(crate) fn properties(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.lines.iter().map(|(_, line)| split_property(line))
+    }
+
+    fn add_line(&mut self, number: u32, written: &str) {
+        let line = normalize(written);
+        if self.remarks.is_empty() && known_key(split_property(&line).0).is_some() {
+            let replaced = written.chars().find(|c| is_lookalike(*c));
+            self.remarks.extend(replaced.map(|c| Remark::Character(number, c)));
+        }
+        // Copying from a web page can join the lines.
+        let is_property = |word: &str| word.trim_matches('=').contains('=');
+        match line.trim().contains(' ') && line.split_whitespace().all(is_property) {
+            true => self.lines.extend(line.split_whitespace().map(|it| (number, it.to_owned()))),
+            false => self.lines.push((number, line)),
+        }
+    }
+
+    /// Corrects the letter case of keys, and removes the quotes and punctuation around values.
+    fn correct_keys(&mut self) {
+        let is_exact = |key: &&str| known_key(key).is_some_and(|known| known == *key);
+        let keys = self.properties().map(|(key, _)| key);
+        let mut exact: Vec<String> = keys.filter(is_exact).map(String::from).collect();
+        exact.dedup();
+        for (_, line) in &mut self.lines {
+            let (key, value) = split_property(line);
+            // If a file has both spellings, ZooKeeper reads only the exact one.
+            let Some(known) = known_key(key).filter(|it| it == key || !exact.contains(it)) else {
+                continue;
+            };
+            if known != key && !self.remarks.iter().any(|it| matches!(it, Remark::LetterCase(..))) {
+                self.remarks.push(Remark::LetterCase(key.to_owned(), known.clone()));
+            }
+            *line = format!("{known}={}", unquote(value.trim_end_matches([';', ','])));
+        }
+    }
+}
+
+/// No value that the simulator uses contains `#` or `//`.
+fn strip_comment(line: &str) -> &str {
+    let mut starts = line.char_indices().map(|(at, _)| at);
+    &line[..starts.find(|at| starts_comment(&line[*at..])).unwrap_or(line.len())]
+}
+
+/// Splits a line as Java does: at `=`, `:` or whitespace.
+fn split_property(line: &str) -> (&str, &str) {
+    let line = line.trim();
+    let (key, rest) = line.split_at(line.find(['=', ':', ' ', '\t']).unwrap_or(line.len()));
+    let rest = rest.trim_start();
+    (key, rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start())
+}
+
+fn unquote(value: &str) -> &str {
+    value.trim_matches(|c: char| c.is_whitespace() || closing_quotes(c).is_some())
+}
+
+/// Returns the correct spelling of a key that affects the import, in whatever case it is written.
+fn known_key(written: &str) -> Option<String> {
+    let stem = written.trim_end_matches(|c: char| c.is_ascii_digit());
+    let (stem, id) = written.split_at(if stem.ends_with('.') { stem.len() } else { written.len() });
+    let mut keys = KEYS.iter().map(|(key, _)| *key).chain(STRUCTURAL_KEYS);
+    keys.find(|key| key.eq_ignore_ascii_case(stem)).map(|key| format!("{key}{id}"))
+}

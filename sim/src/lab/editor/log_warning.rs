@@ -1,0 +1,24 @@
+//! Warns about shortened logs that may change a synchronization mode.
+
+use zablab_core::types::ServerId;
+
+use super::diagnostics::diagnostic;
+use super::document::Document;
+use super::logs::{Logs, short_form};
+use super::messages::{Change, Diagnostic, IssueCode, Setup};
+use super::setup::timing;
+
+/// Returns the warning that shortened logs may change how a learner synchronizes with a leader.
+pub(super) fn shortened_logs(
+    document: &Document,
+    setup: &Setup,
+    (learner, leader): (ServerId, ServerId),
+) -> Option<Diagnostic> {
+    let timing = timing(document);
+    let can_fix = Logs::new(&setup.servers, &timing).changed_sync(&timing).is_none();
+    let case = if can_fix { "logs-outdated" } else { "logs-shortened" };
+    let issue = IssueCode::InitialState.case(case, &[("sid", &learner), ("leader", &leader)]);
+    let text = short_form(setup.servers.iter().find(|it| it.sid == learner)?.last_zxid?);
+    let fix = can_fix.then_some(Change::LastZxid { sid: learner, text });
+    Some(Diagnostic { fix, ..diagnostic(document.line_of_setting("snapshot")?, issue, false) })
+}

@@ -1,0 +1,23 @@
+//! Tests of text as people paste it: zkCli commands, scripts, `zoo.cfg` files and real zxids.
+
+mod commands;
+mod logs;
+mod scripts;
+mod zoo_cfg;
+
+use zablab_sim::lab::Lab;
+use zablab_sim::lab::editor::messages::{Change, EditorReply, EditorTask, Issue, Scenario};
+use zablab_sim::lab::messages::{Payload, Request};
+
+fn edit(script: &str, change: Option<Change>) -> Scenario {
+    let task = EditorTask::Edit { script: script.to_owned(), change };
+    match Lab::new().handle(Request::Editor { task }).expect("a reply").more {
+        Payload::Editor(EditorReply::Edit { scenario }) => *scenario,
+        other => panic!("{other:?}"),
+    }
+}
+
+/// Returns the name of the message that the page shows.
+fn case(issue: &Issue) -> String {
+    issue.args.get("case").cloned().unwrap_or_else(|| format!("{:?}", issue.code))
+}

@@ -1,0 +1,92 @@
+//! `zoo.cfg` files, excerpts and Compose files.
+
+use zablab_sim::formats::input::{TextKind, identify};
+use zablab_sim::lab::editor::messages::{Change, Scenario};
+
+use super::{case, edit};
+
+const SCRIPT: &str = "given servers 5\ngiven tick 100ms\nstart all\n";
+const CLEAN: &str =
+    "tickTime=500\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer\n";
+
+fn paste(text: &str) -> Scenario {
+    edit(SCRIPT, Some(Change::ZooCfg { text: text.to_owned() }))
+}
+
+/// Returns the resulting script and the notes.
+fn apply(text: &str) -> (String, String) {
+    let scenario = paste(text);
+    assert_eq!((&scenario.rejected, &scenario.diagnostics[..]), (&None, &[][..]), "{text}");
+    assert_eq!(identify(text), TextKind::ZooCfg, "{text}");
+    let notes: Vec<String> = scenario.zoo_cfg.expect("a report").notes.iter().map(case).collect();
+    (scenario.script, notes.join(" "))
+}
+
+#[test]
+fn a_file_from_a_tutorial_gives_the_clean_result() {
+    for (text, notes) in [
+        (format!("```properties\n{}```", CLEAN.replace('\n', " # 注释：ms\n")), ""),
+        (CLEAN.replace('\n', "// note\n> "), ""),
+        (CLEAN.replace('\n', " "), ""),
+        (CLEAN.replace('=', " = \"").replace('\n', "\";\n"), ""),
+        (CLEAN.replace('=', "＝"), "zoo-cfg-character"),
+        (CLEAN.replace(':', "：").replace('.', "。"), "zoo-cfg-character"),
+        (CLEAN.replace("500", "5\u{200b}00\u{a0}"), "zoo-cfg-character"),
+        (CLEAN.replace("tick", "Tick").replace("server.", "Server."), "zoo-cfg-letter-case"),
+        (CLEAN.to_uppercase(), "zoo-cfg-letter-case"),
+    ] {
+        assert_eq!(apply(&text), (apply(CLEAN).0, notes.to_owned()), "{text}");
+    }
+}
+
+#[test]
+fn the_variables_of_common_images_give_the_same_result() {
+    let list = "server.1=a:1:2;2181 server.2=b:1:2;2181 server.3=c:1:2:observer;2181";
+    let service = |list: &str| {
+        format!(
+            "  zk:\n    environment:\n      ZOO_TICK_TIME: \"500\"\n      ZOO_SYNC_LIMIT: 2\n      \
+                 ZOO_SERVERS: {list}\n    ports:\n      - 2181:2181\n"
+        )
+    };
+    for text in [
+        format!("services:\n{}{}", service(list), service(&list.replace("=b", "=0.0.0.0"))),
+        service(&format!(">-\n        {}", list.replace(' ', "\n        "))),
+        "  - ZOO_TICK_TIME=${TICK:-500}\n  - \"ZOO_SYNC_LIMIT=2\"\n  - ZOO_SERVERS=a:1:2::1,b:1:2::2,c:1:2:observer::3".into(),
+        "ZOOKEEPER_TICK_TIME: 500\nZOOKEEPER_SYNC_LIMIT: 2\nZOOKEEPER_SERVERS: a:1:2;b:1:2;c:1:2:observer\n\
+         KAFKA_ZOOKEEPER_TICK_TIME: 9".into(),
+        format!("- name: ZOO_CFG_EXTRA\n  value: \"tickTime=500 syncLimit=2\"\n- name: ZOO_SERVERS\n  value: {list}"),
+        format!("$ docker run -e ZOO_TICK_TIME=500 -e ZOO_SYNC_LIMIT=2 \\\n  -e ZOO_SERVERS='{list}' zookeeper"),
+    ] {
+        assert_eq!(apply(&text), (apply(CLEAN).0, "zoo-cfg-environment".to_owned()), "{text}");
+    }
+    let differing = service("server.1=a:1:2") + &service(list);
+    assert_eq!(apply(&differing), (apply(CLEAN).0, "zoo-cfg-environment zoo-cfg-conflict".into()));
+    let invalid = paste(&format!("services:\n{}", service("server.1=a:1:2 server.2=b")));
+    assert_eq!(invalid.rejected.expect("no ports").args["line"], "6");
+}
+
+#[test]
+fn a_limit_of_the_simulator_is_named_and_the_rest_is_applied() {
+    let (script, notes) = apply(&format!("{CLEAN}maxSessionTimeout=60000000\ndataDir=/d"));
+    assert_eq!(notes, "zoo-cfg-limit");
+    assert!(script.contains("servers 3\n") && script.contains("max-session-timeout 3600s\n"));
+    let many: String = (1..=11).map(|id| format!("server.{id}=h{id}:1:2\n")).collect();
+    let (script, notes) = apply(&format!("{many}tickTime=500"));
+    assert_eq!(notes, "ZooCfgTooManyServers");
+    assert!(script.contains("servers 5\n") && script.contains("tick 500ms\n"));
+    assert_eq!(case(&paste(&CLEAN.repeat(10_000)).rejected.expect("too large")), "TooLarge");
+}
+
+#[test]
+fn an_excerpt_takes_its_context_from_the_script() {
+    let (script, notes) = apply("group.1=1\ngroup.2=2:3\nweight.1=1\nweight.2=2\nweight.3=1");
+    assert_eq!(notes, "zoo-cfg-grouped-servers");
+    for line in ["servers 3\n", "group 1: 1\n", "group 2,3: 2\n", "weight 2: 2\n"] {
+        assert!(script.contains(line), "{script}");
+    }
+    assert_eq!(apply("weight.1=2").1, "zoo-cfg-no-groups");
+    // This is below twice ZooKeeper's default tick, but not the script's.
+    let scenario = paste("maxSessionTimeout=1000");
+    assert_eq!(scenario.zoo_cfg.expect("a report").applied, ["maxSessionTimeout"]);
+    assert_eq!(scenario.setup.settings["tickTime"], "100");
+}

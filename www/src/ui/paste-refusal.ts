@@ -1,0 +1,24 @@
+// Says that a paste was refused. It has inline styles, which keep it out of the first view's sheet.
+import { t } from "../i18n/t.svelte";
+import { showInTopLayer } from "./top-layer";
+
+const STYLE = `position: fixed; inset: 4rem 1rem auto; width: fit-content; margin-inline: auto;
+  padding: 0.75rem 1rem; border: 1px solid var(--danger); border-radius: var(--r-m);
+  background: var(--danger-bg); color: var(--text); font-size: var(--t-14)`;
+
+let shown: HTMLElement | undefined;
+
+/** Shows the message until the next click or key press. */
+export function showRefusal(field: Element, length: number, max: number): void {
+  shown?.remove();
+  const message = (shown = document.createElement("p"));
+  message.setAttribute("role", "alert");
+  message.style.cssText = STYLE;
+  message.textContent = t("paste.tooLong", { length, max });
+  // Outside a modal dialog, screen readers would ignore the message.
+  (field.closest("dialog") ?? document.body).append(message);
+  showInTopLayer(message);
+  for (const type of ["pointerdown", "keydown"]) {
+    addEventListener(type, () => message.remove(), { capture: true, once: true });
+  }
+}
