@@ -43,7 +43,7 @@ use crate::counters::Counters;
 use crate::event_logger::EventLogger;
 use crate::inbox::{Event, EventReceiver, Inbox};
 use crate::live::attach::Attachment;
-use crate::live::client_faults::filter::{Filter, SendVerdict};
+use crate::live::client_faults::filter::Filter;
 use crate::live::recorder::Recorder;
 use crate::logging::{self, AuditLog};
 use crate::net::{Connection, ConnectionContext, FlushResult, Network};
@@ -97,6 +97,8 @@ pub struct Driver {
     attachment: Option<Attachment>,
     /// Whether the server was ever attached, so that client connections may have a [`Filter`].
     has_filters: bool,
+    /// The connections that the core has closed, but whose isolated session must not notice that.
+    silenced: FxHashMap<ConnId, (i64, Box<Connection>)>,
     exit_reason: Option<ExitReason>,
 }
 
@@ -164,6 +166,7 @@ impl Driver {
             announces: false,
             attachment: None,
             has_filters: false,
+            silenced: FxHashMap::default(),
             exit_reason: None,
         }
     }
@@ -427,7 +430,12 @@ impl Driver {
                 self.connections.insert(conn, ConnectionSlot::Opening(opening));
             }
             Effect::Disconnect { conn } => match self.connections.remove(&conn) {
-                Some(ConnectionSlot::Open { connection, .. }) => connection.close(),
+                Some(ConnectionSlot::Open { connection, filter, .. }) => {
+                    match filter.and_then(|filter| filter.silenced_session()) {
+                        Some(session) => drop(self.silenced.insert(conn, (session, connection))),
+                        None => connection.close(),
+                    }
+                }
                 Some(ConnectionSlot::Opening(task)) => task.abort(),
                 None => {}
             },
@@ -451,19 +459,14 @@ impl Driver {
     }
 
     fn send(&mut self, conn: ConnId, message: Message) {
-        let Some(ConnectionSlot::Open { connection, dirty, filter, .. }) =
-            self.connections.get_mut(&conn)
+        if self.has_filters && self.intercept_output(conn, &message) {
+            return;
+        }
+        let Some(ConnectionSlot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn)
         else {
             // The connection has already closed; the core will be notified shortly.
             return;
         };
-        match filter.as_mut().map_or(SendVerdict::Send, |filter| filter.send(&message)) {
-            SendVerdict::Send => {}
-            SendVerdict::Drop => return,
-            SendVerdict::DropAndClose => {
-                return self.inbox.send(Event::Input(Input::ConnDown { conn }));
-            }
-        }
         if connection.port() == PortKind::Client {
             self.counters.record_response(message.size());
             if self.input_conn == Some(conn) {

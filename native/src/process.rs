@@ -98,6 +98,12 @@ impl Process {
         words.map(|word| OsStr::from_bytes(word).into()).collect()
     }
 
+    /// Returns whether the process was started with this `NAME=VALUE` in its environment.
+    pub fn has_variable(self, assignment: &[u8]) -> bool {
+        let variables = fs::read(self.entry("environ")).unwrap_or_default();
+        variables.split(|byte| *byte == 0).any(|variable| variable == assignment)
+    }
+
     /// Translates `path`, as the process sees it, to a path usable by this process. The process may
     /// have a different working directory or run in a container.
     pub fn resolve(self, path: &Path) -> Option<PathBuf> {

@@ -29,21 +29,34 @@ Actions:
   partition SERVERS from SERVERS  Block the links between two groups; clients are not affected
   partition 'A->B'                Block one direction
   isolate SERVERS                 Partition from all other servers
-  heal                            Unblock all links (or: heal SERVERS from SERVERS, heal 'A->B')
+  heal                            Unblock all links and sessions (or: heal SERVERS from SERVERS,
+                                  heal 'A->B')
   wait                            Wait until a leader serves, and all running servers that can
                                   reach it have caught up
-  lose-request OPERATION PATH     Drop the next such request at or below PATH, and its connection
-  lose-reply OPERATION PATH       Execute the request, but drop its reply and its connection
-  clear                           Remove the lose-request and lose-reply rules that have not fired
   disconnect SESSION              Close the session's connection; the session stays alive
   expire SESSION                  End the session, which deletes its ephemeral znodes
+  isolate SESSION                 Drop all its traffic without closing a connection, until heal
+  sessions                        List the sessions
+  mark TEXT                       Add a mark to the recording
+
+Rules, each of which fires once at a later request:
+  lose-request REQUEST            Drop the request and its connection
+  lose-reply REQUEST              Execute the request, but drop its reply and its connection
+  disconnect SESSION at REQUEST   Disconnect the session before the request is executed
+  expire SESSION at REQUEST       Expire the session before the request is executed
+  isolate SESSION at REQUEST      Isolate the session, and hold the request until it has expired
+  kill leader at REQUEST          Execute the request, and kill the leader before the reply
+  clear                           Remove the rules that have not fired
 
 SERVERS is an id, a list such as 1,3 or 1..3, or one of: leader, follower (the one with the lowest
 id), followers, voters, observers, all.
 
+SESSION is a session id, a name (A, B, C, ... in the order of first requests), or `owner PATH` for
+the owner of an ephemeral znode.
+
+REQUEST is [ID_OR_NAME] [NTH] OPERATION PATH, such as `create /lock` or `B 2nd getData /config`.
 OPERATION is create, delete, setData, getData, exists, getChildren, getACL, setACL, sync, addWatch
-or multi. PATH includes the client's chroot. SESSION is a session id, or `owner PATH` for the owner
-of an ephemeral znode.
+or multi. PATH includes the client's chroot and matches its subtree; `*` matches any one name.
 
 The command returns when the action has taken effect, so a script needs no sleep:
   zablab fault kill leader && zablab fault wait && zablab fault start all

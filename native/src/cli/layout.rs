@@ -6,12 +6,14 @@ use std::io;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
+use zablab_core::config::HostPort;
+
 use super::UpArgs;
 use super::temporary::{PrivateDir, ReservedPorts};
 use crate::failure::Failure;
 use crate::in_use;
-use crate::live::HOST;
 use crate::live::recorder::SNAP_SIZE_LIMIT_KIB;
+use crate::live::{HOST, ServerSpec};
 
 /// The offset of a server's quorum port from its client port.
 const QUORUM_PORT_OFFSET: u16 = 1000;
@@ -19,6 +21,8 @@ const QUORUM_PORT_OFFSET: u16 = 1000;
 const ELECTION_PORT_OFFSET: u16 = 2000;
 /// The name of a server's directory, without its id.
 const DIR_PREFIX: &str = "server-";
+/// The `syncLimit` of ZooKeeper's sample configuration.
+const SYNC_LIMIT: u32 = 5;
 /// The accepted values of `--tick-time`, in milliseconds.
 const TICK_TIMES_MS: RangeInclusive<u32> = 10..=600_000;
 
@@ -42,13 +46,27 @@ impl Layout {
     /// # Errors
     /// Fails if the arguments are invalid, or if a temporary resource is unavailable.
     pub fn new(args: &UpArgs) -> Result<Layout, Failure> {
-        if !args.temporary {
+        let mut layout = if args.temporary {
+            Layout::temporary(args.servers, args.observers, args.tick_time)?
+        } else {
             let data = std::path::absolute(&args.data).map_err(Failure::config)?;
-            let members = members(args, &data).map_err(Failure::config)?;
-            return Ok(Layout { members, data, http_port: args.http, _temporary: None });
-        }
+            let members =
+                members(args.servers, args.observers, args.client_port, args.tick_time, &data);
+            let members = members.map_err(Failure::config)?;
+            Layout { members, data, http_port: args.http, _temporary: None }
+        };
+        layout.members.iter_mut().for_each(|member| member.is_recorded = !args.no_record);
+        Ok(layout)
+    }
+
+    /// Returns a layout in a new temporary directory, on reserved ports.
+    ///
+    /// # Errors
+    /// Fails if the numbers of servers are invalid, or if a temporary resource is unavailable.
+    pub fn temporary(voters: u16, observers: u16, tick_ms: u32) -> Result<Layout, Failure> {
         let dir = PrivateDir::create().map_err(Failure::general)?;
-        let mut members = members(args, dir.path()).map_err(Failure::config)?;
+        let members = members(voters, observers, 1, tick_ms, dir.path());
+        let mut members = members.map_err(Failure::config)?;
         let count = members.len();
         let ports = ReservedPorts::reserve(1 + 3 * count).map_err(Failure::general)?;
         for (index, member) in members.iter_mut().enumerate() {
@@ -96,9 +114,23 @@ pub struct Member {
     pub tick_ms: u32,
     /// Whether the server is recorded.
     pub is_recorded: bool,
+    /// The server's `syncLimit`, which is half of its `initLimit`.
+    pub sync_limit: u32,
 }
 
 impl Member {
+    /// Returns what the supervisor needs to know about the server.
+    pub fn spec(&self) -> ServerSpec {
+        ServerSpec {
+            id: self.id,
+            observer: self.observer,
+            client: HostPort { host: HOST.into(), port: self.client_port },
+            config: self.config_path(),
+            data_dir: self.data_dir(),
+            log: self.log_path(),
+        }
+    }
+
     /// Returns the path of the server's `zoo.cfg`.
     pub fn config_path(&self) -> PathBuf {
         self.dir.join("zoo.cfg")
@@ -124,33 +156,37 @@ impl Member {
     }
 }
 
-/// Returns the servers described by `args`, voters first, with their directories in `data`.
+/// Returns the servers, voters first, with their directories in `data`.
 ///
 /// # Errors
 /// Fails if a port would exceed 65535, or if there are observers but fewer than two voters.
-fn members(args: &UpArgs, data: &Path) -> Result<Vec<Member>, String> {
-    let count = args.servers + args.observers;
-    if args.observers > 0 && args.servers < 2 {
+fn members(
+    voters: u16,
+    observers: u16,
+    first_port: u16,
+    tick_ms: u32,
+    data: &Path,
+) -> Result<Vec<Member>, String> {
+    let count = voters + observers;
+    if observers > 0 && voters < 2 {
         return Err("observers require at least two voting servers".into());
     }
-    let highest = u32::from(args.client_port) + u32::from(ELECTION_PORT_OFFSET) + u32::from(count);
+    let highest = u32::from(first_port) + u32::from(ELECTION_PORT_OFFSET) + u32::from(count);
     if highest > u32::from(u16::MAX) + 1 {
-        return Err(format!(
-            "client port {} is too high: a port would exceed 65535",
-            args.client_port
-        ));
+        return Err(format!("client port {first_port} is too high: a port would exceed 65535"));
     }
     let member = |id: u16| {
-        let client_port = args.client_port + id - 1;
+        let client_port = first_port + id - 1;
         Member {
             id,
-            observer: id > args.servers,
+            observer: id > voters,
             client_port,
             quorum_port: client_port + QUORUM_PORT_OFFSET,
             election_port: client_port + ELECTION_PORT_OFFSET,
             dir: data.join(format!("{DIR_PREFIX}{id}")),
-            tick_ms: args.tick_time,
-            is_recorded: !args.no_record,
+            tick_ms,
+            is_recorded: true,
+            sync_limit: SYNC_LIMIT,
         }
     };
     Ok((1..=count).map(member).collect())
@@ -190,12 +226,13 @@ fn path_error(path: &Path, error: &io::Error) -> String {
 fn zoo_cfg(member: &Member, members: &[Member]) -> String {
     // Backslashes must be escaped in a properties file.
     let data_dir = member.data_dir().display().to_string().replace('\\', "\\\\");
-    let Member { client_port, tick_ms, .. } = member;
+    let Member { client_port, tick_ms, sync_limit, .. } = member;
+    let init_limit = 2 * sync_limit;
     let mut text = format!(
         "# Written by `zablab up`; overwritten on every start.\n\
          tickTime={tick_ms}\n\
-         initLimit=10\n\
-         syncLimit=5\n\
+         initLimit={init_limit}\n\
+         syncLimit={sync_limit}\n\
          dataDir={data_dir}\n\
          clientPort={client_port}\n\
          clientPortAddress={HOST}\n\
@@ -219,7 +256,6 @@ fn zoo_cfg(member: &Member, members: &[Member]) -> String {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use clap::{Args, Command, FromArgMatches};
     use zablab_core::config::{PeerRole, ServerConfig};
     use zablab_core::types::ServerId;
 
@@ -232,10 +268,7 @@ pub(super) mod tests {
         client_port: u16,
         data: &Path,
     ) -> Result<Vec<Member>, String> {
-        let options =
-            format!("up --servers {servers} --observers {observers} --client-port {client_port}");
-        let matches = UpArgs::augment_args(Command::new("up")).get_matches_from(options.split(' '));
-        super::members(&UpArgs::from_arg_matches(&matches).expect("valid options"), data)
+        super::members(servers, observers, client_port, 2000, data)
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Command-line parsing and dispatch for the `zablab` binary.
 
 mod control;
+mod explore;
 mod fault;
 mod interrupt;
 mod layout;
@@ -57,6 +58,9 @@ enum Command {
     /// Inject a fault into the ensemble of a running `zablab up`.
     #[command(after_help = fault::HELP)]
     Fault(fault::FaultArgs),
+    /// Find bugs in a client: run its test once for each fault that could hit one of its requests.
+    #[command(after_help = explore::HELP)]
+    Explore(explore::ExploreArgs),
     /// Remove old snapshots and transaction logs; safe while the server is running.
     Purge(purge::PurgeArgs),
     /// Inspect, verify or repair transaction logs, snapshots and data directories.
@@ -163,6 +167,9 @@ pub struct UpArgs {
     /// Save the recording if the command fails. It contains all data and credentials of the run.
     #[arg(long, value_name = "FILE", requires = "command", conflicts_with = "no_record")]
     pub save_if_failed: Option<PathBuf>,
+    /// Exit with 1 if the command succeeds although a rule of `zablab fault` never fired.
+    #[arg(long, requires = "command")]
+    pub fail_on_unfired: bool,
     /// Run this command with ZABLAB_SERVERS and ZABLAB_CONTROL set, and exit with its exit code.
     #[arg(last = true)]
     pub command: Vec<OsString>,
@@ -247,6 +254,7 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
         Command::PrintCmd(args) => control::print_command(&args.path()?),
         Command::Up(args) => up::up(&args, cli.log),
         Command::Fault(args) => fault::fault(&args),
+        Command::Explore(args) => explore::explore(&args),
         Command::Purge(args) => purge::purge(&args),
         Command::Dump(args) => dump::dump(&args),
         Command::Cli(args) => run_client(args),

@@ -57,28 +57,13 @@ pub fn check_arguments(args: &UpArgs) -> Result<(), String> {
 /// # Errors
 /// Fails with the command's exit code, or if the command cannot be started.
 pub async fn run(args: &UpArgs, live: &Live, interrupt: &mut Interrupt) -> Result<(), Failure> {
-    let (program, arguments) = args.command.split_first().expect("the caller has a command");
     let bin = PrivateDir::create().map_err(Failure::general)?;
-    let search_path = expose_binary(bin.path())
-        .map_err(|error| Failure::general(format!("cannot add zablab to PATH: {error}")))?;
     let is_interactive = io::stdin().is_terminal() || io::stderr().is_terminal();
-    let mut command = Command::new(program);
-    // Only the foreground process group can use the terminal.
-    if !is_interactive {
-        command.process_group(0);
-    }
-    let spawned = command
-        .args(arguments)
-        .env("ZABLAB_SERVERS", live.control_info().servers)
-        .env(CONTROL_VARIABLE, live.control_path())
-        .env("PATH", search_path)
-        .spawn();
-    let mut child = spawned.map_err(|error| {
-        let (code, reason) = match error.kind() {
-            io::ErrorKind::NotFound => (NOT_FOUND, "command not found".to_owned()),
-            _ => (NOT_EXECUTABLE, error.to_string()),
-        };
-        Failure { code, message: format!("cannot run '{}': {reason}", program.display()) }
+    let mut child = spawn(&args.command, live, bin.path(), |command| {
+        // Only the foreground process group can use the terminal.
+        if !is_interactive {
+            command.process_group(0);
+        }
     })?;
     let status = wait(&mut child, is_interactive, interrupt).await.map_err(Failure::general)?;
     if status.success() {
@@ -87,6 +72,36 @@ pub async fn run(args: &UpArgs, live: &Live, interrupt: &mut Interrupt) -> Resul
     let failure = status.signal().map_or(exit_with(status.code()), ended_by);
     let message = args.save_if_failed.as_ref().map(|path| save_recording(live, path));
     Err(Failure { message: message.unwrap_or_default(), ..failure })
+}
+
+/// Starts a command with the connect string and the control file in its environment, and with a
+/// link to this binary in the empty directory `bin`.
+///
+/// # Errors
+/// Fails with a shell's exit code if the command cannot be started.
+pub fn spawn(
+    words: &[OsString],
+    live: &Live,
+    bin: &Path,
+    configure: impl FnOnce(&mut Command),
+) -> Result<Child, Failure> {
+    let (program, arguments) = words.split_first().expect("the caller has a command");
+    let search_path = expose_binary(bin)
+        .map_err(|error| Failure::general(format!("cannot add zablab to PATH: {error}")))?;
+    let mut command = Command::new(program);
+    command
+        .args(arguments)
+        .env("ZABLAB_SERVERS", live.control_info().servers)
+        .env(CONTROL_VARIABLE, live.control_path())
+        .env("PATH", search_path);
+    configure(&mut command);
+    command.spawn().map_err(|error| {
+        let (code, reason) = match error.kind() {
+            io::ErrorKind::NotFound => (NOT_FOUND, "command not found".to_owned()),
+            _ => (NOT_EXECUTABLE, error.to_string()),
+        };
+        Failure { code, message: format!("cannot run '{}': {reason}", program.display()) }
+    })
 }
 
 /// Saves the recording, and returns the message for the user. A failure to save does not replace

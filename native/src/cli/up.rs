@@ -42,7 +42,7 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
     let layout = Layout::new(args)?;
     let members = &layout.members;
     let options = Options {
-        servers: members.iter().map(server_spec).collect(),
+        servers: members.iter().map(Member::spec).collect(),
         data: layout.data.clone(),
         http_port: layout.http_port,
         tick_ms: args.tick_time,
@@ -62,7 +62,7 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
 
 fn require_unused(member: &Member) -> Result<(), Failure> {
     let directory = member.dir.display();
-    let is_served = || client::is_serving(&server_spec(member).client);
+    let is_served = || client::is_serving(&member.spec().client);
     if let Some(pid) = storage::wait_for_release(&member.data_dir(), is_served) {
         return Err(Failure::data(format!("{directory} is in use by process {pid}")));
     }
@@ -102,7 +102,14 @@ async fn run(args: &UpArgs, members: &[Member], options: Options) -> Result<(), 
         },
         result => result,
     };
+    let unfired = live.faults().unfired();
+    for (rule, reason) in &unfired {
+        print_line(args, format_args!("warning: the rule '{rule}' never fired: {reason}"));
+    }
     live.close().await;
+    if result.is_ok() && args.fail_on_unfired && !unfired.is_empty() {
+        return Err(Failure::general("the command succeeded, but a rule never fired"));
+    }
     result
 }
 
@@ -193,17 +200,6 @@ async fn start_servers(args: &UpArgs, live: &Live) -> Result<(), ApiError> {
     Ok(())
 }
 
-fn server_spec(member: &Member) -> ServerSpec {
-    ServerSpec {
-        id: member.id,
-        observer: member.observer,
-        client: HostPort { host: HOST.into(), port: member.client_port },
-        config: member.config_path(),
-        data_dir: member.data_dir(),
-        log: member.log_path(),
-    }
-}
-
 /// Prints a line, to standard error if standard output is reserved for JSON or for the command.
 /// Ignores a closed stream, so that the servers keep running.
 fn print_line(args: &UpArgs, line: fmt::Arguments<'_>) {
@@ -214,7 +210,7 @@ fn print_line(args: &UpArgs, line: fmt::Arguments<'_>) {
 }
 
 /// Binds a port, with an error that names the port and its purpose.
-async fn bind(port: u16, purpose: &str) -> Result<BoundPort, Failure> {
+pub(super) async fn bind(port: u16, purpose: &str) -> Result<BoundPort, Failure> {
     let bound = net::bind(&HostPort { host: HOST.into(), port }, LISTEN_BACKLOG).await;
     bound.map_err(|error| {
         Failure::general(format!("cannot listen on {HOST}:{port} ({purpose}): {error}"))

@@ -5,6 +5,7 @@ use zablab_core::types::{ConnId, SessionId};
 
 use super::Driver;
 use crate::live::attach::Attachment;
+use crate::live::client_faults::filter::Policy;
 use crate::live::protocol::{Command, Notice, Reply, Request};
 use crate::live::report::Report;
 use crate::net::Gate;
@@ -30,14 +31,20 @@ impl Driver {
                 }
                 Reply::Done
             }
-            Command::SetRules(rules) => {
-                if let Some(attachment) = &mut self.attachment {
-                    attachment.rules = rules;
-                }
+            Command::SetPolicy(policy) => {
+                self.set_policy(policy);
+                Reply::Done
+            }
+            Command::KeepAlive { conn } => {
+                self.with_filter(ConnId(conn), |filter, _| filter.keep_alive());
+                Reply::Done
+            }
+            Command::Close { conn } => {
+                self.close_client(ConnId(conn));
                 Reply::Done
             }
             Command::Decide { conn, loss } => {
-                self.decide(ConnId(conn), loss);
+                self.with_filter(ConnId(conn), |filter, policy| filter.decide(loss, policy));
                 Reply::Done
             }
             Command::FindSession(selector) => Reply::Session(selector.look_up(&self.endpoint)),
@@ -55,9 +62,10 @@ impl Driver {
     pub(super) fn detach(&mut self) {
         self.attachment = None;
         self.recorder.stop();
+        self.set_policy(Policy::default());
         // Release the connections that wait for a decision.
         for conn in self.connections.keys().copied().collect::<Vec<ConnId>>() {
-            self.decide(conn, None);
+            self.with_filter(conn, |filter, policy| filter.decide(None, policy));
         }
     }
 

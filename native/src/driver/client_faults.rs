@@ -2,11 +2,16 @@
 
 use zablab_core::process::{Input, PortKind, Process};
 use zablab_core::types::{ConnId, SessionId};
+use zablab_core::wire::message::Message;
 
 use super::{ConnectionSlot, Driver};
-use crate::live::client_faults::filter::{Filter, FilterStep};
-use crate::live::client_faults::rule::{Loss, Rule};
+use crate::inbox::Event;
+use crate::live::client_faults::filter::{Filter, FilterStep, Policy, SendVerdict};
 use crate::live::protocol::Notice;
+
+/// The policy after `up` has exited.
+static NO_FAULTS: Policy =
+    Policy { patterns: Vec::new(), isolated: Vec::new(), logs_traffic: false };
 
 impl Driver {
     /// Returns the filter for a new connection. Only the clients of an attached server have one.
@@ -19,22 +24,52 @@ impl Driver {
     pub(super) fn intercept(&mut self, input: &Input) -> bool {
         match input {
             Input::Bytes { conn, chunk } => {
-                let Some((filter, rules)) = self.filter(*conn) else { return false };
-                let steps = filter.receive(chunk.clone(), rules);
-                self.run_filter_steps(*conn, steps);
-                true
+                self.with_filter(*conn, |filter, policy| filter.receive(chunk.clone(), policy))
             }
-            Input::ConnDown { conn } => self.filter(*conn).is_some_and(|it| it.0.defers_close()),
+            Input::ConnDown { conn } => {
+                self.silenced.remove(conn);
+                self.filter(*conn).is_some_and(|(filter, _)| filter.defers_close())
+            }
             _ => false,
         }
     }
 
-    /// Continues a connection that holds a request, and loses the given message.
-    pub(super) fn decide(&mut self, conn: ConnId, loss: Option<Loss>) {
-        if let Some((filter, rules)) = self.filter(conn) {
-            let steps = filter.decide(loss, rules);
-            self.run_filter_steps(conn, steps);
+    /// Passes an outgoing message to its connection's filter. Returns true if the message is lost.
+    pub(super) fn intercept_output(&mut self, conn: ConnId, message: &Message) -> bool {
+        let Some((filter, policy)) = self.filter(conn) else { return false };
+        let (verdict, traffic) = filter.send(message, policy);
+        if let Some((session, traffic)) = filter.session().zip(traffic) {
+            self.notify(Notice::Traffic { conn: conn.0, session, traffic });
         }
+        match verdict {
+            SendVerdict::Send | SendVerdict::Drop => {}
+            SendVerdict::Withhold => self.notify(Notice::Withheld { conn: conn.0 }),
+            SendVerdict::DropAndClose => self.inbox.send(Event::Input(Input::ConnDown { conn })),
+        }
+        verdict != SendVerdict::Send
+    }
+
+    /// Replaces the policy, which starts or ends the isolation of sessions.
+    pub(super) fn set_policy(&mut self, policy: Policy) {
+        self.silenced.retain(|_, (session, _)| policy.isolated.contains(session));
+        if let Some(attachment) = &mut self.attachment {
+            attachment.policy = policy;
+        }
+        for conn in self.connections.keys().copied().collect::<Vec<ConnId>>() {
+            self.with_filter(conn, Filter::apply);
+        }
+    }
+
+    /// Calls a connection's filter and takes its steps. Returns whether there is a filter.
+    pub(super) fn with_filter(
+        &mut self,
+        conn: ConnId,
+        call: impl FnOnce(&mut Filter, &Policy) -> Vec<FilterStep>,
+    ) -> bool {
+        let Some((filter, policy)) = self.filter(conn) else { return false };
+        let steps = call(filter, policy);
+        self.run_filter_steps(conn, steps);
+        true
     }
 
     /// Closes the connection of a session, if this server has it.
@@ -45,12 +80,18 @@ impl Driver {
         }
     }
 
-    fn filter(&mut self, conn: ConnId) -> Option<(&mut Filter, &[Rule])> {
+    fn filter(&mut self, conn: ConnId) -> Option<(&mut Filter, &Policy)> {
         let ConnectionSlot::Open { filter: Some(filter), .. } = self.connections.get_mut(&conn)?
         else {
             return None;
         };
-        Some((filter, self.attachment.as_ref().map_or(&[], |attachment| &attachment.rules)))
+        Some((filter, self.attachment.as_ref().map_or(&NO_FAULTS, |attachment| &attachment.policy)))
+    }
+
+    fn notify(&self, notice: Notice) {
+        if let Some(attachment) = &self.attachment {
+            attachment.send(notice);
+        }
     }
 
     fn run_filter_steps(&mut self, conn: ConnId, steps: Vec<FilterStep>) {
@@ -61,14 +102,8 @@ impl Driver {
             }
             match step {
                 FilterStep::Deliver(chunk) => self.handle(Input::Bytes { conn, chunk }),
-                FilterStep::Ask(rules) => {
-                    let clients = self.endpoint.view().clients;
-                    let session =
-                        clients.iter().find(|it| it.conn == conn).and_then(|it| it.session);
-                    let session = session.map(|session| session.0);
-                    if let Some(attachment) = &self.attachment {
-                        attachment.send(Notice::RulesMatched { conn: conn.0, session, rules });
-                    }
+                FilterStep::Announce(arrival) => {
+                    self.notify(Notice::Request { conn: conn.0, arrival });
                 }
                 FilterStep::LoseRequest(frame) => self.recorder.lost_request(conn, frame),
                 FilterStep::LoseReply(xid) => self.recorder.lost_reply(conn, xid),
@@ -78,7 +113,7 @@ impl Driver {
     }
 
     /// Closes a connection as a network failure would, after the replies that are already queued.
-    fn close_client(&mut self, conn: ConnId) {
+    pub(super) fn close_client(&mut self, conn: ConnId) {
         self.finish_batch();
         if self.connections.remove(&conn).is_some() {
             self.handle(Input::ConnDown { conn });

@@ -14,7 +14,7 @@ use tokio::sync::watch;
 use tracing::{info, warn};
 use zablab_core::config::Membership;
 
-use super::client_faults::rule::Rule;
+use super::client_faults::filter::Policy;
 use super::files::AttachInfo;
 use super::protocol::{Hello, Notice, Welcome, encode};
 use crate::inbox::{Event, Inbox};
@@ -67,15 +67,15 @@ impl Handshake {
         thread::spawn(move || {
             queued.iter().try_for_each(|notice| writer.write_all(encode(&notice).as_bytes()))
         });
-        Attachment { notices, blocked: watch::Sender::new(welcome.blocked), rules: welcome.rules }
+        Attachment { notices, blocked: watch::Sender::new(welcome.blocked), policy: welcome.policy }
     }
 }
 
 /// The core thread's handle to the connection. Dropping it heals all partitions.
 #[derive(Debug)]
 pub struct Attachment {
-    /// The pending rules for lost requests and replies.
-    pub rules: Vec<Rule>,
+    /// The instructions for the filters of client connections.
+    pub policy: Policy,
     notices: mpsc::Sender<Notice>,
     blocked: watch::Sender<BlockedPeers>,
 }

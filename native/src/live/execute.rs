@@ -17,7 +17,7 @@ use super::{Live, ServerSpec, client_faults, wait};
 ///
 /// Runtime limit (monitoring, s): Time that `zablab up` waits for servers after `start` or a
 /// restart, and for each `wait` request. The response is 504.
-const ACTION_TIMEOUT: Duration = Duration::from_secs(25);
+pub(super) const ACTION_TIMEOUT: Duration = Duration::from_secs(25);
 
 /// The result of an action.
 #[derive(Debug, Serialize)]
@@ -46,9 +46,15 @@ pub async fn execute(live: &Arc<Live>, action: Action) -> Result<Outcome, ApiErr
             let links = Links::Between(Servers::from_ids(&these), Servers::from_ids(&others));
             ensemble.partition(&links).await?
         }
-        Action::Heal(links) => ensemble.heal(links.as_ref()).await?,
+        Action::Heal(links) => {
+            let healed = ensemble.heal(links.as_ref()).await?;
+            if links.is_none() {
+                client_faults::execute::heal(live, deadline).await?;
+            }
+            healed
+        }
         Action::Wait => (action, wait::wait(live, deadline).await?),
-        Action::Client(fault) => client_faults::execute(live, fault, deadline).await?,
+        Action::Client(fault) => client_faults::execute::execute(live, fault, deadline).await?,
     };
     Ok(Outcome { action: action.to_string(), message })
 }
@@ -64,6 +70,7 @@ pub async fn restart(live: &Arc<Live>) -> Result<(), ApiError> {
     live.recording().end();
     live.supervisor.stop_all().await;
     live.supervisor.set_blocked(BlockedLinks::default()).await?;
+    live.faults().isolated.clear();
     live.start_recording();
     for server in live.servers() {
         live.supervisor.spawn(server.id)?;

@@ -23,7 +23,7 @@ pub mod supervisor;
 mod wait;
 
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, MutexGuard, PoisonError};
 
 use tokio::net::TcpListener;
 use tokio::sync::{Mutex, mpsc};
@@ -36,7 +36,8 @@ use crate::failure::Failure;
 use crate::net::BlockedPeers;
 use action::Action;
 use auth::Token;
-use client_faults::PendingRules;
+use client_faults::log::LogEntry;
+use client_faults::state::FaultState;
 use files::{AttachInfo, ControlInfo, PrivateFile};
 use gateway::Gateway;
 use protocol::{Notice, Welcome};
@@ -100,7 +101,7 @@ pub struct Live {
     token: Token,
     /// Held during an action, so that actions take effect one at a time.
     action_lock: Mutex<()>,
-    rules: PendingRules,
+    faults: std::sync::Mutex<FaultState>,
     status_cache: StatusCache,
     recording: std::sync::Mutex<Arc<Recording>>,
     /// The files that are removed at exit.
@@ -127,7 +128,7 @@ impl Live {
             gateway: Gateway::new(options.servers.iter().map(|it| it.client.clone()).collect()),
             token,
             action_lock: Mutex::default(),
-            rules: PendingRules::default(),
+            faults: std::sync::Mutex::default(),
             status_cache: StatusCache::default(),
             recording: Arc::new(Recording::disabled(&options.data)).into(),
             files: Mutex::default(),
@@ -151,6 +152,11 @@ impl Live {
         self.recording().remove();
         self.supervisor.shut_down().await;
         self.files.lock().await.clear();
+    }
+
+    /// Locks the state of the client faults. The supervisor must not be called meanwhile.
+    pub fn faults(&self) -> MutexGuard<'_, FaultState> {
+        self.faults.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the servers, ordered by id.
@@ -198,7 +204,7 @@ impl Live {
     /// the server receives every command that is sent after this call.
     fn welcome(&self, blocked: BlockedPeers) -> Welcome {
         let recording = self.recording().path().map(|path| path.display().to_string());
-        Welcome { blocked, recording, rules: self.rules.lock().clone() }
+        Welcome { blocked, recording, policy: self.faults().policy() }
     }
 
     /// Handles a message that a server sent on its own initiative.
@@ -206,9 +212,14 @@ impl Live {
         match notice {
             // The connection passes replies to their requests.
             Notice::Reply { .. } => {}
-            Notice::RulesMatched { conn, session, rules } => {
-                client_faults::decide(self, server, conn, session, &rules);
+            Notice::Request { conn, arrival } => {
+                client_faults::firing::on_arrival(self, (server, conn), arrival);
             }
+            Notice::Traffic { conn, session, traffic } => {
+                self.faults().log(LogEntry::Traffic { session, link: (server, conn), traffic });
+            }
+            // Dropping the sender wakes the rule.
+            Notice::Withheld { conn } => drop(self.faults().withheld.remove(&(server, conn))),
         }
     }
 

@@ -5,8 +5,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::client_faults::rule::{Loss, Rule};
+use super::client_faults::filter::{Arrival, Policy};
+use super::client_faults::rule::Loss;
 use super::client_faults::session::{SessionLookup, SessionSelector};
+use super::client_faults::traffic::Traffic;
 use super::report::Report;
 use crate::net::BlockedPeers;
 
@@ -28,8 +30,8 @@ pub struct Welcome {
     pub blocked: BlockedPeers,
     /// The path of the recording, if there is one.
     pub recording: Option<String>,
-    /// The pending rules for lost requests and replies.
-    pub rules: Vec<Rule>,
+    /// The instructions for the filters of client connections.
+    pub policy: Policy,
 }
 
 /// A command with the id that its reply repeats.
@@ -46,9 +48,13 @@ pub enum Command {
     Report,
     /// Replaces the partitions.
     Block(BlockedPeers),
-    /// Replaces the pending rules.
-    SetRules(Vec<Rule>),
-    /// Answers [`Notice::RulesMatched`] with the message to lose, if any.
+    /// Replaces the instructions for the filters.
+    SetPolicy(Policy),
+    /// Keeps the session of a held request from expiring.
+    KeepAlive { conn: u64 },
+    /// Closes a client connection.
+    Close { conn: u64 },
+    /// Answers [`Notice::Request`] with the message to lose, if any.
     Decide { conn: u64, loss: Option<Loss> },
     /// Asks for a [`SessionLookup`].
     FindSession(SessionSelector),
@@ -72,8 +78,12 @@ pub enum Reply {
 pub enum Notice {
     /// The reply to the request with this id.
     Reply { id: u64, reply: Reply },
-    /// A request matches these rules. Its connection is held until [`Command::Decide`] arrives.
-    RulesMatched { conn: u64, session: Option<i64>, rules: Vec<Rule> },
+    /// A request has arrived. If it is held, its connection waits for [`Command::Decide`].
+    Request { conn: u64, arrival: Arrival },
+    /// An entry for the traffic log.
+    Traffic { conn: u64, session: i64, traffic: Traffic },
+    /// The request whose reply is withheld has been executed.
+    Withheld { conn: u64 },
 }
 
 /// Encodes a value as one line of JSON, including the line break.

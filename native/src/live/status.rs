@@ -9,6 +9,7 @@ use futures_util::{Stream, stream};
 use serde::Serialize;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, sleep_until};
+use zablab_core::types::SessionId;
 
 use super::partition::BlockedLinks;
 use super::protocol::encode;
@@ -38,7 +39,7 @@ pub struct Status {
     sessions: List<SessionStatus>,
     watches: List<OnServer<WatchEntry>>,
     recording: RecordingStatus,
-    /// The pending `lose-request` and `lose-reply` actions.
+    /// The rules that have not fired, such as `lose-reply create /lock`.
     rules: Vec<String>,
 }
 
@@ -96,7 +97,7 @@ pub async fn current(live: &Live) -> Status {
     let alive = servers.iter().filter(|server| server.process != ProcessState::Down);
     let reports: Vec<(u16, &Report)> =
         alive.filter_map(|server| Some((server.id, server.report.as_deref()?))).collect();
-    let rules = live.rules.lock().iter().map(ToString::to_string).collect();
+    let rules = live.faults().pending().map(ToString::to_string).collect();
     Status {
         v: VERSION,
         tick_ms: live.options.tick_ms,
@@ -111,6 +112,42 @@ pub async fn current(live: &Live) -> Status {
         watches: merge(&reports, |it| (it.state.watches, &it.watches)),
         rules,
     }
+}
+
+/// Describes each session on one line.
+pub async fn list_sessions(live: &Live) -> String {
+    let List { total, mut items } = sessions(&live.supervisor.observe_all().await);
+    let state = live.faults();
+    items.sort_by_key(|item| state.name(item.session.id.0.cast_signed()));
+    let describe = |SessionStatus { session, server, .. }: &SessionStatus| {
+        let id = session.id.0.cast_signed();
+        let name = state.name(id).map_or("-".into(), |name| name.to_string());
+        let place = match server {
+            _ if state.isolated.contains(&id) => "isolated".to_owned(),
+            Some(server) => format!("on server {server}"),
+            None => "disconnected".to_owned(),
+        };
+        let mut line = format!("{name} {} {place}, timeout {} ms", session.id, session.timeout_ms);
+        if state.name(id).is_some_and(|name| state.exempt.contains(&name)) {
+            line += ", exempt";
+        }
+        if !session.paths.is_empty() {
+            let more = if session.ephemerals > session.paths.len() as u64 { " ..." } else { "" };
+            line += &format!(", owns {}{more}", session.paths.join(" "));
+        }
+        line
+    };
+    let last = match total.saturating_sub(items.len() as u64) {
+        0 => (total == 0).then(|| "no sessions".to_owned()),
+        more => Some(format!("and {more} more")),
+    };
+    items.iter().map(describe).chain(last).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns whether a session owns ephemeral znodes, or is not among the listed sessions.
+pub async fn owns_ephemerals(live: &Live, session: SessionId) -> bool {
+    let listed = sessions(&live.supervisor.observe_all().await).items;
+    listed.iter().all(|it| it.session.id != session.into() || it.session.ephemerals > 0)
 }
 
 /// Yields a document whenever the status changes, and an empty line while it does not.

@@ -7,14 +7,14 @@ use tokio::time::{Instant, sleep, timeout_at};
 use zablab_core::types::SessionId;
 
 use super::expire::close_session;
-use super::rule::Rule;
+use super::log::LogEntry;
 use super::session::{FoundSession, SessionSelector};
 use super::syntax::ClientFault;
 use crate::live::action::Action;
 use crate::live::api::ApiError;
 use crate::live::protocol::{Command, Reply};
 use crate::live::supervisor::{self, ProcessState};
-use crate::live::{Live, wait};
+use crate::live::{Live, status, wait};
 
 /// The delay before another attempt to close a session.
 const RETRY_DELAY: Duration = Duration::from_millis(20);
@@ -37,23 +37,34 @@ pub async fn execute(
         action
     };
     match fault {
-        ClientFault::Lose(rule) => {
-            live.rules.require_capacity().map_err(ApiError::not_possible)?;
+        ClientFault::Add(rule) => {
+            live.faults().add(rule.clone()).map_err(ApiError::not_possible)?;
             let message = format!("added the rule '{rule}'");
-            let action = announce(ClientFault::Lose(rule.clone()));
-            live.rules.lock().push(rule);
-            collect(live, publish_rules(live), deadline).await?;
+            let action = announce(ClientFault::Add(rule));
+            collect(live, publish_policy(live), deadline).await?;
             Ok((action, message))
         }
         ClientFault::Clear => {
             let action = announce(ClientFault::Clear);
-            let count = std::mem::take(&mut *live.rules.lock()).len();
+            let count = live.faults().clear();
             // A server that still has a rule asks before it fires, so there is nothing to wait for.
-            publish_rules(live);
+            publish_policy(live);
             Ok((action, format!("removed {count} rule{}", if count == 1 { "" } else { "s" })))
         }
+        ClientFault::Mark(ref text) => {
+            mark(live, text.clone());
+            Ok((Action::Client(fault), "added the mark".into()))
+        }
+        ClientFault::Sessions => Ok((Action::Client(fault), status::list_sessions(live).await)),
+        ClientFault::Isolate(selector) => {
+            let id = find(live, &selector, deadline).await?.id;
+            let action = announce(ClientFault::Isolate(SessionSelector::Id(id)));
+            live.faults().isolated.insert(id);
+            collect(live, publish_policy(live), deadline).await?;
+            Ok((action, format!("isolated session {}", SessionId(id))))
+        }
         ClientFault::Disconnect(selector) => {
-            let FoundSession { id, is_connected, .. } = find(live, selector, deadline).await?;
+            let FoundSession { id, is_connected, .. } = find(live, &selector, deadline).await?;
             let session = SessionId(id);
             if !is_connected {
                 let reason = format!("session {session} is not connected to a running server");
@@ -64,7 +75,7 @@ pub async fn execute(
             Ok((action, format!("closed the connection of session {session}")))
         }
         ClientFault::Expire(selector) => {
-            let session = find(live, selector, deadline).await?;
+            let session = find(live, &selector, deadline).await?;
             let leader = find_leader(live).await.ok_or_else(|| {
                 ApiError::not_possible("cannot expire a session: the ensemble has no leader")
             })?;
@@ -75,26 +86,40 @@ pub async fn execute(
     }
 }
 
-/// Decides whether a rule fires for the request that a server holds on connection `conn`.
-pub fn decide(live: &Live, server: u16, conn: u64, session: Option<i64>, matching: &[Rule]) {
-    let is_page = session.is_some_and(|id| live.gateway.owns_session(SessionId(id)));
-    let loss = if is_page { None } else { live.rules.fire(matching) };
-    if let Some(connection) = live.supervisor.connection(server) {
-        drop(connection.send(Command::Decide { conn, loss }));
-    }
-    if loss.is_some() {
-        publish_rules(live);
-    }
+/// Adds a mark to the recording and to the traffic log.
+pub(super) fn mark(live: &Live, text: String) {
+    live.faults().log(LogEntry::Note(format!("mark: {text}")));
+    live.on_action(&Action::Client(ClientFault::Mark(text)));
 }
 
-/// Sends the pending rules to every attached server. A server that attaches later is welcomed with
-/// them.
-fn publish_rules(live: &Live) -> PendingReplies {
+/// Ends the isolation of one session.
+pub(super) fn end_isolation(live: &Live, session: i64) {
+    let mut state = live.faults();
+    if state.isolated.remove(&session) && state.isolated.is_empty() {
+        live.on_action(&Action::Heal(None));
+    }
+    drop(state);
+    publish_policy(live);
+}
+
+/// Ends the isolation of all sessions.
+///
+/// # Errors
+/// Fails if a running server does not respond before the deadline.
+pub async fn heal(live: &Live, deadline: Instant) -> Result<(), ApiError> {
+    if std::mem::take(&mut live.faults().isolated).is_empty() {
+        return Ok(());
+    }
+    collect(live, publish_policy(live), deadline).await.map(drop)
+}
+
+/// Sends the policy to every attached server. A server that attaches later is welcomed with it.
+pub(super) fn publish_policy(live: &Live) -> PendingReplies {
     let attached = |id| Some((id, live.supervisor.connection(id)?));
     let connections: Vec<_> = live.servers().iter().filter_map(|it| attached(it.id)).collect();
-    // The lock orders concurrent updates, so the last list that a server receives is current.
-    let rules = live.rules.lock();
-    connections.iter().map(|(id, it)| (*id, it.send(Command::SetRules(rules.clone())))).collect()
+    // The lock orders concurrent updates, so the last policy that a server receives is current.
+    let state = live.faults();
+    connections.iter().map(|(id, it)| (*id, it.send(Command::SetPolicy(state.policy())))).collect()
 }
 
 async fn ask_running(
@@ -129,11 +154,12 @@ fn is_running(live: &Live, id: u16) -> bool {
 }
 
 /// Finds a session on the most up-to-date server. It counts as connected if it is on any server.
-async fn find(
+pub(super) async fn find(
     live: &Live,
-    selector: SessionSelector,
+    selector: &SessionSelector,
     deadline: Instant,
 ) -> Result<FoundSession, ApiError> {
+    let selector = live.faults().resolve(selector);
     let mut lookups = Vec::new();
     for reply in ask_running(live, &Command::FindSession(selector), deadline).await? {
         if let Reply::Session(lookup) = reply {

@@ -5,26 +5,56 @@
 //! that, because clients of other servers may match the same rule at the same time.
 
 use bytes::Bytes;
+use serde::{Deserialize, Serialize};
 use zablab_core::limits::HANDSHAKE_MESSAGE_MAX;
-use zablab_core::types::Xid;
-use zablab_core::wire::client::{Request, RequestHeader};
+use zablab_core::types::{SessionId, Xid, Zxid};
+use zablab_core::wire::client::{
+    ConnectRequest, ConnectResponse, OpCode, Request, RequestHeader, XID_PING, encode_request,
+};
 use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::message::Message;
 
-use super::rule::{Loss, Rule};
+use super::request::RequestSummary;
+use super::rule::{Loss, Pattern};
+use super::traffic::{Traffic, TrafficDecoder};
 
 /// The size of a frame's length prefix.
 const PREFIX_LEN: usize = 4;
 /// The most input that is held during a decision, which normally takes under a millisecond.
 const HELD_BYTES_MAX: usize = 64 << 20;
 
+/// The instructions of `up` for all filters.
+#[derive(Clone, Default, Debug, Serialize, Deserialize)]
+pub struct Policy {
+    /// The patterns of the pending rules.
+    pub patterns: Vec<Pattern>,
+    /// The sessions whose traffic is dropped.
+    pub isolated: Vec<i64>,
+    /// Whether `up` logs all traffic. Every request is then held, which puts them in one order.
+    pub logs_traffic: bool,
+}
+
+/// A request that `up` is told about.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Arrival {
+    /// The sender, unless the request precedes the connect response of a new session.
+    pub session: Option<i64>,
+    /// The sender's negotiated session timeout.
+    pub timeout_ms: i32,
+    pub request: RequestSummary,
+    /// Whether the request waits for [`Filter::decide`].
+    pub is_held: bool,
+    /// The entry for the traffic log, if there is a log.
+    pub traffic: Option<Traffic>,
+}
+
 /// A step that the driver must take for a connection.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum FilterStep {
     /// Passes bytes to the core.
     Deliver(Bytes),
-    /// Asks `up` whether one of these rules fires. The answer goes to [`Filter::decide`].
-    Ask(Vec<Rule>),
+    /// Tells `up` about a request.
+    Announce(Arrival),
     /// Records that this request frame is lost.
     LoseRequest(Bytes),
     /// Records that the reply to this request will be lost.
@@ -40,22 +70,26 @@ pub enum SendVerdict {
     Send,
     /// The message is the lost reply, so the driver must close the connection.
     DropAndClose,
-    /// The message follows the lost reply.
+    /// The message is the withheld reply, so the driver must tell `up`.
+    Withhold,
+    /// The message follows the lost reply, or its session is isolated.
     Drop,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 enum State {
     /// The connect request is incomplete.
     Connecting,
     /// Requests are compared with the rules.
     Matching,
-    /// The first buffered frame, of `len` bytes, waits for a decision.
-    Asking { xid: Xid, len: usize, is_closed: bool },
+    /// The request in `frame` waits for a decision.
+    Asking { xid: Xid, frame: Bytes, is_closed: bool, has_pinged: bool },
     /// The reply with this xid will be lost.
-    LosingReply(Xid),
+    LosingReply(Xid, SendVerdict),
     /// A message was lost, and the connection is about to be closed.
     Lost,
+    /// The session is isolated, so all traffic is dropped.
+    Silent,
     /// The input is a four-letter word or has an invalid length, which the core handles.
     Unframed,
 }
@@ -67,22 +101,64 @@ pub struct Filter {
     state: State,
     /// The server's `jute.maxbuffer`.
     frame_max: usize,
+    /// The client's session. The connections with which `up` closes sessions have none.
+    session: Option<i64>,
+    /// The negotiated session timeout, once the connect response has been sent.
+    timeout_ms: Option<i32>,
+    /// Whether the connect request asks for a new session.
+    is_new_session: bool,
+    /// Whether `up` has been told about a request, from which it names the session.
+    has_announced: bool,
+    decoder: TrafficDecoder,
 }
 
 impl Filter {
     /// Creates the filter for a new connection.
     pub fn new(frame_max: usize) -> Filter {
-        Filter { buffer: FrameBuffer::default(), state: State::Connecting, frame_max }
+        Filter {
+            buffer: FrameBuffer::default(),
+            state: State::Connecting,
+            frame_max,
+            session: None,
+            timeout_ms: None,
+            is_new_session: false,
+            has_announced: false,
+            decoder: TrafficDecoder::default(),
+        }
+    }
+
+    /// Returns the client's session, once it is known.
+    pub fn session(&self) -> Option<i64> {
+        self.session
+    }
+
+    /// Returns the session if its traffic is dropped.
+    pub fn silenced_session(&self) -> Option<i64> {
+        self.session.filter(|_| self.state == State::Silent)
     }
 
     /// Handles bytes from the client.
-    pub fn receive(&mut self, chunk: Bytes, rules: &[Rule]) -> Vec<FilterStep> {
+    pub fn receive(&mut self, chunk: Bytes, policy: &Policy) -> Vec<FilterStep> {
+        if self.state == State::Silent {
+            return Vec::new();
+        }
         self.buffer.push(chunk);
         match self.state {
-            State::Asking { .. } if self.buffer.len() <= HELD_BYTES_MAX => Vec::new(),
+            State::Asking { .. } if self.buffer.len() <= HELD_BYTES_MAX => self.pass_pings(),
             State::Asking { .. } | State::Lost => vec![FilterStep::Close],
-            _ => self.scan(0, rules),
+            _ => self.scan(policy),
         }
+    }
+
+    /// Starts or ends the isolation of the session. A stream with a gap cannot continue, so the end
+    /// of an isolation closes the connection.
+    pub fn apply(&mut self, policy: &Policy) -> Vec<FilterStep> {
+        if self.session.is_some_and(|session| policy.isolated.contains(&session)) {
+            let is_closed = matches!(self.state, State::Asking { is_closed: true, .. });
+            self.state = State::Silent;
+            return Vec::from_iter(is_closed.then_some(FilterStep::Close));
+        }
+        Vec::from_iter(self.silenced_session().map(|_| FilterStep::Close))
     }
 
     /// Handles the end of the client's input. Returns whether held requests must be delivered
@@ -93,48 +169,96 @@ impl Filter {
         true
     }
 
+    /// Pings for a client whose request is held, unless it has pinged since the last call. The C
+    /// client sends no ping while it waits for a reply.
+    pub fn keep_alive(&mut self) -> Vec<FilterStep> {
+        let State::Asking { has_pinged, .. } = &mut self.state else { return Vec::new() };
+        Vec::from_iter((!std::mem::take(has_pinged)).then(|| FilterStep::Deliver(ping())))
+    }
+
+    /// Lets pings overtake the held request, so that a long hold does not end the session.
+    fn pass_pings(&mut self) -> Vec<FilterStep> {
+        let (ping, mut steps) = (ping(), Vec::new());
+        while let State::Asking { has_pinged, .. } = &mut self.state
+            && self.buffer.peek().starts_with(&ping)
+        {
+            *has_pinged = true;
+            steps.push(FilterStep::Deliver(self.buffer.take(ping.len())));
+        }
+        steps
+    }
+
     /// Applies the decision about the held request: the message to lose, if any.
-    pub fn decide(&mut self, loss: Option<Loss>, rules: &[Rule]) -> Vec<FilterStep> {
-        let State::Asking { xid, len, is_closed } = self.state else { return Vec::new() };
-        let mut steps = Vec::new();
+    pub fn decide(&mut self, loss: Option<Loss>, policy: &Policy) -> Vec<FilterStep> {
+        let State::Asking { xid, frame, is_closed, .. } = self.state.clone() else {
+            return Vec::new();
+        };
         self.state = match loss {
             None => State::Matching,
-            Some(Loss::Reply) => {
-                steps.push(FilterStep::LoseReply(xid));
-                State::LosingReply(xid)
-            }
+            Some(Loss::Reply) => State::LosingReply(xid, SendVerdict::DropAndClose),
+            Some(Loss::WithheldReply) => State::LosingReply(xid, SendVerdict::Withhold),
             Some(Loss::Request) => {
                 self.state = State::Lost;
-                return vec![FilterStep::LoseRequest(self.buffer.take(len)), FilterStep::Close];
+                return vec![FilterStep::LoseRequest(frame), FilterStep::Close];
             }
         };
-        steps.extend(self.scan(len, rules));
+        let mut steps = Vec::from_iter(loss.map(|_| FilterStep::LoseReply(xid)));
+        steps.push(FilterStep::Deliver(frame));
+        steps.extend(self.scan(policy));
         if is_closed && !self.defers_close() {
             steps.push(FilterStep::Close);
         }
         steps
     }
 
-    /// Decides whether a message from the core reaches the client.
-    pub fn send(&mut self, message: &Message) -> SendVerdict {
-        match self.state {
-            State::LosingReply(xid) if is_reply_to(message, xid) => {
+    /// Decides whether a message from the core reaches the client. Also returns the entry for the
+    /// traffic log, if there is a log.
+    pub fn send(&mut self, message: &Message, policy: &Policy) -> (SendVerdict, Option<Traffic>) {
+        let verdict = match self.state {
+            State::LosingReply(xid, verdict) if is_reply_to(message, xid) => {
                 self.state = State::Lost;
-                SendVerdict::DropAndClose
+                verdict
             }
-            State::Lost => SendVerdict::Drop,
+            State::Lost | State::Silent => SendVerdict::Drop,
             _ => SendVerdict::Send,
-        }
+        };
+        let payload = || message.clone().into_bytes().slice(PREFIX_LEN..);
+        let traffic = match self.timeout_ms {
+            None => self.on_connect_response(payload()),
+            Some(_) if !policy.logs_traffic => None,
+            Some(_) => self.decoder.response(payload(), verdict != SendVerdict::Send),
+        };
+        (verdict, traffic.filter(|_| policy.logs_traffic))
     }
 
-    /// Delivers the first `end` buffered bytes, and the complete frames after them up to a match.
-    fn scan(&mut self, mut end: usize, rules: &[Rule]) -> Vec<FilterStep> {
-        let mut ask = None;
-        loop {
+    fn on_connect_response(&mut self, payload: Bytes) -> Option<Traffic> {
+        let ConnectResponse { session, timeout_ms, .. } = ConnectResponse::decode(payload).ok()?;
+        self.timeout_ms = Some(timeout_ms);
+        if self.is_new_session {
+            self.session = Some(session.0);
+            return Some(Traffic::Opened);
+        }
+        Some(if timeout_ms > 0 { Traffic::Resumed } else { Traffic::Expired })
+    }
+
+    fn on_connect_request(&mut self, payload: Bytes, policy: &Policy) {
+        self.state = State::Matching;
+        let Ok(request) = ConnectRequest::decode(payload) else { return };
+        self.is_new_session = request.session == SessionId(0);
+        let is_from_up = request.read_only.is_none() && request.last_zxid_seen == Zxid::ZERO;
+        self.session = (!self.is_new_session && !is_from_up).then_some(request.session.0);
+        self.apply(policy);
+    }
+
+    /// Delivers the complete frames in the buffer, up to a request that must be held.
+    fn scan(&mut self, policy: &Policy) -> Vec<FilterStep> {
+        let (mut steps, mut end, mut held) = (Vec::new(), 0, None);
+        while held.is_none() {
             let rest = &self.buffer.peek()[end..];
             let frame_max = match self.state {
                 State::Connecting => HANDSHAKE_MESSAGE_MAX,
                 State::Matching => self.frame_max,
+                State::Silent => return steps,
                 _ => {
                     end += rest.len();
                     break;
@@ -146,31 +270,52 @@ impl Filter {
                 self.state = State::Unframed;
                 continue;
             }
-            let Some(frame) = rest.get(..PREFIX_LEN + len) else { break };
-            if self.state == State::Matching
-                && let Some((xid, matching)) = match_rules(&frame[PREFIX_LEN..], rules)
+            let Some(payload) = rest.get(PREFIX_LEN..PREFIX_LEN + len) else { break };
+            if self.state == State::Connecting {
+                self.on_connect_request(Bytes::copy_from_slice(payload), policy);
+            } else if self.must_decode(payload, policy)
+                && let Some((xid, arrival)) = self.inspect(Bytes::copy_from_slice(payload), policy)
             {
-                self.state = State::Asking { xid, len: frame.len(), is_closed: false };
-                ask = Some(FilterStep::Ask(matching));
-                break;
+                held = arrival.is_held.then_some((xid, PREFIX_LEN + len));
+                steps.push(FilterStep::Announce(arrival));
             }
-            self.state = State::Matching;
-            end += frame.len();
+            end += if held.is_none() { PREFIX_LEN + len } else { 0 };
         }
-        let deliver = (end > 0).then(|| FilterStep::Deliver(self.buffer.take(end)));
-        deliver.into_iter().chain(ask).collect()
+        if end > 0 {
+            steps.push(FilterStep::Deliver(self.buffer.take(end)));
+        }
+        if let Some((xid, len)) = held {
+            let frame = self.buffer.take(len);
+            self.state = State::Asking { xid, frame, is_closed: false, has_pinged: false };
+        }
+        steps
+    }
+
+    /// Returns whether `up` may need to know about a request. Any `exists` may be a marker.
+    fn must_decode(&self, payload: &[u8], policy: &Policy) -> bool {
+        let is_exists = payload.get(4..8) == Some(&OpCode::Exists.to_wire().to_be_bytes());
+        is_exists || policy.logs_traffic || !policy.patterns.is_empty() || !self.has_announced
+    }
+
+    /// Returns a request's xid and its announcement, if `up` must know about it.
+    fn inspect(&mut self, payload: Bytes, policy: &Policy) -> Option<(Xid, Arrival)> {
+        let (RequestHeader { xid, op }, body) = RequestHeader::decode(payload).ok()?;
+        let decoded = Request::decode(op, body).ok()?;
+        let traffic = policy.logs_traffic.then(|| self.decoder.request(xid, &decoded)).flatten();
+        let request = RequestSummary::new(&decoded)?;
+        let is_held = policy.logs_traffic
+            || request.marker().is_some()
+            || policy.patterns.iter().any(|pattern| pattern.matches(&request));
+        let is_first = !self.has_announced;
+        self.has_announced = self.session.is_some();
+        let (session, timeout_ms) = (self.session, self.timeout_ms.unwrap_or_default());
+        (is_held || is_first)
+            .then_some((xid, Arrival { session, timeout_ms, request, is_held, traffic }))
     }
 }
 
-/// Returns a request's xid and the rules that it matches, if there are any.
-fn match_rules(payload: &[u8], rules: &[Rule]) -> Option<(Xid, Vec<Rule>)> {
-    if rules.is_empty() {
-        return None;
-    }
-    let (header, body) = RequestHeader::decode(Bytes::copy_from_slice(payload)).ok()?;
-    let request = Request::decode(header.op, body).ok()?;
-    let matching: Vec<Rule> = rules.iter().filter(|rule| rule.matches(&request)).cloned().collect();
-    (!matching.is_empty()).then_some((header.xid, matching))
+fn ping() -> Bytes {
+    encode_request(XID_PING, &Request::Ping)
 }
 
 fn is_reply_to(message: &Message, xid: Xid) -> bool {
@@ -181,81 +326,4 @@ fn is_reply_to(message: &Message, xid: Xid) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use zablab_core::wire::client::encode_request;
-
-    use super::FilterStep::{Ask, Close, Deliver, LoseReply, LoseRequest};
-    use super::*;
-
-    /// The filter only counts the bytes of a connect request.
-    const CONNECT: Bytes = Bytes::from_static(&[0, 0, 0, 2, 0, 0]);
-
-    fn rules() -> Vec<Rule> {
-        vec![Rule::new(Loss::Reply, "sync", "/a").expect("a valid rule")]
-    }
-
-    fn sync(xid: i32, path: &str) -> Bytes {
-        encode_request(Xid(xid), &Request::Sync { path: path.into() })
-    }
-
-    fn join(frames: &[Bytes]) -> Bytes {
-        frames.concat().into()
-    }
-
-    /// Returns a filter that holds request 2, which request 3 follows.
-    fn asking() -> Filter {
-        let mut filter = Filter::new(100);
-        let input = join(&[CONNECT, sync(1, "/b"), sync(2, "/a"), sync(3, "/a")]);
-        let before = join(&[CONNECT, sync(1, "/b")]);
-        assert_eq!(filter.receive(input, &rules()), [Deliver(before), Ask(rules())]);
-        filter
-    }
-
-    #[test]
-    fn finds_a_request_that_arrives_byte_by_byte() {
-        let mut filter = Filter::new(100);
-        let input = join(&[CONNECT, sync(1, "/b"), sync(2, "/a"), sync(3, "/b")]);
-        let receive = |at| filter.receive(input.slice(at..=at), &rules());
-        let steps: Vec<FilterStep> = (0..input.len()).flat_map(receive).collect();
-        assert_eq!(steps, [Deliver(CONNECT), Deliver(sync(1, "/b")), Ask(rules())]);
-        assert_eq!(filter.decide(None, &[]), [Deliver(join(&[sync(2, "/a"), sync(3, "/b")]))]);
-    }
-
-    #[test]
-    fn lost_request_takes_later_requests_with_it() {
-        let mut filter = asking();
-        let steps = filter.decide(Some(Loss::Request), &rules());
-        assert_eq!(steps, [LoseRequest(sync(2, "/a")), Close]);
-        assert_eq!(filter.receive(sync(4, "/b"), &[]), [Close]);
-    }
-
-    #[test]
-    fn lost_reply_spares_earlier_replies_and_further_rules() {
-        let mut filter = asking();
-        let rest = join(&[sync(2, "/a"), sync(3, "/a")]);
-        assert_eq!(filter.decide(Some(Loss::Reply), &rules()), [LoseReply(Xid(2)), Deliver(rest)]);
-        // A reply starts with its length and xid, as a request does.
-        let verdicts = [1, -1, 2, 3].map(|xid| filter.send(&sync(xid, "/a").into()));
-        let expected =
-            [SendVerdict::Send, SendVerdict::Send, SendVerdict::DropAndClose, SendVerdict::Drop];
-        assert_eq!(verdicts, expected);
-    }
-
-    #[test]
-    fn held_requests_precede_the_end_of_the_connection() {
-        let mut filter = asking();
-        assert!(filter.defers_close());
-        assert_eq!(filter.decide(None, &rules()), [Deliver(sync(2, "/a")), Ask(rules())]);
-        assert_eq!(filter.decide(None, &rules()), [Deliver(sync(3, "/a")), Close]);
-    }
-
-    #[test]
-    fn passes_input_that_is_not_a_frame() {
-        let too_long = join(&[CONNECT, Bytes::from_static(&[0, 0, 0, 101])]);
-        for input in [Bytes::from_static(b"srvr"), too_long] {
-            let mut filter = Filter::new(100);
-            assert_eq!(filter.receive(input.clone(), &rules()), [Deliver(input)]);
-            assert_eq!(filter.receive(sync(1, "/a"), &rules()), [Deliver(sync(1, "/a"))]);
-        }
-    }
-}
+mod tests;

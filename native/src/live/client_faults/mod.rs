@@ -1,16 +1,19 @@
-//! Faults that affect clients: lost requests and replies, disconnects and expired sessions.
+//! Faults that affect clients: lost requests and replies, and disconnected, isolated and expired
+//! sessions.
 //!
-//! `up` keeps the pending rules and sends a copy to each server. A server [`filter`]s its client
-//! connections with that copy, and asks `up` before a rule fires.
+//! `up` keeps the pending rules and sends their patterns to each server. A server [`filter`]s its
+//! client connections, and holds a matching request until `up` has decided whether a rule fires.
 
-mod execute;
+pub(super) mod execute;
 mod expire;
 pub mod filter;
-mod pending;
+pub(super) mod firing;
+pub mod log;
+pub mod request;
 pub mod rule;
 pub mod session;
+pub mod state;
 mod syntax;
+pub mod traffic;
 
-pub(super) use execute::{decide, execute};
-pub(super) use pending::PendingRules;
 pub use syntax::ClientFault;

@@ -1,137 +1,156 @@
-//! Rules that select the request whose delivery or reply is lost.
+//! Rules, which inject a fault when a matching request arrives.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use zablab_core::tree::path;
-use zablab_core::wire::client::{OpCode, ReadOp, Request};
 
-/// The message that a rule loses.
+use super::request::{Operation, RequestSummary};
+use super::session::SessionSelector;
+
+/// The name in a pattern's path that matches any one name.
+pub const WILDCARD: &str = "*";
+
+/// The message that a connection loses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Loss {
-    /// The server does not execute the request.
+    /// The server does not execute the request, and closes the connection.
     Request,
-    /// The server executes the request, but the client receives no reply.
+    /// The server executes the request, and closes the connection instead of replying.
     Reply,
+    /// Like `Reply`, but the connection stays open until `up` closes it.
+    WithheldReply,
 }
 
-/// An operation of the client API. Several opcodes may implement one operation.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-enum Operation {
-    Create,
-    Delete,
-    SetData,
-    GetData,
-    Exists,
-    GetChildren,
-    GetAcl,
-    SetAcl,
-    Sync,
-    AddWatch,
-    Multi,
-}
-
-/// The operations' names in the Java API, followed by the zkCli commands that differ from them.
-const NAMES: [(&str, Operation); 15] = [
-    ("create", Operation::Create),
-    ("delete", Operation::Delete),
-    ("setData", Operation::SetData),
-    ("getData", Operation::GetData),
-    ("exists", Operation::Exists),
-    ("getChildren", Operation::GetChildren),
-    ("getACL", Operation::GetAcl),
-    ("setACL", Operation::SetAcl),
-    ("sync", Operation::Sync),
-    ("addWatch", Operation::AddWatch),
-    ("multi", Operation::Multi),
-    ("set", Operation::SetData),
-    ("get", Operation::GetData),
-    ("stat", Operation::Exists),
-    ("ls", Operation::GetChildren),
-];
-
-impl Operation {
-    fn parse(word: &str) -> Result<Operation, String> {
-        let found = NAMES.iter().find(|(name, _)| name.eq_ignore_ascii_case(word));
-        found.map(|(_, operation)| *operation).ok_or_else(|| {
-            let names = NAMES.map(|(name, _)| name).join(", ");
-            format!("unknown operation '{word}'; expected one of {names}")
-        })
-    }
-
-    fn name(self) -> &'static str {
-        let found = NAMES.iter().find(|(_, operation)| *operation == self);
-        found.expect("every operation has a name").0
-    }
-
-    fn of(code: OpCode) -> Option<Operation> {
-        Some(match code {
-            OpCode::Create | OpCode::Create2 | OpCode::CreateContainer | OpCode::CreateTtl => {
-                Operation::Create
-            }
-            OpCode::Delete => Operation::Delete,
-            OpCode::SetData => Operation::SetData,
-            OpCode::GetData => Operation::GetData,
-            OpCode::Exists => Operation::Exists,
-            OpCode::GetChildren | OpCode::GetChildren2 => Operation::GetChildren,
-            OpCode::GetAcl => Operation::GetAcl,
-            OpCode::SetAcl => Operation::SetAcl,
-            OpCode::Sync => Operation::Sync,
-            OpCode::AddWatch => Operation::AddWatch,
-            OpCode::Multi | OpCode::MultiRead => Operation::Multi,
-            _ => return None,
-        })
-    }
-}
-
-/// A `lose-request` or `lose-reply` action.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Rule {
-    /// The message to lose.
-    pub loss: Loss,
-    operation: Operation,
+/// An operation on a subtree.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct Pattern {
+    pub operation: Operation,
     /// The root of the matching subtree, as the server sees it: including any chroot.
-    path: String,
+    pub path: String,
 }
 
-impl Rule {
-    /// Creates a rule from the name of an operation and a path.
+impl Pattern {
+    /// Creates a pattern from the name of an operation and a path.
     ///
     /// # Errors
     /// Fails if the operation is unknown or the path is invalid.
-    pub fn new(loss: Loss, operation: &str, path: &str) -> Result<Rule, String> {
-        Ok(Rule { loss, operation: Operation::parse(operation)?, path: parse_path(path)? })
+    pub fn new(operation: &str, path: &str) -> Result<Pattern, String> {
+        Ok(Pattern { operation: Operation::parse(operation)?, path: parse_path(path)? })
     }
 
-    /// Returns whether the request, or an operation inside it, matches the rule.
-    pub fn matches(&self, request: &Request) -> bool {
-        let matches = |code: OpCode, path: &str| {
-            let is_operation = |code| Operation::of(code) == Some(self.operation);
-            (is_operation(code) || is_operation(request.op())) && self.covers(path)
-        };
-        match request {
-            Request::Multi(writes) => writes.iter().any(|write| matches(write.op(), write.path())),
-            Request::MultiRead(reads) => reads.iter().any(|read| match read {
-                ReadOp::GetData { path, .. } => matches(OpCode::GetData, path),
-                ReadOp::GetChildren { path, .. } => matches(OpCode::GetChildren, path),
-            }),
-            _ => request.path().is_some_and(|path| matches(request.op(), path)),
-        }
+    /// Returns whether the request, or an operation inside it, matches.
+    pub fn matches(&self, request: &RequestSummary) -> bool {
+        request.parts.iter().any(|(operation, path)| {
+            [*operation, request.operation].contains(&self.operation) && self.covers(path)
+        })
     }
 
     fn covers(&self, path: &str) -> bool {
-        let rest = path.strip_prefix(self.path.trim_end_matches('/'));
-        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        let mut names = path.split('/');
+        let mut wanted = self.path.trim_end_matches('/').split('/');
+        wanted.all(|wanted| names.next().is_some_and(|name| wanted == name || wanted == WILDCARD))
+    }
+}
+
+/// The request at which a rule fires.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Trigger {
+    /// The sender, by name or id. Without one, every session that is not exempt matches.
+    pub session: Option<SessionSelector>,
+    /// The number of the match that fires the rule, starting at 1.
+    pub occurrence: u32,
+    pub pattern: Pattern,
+}
+
+impl Trigger {
+    /// Describes the request within a sentence.
+    pub fn describe(&self) -> String {
+        let owner = self.session.as_ref().map_or("the".into(), |session| format!("{session}'s"));
+        format!("{owner} {}", Trigger { session: None, ..self.clone() })
+    }
+}
+
+impl fmt::Display for Trigger {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(session) = &self.session {
+            write!(f, "{session} ")?;
+        }
+        if self.occurrence > 1 {
+            let suffix = match (self.occurrence % 100, self.occurrence % 10) {
+                (11..=13, _) | (_, 0 | 4..) => "th",
+                (_, 1) => "st",
+                (_, 2) => "nd",
+                (_, 3) => "rd",
+            };
+            write!(f, "{}{suffix} ", self.occurrence)?;
+        }
+        write!(f, "{} {}", self.pattern.operation.name(), self.pattern.path)
+    }
+}
+
+/// The fault that a rule injects.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Fault {
+    LoseRequest,
+    LoseReply,
+    /// Closes a session's connection before the request is executed.
+    Disconnect(SessionSelector),
+    /// Ends a session before the request is executed.
+    Expire(SessionSelector),
+    /// Silences a session's network, and holds the request until that session has expired.
+    Isolate(SessionSelector),
+    /// Kills the leader after the request has been executed, and before its reply is sent.
+    KillLeader,
+}
+
+impl Fault {
+    /// Returns the session that the fault names.
+    pub fn target(&self) -> Option<&SessionSelector> {
+        match self {
+            Fault::Disconnect(it) | Fault::Expire(it) | Fault::Isolate(it) => Some(it),
+            Fault::LoseRequest | Fault::LoseReply | Fault::KillLeader => None,
+        }
+    }
+}
+
+/// A fault, and the request at which it is injected once.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Rule {
+    pub fault: Fault,
+    pub trigger: Trigger,
+}
+
+impl Rule {
+    /// Describes what happens when the rule fires, as a clause.
+    pub fn describe(&self) -> String {
+        let request = self.trigger.describe();
+        match &self.fault {
+            Fault::LoseRequest => format!("{request} is lost before it reaches the server"),
+            Fault::LoseReply => format!("{request} is executed, but its reply is lost"),
+            Fault::Disconnect(it) => format!("session {it} is disconnected just before {request}"),
+            Fault::Expire(it) => format!("session {it} expires just before {request}"),
+            Fault::Isolate(it) => {
+                format!("session {it} is cut off just before {request}, until it has expired")
+            }
+            Fault::KillLeader => {
+                format!("{request} is executed, but the leader crashes before the reply")
+            }
+        }
     }
 }
 
 impl fmt::Display for Rule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let action = match self.loss {
-            Loss::Request => "lose-request",
-            Loss::Reply => "lose-reply",
-        };
-        write!(f, "{action} {} {}", self.operation.name(), self.path)
+        let trigger = &self.trigger;
+        match &self.fault {
+            Fault::LoseRequest => write!(f, "lose-request {trigger}"),
+            Fault::LoseReply => write!(f, "lose-reply {trigger}"),
+            Fault::Disconnect(session) => write!(f, "disconnect {session} at {trigger}"),
+            Fault::Expire(session) => write!(f, "expire {session} at {trigger}"),
+            Fault::Isolate(session) => write!(f, "isolate {session} at {trigger}"),
+            Fault::KillLeader => write!(f, "kill leader at {trigger}"),
+        }
     }
 }
 
@@ -145,12 +164,15 @@ pub(super) fn parse_path(text: &str) -> Result<String, String> {
 
 #[cfg(test)]
 mod tests {
-    use zablab_core::wire::client::{CreateRequest, CreateTtlRequest, DeleteRequest, MultiOp};
+    use zablab_core::wire::client::{
+        CreateRequest, CreateTtlRequest, DeleteRequest, MultiOp, ReadOp, Request,
+    };
 
     use super::*;
 
     fn matches(operation: &str, path: &str, request: &Request) -> bool {
-        Rule::new(Loss::Reply, operation, path).expect("a valid rule").matches(request)
+        let request = RequestSummary::new(request).expect("it has a path");
+        Pattern::new(operation, path).expect("a valid pattern").matches(&request)
     }
 
     fn create(path: &str) -> CreateRequest {
@@ -166,6 +188,13 @@ mod tests {
             assert_eq!(matches("create", "/a", &request), expected, "{path}");
             assert!(matches("create", "/", &request), "{path}");
             assert!(!matches("delete", "/", &request), "{path}");
+        }
+    }
+
+    #[test]
+    fn wildcard_matches_one_name() {
+        for (path, expected) in [("/a/x/b", true), ("/a/y/b/c", true), ("/a/b", false)] {
+            assert_eq!(matches("create", "/a/*/b", &Request::Create(create(path))), expected);
         }
     }
 

@@ -1,15 +1,45 @@
-//! Finds the session that `disconnect` or `expire` names.
+//! Finds the session that an action names.
 
 use std::fmt;
+use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::process::Process;
 use zablab_core::types::SessionId;
 
+/// A session's position in the order of first requests, written A to Z, then AA, AB and so on.
+/// Unlike its id, a session's name is the same in every run of a test.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct SessionName(pub usize);
+
+impl FromStr for SessionName {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<SessionName, String> {
+        let number = text.bytes().try_fold(0_usize, |number, letter| {
+            let digit = letter.is_ascii_uppercase().then(|| usize::from(letter - b'A') + 1)?;
+            number.checked_mul(26)?.checked_add(digit)
+        });
+        let name = number.and_then(|number| number.checked_sub(1)).map(SessionName);
+        name.ok_or_else(|| format!("invalid session name '{text}'; expected a name such as A or B"))
+    }
+}
+
+impl fmt::Display for SessionName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.0 >= 26 {
+            write!(f, "{}", SessionName(self.0 / 26 - 1))?;
+        }
+        write!(f, "{}", char::from(b'A' + (self.0 % 26) as u8))
+    }
+}
+
 /// The session that an action applies to.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum SessionSelector {
+    /// The session with this name, which only `up` knows.
+    Name(SessionName),
     /// The session with this id.
     Id(i64),
     /// The owner of the ephemeral znode with this path.
@@ -46,6 +76,7 @@ impl SessionSelector {
     fn find(&self, endpoint: &Endpoint) -> Result<FoundSession, String> {
         let database = endpoint.database();
         let session = match self {
+            SessionSelector::Name(name) => return Err(format!("session {name} does not exist")),
             SessionSelector::Id(id) => SessionId(*id),
             SessionSelector::Owner(path) => {
                 let znode = database.tree.get(path);
@@ -66,6 +97,7 @@ impl SessionSelector {
 impl fmt::Display for SessionSelector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            SessionSelector::Name(name) => write!(f, "{name}"),
             SessionSelector::Id(id) => write!(f, "{}", SessionId(*id)),
             SessionSelector::Owner(path) => write!(f, "owner {path}"),
         }

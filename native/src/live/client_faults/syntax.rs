@@ -2,67 +2,130 @@
 
 use std::fmt;
 
-use super::rule::{Loss, Rule, parse_path};
+use super::rule::{Fault, Pattern, Rule, Trigger, parse_path};
 use super::session::SessionSelector;
 
 /// An action that affects clients.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientFault {
-    /// Loses the next matching request, or its reply.
-    Lose(Rule),
+    /// Adds a rule, which injects a fault at a later request.
+    Add(Rule),
     /// Closes a session's connection.
     Disconnect(SessionSelector),
     /// Ends a session.
     Expire(SessionSelector),
+    /// Drops all traffic of a session without closing its connections, until `heal`.
+    Isolate(SessionSelector),
     /// Removes the rules that have not fired.
     Clear,
+    /// Adds a mark with this text to the recording.
+    Mark(String),
+    /// Lists the sessions.
+    Sessions,
 }
 
 impl ClientFault {
-    /// Parses an action. Returns `None` if the first word is not the name of a client fault.
+    /// Parses an action. Returns `None` if it is not one that affects clients.
     pub fn parse(words: &[&str]) -> Option<Result<ClientFault, String>> {
         let (&name, arguments) = words.split_first()?;
-        let rule = |loss| match arguments {
-            [operation, path @ ..] if !path.is_empty() => {
-                Rule::new(loss, operation, &path.join(" ")).map(ClientFault::Lose)
-            }
-            _ => Err(format!("expected `{name} OPERATION PATH`, such as `{name} create /lock`")),
+        let rule = |fault, request: &[&str]| {
+            let prefix = words[..words.len() - request.len()].join(" ");
+            Ok(ClientFault::Add(Rule { fault, trigger: parse_trigger(&prefix, request)? }))
         };
-        let session = || match arguments {
-            ["owner", path @ ..] if !path.is_empty() => {
-                parse_path(&path.join(" ")).map(SessionSelector::Owner)
+        let on_session = |now: fn(_) -> ClientFault, later: fn(_) -> Fault| match arguments {
+            ["owner", path, "at", request @ ..] if request.len() > 1 => {
+                rule(later(SessionSelector::Owner(parse_path(path)?)), request)
             }
-            [id] if *id != "owner" => parse_session_id(id).map(SessionSelector::Id),
+            ["owner", path @ ..] if !path.is_empty() => {
+                Ok(now(SessionSelector::Owner(parse_path(&path.join(" "))?)))
+            }
+            [session, "at", request @ ..] => rule(later(parse_session(session)?), request),
+            [session] if *session != "owner" => parse_session(session).map(now),
             _ => Err(format!("expected `{name} SESSION_ID` or `{name} owner PATH`")),
         };
-        Some(match name {
-            "lose-request" => rule(Loss::Request),
-            "lose-reply" => rule(Loss::Reply),
-            "disconnect" => session().map(ClientFault::Disconnect),
-            "expire" => session().map(ClientFault::Expire),
-            "clear" if arguments.is_empty() => Ok(ClientFault::Clear),
-            "clear" => Err("`clear` takes no arguments".to_owned()),
+        Some(match (name, arguments) {
+            ("lose-request", _) => rule(Fault::LoseRequest, arguments),
+            ("lose-reply", _) => rule(Fault::LoseReply, arguments),
+            ("kill" | "crash", ["leader", "at", request @ ..]) => rule(Fault::KillLeader, request),
+            ("disconnect", _) => on_session(ClientFault::Disconnect, Fault::Disconnect),
+            ("expire", _) => on_session(ClientFault::Expire, Fault::Expire),
+            ("isolate", [first, ..]) if names_session(first) => {
+                on_session(ClientFault::Isolate, Fault::Isolate)
+            }
+            ("mark", []) => Err("expected `mark TEXT`".to_owned()),
+            ("mark", _) => Ok(ClientFault::Mark(arguments.join(" "))),
+            ("clear", []) => Ok(ClientFault::Clear),
+            ("sessions", []) => Ok(ClientFault::Sessions),
+            ("clear" | "sessions", _) => Err(format!("`{name}` takes no arguments")),
             _ => return None,
         })
     }
 }
 
-/// Parses a session id as servers print it (hexadecimal), or as client libraries return it.
-fn parse_session_id(text: &str) -> Result<i64, String> {
+/// Parses `[SESSION] [NTH] OPERATION PATH`, which follows `prefix`. The path comes last because it
+/// may contain spaces.
+fn parse_trigger(prefix: &str, words: &[&str]) -> Result<Trigger, String> {
+    let usage = || format!("expected `{prefix} OPERATION PATH`, such as `{prefix} create /lock`");
+    let path_start = words.iter().position(|word| word.starts_with('/'));
+    let (before, path) = words.split_at(path_start.unwrap_or(words.len().saturating_sub(1)));
+    let (operation, options) = before.split_last().ok_or_else(usage)?;
+    let pattern = Pattern::new(operation, &path.join(" "))?;
+    let (session, occurrence) = match options {
+        [] => (None, None),
+        [word] if ordinal_digits(word).is_some() => (None, Some(word)),
+        [session] => (Some(session), None),
+        [session, occurrence] => (Some(session), Some(occurrence)),
+        _ => return Err(usage()),
+    };
+    Ok(Trigger {
+        session: session.map(|word| parse_session(word)).transpose()?,
+        occurrence: occurrence.map_or(Ok(1), |word| parse_occurrence(word))?,
+        pattern,
+    })
+}
+
+fn ordinal_digits(word: &str) -> Option<&str> {
+    ["st", "nd", "rd", "th"].iter().find_map(|suffix| word.strip_suffix(suffix))
+}
+
+fn parse_occurrence(word: &str) -> Result<u32, String> {
+    let number = ordinal_digits(word).and_then(|digits| digits.parse().ok());
+    let number = number.filter(|number| *number > 0);
+    number.ok_or_else(|| format!("invalid occurrence '{word}'; expected 1st, 2nd, 3rd and so on"))
+}
+
+/// Returns whether the first argument of `isolate` is a session, and not a server.
+fn names_session(word: &str) -> bool {
+    // Session ids contain a timestamp, so they are far larger than server ids.
+    let is_id = |id: i64| word.starts_with("0x") || i32::try_from(id).is_err();
+    match parse_session(word) {
+        Ok(SessionSelector::Id(id)) => is_id(id),
+        Ok(_) => true,
+        Err(_) => word == "owner" || word.starts_with("0x"),
+    }
+}
+
+/// Parses a session's name, or its id as servers print it or as client libraries return it.
+fn parse_session(text: &str) -> Result<SessionSelector, String> {
     let id = match text.strip_prefix("0x") {
         Some(digits) => u64::from_str_radix(digits, 16).map(u64::cast_signed),
         None => text.parse(),
     };
-    id.map_err(|_| format!("invalid session id '{text}'; expected a decimal or 0x number"))
+    id.map(SessionSelector::Id).or_else(|_| text.parse().map(SessionSelector::Name)).map_err(|_| {
+        format!("invalid session id '{text}'; expected a decimal or 0x number, or a name such as A")
+    })
 }
 
 impl fmt::Display for ClientFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            ClientFault::Lose(rule) => write!(f, "{rule}"),
+            ClientFault::Add(rule) => write!(f, "{rule}"),
             ClientFault::Disconnect(session) => write!(f, "disconnect {session}"),
             ClientFault::Expire(session) => write!(f, "expire {session}"),
+            ClientFault::Isolate(session) => write!(f, "isolate {session}"),
             ClientFault::Clear => f.write_str("clear"),
+            ClientFault::Mark(text) => write!(f, "mark {text}"),
+            ClientFault::Sessions => f.write_str("sessions"),
         }
     }
 }
@@ -84,12 +147,23 @@ mod tests {
             ("disconnect 255", "disconnect 0xff"),
             ("expire -1", "expire 0xffffffffffffffff"),
             ("expire owner /a", "expire owner /a"),
+            ("expire owner /a at b", "expire owner /a at b"),
+            ("lose-reply Z 1st ls /*", "lose-reply Z getChildren /*"),
+            ("lose-reply 12nd create /a /b", "lose-reply 12th create /a /b"),
+            ("lose-request 255 22th get /", "lose-request 0xff 22nd getData /"),
+            ("expire owner /a at AA 3rd set /b", "expire owner /a at AA 3rd setData /b"),
+            ("isolate ZZ at AAA stat /b", "isolate ZZ at AAA exists /b"),
+            ("isolate 72057594037927936", "isolate 0x100000000000000"),
+            ("crash leader at set /a", "kill leader at setData /a"),
+            ("mark test  1", "mark test 1"),
             ("clear", "clear"),
         ] {
             assert_eq!(parse(line), Some(Ok(canonical.to_owned())));
             assert_eq!(parse(canonical), Some(Ok(canonical.to_owned())));
         }
-        assert_eq!(parse("kill 1"), None);
+        for line in ["kill 1", "kill leader", "isolate 1", "isolate leader", "isolate"] {
+            assert_eq!(parse(line), None);
+        }
     }
 
     #[test]
@@ -101,6 +175,11 @@ mod tests {
             ("expire owner", "expected `expire SESSION_ID`"),
             ("expire 0xg", "invalid session id '0xg'"),
             ("disconnect owner /a/", "invalid path '/a/'"),
+            ("lose-reply 0th create /a", "invalid occurrence '0th'"),
+            ("lose-reply A 2 create /a", "invalid occurrence '2'"),
+            ("lose-reply a create /a", "invalid session id 'a'"),
+            ("expire A at", "expected `expire A at OPERATION PATH`"),
+            ("mark", "expected `mark TEXT`"),
             ("clear all", "`clear` takes no arguments"),
         ] {
             let error = parse(line).expect("a client fault").expect_err(line);

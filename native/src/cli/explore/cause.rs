@@ -1,0 +1,167 @@
+//! Finds the cause of a failed run in the command's output.
+
+use std::fs::File;
+use std::io::{self, Read, Seek, SeekFrom};
+use std::path::Path;
+use std::process::ExitStatus;
+
+use serde::Serialize;
+
+/// How much of the end of the output is searched.
+const TAIL_BYTES: u64 = 1 << 20;
+/// The length from which a message is shortened.
+const MESSAGE_CHARS_MAX: usize = 300;
+/// The errors that client libraries raise for a fault, in lower case and without punctuation.
+const CONNECTION_ERRORS: [&str; 5] =
+    ["connectionloss", "connectionlost", "connectionclosed", "sessionexpired", "sessionmoved"];
+
+/// The way in which a command failed.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Kind {
+    /// The command failed an assertion, or with an error of its own.
+    Failure,
+    /// The command did not end in time.
+    Hang,
+    /// The command ended with the error that its client library raised for the fault.
+    UnhandledError,
+}
+
+/// The reason why a run failed.
+#[derive(Clone, Debug)]
+pub struct Cause {
+    pub kind: Kind,
+    /// The line of the output that explains the failure, or else the exit status.
+    pub message: String,
+}
+
+impl Cause {
+    /// Finds the cause of a command that has failed with `status`, or is still running.
+    pub fn new(status: Option<ExitStatus>, output: &Path) -> Cause {
+        match status {
+            Some(status) => Cause::from_output(&read_tail(output).unwrap_or_default(), status),
+            None => Cause { kind: Kind::Hang, message: "no exit within the time limit".into() },
+        }
+    }
+
+    fn from_output(output: &str, status: ExitStatus) -> Cause {
+        let output = without_colors(output);
+        let lines: Vec<&str> = output.lines().filter(|line| !line.trim().is_empty()).collect();
+        let last = || lines.last().copied().filter(|_| status.code().is_some());
+        let line = error_line(&lines).or_else(last);
+        let message = line.map_or(status.to_string(), |line| {
+            line.trim().chars().take(MESSAGE_CHARS_MAX).collect()
+        });
+        let letters = message.to_lowercase().replace(|c: char| !c.is_alphabetic(), "");
+        let is_unhandled = CONNECTION_ERRORS.iter().any(|error| letters.contains(error))
+            && !letters.contains("assert");
+        Cause { kind: if is_unhandled { Kind::UnhandledError } else { Kind::Failure }, message }
+    }
+
+    /// Returns whether two runs failed in the same way, apart from numbers and random names.
+    pub fn is_like(&self, other: &Cause) -> bool {
+        self.kind == other.kind && self.words().eq(other.words())
+    }
+
+    fn words(&self) -> impl Iterator<Item = &str> {
+        // Short hexadecimal numbers may consist of letters only.
+        let is_id = |word: &str| word.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let words = self.message.split(|c: char| !c.is_alphanumeric());
+        words.filter(move |word| !is_id(word) && !word.contains(|c: char| c.is_ascii_digit()))
+    }
+}
+
+fn read_tail(path: &Path) -> io::Result<String> {
+    let (mut file, mut bytes) = (File::open(path)?, Vec::new());
+    file.seek(SeekFrom::Start(file.metadata()?.len().saturating_sub(TAIL_BYTES)))?;
+    file.take(TAIL_BYTES).read_to_end(&mut bytes)?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+fn without_colors(output: &str) -> String {
+    let mut pieces = output.split("\x1b[");
+    let first = pieces.next();
+    let rest = pieces.map(|it| it.split_once(char::is_alphabetic).map_or("", |(_, text)| text));
+    first.into_iter().chain(rest).collect()
+}
+
+/// Returns the line in which a common test runner or runtime states the last error.
+fn error_line<'a>(lines: &[&'a str]) -> Option<&'a str> {
+    let last = |find: fn(&'a str) -> Option<&'a str>| lines.iter().rev().copied().find_map(find);
+    let after = |is_heading: fn(&str) -> bool| {
+        lines.iter().rposition(|line| is_heading(line)).map(|index| &lines[index + 1..])
+    };
+    let pytest = || {
+        let block = lines.iter().rev().skip_while(|line| !line.starts_with("E  "));
+        block.map_while(|line| line.strip_prefix("E  ")).last()
+    };
+    let junit4 = || {
+        let is_heading = |line: &str| line.starts_with("1) ") && line.ends_with(')');
+        after(is_heading)?.first().copied()
+    };
+    let junit5 = || last(|line| line.strip_prefix("    => "));
+    let java = || last(|line| line.strip_prefix("Exception in thread \"main\" "));
+    let rust = || after(|line| line.contains(" panicked at "))?.first().copied();
+    let python = || {
+        let traceback = after(|line| line.starts_with("Traceback (most recent call last)"))?;
+        traceback.iter().copied().find(|line| !line.starts_with(' '))
+    };
+    let assertion = || last(|line| line.to_lowercase().contains("assert").then_some(line));
+    pytest()
+        .or_else(junit4)
+        .or_else(junit5)
+        .or_else(java)
+        .or_else(rust)
+        .or_else(python)
+        .or_else(assertion)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::process::ExitStatusExt;
+
+    use super::*;
+
+    fn cause(output: &str) -> Cause {
+        Cause::from_output(output, ExitStatus::from_raw(1 << 8))
+    }
+
+    #[test]
+    fn finds_the_error_of_common_runners() {
+        use Kind::{Failure, UnhandledError};
+        for (output, message, kind) in [
+            (
+                "E   ConnectionLoss\nx\nE   assert 3 == 2\nE    + x\n1 failed",
+                "assert 3 == 2",
+                Failure,
+            ),
+            ("\x1b[1m\x1b[31mE   ConnectionLoss\x1b[0m\r\nx", "ConnectionLoss", UnhandledError),
+            ("Traceback (most recent call last):\n  f\nOSError: a\nbye", "OSError: a", Failure),
+            (
+                "1) t(T)\nAssertionError: connection lost\n\tat",
+                "AssertionError: connection lost",
+                Failure,
+            ),
+            (
+                "    => SessionExpiredException\n[1 failed]",
+                "SessionExpiredException",
+                UnhandledError,
+            ),
+            ("Exception in thread \"main\" Error: a\n\tat T", "Error: a", Failure),
+            ("thread 'main' panicked at a.rs:1:\ntwo leaders\nnote", "two leaders", Failure),
+            ("a.c:1: Assertion `n' failed.\nZOO_INFO", "a.c:1: Assertion `n' failed.", Failure),
+            ("starting\nzk: connection loss\n\n", "zk: connection loss", UnhandledError),
+            ("", "exit status: 1", Failure),
+        ] {
+            let found = cause(output);
+            assert_eq!((found.message.as_str(), found.kind), (message, kind));
+        }
+    }
+
+    #[test]
+    fn numbers_and_random_names_do_not_distinguish_causes() {
+        let first = cause("lock-0000000001 waits for /t-3fa9/lock-0000000000");
+        assert!(first.is_like(&cause("lock-0000000002 waits for /t-beef/lock-0000000001")));
+        assert!(!first.is_like(&cause("lock-0000000001 has two holders")));
+    }
+}

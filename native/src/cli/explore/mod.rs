@@ -1,0 +1,166 @@
+//! `zablab explore`: finds bugs in a client by running its test once for each possible fault.
+//!
+//! Runs without faults show which requests the test sends. [`plan`] turns them into rules of
+//! `zablab fault`, [`search`] tries each rule in a [`run`] against a new ensemble, and [`report`]
+//! prints the failures, grouped by their [`cause`].
+
+mod cause;
+mod plan;
+mod progress;
+mod report;
+mod run;
+mod search;
+mod trace;
+
+use std::ffi::OsString;
+use std::io::{self, Write};
+use std::num::NonZeroU16;
+use std::path::PathBuf;
+use std::thread;
+use std::time::Duration;
+
+use clap::Args;
+use tokio::runtime::Builder;
+use tokio::sync::watch;
+use tracing::subscriber::{NoSubscriber, with_default};
+
+use super::interrupt::Interrupt;
+use super::{layout, test_command};
+use crate::descriptors;
+use crate::failure::Failure;
+use crate::live::action::Action;
+use crate::live::client_faults::ClientFault;
+use crate::live::client_faults::rule::Rule;
+use crate::live::client_faults::session::SessionName;
+use run::Runner;
+
+pub const HELP: &str = "\
+COMMAND is a test that connects to the servers in $ZABLAB_SERVERS, and exits with 0 if it passes:
+  zablab explore -- pytest test_lock.py
+
+Each run gets a new ensemble and one fault at one request: the request or its reply is lost, the
+leader crashes, or a session is disconnected, expires, or is cut off until it has expired. Sessions
+are named A, B, C, ... in the order of their first requests.
+
+To spare its set-up and assertions, a test sends an `exists` request for one of these paths:
+  /zablab/exempt      Spare the session that sends this (like --exempt)
+  /zablab/faults-off  Inject no fault at any request from now on
+  /zablab/faults-on   Inject faults again
+  /zablab/mark/TEXT   Add a mark to the report and the recording
+
+Exit codes: 0 no failure, 1 a fault makes the command fail or hang, 2 invalid arguments, 3 the
+command fails without faults or cannot be explored, 4 the command only lets a connection loss or
+a session expiry propagate.";
+
+/// The exit code if the command fails without faults, or if there is nothing to explore.
+const CANNOT_EXPLORE: u8 = 3;
+const DEFAULT_SERVERS: u16 = 3;
+const DEFAULT_SESSION_TIMEOUT_MS: u32 = 2000;
+
+/// Arguments of `explore`.
+#[derive(Debug, Args)]
+pub struct ExploreArgs {
+    /// Sessions that only set up and check, such as A or A,C. They get no faults.
+    #[arg(long, value_name = "SESSIONS", value_delimiter = ',')]
+    exempt: Vec<SessionName>,
+    /// Run the command once with this fault, and show its output.
+    #[arg(long, value_name = "RULE", value_parser = parse_rule)]
+    only: Option<Rule>,
+    /// Number of parallel runs. Default: 3 per core, and at most 24.
+    #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=64))]
+    jobs: Option<u16>,
+    /// The time after which a run counts as hanging, such as 30s. Default: 15s plus 4 times the
+    /// duration without faults.
+    #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
+    timeout: Option<Duration>,
+    /// The time after which no further fault is tried, such as 90s or 5m.
+    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = parse_duration)]
+    budget: Duration,
+    /// The longest session timeout in the runs that cut off a session, such as 4s or 4000ms.
+    #[arg(long, value_name = "DURATION", default_value_t = DEFAULT_SESSION_TIMEOUT_MS)]
+    #[arg(value_parser = layout::parse_tick_time)]
+    session_timeout: u32,
+    /// Number of servers. A leader crash needs at least 3.
+    #[arg(long, default_value_t = DEFAULT_SERVERS)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..=9))]
+    servers: u16,
+    /// Directory for the recording and the output of each failure. Recordings contain all data and
+    /// credentials of their run.
+    #[arg(long, value_name = "DIR", default_value = "zablab-failures")]
+    output: PathBuf,
+    /// Print the report as one line of JSON.
+    #[arg(long)]
+    json: bool,
+    /// The test to run.
+    #[arg(last = true, required = true)]
+    command: Vec<OsString>,
+}
+
+impl ExploreArgs {
+    /// Runs mostly wait for timers, so there are more of them than cores.
+    fn jobs(&self) -> usize {
+        let cores = thread::available_parallelism().map_or(1, usize::from);
+        self.jobs.map_or((3 * cores).min(24), usize::from)
+    }
+}
+
+/// Explores the command and prints the report.
+///
+/// # Errors
+/// Fails with one of the exit codes in [`HELP`], or as a shell would after a signal or for a
+/// command that cannot be started.
+pub fn explore(args: &ExploreArgs) -> Result<(), Failure> {
+    if let Some(file) = args.output.ancestors().find(|it| it.exists() && !it.is_dir()) {
+        let (output, file) = (args.output.display(), file.display());
+        return Err(Failure::config(format!(
+            "invalid --output {output}: {file} is not a directory"
+        )));
+    }
+    // Suppress the message about the raised file limit, which is meant for server logs.
+    with_default(NoSubscriber::new(), descriptors::raise_limit);
+    let runner = Runner { args, interrupted: watch_signals().map_err(Failure::general)? };
+    let findings = match &args.only {
+        Some(rule) => search::repeat(&runner, rule)?,
+        None => search::search(&runner)?,
+    };
+    let report = report::Report::new(args, &findings);
+    // The exit code is valid even if standard output is closed.
+    let _ =
+        io::stdout().write_all(if args.json { report.json() } else { report.text() }.as_bytes());
+    match (runner.signal(), report.exit_code()) {
+        (Some(signal), _) => Err(test_command::ended_by(signal)),
+        (None, 0) => Ok(()),
+        (None, code) => Err(Failure { code, message: String::new() }),
+    }
+}
+
+/// Returns a channel that receives the first signal that asks `explore` to stop.
+fn watch_signals() -> io::Result<watch::Receiver<Option<i32>>> {
+    let runtime = Builder::new_current_thread().enable_all().build()?;
+    let mut interrupt = runtime.block_on(async { Interrupt::new() })?;
+    let (sender, receiver) = watch::channel(None);
+    thread::spawn(move || sender.send_replace(Some(runtime.block_on(interrupt.wait()).as_raw())));
+    Ok(receiver)
+}
+
+fn parse_rule(text: &str) -> Result<Rule, String> {
+    match Action::parse(text)? {
+        Action::Client(ClientFault::Add(rule)) => Ok(rule),
+        _ => Err("expected a rule of `zablab fault`, such as 'lose-reply A create /lock'".into()),
+    }
+}
+
+/// Parses a duration such as `90s`, `5m` or `1h`. A plain number counts seconds.
+fn parse_duration(text: &str) -> Result<Duration, String> {
+    let units = [("s", 1), ("m", 60), ("h", 3600), ("", 1)];
+    let seconds = units.iter().find_map(|(suffix, seconds)| {
+        let number: NonZeroU16 = text.strip_suffix(suffix)?.parse().ok()?;
+        Some(u64::from(number.get()) * seconds)
+    });
+    seconds.map(Duration::from_secs).ok_or("expected a duration such as 30s, 5m or 1h".into())
+}
+
+/// Returns a number with its noun, such as "2 runs".
+fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}

@@ -1,0 +1,115 @@
+use super::FilterStep::{Announce, Close, Deliver, LoseReply, LoseRequest};
+use super::*;
+
+const SESSION: i64 = 7;
+
+fn connect() -> Bytes {
+    let request = ConnectRequest {
+        protocol_version: 0,
+        last_zxid_seen: Zxid::ZERO,
+        timeout_ms: 1000,
+        session: SessionId(SESSION),
+        password: None,
+        read_only: Some(false),
+    };
+    request.encode()
+}
+
+fn policy() -> Policy {
+    Policy { patterns: vec![Pattern::new("sync", "/a").expect("valid")], ..Policy::default() }
+}
+
+fn sync(xid: i32, path: &str) -> Bytes {
+    encode_request(Xid(xid), &Request::Sync { path: path.into() })
+}
+
+fn announce(path: &str, is_held: bool) -> FilterStep {
+    let request = RequestSummary::new(&Request::Sync { path: path.into() }).expect("it has a path");
+    Announce(Arrival { session: Some(SESSION), timeout_ms: 0, request, is_held, traffic: None })
+}
+
+fn join(frames: &[Bytes]) -> Bytes {
+    frames.concat().into()
+}
+
+/// Returns a filter that holds request 2, which request 3 follows.
+fn asking() -> Filter {
+    let mut filter = Filter::new(100);
+    let input = join(&[connect(), sync(1, "/b"), sync(2, "/a"), sync(3, "/a")]);
+    let before = Deliver(join(&[connect(), sync(1, "/b")]));
+    let expected = [announce("/b", false), announce("/a", true), before];
+    assert_eq!(filter.receive(input, &policy()), expected);
+    filter
+}
+
+#[test]
+fn finds_a_request_that_arrives_byte_by_byte() {
+    let mut filter = Filter::new(100);
+    let input = join(&[connect(), sync(1, "/a"), sync(2, "/b")]);
+    let receive = |at| filter.receive(input.slice(at..=at), &policy());
+    let steps: Vec<FilterStep> = (0..input.len()).flat_map(receive).collect();
+    assert_eq!(steps, [Deliver(connect()), announce("/a", true)]);
+    assert_eq!(filter.decide(None, &policy()), [Deliver(sync(1, "/a")), Deliver(sync(2, "/b"))]);
+}
+
+#[test]
+fn lost_request_takes_later_requests_with_it() {
+    let mut filter = asking();
+    assert_eq!(filter.decide(Some(Loss::Request), &policy()), [LoseRequest(sync(2, "/a")), Close]);
+    assert_eq!(filter.receive(sync(4, "/b"), &Policy::default()), [Close]);
+}
+
+#[test]
+fn lost_reply_spares_earlier_replies_and_further_rules() {
+    let mut filter = asking();
+    let expected = [LoseReply(Xid(2)), Deliver(sync(2, "/a")), Deliver(sync(3, "/a"))];
+    assert_eq!(filter.decide(Some(Loss::Reply), &policy()), expected);
+    // A reply starts with its length and xid, as a request does.
+    let verdicts = [1, -1, 2, 3].map(|xid| filter.send(&sync(xid, "/a").into(), &policy()).0);
+    let expected =
+        [SendVerdict::Send, SendVerdict::Send, SendVerdict::DropAndClose, SendVerdict::Drop];
+    assert_eq!(verdicts, expected);
+}
+
+#[test]
+fn held_requests_precede_the_end_of_the_connection() {
+    let mut filter = asking();
+    assert!(filter.defers_close());
+    assert_eq!(filter.decide(None, &policy()), [Deliver(sync(2, "/a")), announce("/a", true)]);
+    assert_eq!(filter.decide(None, &policy()), [Deliver(sync(3, "/a")), Close]);
+}
+
+#[test]
+fn held_session_stays_alive_with_or_without_its_own_pings() {
+    let mut filter = asking();
+    filter.decide(None, &policy());
+    assert_eq!(filter.receive(ping(), &policy()), [Deliver(ping())]);
+    assert_eq!(filter.keep_alive(), []);
+    assert_eq!(filter.keep_alive(), [Deliver(ping())]);
+    assert_eq!(filter.decide(None, &policy()), [Deliver(sync(3, "/a"))]);
+    assert_eq!(filter.keep_alive(), []);
+}
+
+#[test]
+fn isolation_drops_old_and_new_connections_until_it_ends() {
+    let isolating = Policy { isolated: vec![SESSION], ..policy() };
+    let (mut old, mut new) = (asking(), Filter::new(100));
+    assert_eq!(old.apply(&isolating), []);
+    assert_eq!(old.decide(None, &isolating), []);
+    assert_eq!(new.receive(connect(), &isolating), []);
+    for mut filter in [old, new] {
+        assert_eq!(filter.receive(ping(), &isolating), []);
+        assert_eq!(filter.send(&sync(1, "/b").into(), &isolating).0, SendVerdict::Drop);
+        assert_eq!(filter.apply(&policy()), [Close]);
+    }
+}
+
+#[test]
+fn passes_input_that_is_not_a_frame() {
+    let too_long = join(&[connect(), Bytes::from_static(&[0, 0, 0, 101])]);
+    for input in [Bytes::from_static(b"srvr"), too_long] {
+        let mut filter = Filter::new(100);
+        assert_eq!(filter.receive(input.clone(), &policy()), [Deliver(input)]);
+        assert_eq!(filter.receive(sync(1, "/a"), &policy()), [Deliver(sync(1, "/a"))]);
+    }
+}

@@ -1,0 +1,167 @@
+//! Describes the messages of a client connection, for the traffic log of `zablab explore`.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use serde::{Deserialize, Serialize};
+use zablab_core::types::Xid;
+use zablab_core::wire::client::{
+    CreateMode, CreateRequest, DeleteRequest, ErrorCode, EventType, MultiOp, MultiResult, OpCode,
+    ReplyHeader, Request, Response, SetDataRequest, WatcherEvent, XID_EVENT,
+};
+
+use super::request::RequestSummary;
+
+/// The length from which znode data is shortened.
+const DATA_BYTES_MAX: usize = 60;
+/// The length from which a list of children or of a multi's parts is shortened.
+const ITEMS_MAX: usize = 4;
+
+/// A message between a client and a server.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Traffic {
+    /// The client has a new session.
+    Opened,
+    /// The client has reconnected to its session.
+    Resumed,
+    /// The client has reconnected, and learns that its session has expired.
+    Expired,
+    /// The client has closed its session.
+    Closed,
+    Request {
+        xid: i32,
+        text: String,
+    },
+    Reply {
+        xid: i32,
+        text: String,
+        is_lost: bool,
+    },
+    Notification {
+        text: String,
+        is_lost: bool,
+    },
+}
+
+/// Decodes the messages of one connection.
+#[derive(Debug, Default)]
+pub struct TrafficDecoder {
+    /// The opcodes of the unanswered requests, without which a reply cannot be decoded.
+    pending: BTreeMap<i32, OpCode>,
+}
+
+impl TrafficDecoder {
+    /// Describes a request, if it is one that rules can match.
+    pub fn request(&mut self, Xid(xid): Xid, request: &Request) -> Option<Traffic> {
+        if *request == Request::CloseSession {
+            self.pending.insert(xid, OpCode::CloseSession);
+        }
+        let summary = RequestSummary::new(request)?;
+        self.pending.insert(xid, request.op());
+        let plain = format!("{} {}", summary.operation.name(), summary.path());
+        let text = match request {
+            Request::Create(it) | Request::Create2(it) | Request::CreateContainer(it) => create(it),
+            Request::CreateTtl(it) => create(&it.create),
+            Request::Delete(it) => delete(it),
+            Request::SetData(it) => set_data(it),
+            Request::Multi(writes) => format!("multi {}", list(writes.iter().map(write))),
+            Request::Exists { watch: true, .. }
+            | Request::GetData { watch: true, .. }
+            | Request::GetChildren { watch: true, .. }
+            | Request::GetChildren2 { watch: true, .. } => format!("{plain} (watch)"),
+            _ => plain,
+        };
+        Some(Traffic::Request { xid, text })
+    }
+
+    /// Describes a watch notification, or the reply to a request that was described.
+    pub fn response(&mut self, payload: Bytes, is_lost: bool) -> Option<Traffic> {
+        let (ReplyHeader { xid, err, .. }, body) = ReplyHeader::decode(payload).ok()?;
+        if xid == XID_EVENT {
+            let event = WatcherEvent::decode(body).ok()?;
+            let text = format!("{:?} {}", EventType::from_wire(event.kind)?, event.path);
+            return Some(Traffic::Notification { text, is_lost });
+        }
+        let text = match self.pending.remove(&xid.0)? {
+            OpCode::CloseSession => return Some(Traffic::Closed),
+            _ if err != ErrorCode::Ok.to_wire() => error_name(err),
+            op => result(&Response::decode(op, body).ok()?),
+        };
+        Some(Traffic::Reply { xid: xid.0, text, is_lost })
+    }
+}
+
+fn write(write: &MultiOp) -> String {
+    match write {
+        MultiOp::Create(it) | MultiOp::Create2(it) | MultiOp::CreateContainer(it) => create(it),
+        MultiOp::CreateTtl(it) => create(&it.create),
+        MultiOp::Delete(it) => delete(it),
+        MultiOp::SetData(it) => set_data(it),
+        MultiOp::Check(it) => format!("check {}{}", it.path, expected_version(it.version)),
+    }
+}
+
+fn create(request: &CreateRequest) -> String {
+    let mode = CreateMode::from_wire(request.flags);
+    let mode = match mode.map(|mode| (mode.is_ephemeral(), mode.is_sequential())) {
+        Some((true, true)) => " (ephemeral, sequential)",
+        Some((true, false)) => " (ephemeral)",
+        Some((false, true)) => " (sequential)",
+        Some((false, false)) | None => "",
+    };
+    let data = request.data.as_ref().filter(|data| !data.is_empty());
+    let data = data.map(|data| format!(" {}", quote(Some(data)))).unwrap_or_default();
+    format!("create {}{data}{mode}", request.path)
+}
+
+fn delete(request: &DeleteRequest) -> String {
+    format!("delete {}{}", request.path, expected_version(request.version))
+}
+
+fn set_data(SetDataRequest { path, data, version }: &SetDataRequest) -> String {
+    format!("setData {path} {}{}", quote(data.as_ref()), expected_version(*version))
+}
+
+fn expected_version(version: i32) -> String {
+    if version == -1 { String::new() } else { format!(" (if version {version})") }
+}
+
+fn result(response: &Response) -> String {
+    match response {
+        Response::Create { path } | Response::Create2 { path, .. } => path.to_string(),
+        Response::Stat(stat) => format!("version {}", stat.version),
+        Response::Data { data, stat } => {
+            format!("{}, version {}", quote(data.as_ref()), stat.version)
+        }
+        Response::Children(children) | Response::Children2 { children, .. } => {
+            let mut names: Vec<String> = children.iter().map(ToString::to_string).collect();
+            names.sort();
+            list(names.into_iter())
+        }
+        Response::Multi(results) => {
+            let error = results.iter().find_map(|result| match result {
+                MultiResult::Error(code) if *code != ErrorCode::Ok.to_wire() => Some(*code),
+                _ => None,
+            });
+            error.map_or("ok".into(), error_name)
+        }
+        _ => "ok".into(),
+    }
+}
+
+fn error_name(code: i32) -> String {
+    let name = ErrorCode::from_wire(code).map(|code| format!("{code:?}").to_uppercase());
+    name.unwrap_or_else(|| format!("error {code}"))
+}
+
+fn quote(data: Option<&Bytes>) -> String {
+    let data = data.map_or(&[][..], |data| data);
+    let shown = String::from_utf8_lossy(&data[..data.len().min(DATA_BYTES_MAX)]);
+    format!("'{shown}{}'", if data.len() > DATA_BYTES_MAX { "..." } else { "" })
+}
+
+fn list(items: impl ExactSizeIterator<Item = String>) -> String {
+    let more = items.len().saturating_sub(ITEMS_MAX);
+    let more = (more > 0).then(|| format!("{more} more"));
+    format!("[{}]", items.take(ITEMS_MAX).chain(more).collect::<Vec<_>>().join(", "))
+}
