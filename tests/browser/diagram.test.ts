@@ -103,7 +103,7 @@ test("the diagram fits, traces a message's causes, and compares branches", async
   await row("Leader").getByText("S5, epoch 1").first().waitFor();
   await row("First difference").getByRole("button", { name: /hold/i }).waitFor();
   expect(await axeFindings(page, { within: ".diagram" })).toEqual([]);
-  await diagram.getByRole("button", { name: "Switch to it" }).click();
+  await diagram.getByRole("button", { name: "Switch to this run" }).click();
   await waitFor(page, () => window.zablab.lab.cursor.branch === 0);
   await diagram.getByLabel("Compare with").selectOption("election-alg 0");
   await diagram.getByRole("group", { name: "LeaderElection (0)" }).waitFor();

@@ -32,7 +32,7 @@ test("two quorums separate only if they are not majorities", async ({ lab }) => 
     await touch.send("Input.dispatchTouchEvent", { type, touchPoints });
   }
   await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
-  await says("S4 leads without 1:5");
+  await says("S4 is elected without 1:5");
   expect(await axeFindings(page)).toEqual([]);
   await close();
 });

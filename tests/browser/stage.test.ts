@@ -238,7 +238,7 @@ test("the dock, a server's view and a write's phases stay off the stage", async 
   await page.getByRole("menuitemradio", { name: "What S2 knows" }).click();
   await page.getByText(/^S3, LEADING, .* ago/).waitFor({ state: "attached" });
   expect(await page.locator("[data-known] [data-message]").count()).toBe(0);
-  const truth = page.getByRole("region", { name: "The whole truth" });
+  const truth = page.getByRole("region", { name: "Actual state" });
   expect(await truth.locator("[data-item=s3]").textContent()).toContain("DOWN");
   expect(await axeFindings(page)).toEqual([]);
   await close();

@@ -111,8 +111,8 @@ test("the outcomes name the leader, the surviving writes and the outage", async 
     {
       name: "Surviving writes",
       cells: [
-        { text: "no /a", note: "0 of 1 write answered OK" },
-        { text: '/a = "x"', note: "1 of 1 write answered OK" },
+        { text: "no /a", note: "0 of 1 write acknowledged" },
+        { text: '/a = "x"', note: "1 of 1 write acknowledged" },
       ],
     },
     { name: "Outage", cells: [{ text: expect.stringMatching(/^0\.\d\d s$/) }, { text: "None" }] },

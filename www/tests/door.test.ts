@@ -34,7 +34,7 @@ test("opens at a write, which is safe before all servers have it", async () => {
 
 test("a write survives the leader's crash", async () => {
   const captions = await captionsAfter(["crash 3"]);
-  expect(captions).toContain("The servers vote for a new leader.");
+  expect(captions).toContain("The servers are electing a new leader.");
   expect(captions.at(-1)).toMatch(/^Server 3 is down, but the other two have pink/);
 });
 

@@ -201,7 +201,7 @@ describe("the player", () => {
     expect(captions(lab, lesson)).toEqual(
       expect.arrayContaining([
         "Crash S2",
-        expect.stringMatching(/^S1 returns to LOOKING.* Likewise S3\.$/),
+        expect.stringMatching(/^S1 returns to LOOKING.* Same for S3\.$/),
         expect.stringMatching(/^S1 switches its vote to S3/),
         expect.stringMatching(/^S3 is elected leader/),
       ]),

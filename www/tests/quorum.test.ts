@@ -62,7 +62,7 @@ run until role(2) == LEADING within 30s
       "first to ACK 1:2: S3 and S4 from 0",
       "voted for S2: S1 and S2 from 2",
       "3 stored, 4 stored, 1 none, 2 missing",
-      "No server is in both sets, and S2 was elected without the committed 1:2.",
+      "No server is in both sets, and S2 was elected without committed write 1:2.",
     ]
   `);
 });
@@ -74,7 +74,7 @@ test("an overlap does not help if its server has lost its disk", async () => {
       "first to ACK 1:5: S3 and S1 from 0",
       "voted for S2: S1 and S2 from 1",
       "3 none, 1 none, 2 missing",
-      "S1 is in both sets, yet S2 was elected without the committed 1:5.",
+      "S1 is in both sets, yet S2 was elected without committed write 1:5.",
     ]
   `);
 });
