@@ -28,7 +28,7 @@ pub async fn close_session(addr: &HostPort, session: SessionId, timeout_ms: i32)
         timeout_ms,
         session,
         password: Some(Bytes::copy_from_slice(&session_password(session))),
-        // Current clients always send this flag, so filters and replays can recognize this connection.
+        // Current clients always send this flag, so filters and replays recognize this connection.
         read_only: None,
     };
     let response = exchange(&mut stream, &connect.encode()).await?;
