@@ -23,9 +23,7 @@ const paste = (field: Locator, text: string, times = 1): Promise<boolean> =>
     { text, times },
   );
 
-test("the console and the editor name odd characters and refuse huge text", async ({
-  lab,
-}) => {
+test("the console and the editor name odd characters and refuse huge text", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await page.getByRole("button", { name: "Console", exact: true }).click();

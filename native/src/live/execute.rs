@@ -17,7 +17,7 @@ use super::{Live, ServerSpec, client_faults, wait};
 ///
 /// Runtime limit (monitoring, s): Time that `zablab up` waits for servers after `start` or a
 /// restart, and for each `wait` request. The response is 504.
-pub(super) const ACTION_TIMEOUT: Duration = Duration::from_secs(25);
+pub const ACTION_TIMEOUT: Duration = Duration::from_secs(25);
 
 /// The result of an action.
 #[derive(Debug, Serialize)]

@@ -98,7 +98,8 @@ impl Specification for Register {
             }
             Entry::Unknown { precondition, value, versions } => {
                 let (result, after) = write(contents.as_ref(), *precondition, value);
-                let is_possible = matches!(result, WriteResult::Applied { version } if versions.contains(&version));
+                let is_possible =
+                    versions.iter().any(|&version| result == WriteResult::Applied { version });
                 (is_possible, Register::Open(after))
             }
         }
