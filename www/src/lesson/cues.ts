@@ -145,7 +145,11 @@ export const actorsOf = (cue: Cue | null | undefined): Host[] => [
   ...new Set(cue?.events.flatMap(({ item }) => item.host ?? [])),
 ];
 
+/** An edit shortens the record before the cues of the old run are replaced. */
+const isStale = (record: BranchRecord, cue: Cue): boolean => !record.frame(cue.position);
+
 export function actorNames(record: BranchRecord, cue: Cue): string[] {
+  if (isStale(record, cue)) return [];
   const { servers, clients } = sceneAt(record, cue.position);
   return actorsOf(cue).map(
     (host) => clients.find((one) => one.host === host)?.name.toUpperCase() ?? called(host, servers),
@@ -154,7 +158,7 @@ export function actorNames(record: BranchRecord, cue: Cue): string[] {
 
 /** Returns a cue's caption in the current language. A figure has its own labels instead. */
 export function cueText(record: BranchRecord, cue: Cue, { view }: Pace): string {
-  if (view === "none") return "";
+  if (view === "none" || isStale(record, cue)) return "";
   const scene = sceneAt(record, cue.position);
   if (cue.actions.length > 0) {
     const labels = cue.actions.map(({ line, message }) => actionLabel(line, message, scene));
