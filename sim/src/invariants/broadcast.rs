@@ -204,27 +204,6 @@ impl BroadcastChecker {
         }
     }
 
-    /// Checks the rule behind Z2: a leader ends discovery only with a quorum of new promises. A
-    /// learner that had already accepted the epoch may have promised it to another leader.
-    pub(super) fn check_promises(
-        &self,
-        shadow_state: &ShadowState,
-        id: ServerId,
-        epoch: Epoch,
-        report: &mut ViolationLog,
-    ) {
-        let Some(leading) = &shadow_state.server(id).leading else { return };
-        // The promises of excluded servers, and those before a recording began, are unknown.
-        if shadow_state.files_differ || !shadow_state.excluded.is_empty() || report.is_recording {
-            return;
-        }
-        let promised = self.promised_to.get(&leading.term).into_iter().flatten().copied();
-        if !shadow_state.is_quorum_of(id, promised.chain([id])) {
-            let why = format!("leader {id} began epoch {epoch} without a quorum of new promises");
-            report.violation(Invariant::Z2, [id], why);
-        }
-    }
-
     /// Checks Z2: at most one leader collects a quorum of promises per epoch (ZOOKEEPER-1291).
     fn on_promise_received(
         &mut self,

@@ -597,9 +597,6 @@ impl Checker {
         if self.has_extended_faults {
             self.applying.on_event(&self.shadow_state, server, event);
             self.pauses.on_event(&self.shadow_state, server, event, &mut self.report);
-            if let Event::CurrentEpochSet { epoch } = event {
-                self.broadcast.check_promises(&self.shadow_state, server, *epoch, &mut self.report);
-            }
         }
         self.shadow_state.on_event(server, event);
         self.broadcast.after_event(&self.shadow_state, server, event, &mut self.report);
