@@ -3,7 +3,6 @@
 
 pub mod allowed;
 pub mod decoders;
-pub mod linearizability;
 pub mod model;
 #[cfg(test)]
 mod processes;

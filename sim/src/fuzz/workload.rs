@@ -35,9 +35,6 @@ const BURST_ONE_IN: u64 = 3;
 /// The number of unanswered requests at which a client pauses its burst.
 const BURST_PENDING_MAX: usize = 24;
 
-/// Generates a client's next request from its earlier calls and a number that is unique in the run.
-pub type RequestSource = fn(&mut Prng, &[Call], u64) -> Request;
-
 /// The client workload of one run.
 #[derive(Clone, Debug)]
 pub(super) struct Workload {
@@ -51,8 +48,6 @@ pub(super) struct Workload {
     /// Whether clients may exit without closing their sessions.
     may_kill_clients: bool,
     next_name: u64,
-    /// Replaces the usual mix of requests.
-    requests: Option<RequestSource>,
 }
 
 impl Workload {
@@ -65,12 +60,7 @@ impl Workload {
             session_one_in: [10, 40, 200][prng.below(3) as usize],
             timeout_ticks: 2 + prng.below(6) as u32,
             next_name: 0,
-            requests: None,
         }
-    }
-
-    pub(super) fn replace_requests(&mut self, requests: RequestSource) {
-        self.requests = Some(requests);
     }
 
     /// Returns the client names: the regular clients, followed by one client per server for the
@@ -120,13 +110,7 @@ impl Workload {
         world: &World,
         client: ClientId,
     ) -> Step {
-        let request = match self.requests {
-            Some(next) => {
-                next(prng, world.client(client).map_or(&[], Client::history), self.name())
-            }
-            None => self.request(prng, world),
-        };
-        Step::Act { client, op: Arc::new(ClientOp::Request(request)) }
+        Step::Act { client, op: Arc::new(ClientOp::Request(self.request(prng, world))) }
     }
 
     /// Randomly returns a write, at a rate that fills batches of several sectors.

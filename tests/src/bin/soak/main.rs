@@ -20,7 +20,6 @@ mod ports;
 mod power;
 mod raw_session;
 mod readers;
-mod registers;
 mod report;
 mod servers;
 mod sessions;
