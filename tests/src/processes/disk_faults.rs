@@ -38,8 +38,15 @@ fn a_stalled_sync_is_logged_and_does_not_keep_sockets_open_at_shutdown() {
     let (mut client, _) = connect(server.port, 0);
     wait_for_line(&log, &["WARN", "this server's own disk", "has been pending for"]);
     let pid = fs::read_to_string(data.join("zablab.lock")).expect("the file exists");
+    let status = fs::read_to_string(format!("/proc/{pid}/status")).expect("the server runs");
+    let tracer = status.lines().find_map(|line| line.strip_prefix("TracerPid:")).map(str::trim);
     signal("TERM", pid.parse().expect("a pid"));
-    assert_eq!(client.read(&mut [0]).ok(), Some(0), "the socket should be closed");
+    let read = client.read(&mut [0]).ok();
+    // strace can keep a killed thread until its delay ends, and the server cannot be reaped before.
+    if let Some(tracer) = tracer.filter(|tracer| *tracer != "0") {
+        let _ = Command::new("kill").args(["-KILL", tracer]).stderr(Stdio::null()).status();
+    }
+    assert_eq!(read, Some(0), "the socket should be closed");
 }
 
 #[test]
