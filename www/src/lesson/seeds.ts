@@ -36,7 +36,7 @@ async function answersOf(client: Client, template: string, seed: number): Promis
 }
 
 /**
- * Returns the first candidate that is no near repeat, or else the one that repeats the oldest
+ * Returns the first candidate that is not a near repeat, or else the one that repeats the oldest
  * problem. `recent` has the latest seed last. `client` is called only if answers must be compared.
  */
 export async function leastRepeated(

@@ -34,7 +34,7 @@ pub struct Policy {
     pub logs_traffic: bool,
 }
 
-/// A request that `up` is told about.
+/// A request that is reported to `up`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Arrival {
     /// The sender, unless the request precedes the connect response of a new session.
@@ -53,7 +53,7 @@ pub struct Arrival {
 pub enum FilterStep {
     /// Passes bytes to the core.
     Deliver(Bytes),
-    /// Tells `up` about a request.
+    /// Reports a request to `up`.
     Announce(Arrival),
     /// Records that this request frame is lost.
     LoseRequest(Bytes),
@@ -70,7 +70,7 @@ pub enum SendVerdict {
     Send,
     /// The message is the lost reply, so the driver must close the connection.
     DropAndClose,
-    /// The message is the withheld reply, so the driver must tell `up`.
+    /// The message is the withheld reply, so the driver must notify `up`.
     Withhold,
     /// The message follows the lost reply, or its session is isolated.
     Drop,
@@ -107,7 +107,7 @@ pub struct Filter {
     timeout_ms: Option<i32>,
     /// Whether the connect request asks for a new session.
     is_new_session: bool,
-    /// Whether `up` has been told about a request, from which it names the session.
+    /// Whether a request has been reported to `up`, which names the session from it.
     has_announced: bool,
     decoder: TrafficDecoder,
 }

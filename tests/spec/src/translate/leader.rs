@@ -49,7 +49,7 @@ pub(super) struct LeaderEnd {
     /// The follower's history before the transactions of the synchronization.
     sync_base: Zxid,
     sync_txns: Vec<Txn>,
-    /// The last committed zxid that the follower was told.
+    /// The last committed zxid that was sent to the follower.
     last_commit: Zxid,
     stage: Stage,
     /// The ACKs that were received but not processed.
