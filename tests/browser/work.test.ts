@@ -59,7 +59,7 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
 
   await button(page, "Cancel").click();
   await button(page, "Edit").click();
-  expect(await page.getByLabel("Title").inputValue()).toBe("");
+  await expect.poll(() => page.getByLabel("Title").inputValue()).toBe("");
   await button(page, "Drafts").click();
   await picture(page, "work-drafts");
   await page.getByRole("menuitem", { name: "Homework 3" }).press("Enter");
@@ -67,7 +67,9 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await expect.poll(() => zxid.inputValue()).toBe("1:9");
   const link = page.getByLabel("Exercise link");
   const preview = page.getByRole("link", { name: "Preview as a student" });
-  await expect.poll(() => preview.getAttribute("href")).toBe(await link.inputValue());
+  await expect
+    .poll(async () => (await preview.getAttribute("href")) === (await link.inputValue()))
+    .toBe(true);
   const url = await link.inputValue();
 
   const student = await openTab(page, url);
@@ -84,14 +86,16 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await student.getByRole("link", { name: "Scenarios" }).waitFor();
   await student.goBack();
   await verdict.waitFor();
-  expect(await student.evaluate(() => window.zablab.lab.canUndo)).toBe(true);
+  await waitFor(student, () => window.zablab.lab.canUndo);
   await button(student, "Start over").click();
   await button(student, "Show my first answer").waitFor();
   // At 200 % zoom, Play stays in the window and the card shows all its buttons.
   await student.setViewportSize({ width: 683, height: 340 });
-  const play = await student.locator("footer button").first().boundingBox();
-  expect(play && play.y + play.height).toBeLessThanOrEqual(340);
-  expect(await card.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
+  const play = student.locator("footer button").first();
+  await expect
+    .poll(() => play.evaluate((it) => it.getBoundingClientRect().bottom))
+    .toBeLessThanOrEqual(340);
+  await expect.poll(() => card.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
   await picture(student, "work-exercise-again");
   await student.setViewportSize(SIZES.desktop);
   await card.getByRole("button", { name: "S2", exact: true }).click();
@@ -156,7 +160,7 @@ test("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => 
   await page.locator("[data-answer]").first().click();
   const verdict = await verdictOf(page);
   await reload(page);
-  expect(await page.locator(".lesson .verdict").innerText()).toBe(verdict);
+  await expect.poll(() => page.locator(".lesson .verdict").innerText()).toBe(verdict);
   await picture(page, "work-lesson");
   expect(await page.evaluate(() => window.localStorage.getItem("zablab.results"))).toMatch(
     /^write-path:p:practice:\d:1:$/,
@@ -199,7 +203,7 @@ test("Practice starts with a weak topic, and counts each problem once", async ({
   await page.locator("[data-answer]").first().waitFor();
   expect(page.url()).toMatch(/practice\/using\/(?!watches\/1$)[\w-]+\/\d+$/);
   await page.goBack();
-  expect(await page.locator(".lesson .verdict").innerText()).toBe(verdict);
+  await expect.poll(() => page.locator(".lesson .verdict").innerText()).toBe(verdict);
   expect(await page.evaluate(() => window.localStorage.getItem("zablab.results"))).toMatch(
     /^voter:p:practice:0:1: watches:p:practice:\d:1:$/,
   );
