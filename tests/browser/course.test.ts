@@ -109,6 +109,40 @@ test.for(Object.entries(READERS))(
   },
 );
 
+test("on a phone, a step's caption, tally and highlighted line are in view", async ({ lab }) => {
+  const { page, close } = await lab.open({
+    calm: true,
+    size: SIZES.phone,
+    language: "zh-CN",
+    route: "#/learn/answers",
+  });
+  const [line, panel] = ["[data-line][aria-current]", ".dock [data-item]"];
+  const isInView = (selector: string): Promise<boolean> =>
+    page
+      .locator(`.lesson ${selector}`)
+      .first()
+      .evaluate((element) => {
+        const fold = element.closest(".middle")?.getBoundingClientRect().bottom ?? 0;
+        return element.getBoundingClientRect().bottom <= fold + 1;
+      });
+  for (const [step, ...selectors] of [
+    ["locks/herd", "[data-caption]"],
+    ["sessions/granted-timeout", panel],
+    ["write-path/two-deliveries", panel, "[data-wait]"],
+    ["write-path/slow-follower", panel, line],
+    ["catching-up/far-behind", line],
+  ] as const) {
+    await page.evaluate((step) => (window.location.hash = `#/lesson/${step}`), step);
+    await page.locator(`.lesson[data-part=${step.split("/")[1]}]`).waitFor();
+    if ((await press(page, null)).isQuestion) await press(page, "[data-answer]");
+    for (const selector of selectors)
+      await expect.poll(() => isInView(selector), { message: `${step} ${selector}` }).toBe(true);
+  }
+  await page.locator("[data-whole-rule]").click();
+  await expect.poll(() => page.locator("[data-line]").count()).toBeGreaterThan(3);
+  await close();
+});
+
 test("a student resumes and reviews a chapter, and a teacher reads the student's code", async ({
   lab,
 }) => {

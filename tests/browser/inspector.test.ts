@@ -178,7 +178,7 @@ test("details mark the beliefs of an expired client and a deposed leader", async
   await shows(page, "Session and znode expiry");
   await page.evaluate(() => window.zablab.lab.act("pause 3"));
   await stepTo(page, '"deposed":');
-  await shows(page, "Thinks it is still leader");
+  await shows(page, "thinks it is still leader");
   await shows(page, "Voter · leader · paused");
   await close();
 });

@@ -201,7 +201,7 @@ describe("content", () => {
       "5 of 5 up · quorum 3 · last commit 2:1",
     );
     expect(hostName("s5", split.picture, "/a")).toMatch(
-      /^Server 5, LEADING, epoch 1, .*Thinks it is still leader, stale/,
+      /^Server 5, LEADING, epoch 1, .*thinks it is still leader, stale/,
     );
   });
 
@@ -293,7 +293,7 @@ describe("content", () => {
       await moment(script("given servers 3", "start 1,2", "run for 1s", "crash 1")),
     );
     expect(textOf(scene, "s1")).toContain("DOWN");
-    expect(textOf(scene, "s3")).toContain("not started");
+    expect(textOf(scene, "s3")).toContain("not running");
   });
 
   test("draws connected, crashed, paused and disconnected clients differently", async () => {

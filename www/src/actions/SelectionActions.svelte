@@ -54,6 +54,8 @@
   // Where the bar covers the caption, an action, a step or the start of playback
   // dismisses it until the next selection. In a task, it returns as soon as playback stops.
   let dismissed = $state(false);
+  /** A turn starts to play some time after its action, and must not dismiss a later selection. */
+  let isJustPicked = false;
   const { editCount, playing } = $derived(lab);
   $effect(() => {
     void editCount;
@@ -64,11 +66,12 @@
     if (!turnBased && !untrack(() => playing)) dismissed = true;
   });
   $effect(() => {
-    if (playing || turnBased) dismissed = playing;
+    if (playing || turnBased) dismissed = playing && !(turnBased && isJustPicked);
   });
   $effect(() => {
     void [selection, actions.picks];
     dismissed = false;
+    isJustPicked = true;
   });
   const showsBar = $derived(roomy || !dismissed);
 
@@ -79,6 +82,11 @@
     untrack(() => actions.dialog ?? actions.cancel());
   });
 </script>
+
+<svelte:window
+  onclickcapture={() => (isJustPicked = false)}
+  onkeydowncapture={() => (isJustPicked = false)}
+/>
 
 {#snippet prompt(picture: Picture)}
   {#if pending}<PendingPrompt {actions} {pending} {picture} />{/if}

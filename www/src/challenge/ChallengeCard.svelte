@@ -127,9 +127,9 @@
   }
 
   h2 {
+    --weight: 800;
     font-size: 1.625rem;
     font-weight: 800;
-    letter-spacing: -0.02em;
     line-height: 1.2;
   }
 

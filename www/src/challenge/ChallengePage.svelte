@@ -70,13 +70,14 @@
 
 <div class="page" class:fixed={entry}>
   <Header home="#/lab">
-    <a class="button quiet" href="#/learn">{t("challenge.course")}</a>
+    <a class="button quiet" class:spare={entry} href="#/learn">{t("challenge.course")}</a>
+    {#if entry}<a class="button quiet" href="#/challenge">{t("challenge.all")}</a>{/if}
     <h1>
       {#if entry}
-        <a class="muted" href="#/challenge">
-          {t("challenge.number", { at: siblings.indexOf(entry) + 1, all: siblings.length })}
-        </a>
         <span class="kind">{t(`challenge.kind.${entry.kind}`)}</span>
+        <span class="muted">
+          {t("challenge.number", { at: siblings.indexOf(entry) + 1, all: siblings.length })}
+        </span>
       {:else}
         {t("challenge.all")}
       {/if}
@@ -129,13 +130,8 @@
     white-space: nowrap;
   }
 
-  h1 a {
-    text-decoration: none;
+  h1 .muted {
     font-weight: 400;
-  }
-
-  h1 a:hover {
-    text-decoration: underline;
   }
 
   .list {
@@ -162,6 +158,10 @@
   @media (width < 45em) {
     .fixed {
       height: max(100dvh, 44rem);
+    }
+
+    .spare {
+      display: none;
     }
   }
 </style>

@@ -129,6 +129,7 @@
 
   /* As high as the notice that it replaces, so that the stage stays in place. */
   .harm {
+    --weight: 800;
     display: flex;
     flex: none;
     align-items: center;

@@ -1,4 +1,4 @@
-<!-- Explains the ids of the violated invariants, which the stage shows without their statements. -->
+<!-- The statements of the violated invariants. -->
 <script module lang="ts">
   import { loadBundles, t } from "../i18n/t.svelte";
 
@@ -15,7 +15,7 @@
 </script>
 
 <details data-violated>
-  <summary>{t("challenge.violated", { ids: ids.join(", ") })}</summary>
+  <summary>{t("challenge.violated", { count: ids.length })}</summary>
   {#each ids as id (id)}<p><b>{id}</b> {describeInvariant(id)}</p>{/each}
 </details>
 

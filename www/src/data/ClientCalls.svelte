@@ -195,7 +195,7 @@
 
     .clients .card {
       flex: none;
-      gap: 0.375rem;
+      gap: 0.625rem;
       min-height: 0;
       padding: 0.25rem 0.5rem;
       font-size: 0.75rem;

@@ -49,7 +49,7 @@
   {/each}
   <footer class="drill-row">
     <button class="button quiet" aria-pressed={isWhole} onclick={() => (isWhole = !isWhole)}>
-      {t("drill.whole")}
+      {t("rules.whole")}
     </button>
     <button
       class="button large primary"

@@ -258,7 +258,7 @@
 
     .task {
       flex-wrap: nowrap;
-      padding-bottom: 0;
+      padding-bottom: 0.25rem;
     }
 
     .task .replay {

@@ -34,7 +34,7 @@
     viewpoint?: string | null;
     /** The name of a component in `figures/` that replaces the view. */
     figure?: string | null;
-    /** Replaces the violations of the run. */
+    /** Replaces the violations of the run. The caller explains them, so the stage omits their ids. */
     violations?: readonly ViolationFrame[];
     /** True while a question is open, which hides whatever would give its answer away. */
     asking?: boolean;
@@ -106,7 +106,7 @@
     if (introduced.has("roles")) return new Set(servers?.map(({ sid }) => serverHost(sid)));
     return new Set<Host>();
   });
-  const hidden = $derived(hiddenParts(parts));
+  const hidden = $derived([...hiddenParts(parts), ...(violations ? ["invariants" as const] : [])]);
   const truncated = $derived(truncatedAt(lab, lab.position));
   const hasCalls = $derived(parts.has("calls"));
   const overlay = $derived(
@@ -254,7 +254,7 @@
 
 <style>
   .outdated {
-    opacity: 0;
+    opacity: 0.25;
   }
 
   .picture {

@@ -10,11 +10,12 @@
   import Dock from "../stage/dock/Dock.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import Tabs from "../ui/Tabs.svelte";
+  import { viewport } from "../ui/viewport.svelte";
   import { isTab, type Show, STAGE_VIEWS, type StageView } from "../ui/views";
   import type { LessonId } from "./catalogue";
   import { actorsOf } from "./cues";
   import type { Part } from "./directives";
-  import { hiddenInDock, hostNamed } from "./disclosure";
+  import { disclose, hiddenInDock, hostNamed } from "./disclosure";
   import { DOCK_PARTS, reservesAside } from "./layout";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
@@ -82,18 +83,16 @@
   const dockHidden = $derived(
     hiddenInDock(parts, lab.stepPicture && tallyOf(lab.stepPicture, lab.selection)),
   );
-  const hasAside = $derived.by(() => {
-    const { znode, code } = lesson.passage;
-    const hasMaterial = znode !== null || code !== null || passage.blocks.length > 0;
-    return (
-      isSteady ||
-      hasMaterial ||
-      rules.length > 0 ||
+  /** A snippet alone takes only the width of its code. */
+  const needsColumn = $derived(
+    isSteady ||
+      lesson.passage.znode !== null ||
+      passage.blocks.length + rules.length > 0 ||
       panel !== null ||
       mode === "task" ||
-      step.name === END
-    );
-  });
+      step.name === END,
+  );
+  const hasAside = $derived(needsColumn || lesson.passage.code !== null);
   const allowed = $derived(
     mode === "task" && lesson.attempt?.isOver === false ? lesson.attempt.actions : [],
   );
@@ -183,6 +182,8 @@
     class:alone={!hasPicture}
     class:shared={hasAside}
     class:steady={isSteady}
+    class:docked={hasDock}
+    class:ruled={rules.length > 0}
     bind:this={middle}
   >
     {#if hasPicture}
@@ -257,12 +258,18 @@
     {/if}
     {#if hasAside}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
-      <div class="aside" tabindex="0" role="group" aria-label={t("lesson.details")}>
+      <div
+        class="aside"
+        class:snug={!needsColumn}
+        tabindex="0"
+        role="group"
+        aria-label={t("lesson.details")}
+      >
         {#if hasDock && lab.picture}
           <div class="dock">
             {#if !isAsking}
               <Dock
-                picture={lab.picture}
+                picture={disclose(lab.picture, parts)}
                 selection={lab.selection}
                 hidden={dockHidden}
                 viewpoint={viewpoint && hostNamed(viewpoint, lab.picture)}
@@ -272,7 +279,9 @@
         {/if}
         {#if rules.length > 0 && !isAsking && !lesson.seeking}
           <Lazy load={() => import("./StepRule.svelte")}>
-            {#snippet children({ default: StepRule })}<StepRule {lab} names={rules} />{/snippet}
+            {#snippet children({ default: StepRule })}
+              <StepRule {lab} names={rules} foldable={viewport.phone} />
+            {/snippet}
           </Lazy>
         {/if}
         <StepAside {lab} {lesson} {section} {passage} {fill} {related} />
@@ -411,6 +420,11 @@
     overflow-y: auto;
   }
 
+  .snug {
+    width: auto;
+    max-width: clamp(18rem, 31%, 29rem);
+  }
+
   /* The shadow at the bottom edge appears only while there is more to scroll to. */
   .middle,
   .aside {
@@ -421,6 +435,7 @@
 
   .alone .aside {
     flex: 1;
+    max-width: none;
     padding: 1rem max(1rem, 50% - 26rem);
     font-size: 1.125rem;
   }
@@ -453,9 +468,24 @@
     }
 
     .middle {
+      /* The heights that must stay in view below the picture. */
+      --dock: 0rem;
+      --rule: 0rem;
       --stage-min: 13rem;
       flex-direction: column;
       overflow-y: auto;
+    }
+
+    .docked {
+      --dock: 4.75rem;
+    }
+
+    .ruled {
+      --rule: 5.75rem;
+    }
+
+    .docked.ruled {
+      --rule: 4.5rem;
     }
 
     .shared {
@@ -469,26 +499,24 @@
     .steady .board {
       flex: none;
       /* A lower stage has no room for logs and epochs, but the caption must stay in view. */
-      height: clamp(18.5rem, 100%, max(23rem, 100dvh - 26rem));
+      height: clamp(18.5rem, 100% - var(--dock) - var(--rule), max(23rem, 100dvh - 26rem));
     }
 
     [data-mode="task"] .steady .board {
-      height: max(19rem, 100dvh - 28rem);
+      height: max(19rem, 100dvh - 28rem - var(--dock) / 2);
     }
 
     .dock {
       flex: none;
-      height: 5.75rem;
-    }
-
-    [data-mode="task"] .dock {
-      order: 1;
+      height: var(--dock);
+      margin-block: -0.25rem -0.625rem;
     }
 
     .aside,
     .alone .aside {
       flex: none;
       width: auto;
+      max-width: none;
       padding: 0.25rem 0.625rem 0.5rem;
       background: none;
       font-size: 0.9375rem;
@@ -535,6 +563,7 @@
     .alone .aside {
       flex: none;
       width: auto;
+      max-width: none;
       padding: 0.5rem 0.75rem;
       background: none;
       font-size: 0.9375rem;

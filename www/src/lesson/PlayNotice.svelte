@@ -87,8 +87,7 @@
     align-items: center;
     gap: 0.5rem;
     padding: 0.3125rem 0.875rem;
-    border: 1.5px solid var(--text);
-    border-radius: 1rem;
+    border-radius: var(--r-s);
     background: var(--spot);
     font-variant-numeric: tabular-nums;
   }
@@ -96,6 +95,13 @@
   @media (width < 45em), (height < 36em) {
     .notice {
       font-size: var(--t-14);
+    }
+
+    /* The caption stays in view over a picture that has to scroll. */
+    .notice:has(p, .action-slot > :global(*)) {
+      position: sticky;
+      bottom: 0;
+      background: var(--board);
     }
   }
 </style>

@@ -8,6 +8,7 @@
   import { actorNames, type Cue, cueText } from "./cues";
   import { type Clip, drawnMessages } from "./pace";
   import type { Player } from "./player.svelte";
+  import { plainText } from "./text";
 
   let { lab, player, clip }: { lab: LabApi; player: Player; clip: Clip } = $props();
 
@@ -44,7 +45,7 @@
   );
   const hasLabels = $derived(width / ticks.length >= LABEL_PX && isRoomy.current);
 
-  /** The message that the cue's step sends or else receives, and the host. */
+  /** The host, and the message that the cue's step sends or else receives. Without one, the caption. */
   function labelOf(cue: Cue, text: string): string[] {
     const { position } = cue;
     if (cue.actions.length > 0 || !record) return text.split(" · ").slice(0, 2);
@@ -53,7 +54,8 @@
       lives.find(({ sent }) => sent === position) ??
       lives.find(({ end, lost }) => end === position && !lost)
     )?.flight;
-    return [actorNames(record, cue).join(" "), ...(message ? [messageName(message)] : [])];
+    const isDrawn = message && clip.pace.view !== "data";
+    return isDrawn ? [actorNames(record, cue).join(" "), messageName(message)] : [plainText(text)];
   }
 </script>
 
@@ -206,5 +208,15 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+
+  span:only-of-type {
+    display: -webkit-box;
+    padding-inline: 0.25rem;
+    text-align: center;
+    white-space: normal;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
   }
 </style>

@@ -69,6 +69,8 @@
 
   .tabs {
     display: flex;
+    /* The box grows to the left with longer code, so the tabs stay under the pointer. */
+    justify-content: end;
     padding: 0.375rem 0.375rem 0;
   }
 </style>

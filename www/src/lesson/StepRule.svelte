@@ -1,13 +1,45 @@
 <!-- The listings that a step names with `@rule`, with the lines that ran last. -->
 <script lang="ts">
+  import { tick } from "svelte";
+
+  import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { isListingName } from "../rules/listings";
   import Rule from "../rules/Rule.svelte";
+  import Icon from "../ui/Icon.svelte";
 
-  let { lab, names }: { lab: LabApi; names: readonly string[] } = $props();
+  type Props = {
+    lab: LabApi;
+    names: readonly string[];
+    /** True below the picture, where only the highlighted line fits on the screen. */
+    foldable: boolean;
+  };
+  let { lab, names, foldable }: Props = $props();
+
+  let isOpen = $state(false);
+  let card: HTMLElement;
+
+  async function toggle(): Promise<void> {
+    isOpen = !isOpen;
+    await tick();
+    card.scrollIntoView({ block: "nearest" });
+  }
 </script>
 
-<div><Rule {lab} names={names.filter(isListingName)} brief /></div>
+<div class:foldable bind:this={card}>
+  {#if foldable}
+    <button
+      class="button quiet icon"
+      aria-label={t("rules.whole")}
+      aria-expanded={isOpen}
+      data-whole-rule
+      onclick={toggle}
+    >
+      <Icon name="forward" size={16} />
+    </button>
+  {/if}
+  <Rule {lab} names={names.filter(isListingName)} brief folded={foldable && !isOpen} />
+</div>
 
 <style>
   div {
@@ -17,5 +49,26 @@
     border-radius: var(--r-m);
     background: var(--surface);
     font-size: var(--t-13);
+  }
+
+  .foldable {
+    position: relative;
+    padding: 0.25rem 0.375rem;
+  }
+
+  .foldable :global([data-listing] > p:first-child) {
+    padding-inline-end: 2rem;
+  }
+
+  button {
+    position: absolute;
+    top: -0.5rem;
+    right: -0.25rem;
+    background: none;
+    rotate: 90deg;
+  }
+
+  [aria-expanded="true"] {
+    rotate: -90deg;
   }
 </style>

@@ -133,7 +133,7 @@
       <p {@attach reveal}><RichText text={hint} /></p>
     {/each}
   </div>
-  <div class="help" class:pinned={!hasFailed}>
+  <div class="help">
     {#if hints < section.items.length}
       <button class="button quiet" data-hint onclick={() => (hints += 1)}>
         {t("lesson.hint", { at: hints + 1, all: section.items.length })}
@@ -229,18 +229,10 @@
   .help {
     display: flex;
     justify-content: space-between;
-    pointer-events: none;
-  }
-
-  /* The hint button stays in view in a panel that scrolls, unless it could cover "Go back". */
-  .pinned {
-    position: sticky;
-    bottom: 0;
   }
 
   .help .button {
     background: var(--raised);
-    pointer-events: auto;
   }
 
   @media (width < 45em) {
@@ -250,7 +242,12 @@
     }
 
     .moves {
-      grid-template-columns: repeat(auto-fit, minmax(9.5rem, 1fr));
+      display: flex;
+      flex-wrap: wrap;
+    }
+
+    .moves > :global(*) {
+      flex: 1 1 auto;
     }
 
     .moves .large {

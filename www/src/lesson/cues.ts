@@ -3,6 +3,7 @@ import type { Frame, Host, Narration } from "../core/types";
 import { captionFor } from "../i18n/caption";
 import { isFields } from "../i18n/fields";
 import { kindOf, mostImportant } from "../i18n/importance";
+import { isNarrationItem } from "../i18n/narrate";
 import { t } from "../i18n/t.svelte";
 import { called } from "../model/hosts";
 import { type Picture, pictureAt } from "../model/picture";
@@ -80,8 +81,14 @@ function eventOf({ told, noise, position }: Frame, { parts, speed }: Pace): Even
   const decisive = find(DECISIVE);
   const item = decisive ?? (speed === "full" ? find(SUPPORTING) : undefined);
   if (!item) return null;
-  return { position, item: parts.has("logs") ? item : withoutZxid(item), isDecisive: !!decisive };
+  const shown = parts.has("epochs") ? item : withoutEpoch(item);
+  return { position, item: parts.has("logs") ? shown : withoutZxid(shown), isDecisive: !!decisive };
 }
+
+const withoutEpoch = (item: Narration): Narration =>
+  isNarrationItem(item) && item.tells === "established"
+    ? { ...item, tells: "established.plain" }
+    : item;
 
 function withoutZxid(item: Narration): Narration {
   const outcome = "event" in item && item["outcome"];

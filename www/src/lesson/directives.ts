@@ -24,12 +24,17 @@ const EXTRA_PARTS = [
   "versions",
   "timeouts",
   "timers",
+  "session-timers",
 ] as const;
 export const CONTROL_PARTS = ["timeline", "views", "console"] as const;
 const PARTS = [...STAGE_PARTS, ...EXTRA_PARTS, ...CONTROL_PARTS];
 
 /** A part of the stage, or a control, that stays hidden until a step introduces it. */
 export type Part = (typeof PARTS)[number];
+
+/** `timers` shows every deadline, and `session-timers` only those of sessions. */
+export const showsTimers = (parts: ReadonlySet<Part>): boolean =>
+  parts.has("timers") || parts.has("session-timers");
 
 /** What the inspector shows: a section, optionally for one server, or the details of a znode. */
 export type Panel = { target: Target; sid: number | null } | { znode: string };

@@ -16,7 +16,7 @@ import type { Placed } from "../stage/placement";
 import type { Scene } from "../stage/items";
 import type { Overlay } from "../stage/scene";
 import { trackBetween, trackPath } from "../stage/tracks";
-import type { Part } from "./directives";
+import { type Part, showsTimers } from "./directives";
 import { showsMessage } from "./pace";
 
 export type Disclosure = {
@@ -45,7 +45,7 @@ const TOPICS: Partial<Record<Part, string>> = { epochs: "epoch", logs: "log", vo
 
 export const hiddenParts = (parts: ReadonlySet<Part>): StagePart[] =>
   Object.entries(REVEALED_BY).flatMap(([name, part]) =>
-    parts.has(part) ? [] : (name as StagePart),
+    (part === "timers" ? showsTimers(parts) : parts.has(part)) ? [] : (name as StagePart),
   );
 
 /** The part that shows the messages which a tally counts. */
@@ -71,7 +71,7 @@ export function hostNamed(name: string, { servers, clients }: Picture): Host | u
   );
 }
 
-/** Removes the clients and messages that are hidden. */
+/** Removes the clients, messages and deadlines that are hidden. */
 export function disclose(picture: Picture, parts: ReadonlySet<Part>): Picture {
   const { ensemble, servers } = picture;
   const running = servers.filter(({ up }) => up).map(({ sid }) => serverHost(sid));
@@ -83,6 +83,9 @@ export function disclose(picture: Picture, parts: ReadonlySet<Part>): Picture {
     ...picture,
     clients: parts.has("clients") ? picture.clients : NO_CLIENTS,
     flights: picture.flights.filter(({ flight }) => showsMessage(flight, parts)),
+    ...(parts.has("session-timers") && {
+      deadlines: picture.deadlines.filter(({ kind }) => kind === "session"),
+    }),
     broken: parts.has("violations") ? picture.broken : [],
     ensemble: ensemble && {
       ...ensemble,

@@ -51,7 +51,7 @@ export function settingAt(text: LessonText, name: string, reply?: Passage): Sett
 }
 
 /** The parts that the dock shows. */
-export const DOCK_PARTS: readonly Part[] = ["tally", "votes", "timers"];
+export const DOCK_PARTS: readonly Part[] = ["tally", "votes", "timers", "session-timers"];
 
 /** Whether any step has something beside the servers or logs. All then keep its room, so that none moves. */
 export const reservesAside = (text: LessonText): boolean =>

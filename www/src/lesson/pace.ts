@@ -4,7 +4,7 @@ import { readingMs } from "../i18n/reading";
 import type { BranchRecord, Life } from "../model/record";
 import { gapMs, type Story } from "../model/story";
 import { type Cue, cuesOf, cueText } from "./cues";
-import { MESSAGE_PARTS, type Part } from "./directives";
+import { MESSAGE_PARTS, type Part, showsTimers } from "./directives";
 import type { Pace, Speed } from "./layout";
 
 /** A move to a position, and a pause there. Times are in milliseconds at speed 1. */
@@ -149,7 +149,7 @@ function addWaits(
   if (total_us === 0) return;
   const isSkip = total_us >= SKIP_US;
   const drain = Math.min(DRAIN_MS, total_us / 1000);
-  const skip = parts.has("timers") && speed !== "fast" ? Math.max(SKIP_MS, drain) : SKIP_MS;
+  const skip = showsTimers(parts) && speed !== "fast" ? Math.max(SKIP_MS, drain) : SKIP_MS;
   const ms = isSkip ? skip : Math.min(WAIT_MAX_MS, (total_us / 1000) * WAIT_FACTOR);
   const isLong = (gap: number): boolean => gap >= total_us / leg.length;
   const [first, last] = [gaps.findIndex(isLong), gaps.findLastIndex(isLong)];

@@ -24,6 +24,8 @@ export type Elapsed = (position: number) => number;
 const FALL_MS = 800;
 /** The part of the ACKEPOCH's travel during which its pin drops. */
 const DROP = 0.4;
+/** The part of its travel for which a load waits before it covers the rows that it passes. */
+const DWELL = 0.25;
 
 type Trip = FlightNow & { from: number; to: number };
 
@@ -40,6 +42,7 @@ export function drawMotion(
   });
   const lanes: Lane[] = [];
   const carried: Carried[] = [];
+  const passing: { trip: Trip; box: Box; item: Carried }[] = [];
   // Of the messages that share a link and a lane, only the first is drawn.
   const taken = new Set<string>();
   for (const trip of trips) {
@@ -51,14 +54,21 @@ export function drawMotion(
     const margin = Math.sign(to - from) * Math.min(layout.tile.height + 8, layout.pitch / 2);
     const [start, end] = [from + margin, load.landsAt ?? to - margin];
     // A blocked message waits beside its sender, where it cannot be taken for another row's entry.
-    const progress = trip.cut ? 0 : trip.progress ** (load.lag ?? 1);
+    const passesRows = Math.abs(to - from) > layout.pitch;
+    const dwell = passesRows ? DWELL : 0;
+    const share = Math.max(0, trip.progress - dwell) / (1 - dwell);
+    const progress = trip.cut ? 0 : share ** (load.lag ?? 1);
     const y = start + (end - start) * progress;
     const { piece, ink } = load;
     if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
     const isAddressed = !trip.cut && (load.landsAt !== undefined || trip.flight.kind === "COMMIT");
-    const address =
-      isAddressed && Math.abs(to - from) > layout.pitch ? [addressOf(piece.box, trip)] : [];
-    carried.push({ id: trip.flight.id, y, marks: [...withState(piece, trip), ...address] });
+    const item = { id: trip.flight.id, y, marks: [...withState(piece, trip)] };
+    carried.push(item);
+    if (isAddressed && passesRows) passing.push({ trip, box: piece.box, item });
+  }
+  for (const { trip, box, item } of passing) {
+    const isFirst = passing.every((other) => other.trip.to !== trip.to || other.box.x >= box.x);
+    if (isFirst) item.marks.push(addressOf(box, trip));
   }
   const marks = table.rows.flatMap((row) =>
     row.repair
@@ -201,11 +211,11 @@ function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: El
   });
 }
 
-/** A load that passes other rows names its receiver. */
-function addressOf({ x, y }: Box, { to }: Trip): Mark {
+/** Of the loads that pass other rows on their way to one server, the leftmost names it. */
+function addressOf({ x }: Box, { to }: Trip): Mark {
   const style = { size: 13, weight: 800, fill: "text" };
   const width = textWidth(serverName(to), style) + 8;
-  return at(x - 4, y - 11, [
+  return at(x - width - 2, -8, [
     { d: box(0, 0, width, 16, 8), fill: "surface", stroke: "line", width: 1 },
     label(serverName(to), width / 2, 8, style, "middle"),
   ]);

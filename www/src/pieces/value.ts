@@ -31,7 +31,8 @@ export const fitsFace = (value: string, size: number): boolean =>
 export function valueFace(value: string, outline: string, size: number): Mark[] {
   const color = colorOf(value);
   // Without quotes, a value such as x would look like a symbol.
-  const text = faceTextSize(`"${value}"`, size) >= TEXT_MIN ? `"${value}"` : value;
+  const text =
+    value.length <= 2 && faceTextSize(`"${value}"`, size) >= TEXT_MIN ? `"${value}"` : value;
   const style = { size: faceTextSize(text, size), weight: 700, fill: "text", mono: true };
   return [
     { d: outline, fill: color ?? "surface", stroke: "surface", width: size / 36, eased: true },

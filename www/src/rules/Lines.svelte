@@ -15,7 +15,7 @@
     rows: readonly Row[];
     /** The line of a learner's wrong answer. */
     picked?: LineId | undefined;
-    /** Whether to add the notes on differences between Zablab and ZooKeeper. */
+    /** Whether to add the ids of bugs, and the notes on differences from ZooKeeper. */
     notes?: boolean;
   };
   let { rows, picked, notes = true }: Props = $props();
@@ -47,7 +47,7 @@
         {#if mark}<span class="visually-hidden">{t(`rules.mark.${mark}`)}</span>{/if}
       </span>
       <div>
-        {#if bug}<b class="text-danger">{bug}</b>{/if}
+        {#if bug && notes}<b class="text-danger">{bug}</b>{/if}
         <svelte:element this={bug && !wrong ? "s" : "span"}>
           <Code text={wrong ? message(`wrong.${bug}.${id}`) : t(`rule.${id}`)} />
         </svelte:element>{#if noteOf(row)}&nbsp;†{/if}

@@ -8,6 +8,7 @@
   - `picture`: a picture of the lab's current branch, to show instead of the one at the cursor.
   - `server`: the id of the only server to follow.
   - `brief`: omits the event handlers that did not run, for a small space.
+  - `folded`: shows only the highlighted lines, for a very small space.
   - `notes`: whether to add the notes on differences from ZooKeeper. The default is `!brief`.
 
   The component has no frame, inherits its font size and loads its own messages. Import it lazily.
@@ -26,6 +27,7 @@
   import type { Picture } from "../model/picture";
   import Lines from "./Lines.svelte";
   import type { ListingName } from "./listings";
+  import type { Row } from "./rows";
   import Sources from "./Sources.svelte";
   import { ruleView } from "./view";
 
@@ -35,29 +37,42 @@
     picture?: Picture | undefined;
     server?: number | undefined;
     brief?: boolean;
+    folded?: boolean;
     notes?: boolean;
   };
-  let { lab, names, picture, server, brief = false, notes = !brief }: Props = $props();
+  let {
+    lab,
+    names,
+    picture,
+    server,
+    brief = false,
+    folded = false,
+    notes = !brief,
+  }: Props = $props();
 
   const shown = $derived(picture ?? lab.stepPicture);
   const host = $derived(server === undefined ? undefined : serverHost(server));
   const view = $derived(shown && ruleView(lab, shown, lab.bugs, names, host));
+
+  function visible(rows: Row[]): Row[] {
+    if (folded) return rows.filter(({ current }) => current);
+    const running = rows.filter(({ mark }) => mark).map(({ handler }) => handler);
+    return brief && running.length > 0
+      ? rows.filter(({ handler }) => running.includes(handler))
+      : rows;
+  }
 </script>
 
 {#each view?.listings ?? [] as { name, rows, status, bugs } (name)}
-  {@const running = rows.filter(({ mark }) => mark).map(({ handler }) => handler)}
   <div data-listing={name} data-status={status}>
     <p>
       <b>{t(`rules.title.${name}`)}</b>
       <span class="muted">{t(`rules.status.${status}`, { server: view?.server ?? "" })}</span>
     </p>
-    <Lines
-      rows={brief && running.length > 0
-        ? rows.filter(({ handler }) => running.includes(handler))
-        : rows}
-      {notes}
-    />
-    {#each bugs as bug (bug)}<p class="text-danger"><b>{bug}</b> {bugSentence(bug)}</p>{/each}
-    <Sources {name} />
+    <Lines rows={visible(rows)} {notes} />
+    {#if !folded}
+      {#each bugs as bug (bug)}<p class="text-danger"><b>{bug}</b> {bugSentence(bug)}</p>{/each}
+      <Sources {name} />
+    {/if}
   </div>
 {/each}

@@ -57,6 +57,9 @@ function stateFlag(
   return { topic: "claim", text, short, tone: "neutral", icon: "wait" };
 }
 
+/** The name that messages and the client API use, such as `getData` for a script's `get`. */
+const methodOf = ({ op, request }: CallFrame): string => request?.split(" ")[0] ?? op;
+
 /** The result of a call, or the state of a client that is not connected. */
 function outcome(
   client: ClientFrame,
@@ -71,7 +74,7 @@ function outcome(
   // A result may be outdated by now, so it must not look like a current value.
   // A small client has no line for the call, so its result names the operation.
   if (call.found === null)
-    return [size === "full" ? "OK" : `${call.op} OK`, { ...PLAIN, weight: 700 }];
+    return [size === "full" ? "OK" : `${methodOf(call)} OK`, { ...PLAIN, weight: 700 }];
   const found = call.op === "get" ? `"${call.found}"` : call.found || "[]";
   return [found, { ...CODE, fill: "muted" }];
 }
@@ -88,7 +91,8 @@ function withPath(verb: string, path: string, room: number, style: TextStyle): s
 }
 
 /** The value is shown only if the path leaves room for some of it. */
-function callText({ op, path, value }: CallFrame, room: number): string {
+function callText(frame: CallFrame, room: number): string {
+  const [op, { path, value }] = [methodOf(frame), frame];
   const call = path ? withPath(op, path, room, CODE) : op;
   const left = room - 4 - textWidth(`${call} ""`, CODE);
   const fits = value && left >= Math.min(36, textWidth(value, CODE));

@@ -148,7 +148,8 @@ function rowsOf(
 function roleWord({ look, hidden }: FigureContent): string {
   if (look === "Off") return t("stage.server.off");
   if (look === "Plain") return "";
-  if (!hidden.includes("words") && !hidden.includes("roles")) return look.toUpperCase();
+  if (!hidden.includes("words") && !hidden.includes("roles"))
+    return (look === "Down" ? t("stage.server.down") : look).toUpperCase();
   return look === "Down" || look === "Halted" ? t("stage.server.down") : "";
 }
 
@@ -192,7 +193,7 @@ function logRow(
 
 /** The vote, or else what a read would return. A value on the face leaves only its path here. */
 function lastRow(
-  { vote, read, hidden }: FigureContent,
+  { look, vote, read, hidden }: FigureContent,
   isOnFace: boolean,
   size: FigureSize,
   width: number,
@@ -208,6 +209,9 @@ function lastRow(
       textLine(textWidth(named, style) <= width - 4 ? named : vote, style, width, line),
     );
   }
+  // SETTLING is not one of ZooKeeper's states, so it needs an explanation.
+  if (look === "Settling" && !isSimple)
+    return textLine(t("stage.server.settling"), muted, width, line);
   if (!read || (isSimple && (isOnFace || read.data === undefined))) return null;
   const { path, data } = read;
   const style =

@@ -3,6 +3,7 @@
 /**
  * `roles` are the shapes of the pieces and `words` their names. `beliefs` are the facts that only
  * the viewer knows, `names` those of messages, and `timers` the rings that are not running out.
+ * `invariants` are the flags that name a violation.
  */
 export type StagePart =
   | "roles"
@@ -15,6 +16,7 @@ export type StagePart =
   | "beliefs"
   | "names"
   | "timers"
+  | "invariants"
   | "status";
 
 export const LEVELS = ["simple", "protocol"] as const;

@@ -1,15 +1,19 @@
 // Pins flags and labels next to a host.
 import type { Host } from "../core/types";
+import { serverHost } from "../model/hosts";
 import { flag, FLAG_HEIGHT } from "../pieces/chip";
 import { explained, type Box, type Piece, type Point, type Size } from "../pieces/marks";
 import type { Flag } from "./flags";
-import { centerOf, segmentsOf } from "./geometry";
+import { centerOf, grown, moved, segmentsOf } from "./geometry";
 import { hostAreas, slotOf, type Layout, type Slot } from "./layout";
 import { placeLabel, type Placed } from "./placement";
+import { crownBox } from "./sizes";
 import type { Item, Scene } from "./items";
 
 const GAP = 3;
 const PITCH = FLAG_HEIGHT + GAP;
+/** A label that is closer than this to another piece could belong to either. */
+const AMBIGUOUS = 56;
 
 /** The centers for a label beside, below and above a piece, and then beyond its whole figure. */
 function pointsAround(
@@ -32,25 +36,42 @@ function pointsAround(
   return [
     ...[0, PITCH, -PITCH].flatMap((dy) => beside(zone, dy)),
     ...beyond(zone, 0),
+    ...beyond(zone, crownBox(layout.metrics).height),
     ...[0, PITCH].flatMap((dy) => [...beyond(box, dy), ...beside(box, dy)]),
   ];
 }
 
-/** Finds a free place for the largest form that has one, if possible off the links and arrows. */
+/** Finds a free place for the largest form that has one, if possible away from other hosts and links. */
 export function placeBeside(scene: Scene, host: Host, forms: readonly Piece[]): Placed | null {
   const { layout, notes, links, arrows, partition } = scene;
   const slot = slotOf(layout, host);
   if (!slot) return null;
   const taken = [...layout.reserved, ...hostAreas(layout), ...notes.flatMap(({ boxes }) => boxes)];
+  const crowns = scene.servers.flatMap(({ sid, up }) => {
+    const anchor = up?.role === "Leading" && slotOf(layout, serverHost(sid))?.anchor;
+    return anchor && !scene.hidden.includes("roles")
+      ? [moved(crownBox(layout.metrics), anchor)]
+      : [];
+  });
   const lines = [...links.flatMap(({ track, connected }) => (connected ? track : [])), ...arrows];
   const avoided = [...lines.map(({ points }) => points), ...(partition?.boundaries ?? [])].flatMap(
     segmentsOf,
   );
-  for (const form of forms) {
+  const others = [...layout.servers.values(), ...layout.clients.values()]
+    .filter((other) => other !== slot)
+    .map(({ zone }) => grown(zone, AMBIGUOUS));
+  const place = (form: Piece, obstacles: Box[]): Placed | null => {
     const points = pointsAround(layout, slot, form.box);
+    return (
+      placeLabel(layout, [form], points, obstacles, avoided) ??
+      placeLabel(layout, [form], points, obstacles)
+    );
+  };
+  for (const form of forms) {
     const placed =
-      placeLabel(layout, [form], points, taken, avoided) ??
-      placeLabel(layout, [form], points, taken);
+      place(form, [...taken, ...crowns, ...others]) ??
+      place(form, [...taken, ...crowns]) ??
+      place(form, taken);
     if (placed) return placed;
   }
   return null;

@@ -11,7 +11,7 @@ import { memoized } from "./cache";
 import { clientFigure } from "./client-figure";
 import { figureContent, type FigureContent, serverFigure } from "./figure";
 import { faultFlags, serverFlags, timeLeft, withTimeLeft, type Flag } from "./flags";
-import { centerOf, moved, segmentsOf } from "./geometry";
+import { centerOf, crosses, moved, segmentsOf } from "./geometry";
 import type { Item, Scene, SiteDrawing } from "./items";
 import { hostAreas, layOut, type Layout, type LayoutInput, type SiteLayout } from "./layout";
 import { linkLabels, linksOf } from "./links";
@@ -160,7 +160,8 @@ function flagsOf(server: ServerFrame, picture: Picture, options: SceneOptions): 
   const hides = ({ tone, icon }: Flag): boolean =>
     tone === "viewer"
       ? Boolean(viewpoint) || hidden.includes("beliefs")
-      : (icon === "sync" && hidden.includes("phases")) ||
+      : (tone === "violation" && hidden.includes("invariants")) ||
+        (icon === "sync" && hidden.includes("phases")) ||
         (icon === "scissors" && hidden.includes("names"));
   return flags.filter((one) => !hides(one));
 }
@@ -254,7 +255,20 @@ function addLabels(scene: Scene, picture: Picture, sites?: SiteSupport): void {
     );
     const word = t("stage.partition");
     const left = timeLeft(picture, picture.cuts);
-    const forms = [`${word} ${names.join(" | ")}`, word]
+    const walls = partition.boundaries.flatMap(segmentsOf);
+    const isCrossed = scene.links.some(
+      ({ connected, blocked, track }) =>
+        connected &&
+        !blocked.includes(true) &&
+        segmentsOf(track.points).some((part) => walls.some((wall) => crosses(...part, ...wall))),
+    );
+    const hasClientAcross =
+      isCrossed && picture.clients.length > 0 && partition.boundaries.length === 1;
+    const forms = [
+      `${word} ${names.join(" | ")}`,
+      ...(hasClientAcross ? [t("stage.partition.servers")] : []),
+      word,
+    ]
       .map((text) => withTimeLeft(text, left))
       .concat(left ?? [])
       .map((text) => flag(text, "fault"));

@@ -44,6 +44,14 @@ const DETAILS_GAP = 3;
 /** How far a crown extends above the ring. */
 const crownOf = ({ piece, zone }: FigureMetrics): number => Math.ceil(0.75 * piece - zone / 2);
 
+/** The part of a leader's crown above the ring. The origin is the center of the piece. */
+export const crownBox = (metrics: FigureMetrics): Box => ({
+  x: -metrics.piece / 4,
+  y: -metrics.zone / 2 - crownOf(metrics),
+  width: metrics.piece / 2,
+  height: crownOf(metrics),
+});
+
 /** The square that holds the piece and its ring. The origin is the center of the piece. */
 export const zoneOf = ({ zone }: FigureMetrics): Box => ({
   x: -zone / 2,

@@ -74,6 +74,8 @@ export function actionLabel(line: string, message: MessageFrame | null, names: N
     }
     const own = args.length === 1 || operation === "connect" ? labelFor(operation, client) : null;
     const shown = /^["/]/.test(operand) ? operand.replaceAll('"', "") : "";
+    const recipe = `timeline.recipe.${operation}`;
+    if (isKey(recipe)) return t(recipe, { target: client, path: shown }).trim();
     return (
       own ??
       t("timeline.action.request", { target: client, request: `${operation} ${shown}`.trim() })
