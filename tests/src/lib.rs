@@ -3,6 +3,7 @@
 
 pub mod allowed;
 pub mod decoders;
+pub mod linearizability;
 pub mod model;
 #[cfg(test)]
 mod processes;

@@ -2,6 +2,7 @@
 
 mod client_recorded;
 mod decoders;
+mod linearizability;
 mod model;
 mod storage_vectors;
 mod wire_vectors;

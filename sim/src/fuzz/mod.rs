@@ -29,6 +29,7 @@ pub(crate) use coverage::unexpected_stop;
 pub use coverage::{Coverage, FaultSet, Kind, UnknownFault};
 pub use schedule::{Schedule, UnrepresentableStep};
 pub use shrink::{ShrinkResult, shrink};
+pub use workload::RequestSource;
 
 use crate::bugs::BugSet;
 use crate::fault::Fault;
@@ -134,7 +135,7 @@ impl fmt::Display for Failure {
 
 /// Runs one schedule to completion or to its first failure.
 pub fn run(plan: FuzzParams) -> FuzzReport {
-    let (mut run, given) = FuzzRun::new(&plan);
+    let (mut run, given) = FuzzRun::new(&plan, &[]);
     let mut failure = run.run_fault_phase().err();
     let mut healing = None;
     if failure.is_none() {
@@ -143,6 +144,20 @@ pub fn run(plan: FuzzParams) -> FuzzReport {
     }
     let schedule = Schedule { given, steps: run.execution.steps };
     FuzzReport { plan, schedule, coverage: run.execution.coverage, failure, healing }
+}
+
+/// Runs one schedule with other client requests and additional `settings`, for an external checker.
+/// The run continues after a failure. Returns the final world, which has the clients' histories.
+pub fn run_with_requests(plan: FuzzParams, settings: &[Given], requests: RequestSource) -> World {
+    let (mut run, _) = FuzzRun::new(&plan, settings);
+    run.load.replace_requests(requests);
+    run.execution.ignores_failures = true;
+    // The external checker gives the verdict.
+    let _ = run.run_fault_phase().and_then(|()| {
+        let healing = Healing { from: run.execution.steps.len(), load: run.load.clone() };
+        healing.run_healing(&mut run.execution, usize::MAX)
+    });
+    run.execution.world
 }
 
 struct FuzzRun {
@@ -162,11 +177,18 @@ struct Execution {
     /// The events of the last step.
     events: Vec<TraceEvent>,
     coverage: Coverage,
+    ignores_failures: bool,
 }
 
 impl Execution {
     fn new(world: World, coverage: Coverage) -> Execution {
-        Execution { world, steps: Vec::new(), events: Vec::new(), coverage }
+        Execution {
+            world,
+            steps: Vec::new(),
+            events: Vec::new(),
+            coverage,
+            ignores_failures: false,
+        }
     }
 
     /// Applies a step, and returns any failure that it causes.
@@ -174,6 +196,9 @@ impl Execution {
         self.events = self.world.apply(&step);
         self.steps.push(step);
         self.coverage.record_events(&self.world, &self.events);
+        if self.ignores_failures {
+            return Ok(());
+        }
         schedule::first_violation(&self.world)
             .or_else(|| coverage::unexpected_stop(&self.world, &self.events))
             .map_or(Ok(()), Err)
@@ -182,7 +207,7 @@ impl Execution {
 
 impl FuzzRun {
     /// Creates a run, and returns it with its initial configuration.
-    fn new(plan: &FuzzParams) -> (FuzzRun, Vec<Given>) {
+    fn new(plan: &FuzzParams, settings: &[Given]) -> (FuzzRun, Vec<Given>) {
         let mut prng = Prng::new(plan.seed);
         let mut swarm = Swarm::generate(&mut prng, plan);
         let load = Workload::generate(&mut prng, plan);
@@ -193,6 +218,7 @@ impl FuzzRun {
         }
         let mut site_faults = SiteFaults::new(plan, swarm.requires_timely_delivery());
         given.extend(site_faults.initial_config(plan.servers));
+        given.extend_from_slice(settings);
         given.push(Given::Clients(load.names()));
         let scheduler = Random::new(prng.next_u64());
         let world = Schedule { given: given.clone(), steps: Vec::new() }.headless_world();

@@ -35,6 +35,9 @@ const BURST_ONE_IN: u64 = 3;
 /// The number of unanswered requests at which a client pauses its burst.
 const BURST_PENDING_MAX: usize = 24;
 
+/// Generates a client's next request from its earlier calls and a number that is unique in the run.
+pub type RequestSource = fn(&mut Prng, &[Call], u64) -> Request;
+
 /// The client workload of one run.
 #[derive(Clone, Debug)]
 pub(super) struct Workload {
@@ -48,6 +51,8 @@ pub(super) struct Workload {
     /// Whether clients may exit without closing their sessions.
     may_kill_clients: bool,
     next_name: u64,
+    /// Replaces the usual requests, except for reconfigurations and the final writes.
+    requests: Option<RequestSource>,
 }
 
 impl Workload {
@@ -60,7 +65,12 @@ impl Workload {
             session_one_in: [10, 40, 200][prng.below(3) as usize],
             timeout_ticks: 2 + prng.below(6) as u32,
             next_name: 0,
+            requests: None,
         }
+    }
+
+    pub(super) fn replace_requests(&mut self, requests: RequestSource) {
+        self.requests = Some(requests);
     }
 
     /// Returns the client names: the regular clients, followed by one client per server for the
@@ -110,7 +120,7 @@ impl Workload {
         world: &World,
         client: ClientId,
     ) -> Step {
-        Step::Act { client, op: Arc::new(ClientOp::Request(self.request(prng, world))) }
+        Step::Act { client, op: Arc::new(ClientOp::Request(self.request(prng, world, client))) }
     }
 
     /// Randomly returns a write, at a rate that fills batches of several sectors.
@@ -124,6 +134,9 @@ impl Workload {
         }
         if world.client(client).is_some_and(|client| client.pending() >= BURST_PENDING_MAX) {
             return None;
+        }
+        if self.requests.is_some() {
+            return Some(self.next_request(prng, world, client));
         }
         Some(Step::Act { client, op: Arc::new(ClientOp::Request(self.create_permanent_znode())) })
     }
@@ -167,9 +180,12 @@ impl Workload {
         Step::Act { client, op: Arc::new(op) }
     }
 
-    fn request(&mut self, prng: &mut Prng, world: &World) -> Request {
+    fn request(&mut self, prng: &mut Prng, world: &World, client: ClientId) -> Request {
         if world.config().timing.reconfig && prng.below(RECONFIG_ONE_IN) == 0 {
             return self.reconfig(prng);
+        }
+        if let Some(next) = self.requests {
+            return next(prng, world.client(client).map_or(&[], Client::history), self.name());
         }
         let shared = path(&format!("/shared-{}", prng.below(SHARED_ZNODES)));
         let watch = prng.below(2) == 0;

@@ -20,6 +20,7 @@ mod ports;
 mod power;
 mod raw_session;
 mod readers;
+mod registers;
 mod report;
 mod servers;
 mod sessions;

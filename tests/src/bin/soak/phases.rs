@@ -15,6 +15,7 @@ use crate::faults::{FaultGenerator, FaultInjector, FaultKind};
 use crate::growth::{self, expect_all_serving};
 use crate::options::Options;
 use crate::readers::Readers;
+use crate::registers::RegisterClients;
 use crate::report::Report;
 use crate::servers::Servers;
 use crate::trees;
@@ -57,6 +58,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     let (addresses, seed) = (servers.addresses(), options.seed);
     let writers = Writers::start(&common, &addresses, options.clients, seed);
     let readers = Readers::start(&common, &addresses, (READERS, options.clients), seed);
+    let registers = RegisterClients::start(&common, &addresses, seed);
     let mut kinds = vec![
         FaultKind::Kill,
         FaultKind::Pause,
@@ -93,6 +95,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     }
     let must_be = writers.finish();
     readers.finish(&common);
+    registers.finish(report);
     trees::compare(report, &servers.healthy_addresses(), Some(&must_be));
     usage.check_for_leaks(report);
     report.log(format!("longest outage with a quorum: {:.1?}", injector.longest_outage()));

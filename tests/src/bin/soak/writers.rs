@@ -80,6 +80,12 @@ impl SharedState {
         work()
     }
 
+    /// Runs `write` once the writers are not paused, and keeps them from being paused meanwhile.
+    pub fn unless_paused<T>(&self, write: impl FnOnce() -> T) -> T {
+        let _not_paused = self.pause_lock.read();
+        write()
+    }
+
     /// Returns the highest acknowledged zxid. Any later write must get a higher one.
     pub fn latest(&self) -> Zxid {
         Zxid(self.acknowledged.load(Ordering::SeqCst))
@@ -172,9 +178,10 @@ impl Writer {
         while !self.common.is_stopped() {
             let common = Arc::clone(&self.common);
             self.client.idle(common.interval);
-            let _not_paused = common.pause_lock.read();
-            let change = self.next_change();
-            self.write(change);
+            common.unless_paused(|| {
+                let change = self.next_change();
+                self.write(change);
+            });
         }
     }
 

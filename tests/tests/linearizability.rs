@@ -1,0 +1,228 @@
+//! Gives simulated histories to the linearizability checker. `ZABLAB_HISTORIES` sets the number of
+//! fuzzed ones, and `ZABLAB_SEED` their first seed.
+
+use std::sync::Arc;
+
+use zablab_core::client::{CallError, CallId};
+use zablab_core::types::MonoTime;
+use zablab_core::wire::client::{CreateRequest, ErrorCode, Request, Response, SetDataRequest};
+use zablab_core::wire::records::Stat;
+use zablab_sim::bugs::{Bug, BugSet};
+use zablab_sim::client::{Call, Outcome};
+use zablab_sim::fuzz::{self, FuzzParams};
+use zablab_sim::op::ClientOp;
+use zablab_sim::scheduler::{Fifo, Scheduler};
+use zablab_sim::script::ast::Given;
+use zablab_sim::script::{parse, play};
+use zablab_sim::step::Step;
+use zablab_sim::world::World;
+use zablab_tests::linearizability::{
+    STEPS_MAX, Totals, Verdict, check, next_request, register_path,
+};
+
+const REGISTERS: u64 = 2;
+/// Operator mistakes are omitted, because they can create a second ensemble.
+const FAULTS: &str = "all,sites,durations,damage-voter,hang-disk,interrupt-sync,boundaries";
+/// The number of steps that the final reads may take.
+const FINAL_STEPS: usize = 2000;
+
+fn check_world(world: &World) -> Verdict {
+    check(world.clients().map(|(_, client)| client.history()), STEPS_MAX)
+}
+
+/// Runs a random schedule and reads every register once more. Returns the verdict, and whether the
+/// final reads were checked.
+fn check_schedule(seed: u64, bugs: BugSet, sync_quorum: bool) -> (Verdict, bool) {
+    let servers = if seed.is_multiple_of(10) { 5 } else { 3 };
+    let plan = FuzzParams { servers, seed, bugs, faults: FAULTS.parse().expect("valid names") };
+    let settings = [Given::SyncQuorum(sync_quorum)];
+    let mut world = fuzz::run_with_requests(plan, &settings, |prng, calls, id| {
+        let path = register_path(prng.below(REGISTERS));
+        next_request(prng, calls, path, id)
+    });
+    // The last client has just written to the healed ensemble.
+    let (client, _) = world.clients().last().expect("every run has a client");
+    let reads = (0..REGISTERS).map(|it| Request::GetData { path: register_path(it), watch: false });
+    for request in [Request::Sync { path: register_path(0) }].into_iter().chain(reads) {
+        world.apply(&Step::Act { client, op: Arc::new(ClientOp::Request(request)) });
+    }
+    for _ in 0..FINAL_STEPS {
+        let is_pending = world.client(client).is_some_and(|client| client.pending() > 0);
+        let Some(step) = Fifo.choose(world.event_queue()).filter(|_| is_pending) else { break };
+        world.apply(&step);
+    }
+    let history = world.client(client).expect("the client exists").history();
+    let is_answered = |call: &Call| {
+        let code = call.returned.as_ref().map(|(_, outcome)| outcome.code());
+        [ErrorCode::Ok, ErrorCode::NoNode].iter().any(|it| Some(it.to_wire()) == code)
+    };
+    (check_world(&world), history.iter().rev().take(1 + REGISTERS as usize).all(is_answered))
+}
+
+#[test]
+fn accepts_fuzzed_histories() {
+    let number =
+        |name, default: u64| std::env::var(name).map_or(default, |it| it.parse().expect(name));
+    let (first, count) = (number("ZABLAB_SEED", 1), number("ZABLAB_HISTORIES", 40));
+    let (mut totals, mut unread, mut failed) = (Totals::default(), 0, Vec::new());
+    for seed in first..first + count {
+        let (verdict, has_final_reads) = check_schedule(seed, BugSet::default(), true);
+        if let Some(failure) = verdict.failures().first() {
+            println!("seed {seed}: {failure}");
+            failed.push(seed);
+        }
+        totals += verdict.totals;
+        unread += u64::from(!has_final_reads);
+    }
+    println!("{count} histories, {unread} without final reads: {totals}");
+    assert!(failed.is_empty(), "the histories of seeds {failed:?} were not accepted");
+    // A single seed may have an idle workload.
+    if count >= 40 {
+        let Totals { applied_writes, unknown_writes, reads, leader_changes, .. } = totals;
+        let numbers = [applied_writes, unknown_writes, reads, leader_changes];
+        assert!(numbers.iter().all(|number| *number as u64 > count / 2) && unread < count / 10);
+    }
+}
+
+#[test]
+fn rejects_a_lost_write() {
+    let with_bug = |seed| check_schedule(seed, BugSet::default().with(Bug::M32), true).0;
+    let seed = (1..=1000).find(|seed| !with_bug(*seed).rejected.is_empty());
+    let seed = seed.expect("M32 loses a write");
+    println!("M32 is rejected at seed {seed}");
+    assert_eq!(check_schedule(seed, BugSet::default(), true).0.failures(), [""; 0]);
+}
+
+/// A client of an isolated leader syncs and reads, after the new leader has committed a write.
+fn check_deposed_leader(sync_quorum: &str) -> Verdict {
+    let script = format!(
+        "zablab script 1
+        given revision 3
+        given servers 5
+        given sync-quorum {sync_quorum}
+        start all
+        run until leads(5) and all(s in all: serving(s)) within 20s
+        writer: connect 1 timeout 30s
+        reader: connect 5 timeout 30s
+        writer: create /register-0 \"old\"
+        run until all(s in all: exists(s, /register-0)) and state(reader) == CONNECTED within 5s
+        cut 5 from 1..4
+        run until leads(4) and serving(1) within 20s
+        run until state(writer) == CONNECTED within 5s
+        writer: set /register-0 \"new\"
+        run until oks(writer) == 2 within 1s
+        advance 1ms
+        expect role(5) == LEADING
+        reader: sync /register-0
+        reader: get /register-0
+        run until pending(reader) == 0 within 20s"
+    );
+    let run = play(&parse(&script).expect("script parses"), true).expect("script passes");
+    check_world(run.timeline.world())
+}
+
+#[test]
+fn rejects_a_stale_read_after_sync_from_a_deposed_leader() {
+    let stale = check_deposed_leader("off");
+    assert_eq!((stale.totals.applied_writes, stale.totals.reads, stale.rejected.len()), (2, 1, 1));
+    let safe = check_deposed_leader("on");
+    assert_eq!((safe.totals.applied_writes, safe.totals.reads, safe.failures().len()), (2, 0, 0));
+}
+
+type Reply = Result<Response, CallError>;
+
+const LOST: Reply = Err(CallError::ConnectionLoss);
+
+fn call((called, returned): (u64, u64), request: Request, result: Reply) -> Call {
+    let (called, returned) =
+        (MonoTime(called), Some((MonoTime(returned), Outcome { zxid: None, result })));
+    Call { id: CallId(0), session: 1, request, read_only: false, called, returned }
+}
+
+fn set(times: (u64, u64), value: &str, version: i32, result: Reply) -> Call {
+    let data = Some(value.to_owned().into());
+    call(times, Request::SetData(SetDataRequest { path: register_path(0), data, version }), result)
+}
+
+fn applied(version: i32) -> Reply {
+    Ok(Response::Stat(Stat { version, ..Stat::default() }))
+}
+
+/// Returns the calls of a client that syncs and reads, starting at time `at`.
+fn read(at: u64, version: i32, value: &'static str) -> Vec<Call> {
+    let (path, stat) = (register_path(0), Stat { version, ..Stat::default() });
+    let data = Ok(Response::Data { data: Some(value.into()), stat });
+    vec![
+        call(
+            (at, at + 1),
+            Request::Sync { path: path.clone() },
+            Ok(Response::Sync { path: path.clone() }),
+        ),
+        call((at + 2, at + 3), Request::GetData { path, watch: false }, data),
+    ]
+}
+
+/// Checks these clients' calls to a register that is created with the value "a" before time 2.
+fn check_calls(clients: &[Vec<Call>], steps_max: u64) -> Verdict {
+    let path = register_path(0);
+    let create =
+        CreateRequest { path: path.clone(), data: Some("a".into()), acl: vec![], flags: 0 };
+    let creator = [call((0, 1), Request::Create(create), Ok(Response::Create { path }))];
+    check(clients.iter().map(Vec::as_slice).chain([&creator[..]]), steps_max)
+}
+
+fn accepts(clients: &[Vec<Call>]) -> bool {
+    let verdict = check_calls(clients, STEPS_MAX);
+    assert!(verdict.undecided.is_empty());
+    verdict.rejected.is_empty()
+}
+
+#[test]
+fn unknown_write_happens_at_most_once_and_never_before_its_call() {
+    let lost = |at| vec![set((at, at + 1), "b", -1, LOST)];
+    assert!(accepts(&[lost(2), read(10, 0, "a"), read(20, 0, "a")]));
+    assert!(accepts(&[lost(2), read(10, 0, "a"), read(20, 1, "b")]));
+    assert!(!accepts(&[lost(2), read(10, 1, "b"), read(20, 0, "a")]));
+    assert!(!accepts(&[lost(2), read(10, 1, "b"), read(20, 2, "b")]));
+    assert!(!accepts(&[lost(15), read(10, 1, "b")]));
+}
+
+#[test]
+fn conflict_needs_an_explanation() {
+    let refused = Err(CallError::Refused { code: ErrorCode::BadVersion.to_wire() });
+    let conflict = vec![set((4, 5), "c", 0, refused)];
+    assert!(!accepts(std::slice::from_ref(&conflict)));
+    assert!(accepts(&[conflict, vec![set((2, 3), "b", -1, LOST)]]));
+}
+
+#[test]
+fn read_is_checked_only_from_the_sync_of_its_session() {
+    let write = |at| vec![set((at, at), "b", -1, applied(1))];
+    assert!(!accepts(&[write(9), read(10, 0, "a")]));
+    assert!(accepts(&[write(11), read(10, 0, "a")]));
+    let mut in_new_session = read(10, 0, "a");
+    in_new_session[1].session = 2;
+    assert!(accepts(&[write(9), in_new_session]));
+}
+
+#[test]
+fn pipelined_writes_keep_their_order() {
+    let (first, second) = (set((2, 9), "b", -1, applied(2)), set((3, 9), "c", -1, applied(1)));
+    assert!(accepts(&[vec![first.clone()], vec![second.clone()]]));
+    assert!(!accepts(&[vec![first, second]]));
+}
+
+#[test]
+fn many_unknown_writes_explain_only_as_many_versions() {
+    let lost: Vec<Call> = (0..100).map(|it| set((2, 3), &it.to_string(), -1, LOST)).collect();
+    let history = |version| [lost.clone(), vec![set((4, 5), "b", -1, applied(version))]];
+    assert!(accepts(&history(50)) && accepts(&history(101)));
+    assert!(!accepts(&history(102)));
+}
+
+#[test]
+fn search_that_exceeds_its_limit_is_a_failure() {
+    let verdict = check_calls(&[read(10, 0, "a")], 1);
+    assert_eq!((verdict.rejected.len(), verdict.undecided.len()), (0, 1));
+    assert!(verdict.failures()[0].contains("exceeds its limit"));
+}
