@@ -28,9 +28,9 @@ fail() {
     exit 2
 }
 
-# Runs a command that can reach only loopback, and whose child processes end with it.
+# Replaces the shell with a command that can reach only loopback, and whose children end with it.
 isolated() {
-    unshare --map-root-user --net --pid --mount-proc --kill-child \
+    exec unshare --map-root-user --net --pid --mount-proc --kill-child \
         sh -c 'ip link set lo up && "$@"' - "$@"
 }
 
@@ -42,14 +42,15 @@ case ${1-} in -h | --help) usage && exit ;; esac
 jobs=${JOBS:-4}
 case $jobs in 0* | *[!0-9]*) fail "JOBS is not a positive number: $jobs" ;; esac
 command -v javac >/dev/null || fail "cannot find javac: install JDK 17"
-isolated true || fail "cannot create a network namespace with unshare and ip"
+(isolated true) || fail "cannot create a network namespace with unshare and ip"
 mkdir -p "$4" || fail "cannot create RESULTS: $4"
 
 adapter=$(dirname "$(realpath "$0")")/apache
 zablab=$(realpath "$1") tests=$(realpath "$2") jars=$(realpath "$3") results=$(realpath "$4")
 pattern=${5-.}
 work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+workers=
+trap 'for worker in $workers; do kill -KILL "$worker" 2>/dev/null || :; done; wait; rm -rf "$work"' EXIT
 trap 'exit 2' INT TERM
 cd "$work"
 
@@ -70,12 +71,11 @@ echo "127.0.0.1 localhost $(uname -n)" >hosts
 java="java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx512m -Djdk.net.hosts.file=hosts"
 export CLASSPATH="$jars/*:$tests:$work/adapter"
 
-# run NAME COMMAND...: runs the classes that have no results in RESULTS/NAME, against COMMAND zoo.cfg.
+# run NAME COMMAND...: runs the classes that have no results in RESULTS/NAME. COMMAND starts a server.
 run() {
     name=$1
     shift
     mkdir -p "$results/$name" "claims/$name"
-    workers=
     for _ in $(seq "$jobs"); do
         # shellcheck disable=SC2086 # $java is a command with options.
         echo "$classes" | isolated $java -Dtest.data.dir="$tests/data" \
@@ -85,10 +85,11 @@ run() {
     for worker in $workers; do
         wait "$worker" || fail "a test JVM failed: see the logs in $results/$name"
     done
+    workers=
 }
 
 # shellcheck disable=SC2086
-run zookeeper $java org.apache.zookeeper.server.quorum.QuorumPeerMain
+run zookeeper $java Control
 rm -f "$results"/zablab/*.tsv "$results"/zablab/*.log
 run zablab "$zablab" serve
 echo "$classes" | $java Report "$adapter/expected.txt" "$results"

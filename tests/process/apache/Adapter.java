@@ -23,14 +23,14 @@ final class Adapter extends ClassLoader {
     /** New method bodies. `$0` is `this`, and `$1` is the first argument. */
     private static final Map<String, String> BODIES = Map.of(
             "server.ServerCnxnFactory.createFactory()", "return new FixtureFactory();",
-            "server.ZooKeeperServerMain.initializeAndRun(java.lang.String[])", "Fixtures.run($0, $1).waitFor();",
+            "server.ZooKeeperServerMain.initializeAndRun(java.lang.String[])", "Fixtures.run($0, $1).awaitStop();",
             "server.ZooKeeperServerMain.shutdown()", "ServerProcess.stop($0);",
             "server.quorum.QuorumPeerMain.initializeAndRun(java.lang.String[])", """
                     { org.apache.zookeeper.server.quorum.QuorumPeer peer = getQuorumPeer();
                       boolean distributed = Fixtures.configure(peer, $1[0]);
-                      Process process = Fixtures.run(peer, $1);
+                      ServerProcess process = Fixtures.run(peer, $1);
                       if (distributed) quorumPeer = peer;
-                      process.waitFor(); }""",
+                      process.awaitStop(); }""",
             "server.quorum.QuorumPeerConfig.backupOldConfig()", "{}",
             "server.quorum.QuorumPeer.start()", "Fixtures.start($0);",
             "server.quorum.QuorumPeer.shutdown()", "ServerProcess.stop($0);",

@@ -1,11 +1,13 @@
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeer.LearnerType;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
+import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.objenesis.ObjenesisHelper;
 
 /** Translates between the server objects that tests create and the external servers. */
@@ -13,7 +15,7 @@ public final class Fixtures {
     private Fixtures() {}
 
     /** Starts a server with the zoo.cfg that a test wrote. */
-    public static Process run(Object owner, String[] arguments) throws IOException {
+    public static ServerProcess run(Object owner, String[] arguments) throws IOException {
         if (arguments.length != 1) {
             Evidence.needsInternal("the arguments of ZooKeeperServerMain");
         }
@@ -21,10 +23,17 @@ public final class Fixtures {
     }
 
     /** Gives `peer` the id and addresses in a zoo.cfg. Returns false for a standalone server. */
-    public static boolean configure(QuorumPeer peer, String file) throws QuorumPeerConfig.ConfigException {
+    public static boolean configure(QuorumPeer peer, String file) throws ConfigException, IOException {
         requireExactly(QuorumPeer.class, peer);
         QuorumPeerConfig config = new QuorumPeerConfig();
         config.parse(file);
+        // Tests also set these two keys through static fields.
+        if (QuorumPeerConfig.isReconfigEnabled()) {
+            addIfMissing(Path.of(file), "reconfigEnabled=true");
+        }
+        if (!QuorumPeerConfig.isStandaloneEnabled()) {
+            addIfMissing(Path.of(file), "standaloneEnabled=false");
+        }
         if (config.getClientPortAddress() != null) {
             FixtureFactory factory = new FixtureFactory();
             factory.configure(config.getClientPortAddress(), config.getMaxClientCnxns(), -1, false);
@@ -35,6 +44,12 @@ public final class Fixtures {
             peer.setQuorumVerifier(config.getQuorumVerifier(), false);
         }
         return config.isDistributed();
+    }
+
+    private static void addIfMissing(Path config, String line) throws IOException {
+        if (!Files.readString(config).contains(line)) {
+            Files.writeString(config, "\n" + line + "\n", StandardOpenOption.APPEND);
+        }
     }
 
     /** Starts a member of an ensemble with the settings of `peer`. */

@@ -1,5 +1,7 @@
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -7,60 +9,110 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The external servers. Each belongs to the Java object that a test takes for the server. */
+/** An external server. It belongs to the Java object that a test takes for the server. */
 public final class ServerProcess {
     private static final Pattern SERVER_PROPERTY =
             Pattern.compile("(zookeeper|jute|znode|readonlymode|java\\.security\\.auth)\\..*");
-    private static final Map<Object, Process> PROCESSES = new ConcurrentHashMap<>();
+    private static final int MAX_IDLE_JVMS = 8;
+    private static final Map<Object, ServerProcess> RUNNING = new ConcurrentHashMap<>();
+    /** `Control` JVMs without a server, oldest first. */
+    private static final List<ServerProcess> IDLE = new ArrayList<>();
 
-    /** The command that runs a server, without the path of its zoo.cfg. */
+    /** The command of `Control`, or of Zablab without the path of its zoo.cfg. */
     static List<String> command;
+    static boolean control;
     static File log;
 
-    private ServerProcess() {}
+    private final String options;
+    private final Process process;
+    private CompletableFuture<?> stopped;
+
+    private ServerProcess(String options, Path config) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command)).redirectError(Redirect.appendTo(log));
+        if (!control) {
+            builder.redirectOutput(Redirect.appendTo(log)).command().add(config.toString());
+        }
+        builder.environment().put("JAVA_TOOL_OPTIONS", options);
+        this.options = options;
+        process = builder.start();
+        stopped = process.onExit();
+    }
 
     /** Starts a server with the system properties that the test has set so far. */
-    public static Process start(Object owner, Path config) throws IOException {
-        List<String> words = new ArrayList<>(command);
-        words.add(config.toString());
-        ProcessBuilder builder = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log));
+    public static synchronized ServerProcess start(Object owner, Path config) throws IOException {
         String options = System.getProperties().stringPropertyNames().stream()
                 .filter(SERVER_PROPERTY.asMatchPredicate())
+                .sorted()
                 .map(key -> "\"-D" + key + "=" + System.getProperty(key) + "\"")
                 .collect(Collectors.joining(" "));
-        builder.environment().put("JAVA_TOOL_OPTIONS", options);
-        Process process = builder.start();
-        PROCESSES.put(owner, process);
-        return process;
+        // ZooKeeper reads many properties only once, so a JVM is reused only with the same ones.
+        ServerProcess server = IDLE.stream().filter(idle -> idle.options.equals(options)).findFirst().orElse(null);
+        if (!IDLE.remove(server) || !server.process.isAlive()) {
+            server = new ServerProcess(options, config);
+        }
+        if (control) {
+            server.send(log + "\n" + config);
+            BufferedReader replies = server.process.inputReader();
+            server.stopped = CompletableFuture.runAsync(
+                    () -> replies.lines().findFirst().orElseThrow(), task -> new Thread(task).start());
+        }
+        RUNNING.put(owner, server);
+        return server;
     }
 
     public static void stop(Object owner) {
-        Process process = PROCESSES.remove(owner);
-        if (process != null) {
-            process.destroy();
-            process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join();
-            process.destroyForcibly().onExit().join();
+        ServerProcess server = RUNNING.remove(owner);
+        if (server == null) {
+            return;
+        }
+        try {
+            if (control) {
+                server.send("stop");
+            } else {
+                server.process.destroy();
+            }
+            server.stopped.copy().orTimeout(10, TimeUnit.SECONDS).join();
+            if (control) {
+                keep(server);
+            }
+        } catch (IOException | CompletionException exitedOrStuck) {
+            server.process.destroyForcibly().onExit().join();
         }
     }
 
+    private static synchronized void keep(ServerProcess server) {
+        IDLE.add(server);
+        if (IDLE.size() > MAX_IDLE_JVMS) {
+            IDLE.remove(0).process.destroyForcibly();
+        }
+    }
+
+    private void send(String line) throws IOException {
+        process.outputWriter().append(line).append('\n').flush();
+    }
+
+    public void awaitStop() {
+        stopped.join();
+    }
+
     static void stopAll() {
-        PROCESSES.keySet().forEach(ServerProcess::stop);
+        RUNNING.keySet().forEach(ServerProcess::stop);
     }
 
     static boolean anyAlive() {
-        return PROCESSES.values().stream().anyMatch(Process::isAlive);
+        return RUNNING.values().stream().anyMatch(server -> !server.stopped.isDone());
     }
 
     /** Returns the mode that `srvr` reports, such as "leader", or "" if the server is not serving. */
     public static String mode(Object owner, int port) {
-        if (!PROCESSES.containsKey(owner) || port <= 0) {
+        if (!RUNNING.containsKey(owner) || port <= 0) {
             return "";
         }
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

@@ -35,6 +35,7 @@ public final class Suite implements TestExecutionListener {
         Path directory = Path.of(arguments[1]);
         String server = arguments[2];
         ServerProcess.command = List.of(arguments).subList(3, arguments.length);
+        ServerProcess.control = server.equals("zookeeper");
         // ZooKeeper's build gives its tests these two properties. The password is "test".
         System.setProperty("build.test.dir", Files.createTempDirectory(Path.of("").toAbsolutePath(), "data").toString());
         System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", "super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
@@ -45,7 +46,7 @@ public final class Suite implements TestExecutionListener {
                 continue;
             }
             List<Result> control = Result.read(Result.file(directory, "zookeeper", name));
-            if (server.equals("zookeeper") && Adapter.usesServer(name)) {
+            if (ServerProcess.control && Adapter.usesServer(name)) {
                 run(name, file, test -> skipped.stream().noneMatch(entry -> entry.covers(test)));
             } else if (control.stream().anyMatch(Result::passed)) {
                 run(name, file, test -> control.stream().anyMatch(c -> c.passed() && Result.within(c.test(), test)));
