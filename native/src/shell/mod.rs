@@ -33,6 +33,7 @@ use crate::net::Connector;
 const INITIAL_CONNECT_WAIT: Duration = Duration::from_millis(500);
 /// The interval at which the session state is polled while connecting.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
+const NOT_UTF8: &str = "Skipped a command that is not UTF-8; save the input as UTF-8";
 
 /// The options of the command-line client.
 #[derive(Clone, Debug)]
@@ -142,13 +143,18 @@ impl Shell {
         };
         let mut code = 0;
         'input: loop {
-            let text = match prompt.next(self.prompt()).await {
+            let (text, is_utf8) = match prompt.next(self.prompt()).await {
                 ReadResult::End => break,
                 ReadResult::Interrupted => continue,
-                ReadResult::Line(text) => text,
+                ReadResult::Line(text) => (text, true),
+                ReadResult::Undecoded(text) => (text, false),
             };
             for command in read_commands(&text) {
-                let ended = self.enter(&command).await;
+                // Running the command would store damaged data. A damaged comment has been dropped.
+                let ended = match is_utf8 || !command.line.contains(char::REPLACEMENT_CHARACTER) {
+                    true => self.enter(&command).await,
+                    false => self.report_error(&CliError::Usage(NOT_UTF8.to_owned())),
+                };
                 // As in `zkCli.sh`, `quit` keeps the exit code of the command before it.
                 if ended.quits {
                     break 'input;

@@ -2,6 +2,7 @@
 //!
 //! Input is read on a separate thread so that the session keeps running.
 
+use std::borrow::Cow;
 use std::env;
 use std::fs::{self, OpenOptions};
 use std::io::{self, BufRead, BufReader, Cursor, Write};
@@ -30,6 +31,8 @@ const SECRET_COMMAND: &str = "addauth";
 pub enum ReadResult {
     /// A line of input, or several pasted lines.
     Line(String),
+    /// A line that is not UTF-8, with U+FFFD in place of the invalid bytes.
+    Undecoded(String),
     /// The user cancelled the line with Ctrl-C.
     Interrupted,
     /// The end of input.
@@ -85,7 +88,10 @@ impl Prompt {
             let lines = lines.get_or_insert_with(|| as_utf8(BufReader::new(io::stdin())));
             let mut line = Vec::new();
             match lines.read_until(b'\n', &mut line) {
-                Ok(1..) => ReadResult::Line(String::from_utf8_lossy(&line).into_owned()),
+                Ok(1..) => match String::from_utf8_lossy(&line) {
+                    Cow::Borrowed(text) => ReadResult::Line(text.to_owned()),
+                    Cow::Owned(text) => ReadResult::Undecoded(text),
+                },
                 Ok(0) | Err(_) => ReadResult::End,
             }
         })

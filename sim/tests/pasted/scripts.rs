@@ -39,6 +39,7 @@ fn markup_comments_and_server_names_give_the_clean_script() {
             "expect count(PacketSent server=1 to=2) > 0",
         ),
         ("partition c from all for 1s", "isolate c for 1s"),
+        ("partition S1,S2 from c\nheal 1 from c", "partition c from 1,2\nheal c from 1"),
     ] {
         assert_eq!(commands(written), commands(clean), "{written}");
         assert_eq!(identify(written), TextKind::Script, "{written}");
@@ -52,7 +53,7 @@ fn a_server_name_in_a_link_is_a_client_only_if_one_has_that_name() {
 }
 
 #[test]
-fn one_line_isolates_a_client_from_every_server() {
+fn one_line_partitions_a_client_from_servers() {
     let start =
         "given established\na: connect 1,2,3 timeout 6s\na: create /a ephemeral\nadvance 1s\n";
     let lost = "advance 12s\nexpect not exists(1,/a) and not blocked(1,2)";
@@ -60,9 +61,12 @@ fn one_line_isolates_a_client_from_every_server() {
     assert_holds(&format!("{start}isolate a\n{lost}"));
     assert_holds(&format!("{start}isolate a for 1s\n{kept}"));
     assert_holds(&format!("{start}partition a from all\nheal a from all\n{kept}"));
+    assert_holds(&format!("{start}partition a from 1..3\n{lost}"));
+    assert_holds(&format!("{start}partition a from 1,2\n{kept}"));
+    assert_holds(&format!("{start}isolate a\nheal a from 1\n{kept}"));
     let typo = parse(&format!("{start}isolate leader")).expect("valid syntax");
     assert!(play(&typo, true).expect_err("no such client").to_string().contains("client leader"));
-    for line in ["isolate a for 1s", "heal a from all"] {
+    for line in ["isolate a for 1s", "heal a from all", "partition a from site \"x y\" for 1s"] {
         assert_eq!(commands(line)[0].to_string(), line);
     }
 }

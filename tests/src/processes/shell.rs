@@ -106,6 +106,10 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("set -s -v 1 /a two", &["\"version\":2"]);
     client.expect("get -s /a", &["\"data\":\"two\"", "\"encoding\":\"utf-8\"", "\"version\":2"]);
     client.expect("get /a/c", &["\"data\":null"]);
+    // GBK is harmless in a comment, but must not be stored as damaged data.
+    client.stdin.write_all(b"set /a \xb5\xc4\nsync / # \xb5\xc4\n").expect("stdin is open");
+    assert!(client.next().contains("not UTF-8"));
+    assert!(client.next().contains("Sync is OK"));
     client.expect("stat /a", &["\"dataLength\":3"]);
     client.expect("sync /", &["Sync is OK"]);
     client.expect("delete -v 5 /a/c", &["BADVERSION"]);

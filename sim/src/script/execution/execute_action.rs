@@ -136,16 +136,17 @@ impl Executor<'_> {
                     }
                 }
             }
-            ActionEffect::Way(links, inject) if links.is_all_links() => {
-                let client = self.host(&links.from)?;
-                for server in self.servers(&ServerSelector::All)?.into_iter().map(Host::Server) {
-                    self.inject(inject(client, server));
-                    self.inject(inject(server, client));
-                }
-            }
             ActionEffect::Way(direction, inject) => {
-                let (from, to) = self.endpoints(direction)?;
-                self.inject(inject(from, to));
+                if let Some(servers) = direction.client_peers() {
+                    let client = self.host(&direction.from)?;
+                    for server in self.servers(&servers)?.into_iter().map(Host::Server) {
+                        self.inject(inject(client, server));
+                        self.inject(inject(server, client));
+                    }
+                } else {
+                    let (from, to) = self.endpoints(direction)?;
+                    self.inject(inject(from, to));
+                }
             }
             ActionEffect::One(inject, servers) => {
                 self.check_servers(&servers)?;

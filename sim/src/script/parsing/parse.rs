@@ -587,22 +587,39 @@ fn action(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
     )
 }
 
-/// Parses `isolate CLIENT`, `partition CLIENT from all` or `heal CLIENT from all`.
+/// Parses `isolate CLIENT`, or `partition` or `heal` between a client and servers, in either order.
 fn client_partition(word: &str, tokens: &mut Tokens) -> Result<Option<Action>, ParseError> {
-    let is_client = matches!(word, "isolate" | "partition" | "heal")
-        && matches!(tokens.peek(), Some(Token::Word(name)) if name != "site")
-        && !is_direction_next(tokens)
-        && sid(&mut tokens.clone()).is_err()
-        && server_set(&mut tokens.clone()).is_err();
-    if !is_client {
+    if !matches!(word, "isolate" | "partition" | "heal") || is_direction_next(tokens) {
         return Ok(None);
     }
-    let links = Direction::all_links_of(tokens.word("a client's name")?);
-    if word != "isolate" {
-        tokens.keyword("from")?;
-        tokens.keyword("all")?;
-    }
+    let mut rest = tokens.clone();
+    let (client, servers) = if let Some(client) = take_client(&mut rest) {
+        if word == "isolate" {
+            (client, ServerSelector::All)
+        } else {
+            rest.keyword("from")?;
+            (client, server_set(&mut rest)?)
+        }
+    } else if let Ok(servers) = server_set(&mut rest)
+        && word != "isolate"
+        && rest.take_word("from")
+        && let Some(client) = take_client(&mut rest)
+    {
+        (client, servers)
+    } else {
+        return Ok(None);
+    };
+    *tokens = rest;
+    let links = Direction::client_links(client, &servers);
     Ok(Some(if word == "heal" { Action::HealOneWay(links) } else { Action::CutOneWay(links) }))
+}
+
+/// Takes the next word if it cannot begin a set of servers.
+fn take_client(tokens: &mut Tokens) -> Option<String> {
+    let is_client = matches!(tokens.peek(), Some(Token::Word(name)) if name != "site")
+        && sid(&mut tokens.clone()).is_err()
+        && server_set(&mut tokens.clone()).is_err();
+    is_client.then(|| tokens.word("a client's name").ok())?
 }
 
 fn sequence_number(tokens: &mut Tokens) -> Result<i32, ParseError> {

@@ -493,13 +493,15 @@ impl Action {
     }
 
     /// Returns the clients that this action creates if they do not exist. In a link, `S1` is a
-    /// server unless a client has that name, and only an existing client can be isolated.
+    /// server unless a client has that name, and only an existing client can be partitioned from servers.
     pub(crate) fn clients(&self) -> Vec<&str> {
         let mut names = self.client_names();
         match self {
             Action::For(action, _) => return action.clients(),
             Action::Client { .. } => {}
-            Action::CutOneWay(way) | Action::HealOneWay(way) if way.is_all_links() => names.clear(),
+            Action::CutOneWay(way) | Action::HealOneWay(way) if way.client_peers().is_some() => {
+                names.clear();
+            }
             _ => names.retain(|name| parse_server_name(name).is_none()),
         }
         names
@@ -544,9 +546,12 @@ impl Display for Action {
         match self {
             Action::Client { client, op } => write!(f, "{client}: {op}"),
             Action::For(action, duration) => write!(f, "{action} for {duration}"),
-            Action::CutOneWay(way) if way.is_all_links() => write!(f, "isolate {}", way.from),
-            Action::HealOneWay(way) if way.is_all_links() => {
-                write!(f, "heal {} from all", way.from)
+            Action::CutOneWay(way) if let Some(servers) = way.client_peers() => match servers {
+                ServerSelector::All => write!(f, "isolate {}", way.from),
+                _ => write!(f, "partition {} from {servers}", way.from),
+            },
+            Action::HealOneWay(way) if let Some(servers) = way.client_peers() => {
+                write!(f, "heal {} from {servers}", way.from)
             }
             Action::Paxos { at, ask } => {
                 write!(f, "{}: ", paxos::process_name(*at))?;

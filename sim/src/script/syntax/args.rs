@@ -8,6 +8,8 @@ use zablab_core::types::{ServerId, Zxid};
 use crate::clock::PPM_MAX;
 use crate::fault::{CorruptionTarget, CrashOutcome};
 use crate::paxos;
+use crate::script::parsing::lexer::Tokens;
+use crate::script::parsing::parse_args::server_set;
 
 /// A set of servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,19 +61,21 @@ pub struct Direction {
     pub to: HostName,
 }
 
-/// The receiver in [`Direction::all_links_of`]. No client can have this name.
-const ALL_SERVERS: &str = "*";
+/// Begins the receiver in [`Direction::client_links`]. No client's name can.
+const SERVERS_PREFIX: char = '*';
 
 impl Direction {
-    /// Stands for both directions between a client and every server. `Action` is exhaustive, so
-    /// isolating a client cannot have a variant of its own.
-    pub(crate) fn all_links_of(client: String) -> Direction {
-        Direction { from: HostName::Client(client), to: HostName::Client(ALL_SERVERS.to_owned()) }
+    /// Stands for both directions between a client and some servers. `Action` and `HostName` are
+    /// exhaustive, so the receiver's name holds the servers, in script syntax.
+    pub(crate) fn client_links(client: String, servers: &ServerSelector) -> Direction {
+        let to = HostName::Client(format!("{SERVERS_PREFIX}{servers}"));
+        Direction { from: HostName::Client(client), to }
     }
 
-    /// Returns true for the result of [`Direction::all_links_of`].
-    pub(crate) fn is_all_links(&self) -> bool {
-        matches!(&self.to, HostName::Client(name) if name == ALL_SERVERS)
+    /// Returns the servers if this is a result of [`Direction::client_links`].
+    pub(crate) fn client_peers(&self) -> Option<ServerSelector> {
+        let HostName::Client(name) = &self.to else { return None };
+        server_set(&mut Tokens::new(1, name.strip_prefix(SERVERS_PREFIX)?).ok()?).ok()
     }
 }
 
