@@ -5,6 +5,7 @@ import { expect } from "vitest";
 
 import { test } from "./fixtures";
 import { axeFindings, picture } from "./harness";
+import { opened } from "./reader";
 
 test("a lecture with an own example is presented with Page Down and Page Up", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
@@ -25,32 +26,43 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
   await page.getByRole("button", { name: "Present" }).click();
   await page.getByRole("button", { name: "Start" }).waitFor();
 
+  /** Returns the item's number and the position of its run, or null while the item is opening. */
+  const place = (): Promise<{ at: number; position: number } | null> =>
+    page.locator(".playlist-page").evaluate((lecture: HTMLElement) => {
+      const at = Number(lecture.dataset["at"]);
+      if (lecture.querySelector(".playlist-slide h2")) return { at, position: 0 };
+      const isOpen = lecture.querySelector("main:not([hidden]) .playlist-item .playlist-run");
+      return isOpen && { at, position: window.zablab.lab.position };
+    });
+  async function press(key: string): Promise<void> {
+    const before = await place();
+    await page.keyboard.press(key);
+    await expect.poll(place).not.toBeOneOf([before, null]);
+  }
   /** Presses a key until the lecture reaches an item, and returns the run's positions on the way. */
   async function walk(key: string, to: number): Promise<number[]> {
     const positions: number[] = [];
-    while ((await page.locator(`.playlist-page[data-at="${to}"]`).count()) === 0) {
-      await page.locator(".playlist-run").waitFor();
-      positions.push(await page.evaluate(() => window.zablab.lab.position));
+    for (let now = await place(); now && now.at !== to; now = await place()) {
+      positions.push(now.position);
       await picture(page, `playlist/lecture-${to}-${positions.length}`);
-      await page.keyboard.press(key);
+      await press(key);
     }
     return positions;
   }
-  await page.keyboard.press("PageDown");
+  await press("PageDown");
   const scenario = await walk("PageDown", 2);
   const own = await walk("PageDown", 3);
   expect(Math.min(scenario.length, own.length)).toBeGreaterThan(2);
   expect(scenario).toEqual([...new Set(scenario)].sort((a, b) => a - b));
-  await page.keyboard.press("PageUp");
+  await press("PageUp");
   expect(await walk("PageUp", 1)).toEqual(own.reverse());
 
-  await page.locator(".playlist-run").waitFor();
   await page.getByRole("button", { name: "What if" }).click();
   await page.getByText("This is a copy of the run").waitFor();
   await page.locator("[data-host=s3]:visible").first().click();
   await picture(page, "playlist/what-if");
   await page.getByRole("button", { name: /^Crash/ }).click();
-  await page.keyboard.press("PageDown");
+  await press("PageDown");
   expect(await walk("PageUp", 0)).toEqual(scenario.reverse());
   await close();
 });
@@ -61,19 +73,28 @@ test("a student's first answer survives a reload, and the teacher marks it", asy
   await page.getByRole("searchbox").fill("newest-wins");
   await page.getByRole("tabpanel").getByRole("button").click();
   await page.getByRole("button", { name: "Assign to students" }).click();
-  await page.goto(await page.getByLabel("Link for students").inputValue());
+  const link = await page.getByLabel("Link for students").inputValue();
+  // A student opens the assignment's file in the lab.
+  await page.goto(`${lab.url}#/lab`);
+  await opened(page);
+  await page.locator("body").evaluate((body, text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], "assignment.txt"));
+    body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+  }, `Week 3\r\n${link}\r\n`);
   await page.getByLabel("Student id").fill("ａ 01");
   await page.getByLabel("Name").fill("=李明");
   await page.keyboard.press("Enter");
   await page.locator("[data-answer]").first().waitFor();
   await picture(page, "playlist/question");
-  await page.locator("[data-answer]").first().click();
   await page.getByLabel("Your reason").fill("zxid更大");
-  const result = await page.getByText("Your first answer").innerText();
+  await page.locator("[data-answer]").first().click();
+  const result = await page.getByText("Your first answer:").innerText();
   await page.locator("[data-mode=finished]").waitFor();
   await page.reload();
   await page.locator("[data-mode=finished]").waitFor();
-  expect(await page.locator("[data-result]").innerText()).toBe(result);
+  await expect.poll(() => page.locator("[data-result]").innerText()).toBe(result);
+  await expect.poll(() => page.getByLabel("Your reason").isEditable()).toBe(false);
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole("button", { name: "Finish" }).click();
   const code = await page.getByLabel("Your hand-in code").inputValue();

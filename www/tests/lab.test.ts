@@ -173,6 +173,15 @@ describe("the lab", () => {
     expect(lab.cursor.position).toBeGreaterThanOrEqual(position);
   });
 
+  test("a step back cancels a step forward that is still being searched for", async () => {
+    const lab = await opened();
+    await lab.reach(1);
+    lab.seekPosition(Infinity);
+    const stepping = lab.stepForward({ chapter: true });
+    lab.toStart();
+    expect([await stepping, lab.position]).toEqual([false, 0]);
+  });
+
   test("an action discards unseen steps instead of forking", async () => {
     const core = new TinyCore();
     const lab = await opened(core);

@@ -92,6 +92,12 @@ describe("a code", () => {
     expect(findPlaylists(invalid).damaged).toEqual([1]);
   });
 
+  test("that is missing from one of several files is reported with the file's name", async () => {
+    const files = [new File([encodeHandIn(HAND_IN)], "a.txt"), new File([], "李明.txt")];
+    const { errors } = await readFiles(files, { wanted: /zabhand/ });
+    expect(errors).toEqual(["“李明.txt” contains no code."]);
+  });
+
   test("in an oversized file is not read", async () => {
     const file = { size: 50e6, arrayBuffer: expect.unreachable } as unknown as File;
     expect((await readFiles([file])).errors.join()).toContain("larger than 2 MiB");
@@ -189,6 +195,30 @@ test(
   },
 );
 
+test("a reason cannot change after the answer, and a later one is marked as late", async () => {
+  const playlist = assignmentOf(["newest-wins", "newest-wins"]);
+  const variants = await newSolver().variantsOf(playlist, "A1");
+  const sheet = new Sheet(idOf(playlist), { id: "A1", name: "" }, variants);
+  sheet.setReason(0, "before");
+  for (const item of [0, 1]) {
+    sheet.choose(item, 0, "wrong");
+    sheet.setReason(item, "after");
+  }
+  const marked = markStudent(findHandIns(encodeHandIn(sheet.handIn)).values, variants);
+  const reasons = marked.items.map(({ answer }) => answer.reason);
+  expect(reasons).toEqual(["before", "(written afterwards) after"]);
+});
+
+test("the many decisions of a drill do not crowd out another item's mistake", async () => {
+  const variants = await newSolver().variantsOf(assignmentOf(["acks", "newest-wins"]), "A1");
+  const answers = variants.map((variant) => {
+    const { version, questions } = defined(variant);
+    return { version, choices: questions.map((_, at) => `wrong ${at}`), reason: "" };
+  });
+  const mistakes = commonMistakes([markStudent([{ ...HAND_IN, answers }], variants)], 3);
+  expect(mistakes.map(({ item }) => item)).toEqual([0, 0, 1]);
+});
+
 test("only a first answer counts, and an answer to another version is not marked", async () => {
   const playlist = assignmentOf(["newest-wins"]);
   const variants = await newSolver().variantsOf(playlist, "A1");
@@ -211,7 +241,7 @@ test("only a first answer counts, and an answer to another version is not marked
   ]);
   const disputed = markStudent([retry, first], variants);
   expect(disputed.items).toMatchObject([{ mark: 0, isDisputed: true }]);
-  expect(commonMistakes([disputed])).toMatchObject([{ choice: "wrong", count: 1, of: 1 }]);
+  expect(commonMistakes([disputed], 6)).toMatchObject([{ choice: "wrong", count: 1, of: 1 }]);
 
   const [, row] = reportOf([markStudent([answered("other")], variants)]);
   expect(row?.slice(0, 5)).toEqual(["A1", "", null, 1, null]);

@@ -174,7 +174,7 @@
       <h2 class:long={textWidth(title, { size: 1, weight: 800 }) > TITLE_WIDTH}>{title}</h2>
     {/if}
   </div>
-  <div class="board" class:violated>
+  <div class="board board-frame" class:violated>
     <div
       bind:this={panel}
       id={panelId}
@@ -343,17 +343,6 @@
     right: 0.875rem;
     display: flex;
     gap: 0.375rem;
-  }
-
-  .board {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-height: 0;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-xl);
-    background: var(--board);
-    overflow: hidden;
   }
 
   .violated {

@@ -13,8 +13,8 @@ const isRecording = async (file: File): Promise<boolean> =>
 
 /**
  * Returns true if a run was opened. A `zoo.cfg` or a script with an error is returned for the editor.
- * Otherwise `lab.problem` has the reason, unless `signal` was aborted or the file is a recording,
- * which opens on a page of its own.
+ * Otherwise `lab.problem` has the reason, unless `signal` was aborted or the input is a recording
+ * or a playlist, which open on pages of their own.
  */
 export async function openRun(
   lab: LabApi,
@@ -37,7 +37,12 @@ export async function openRun(
   if (lab.replay) return refuse(t("recording.open.other"));
   const input = await readInput(lab, source);
   if (signal.aborted) return false;
-  if ("error" in input) return refuse(input.error);
+  if ("error" in input) {
+    const address = await (await import("../playlist/input")).findAddress(source);
+    if (!address) return refuse(input.error);
+    window.location.hash = address;
+    return false;
+  }
   const { kind, text, notice } = input;
   if (kind === "zoo-cfg") return { zooCfg: text };
   if (kind === "link") return (await lab.openLink(text)) || refuse(t("input.damaged"));

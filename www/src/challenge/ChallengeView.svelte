@@ -62,7 +62,7 @@
   <ChallengeCard {lab} {entry} {challenge} />
   <div class="column">
     <Problem {lab} />
-    <div class="board" class:harmed={harm}>
+    <div class="board board-frame" class:harmed={harm}>
       <LessonStage
         {lab}
         view={setting.view === "none" ? "servers" : setting.view}
@@ -109,17 +109,6 @@
     min-height: 0;
     padding: 0.75rem;
     border-left: 1px solid var(--hair);
-  }
-
-  .board {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-height: 0;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-xl);
-    background: var(--board);
-    overflow: clip;
   }
 
   .harmed {

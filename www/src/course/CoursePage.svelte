@@ -93,9 +93,8 @@
         {#snippet children({ default: TeacherPage })}<TeacherPage {settings} {path} />{/snippet}
       </Lazy>
     {:else if page === "mark"}
-      <h1>{t("course.page.mark")}</h1>
       <Lazy load={() => import("./Marking.svelte")}>
-        {#snippet children({ default: Marking })}<Marking />{/snippet}
+        {#snippet children({ default: Marking })}<Marking title={t("course.page.mark")} />{/snippet}
       </Lazy>
     {:else if page === "answers"}
       <Answers />
@@ -129,14 +128,14 @@
     margin-bottom: 1rem;
   }
   nav {
-    gap: 0 clamp(0.75rem, 3vw, 1.25rem);
+    gap: 0 clamp(0.5rem, 3.5vw - 0.125rem, 1.25rem);
     padding-top: 0.25rem;
   }
   nav a {
     padding-block: 0.5rem 0.3125rem;
     border-bottom: 3px solid transparent;
     color: var(--muted);
-    font-size: var(--t-14);
+    font-size: min(var(--t-14), max(var(--t-12), 3.4vw));
     font-weight: 650;
     text-decoration: none;
   }

@@ -10,7 +10,7 @@
   import { readText, writeText } from "../model/stored";
   import FileButton from "../playlist/FileButton.svelte";
   import { findHandIns } from "../playlist/hand-in";
-  import { readFiles, refusePaste, tooLarge } from "../playlist/input";
+  import { readFiles, tooLarge } from "../playlist/input";
   import styles from "../playlist/playlist.css?url";
   import { loadArticles } from "../reference/texts";
   import Lazy from "../ui/Lazy.svelte";
@@ -18,8 +18,12 @@
   import ClassProgress from "./ClassProgress.svelte";
   import { findSheets } from "./code";
 
+  /** Without a title, the caller has a heading of its own. */
+  let { title = "" }: { title?: string } = $props();
+
   const STORAGE_KEY = "zablab.codes";
   const LINES_SHOWN = 20;
+  const CODE_OR_LINK = /zab(hand|lab|play)\d|z1\./i;
 
   let text = $state(readText("tab", STORAGE_KEY) ?? "");
   let errors = $state.raw<readonly string[]>([]);
@@ -43,7 +47,7 @@
   }
 
   async function addFiles(files: File[]): Promise<void> {
-    const read = await readFiles(files, text.length);
+    const read = await readFiles(files, { present: text.length, wanted: CODE_OR_LINK });
     setText([text, read.text].filter(Boolean).join("\n"), read.errors);
   }
 
@@ -53,6 +57,7 @@
 
 <Styled href={styles}>
   <div class="playlist-stack">
+    {#if title}<h1>{title}</h1>{/if}
     <section class="playlist-card">
       <p>{t("mark.about")}</p>
       <label class="field">
@@ -63,7 +68,7 @@
           wrap="off"
           spellcheck="false"
           value={text}
-          onpaste={(event) => refusePaste(event) && (errors = [tooLarge()])}
+          data-paste-limit={FILE_SIZE_MAX}
           oninput={({ currentTarget }) => {
             setText(currentTarget.value);
             if (currentTarget.value !== text) currentTarget.value = text;

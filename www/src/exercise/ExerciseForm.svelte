@@ -9,6 +9,7 @@
   import type { Snippet } from "svelte";
 
   import type { Exercise } from "../core/types";
+  import { addToPlaylistAddress, LINK_TITLE_MAX } from "../model/link-query";
   import CopyField from "../ui/CopyField.svelte";
   import { isLoopback, linkTo } from "../ui/links";
   import { type Kind, QUESTION_MAX, type Settings, SUBJECTS, TITLE_MAX } from "./settings";
@@ -142,7 +143,12 @@
       </a>
       ·
       <a
-        href={linkTo(exercise.link.replace("#/lab/", "#/learn/teach/add/"))}
+        href={linkTo(
+          addToPlaylistAddress(
+            exercise.link,
+            settings.title || settings.question.slice(0, LINK_TITLE_MAX),
+          ),
+        )}
         target="_blank"
         rel="noopener"
       >

@@ -12,9 +12,13 @@ export function linkQuery(title: string, { view, detail }: LinkView): string {
   return `?${new URLSearchParams({ ...(title && { title }), view: name }).toString()}`;
 }
 
+/** The route that adds the run of a link to a lecture or an assignment. */
+export const addToPlaylistAddress = (link: string, title: string): string =>
+  link.replace("#/lab/", "#/learn/teach/add/") + linkQuery(title, { view: "servers", detail: "" });
+
 /** `text` contains a link, and possibly other text. */
 export function parseLinkQuery(text: string): { title: string | null; view: LinkView | null } {
-  const query = new URLSearchParams(/\/lab\/z1\.[\w\s-]*\?(\S*)/.exec(text)?.[1]);
+  const query = new URLSearchParams(/\/z1\.[\w\s-]*\?(\S*)/.exec(text)?.[1]);
   const [, view, detail = ""] = /^([a-z]+)(?:-(\w+))?/.exec(query.get("view") ?? "") ?? [];
   const title = query.get("title")?.trim().slice(0, LINK_TITLE_MAX);
   return { title: title || null, view: view ? { view, detail } : null };

@@ -44,12 +44,16 @@ export function seekPosition(playback: Playback, position: number, fraction = 0)
 
 export async function stepForward(playback: Playback, by: StepBy): Promise<boolean> {
   playback.pause();
+  const from = playback.cursor.position;
   const moved = await search(playback, STEP_REQUESTS_MAX, (record) => {
+    // A step that was still being searched for must not undo a later step back.
+    if (playback.cursor.position < from) return false;
     const next = stepAfter(record, playback.heartbeats, playback.cursor.position, by);
-    if (next !== null) seekPosition(playback, next);
-    return next;
+    if (next === null) return null;
+    seekPosition(playback, next);
+    return true;
   });
-  return moved !== null;
+  return moved === true;
 }
 
 export function stepBack(playback: Playback, by: StepBy): boolean {

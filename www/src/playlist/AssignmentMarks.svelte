@@ -28,6 +28,10 @@
   let { playlist, codes, solver, scenarios }: Props = $props();
 
   const MISTAKES_SHOWN = 6;
+  const TONES = new Map<number | null, string>([
+    [0, "text-danger"],
+    [1, "text-ok"],
+  ]);
 
   let students = $state.raw<readonly MarkedStudent[] | null>(null);
   let done = $state(0);
@@ -60,9 +64,14 @@
 
   const totalFor = ({ items }: MarkedStudent) => totalOf(items.map(({ mark }) => mark));
 
-  function meanOf(all: readonly MarkedStudent[]): number | string {
-    const totals = all.flatMap((one) => totalFor(one).points ?? []);
-    return totals.length > 0 ? roundPoints(totals.reduce((a, b) => a + b) / totals.length) : "?";
+  function meanOf(points: readonly (number | null)[]): number | null {
+    const known = points.filter((one) => one !== null);
+    return known.length > 0 ? roundPoints(known.reduce((a, b) => a + b) / known.length) : null;
+  }
+
+  function meanNote(all: readonly MarkedStudent[], index: number): string {
+    const mean = meanOf(all.map(({ items }) => pointsOf(items[index])));
+    return mean === null ? "" : t("mark.mean", { mean });
   }
 
   function rowOf(one: MarkedStudent, indexes: readonly number[]) {
@@ -74,6 +83,7 @@
       ...indexes.map((index) => ({
         value: pointsOf(one.items[index]),
         ...(one.items[index]?.mark === "changed" && { text: "?" }),
+        tone: TONES.get(pointsOf(one.items[index])),
         note: one.items[index]?.answer.reason ?? "",
       })),
     ];
@@ -85,11 +95,14 @@
   {#if students}
     {@const all = students}
     {@const indexes = reportedItems(all)}
-    {@const mistakes = commonMistakes(all).slice(0, MISTAKES_SHOWN)}
+    {@const mistakes = commonMistakes(all, MISTAKES_SHOWN)}
     {@const remarked = all.filter((one) => remarksOf(one) !== "").length}
     <div class="playlist-row">
       <p class="playlist-grow" role="status">
-        {t("mark.summary", { count: all.length, mean: meanOf(all) })}
+        {t("mark.summary", {
+          count: all.length,
+          mean: meanOf(all.map((one) => totalFor(one).points)) ?? "?",
+        })}
       </p>
       <button class="button primary" onclick={() => table?.save()}>
         <Icon name="download" size={16} />{t("mark.download")}
@@ -106,6 +119,7 @@
           <li class="playlist-mistake">
             <b>{index + 1}. {item && itemTitle(item, scenarios)}</b>
             <p>{question.text()}</p>
+            <progress value={count} max={of} aria-hidden="true"></progress>
             <p class="text-danger">
               {t("mark.mistake", { count, of, choice: question.label(choice) })}
             </p>
@@ -125,12 +139,18 @@
         ...[t("assignment.id"), t("assignment.name"), t("mark.total")],
         ...indexes.map((index) => t("mark.column.points", { number: index + 1 })),
       ]}
+      notes={["", "", "", ...indexes.map((index) => meanNote(all, index))]}
       rows={all.map((one) => rowOf(one, indexes))}
       csv={() => reportOf(all)}
     />
   {:else if hasFailed}
     <LoadError retry={() => Promise.resolve(window.location.reload())} />
   {:else}
-    <p>{t("mark.progress", { done, all: byStudent.length })}</p>
+    <label class="field">
+      {t("mark.progress", { done, all: byStudent.length })}<progress
+        value={done}
+        max={byStudent.length}
+      ></progress>
+    </label>
   {/if}
 </section>

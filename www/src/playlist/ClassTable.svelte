@@ -1,19 +1,25 @@
 <!-- A class's results, with sorting and a CSV download. The first column names the student. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import { download } from "../ui/download";
+  import { download, fileName } from "../ui/download";
   import Icon from "../ui/Icon.svelte";
   import { type Cell, formatCsv } from "./csv";
-  import { fileName } from "./input";
 
   type Props = {
     title: string;
     head: readonly string[];
-    /** `value` is sorted, and `text` replaces it on the page. */
-    rows: readonly (readonly { value: Cell; text?: string; note?: string }[])[];
+    /** A line below each column's name. */
+    notes?: readonly string[];
+    /** `value` is sorted, and `text` replaces it on the page. `tone` is a class. */
+    rows: readonly (readonly {
+      value: Cell;
+      text?: string;
+      note?: string;
+      tone?: string | undefined;
+    }[])[];
     csv: () => Cell[][];
   };
-  let { title, head, rows, csv }: Props = $props();
+  let { title, head, notes = [], rows, csv }: Props = $props();
 
   let order = $state.raw({ column: 0, sign: 1 });
 
@@ -27,7 +33,7 @@
   );
 
   export function save(): void {
-    download(fileName(title, "csv"), formatCsv(csv()), "text/csv;charset=utf-8");
+    download(fileName(title, "marks.csv"), formatCsv(csv()), "text/csv;charset=utf-8");
   }
 </script>
 
@@ -42,6 +48,7 @@
             <button class="button quiet" onclick={() => (order = { column, sign: -sign || 1 })}>
               {name}{#if sign !== 0}<Icon name={sign > 0 ? "up" : "down"} size={14} />{/if}
             </button>
+            {#if notes[column]}<small class="muted">{notes[column]}</small>{/if}
           </th>
         {/each}
       </tr>
@@ -49,12 +56,15 @@
     <tbody>
       {#each sorted as row (row)}
         <tr>
-          {#each row as { value, text, note }, column (column)}
+          {#each row as { value, text, note, tone }, column (column)}
             <svelte:element
               this={column === 0 ? "th" : "td"}
               scope={column === 0 ? "row" : undefined}
             >
-              <bdi>{text ?? value ?? "–"}</bdi>{#if note}<small class="muted" dir="auto">
+              <bdi class={tone}>{text ?? value ?? "–"}</bdi>{#if note}<small
+                  class="muted"
+                  dir="auto"
+                >
                   {note}
                 </small>{/if}
             </svelte:element>

@@ -4,13 +4,12 @@
   import type { Article } from "../reference/texts";
   import CopyField from "../ui/CopyField.svelte";
   import Dialog from "../ui/Dialog.svelte";
-  import { download } from "../ui/download";
+  import { download, fileName } from "../ui/download";
   import Icon from "../ui/Icon.svelte";
   import Lazy from "../ui/Lazy.svelte";
-  import { isLoopback, linkTo } from "../ui/links";
+  import { isLoopback, linkTo, SAFE_LINK_LENGTH } from "../ui/links";
   import type { Settings } from "../ui/settings.svelte";
   import { readDraft, rememberAssigned, saveDraft } from "./drafts";
-  import { fileName } from "./input";
   import ItemFields from "./ItemFields.svelte";
   import ItemPicker from "./ItemPicker.svelte";
   import { itemTitle, playlistTitle } from "./items";
@@ -27,9 +26,6 @@
 
   type Props = { settings: Settings; name: string; scenarios: readonly Article[] };
   let { settings, name, scenarios }: Props = $props();
-
-  /** Some mail and chat programs truncate longer links. */
-  const SAFE_LINK_LENGTH = 8000;
 
   const playlist = $derived(readDraft(name));
   const items = $derived(playlist?.items ?? []);
@@ -91,7 +87,7 @@
     rememberAssigned(playlist);
     const title = playlistTitle(playlist);
     download(
-      fileName(title, "txt"),
+      fileName(playlist.title, `${use}.txt`),
       `${title}\n${linkTo(addressOf(playlist, use))}\n`,
       "text/plain",
     );
@@ -150,10 +146,14 @@
           {#each items as item, index (index)}
             {@const title = itemTitle(item, scenarios)}
             <li>
-              <div class="playlist-row">
-                <span class="playlist-grow">
+              <div class="playlist-entry">
+                <span>
                   <b>{index + 1}. <bdi>{title}</bdi></b>
-                  <small class="muted">{t(`playlist.kind.${item.is}`)}</small>
+                  <small class="muted">
+                    {t(
+                      `playlist.kind.${item.is}`,
+                    )}{#if item.minutes}{` · ${t("playlist.minutes", { count: item.minutes })}`}{/if}
+                  </small>
                 </span>
                 <button
                   class="button quiet"

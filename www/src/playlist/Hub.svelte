@@ -1,28 +1,35 @@
 <!-- The top of the teachers' page: new playlists, marking, the teacher's drafts and the lecture plans. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
+  import { FILE_SIZE_MAX } from "../model/file";
   import Icon from "../ui/Icon.svelte";
-  import { createDraft, deleteDraft, editorAddress } from "./drafts";
-  import { listDeleted, listDrafts, restoreDraft, saveDraft } from "./drafts";
+  import {
+    createDraft,
+    deleteDraft,
+    type Draft,
+    editorAddress,
+    listDeleted,
+    listDrafts,
+    restoreDraft,
+    saveDraft,
+  } from "./drafts";
   import FileButton from "./FileButton.svelte";
-  import { playlistError, readFiles, refusePaste, tooLarge } from "./input";
+  import { playlistError, readFiles } from "./input";
   import { itemTitle, playlistTitle } from "./items";
   import { lecturePlans, minutesOf } from "./plans";
   import { addressOf, findPlaylists, isWithinLimits, type Item, type Playlist } from "./playlist";
-  import type { Draft } from "./drafts";
 
-  /** `adding` is the link of a run that the lab has sent here. */
-  let { adding }: { adding: string | undefined } = $props();
+  /** `adding` is a run that the lab has sent here. */
+  let { adding }: { adding: Item | undefined } = $props();
 
   let link = $state("");
   let error = $state("");
 
-  const added = $derived<Item[]>(adding ? [{ is: "run", title: "", source: adding }] : []);
   const drafts = $derived(listDrafts());
   const deleted = $derived(listDeleted());
 
   function edit(playlist: Playlist, name?: string): void {
-    const extended = { ...playlist, items: [...playlist.items, ...added] };
+    const extended = { ...playlist, items: [...playlist.items, ...(adding ? [adding] : [])] };
     if (!isWithinLimits(extended)) return void (error = t("playlist.full"));
     if (name) saveDraft(name, extended);
     const address = editorAddress(name ?? createDraft(extended));
@@ -106,10 +113,7 @@
   >
     <label class="field playlist-grow">
       {t("hub.open")}
-      <input
-        bind:value={link}
-        onpaste={(event) => (error = refusePaste(event) ? tooLarge() : "")}
-      />
+      <input bind:value={link} data-paste-limit={FILE_SIZE_MAX} autocomplete="off" />
     </label>
     <button class="button" disabled={link.trim() === ""}>{t("hub.openLink")}</button>
     <FileButton label={t("playlist.openFile")} onfiles={openFiles} />

@@ -2,10 +2,11 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { t } from "../i18n/t.svelte";
-  import { LESSONS } from "../lesson/catalogue";
-  import { TOPICS } from "../problem/topics";
-  import { hasTooManyClients, SCENARIOS } from "../reference/scenarios";
+  import { currentLanguage, t } from "../i18n/t.svelte";
+  import { cardOf, isLesson, LESSONS, numberOf } from "../lesson/catalogue";
+  import { plainText } from "../lesson/text";
+  import { isDrill, TOPICS } from "../problem/topics";
+  import { findScenario, hasTooManyClients, SCENARIOS } from "../reference/scenarios";
   import type { Article } from "../reference/texts";
   import Icon from "../ui/Icon.svelte";
   import Tabs from "../ui/Tabs.svelte";
@@ -39,11 +40,19 @@
   );
   let query = $state("");
 
+  function aboutOf({ is, id }: Item & { id: string }): string {
+    const scenario = is === "scenario" && findScenario(id);
+    if (scenario) return t(`topic.${scenario.topic}`);
+    if (!isLesson(id)) return isDrill(id) ? t(`drill.${id}.about`) : "";
+    const about = plainText(cardOf(id).about[currentLanguage()]);
+    return `${t("lesson.number", { number: numberOf(id) })} · ${about}`;
+  }
+
   const words = $derived(query.normalize("NFKC").toLowerCase().split(/\s+/));
   const offered = $derived(
     OFFERED[tab].filter((item) =>
       words.every((word) =>
-        `${itemTitle(item, scenarios)} ${item.id}`.toLowerCase().includes(word),
+        `${itemTitle(item, scenarios)} ${aboutOf(item)} ${item.id}`.toLowerCase().includes(word),
       ),
     ),
   );
@@ -83,7 +92,7 @@
           ).length}
           <button class="button quiet strong" onclick={() => add(item)}>
             <Icon name="plus" size={16} />
-            <span class="playlist-grow">{itemTitle(item, scenarios)}</span>
+            <span>{itemTitle(item, scenarios)}<small class="muted">{aboutOf(item)}</small></span>
             {#if count > 0}<span class="chip">{t("playlist.times", { count })}</span>{/if}
           </button>
         {:else}

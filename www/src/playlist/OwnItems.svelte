@@ -2,10 +2,11 @@
 <script lang="ts">
   import { Refused } from "../core/client";
   import { t } from "../i18n/t.svelte";
+  import { parseLinkQuery } from "../model/link-query";
   import { spareCore } from "../model/spare";
   import { storedRun } from "../model/storage.svelte";
   import FileButton from "./FileButton.svelte";
-  import { readFiles, refusePaste, tooLarge } from "./input";
+  import { readFiles } from "./input";
   import { findRunLinks, type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "./playlist";
 
   let { onadd, onbuild }: { onadd: (item: Item) => void; onbuild: () => void } = $props();
@@ -25,10 +26,10 @@
         do: "open",
         ...(link ? { link: text } : { played: text }),
       });
-      const title = (exercise?.title || (exercise?.question ?? "")).slice(0, TITLE_MAX);
+      const title = exercise?.title || exercise?.question || (parseLinkQuery(text).title ?? "");
       const exported =
         link && (exercise?.link ?? (await client.ask({ do: "export", as: "zlab" })).data);
-      onadd({ is: "run", title, source: exported || text });
+      onadd({ is: "run", title: title.slice(0, TITLE_MAX), source: exported || text });
       [pasted, error] = ["", ""];
     } catch (cause) {
       error =
@@ -66,7 +67,7 @@
     rows="3"
     spellcheck="false"
     bind:value={pasted}
-    onpaste={(event) => (error = refusePaste(event) ? tooLarge() : "")}></textarea>
+    data-paste-limit={PLAYLIST_SIZE_MAX}></textarea>
 </label>
 <div class="playlist-row">
   <button class="button" disabled={pasted.trim() === ""} onclick={() => addRun(pasted)}>

@@ -19,7 +19,7 @@
   const violated = $derived(lab.stepPicture?.broken.at(-1)?.invariant);
 </script>
 
-<div class="playlist-run">
+<div class="playlist-run board-frame">
   {#if lab.bugs.length > 0}
     <Lazy load={() => import("../bugs/BugBar.svelte")}>
       {#snippet children({ default: BugBar })}<BugBar bugs={lab.bugs} compact />{/snippet}

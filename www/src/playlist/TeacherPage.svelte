@@ -6,6 +6,7 @@
 </script>
 
 <script lang="ts">
+  import { parseLinkQuery } from "../model/link-query";
   import ReferencePage from "../reference/ReferencePage.svelte";
   import { loadArticles } from "../reference/texts";
   import Lazy from "../ui/Lazy.svelte";
@@ -13,12 +14,17 @@
   import Styled from "../ui/Styled.svelte";
   import Hub from "./Hub.svelte";
   import styles from "./playlist.css?url";
-  import { findRunLinks } from "./playlist";
+  import { findRunLinks, type Item } from "./playlist";
 
   /** `path` is the part of the route after `#/learn/`. */
   let { settings, path }: { settings: Settings; path: string } = $props();
 
   const [, action, name = ""] = $derived(path.split("/"));
+  const adding = $derived.by((): Item | undefined => {
+    const [source] = action === "add" ? findRunLinks(name) : [];
+    const title = parseLinkQuery(window.location.hash).title ?? "";
+    return source === undefined ? undefined : { is: "run", title, source };
+  });
 </script>
 
 <Styled href={styles}>
@@ -30,9 +36,7 @@
     </Lazy>
   {:else}
     <ReferencePage page="teach">
-      {#snippet lead()}<Hub
-          adding={action === "add" ? findRunLinks(name)[0] : undefined}
-        />{/snippet}
+      {#snippet lead()}<Hub {adding} />{/snippet}
     </ReferencePage>
   {/if}
 </Styled>

@@ -5,11 +5,10 @@
   import { t } from "../i18n/t.svelte";
   import type { Article } from "../reference/texts";
   import CopyField from "../ui/CopyField.svelte";
-  import { download } from "../ui/download";
+  import { download, fileName } from "../ui/download";
   import Icon from "../ui/Icon.svelte";
   import type { Settings } from "../ui/settings.svelte";
   import { encodeHandIn, REASON_MAX } from "./hand-in";
-  import { fileName } from "./input";
   import ItemPlayer from "./ItemPlayer.svelte";
   import { itemTitle } from "./items";
   import { labelsOf, markOf, roundPoints, totalOf } from "./marks";
@@ -39,6 +38,13 @@
     handIn.answers.map((one, index) => markOf(one, sheet.variants[index] ?? null)),
   );
   const pending = $derived([...items.keys()].filter((index) => sheet.isPending(index)));
+
+  const reasonKind = $derived.by(() => {
+    if (variant?.isOpen) return "text";
+    if (!sheet.isAnswered(at)) return "reason";
+    const { reason, isLate } = sheet.answer(at);
+    return isLate || reason.trim() === "" ? "reason.late" : "reason.final";
+  });
 
   /** The choices that the open player knows. */
   let known = "";
@@ -120,11 +126,12 @@
     <p role="status" data-result>{resultOf(at)}</p>
     {#if marks[at] !== null || variant?.isOpen}
       <label class="field">
-        {t(variant?.isOpen ? "assignment.text" : "assignment.reason", { max: REASON_MAX })}
+        {t(`assignment.${reasonKind}`, { max: REASON_MAX })}
         <textarea
           dir="auto"
           rows={item.is === "question" ? 5 : 1}
           maxlength={REASON_MAX}
+          readonly={reasonKind === "reason.final"}
           value={handIn.answers[at]?.reason}
           oninput={({ currentTarget }) => sheet.setReason(at, currentTarget.value)}></textarea>
       </label>
@@ -141,11 +148,6 @@
   {@const { points, of } = totalOf(marks)}
   <section class="playlist-card playlist-narrow">
     <h2>{t("assignment.handIn")}</h2>
-    <ol>
-      {#each items as one, index (index)}
-        <li><b>{itemTitle(one, scenarios)}</b><br />{resultOf(index)}</li>
-      {/each}
-    </ol>
     {#if of > 0}<p data-total><b>{t("assignment.total", { points: points ?? "?", of })}</b></p>{/if}
     {#if pending.length > 0}
       <p class="text-danger">
@@ -159,7 +161,7 @@
         class="button"
         onclick={() =>
           download(
-            fileName(`${handIn.student} ${playlist.title}`, "txt"),
+            fileName(`${handIn.student} ${playlist.title}`, "code.txt"),
             `${code}\n`,
             "text/plain",
           )}
@@ -167,5 +169,14 @@
         <Icon name="download" size={16} />{t("playlist.save")}
       </button>
     </p>
+    <ol class="plain-list playlist-list">
+      {#each items as one, index (index)}
+        <li>
+          <b>{index + 1}. <bdi>{itemTitle(one, scenarios)}</bdi></b><small class="muted">
+            {resultOf(index)}
+          </small>
+        </li>
+      {/each}
+    </ol>
   </section>
 {/if}

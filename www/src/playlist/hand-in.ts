@@ -8,6 +8,8 @@ export type Answer = {
   /** The first choice for each question. Null if there is none yet, and empty if it was skipped. */
   choices: readonly (string | null)[];
   reason: string;
+  /** True if the reason was written after the page had shown the correct answer. */
+  isLate?: true;
 };
 
 export type HandIn = {
@@ -38,24 +40,25 @@ export const encodeHandIn = ({ assignment, release, student, name, answers }: Ha
   armor(PREFIX, [
     [assignment, release, student, name],
     answers.map(({ version, choices, reason }) => [version, reason, ...choices]),
+    answers.flatMap(({ isLate }, index) => (isLate ? index : [])),
   ]);
 
 const isText = (value: unknown): value is string => typeof value === "string";
 const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 
-function parseAnswer(value: unknown): Answer | null {
+function parseAnswer(value: unknown, isLate: boolean): Answer | null {
   const [version, reason, ...choices] = listOf(value);
   const isValid = isText(version) && isText(reason);
   return isValid && choices.every((one) => one === null || isText(one))
-    ? { version, reason, choices }
+    ? { version, reason, choices, ...(isLate && { isLate }) }
     : null;
 }
 
 function parseHandIn(value: unknown): HandIn | null {
-  const [head, body] = listOf(value);
+  const [head, body, late] = listOf(value);
   const [assignment, release, student, name] = listOf(head);
   if (!isText(assignment) || !isText(release) || !isText(student) || !isText(name)) return null;
-  const answers = listOf(body).map(parseAnswer);
+  const answers = listOf(body).map((one, index) => parseAnswer(one, listOf(late).includes(index)));
   return answers.length <= ITEMS_MAX && answers.every((answer) => answer !== null)
     ? { assignment, release, student: normalizeId(student), name, answers }
     : null;

@@ -2,21 +2,15 @@
 import { t } from "../i18n/t.svelte";
 import { FILE_SIZE_MAX, readTextFile } from "../model/file";
 import type { Found } from "./armor";
+import { addressOf, findPlaylists } from "./playlist";
 
 export const tooLarge = (): string =>
   t("playlist.input.too-large", { max: FILE_SIZE_MAX / 2 ** 20 });
 
-/** Cancels a paste that would exceed the limit, and returns whether it did. */
-export function refusePaste(event: ClipboardEvent, present = 0): boolean {
-  const length = event.clipboardData?.getData("text/plain").length ?? 0;
-  if (present + length > FILE_SIZE_MAX) event.preventDefault();
-  return event.defaultPrevented;
-}
-
-/** Returns the text of the readable files, and a message for each other one. */
+/** Returns the text of the readable files, and a message for each other one or without `wanted`. */
 export async function readFiles(
   files: readonly File[],
-  present = 0,
+  { present = 0, wanted = /(?:)/ } = {},
 ): Promise<{ text: string; errors: string[] }> {
   if (files.reduce((sum, { size }) => sum + size, present) > FILE_SIZE_MAX)
     return { text: "", errors: [tooLarge()] };
@@ -24,7 +18,9 @@ export async function readFiles(
   for (const file of files) {
     const read = await readTextFile(file);
     if ("text" in read) texts.push(read.text);
-    else errors.push(t("playlist.input.notText", { name: file.name }));
+    if (!("text" in read)) errors.push(t("playlist.input.notText", { name: file.name }));
+    else if (!wanted.test(read.text.normalize("NFKC")))
+      errors.push(t("playlist.input.noCode", { name: file.name }));
   }
   return { text: texts.join("\n"), errors };
 }
@@ -33,11 +29,8 @@ export async function readFiles(
 export const playlistError = ({ damaged, newer }: Found<unknown>): string =>
   t(`playlist.link.${newer.length > 0 ? "newer" : damaged.length > 0 ? "damaged" : "none"}`);
 
-/** Makes a title safe as the name of a file. */
-export const fileName = (title: string, extension: string): string =>
-  `${
-    title
-      .replace(/[^\p{L}\p{N}]+/gu, "-")
-      .replace(/^-|-$/g, "")
-      .slice(0, 60) || "zablab"
-  }.${extension}`;
+/** Returns the route of the playlist in a text or a file, if there is one. */
+export async function findAddress(source: string | File): Promise<string | undefined> {
+  const text = typeof source === "string" ? source : (await readFiles([source])).text;
+  return findPlaylists(text).values.map((playlist) => addressOf(playlist))[0];
+}

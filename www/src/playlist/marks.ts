@@ -1,4 +1,5 @@
 // Marks hand-in codes. Each item is worth one point, which its questions share equally.
+import { t } from "../i18n/t.svelte";
 import type { Answer, HandIn } from "./hand-in";
 import type { Question, Variant } from "./variants";
 
@@ -53,7 +54,13 @@ function markItem(answers: readonly Answer[], variant: Variant | null): MarkedIt
     return typeof mark === "number" ? mark : -1;
   };
   const [counted = NO_ANSWER] = complete.sort((a, b) => rank(a) - rank(b));
-  const reasons = new Set(answers.map(({ reason }) => reason.trim()).filter(Boolean));
+  const reasons = new Set(
+    answers
+      .filter(({ reason }) => reason.trim() !== "")
+      .map(({ reason, isLate }) =>
+        isLate ? t("mark.late", { reason: reason.trim() }) : reason.trim(),
+      ),
+  );
   return {
     answer: { ...counted, reason: [...reasons].join("\n") },
     variant,
@@ -93,8 +100,8 @@ export type Mistake = {
   of: number;
 };
 
-/** Returns the wrong choices, most common first. */
-export function commonMistakes(students: readonly MarkedStudent[]): Mistake[] {
+/** Returns the most common wrong choices. Every item gets one before any item gets another. */
+export function commonMistakes(students: readonly MarkedStudent[], limit: number): Mistake[] {
   const asked = new Map<string, Set<string>>();
   const made = new Map<string, Set<string>>();
   const add = (sets: typeof asked, key: string, student: string): Set<string> => {
@@ -117,9 +124,16 @@ export function commonMistakes(students: readonly MarkedStudent[]): Mistake[] {
       }
     }
   }
-  return [...examples]
+  const byCount = (a: Mistake, b: Mistake): number => b.count - a.count || a.item - b.item;
+  const mistakes = [...examples]
     .map(([wrong, { all, ...example }]) => ({ ...example, count: wrong.size, of: all.size }))
-    .sort((a, b) => b.count - a.count || a.item - b.item);
+    .sort(byCount);
+  const byItem = groupBy(mistakes, ({ item }) => String(item));
+  const rank = (one: Mistake): number => byItem.get(String(one.item))?.indexOf(one) ?? 0;
+  return mistakes
+    .sort((a, b) => rank(a) - rank(b))
+    .slice(0, limit)
+    .sort(byCount);
 }
 
 /** Words the choices of an answer, and the correct ones. Both are empty if it cannot be marked. */

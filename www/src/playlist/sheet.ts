@@ -38,16 +38,18 @@ export class Sheet {
     this.variants = variants;
   }
 
-  #key(item: number, field: "choices" | "reason"): string {
+  #key(item: number, field: "choices" | "reason" | "late"): string {
     return `${PREFIX}${this.#assignment}.${item}.${field}.${this.#student.id}`;
   }
 
   answer(item: number): Answer {
     const [version, ...choices] = readList(this.#key(item, "choices"));
+    const reason = readStored(this.#key(item, "reason")) ?? "";
+    const late = reason.trim() === "" ? (readStored(this.#key(item, "late")) ?? "") : "";
     return {
       version: version ?? this.variants[item]?.version ?? "",
       choices,
-      reason: readStored(this.#key(item, "reason")) ?? "",
+      ...(late === "" ? { reason } : { reason: late, isLate: true }),
     };
   }
 
@@ -62,8 +64,14 @@ export class Sheet {
     writeStored(this.#key(item, "choices"), JSON.stringify([version, ...updated]));
   }
 
+  /** Once the item is answered, an existing reason is final, and a new one is recorded as late. */
   setReason(item: number, reason: string): void {
-    writeStored(this.#key(item, "reason"), reason);
+    writeStored(this.#key(item, this.isAnswered(item) ? "late" : "reason"), reason);
+  }
+
+  /** True if the item is marked and has no open question, so that its solution has been shown. */
+  isAnswered(item: number): boolean {
+    return this.answer(item).choices.length > 0 && !this.isPending(item);
   }
 
   /** True if the item still has a question without an answer. */

@@ -1,10 +1,15 @@
 <!-- The start of the Practice page: the mixed sets, and every topic with the user's score. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
+  import { numberOf } from "../lesson/catalogue";
   import { isDrill, topicTitle } from "../problem/topics";
   import Icon from "../ui/Icon.svelte";
   import { practiceAddress } from "./route";
-  import { GROUPS, LEVELS, standings, STREAK } from "./schedule";
+  import { GROUPS, type Standing, standings, STREAK } from "./schedule";
+
+  const SECTIONS = ["weak", "drills", "new", "solid"] as const;
+  const sectionOf = ({ topic, level }: Standing): (typeof SECTIONS)[number] =>
+    level !== "weak" && isDrill(topic) ? "drills" : level;
 
   const all = $derived(standings());
 </script>
@@ -27,12 +32,17 @@
         </a>
       {/if}
     {/each}
+    <a class="button" href="#/challenge">
+      <b><Icon name="flag" size={16} />{t("practice.challenges")}</b>{t(
+        "practice.challenges.about",
+      )}
+    </a>
   </div>
-  {#each LEVELS as level (level)}
-    {@const topics = all.filter((topic) => topic.level === level)}
+  {#each SECTIONS as level (level)}
+    {@const topics = all.filter((one) => sectionOf(one) === level)}
     {#if topics.length > 0}
       <section data-level={level}>
-        <h2>{t(`practice.${level}`)}</h2>
+        <h2>{t(level === "drills" ? "drills.title" : `practice.${level}`)}</h2>
         {#if level === "weak"}<p class="muted">
             {t("practice.weak.about", { count: STREAK })}
           </p>{/if}
@@ -47,6 +57,8 @@
                   <small>{t("practice.missed", { count: missed })}</small>
                 {:else if isDrill(topic)}
                   <small>{t(`drill.${topic}.about`)}</small>
+                {:else}
+                  <small>{t("lesson.number", { number: numberOf(topic) })}</small>
                 {/if}
               </a>
             </li>
@@ -56,9 +68,6 @@
     {/if}
   {/each}
   <div class="course-links">
-    <a class="button" href="#/challenge">
-      <b>{t("practice.challenges")}</b>{t("practice.challenges.about")}
-    </a>
     <a class="button" href="#/learn/answers">
       <b>{t("answers.own")}</b>{t("practice.submit.about")}
     </a>

@@ -10,7 +10,7 @@ import { isDrill, type Topic, TOPICS } from "../problem/topics";
 export const GROUPS = ["all", "finished", ...PATHS] as const;
 export type Scope = (typeof GROUPS)[number] | Topic;
 
-export const LEVELS = ["weak", "new", "solid"] as const;
+const LEVELS = ["weak", "new", "solid"] as const;
 
 export type Standing = {
   topic: Topic;

@@ -1,5 +1,8 @@
 import type { StageView } from "./views";
 
+/** Some mail and chat programs truncate longer links. */
+export const SAFE_LINK_LENGTH = 8000;
+
 /** The absolute URL of a run's link (`#/lab/z1.…`). */
 export function linkTo(link: string): string {
   const { origin, pathname } = window.location;

@@ -7,13 +7,13 @@
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Export, LabApi } from "../../model/api";
   import { linkToFile } from "../../model/file";
-  import { LINK_TITLE_MAX, linkQuery } from "../../model/link-query";
+  import { addToPlaylistAddress, LINK_TITLE_MAX, linkQuery } from "../../model/link-query";
   import CopyField from "../../ui/CopyField.svelte";
   import Dialog from "../../ui/Dialog.svelte";
   import { download, fileName } from "../../ui/download";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
-  import { embedCode, isLoopback, linkTo } from "../../ui/links";
+  import { embedCode, isLoopback, linkTo, SAFE_LINK_LENGTH } from "../../ui/links";
   import LoadError from "../../ui/LoadError.svelte";
   import { STAGE_VIEWS } from "../../ui/views";
   import type { Workspace } from "../workspace.svelte";
@@ -27,9 +27,6 @@
     onclose: () => void;
   };
   let { lab, workspace, name, viewElement, onclose }: Props = $props();
-
-  /** Some mail and chat programs truncate longer links. */
-  const SAFE_LINK_LENGTH = 8000;
 
   const currentView = untrack(() => workspace.view);
   let view = $state(currentView);
@@ -148,7 +145,7 @@
       {#if link}<a href={link} target="_blank" rel="noopener">{t("share.newTab")}</a>{/if}
     </p>
     {#if fragment}
-      <p><a href={fragment.replace("#/lab/", "#/learn/teach/add/")}>{t("share.toPlaylist")}</a></p>
+      <p><a href={addToPlaylistAddress(fragment, title)}>{t("share.toPlaylist")}</a></p>
     {/if}
     {#if isLoopback(window.location.hostname)}<p class="muted">{t("share.local")}</p>{/if}
   </section>

@@ -35,7 +35,7 @@
   </Header>
   <main>
     <h1>{t("door.title")}</h1>
-    <div class="board">
+    <div class="board board-frame">
       {#if !viewport.phone}<div class="level"><LevelSwitch bind:level /></div>{/if}
       <Toy {level} reduced={settings.reduced} />
     </div>
@@ -73,14 +73,6 @@
 
   .board {
     position: relative;
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-height: 0;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-xl);
-    background: var(--board);
-    overflow: hidden;
   }
 
   .level {
