@@ -19,7 +19,7 @@ import {
 } from "../src/reference/scenarios";
 import { marksOf, scriptOf } from "../src/reference/scripts";
 import { loadAllLessons, correctionsOf } from "../src/reference/teaching";
-import { STEP_CODE } from "../src/reference/testing";
+import { SOLUTIONS, STEP_CODE } from "../src/reference/testing";
 import { TEXTS, loadArticles } from "../src/reference/texts";
 import { currentId } from "../src/ui/old-ids";
 import { loadCore, realPort } from "./support/real";
@@ -205,9 +205,10 @@ test("each recipe has an excerpt in both programs", async () => {
   expect(excerptOf("x\n  // shown: a\n  if\n    then\n  // end\ny", "a")).toBe("if\n  then");
 });
 
-test("the lock exercise has code for its steps", async () => {
+test("the client exercises have code for their steps, and a solution each", async () => {
   expect(await keysOf("testing")).toEqual(expect.arrayContaining(Object.keys(STEP_CODE)));
-  expect(STEP_CODE["run"]?.code).toMatch(/^zablab up --temporary .* pytest[^\n]*$/);
+  expect(await keysOf("testing")).toEqual(expect.arrayContaining(Object.entries(SOLUTIONS).flat()));
+  expect(Object.keys(STEP_CODE)).toEqual(expect.arrayContaining(Object.values(SOLUTIONS)));
 });
 
 test("terms, questions, exercises and recipes link to lessons and scenarios that exist", async () => {

@@ -24,15 +24,11 @@ public class CuratorFaults {
     static final RetryPolicy RETRY = new RetryNTimes(5, 100);
     static final RetryPolicy NO_RETRY = new RetryNTimes(0, 0);
 
-    /** The optional argument is the number of times to run the lock test. */
     public static void main(String[] args) throws Exception {
         connectionLossHidesTheOutcome("lose-request", List.of());
         connectionLossHidesTheOutcome("lose-reply", List.of("a"));
         retryCreatesASecondZnode();
-        int runs = args.length > 0 ? Integer.parseInt(args[0]) : 1;
-        for (int run = 0; run < runs; run++) {
-            curatorLockSurvivesALostReply();
-        }
+        curatorLockSurvivesALostReply();
         expiryDeletesEphemeralZnodes();
         System.out.println("all tests passed");
     }

@@ -1,4 +1,4 @@
-"""Fault injection tests for a kazoo client. Run them with `zablab up --temporary -- pytest`."""
+"""Tests that place faults by hand: `zablab up --temporary --fail-on-unfired -- pytest`."""
 
 import os
 import queue
@@ -16,9 +16,9 @@ TIMEOUT = 30
 Connect = Callable[..., KazooClient]
 
 
-def fault(action: str) -> str:
-    """Injects a fault, and returns the command's output once the fault has taken effect."""
-    return subprocess.check_output(["zablab", "fault", action], text=True)
+def fault(action: str) -> None:
+    """Injects a fault, and returns once it has taken effect."""
+    subprocess.run(["zablab", "fault", action], check=True)
 
 
 @pytest.fixture
@@ -36,7 +36,6 @@ def connect() -> Iterator[Connect]:
     for client in clients:
         client.stop()
         client.close()
-    assert "removed 0 rules" in fault("clear"), "a rule did not fire"
 
 
 @pytest.fixture

@@ -13,6 +13,7 @@ mod control;
 mod descriptor_limits;
 mod disk_faults;
 mod ensemble;
+mod explore;
 mod interop;
 mod live;
 mod live_client;

@@ -87,6 +87,27 @@ fn failed_command_leaves_only_its_recording() {
 }
 
 #[test]
+fn unfired_rule_is_reported_and_fails_the_run_on_request() {
+    let warning = "the rule 'lose-reply create /typo' never fired: no request matched";
+    let add = "zablab fault lose-reply create /typo";
+    let fire = format!(r#"{add}; ! zablab cli --server "$ZABLAB_SERVERS" create /typo"#);
+    for (options, script, expected_code, is_reported) in [
+        (&[][..], add, 0, true),
+        (&["--fail-on-unfired"], add, 1, true),
+        (&["--fail-on-unfired"], &format!("{add}; exit 7"), 7, true),
+        (&["--fail-on-unfired"], &fire, 0, false),
+    ] {
+        let arguments = [options, &["--", "sh", "-c", script]].concat();
+        let (code, _, stderr) = run(&TempDir::new(), &arguments);
+        assert_eq!(
+            (code, stderr.contains(warning)),
+            (Some(expected_code), is_reported),
+            "{stderr}"
+        );
+    }
+}
+
+#[test]
 fn invalid_invocation_names_the_cause() {
     let tmp = TempDir::new();
     for (arguments, expected_code, cause) in [
@@ -95,6 +116,7 @@ fn invalid_invocation_names_the_cause() {
         (&["--"], 2, "expected a command after `--`"),
         (&["--save-if-failed", "a.zrec"], 2, "COMMAND"),
         (&["--save-if-failed", "missing/a.zrec", "--", "true"], 2, "missing/a.zrec"),
+        (&["--fail-on-unfired"], 2, "COMMAND"),
         (&["--tick-time", "fast"], 2, "expected a duration"),
         (&["--data", "kept"], 2, "cannot be used with"),
     ] {

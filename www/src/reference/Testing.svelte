@@ -1,29 +1,28 @@
-<!-- The lock exercise: numbered steps with their code, and a solution that starts collapsed. -->
+<!-- The client exercises: numbered steps with their code, and solutions that start collapsed. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
   import { revealIf } from "./anchor";
   import Code from "./Code.svelte";
   import Prose from "./Prose.svelte";
-  import { STEP_CODE } from "./testing";
+  import { SOLUTIONS, STEP_CODE } from "./testing";
   import type { Article } from "./texts";
 
   let { texts, anchor }: { texts: Article[]; anchor: string } = $props();
 
-  const solution = $derived(texts.find(({ key }) => key === "solution"));
-  const steps = $derived(texts.filter((text) => text !== solution));
+  const steps = $derived(texts.filter(({ key }) => !Object.values(SOLUTIONS).includes(key)));
 </script>
 
 {#snippet body(text: Article)}
-  {@const listing = STEP_CODE[text.key]}
   <div class="body">
     <Prose paragraphs={text[currentLanguage()].paragraphs} />
-    {#if listing}
+    {#each STEP_CODE[text.key] ?? [] as listing (listing)}
       <Code name={listing.file ?? t("testing.terminal")} code={listing.code.trimEnd()} />
-    {/if}
+    {/each}
   </div>
 {/snippet}
 
 {#each steps as step, index (step.key)}
+  {@const solution = texts.find(({ key }) => key === SOLUTIONS[step.key])}
   <section class="ref-card">
     <h2 {@attach revealIf(step.key === anchor)}>{index + 1}. {step[currentLanguage()].title}</h2>
     {@render body(step)}
@@ -32,7 +31,7 @@
         <a href="#/recording">{t("testing.open")}</a>
         <a href="#/scenario/lock-reply-lost">{t("testing.simulated")}</a>
       </div>
-    {:else if step.key === "fix" && solution}
+    {:else if solution}
       <details>
         <summary>{solution[currentLanguage()].title}</summary>
         {@render body(solution)}

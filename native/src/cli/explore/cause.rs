@@ -12,8 +12,14 @@ const TAIL_BYTES: u64 = 1 << 20;
 /// The length from which a message is shortened.
 const MESSAGE_CHARS_MAX: usize = 300;
 /// The errors that client libraries raise for a fault, in lower case and without punctuation.
-const CONNECTION_ERRORS: [&str; 5] =
-    ["connectionloss", "connectionlost", "connectionclosed", "sessionexpired", "sessionmoved"];
+const CONNECTION_ERRORS: [&str; 6] = [
+    "connectionloss",
+    "connectionlost",
+    "connectionclosed",
+    "sessionexpired",
+    "sessionhasbeenexpired",
+    "sessionmoved",
+];
 
 /// The way in which a command failed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
@@ -100,6 +106,21 @@ fn error_line<'a>(lines: &[&'a str]) -> Option<&'a str> {
         after(is_heading)?.first().copied()
     };
     let junit5 = || last(|line| line.strip_prefix("    => "));
+    let maven = || {
+        let is_heading =
+            |line: &str| line.ends_with("<<< FAILURE!") || line.ends_with("<<< ERROR!");
+        after(is_heading)?.first().copied()
+    };
+    let gradle = || {
+        let is_heading = |line: &str| line.contains(" > ") && line.ends_with(" FAILED");
+        after(is_heading)?.first().copied()
+    };
+    let go = || {
+        after(|line| line.trim_start().starts_with("--- FAIL: "))?
+            .first()
+            .copied()
+            .filter(|line| line.starts_with(' '))
+    };
     let java = || last(|line| line.strip_prefix("Exception in thread \"main\" "));
     let rust = || after(|line| line.contains(" panicked at "))?.first().copied();
     let python = || {
@@ -110,6 +131,9 @@ fn error_line<'a>(lines: &[&'a str]) -> Option<&'a str> {
     pytest()
         .or_else(junit4)
         .or_else(junit5)
+        .or_else(maven)
+        .or_else(gradle)
+        .or_else(go)
         .or_else(java)
         .or_else(rust)
         .or_else(python)
@@ -145,6 +169,21 @@ mod tests {
             (
                 "    => SessionExpiredException\n[1 failed]",
                 "SessionExpiredException",
+                UnhandledError,
+            ),
+            (
+                "[ERROR] T <<< FAILURE!\n[ERROR] T.t <<< ERROR!\nConnectionLossException\n[Help 1]",
+                "ConnectionLossException",
+                UnhandledError,
+            ),
+            (
+                "T > t() FAILED\n    Error at T.java:1\n> Task :test FAILED",
+                "Error at T.java:1",
+                Failure,
+            ),
+            (
+                "--- FAIL: T (0s)\n    zk: session has been expired\nFAIL",
+                "zk: session has been expired",
                 UnhandledError,
             ),
             ("Exception in thread \"main\" Error: a\n\tat T", "Error: a", Failure),

@@ -21,16 +21,16 @@ use std::time::Duration;
 
 use clap::Args;
 use tokio::runtime::Builder;
-use tokio::sync::watch;
+use tokio::sync::{Semaphore, watch};
 use tracing::subscriber::{NoSubscriber, with_default};
 
 use super::interrupt::Interrupt;
-use super::{layout, test_command};
+use super::test_command;
 use crate::descriptors;
 use crate::failure::Failure;
 use crate::live::action::Action;
 use crate::live::client_faults::ClientFault;
-use crate::live::client_faults::rule::Rule;
+use crate::live::client_faults::rule::{Fault, Rule};
 use crate::live::client_faults::session::SessionName;
 use run::Runner;
 
@@ -55,7 +55,10 @@ a session expiry propagate.";
 /// The exit code if the command fails without faults, or if there is nothing to explore.
 const CANNOT_EXPLORE: u8 = 3;
 const DEFAULT_SERVERS: u16 = 3;
-const DEFAULT_SESSION_TIMEOUT_MS: u32 = 2000;
+const DEFAULT_SESSION_TIMEOUT: &str = "2s";
+const DEFAULT_OUTPUT: &str = "zablab-failures";
+/// The smallest ensemble that survives the crash of its leader.
+const SERVERS_FOR_FAILOVER: u16 = 3;
 
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
@@ -76,17 +79,17 @@ pub struct ExploreArgs {
     /// The time after which no further fault is tried, such as 90s or 5m.
     #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = parse_duration)]
     budget: Duration,
-    /// The longest session timeout in the runs that cut off a session, such as 4s or 4000ms.
-    #[arg(long, value_name = "DURATION", default_value_t = DEFAULT_SESSION_TIMEOUT_MS)]
-    #[arg(value_parser = layout::parse_tick_time)]
-    session_timeout: u32,
+    /// The longest session timeout in the runs that cut off a session, such as 4s.
+    #[arg(long, value_name = "DURATION", default_value = DEFAULT_SESSION_TIMEOUT)]
+    #[arg(value_parser = parse_duration)]
+    session_timeout: Duration,
     /// Number of servers. A leader crash needs at least 3.
     #[arg(long, default_value_t = DEFAULT_SERVERS)]
     #[arg(value_parser = clap::value_parser!(u16).range(1..=9))]
     servers: u16,
     /// Directory for the recording and the output of each failure. Recordings contain all data and
     /// credentials of their run.
-    #[arg(long, value_name = "DIR", default_value = "zablab-failures")]
+    #[arg(long, value_name = "DIR", default_value = DEFAULT_OUTPUT)]
     output: PathBuf,
     /// Print the report as one line of JSON.
     #[arg(long)]
@@ -102,6 +105,19 @@ impl ExploreArgs {
         let cores = thread::available_parallelism().map_or(1, usize::from);
         self.jobs.map_or((3 * cores).min(24), usize::from)
     }
+
+    /// Rejects mistakes that would otherwise show only after the runs.
+    fn check(&self) -> Result<(), String> {
+        if let Some(file) = self.output.ancestors().find(|it| it.exists() && !it.is_dir()) {
+            let (output, file) = (self.output.display(), file.display());
+            return Err(format!("invalid --output {output}: {file} is not a directory"));
+        }
+        let kills_leader = self.only.as_ref().is_some_and(|rule| rule.fault == Fault::KillLeader);
+        if kills_leader && self.servers < SERVERS_FOR_FAILOVER {
+            return Err(format!("`kill leader` needs --servers {SERVERS_FOR_FAILOVER} or more"));
+        }
+        Ok(())
+    }
 }
 
 /// Explores the command and prints the report.
@@ -110,15 +126,11 @@ impl ExploreArgs {
 /// Fails with one of the exit codes in [`HELP`], or as a shell would after a signal or for a
 /// command that cannot be started.
 pub fn explore(args: &ExploreArgs) -> Result<(), Failure> {
-    if let Some(file) = args.output.ancestors().find(|it| it.exists() && !it.is_dir()) {
-        let (output, file) = (args.output.display(), file.display());
-        return Err(Failure::config(format!(
-            "invalid --output {output}: {file} is not a directory"
-        )));
-    }
+    args.check().map_err(Failure::config)?;
     // Suppress the message about the raised file limit, which is meant for server logs.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
-    let runner = Runner { args, interrupted: watch_signals().map_err(Failure::general)? };
+    let interrupted = watch_signals().map_err(Failure::general)?;
+    let runner = Runner { args, interrupted, slots: Semaphore::new(args.jobs()) };
     let findings = match &args.only {
         Some(rule) => search::repeat(&runner, rule)?,
         None => search::search(&runner)?,
@@ -157,7 +169,8 @@ fn parse_duration(text: &str) -> Result<Duration, String> {
         let number: NonZeroU16 = text.strip_suffix(suffix)?.parse().ok()?;
         Some(u64::from(number.get()) * seconds)
     });
-    seconds.map(Duration::from_secs).ok_or("expected a duration such as 30s, 5m or 1h".into())
+    let expected = "expected 1 to 65535 whole seconds, minutes or hours, such as 30s, 5m or 1h";
+    seconds.map(Duration::from_secs).ok_or(expected.into())
 }
 
 /// Returns a number with its noun, such as "2 runs".

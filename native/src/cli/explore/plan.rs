@@ -71,7 +71,8 @@ fn rules_for(
         }
         for target in targets.iter().rev() {
             let session = || SessionSelector::Name(*target);
-            faults.extend([Fault::Expire(session()), Fault::Isolate(session())]);
+            // An isolation comes first, because its outcome depends less on timing.
+            faults.extend([Fault::Isolate(session()), Fault::Expire(session())]);
             // For the sender, this is the same as a lost request.
             faults.extend((target != sender).then(|| Fault::Disconnect(session())));
         }
@@ -137,7 +138,7 @@ mod tests {
     fn exempt_session_triggers_faults_of_others_with_its_writes() {
         let rules = planned(&[vec![candidate(0, Create, "/a b/q/"), candidate(0, GetData, "/a")]]);
         let expected =
-            ["expire", "isolate", "disconnect"].map(|it| format!("{it} B at A create /*/q"));
+            ["isolate", "expire", "disconnect"].map(|it| format!("{it} B at A create /*/q"));
         assert_eq!(rules, expected);
     }
 }

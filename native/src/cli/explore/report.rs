@@ -13,7 +13,10 @@ use super::cause::Kind;
 use super::run::Run;
 use super::search::{Findings, Group};
 use super::trace::{self, Line};
-use super::{CANNOT_EXPLORE, ExploreArgs, count};
+use super::{
+    CANNOT_EXPLORE, DEFAULT_OUTPUT, DEFAULT_SERVERS, DEFAULT_SESSION_TIMEOUT, ExploreArgs, count,
+};
+use crate::live::client_faults::rule::Rule;
 use crate::live::client_faults::session::SessionName;
 use crate::live::protocol::encode;
 
@@ -35,7 +38,7 @@ pub struct Report {
     skipped_requests: usize,
     seconds: u64,
     failures: Vec<FailureReport>,
-    unconfirmed: Vec<FaultNote>,
+    unconfirmed: Vec<FailureReport>,
     not_reached: Vec<FaultNote>,
     /// Set if the command has failed without faults.
     without_faults: Option<WithoutFaults>,
@@ -48,6 +51,9 @@ struct FailureReport {
     summary: String,
     message: String,
     fault: String,
+    #[serde(skip)]
+    is_confirmed: bool,
+    failed: usize,
     runs: usize,
     other_faults: Vec<String>,
     sessions: BTreeMap<String, String>,
@@ -85,30 +91,29 @@ impl Report {
     /// Creates the report, and saves the output and the recording of each failure.
     pub fn new(args: &ExploreArgs, findings: &Findings) -> Report {
         let flaky = &findings.failures_without_faults;
-        let is_flaky = |group: &&Group| {
+        let is_flaky = |group: &Group| {
             flaky.iter().flat_map(|run| &run.cause).any(|cause| cause.is_like(&group.cause))
         };
-        let (doubtful, groups): (Vec<_>, Vec<_>) = findings.groups.iter().partition(is_flaky);
         let mut names = BTreeSet::new();
-        let describe = |group: &Group| describe(args, findings, group, &mut names);
-        let mut failures: Vec<_> = groups.iter().copied().map(describe).collect();
-        let mut unconfirmed = Vec::new();
-        for (rule, cause, failed, runs) in &findings.unconfirmed {
-            let fault = rule.to_string();
-            match groups.iter().position(|group| group.cause.is_like(cause)) {
-                Some(index) => failures[index].other_faults.push(fault),
+        let mut described: Vec<(&Group, FailureReport)> = Vec::new();
+        for (index, group) in findings.groups.iter().chain(&findings.unconfirmed).enumerate() {
+            let is_confirmed = index < findings.groups.len();
+            match described.iter_mut().find(|(other, _)| other.cause.is_like(&group.cause)) {
+                Some((_, report)) => report.other_faults.push(group.rule.to_string()),
+                // The fault is not what makes the command fail.
+                None if is_flaky(group) => {}
                 None => {
-                    let reason = format!("failed in {failed} of {runs} runs: {}", cause.message);
-                    unconfirmed.push(FaultNote { fault, reason });
+                    let report = describe(args, findings, group, is_confirmed, &mut names);
+                    described.push((group, report));
                 }
             }
         }
-        let note = |rule: &dyn ToString, reason: &str| FaultNote {
+        let reports = described.into_iter().map(|(_, report)| report);
+        let (failures, unconfirmed) = reports.partition(|report| report.is_confirmed);
+        let note = |(rule, reason): &(Rule, String)| FaultNote {
             fault: rule.to_string(),
-            reason: reason.into(),
+            reason: reason.clone(),
         };
-        unconfirmed
-            .extend(doubtful.iter().map(|it| note(&it.rule, "fails as it does without faults")));
         Report {
             v: VERSION,
             planned: findings.planned,
@@ -117,7 +122,7 @@ impl Report {
             seconds: findings.duration.as_secs(),
             failures,
             unconfirmed,
-            not_reached: findings.not_reached.iter().map(|(rule, why)| note(rule, why)).collect(),
+            not_reached: findings.not_reached.iter().map(note).collect(),
             without_faults: flaky.first().map(|run| WithoutFaults {
                 failed: flaky.len(),
                 runs: findings.runs_without_faults,
@@ -131,7 +136,7 @@ impl Report {
     pub fn exit_code(&self) -> u8 {
         if self.failures.iter().any(|failure| failure.kind != Kind::UnhandledError) {
             FOUND_FAILURE
-        } else if self.without_faults.is_some() {
+        } else if self.without_faults.is_some() || self.not_reached.len() == self.tried {
             CANNOT_EXPLORE
         } else if self.failures.is_empty() {
             0
@@ -148,22 +153,12 @@ impl Report {
     /// Returns the report as text.
     pub fn text(&self) -> String {
         let mut text = Text::default();
-        for failure in &self.failures {
+        for failure in self.failures.iter().chain(&self.unconfirmed) {
             failure.write(&mut text);
         }
-        for (heading, notes) in [
-            (
-                "NOT CONFIRMED: a race in the client or its test, or a busy machine",
-                &self.unconfirmed,
-            ),
-            (
-                "NOT REACHED: these faults were not injected, as the requests vary",
-                &self.not_reached,
-            ),
-        ] {
-            let note = |FaultNote { fault, reason }: &FaultNote| format!("{fault} ({reason})");
-            text.list("", heading, &notes.iter().map(note).collect::<Vec<_>>());
-        }
+        let note = |FaultNote { fault, reason }: &FaultNote| format!("{fault} ({reason})");
+        let heading = "NOT REACHED: these faults were not injected, as the requests vary";
+        text.list("", heading, &self.not_reached.iter().map(note).collect::<Vec<_>>());
         if let Some(WithoutFaults { failed, runs, message, files }) = &self.without_faults {
             let label = if failed == runs { "FAILS WITHOUT FAULTS" } else { "FLAKY" };
             text.line("");
@@ -203,12 +198,20 @@ impl Report {
             "Tried {tried} of {planned} in {} s, and found {found}.",
             self.seconds
         ));
+        if self.not_reached.len() == self.tried {
+            text.line("No fault was injected.");
+        }
         if self.tried < self.planned {
             text.line("The search is incomplete: it was interrupted, or needs a larger --budget.");
         }
         if self.skipped_requests > 0 {
             let skipped = count(self.skipped_requests, "request");
             text.line(format_args!("The last {skipped} got no faults. Explore shorter tests."));
+        }
+        if self.failures.iter().chain(&self.unconfirmed).any(|it| it.files.recording.is_some()) {
+            text.line(
+                "To watch a recording, drop it onto the lab. `zablab up --temporary` serves one.",
+            );
         }
     }
 }
@@ -217,6 +220,7 @@ fn describe(
     args: &ExploreArgs,
     findings: &Findings,
     group: &Group,
+    is_confirmed: bool,
     names: &mut BTreeSet<String>,
 ) -> FailureReport {
     let Group { rule, cause, run, .. } = group;
@@ -240,6 +244,8 @@ fn describe(
         kind: cause.kind,
         summary: format!("The command {outcome} if {}.", rule.describe()),
         message: cause.message.clone(),
+        is_confirmed,
+        failed: group.failed,
         runs: group.runs,
         other_faults: group.others.iter().map(ToString::to_string).collect(),
         sessions: sessions.map(|(name, id)| (name, SessionId(*id).to_string())).collect(),
@@ -257,11 +263,15 @@ fn repeat_command(args: &ExploreArgs, findings: &Findings, group: &Group) -> Str
     if group.cause.kind == Kind::Hang {
         words.push(format!("--timeout {}s", findings.timeout.as_secs()));
     }
-    if args.servers != super::DEFAULT_SERVERS {
+    if args.servers != DEFAULT_SERVERS {
         words.push(format!("--servers {}", args.servers));
     }
-    if args.session_timeout != super::DEFAULT_SESSION_TIMEOUT_MS {
-        words.push(format!("--session-timeout {}ms", args.session_timeout));
+    let session_timeout = format!("{}s", args.session_timeout.as_secs());
+    if session_timeout != DEFAULT_SESSION_TIMEOUT {
+        words.push(format!("--session-timeout {session_timeout}"));
+    }
+    if args.output != Path::new(DEFAULT_OUTPUT) {
+        words.push(format!("--output={}", quote(&args.output.to_string_lossy())));
     }
     words.push("--".into());
     words.extend(args.command.iter().map(|word| quote(&word.to_string_lossy())));
@@ -279,6 +289,7 @@ fn quote(word: &str) -> String {
 impl FailureReport {
     fn write(&self, text: &mut Text) {
         let label = match self.kind {
+            _ if !self.is_confirmed => "NOT CONFIRMED",
             Kind::Failure => "FAILURE",
             Kind::Hang => "HANG",
             Kind::UnhandledError => "UNHANDLED ERROR",
@@ -287,6 +298,13 @@ impl FailureReport {
         text.line(format_args!("{label}: {}", self.summary));
         if self.kind != Kind::Hang {
             text.line(format_args!("  {}", self.message));
+        }
+        if self.failed < self.runs {
+            let (failed, runs) = (self.failed, self.runs);
+            text.line(format_args!(
+                "  Only {failed} of {runs} runs failed: a race in the client or its test, or a busy \
+                 machine."
+            ));
         }
         if self.kind == Kind::UnhandledError {
             text.line("  If this request only sets up or checks the test, exempt it (see --help).");
@@ -302,7 +320,7 @@ impl FailureReport {
         if self.omitted_lines > 0 {
             text.line(format_args!("{:21}({})", "", count(self.omitted_lines, "more line")));
         }
-        text.list("  ", "It fails in the same way with:", &self.other_faults);
+        text.list("  ", "The same failure occurred with:", &self.other_faults);
         let sessions: Vec<_> =
             self.sessions.iter().map(|(name, id)| format!("{name} = {id}")).collect();
         text.line("");
@@ -334,7 +352,7 @@ impl Files {
             text.line(format_args!("  Output:    {path}"));
         }
         if let Some(path) = &self.recording {
-            text.line(format_args!("  Recording: {path} (open it in the lab)"));
+            text.line(format_args!("  Recording: {path}"));
         }
         if let Some(warning) = &self.warning {
             text.line(format_args!("  Warning:   {warning}"));

@@ -11,7 +11,7 @@ use std::time::Duration;
 use rustix::process::{Pid, Signal, kill_process_group};
 use tokio::process::Child;
 use tokio::runtime::Builder;
-use tokio::sync::watch;
+use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, sleep, timeout};
 use tracing::level_filters::LevelFilter;
 
@@ -46,6 +46,8 @@ pub struct Runner<'a> {
     pub args: &'a ExploreArgs,
     /// The signal that has asked `explore` to stop.
     pub interrupted: watch::Receiver<Option<i32>>,
+    /// One permit for each run that `--jobs` allows at a time.
+    pub slots: Semaphore,
 }
 
 /// A finished run.
@@ -103,8 +105,10 @@ impl Runner<'_> {
     }
 
     async fn attempt(&self, rule: Option<&Rule>, limit: Duration) -> Result<Run, Failure> {
+        let _slot = self.unless_interrupted(self.slots.acquire()).await?;
+        let short_tick_ms = (self.args.session_timeout / SESSION_TICKS_MAX).as_millis();
         let tick_ms = match rule.map(|rule| &rule.fault) {
-            Some(Fault::Isolate(_)) => self.args.session_timeout.div_ceil(SESSION_TICKS_MAX),
+            Some(Fault::Isolate(_)) => short_tick_ms.min(TICK_MS.into()) as u32,
             _ => TICK_MS,
         };
         let without_ensemble = |failure: Failure| cannot_explore(failure.message);

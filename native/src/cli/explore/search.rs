@@ -9,15 +9,18 @@ use std::time::{Duration, Instant};
 use super::cause::Cause;
 use super::progress::Progress;
 use super::run::{Run, Runner};
-use super::{CANNOT_EXPLORE, count, plan};
+use super::{CANNOT_EXPLORE, SERVERS_FOR_FAILOVER, count, plan};
 use crate::failure::Failure;
 use crate::live::client_faults::log::Candidate;
 use crate::live::client_faults::rule::Rule;
+use crate::live::client_faults::session::SessionName;
 
 /// The runs without faults from which the requests are learned.
 const LEARNING_RUNS: usize = 3;
 /// The further runs that must fail before a failure counts.
-const REPEATS: usize = 2;
+const REPEATS: usize = 3;
+/// The runs without faults beside those repeats, which show whether the command is flaky.
+const CONTROL_RUNS: usize = 2;
 /// The default time limit of a run is this time, plus a multiple of its duration without faults.
 const TIMEOUT_BASE: Duration = Duration::from_secs(15);
 const TIMEOUT_FACTOR: u32 = 4;
@@ -31,8 +34,8 @@ pub struct Findings {
     pub skipped_requests: usize,
     /// The confirmed failures, one for each cause.
     pub groups: Vec<Group>,
-    /// The rules whose failure did not repeat every time, with the numbers of failed and all runs.
-    pub unconfirmed: Vec<(Rule, Cause, usize, usize)>,
+    /// The failures that did not repeat every time, one for each fault.
+    pub unconfirmed: Vec<Group>,
     /// The rules that did not fire, with the reasons.
     pub not_reached: Vec<(Rule, String)>,
     pub runs_without_faults: usize,
@@ -48,11 +51,35 @@ pub struct Group {
     pub rule: Rule,
     pub position: usize,
     pub cause: Cause,
-    /// One of the runs with that fault, all of which failed.
+    /// One of the failed runs with that fault.
     pub run: Run,
+    /// The numbers of all runs with that fault, and of the failed ones.
     pub runs: usize,
+    pub failed: usize,
     /// The other faults.
     pub others: Vec<Rule>,
+}
+
+impl Group {
+    fn new(rule: &Rule, position: usize, cause: Cause, run: Run) -> Group {
+        Group { rule: rule.clone(), position, cause, run, runs: 1, failed: 1, others: Vec::new() }
+    }
+
+    /// Counts further runs with the fault. The most frequent cause stands for them all, because a
+    /// stalled machine can turn any single run into a hang.
+    fn add_repeats(&mut self, mut repeats: Vec<Run>) {
+        self.runs += repeats.len();
+        repeats.retain(|run| run.not_reached.is_none() && run.cause.is_some());
+        self.failed += repeats.len();
+        let causes: Vec<Cause> = repeats.iter().filter_map(|run| run.cause.clone()).collect();
+        let frequency = |cause: &Cause| {
+            causes.iter().chain([&self.cause]).filter(|other| other.is_like(cause)).count()
+        };
+        let most = causes.iter().zip(repeats).max_by_key(|(cause, _)| frequency(cause));
+        if let Some((cause, run)) = most.filter(|it| frequency(it.0) > frequency(&self.cause)) {
+            (self.cause, self.run) = (cause.clone(), run);
+        }
+    }
 }
 
 impl Findings {
@@ -63,6 +90,12 @@ impl Findings {
 
     fn group(&mut self, cause: &Cause) -> Option<&mut Group> {
         self.groups.iter_mut().find(|group| group.cause.is_like(cause))
+    }
+
+    /// Adds a failure to the group of an earlier fault with the same cause, if there is one.
+    fn join_group(&mut self, new: &Group) -> bool {
+        let group = self.group(&new.cause).filter(|group| group.position < new.position);
+        group.map(|group| group.others.push(new.rule.clone())).is_some()
     }
 
     /// Adds a confirmed failure. The earliest fault in the plan stands for its group.
@@ -92,8 +125,7 @@ pub fn repeat(runner: &Runner<'_>, rule: &Rule) -> Result<Findings, Failure> {
     let mut findings =
         Findings { planned: 1, tried: 1, timeout, duration: run.duration, ..Findings::default() };
     if let Some(cause) = run.cause.clone() {
-        let (rule, others) = (rule.clone(), Vec::new());
-        findings.add_group(Group { rule, position: 0, cause, run, runs: 1, others });
+        findings.add_group(Group::new(rule, 0, cause, run));
     }
     Ok(findings)
 }
@@ -111,13 +143,15 @@ pub fn search(runner: &Runner<'_>) -> Result<Findings, Failure> {
     findings.planned = rules.len();
     let timeout = findings.timeout;
     let state = Mutex::new(State { findings, progress, next: 0, error: None });
-    let search = Search { runner, rules, timeout, deadline: started + args.budget, state };
+    let deadline = started + args.budget;
+    let search = Search { runner, rules, timeout, deadline, state, confirming: Mutex::new(()) };
     thread::scope(|scope| (0..args.jobs()).for_each(|_| drop(scope.spawn(|| search.work()))));
     let State { mut findings, progress, error, .. } =
         search.state.into_inner().unwrap_or_else(PoisonError::into_inner);
     progress.clear();
     findings.duration = started.elapsed();
     findings.groups.sort_by_key(|group| (group.cause.kind, group.position));
+    findings.unconfirmed.sort_by_key(|group| group.position);
     error.filter(|_| runner.signal().is_none()).map_or(Ok(findings), Err)
 }
 
@@ -138,14 +172,9 @@ fn learn(
     if runs.iter().all(|run| run.cause.is_none()) {
         let requests: Vec<Vec<&Candidate>> =
             runs.iter().map(|run| run.log.candidates().collect()).collect();
-        rules = plan::plan(&requests, args.servers >= 3);
-        if rules.is_empty() {
-            let message = match runs[0].sessions.is_empty() {
-                true => "the command sent no request; it must connect to $ZABLAB_SERVERS",
-                false => "the command sent no request that may get a fault; all are exempt",
-            };
-            return Err(Failure { code: CANNOT_EXPLORE, message: message.into() });
-        }
+        rules = plan::plan(&requests, args.servers >= SERVERS_FOR_FAILOVER);
+        let sessions = runs.iter().map(|run| run.sessions.len()).max().unwrap_or_default();
+        check_plan(&rules, sessions, &args.exempt)?;
         let triggers = requests[0].iter().filter(|it| !it.is_exempt || it.request.is_write);
         findings.skipped_requests = triggers.count().saturating_sub(plan::REQUESTS_MAX);
         let slowest = runs.iter().map(|run| run.duration).max().unwrap_or_default();
@@ -163,15 +192,31 @@ fn learn(
     Ok(rules)
 }
 
-/// Runs the command once for each entry: at the same time, unless `--jobs 1` forbids that.
+/// Rejects an empty plan, and the exemption of a session that the command does not have.
+fn check_plan(rules: &[Rule], sessions: usize, exempt: &[SessionName]) -> Result<(), Failure> {
+    let cannot_explore =
+        |message: &str| Err(Failure { code: CANNOT_EXPLORE, message: message.into() });
+    if sessions == 0 {
+        return cannot_explore("the command sent no request; it must connect to $ZABLAB_SERVERS");
+    }
+    if let Some(name) = exempt.iter().find(|name| name.0 >= sessions) {
+        let last = SessionName(sessions - 1);
+        return Err(Failure::config(format!(
+            "invalid --exempt {name}: the command's last session is {last}"
+        )));
+    }
+    if rules.is_empty() {
+        return cannot_explore("the command sent no request that may get a fault; all are exempt");
+    }
+    Ok(())
+}
+
+/// Runs the command once for each entry, in parallel as far as `--jobs` allows.
 fn run_each(
     runner: &Runner<'_>,
     rules: &[Option<&Rule>],
     timeout: Duration,
 ) -> Result<Vec<Run>, Failure> {
-    if runner.args.jobs() == 1 {
-        return rules.iter().map(|rule| runner.run(*rule, timeout)).collect();
-    }
     thread::scope(|scope| {
         let threads: Vec<_> =
             rules.iter().map(|rule| scope.spawn(move || runner.run(*rule, timeout))).collect();
@@ -185,6 +230,8 @@ struct Search<'a> {
     timeout: Duration,
     deadline: Instant,
     state: Mutex<State>,
+    /// Held during a confirmation, whose result may make the next one unnecessary.
+    confirming: Mutex<()>,
 }
 
 struct State {
@@ -210,9 +257,8 @@ impl Search<'_> {
                 Err(failure) => *error = error.take().or(Some(failure)),
             }
             let Findings { tried, planned, groups, .. } = findings;
-            let found = count(groups.len(), "cause");
-            progress
-                .update(&format!("Tried {tried} of {planned} faults, {found} of failure so far"));
+            let found = count(groups.len(), "failure");
+            progress.update(&format!("Tried {tried} of {planned} faults, {found} so far"));
         }
     }
 
@@ -236,33 +282,32 @@ impl Search<'_> {
             return Ok(());
         }
         let Some(cause) = run.cause.clone() else { return Ok(()) };
-        if let Some(group) = self.state().findings.group(&cause).filter(|it| it.position < position)
-        {
-            group.others.push(rule.clone());
+        let group = Group::new(rule, position, cause, run);
+        let _turn = self.confirming.lock().unwrap_or_else(PoisonError::into_inner);
+        if self.state().findings.join_group(&group) {
             return Ok(());
         }
-        self.confirm(Group {
-            rule: rule.clone(),
-            position,
-            cause,
-            run,
-            runs: 1,
-            others: Vec::new(),
-        })
+        self.confirm(group)
     }
 
-    /// Repeats a failure, beside a run without faults that shows whether the command is flaky.
+    /// Repeats a failure, beside runs without faults.
     fn confirm(&self, mut group: Group) -> Result<(), Failure> {
-        let rules = [&[Some(&group.rule); REPEATS][..], &[None]].concat();
-        let mut repeats = run_each(self.runner, &rules, self.timeout)?;
+        let rules = [&[Some(&group.rule); REPEATS][..], &[None; CONTROL_RUNS]].concat();
+        let repeats = run_each(self.runner, &rules, self.timeout);
         let findings = &mut self.state().findings;
-        findings.add_run_without_faults(repeats.pop().expect("the last run has no fault"));
-        let has_failed = |run: &&Run| run.not_reached.is_none() && run.cause.is_some();
-        let failed = 1 + repeats.iter().filter(has_failed).count();
-        group.runs += REPEATS;
-        match failed == group.runs {
+        let mut repeats = match repeats {
+            Ok(repeats) => repeats,
+            Err(failure) => {
+                // Keep the evidence if a signal ends the search.
+                findings.unconfirmed.push(group);
+                return Err(failure);
+            }
+        };
+        repeats.drain(REPEATS..).for_each(|run| findings.add_run_without_faults(run));
+        group.add_repeats(repeats);
+        match group.failed == group.runs {
             true => findings.add_group(group),
-            false => findings.unconfirmed.push((group.rule, group.cause, failed, group.runs)),
+            false => findings.unconfirmed.push(group),
         }
         Ok(())
     }

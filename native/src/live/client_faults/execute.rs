@@ -92,6 +92,31 @@ pub(super) fn mark(live: &Live, text: String) {
     live.on_action(&Action::Client(ClientFault::Mark(text)));
 }
 
+/// Closes a session's connection, and keeps its client from reconnecting until `work` is done.
+///
+/// # Errors
+/// Fails if `work` fails, or if a running server does not respond before the deadline.
+pub(super) async fn while_disconnected<T>(
+    live: &Live,
+    session: i64,
+    deadline: Instant,
+    work: impl Future<Output = Result<T, ApiError>>,
+) -> Result<T, ApiError> {
+    if !live.faults().isolated.insert(session) {
+        // An earlier `isolate` lasts until `heal`.
+        return work.await;
+    }
+    let result = async {
+        collect(live, publish_policy(live), deadline).await?;
+        ask_running(live, &Command::Disconnect { session }, deadline).await?;
+        work.await
+    };
+    let result = result.await;
+    live.faults().isolated.remove(&session);
+    publish_policy(live);
+    result
+}
+
 /// Ends the isolation of one session.
 pub(super) fn end_isolation(live: &Live, session: i64) {
     let mut state = live.faults();

@@ -7,7 +7,7 @@ use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep, timeout};
 use zablab_core::types::SessionId;
 
-use super::execute::{end_isolation, find, mark, publish_policy};
+use super::execute::{end_isolation, find, mark, publish_policy, while_disconnected};
 use super::filter::Arrival;
 use super::log::{Link, LogEntry};
 use super::request::Marker;
@@ -22,9 +22,9 @@ use crate::live::{Live, status, wait};
 
 /// How often to check whether an isolated session has expired.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
-/// The time for a client to notice its closed connection before the held request is executed. A
-/// session that times out by itself always gives its client such a warning.
-const EXPIRY_NOTICE: Duration = Duration::from_millis(100);
+/// The time for a client to notice its closed connection before its session ends. A running client
+/// always gets such a warning from ZooKeeper, and a correct leader relies on it to step down.
+const EXPIRY_NOTICE: Duration = Duration::from_millis(250);
 
 /// Handles a request that a server has announced.
 pub fn on_arrival(live: &Arc<Live>, link: Link, arrival: Arrival) {
@@ -113,14 +113,18 @@ impl HeldRequest {
             }
             return Ok(());
         };
-        let session = find(&self.live, target, Instant::now() + ACTION_TIMEOUT).await?;
+        let deadline = Instant::now() + ACTION_TIMEOUT;
+        let session = find(&self.live, target, deadline).await?;
         let (target, is_sender) =
             (SessionSelector::Id(session.id), self.session == Some(session.id));
         match fault {
             Fault::Isolate(_) => return self.isolate(session).await,
             Fault::Expire(_) => {
-                execute(&self.live, Action::Client(ClientFault::Expire(target))).await?;
-                sleep(EXPIRY_NOTICE).await;
+                let expire = async {
+                    sleep(EXPIRY_NOTICE).await;
+                    execute(&self.live, Action::Client(ClientFault::Expire(target))).await
+                };
+                while_disconnected(&self.live, session.id, deadline, expire).await?;
             }
             _ => drop(execute(&self.live, Action::Client(ClientFault::Disconnect(target))).await?),
         }

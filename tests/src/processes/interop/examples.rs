@@ -1,56 +1,145 @@
-//! Runs the programs in `docs/examples/` as their users do, under `zablab up --temporary`.
+//! Runs the programs in `docs/examples/` as their users do.
 //!
-//! `LOCK_RUNS=100` repeats each lock test 100 times.
+//! The solutions of the exercises get every fault, and most flawed programs only those that expose
+//! their bugs. With `EXPLORE_ALL=1`, `zablab explore` has to find all these faults itself.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
+use serde_json::{Value, json};
+
 use super::commands;
 use crate::processes::tools::{self, TempDir, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(600);
+/// Debian's ZooKeeper package depends on JUnit.
+const JUNIT_JARS: &str = "/usr/share/java/junit4.jar:/usr/share/java/hamcrest.jar";
 
 fn example(path: &str) -> PathBuf {
     tools::root().join("docs/examples").join(path)
 }
 
-fn lock_runs() -> usize {
-    std::env::var("LOCK_RUNS").map_or(1, |runs| runs.parse().expect("LOCK_RUNS is a number"))
+fn read_example(path: &str) -> String {
+    fs::read_to_string(example(path)).expect("the example exists")
 }
 
-/// Returns a command that runs `program` in `dir`, with `zablab` and `pytest` in its `PATH`.
-fn command_in(dir: &TempDir, program: &str) -> Command {
-    let python = PathBuf::from(commands::kazoo_python().get_program());
-    let own = [zablab(), &python].map(|path| path.parent().expect("a directory").to_owned());
-    let inherited = std::env::var_os("PATH").unwrap_or_default();
-    let path = std::env::join_paths(own.into_iter().chain(std::env::split_paths(&inherited)));
-    let mut command = Command::new(program);
-    command.current_dir(dir.path()).env("PATH", path.expect("a valid PATH"));
-    command
-}
-
-/// Returns pytest's arguments to run the tests in `file` that match `name`, once for each lock run.
-fn repeat(file: &str, name: &str) -> String {
-    format!("--keep-duplicates -k {name}{}", format!(" {file}").repeat(lock_runs()))
+fn write(dir: &TempDir, name: &str, text: &str) {
+    fs::write(dir.path().join(name), text).expect("directory is writable");
 }
 
 fn copy_example(path: &str, dir: &TempDir) {
     let name = Path::new(path).file_name().expect("a file name");
-    fs::copy(example(path), dir.path().join(name)).expect("directory is writable");
+    write(dir, &name.to_string_lossy(), &read_example(path));
+}
+
+/// Returns a command that runs `zablab` in `dir`, with `pytest` in its `PATH`.
+fn zablab_in(dir: &TempDir) -> Command {
+    let python = PathBuf::from(commands::kazoo_python().get_program());
+    let own = python.parent().expect("a directory").to_owned();
+    let inherited = std::env::var_os("PATH").unwrap_or_default();
+    let path = std::env::join_paths([own].into_iter().chain(std::env::split_paths(&inherited)));
+    let mut command = Command::new(zablab());
+    command.current_dir(dir.path()).env("PATH", path.expect("a valid PATH"));
+    command
+}
+
+fn explores_all() -> bool {
+    std::env::var_os("EXPLORE_ALL").is_some()
+}
+
+/// Runs `zablab explore`, and returns the message of each failure.
+fn explore(dir: &TempDir, only: Option<&str>, test: &[&str]) -> Vec<String> {
+    let mut command = zablab_in(dir);
+    command.args(["explore", "--json"]).args(only.iter().flat_map(|rule| ["--only", rule]));
+    let output = command.arg("--").args(test).output().expect("the binary starts");
+    let report: Value =
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
+    assert_eq!((&report["tried"], &report["withoutFaults"]), (&report["planned"], &json!(null)));
+    let failures = report["failures"].as_array().expect("a list");
+    assert_eq!(output.status.code(), Some(i32::from(!failures.is_empty())), "{report}");
+    failures.iter().map(|it| it["message"].as_str().expect("a string").to_owned()).collect()
+}
+
+/// Asserts that each fault makes the test fail with its message.
+fn expect_bugs(dir: &TempDir, test: &[&str], bugs: &[(&str, &str)], searches: bool) {
+    let found = match searches {
+        true => explore(dir, None, test),
+        false => bugs.iter().flat_map(|(fault, _)| explore(dir, Some(fault), test)).collect(),
+    };
+    for (_, expected) in bugs {
+        assert!(found.iter().any(|message| message.contains(expected)), "{found:?}");
+    }
+}
+
+fn check_exercise(name: &str, bugs: &[(&str, &str)], searches: bool) {
+    let dir = TempDir::new();
+    let (starter, test) = (format!("{name}.py"), format!("test_{name}.py"));
+    for file in ["conftest.py", &starter, &test] {
+        copy_example(&format!("exercises/{file}"), &dir);
+    }
+    let mut up = zablab_in(&dir);
+    up.args(["up", "--temporary", "--", "pytest"]);
+    tools::finish(up, "", TIMEOUT);
+    expect_bugs(&dir, &["pytest", &test], bugs, searches);
+
+    // The later definitions replace the earlier ones.
+    let parts =
+        ["exercises", "exercises/solutions"].map(|it| read_example(&format!("{it}/{starter}")));
+    write(&dir, &starter, &parts.concat());
+    assert_eq!(explore(&dir, None, &["pytest", &test]), [""; 0]);
+}
+
+#[test]
+fn lock_exercise_fails_until_it_is_solved() {
+    let bug = ("lose-reply B create /lock/lock-", "is still waiting for lock-0000000000");
+    check_exercise("lock", &[bug], explores_all());
+}
+
+#[test]
+fn counter_exercise_fails_until_it_is_solved() {
+    let bug = ("lose-reply B setData /counter", "the value is 3 after 2 increments");
+    check_exercise("counter", &[bug], true);
+}
+
+#[test]
+fn master_exercise_fails_until_it_is_solved() {
+    let bugs = [
+        ("isolate B at A create /election/master", "there are two masters"),
+        ("isolate D at D create /fencing/log/old-", "the old master wrote after the new one"),
+    ];
+    check_exercise("master", &bugs, explores_all());
+}
+
+#[test]
+fn junit_example_fails_without_protection() {
+    let java = commands::curator();
+    let jars = java.get_args().last().expect("a class path").to_string_lossy();
+    let class_path = format!(".:{JUNIT_JARS}:{jars}");
+    let test = ["java", "-cp", &class_path, "org.junit.runner.JUnitCore", "MemberTest"];
+    let compile = |source: &str| {
+        let dir = TempDir::new();
+        write(&dir, "MemberTest.java", source);
+        let mut javac = Command::new("javac");
+        javac.args(["-cp", &class_path, "MemberTest.java"]).current_dir(dir.path());
+        tools::finish(javac, "", TIMEOUT);
+        dir
+    };
+    let source = read_example("client-tests/MemberTest.java");
+    let bug = ("lose-reply B create /group", "members expected:<1> but was:<2>");
+    expect_bugs(&compile(&source.replace(".withProtection()", "")), &test, &[bug], explores_all());
+    assert_eq!(explore(&compile(&source), (!explores_all()).then_some(bug.0), &test), [""; 0]);
 }
 
 #[test]
 fn kazoo_example_passes() {
     let dir = TempDir::new();
     copy_example("client-tests/test_kazoo.py", &dir);
-    for (options, count) in [(String::new(), 7), (repeat("test_kazoo.py", "lock"), lock_runs())] {
-        let mut up = command_in(&dir, "zablab");
-        up.args(["up", "--temporary", "--", "pytest"]).env("PYTEST_ADDOPTS", options);
-        let printed = tools::finish(up, "", TIMEOUT);
-        assert!(printed.contains(&format!("= {count} passed")), "{printed}");
-    }
+    let mut up = zablab_in(&dir);
+    up.args(["up", "--temporary", "--fail-on-unfired", "--", "pytest"]);
+    let printed = tools::finish(up, "", TIMEOUT);
+    assert!(printed.contains("= 7 passed"), "{printed}");
 }
 
 #[test]
@@ -58,37 +147,7 @@ fn curator_example_passes() {
     let java = commands::curator();
     let mut up = Command::new(zablab());
     up.args(["up", "--temporary", "--"]).arg(java.get_program()).args(java.get_args());
-    up.arg(example("client-tests/CuratorFaults.java")).arg(lock_runs().to_string());
+    up.arg(example("client-tests/CuratorFaults.java"));
     let printed = tools::finish(up, "", TIMEOUT);
     assert!(printed.contains("all tests passed"), "{printed}");
-}
-
-#[test]
-fn exercise_lock_fails_until_the_solution_is_applied() {
-    let dir = TempDir::new();
-    for file in ["lock.py", "test_lock.py", "run.sh"] {
-        copy_example(&format!("lock-exercise/{file}"), &dir);
-    }
-    let run = |options: &str| {
-        let mut script = command_in(&dir, "sh");
-        let output = script.arg("run.sh").env("PYTEST_ADDOPTS", options).output().expect("sh runs");
-        (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
-    };
-    let expect = |options: &str, code, summary: &str| {
-        let (found, printed) = run(options);
-        assert!(found == Some(code) && printed.contains(summary), "{found:?}\n{printed}");
-        printed
-    };
-    let repeated = repeat("test_lock.py", "reply");
-    expect(&repeated, 1, &format!("= {} failed", lock_runs()));
-    let printed = expect("", 1, "= 1 failed, 2 passed");
-    assert!(printed.contains("TimeoutError: lock-"), "{printed}");
-    assert!(dir.path().join("failed.zrec").exists());
-
-    // The later definition of `create_node` replaces the earlier one.
-    let read = |file| fs::read_to_string(example("lock-exercise").join(file)).expect("read failed");
-    fs::write(dir.path().join("lock.py"), read("lock.py") + &read("solution.py"))
-        .expect("directory is writable");
-    expect("", 0, "= 3 passed");
-    expect(&repeated, 0, &format!("= {} passed", lock_runs()));
 }

@@ -13,6 +13,7 @@ use zablab_core::wire::client::{
     ConnectRequest, ConnectResponse, CreateMode, CreateRequest, ErrorCode, MultiOp, ReplyHeader,
     Request, XID_EVENT, encode_request, session_password,
 };
+use zablab_sim::recorded::{self, MarkerKind, StopReason};
 
 use super::Control;
 use crate::processes::ensemble::{STARTUP_TIMEOUT, signal};
@@ -23,7 +24,7 @@ struct Fixture {
     up: Child,
     control: Control,
     addresses: Vec<String>,
-    _dir: TempDir,
+    dir: TempDir,
 }
 
 impl Fixture {
@@ -40,7 +41,7 @@ impl Fixture {
         let description: Value = serde_json::from_str(&line).expect("a line of JSON");
         let addresses = description["servers"].as_str().expect("a connect string").split(',');
         let addresses = addresses.map(String::from).collect();
-        Fixture { up, control: Control::open(dir.path()), addresses, _dir: dir }
+        Fixture { up, control: Control::open(dir.path()), addresses, dir }
     }
 
     /// Resumes `session` on server `id`, or creates a session. Returns `None` if it has expired.
@@ -64,6 +65,16 @@ impl Fixture {
 
     fn connect(&self, id: usize) -> Client {
         self.resume(id, SessionId(0)).expect("a new session")
+    }
+
+    /// Replays the recording so far, and returns the kind, session and text of each marker.
+    fn markers(&self) -> Vec<(MarkerKind, Option<SessionId>, String)> {
+        let entries = fs::read_dir(self.dir.path()).expect("the directory exists").flatten();
+        let mut files = entries.filter_map(|entry| fs::read(entry.path().join("live.zrec")).ok());
+        let replay = recorded::replay(&files.next().expect("a recording"), |_| {});
+        let replay = replay.expect("a valid recording");
+        assert_ne!(replay.stop.reason, StopReason::Diverged, "{:?}", replay.stop);
+        replay.markers.into_iter().map(|it| (it.kind, it.session, it.text)).collect()
     }
 }
 
@@ -205,4 +216,77 @@ fn disconnect_keeps_the_session_and_expire_ends_it() {
     ensemble.control.expect_fault("expire owner /master", 1, "does not exist");
     ensemble.control.expect_fault("expire owner /zookeeper", 1, "is not ephemeral");
     ensemble.control.expect_fault("lose-reply make /a", 2, "unknown operation 'make'");
+}
+
+#[test]
+fn rule_counts_the_matches_of_its_session_and_obeys_markers() {
+    let ensemble = Fixture::start("1");
+    let exists = |path: &str| Request::Exists { path: path.into(), watch: false };
+    let [mut admin, mut first, mut second] = [1, 1, 1].map(|id| ensemble.connect(id));
+    assert_eq!(admin.call(&exists("/zablab/exempt")), Some(false));
+    ensemble.control.perform("lose-request C 2nd exists /a");
+    assert_eq!([(); 2].map(|()| first.call(&exists("/a"))), [Some(false); 2]);
+    assert_eq!([(); 2].map(|()| second.call(&exists("/a"))), [Some(false), None]);
+
+    ensemble.control.perform("lose-request exists /b");
+    assert_eq!(admin.call(&exists("/b")), Some(false));
+    for path in ["/zablab/faults-off", "/b", "/zablab/faults-on"] {
+        assert_eq!(first.call(&exists(path)), Some(false), "{path}");
+    }
+    assert_eq!(first.call(&exists("/b")), None);
+
+    ensemble.control.perform(&format!("lose-request {} exists /c", admin.session));
+    assert_eq!(admin.call(&exists("/c")), None);
+}
+
+#[test]
+fn isolated_session_is_silent_until_heal_and_is_marked_in_the_recording() {
+    let ensemble = Fixture::start("1");
+    ensemble.control.expect_fault("sessions", 0, "no sessions");
+    let (mut owner, mut other) = (ensemble.connect(1), ensemble.connect(1));
+    let session = owner.session;
+    assert_eq!(owner.call(&create_ephemeral("/master")), Some(true));
+    let listed = format!("A {session} on server 1, timeout 40000 ms, owns /master");
+    ensemble.control.expect_fault("sessions", 0, &listed);
+    ensemble.control.expect_fault("isolate Z", 1, "session Z does not exist");
+
+    ensemble.control.perform("mark before the fault");
+    ensemble.control.perform("isolate A");
+    ensemble.control.expect_fault("sessions", 0, &format!("A {session} isolated"));
+    owner.send(&create_ephemeral("/unheard"));
+    assert!(!other.exists("/zablab/mark/from a client", false));
+    ensemble.control.perform("heal");
+    assert_eq!(owner.read_frame(), None);
+    owner = ensemble.resume(1, session).expect("the session is alive");
+    assert!(owner.exists("/master", false) && !owner.exists("/unheard", false));
+
+    let mark = |text: &str| (MarkerKind::Mark, None, text.to_owned());
+    let isolation = (MarkerKind::Isolate, Some(session), String::new());
+    assert_eq!(ensemble.markers(), [mark("before the fault"), isolation, mark("from a client")]);
+}
+
+#[test]
+fn rules_act_on_idle_sessions_and_on_the_leader() {
+    let ensemble = Fixture::start("3");
+    let (mut idle, mut active) = (ensemble.connect(1), ensemble.connect(2));
+    assert_eq!(idle.call(&create_ephemeral("/master")), Some(true));
+    ensemble.control.perform("disconnect A at create /master");
+    assert_eq!(active.call(&create_ephemeral("/master")), Some(false));
+    assert_eq!(idle.read_frame(), None);
+
+    idle = ensemble.resume(1, idle.session).expect("the session is alive");
+    ensemble.control.perform("expire owner /master at B create /master");
+    assert_eq!(active.call(&create_ephemeral("/master")), Some(true));
+    assert_eq!(idle.read_frame(), None);
+    assert!(ensemble.resume(1, idle.session).is_none());
+
+    let leader = ensemble.control.leader();
+    ensemble.control.perform("kill leader at create /written");
+    assert_eq!(active.call(&Request::Create(create("/written", CreateMode::Persistent))), None);
+    ensemble.control.wait_for_server(leader, "/pid", Value::Null);
+    ensemble.control.perform("wait");
+    assert!(ensemble.connect(ensemble.control.leader().into()).exists("/written", false));
+    let kinds: Vec<_> = ensemble.markers().into_iter().map(|(kind, ..)| kind).collect();
+    assert_eq!(kinds[..2], [MarkerKind::Disconnect, MarkerKind::Expire]);
+    assert!(kinds.contains(&MarkerKind::Kill), "{kinds:?}");
 }

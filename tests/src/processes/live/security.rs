@@ -102,6 +102,7 @@ fn files_are_private_and_harmless_once_up_has_ended() {
         let pid = ensemble.pid(1);
         let only_listens = || (count_tcp_sockets(pid) == 1).then_some(());
         wait_for(STARTUP_TIMEOUT, only_listens).expect("only the client port is open");
+        control.expect_fault("lose-request create /", 3, "no running `zablab up`");
         ensemble.kill(1);
     }
     other_program.set_nonblocking(true).expect("a socket option");

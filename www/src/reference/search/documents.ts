@@ -115,9 +115,9 @@ function scenarioDocuments(article: Article): SearchDocument[] {
   return [{ ...fromArticle("scenario", routeOfScenario(scenario), article), keywords, bug }];
 }
 
-/** The lock exercise is one document. Its solution is left out, so that no result reveals it. */
+/** The client exercises are one document, without their solutions, which no result may reveal. */
 function testingDocument(articles: Article[]): SearchDocument {
-  const steps = articles.filter(({ key }) => key !== "solution");
+  const steps = articles.filter(({ key }) => !key.endsWith("solution"));
   const textOf = (language: Language) =>
     [
       messageOf(language, "ref.testing.about"),

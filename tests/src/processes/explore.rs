@@ -1,0 +1,240 @@
+//! Tests of `zablab explore`, with shell scripts in which each `zablab cli` is one session.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output, Stdio};
+
+use serde_json::{Value, json};
+use zablab_sim::recorded::{self, MarkerKind, StopReason};
+
+use super::ensemble::{STARTUP_TIMEOUT, signal};
+use super::tools::{TempDir, wait_for, zablab};
+
+const PRELUDE: &str = r#"cli() { zablab cli --server "$ZABLAB_SERVERS" "$@"; }"#;
+/// Retries a sequential create, and checks the result without faults.
+const BLIND_RETRY: &str = r#"cli create -s /job- || cli create -s /job-
+cli stat /zablab/faults-off
+jobs=$(cli ls / | grep -o job- | wc -l)
+[ "$jobs" = 1 ] || { echo "assertion failed: it's $jobs jobs"; exit 1; }"#;
+/// Starts a process outside its process group, creates a temporary file, and lists the pids.
+const LITTER: &str = r#"setsid sleep 300 & mktemp
+echo $! $$ $(cat "${ZABLAB_CONTROL%/*}/server-1/data/zablab.lock") >> pids"#;
+
+/// A working directory, with a directory for temporary files beside it.
+struct Project {
+    dir: TempDir,
+    tmp: TempDir,
+}
+
+impl Project {
+    fn new() -> Project {
+        Project { dir: TempDir::new(), tmp: TempDir::new() }
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.dir.path().join(name)
+    }
+
+    fn command(&self, program: impl AsRef<Path>) -> Command {
+        let bin = zablab().parent().expect("a directory").display();
+        let mut command = Command::new(program.as_ref());
+        command.current_dir(self.dir.path()).env("TMPDIR", self.tmp.path());
+        command.env("PATH", format!("{bin}:/usr/bin:/bin"));
+        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command
+    }
+
+    fn explorer(&self, options: &[&str], script: &str) -> Command {
+        let mut command = self.command(zablab());
+        command.args(["explore", "--servers", "1"]).args(options);
+        command.args(["--", "sh", "-c", &format!("{PRELUDE}\n{script}")]);
+        command
+    }
+
+    /// Runs a command that must exit with `code` and leave nothing behind. Returns its standard
+    /// output and standard error.
+    fn expect(&self, command: &mut Command, code: i32) -> (String, String) {
+        self.check(command.output().expect("the command starts"), code)
+    }
+
+    fn check(&self, output: Output, code: i32) -> (String, String) {
+        let text = |bytes| String::from_utf8(bytes).expect("UTF-8 output");
+        let (stdout, stderr) = (text(output.stdout), text(output.stderr));
+        assert_eq!(output.status.code(), Some(code), "{stdout}{stderr}");
+        let left: Vec<_> = fs::read_dir(self.tmp.path()).expect("it exists").collect();
+        assert!(left.is_empty(), "{left:?}");
+        for pid in fs::read_to_string(self.path("pids")).unwrap_or_default().split_whitespace() {
+            // The environment of a killed process disappears just before the process does.
+            let has_ended = || {
+                let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok();
+                stat.is_none_or(|stat| stat.contains(") Z ")).then_some(())
+            };
+            assert!(wait_for(STARTUP_TIMEOUT, has_ended).is_some(), "process {pid} is left");
+        }
+        (stdout, stderr)
+    }
+
+    fn explore(&self, options: &[&str], script: &str, code: i32) -> String {
+        let (stdout, stderr) = self.expect(&mut self.explorer(options, script), code);
+        stdout + &stderr
+    }
+
+    fn report(&self, options: &[&str], script: &str, code: i32) -> Value {
+        let (stdout, _) =
+            self.expect(&mut self.explorer(&[options, &["--json"]].concat(), script), code);
+        serde_json::from_str(&stdout).expect("one JSON document")
+    }
+}
+
+fn assert_contains(printed: &str, expected: &[&str]) {
+    for text in expected {
+        assert!(printed.contains(text), "'{text}' is missing from:\n{printed}");
+    }
+}
+
+#[test]
+fn blind_retry_is_found_recorded_and_repeated() {
+    let project = Project::new();
+    let report = project.report(&["--output", "my failures"], BLIND_RETRY, 1);
+    assert_eq!((&report["planned"], &report["tried"]), (&json!(4), &json!(4)), "{report}");
+    let [failure] = &report["failures"].as_array().expect("a list")[..] else { panic!("{report}") };
+    assert_eq!(failure["kind"], "failure");
+    assert_eq!(failure["fault"], "lose-reply A create /job-");
+    assert_eq!(failure["message"], "assertion failed: it's 2 jobs");
+
+    let recording = project.path(failure["recording"].as_str().expect("a path"));
+    assert_eq!(recording.metadata().expect("it exists").permissions().mode() & 0o777, 0o600);
+    let replay = recorded::replay(&fs::read(recording).expect("read failed"), |_| {});
+    let replay = replay.expect("a recording");
+    let markers: Vec<_> = replay.markers.iter().map(|marker| marker.kind).collect();
+    assert_eq!(markers, [MarkerKind::Mark, MarkerKind::LoseReply]);
+    assert_eq!(replay.stop.reason, StopReason::End);
+
+    let repeat = failure["repeat"].as_str().expect("a command");
+    let (stdout, stderr) = project.expect(project.command("sh").args(["-c", repeat]), 1);
+    assert_contains(&stderr, &["it's 2 jobs"]);
+    let lost = "-> /job-0000000000 (the client never gets this reply)";
+    let summary =
+        "FAILURE: The command fails if A's create /job- is executed, but its reply is lost.";
+    assert_contains(&stdout, &[summary, lost, "-> /job-0000000001", "Recording: my failures/"]);
+}
+
+#[test]
+fn correct_command_passes_and_exempt_sessions_get_no_faults() {
+    let project = Project::new();
+    let script = "set -e; cli create /a; printf 'stat /zablab/exempt\\nget /a\\n' | cli
+                  cli get /a || cli get /a";
+    let report = project.report(&["--exempt", "A"], script, 0);
+    assert_eq!((&report["tried"], &report["failures"]), (&json!(4), &json!([])), "{report}");
+    assert!(!project.path("zablab-failures").exists());
+}
+
+#[test]
+fn propagated_connection_loss_has_its_own_exit_code() {
+    let printed = Project::new().explore(&[], "cli create /a", 4);
+    let others = ["The same failure occurred with:", "    lose-request A create /a"];
+    assert_contains(&printed, &["UNHANDLED ERROR: ", "found 0 failures and 1 unhandled error"]);
+    assert_contains(&printed, &others);
+}
+
+#[test]
+fn command_that_fails_without_faults_is_not_blamed_on_one() {
+    // With one job, the runs are numbered in order. The first three have no fault.
+    let fails_if =
+        |test| format!("echo >> runs; cli get / >/dev/null 2>&1; ! [ $(wc -l < runs) {test} ]");
+    for (test, code, expected) in [
+        ("-gt 0", 3, "FAILS WITHOUT FAULTS: 3 of 3 runs"),
+        ("-eq 2", 3, "FLAKY: 1 of 3 runs"),
+        ("-gt 3", 3, "FLAKY: 2 of 5 runs"),
+        ("-eq 4", 0, "Only 1 of 4 runs failed"),
+    ] {
+        let printed = Project::new().explore(&["--jobs", "1"], &fails_if(test), code);
+        assert_contains(&printed, &[expected, "Recording: "]);
+        assert!(!printed.contains("FAILURE:") && !printed.contains("UNHANDLED"), "{printed}");
+    }
+}
+
+#[test]
+fn most_frequent_cause_stands_for_a_fault() {
+    let script = r#"echo >> runs; cli get / && exit
+                    [ $(wc -l < runs) = 4 ] && echo rare || echo usual; exit 1"#;
+    let report = Project::new().report(&["--jobs", "1"], script, 1);
+    assert_eq!(report["failures"][0]["message"], "usual", "{report}");
+    assert_eq!(report["failures"][1], Value::Null);
+}
+
+#[test]
+fn faults_that_are_not_injected_are_reported() {
+    let script = "echo >> runs; [ $(wc -l < runs) -gt 3 ] || cli get /";
+    let printed = Project::new().explore(&["--jobs", "1"], script, 3);
+    assert_contains(&printed, &["NOT REACHED", "lose-reply A getData / (no request matched"]);
+
+    let printed = Project::new().explore(&["--only", "expire A at 2nd get /"], "cli get /", 3);
+    assert_contains(&printed, &["never fired: only 1 request matched"]);
+
+    let printed =
+        Project::new().explore(&["--budget", "1s", "--timeout", "1m"], "cli get /; sleep 1", 3);
+    assert_contains(&printed, &["Tried 0 of 4 faults", "needs a larger --budget"]);
+}
+
+#[test]
+fn hanging_and_crashing_commands_leave_nothing() {
+    let project = Project::new();
+    let hang = format!("cli get / || {{ trap '' TERM; {LITTER}; sleep 300; }}");
+    let options = ["--only", "lose-reply get /", "--timeout", "6s"];
+    let printed = project.explore(&options, &hang, 1);
+    assert_contains(&printed, &["HANG: The command still runs after 6 s", "--timeout 6s"]);
+
+    let printed = project.explore(&[], &format!("ulimit -c 0; {LITTER}; kill -SEGV $$"), 3);
+    assert_contains(&printed, &["FAILS WITHOUT FAULTS", "SIGSEGV"]);
+}
+
+#[test]
+fn signal_ends_all_runs_and_leaves_nothing() {
+    let wait = format!("{LITTER}; sleep 300");
+    let wait_after_fault = format!("cli get / || {{ {wait}; }}");
+    for (name, code, script) in [("INT", 130, &wait_after_fault), ("TERM", 143, &wait)] {
+        let project = Project::new();
+        let explorer = project.explorer(&[], script).spawn().expect("the binary starts");
+        let has_started = || fs::read(project.path("pids")).ok().filter(|it| it.ends_with(b"\n"));
+        let started = wait_for(STARTUP_TIMEOUT, has_started);
+        signal(name, explorer.id());
+        project.check(explorer.wait_with_output().expect("child process handle"), code);
+        assert!(started.is_some());
+    }
+}
+
+#[test]
+fn invalid_invocation_names_the_cause() {
+    let project = Project::new();
+    fs::write(project.path("file"), "").expect("directory is writable");
+    for (arguments, code, cause) in [
+        (&[][..], 2, "<COMMAND>"),
+        (&["--"], 2, "<COMMAND>"),
+        (&["--", "no-such-program"], 127, "cannot run 'no-such-program': command not found"),
+        (&["--", "./file"], 126, "cannot run './file'"),
+        (&["--", "true"], 3, "it must connect to $ZABLAB_SERVERS"),
+        (&["--servers", "0", "--", "true"], 2, "0 is not in 1..=9"),
+    ] {
+        let (_, stderr) =
+            project.expect(project.command(zablab()).arg("explore").args(arguments), code);
+        assert_contains(&stderr, &[cause]);
+    }
+    for (option, value, code, cause) in [
+        ("--exempt", "A,1", 2, "invalid session name '1'"),
+        ("--exempt", "", 2, "invalid session name ''"),
+        ("--exempt", "B", 2, "invalid --exempt B: the command's last session is A"),
+        ("--exempt", "A", 3, "all are exempt"),
+        ("--only", "heal", 2, "expected a rule"),
+        ("--only", "lose-reply make /a", 2, "unknown operation 'make'"),
+        ("--only", "kill leader at get /", 2, "needs --servers 3"),
+        ("--jobs", "0", 2, "0 is not in 1..=64"),
+        ("--timeout", "0", 2, "such as 30s"),
+        ("--budget", "1.5m", 2, "such as 30s"),
+        ("--session-timeout", "soon", 2, "such as 30s"),
+        ("--output", "file/failures", 2, "file is not a directory"),
+    ] {
+        assert_contains(&project.explore(&[option, value], "cli get /", code), &[cause]);
+    }
+}
