@@ -13,7 +13,7 @@ const RATE = 1_000;
 /** The load writes to 100,000 znodes, half of which are the children of one znode. */
 const PARENTS = ["/first", "/second"];
 const CHILDREN = 50_000;
-/** The duration of the load. It lasts at least until the replay has reached its limit. */
+/** The duration of the load. It lasts at least until the replay has reached the recording's end. */
 export const LOAD_S = Number(process.env["LIVE_SECONDS"] ?? 180);
 const PROBE_MS = 50;
 const MB = 1e6;
@@ -132,7 +132,7 @@ async function measureLoad(tab: Tab, ensemble: Ensemble): Promise<Row[]> {
   while (!(await tab.page.evaluate(() => window.zablabLive.lab.stop))) {
     replaying.push(...(await sample(1)));
   }
-  const [replay_s, atLimit] = [elapsed_s(), await memory()];
+  const [replay_s, afterReplay] = [elapsed_s(), await memory()];
   const later: number[] = [];
   do later.push(...(await sample(10)));
   while (elapsed_s() < LOAD_S);
@@ -148,11 +148,11 @@ async function measureLoad(tab: Tab, ensemble: Ensemble): Promise<Row[]> {
   return [
     row("duration", load_s, "s"),
     row("writes", writes / load_s, "/s"),
-    row("replay up to its limit", replay_s, "s"),
+    row("replay of the full recording", replay_s, "s"),
     row("input delay while replaying, p95", quantile(replaying, 0.95), "ms", 100),
-    row("input delay after the limit, p95", quantile(later, 0.95), "ms", 100),
-    ...Object.entries(atLimit).flatMap(([name, size]) => [
-      row(`${name} at the limit`, size, "MB"),
+    row("input delay after the replay, p95", quantile(later, 0.95), "ms", 100),
+    ...Object.entries(afterReplay).flatMap(([name, size]) => [
+      row(`${name} after the replay`, size, "MB"),
       row(`${name} at the end`, atEnd[name as keyof typeof atEnd], "MB", 1.1 * size + 10),
     ]),
   ];
