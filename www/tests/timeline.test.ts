@@ -38,6 +38,7 @@ test.each([
   ["partition 1,2 from 3..5", "partition S1, S2 | S3–S5"],
   ["partition 1->c1", "block S1→C1"],
   ["heal", "heal all links"],
+  ["heal  from 1,2,3", "heal"],
   ["pause 3 for 1500ms", "pause S3 for 1.5 s"],
   ["c1: pause for 8s", "pause C1 for 8 s"],
   ['c1: lock "/l" for 8s', "C1 lock /l"],

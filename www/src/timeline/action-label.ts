@@ -93,6 +93,8 @@ export function actionLabel(line: string, message: MessageFrame | null, names: N
   }
   // The step `reset 7` names a connection, not a server.
   if (keyword === "reset" || keyword === "chaos") return labelFor(keyword, "") ?? keyword;
+  // The sides of a healed partition list only servers, so an isolated client's side is empty.
+  if (subject === "from") return labelFor(keyword, "") ?? keyword;
   if (args.length === 0) return labelFor(`${keyword}.all`, "") ?? labelFor(keyword, "") ?? keyword;
   if (subject.includes("->")) {
     const link = subject
