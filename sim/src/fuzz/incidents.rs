@@ -26,7 +26,7 @@ use crate::script::ast::{Given, ServerSelector};
 use crate::step::Step;
 use crate::trace::TraceEvent;
 use crate::world::World;
-use boundaries::Aim;
+use boundaries::{Aim, Boundaries};
 use mistakes::Mistake;
 
 /// Separates this generator's sequence from that of the run's main generator.
@@ -58,8 +58,8 @@ enum Stage {
     Burst(u64),
     /// Waits until a client's heartbeat is due, and lets that client send a request instead.
     RequestBeforeHeartbeat,
-    /// Waits for a protocol event, and adds the stages of a fault that hits one of its servers.
-    Aim,
+    /// Runs this workload until a protocol event, and adds a fault that hits one of its servers.
+    Aim(Aim, Demand),
     /// Lets this many milliseconds pass without client requests.
     Idle(u64),
     /// Corrupts synced data on a server's disk.
@@ -90,6 +90,8 @@ pub(super) enum Demand {
     Request(ClientId),
     /// A high rate of writes.
     Writes,
+    /// A high rate of reads.
+    Reads,
     /// No client requests.
     NoRequests,
     /// The usual workload.
@@ -130,7 +132,7 @@ pub(super) struct Incidents {
     incident: Option<Incident>,
     stages: VecDeque<Stage>,
     start: StageStart,
-    aim: Aim,
+    boundaries: Boundaries,
     /// The number of steps in the current stage so far.
     waited: u64,
     is_calm: bool,
@@ -160,11 +162,17 @@ impl Incidents {
             incident,
             stages: VecDeque::new(),
             start: StageStart::default(),
-            aim: Aim::default(),
+            boundaries: Boundaries::default(),
             waited: 0,
             is_calm: false,
             kept_down: ServerSet::default(),
         }
+    }
+
+    /// Returns a session timeout in ticks, if the incident needs the whole permitted range.
+    pub(super) fn session_timeout_ticks(&mut self) -> Option<u32> {
+        let is_varied = matches!(self.incident, Some(Incident::Boundaries));
+        is_varied.then(|| 2 + self.prng.below(boundaries::SESSION_TICKS_MAX - 1) as u32)
     }
 
     /// Returns the faults to inject before any server starts.
@@ -213,7 +221,7 @@ impl Incidents {
             if self.waited == 0 {
                 let committed = world.checker().committed_count();
                 self.start = StageStart { time: world.now(), committed };
-                self.aim = Aim::default();
+                self.boundaries = Boundaries::default();
             }
             let (following, demand) = match self.run_stage(stage, world, events) {
                 Progress::Waiting(demand) if self.waited < PATIENCE_STEPS => {
@@ -271,7 +279,9 @@ impl Incidents {
                     _ => wait_until(self.waited >= HEARTBEAT_STEPS, Demand::NoRequests),
                 }
             }
-            Stage::Aim => wait_for(self.aim.poll(prng, world, events), Demand::Nothing),
+            Stage::Aim(aim, demand) => {
+                wait_for(self.boundaries.poll(aim, prng, world, events), demand)
+            }
             Stage::Idle(ms) => {
                 wait_until(world.now() >= self.start.time.plus_ms(ms), Demand::NoRequests)
             }

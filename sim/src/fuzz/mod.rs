@@ -210,9 +210,12 @@ impl FuzzRun {
     fn new(plan: &FuzzParams, settings: &[Given]) -> (FuzzRun, Vec<Given>) {
         let mut prng = Prng::new(plan.seed);
         let mut swarm = Swarm::generate(&mut prng, plan);
-        let load = Workload::generate(&mut prng, plan);
+        let mut load = Workload::generate(&mut prng, plan);
         let mut given = swarm.initial_config(&mut prng, plan);
-        let incidents = Incidents::new(plan, swarm.requires_timely_delivery(), &mut given);
+        let mut incidents = Incidents::new(plan, swarm.requires_timely_delivery(), &mut given);
+        if let Some(ticks) = incidents.session_timeout_ticks() {
+            load.timeout_ticks = ticks;
+        }
         if incidents.disables_voters() {
             swarm.disable_log_holes();
         }
@@ -272,6 +275,7 @@ impl FuzzRun {
         }
         let operation = match demand {
             Demand::Writes => self.load.next_write(&mut self.prng, world),
+            Demand::Reads => self.load.next_read(&mut self.prng, world),
             Demand::Nothing => self.load.next_operation(&mut self.prng, world),
             Demand::Request(client) => Some(self.load.next_request(&mut self.prng, world, client)),
             Demand::Disconnect(client) => Some(workload::disconnect(client)),

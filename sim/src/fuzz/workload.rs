@@ -30,7 +30,7 @@ const SHARED_ZNODES: u64 = 3;
 /// If reconfiguration is enabled, a request is a reconfig with probability 1/N.
 const RECONFIG_ONE_IN: u64 = 12;
 
-/// During a burst of writes, a step is a write with probability 1/N.
+/// During a burst, a step is a request with probability 1/N.
 const BURST_ONE_IN: u64 = 3;
 /// The number of unanswered requests at which a client pauses its burst.
 const BURST_PENDING_MAX: usize = 24;
@@ -47,7 +47,8 @@ pub(super) struct Workload {
     operation_one_in: u64,
     /// An operation connects, disconnects or closes the session with probability 1/N.
     session_one_in: u64,
-    timeout_ticks: u32,
+    /// The session timeout that the clients request.
+    pub(super) timeout_ticks: u32,
     /// Whether clients may exit without closing their sessions.
     may_kill_clients: bool,
     next_name: u64,
@@ -125,6 +126,20 @@ impl Workload {
 
     /// Randomly returns a write, at a rate that fills batches of several sectors.
     pub(super) fn next_write(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
+        self.next_in_burst(prng, world, Workload::create_permanent_znode)
+    }
+
+    /// Randomly returns a read, at the same rate.
+    pub(super) fn next_read(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
+        self.next_in_burst(prng, world, |_| Request::Exists { path: path("/"), watch: false })
+    }
+
+    fn next_in_burst(
+        &mut self,
+        prng: &mut Prng,
+        world: &World,
+        request: fn(&mut Workload) -> Request,
+    ) -> Option<Step> {
         if prng.below(BURST_ONE_IN) > 0 {
             return None;
         }
@@ -138,7 +153,7 @@ impl Workload {
         if self.requests.is_some() {
             return Some(self.next_request(prng, world, client));
         }
-        Some(Step::Act { client, op: Arc::new(ClientOp::Request(self.create_permanent_znode())) })
+        Some(Step::Act { client, op: Arc::new(ClientOp::Request(request(self))) })
     }
 
     /// Returns the next steps of the idle final-write clients. Each client writes through its own

@@ -204,6 +204,12 @@ impl BroadcastChecker {
         }
     }
 
+    /// Returns the servers that have promised the epoch of this term, including its leader.
+    pub(super) fn promised_in(&self, term: LeaderTerm) -> impl Iterator<Item = ServerId> + Clone {
+        let promised = self.promised_to.get(&term).cloned().unwrap_or([term.server].into());
+        promised.iter().copied().collect::<Vec<_>>().into_iter()
+    }
+
     /// Checks Z2: at most one leader collects a quorum of promises per epoch (ZOOKEEPER-1291).
     fn on_promise_received(
         &mut self,

@@ -21,6 +21,7 @@ mod acl;
 mod applying;
 mod broadcast;
 mod clients;
+mod discovery;
 mod election;
 mod exclusion;
 mod histories;
@@ -126,7 +127,7 @@ macro_rules! invariants {
 
 invariants! {
     Z1 "An epoch has at most one established leader.",
-    Z2 "At most one leader collects a quorum of promises for an epoch.",
+    Z2 "Each epoch is new to a quorum, and at most one leader collects its promises.",
     Z3 "Of any two servers' delivered histories, one is a prefix of the other.",
     Z4 "A server delivers only proposed and committed transactions, each at most once.",
     Z8 "A leader assigns only zxids of its own epoch.",
@@ -287,6 +288,7 @@ pub struct Checker {
     liveness: LivenessChecker,
     applying: ApplyChecker,
     pauses: pauses::PauseChecker,
+    discovery: discovery::DiscoveryChecker,
     paxos: paxos::PaxosChecker,
     foreign: ForeignReplies,
     /// True if the fault model is that of revision 3 or later.
@@ -308,6 +310,7 @@ impl Checker {
             liveness: LivenessChecker::new(limits),
             applying: ApplyChecker::new(limits),
             pauses: pauses::PauseChecker::new(limits),
+            discovery: discovery::DiscoveryChecker::default(),
             paxos: paxos::PaxosChecker::default(),
             foreign: ForeignReplies::default(),
             has_extended_faults: false,
@@ -597,6 +600,8 @@ impl Checker {
         if self.has_extended_faults {
             self.applying.on_event(&self.shadow_state, server, event);
             self.pauses.on_event(&self.shadow_state, server, event, &mut self.report);
+            let (state, broadcast) = (&self.shadow_state, &self.broadcast);
+            self.discovery.on_event(state, broadcast, server, event, &mut self.report);
         }
         self.shadow_state.on_event(server, event);
         self.broadcast.after_event(&self.shadow_state, server, event, &mut self.report);

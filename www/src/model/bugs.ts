@@ -111,7 +111,6 @@ export const UNDETECTED: { readonly [B in Bug]?: "never" | "afterwards" } = {
   M27: "afterwards",
   M41: "afterwards",
   M52: "never",
-  M57: "never",
 };
 
 /** Bugs that need more than the default ensemble. */

@@ -14,7 +14,7 @@ use zablab_core::types::ServerId;
 use zablab_core::wire::quorum::PacketKind;
 
 use super::disks::set_latency;
-use super::{Stage, crash, pick, start};
+use super::{Demand, Stage, crash, pick, start};
 use crate::fault::{CrashOutcome, Fault};
 use crate::fuzz::targets;
 use crate::ids::{HalfConnectionId, Host, LinkId, Side};
@@ -25,35 +25,53 @@ use crate::world::World;
 const CHAINS: u64 = 4;
 /// The maximum number of faults in a chain.
 const FAULTS_MAX: u64 = 4;
-/// A step with a new kind of event gets the fault with probability 1/N.
-const HIT_ONE_IN: u64 = 4;
-/// The number of steps without a new kind of event after which a fault is omitted.
+/// The number of boundaries from the loss of a leader to the end of synchronization, roughly.
+const BOUNDARIES_MAX: u64 = 24;
+/// The number of steps without a new kind of event after which the fault is injected anyway.
 const STEADY_STEPS: u64 = 60;
+/// The longest session timeout that a server grants by default, in ticks.
+pub(super) const SESSION_TICKS_MAX: u64 = 20;
 
-/// The kinds of event that have occurred while a fault waits for its moment.
-#[derive(Clone, Debug, Default)]
+/// The moment of a fault. A boundary is a step with a kind of event that has not occurred since the
+/// previous fault.
+#[derive(Clone, Copy, Debug)]
 pub(super) struct Aim {
+    /// The number of boundaries to let pass.
+    skip: u64,
+    /// If set, only this server's events count.
+    server: Option<ServerId>,
+}
+
+/// The boundaries that have passed while a fault waits for its moment.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Boundaries {
     seen: Vec<(Discriminant<Event>, Option<PacketKind>)>,
+    passed: u64,
     steady_steps: u64,
 }
 
-impl Aim {
+impl Boundaries {
     /// Examines the events of the last step. Returns the stages of the fault if this is its moment.
     pub(super) fn poll(
         &mut self,
+        aim: Aim,
         prng: &mut Prng,
         world: &World,
         events: &[TraceEvent],
     ) -> Option<Vec<Stage>> {
-        let Some((server, peer)) = events.iter().filter_map(|it| self.note(it)).last() else {
-            self.steady_steps += 1;
-            return (self.steady_steps >= STEADY_STEPS).then(Vec::new);
+        let counts =
+            |it: &&TraceEvent| aim.server.is_none_or(|id| it.host == Some(Host::Server(id)));
+        let boundary = events.iter().filter(counts).filter_map(|it| self.note(it)).last();
+        self.passed += u64::from(boundary.is_some());
+        self.steady_steps = if boundary.is_some() { 0 } else { self.steady_steps + 1 };
+        let target = match boundary {
+            Some((server, peer)) if self.passed > aim.skip => {
+                peer.filter(|_| prng.below(2) == 0).unwrap_or(server)
+            }
+            None if self.steady_steps >= STEADY_STEPS => random_server(prng, world)?,
+            _ => return None,
         };
-        self.steady_steps = 0;
-        (prng.below(HIT_ONE_IN) == 0).then(|| {
-            let target = peer.filter(|_| prng.below(2) == 0).unwrap_or(server);
-            random_fault(prng, world, target)
-        })
+        Some(random_fault(prng, world, target))
     }
 
     /// Returns the event's server and peer if no event of this kind has occurred yet.
@@ -84,18 +102,13 @@ pub(super) fn stages(prng: &mut Prng, world: &World) -> Vec<Stage> {
         stages.extend(world.nodes().map(|(server, _)| set_latency(server, timing.sync_us)));
         stages.extend([Stage::Repair, Stage::AwaitLeader, Stage::Commit(1)]);
         for (server, _) in world.nodes() {
-            stages.extend(random_handicap(prng, world, server));
+            stages.extend(random_handicaps(prng, world, server));
         }
         for _ in 0..=prng.below(FAULTS_MAX) {
-            stages.extend(match prng.below(4) {
-                0 => vec![Stage::Burst(prng.below(100))],
-                1 => vec![Stage::Idle(prng.below(3 * tick_ms)), Stage::RequestBeforeHeartbeat],
-                _ => Vec::new(),
-            });
-            stages.push(Stage::Aim);
+            stages.extend(random_aim(prng, world, tick_ms));
         }
         stages.push(match prng.below(3) {
-            0 => Stage::Idle(8 * tick_ms),
+            0 => Stage::Idle((4 + prng.below(SESSION_TICKS_MAX)) * tick_ms),
             1 => Stage::Burst(prng.below(150)),
             _ => Stage::Run(prng.below(150)),
         });
@@ -103,14 +116,37 @@ pub(super) fn stages(prng: &mut Prng, world: &World) -> Vec<Stage> {
     stages
 }
 
-/// Returns a condition that makes a server lag behind the others, or none.
-fn random_handicap(prng: &mut Prng, world: &World, server: ServerId) -> Option<Stage> {
-    match prng.below(8) {
-        0..=2 => Some(slow_disk(prng, world, server)),
-        3 => Some(crash(server)),
-        4 => Some(Stage::Inject(Fault::HoldReads { server })),
-        _ => None,
+/// Returns the stages that lead up to one fault.
+fn random_aim(prng: &mut Prng, world: &World, tick_ms: u64) -> Vec<Stage> {
+    let server = random_server(prng, world).filter(|_| prng.below(2) == 0);
+    let aim = Aim { skip: prng.below(BOUNDARIES_MAX), server };
+    let demand = pick(prng, &[Demand::Nothing, Demand::Writes, Demand::Reads, Demand::NoRequests]);
+    let wait = Stage::Aim(aim, demand.unwrap_or(Demand::Nothing));
+    match prng.below(6) {
+        0 | 1 => vec![Stage::Burst(prng.below(150)), wait],
+        // A single request has only a few boundaries.
+        2 => vec![
+            Stage::Idle(prng.below(3 * tick_ms)),
+            Stage::RequestBeforeHeartbeat,
+            Stage::Aim(Aim { skip: aim.skip % 3, server: None }, Demand::NoRequests),
+        ],
+        _ => vec![wait],
     }
+}
+
+fn random_server(prng: &mut Prng, world: &World) -> Option<ServerId> {
+    pick(prng, &world.nodes().map(|(sid, _)| sid).collect::<Vec<_>>())
+}
+
+/// Returns the conditions that make a server lag behind the others, if any.
+fn random_handicaps(prng: &mut Prng, world: &World, server: ServerId) -> Vec<Stage> {
+    let reads = (prng.below(3) == 0).then_some(Stage::Inject(Fault::HoldReads { server }));
+    let writes = match prng.below(10) {
+        0..=2 => Some(slow_disk(prng, world, server)),
+        3 | 4 => Some(crash(server)),
+        _ => None,
+    };
+    reads.into_iter().chain(writes).collect()
 }
 
 /// Makes a sync take up to syncLimit, so that the server stays in the ensemble.
@@ -127,12 +163,16 @@ fn random_fault(prng: &mut Prng, world: &World, server: ServerId) -> Vec<Stage> 
         Host::Client(client) => Some(*client),
         Host::Server(_) => None,
     });
-    let reset = |to_clients: bool| {
+    let reset = |to_clients: bool| -> Vec<Stage> {
         let those = links.iter().filter(|it| matches!(it.2, Host::Client(_)) == to_clients);
         those.map(|(link, ..)| Stage::Inject(Fault::Reset { link: *link })).collect()
     };
     let keep = if prng.below(2) == 0 { CrashOutcome::ALL } else { CrashOutcome::NOTHING };
-    match prng.below(10) {
+    let stopped: Vec<ServerId> = targets::restartable_servers(world).collect();
+    if let Some(server) = pick(prng, &stopped).filter(|_| prng.below(2) == 0) {
+        return vec![start(server)];
+    }
+    match prng.below(12) {
         0 => vec![Stage::Inject(Fault::Crash { server, keep }), start(server)],
         // The clients run on the server's machine.
         1 => clients.map(Stage::Disconnect).chain([crash(server)]).collect(),
@@ -146,10 +186,9 @@ fn random_fault(prng: &mut Prng, world: &World, server: ServerId) -> Vec<Stage> 
             let others = world.nodes().map(|(sid, _)| Host::Server(sid)).filter(|it| *it != host);
             others.map(|b| Stage::Inject(Fault::Cut { a: host, b })).collect()
         }
-        _ => {
-            let stopped: Vec<ServerId> = targets::restartable_servers(world).collect();
-            pick(prng, &stopped).map_or_else(|| reset(false), |server| vec![start(server)])
-        }
+        9 => vec![Stage::Inject(Fault::FailDisk { server })],
+        10 => vec![Stage::Inject(Fault::HealAll)],
+        _ => [reset(false), reset(true)].concat(),
     }
 }
 
