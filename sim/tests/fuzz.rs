@@ -109,9 +109,9 @@ fn every_simple_bug_is_caught() {
 #[test]
 fn faults_at_boundaries_find_rare_bugs() {
     let faults = FaultSet::NONE.with(Kind::Drawn("boundaries"));
-    for (bug, invariant) in [(Bug::M52, "Q1"), (Bug::M53, "E2")] {
+    for (bug, invariant) in [(Bug::M51, "K9"), (Bug::M52, "Q1"), (Bug::M53, "E2")] {
         let bugs = BugSet::default().with(bug);
-        let found = (1..=300)
+        let found = (1..=1000)
             .find_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
         assert_eq!(found.map(|failure| failure.name()), Some(invariant), "{bug}");
     }

@@ -47,6 +47,20 @@ fn z2_one_epoch_promised_to_two_leaders() {
     "#]]);
 }
 
+#[test]
+fn z2_repeated_promise_does_not_count() {
+    let mut run = TestRun::new();
+    run.checker.has_extended_faults = true;
+    run.role(3, Role::Leading);
+    run.received(3, 1, PacketKind::FollowerInfo, Zxid::ZERO);
+    run.event(3, Event::EpochProposed { epoch: Epoch(1) });
+    run.accept(3, 1);
+    run.received(3, 2, PacketKind::AckEpoch, Zxid::ZERO);
+    run.event(3, Event::CurrentEpochSet { epoch: Epoch(1) });
+    let found = run.checker.violations().iter().map(ToString::to_string).collect::<String>();
+    assert!(found.contains("began epoch 1 without a quorum of new promises"), "{found}");
+}
+
 /// An epoch may be announced twice if no server promised it the first time.
 #[test]
 fn z2_allows_reusing_epoch_without_promises() {
