@@ -54,7 +54,7 @@ test("a drill is completed by keyboard, and leads to another one", async ({ lab 
   await page.locator("[data-choice=keep]").focus();
   expect(await page.locator("[data-line], [data-deciding]").count()).toBe(0);
   await page.keyboard.press("Enter");
-  await page.getByRole("heading", { name: "The answer: Adopt" }).waitFor();
+  await page.getByRole("heading", { name: "The answer is Adopt" }).waitFor();
   expect(await page.locator("[data-line][aria-current]").last().innerText()).toContain("7 > 6");
   expect(await page.locator('[data-line="vote.keep"]').innerText()).toContain("your choice");
   expect(await axeFindings(page)).toEqual([]);

@@ -84,6 +84,8 @@ function* stepDefects(step: Step, section: Section, english: Section): Generator
   }
 }
 
+const BARE_ANSWER = /^(Yes|No|不?[能会在是])$/;
+
 /** Compares each language with the scripts and with the English text. */
 export function* textDefects({ texts, steps }: LessonContent): Generator<string> {
   for (const language of LANGUAGES) {
@@ -102,6 +104,10 @@ export function* textDefects({ texts, steps }: LessonContent): Generator<string>
       if (!section.heading) defects.push("expected a heading after the name");
       if (shapeOf(section) !== shapeOf(english)) {
         defects.push(`found ${shapeOf(section)}, but English has ${shapeOf(english)}`);
+      }
+      const labels = section.items.map((item) => item.replace(/^\S+ /, ""));
+      if (new Set(labels.map((label) => BARE_ANSWER.test(label))).size > 1) {
+        defects.push("a bare yes or no among longer answers can be guessed");
       }
       const isKeyed = section.name === PRACTICE;
       if (isKeyed && sorted(keysOf(section.items)) !== sorted(keysOf(english.items))) {

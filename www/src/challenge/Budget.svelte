@@ -128,7 +128,7 @@
 
     h3,
     .head .muted,
-    .left {
+    li:not(:only-child) .left {
       position: absolute;
       width: 1px;
       height: 1px;

@@ -40,8 +40,8 @@
         {main.label}
       </button>
     {:else if phase === "safety"}
-      <a class="button large primary" data-next href={next?.address ?? "#/learn"}>
-        {t(next ? "challenge.next" : "challenge.course")}<Icon name="forward" size={16} />
+      <a class="button large primary" data-next href={next?.address ?? "#/challenge"}>
+        {t(next ? "challenge.next" : "challenge.overview")}<Icon name="forward" size={16} />
       </a>
     {:else if phase === "script"}
       <button class="button large" data-skip onclick={() => player.busy && player.finish()}>

@@ -1,6 +1,6 @@
 // Looks up the question that a saved answer belongs to.
 import { type Language, LANGUAGES } from "../i18n/language";
-import { isLesson, loadTexts } from "../lesson/catalogue";
+import { isLesson, loadLesson } from "../lesson/catalogue";
 import { isFormerName, loadFirstEdition } from "../lesson/first-edition";
 import { labelOf, replyOf, sectionOf } from "../lesson/text";
 
@@ -21,7 +21,11 @@ export async function loadMissed(
   choice: string,
 ): Promise<Record<Language, Missed | null>> {
   const former = isFormerName(part) ? (await loadFirstEdition())[lesson]?.questions[part] : null;
-  const texts = !isFormerName(part) && isLesson(lesson) ? await loadTexts(lesson) : null;
+  const content = !isFormerName(part) && isLesson(lesson) ? await loadLesson(lesson) : null;
+  const { texts, runs, steps = [] } = content ?? {};
+  // A script records the answer below each question, where the tests compare it with the run.
+  const script = runs?.get(steps.find(({ name }) => name === part)?.run ?? "")?.script ?? "";
+  const correct = [...script.matchAll(/^----\n(\S+) (\S+)$/gm)].find((m) => m[1] === part)?.[2];
   const inLanguage = (language: Language): Missed | null => {
     if (former) {
       const { text, answers } = former[language];
@@ -41,7 +45,7 @@ export async function loadMissed(
       heading: section.heading,
       question: section.body,
       choice: labelOf(section.items, choice) || choice,
-      answer: why?.heading ?? "",
+      answer: labelOf(section.items, correct ?? null) || (why?.heading ?? ""),
       explanation: [why?.body, replyOf(section, "if", choice)?.body].join("\n"),
     };
   };

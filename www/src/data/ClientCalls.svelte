@@ -11,8 +11,9 @@
   import type { LabApi } from "../model/api";
   import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
+  import { isAbsence } from "../stage/client-figure";
   import Icon from "../ui/Icon.svelte";
-  import { activityOf } from "./activity";
+  import { activityOf, versionReadBy } from "./activity";
   import { clientName } from "./labels";
   import { withoutOwnerIds } from "./paths";
   import type { Marks } from "./scene";
@@ -21,8 +22,10 @@
     lab: LabApi;
     /** Adds each client's session timeout. */
     timeouts?: boolean;
+    /** Adds the version that each `getData` returned. */
+    versions?: boolean;
   };
-  let { lab, labels, focus, timeouts = false }: Props = $props();
+  let { lab, labels, focus, timeouts = false, versions = false }: Props = $props();
 
   const ENTRIES_MAX = 3;
 
@@ -32,6 +35,11 @@
 
   const requestText = ({ request, op, path }: CallFrame): string =>
     withoutOwnerIds(request ?? `${op} ${path ?? ""}`);
+
+  function versionRead({ host }: ClientFrame, call: CallFrame): number | undefined {
+    const record = lab.recording?.record;
+    return record && versionReadBy(record, host, call, lab.position);
+  }
 
   function stateText(client: ClientFrame): string | null {
     if (client.paused) return t("data.paused");
@@ -74,10 +82,14 @@
               <bdi class="request">{requestText(entry.call)}</bdi>
               {#if result === null}
                 <span class="pending">{t("data.call.pending")}</span>
+              {:else if isAbsence(entry.call)}
+                <b>→ {t("stage.read.absent")}</b>
               {:else}
+                {@const version = versions ? versionRead(client, entry.call) : undefined}
                 <b class={result === "OK" ? "text-ok" : "text-danger"}>
                   → <bdi>{withoutOwnerIds(reply ?? result)}</bdi>
                 </b>
+                {#if version !== undefined}<b>{t("data.call.version", { version })}</b>{/if}
               {/if}
             </p>
           {/if}

@@ -121,7 +121,11 @@
         t(item.znode ? "data.owns" : "data.owned", { client: name, path: item.path }),
         compact ? 0.74 : 1,
       )}
-      {#if client.paused}<span class="paused" class:compact>{t("data.paused")}</span>{/if}
+      {#if client.paused}
+        <span class="paused" class:compact>{t("data.paused")}</span>
+      {:else if client.session && item.znode && item.znode.ephemeral_owner !== client.session}
+        <span class="paused" class:compact data-old-session>{t("data.oldSession")}</span>
+      {/if}
       {#if labels?.has(client.host)}
         <span class="remark" class:compact>{labels.get(client.host)}</span>
       {/if}

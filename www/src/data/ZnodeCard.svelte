@@ -2,7 +2,7 @@
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
   import ZxidChip from "../pieces/ZxidChip.svelte";
-  import { clientName } from "./labels";
+  import { clientName, ordinal } from "./labels";
   import type { ZnodeItem } from "./outline";
   import { hasSubtitle, previewOf } from "./scene";
 
@@ -54,7 +54,7 @@
   {/if}
 </button>
 {#if item.rank !== null}
-  <span class="rank" title={t("data.rank", { rank: item.rank })}>#{item.rank}</span>
+  <span class="rank" title={t("data.rank", { rank: item.rank })}>{ordinal(item.rank)}</span>
 {/if}
 
 <style>

@@ -1,8 +1,15 @@
 // Text that several components of the data view share.
 import type { ClaimFrame, ClientFrame, WatchType } from "../core/types";
-import { isKey, t } from "../i18n/t.svelte";
+import { currentLanguage, isKey, t } from "../i18n/t.svelte";
 
 export const clientName = ({ name }: ClientFrame): string => name.toUpperCase();
+
+/** A place in a queue, worded so that it is not taken for the sequence number. */
+export function ordinal(rank: number): string {
+  const form = new Intl.PluralRules(currentLanguage(), { type: "ordinal" }).select(rank);
+  const key = `data.ordinal.${form}`;
+  return t(isKey(key) ? key : "data.ordinal.other", { rank });
+}
 
 /** The recipe operations whose claim is not a lock. */
 const RESOURCES: Record<string, "lease" | "master" | "registration" | undefined> = {

@@ -58,7 +58,9 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
   const watchers = new Map<string, ClientFrame[]>();
   for (const client of clients) {
     if (client.state === "Closed" || client.state === "Expired") continue;
-    for (const path of new Set(client.watches.map((watch) => watch.path))) {
+    // A server drops the watches of a closed connection.
+    const watches = client.state === "Disconnected" ? [] : client.watches;
+    for (const path of new Set(watches.map((watch) => watch.path))) {
       watchers.set(path, [...(watchers.get(path) ?? []), client]);
     }
   }

@@ -62,7 +62,7 @@
       <ZxidChip zxid={up.last_logged} />
     </div>
     <div>
-      <p class="muted"><code>recvset</code></p>
+      <p class="muted"><Code text={t("drill.vote.recvset")} /></p>
       <div class="drill-row">
         {#each sids as sid (sid)}
           {@const vote = up.tally.find(({ voter, counted }) => voter === sid && counted)?.vote}
@@ -78,4 +78,5 @@
       </div>
     </div>
   {/if}
+  <small class="muted"><Code text={t("drill.vote.epoch")} /></small>
 </div>

@@ -99,7 +99,13 @@
     {/if}
   </div>
   {#if mode === "question"}
-    <div class="main answers" role="group" aria-label={t("lesson.answers")}>
+    <div
+      class="main answers"
+      role="group"
+      aria-label={t("lesson.answers")}
+      tabindex="-1"
+      data-answers
+    >
       {#each answers.map(parseAnswer) as { key, label } (key)}
         <button class="button large" data-answer={key} onclick={guarded(() => lesson.choose(key))}>
           <span><RichText text={label} /></span>
@@ -211,6 +217,7 @@
 
   .answers {
     flex: 0 1 66rem;
+    outline: none;
     justify-content: center;
     min-width: 0;
   }

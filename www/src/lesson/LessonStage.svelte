@@ -152,6 +152,7 @@
 <div
   class="picture"
   class:asking
+  class:tree={view === "data" && !hasCalls}
   class:outdated={outdated && lab.picture}
   data-view={figure ?? view}
 >
@@ -244,6 +245,7 @@
         <ClientCalls
           {lab}
           timeouts={parts.has("timeouts")}
+          versions={parts.has("versions")}
           labels={hostLabels}
           focus={highlighted}
         />
@@ -269,6 +271,10 @@
     position: relative;
     flex: 1;
     min-height: var(--stage-min, 0);
+  }
+
+  .tree .view {
+    min-height: calc(var(--stage-min, 0rem) * 1.25);
   }
 
   /* The views fill their parent, whose height comes from the flex layout. */

@@ -157,8 +157,8 @@
     const hasFocus = (): boolean => untrack(() => root?.contains(document.activeElement) === true);
     if (!hasFocus()) return;
     void tick().then(() => {
-      const next = "[data-continue], [data-skip], [data-resume], [data-onward]";
-      // An answer gets no focus, so that a repeated Enter does not choose it.
+      const next = "[data-continue], [data-skip], [data-resume], [data-onward], [data-answers]";
+      // The answers get the focus as a group, so that a repeated Enter does not choose one.
       if (!hasFocus())
         (root?.querySelector<HTMLElement>(next) ?? root)?.focus({ preventScroll: true });
     });
@@ -216,7 +216,7 @@
           {viewpoint}
           {figure}
           asking={isAsking}
-          outdated={lesson.seeking && step.is === "task"}
+          outdated={lesson.seeking && (step.is === "task" || lesson.hasNewRun)}
           {allowed}
           {actionSlot}
           onpick={() => mode === "task" && void lesson.attempt?.skipTurn()}
@@ -261,7 +261,7 @@
       <div
         class="aside"
         class:snug={!needsColumn}
-        tabindex="0"
+        tabindex={isAsking && passage.blocks.length === 0 && !lesson.passage.code ? -1 : 0}
         role="group"
         aria-label={t("lesson.details")}
       >

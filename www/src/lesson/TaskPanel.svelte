@@ -126,7 +126,7 @@
   {/if}
   <!-- Below the buttons, so that they stay in place between turns. -->
   <div role="status">
-    {#if isUnfinished}<p data-unfinished {@attach reveal}>{unfinished}</p>{/if}
+    {#if isUnfinished}<p data-unfinished>{unfinished}</p>{/if}
   </div>
   <div class="hints" aria-live="polite">
     {#each section.items.slice(0, hints) as hint, index (index)}
@@ -216,12 +216,8 @@
     font-weight: 650;
   }
 
-  .hints p,
-  [data-unfinished] {
-    scroll-margin-bottom: 3rem;
-  }
-
   .hints p {
+    scroll-margin-bottom: 3rem;
     padding-inline-start: 0.625rem;
     border-inline-start: 3px solid var(--line);
   }

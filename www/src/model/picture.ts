@@ -52,6 +52,8 @@ export type Picture = {
   /** The first server that each client contacts on this branch, even after the cursor. */
   firstServers: ReadonlyMap<Host, number>;
   deadlines: readonly Deadline[];
+  /** Returns the id of the last call that a client completed before its current session. */
+  callBeforeSession?: (host: Host) => string | undefined;
   /** For each host that has ever run, whether it is running. */
   running: ReadonlyMap<Host, boolean>;
   /** Returns a host's last contact with a peer. */
@@ -131,6 +133,7 @@ type State = Pick<
   | "firstServers"
   | "deadlines"
   | "running"
+  | "callBeforeSession"
   | "heard"
 >;
 /** Caches the last state, so that its objects keep their identity between two steps. */
@@ -157,6 +160,7 @@ function stateAt(record: BranchRecord, frame: Frame): State {
       ...sessionDeadlines(servers, clients, ensemble, sessionOf),
     ],
     running: record.running(position),
+    callBeforeSession: (host) => record.callBeforeSession(host, position),
     heard: (host, peer) => record.heard(host, peer, position),
     cuts: record.cuts(position),
     faults: record.faults(position),

@@ -161,6 +161,12 @@ export class BranchRecord {
     return track && track.changed(position) >= started ? track.at(position) : undefined;
   }
 
+  /** The id of the last call that a client completed before its latest session began. */
+  callBeforeSession(host: Host, position: number): string | undefined {
+    const began = this.#tracks.sessions.get(host)?.changed(position) ?? -1;
+    return began > 0 ? this.client(host, began - 1)?.done.at(-1)?.call : undefined;
+  }
+
   /** For each host that has ever run, whether it is running. */
   running(position: number): Map<Host, boolean> {
     return this.#tracks.running.valuesAt(position);

@@ -158,7 +158,7 @@
   );
   const hasRings = $derived(visible.deadlines.some((one) => isRunningOut(one, visible.at_us)));
   const strip = $derived(
-    scene && !toy ? [keepItem(keyItem(scene, messages, status, hasRings))] : [],
+    scene && !toy && !viewpoint ? [keepItem(keyItem(scene, messages, status, hasRings))] : [],
   );
   const messageBoxes = $derived(
     messages.map((placed) => ({

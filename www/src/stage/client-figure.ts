@@ -57,6 +57,10 @@ function stateFlag(
   return { topic: "claim", text, short, tone: "neutral", icon: "wait" };
 }
 
+/** For `exists`, NONODE is an answer and not an error. */
+export const isAbsence = ({ op, result }: CallFrame): boolean =>
+  op === "exists" && result === "NONODE";
+
 /** The name that messages and the client API use, such as `getData` for a script's `get`. */
 const methodOf = ({ op, request }: CallFrame): string => request?.split(" ")[0] ?? op;
 
@@ -70,6 +74,7 @@ function outcome(
   if (!call) return null;
   if (call.result === null)
     return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];
+  if (isAbsence(call)) return [t("stage.read.absent"), { ...PLAIN, weight: 700 }];
   if (call.result !== "OK") return [call.result, { ...FLAG_TEXT, fill: "danger" }];
   // A result may be outdated by now, so it must not look like a current value.
   // A small client has no line for the call, so its result names the operation.
@@ -149,7 +154,7 @@ export function clientFigure(
 
   const last = client.done.at(-1);
   // "Not connected" replaces the result, so a call that has succeeded would look pending.
-  const hidesLast = client.state === "Disconnected" && last?.result === "OK";
+  const hidesLast = client.state !== "Connected" && last?.result === "OK";
   const call = client.pending[0] ?? (hidesLast ? undefined : last);
   const claim = mainClaim(client);
   if (claim && client.state === "Connected" && !client.pending[0]) {

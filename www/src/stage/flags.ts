@@ -89,7 +89,7 @@ export function faultFlags(host: Host, picture: Timing): Flag[] {
 /** A server's flags, most important first. `isStale` refers to the value that it shows. */
 export function serverFlags(
   server: ServerFrame,
-  picture: Timing & Pick<Picture, "broken">,
+  picture: Timing & Pick<Picture, "broken" | "servers">,
   isStale: boolean,
 ): Flag[] {
   const { sid, up } = server;
@@ -102,6 +102,7 @@ export function serverFlags(
       | "damaged"
       | "readOnly"
       | "observer"
+      | "nonVoter"
       | "Discovery"
       | "Synchronization",
     tone: FlagTone,
@@ -142,6 +143,18 @@ export function serverFlags(
   const isRoleShown =
     up?.role === "Observing" || up?.role === "Following" || up?.role === "Leading";
   if (server.observer && !isRoleShown) add("observer", "neutral", "arrow");
+  const members = up?.members;
+  if (members) {
+    const voters = members.voters.map((voter) => `S${voter}`).join(" ");
+    const isDisputed = picture.servers.some(
+      (other) => other.up?.members && `${other.up.members.voters}` !== `${members.voters}`,
+    );
+    const text = t("stage.flag.voters", { voters });
+    if (isDisputed)
+      flags.push({ topic: "voters", text, shorter: [voters], tone: "neutral", icon: "check" });
+    else if (![...members.voters, ...members.observers].includes(sid))
+      add("nonVoter", "neutral", "arrow");
+  }
   // Until a quorum accepts the new epoch, a new leader shows the old one.
   const proposed = up?.phase === "Discovery" ? up.tray?.epoch : null;
   if (proposed) {

@@ -19,10 +19,11 @@ type Entry = { symbol: Piece; texts: string[] };
 const TEXT = { size: 12, weight: 500, fill: "muted" };
 const SAMPLE = { width: 24, height: 15 };
 const [SYMBOL_GAP, ENTRY_GAP] = [5, 13];
-const TILES = ["applied", "committed", "disk", "memory", "truncated"] as const;
+const UNSETTLED = ["memory", "disk", "truncated", "committed"] as const;
+type Shown = (typeof UNSETTLED)[number] | "applied";
 
-function tileEntries(topics: readonly string[]): Entry[] {
-  return TILES.flatMap((state) => {
+function tileEntries(topics: readonly string[], states: readonly Shown[]): Entry[] {
+  return states.flatMap((state) => {
     // A tile's topic is `tile ZXID STATE`. The sample takes the color of the tile's epoch.
     const topic = topics.findLast((name) => name.startsWith("tile ") && name.endsWith(` ${state}`));
     if (!topic) return [];
@@ -84,12 +85,14 @@ export function keyItem(
     topicBoxes(marks, origin).map(({ topic }) => topic),
   );
   const hasCount = messages.some(({ stacked }) => stacked.length > 0);
+  // A narrow key omits the last entries, so the least obvious symbols come first.
   const entries = [
+    ...tileEntries(topics, UNSETTLED),
     ...symbolEntries(scene, hasRings),
     ...(topics.includes("vote") ? [spelled(t("stage.vote"), `(${VOTE_FIELDS.join(", ")})`)] : []),
-    ...tileEntries(topics),
     ...(scene.hidden.includes("names") ? [] : messageEntries(messages)),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
+    ...tileEntries(topics, ["applied"]),
   ];
   const style = { ...TEXT, weight: 600, fill: status?.alarming ? "danger" : "muted" };
   const summary =

@@ -3,7 +3,7 @@
 import type { Host, LogEntry, ServerFrame, Sid } from "../core/types";
 import { formatZxid } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
-import { called, hasStarted, serverHost } from "../model/hosts";
+import { called, hasStarted, serverHost, sidOf } from "../model/hosts";
 import type { Picture, Selection } from "../model/picture";
 import { flag } from "../pieces/chip";
 import { explained, type Box, type Point, type Size } from "../pieces/marks";
@@ -11,7 +11,7 @@ import { memoized } from "./cache";
 import { clientFigure } from "./client-figure";
 import { figureContent, type FigureContent, serverFigure } from "./figure";
 import { faultFlags, serverFlags, timeLeft, withTimeLeft, type Flag } from "./flags";
-import { centerOf, crosses, moved, segmentsOf } from "./geometry";
+import { centerOf, moved, segmentsOf } from "./geometry";
 import type { Item, Scene, SiteDrawing } from "./items";
 import { hostAreas, layOut, type Layout, type LayoutInput, type SiteLayout } from "./layout";
 import { linkLabels, linksOf } from "./links";
@@ -211,8 +211,10 @@ function clientItems(layout: Layout, picture: Picture): Item[] {
     const { host } = client;
     const origin = layout.clients.get(host)?.anchor;
     if (!origin) return [];
+    // The result of a call in an earlier session would look like one of the current session.
+    const isEarlier = client.done.at(-1)?.call === picture.callBeforeSession?.(host);
     const figure = clientFigure(
-      client,
+      isEarlier ? { ...client, done: [] } : client,
       picture.clients,
       picture.running.get(host),
       layout.clientSize,
@@ -255,18 +257,14 @@ function addLabels(scene: Scene, picture: Picture, sites?: SiteSupport): void {
     );
     const word = t("stage.partition");
     const left = timeLeft(picture, picture.cuts);
-    const walls = partition.boundaries.flatMap(segmentsOf);
-    const isCrossed = scene.links.some(
-      ({ connected, blocked, track }) =>
-        connected &&
-        !blocked.includes(true) &&
-        segmentsOf(track.points).some((part) => walls.some((wall) => crosses(...part, ...wall))),
-    );
-    const hasClientAcross =
-      isCrossed && picture.clients.length > 0 && partition.boundaries.length === 1;
+    // A client stands on one side of the boundary, although it can reach both.
+    const sparesClients =
+      picture.clients.length > 0 &&
+      partition.boundaries.length === 1 &&
+      picture.cuts.every(({ from, to }) => sidOf(from) !== null && sidOf(to) !== null);
     const forms = [
       `${word} ${names.join(" | ")}`,
-      ...(hasClientAcross ? [t("stage.partition.servers")] : []),
+      ...(sparesClients ? [t("stage.partition.servers")] : []),
       word,
     ]
       .map((text) => withTimeLeft(text, left))

@@ -1,5 +1,6 @@
 // Turns script lines and scheduler steps into short labels, such as "pause C1".
 import type { MessageFrame } from "../core/types";
+import { shortPath } from "../i18n/fields";
 import { formatZxid } from "../i18n/format";
 import { isKey, t } from "../i18n/t.svelte";
 import { called } from "../model/hosts";
@@ -73,9 +74,9 @@ export function actionLabel(line: string, message: MessageFrame | null, names: N
       return t("timeline.action.request", { target: client, request });
     }
     const own = args.length === 1 || operation === "connect" ? labelFor(operation, client) : null;
-    const shown = /^["/]/.test(operand) ? operand.replaceAll('"', "") : "";
-    const recipe = `timeline.recipe.${operation}`;
-    if (isKey(recipe)) return t(recipe, { target: client, path: shown }).trim();
+    const shown = /^["/]/.test(operand) ? shortPath(operand.replaceAll('"', "")) : "";
+    const named = `timeline.call.${operation}`;
+    if (isKey(named)) return t(named, { target: client, path: shown }).trim();
     return (
       own ??
       t("timeline.action.request", { target: client, request: `${operation} ${shown}`.trim() })
