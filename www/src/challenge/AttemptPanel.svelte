@@ -68,7 +68,6 @@
 
   /* A challenge has up to four buttons, which must all fit below the budget. */
   .moves-panel :global(.moves) {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(9.5rem, 1fr));
     gap: 0.5rem;
   }

@@ -44,7 +44,7 @@
     <tr>
       <td></td>
       <th scope="col">{t("drill.vote.round")}</th>
-      {#each ["peerEpoch", "zxid", "id"] as name (name)}<th scope="col">
+      {#each ["peerEpoch", "zxid", t("stage.compare.id")] as name (name)}<th scope="col">
           <code>{name}</code>
         </th>{/each}
     </tr>

@@ -193,7 +193,7 @@ export class Lesson {
 
   /** Shows a step. A task continues the `saved` attempt. */
   goTo(index: number, saved: SavedAttempt | null = null): Promise<void> {
-    const previous = this.#opened?.run ?? (this.#attempt && "attempt");
+    const previous = this.#opened?.run ?? (this.#attempt && this.step.run);
     const isNext = index === this.#at + 1;
     this.#reset(Math.min(index, this.content.steps.length - 1), null);
     const { step, section, setting } = this;

@@ -118,6 +118,7 @@
       type="button"
       class="button large"
       aria-disabled={isLost}
+      style:visibility={isLost ? "hidden" : undefined}
       onclick={() => (claimed = isLost ? null : setup)}
     >
       {t("quorum.try.impossible", numbers)}

@@ -85,11 +85,12 @@ export function keyItem(
     topicBoxes(marks, origin).map(({ topic }) => topic),
   );
   const hasCount = messages.some(({ stacked }) => stacked.length > 0);
+  const fields = VOTE_FIELDS.map((name) => (name === "id" ? t("stage.compare.id") : name));
   // A narrow key omits the last entries, so the least obvious symbols come first.
   const entries = [
     ...tileEntries(topics, UNSETTLED),
     ...symbolEntries(scene, hasRings),
-    ...(topics.includes("vote") ? [spelled(t("stage.vote"), `(${VOTE_FIELDS.join(", ")})`)] : []),
+    ...(topics.includes("vote") ? [spelled(t("stage.vote"), `(${fields.join(", ")})`)] : []),
     ...(scene.hidden.includes("names") ? [] : messageEntries(messages)),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
     ...tileEntries(topics, ["applied"]),
