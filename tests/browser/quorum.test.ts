@@ -15,7 +15,7 @@ test("two quorums separate only if they are not majorities", async ({ lab }) => 
   await set.press("ArrowRight");
   expect(await set.getAttribute("aria-valuetext")).toBe("S2, S3, and S4");
   await says("S3 is in both sets");
-  await page.getByRole("button", { name: "Impossible with 3 of 4" }).tap();
+  await page.getByRole("button", { name: "impossible with 3 of 4" }).tap();
   await says("Now try a quorum of 2");
 
   await page.getByRole("group", { name: "Quorum" }).getByRole("button", { name: "2" }).tap();

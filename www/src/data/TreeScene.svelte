@@ -124,7 +124,7 @@
       {#if client.paused}
         <span class="paused" class:compact>{t("data.paused")}</span>
       {:else if client.session && item.znode && item.znode.ephemeral_owner !== client.session}
-        <span class="paused" class:compact data-old-session>{t("data.oldSession")}</span>
+        <span class="paused" class:compact data-spoiler>{t("data.oldSession")}</span>
       {/if}
       {#if labels?.has(client.host)}
         <span class="remark" class:compact>{labels.get(client.host)}</span>

@@ -45,7 +45,7 @@
             label={t(isCounted ? "drill.slot.in" : "drill.slot.open", { server: `S${sid}` })}
           />
         {/each}
-        {#if committed}<b class="text-ok">{t("drill.acks.committed")}</b>{/if}
+        {#if committed}<b class="text-ok">{formatZxid(zxid)} {t("drill.acks.committed")}</b>{/if}
       </div>
     {/each}
     {#if proposals.some(({ acked }) => !acked.includes(own))}

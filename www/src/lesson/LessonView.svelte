@@ -503,7 +503,7 @@
     }
 
     [data-mode="task"] .steady .board {
-      height: max(19rem, 100dvh - 28rem - var(--dock) / 4);
+      height: max(19rem, 100dvh - 28rem);
     }
 
     .dock {

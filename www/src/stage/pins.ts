@@ -4,7 +4,7 @@ import { serverHost } from "../model/hosts";
 import { flag, FLAG_HEIGHT } from "../pieces/chip";
 import { explained, type Box, type Piece, type Point, type Size } from "../pieces/marks";
 import type { Flag } from "./flags";
-import { centerOf, grown, moved, segmentsOf } from "./geometry";
+import { centerOf, moved, segmentsOf } from "./geometry";
 import { hostAreas, slotOf, type Layout, type Slot } from "./layout";
 import { placeLabel, type Placed } from "./placement";
 import { crownBox } from "./sizes";
@@ -12,8 +12,8 @@ import type { Item, Scene } from "./items";
 
 const GAP = 3;
 const PITCH = FLAG_HEIGHT + GAP;
-/** A label that is closer than this to another piece could belong to either. */
-const AMBIGUOUS = 56;
+/** A label that stands this close beside another piece could belong to either. */
+const AMBIGUOUS = 64;
 
 /** The centers for a label beside, below and above a piece, and then beyond its whole figure. */
 function pointsAround(
@@ -59,7 +59,7 @@ export function placeBeside(scene: Scene, host: Host, forms: readonly Piece[]): 
   );
   const others = [...layout.servers.values(), ...layout.clients.values()]
     .filter((other) => other !== slot)
-    .map(({ zone }) => grown(zone, AMBIGUOUS));
+    .map(({ zone }) => ({ ...zone, x: zone.x - AMBIGUOUS, width: zone.width + 2 * AMBIGUOUS }));
   const place = (form: Piece, obstacles: Box[]): Placed | null => {
     const points = pointsAround(layout, slot, form.box);
     return (
