@@ -19,6 +19,9 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
   await page.getByRole("button", { name: "Build an example" }).click();
   await page.getByRole("button", { name: "Use this example" }).click();
   await page.getByRole("heading", { name: "2 items" }).waitFor();
+  await page.getByRole("button", { name: "Remove" }).first().press("Enter");
+  await page.locator(":focus", { hasText: "Undo" }).press("Enter");
+  await page.getByRole("heading", { name: "2 items" }).waitFor();
   await page.reload();
   await page.getByRole("heading", { name: "2 items" }).waitFor();
   expect(await axeFindings(page)).toEqual([]);

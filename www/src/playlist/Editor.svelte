@@ -1,5 +1,7 @@
 <!-- Edits a draft. The stored draft is the only state, so that every tab shows the same. -->
 <script lang="ts">
+  import { onMount, tick } from "svelte";
+
   import { t } from "../i18n/t.svelte";
   import type { Article } from "../reference/texts";
   import CopyField from "../ui/CopyField.svelte";
@@ -37,7 +39,11 @@
   let sharing = $state.raw<Playlist | null>(null);
   /** The example in the scenario editor. Without a script, it is a new one. */
   let building = $state.raw<{ index: number; script?: string } | null>(null);
-  let list = $state<HTMLElement>();
+  let page = $state<HTMLElement>();
+
+  const focus = (selector: string): Promise<void> =>
+    tick().then(() => page?.querySelector<HTMLElement>(selector)?.focus());
+  onMount(() => page?.focus({ preventScroll: true }));
 
   function update(changes: Partial<Playlist>): boolean {
     const changed = playlist && { ...playlist, ...changes };
@@ -54,12 +60,19 @@
     if (!splice(items.length, 0, item)) return;
     notice = t("playlist.added", { title: itemTitle(item, scenarios), count: items.length });
     expanded = item.is === "slide" || item.is === "question" ? items.length - 1 : null;
+    if (expanded !== null) void focus("li:last-child input");
   }
 
   function remove(index: number, item: Item): void {
     splice(index, 1);
     [removed, expanded] = [{ item, index }, null];
     notice = t("playlist.removed", { title: itemTitle(item, scenarios) });
+    void focus("[data-undo]");
+  }
+
+  function restore(index: number, item: Item): void {
+    splice(index, 0, item);
+    void focus(`li:nth-child(${index + 1}) button`);
   }
 
   function move(index: number, by: 1 | -1): void {
@@ -67,7 +80,7 @@
     if (!item || !other) return;
     splice(Math.min(index, index + by), 2, ...(by > 0 ? [other, item] : [item, other]));
     expanded = null;
-    list?.children[index + by]?.querySelector<HTMLElement>(`[data-move="${by}"]`)?.focus();
+    void focus(`li:nth-child(${index + by + 1}) [data-move="${by}"]`);
   }
 
   function keepExample(source: string, title: string): void {
@@ -96,7 +109,7 @@
 
 {#if playlist}
   {@const isEmpty = items.length === 0}
-  <div class="playlist-stack">
+  <div class="playlist-stack" tabindex="-1" bind:this={page}>
     <h1>{t(`playlist.edit.${playlist.use}`)}</h1>
     <div class="playlist-row playlist-form">
       <label class="field playlist-grow">
@@ -142,7 +155,7 @@
           {/if}
         </h2>
         <p class="muted">{t(isEmpty ? "playlist.empty" : "playlist.saved")}</p>
-        <ol class="plain-list playlist-list" aria-label={t("playlist.items")} bind:this={list}>
+        <ol class="plain-list playlist-list" aria-label={t("playlist.items")}>
           {#each items as item, index (index)}
             {@const title = itemTitle(item, scenarios)}
             <li>
@@ -195,7 +208,7 @@
           <span role="status">{notice}</span>
           {#if removed}
             {@const { item, index } = removed}
-            <button class="button" onclick={() => splice(index, 0, item)}>
+            <button class="button" data-undo onclick={() => restore(index, item)}>
               {t("playlist.undo")}
             </button>
           {/if}

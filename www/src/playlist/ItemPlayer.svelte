@@ -56,7 +56,7 @@
   }
 </script>
 
-<div class="playlist-item" data-item={item.is} {onclickcapture}>
+<div class="playlist-item" data-item={item.is} tabindex="-1" {onclickcapture}>
   {#if item.is === "slide" || item.is === "question"}
     <div class="playlist-slide">
       {#if item.title}<h2 dir="auto">{item.title}</h2>{/if}

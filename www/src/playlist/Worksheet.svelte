@@ -1,6 +1,6 @@
 <!-- The items of an assignment for one student, and the hand-in code after the last. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { tick, untrack } from "svelte";
 
   import { t } from "../i18n/t.svelte";
   import type { Article } from "../reference/texts";
@@ -67,6 +67,11 @@
     at = to;
     window.history.replaceState(to, "");
     window.scrollTo(0, 0);
+    void tick().then(() =>
+      document
+        .querySelector<HTMLElement>(".playlist-item, .playlist-narrow")
+        ?.focus({ preventScroll: true }),
+    );
   }
 
   function resultOf(index: number): string {
@@ -146,7 +151,7 @@
 {:else}
   {@const code = encodeHandIn(handIn)}
   {@const { points, of } = totalOf(marks)}
-  <section class="playlist-card playlist-narrow">
+  <section class="playlist-card playlist-narrow" tabindex="-1">
     <h2>{t("assignment.handIn")}</h2>
     {#if of > 0}<p data-total><b>{t("assignment.total", { points: points ?? "?", of })}</b></p>{/if}
     {#if pending.length > 0}
