@@ -68,6 +68,19 @@ javac -J-XX:TieredStopAtLevel=1 -Xlint:all,-path,-classfile -Werror -proc:none -
     -d adapter "$adapter"/*.java || fail "cannot compile the adapter: a jar is missing from $jars (see --help)"
 echo "127.0.0.1 localhost $(uname -n)" >hosts
 
+# The tests' certificate has expired. Java accepts it from a trust store, but Zablab does not.
+cp -R "$tests/data" data
+rm data/ssl/*.jks
+stores() {
+    keytool -J-XX:TieredStopAtLevel=1 "$@" -alias test -storetype JKS -storepass testpass 2>>keytool.log
+}
+{
+    stores -genkeypair -keystore data/ssl/testKeyStore.jks -keypass testpass -keyalg RSA \
+        -dname CN=localhost -ext SAN=DNS:localhost,IP:127.0.0.1 &&
+        stores -exportcert -keystore data/ssl/testKeyStore.jks |
+        stores -importcert -keystore data/ssl/testTrustStore.jks -noprompt
+} || fail "cannot create key stores: $(cat keytool.log)"
+
 java="java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx512m -Djdk.net.hosts.file=hosts"
 export CLASSPATH="$jars/*:$tests:$work/adapter"
 
@@ -78,7 +91,7 @@ run() {
     mkdir -p "$results/$name" "claims/$name"
     for _ in $(seq "$jobs"); do
         # shellcheck disable=SC2086 # $java is a command with options.
-        echo "$classes" | isolated $java -Dtest.data.dir="$tests/data" \
+        echo "$classes" | isolated $java -Dtest.data.dir="$work/data" \
             Suite "$adapter/expected.txt" "$results" "$name" "$@" &
         workers="$workers $!"
     done

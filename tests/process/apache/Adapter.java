@@ -84,7 +84,8 @@ final class Adapter extends ClassLoader {
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         // PortAssignment is shared, so that a client left by one class never reaches a later server.
-        boolean own = name.startsWith("Fixture") || name.startsWith(ZOOKEEPER) && !name.contains(".PortAssignment");
+        boolean own = name.matches("(Fixture|org\\.apache\\.(zookeeper|jute)\\.).*")
+                && !name.contains(".PortAssignment");
         if (!own) {
             return super.loadClass(name, resolve);
         }

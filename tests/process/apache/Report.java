@@ -40,7 +40,7 @@ public final class Report {
         }
 
         int unexpected = counted.size() - passed - differing;
-        System.out.printf("%nNot counted: %d need the Java server's internals, %d fail on ZooKeeper, %d use no server.%n",
+        System.out.printf("%nNot counted: %d need server internals, %d fail on ZooKeeper, %d use no server.%n",
                 count(control, Result.Outcome.INTERNAL),
                 count(control, Result.Outcome.FAILED),
                 count(control, Result.Outcome.NO_TRAFFIC));

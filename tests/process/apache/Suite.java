@@ -26,6 +26,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 public final class Suite implements TestExecutionListener {
     private static final PrintStream CONSOLE = System.out;
+    private static final String TIMEOUT = "junit.jupiter.execution.timeout";
 
     private final List<Result> results = new ArrayList<>();
     private long started;
@@ -36,8 +37,9 @@ public final class Suite implements TestExecutionListener {
         String server = arguments[2];
         ServerProcess.command = List.of(arguments).subList(3, arguments.length);
         ServerProcess.control = server.equals("zookeeper");
+        Path scratch = Files.createTempDirectory(Path.of("").toAbsolutePath(), "build");
         // ZooKeeper's build gives its tests these two properties. The password is "test".
-        System.setProperty("build.test.dir", Files.createTempDirectory(Path.of("").toAbsolutePath(), "data").toString());
+        System.setProperty("build.test.dir", scratch.toString());
         System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", "super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
 
         for (String name : new BufferedReader(new InputStreamReader(System.in)).lines().toList()) {
@@ -70,8 +72,8 @@ public final class Suite implements TestExecutionListener {
                 LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
                         .selectors(DiscoverySelectors.selectClass(loader.loadClass(name)))
                         .filters(filter)
-                        .configurationParameter("junit.jupiter.execution.timeout.default", "120 s")
-                        .configurationParameter("junit.jupiter.execution.timeout.thread.mode.default", "SEPARATE_THREAD")
+                        .configurationParameter(TIMEOUT + ".default", "120 s")
+                        .configurationParameter(TIMEOUT + ".thread.mode.default", "SEPARATE_THREAD")
                         .build(), suite);
             } catch (ClassNotFoundException | LinkageError | RuntimeException error) {
                 suite.record(name.replace(Adapter.ZOOKEEPER, ""), TestExecutionResult.failed(error));
