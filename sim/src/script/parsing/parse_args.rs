@@ -11,7 +11,7 @@ use crate::fault::{CorruptionTarget, CrashOutcome};
 use crate::paxos::parse_process_name;
 use crate::script::syntax::args::{
     Bounded, ClientName, ClockJump, Direction, Duration, HostName, MessageKind, Pair,
-    ServerDirection, ServerSelector, SiteName, parse_server_name,
+    SERVERS_PREFIX, ServerDirection, ServerSelector, SiteName, parse_server_name,
 };
 use crate::script::vocabulary::{
     ELECTION_DATAGRAMS, PACKETS, PAXOS_MESSAGES, eq_ignoring_separators,
@@ -294,4 +294,12 @@ pub(crate) fn zxid(tokens: &mut Tokens) -> Result<Zxid, ParseError> {
     let counter = tokens.number_u32("a counter", 0)?;
     tokens.sign(")")?;
     Ok(zxid_of(epoch, counter))
+}
+
+impl Direction {
+    /// Returns the servers if this is a result of [`Direction::client_links`].
+    pub(crate) fn client_peers(&self) -> Option<ServerSelector> {
+        let HostName::Client(name) = &self.to else { return None };
+        server_set(&mut Tokens::new(1, name.strip_prefix(SERVERS_PREFIX)?).ok()?).ok()
+    }
 }

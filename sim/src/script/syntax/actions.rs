@@ -493,7 +493,7 @@ impl Action {
     }
 
     /// Returns the clients that this action creates if they do not exist. In a link, `S1` is a
-    /// server unless a client has that name, and only an existing client can be partitioned from servers.
+    /// server unless a client has that name, and only an existing client can be partitioned.
     pub(crate) fn clients(&self) -> Vec<&str> {
         let mut names = self.client_names();
         match self {

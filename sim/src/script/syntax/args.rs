@@ -8,8 +8,6 @@ use zablab_core::types::{ServerId, Zxid};
 use crate::clock::PPM_MAX;
 use crate::fault::{CorruptionTarget, CrashOutcome};
 use crate::paxos;
-use crate::script::parsing::lexer::Tokens;
-use crate::script::parsing::parse_args::server_set;
 
 /// A set of servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -62,7 +60,7 @@ pub struct Direction {
 }
 
 /// Begins the receiver in [`Direction::client_links`]. No client's name can.
-const SERVERS_PREFIX: char = '*';
+pub(in crate::script) const SERVERS_PREFIX: char = '*';
 
 impl Direction {
     /// Stands for both directions between a client and some servers. `Action` and `HostName` are
@@ -70,12 +68,6 @@ impl Direction {
     pub(crate) fn client_links(client: String, servers: &ServerSelector) -> Direction {
         let to = HostName::Client(format!("{SERVERS_PREFIX}{servers}"));
         Direction { from: HostName::Client(client), to }
-    }
-
-    /// Returns the servers if this is a result of [`Direction::client_links`].
-    pub(crate) fn client_peers(&self) -> Option<ServerSelector> {
-        let HostName::Client(name) = &self.to else { return None };
-        server_set(&mut Tokens::new(1, name.strip_prefix(SERVERS_PREFIX)?).ok()?).ok()
     }
 }
 
