@@ -8,8 +8,7 @@ import { test } from "./fixtures";
 import { axeFindings, picture, SIZES, waitFor } from "./harness";
 import { opened } from "./reader";
 
-const button = (page: Page, name: string) =>
-  page.getByRole("button", { name, exact: true });
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 async function openTab(page: Page, url: string): Promise<Page> {
   const tab = await page.context().newPage();
@@ -47,19 +46,17 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await zxid.fill("1:9");
   await page.goBack();
   await page.getByRole("dialog").waitFor({ state: "detached" });
-  await waitFor(page, () =>
-    window.sessionStorage.getItem("zablab.draft")?.includes("1:9"),
-  );
+  await waitFor(page, () => window.sessionStorage.getItem("zablab.draft")?.includes("1:9"));
   await page.goForward();
   await button(page, "Edit").click();
   await page.getByText("Your unfinished draft was restored.").waitFor();
   await page.getByText("The simulator's answer: S2.").waitFor();
   await reload(page);
   await page.getByText("The simulator's answer: S2.").waitFor();
-  expect([
-    await zxid.inputValue(),
-    await page.getByLabel("Question").inputValue(),
-  ]).toEqual(["1:9", "Who wins?"]);
+  expect([await zxid.inputValue(), await page.getByLabel("Question").inputValue()]).toEqual([
+    "1:9",
+    "Who wins?",
+  ]);
   await page.getByText("This page is served from your computer").waitFor();
   await picture(page, "work-draft");
 
@@ -74,10 +71,7 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   const link = page.getByLabel("Exercise link");
   const preview = page.getByRole("link", { name: "Preview as a student" });
   await expect
-    .poll(
-      async () =>
-        (await preview.getAttribute("href")) === (await link.inputValue()),
-    )
+    .poll(async () => (await preview.getAttribute("href")) === (await link.inputValue()))
     .toBe(true);
   const url = await link.inputValue();
 
@@ -87,9 +81,7 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await button(student, "S1").click();
   await verdict.waitFor();
   await student.evaluate(() => window.zablab.lab.act("crash 1"));
-  await waitFor(student, () =>
-    window.sessionStorage.getItem("zablab.view")?.includes("crash 1"),
-  );
+  await waitFor(student, () => window.sessionStorage.getItem("zablab.view")?.includes("crash 1"));
   await reload(student);
   await verdict.waitFor();
   await card.getByRole("listitem").first().waitFor();
@@ -106,9 +98,7 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await expect
     .poll(() => play.evaluate((it) => it.getBoundingClientRect().bottom))
     .toBeLessThanOrEqual(340);
-  await expect
-    .poll(() => card.evaluate((it) => it.scrollHeight - it.clientHeight))
-    .toBe(0);
+  await expect.poll(() => card.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
   await picture(student, "work-exercise-again");
   await student.setViewportSize(SIZES.desktop);
   await card.getByRole("button", { name: "S2", exact: true }).click();
@@ -120,15 +110,11 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   await button(student, "Transcript").click();
   const file = await saving;
   expect(file.suggestedFilename()).toBe("Homework-3-transcript.txt");
-  expect(await readFile(await file.path(), "utf8")).toContain(
-    "\nHomework 3\nWho wins?\n",
-  );
+  expect(await readFile(await file.path(), "utf8")).toContain("\nHomework 3\nWho wins?\n");
   await close();
 });
 
-test("a link keeps its title and view, and two tabs keep both their settings", async ({
-  lab,
-}) => {
+test("a link keeps its title and view, and two tabs keep both their settings", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/lab" });
   await opened(page);
   await page.getByRole("tab", { name: "Logs" }).click();
@@ -155,55 +141,42 @@ test("a link keeps its title and view, and two tabs keep both their settings", a
   await waitFor(other, () => window.sessionStorage.getItem("zablab.run"));
   await reload(other);
   await expectShared();
-  expect(
-    await other.evaluate(() => ({ ...document.documentElement.dataset })),
-  ).toMatchObject({
+  expect(await other.evaluate(() => ({ ...document.documentElement.dataset }))).toMatchObject({
     theme: "dark",
     textSize: "larger",
   });
   await close();
 });
 
-test("a challenge's attempt and a lesson's answer are kept", async ({
-  lab,
-}) => {
+test("a challenge's attempt and a lesson's answer are kept", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     route: "#/challenge/ack-before-fsync",
   });
-  const crashesLeft = (count: number) =>
-    page.locator(`[data-budget=crash][data-left="${count}"]`);
+  const crashesLeft = (count: number) => page.locator(`[data-budget=crash][data-left="${count}"]`);
   await crashesLeft(3).waitFor();
   await page.locator("[data-host=s3]").click();
   await page.locator("[data-action=crash]").click();
-  await waitFor(page, () =>
-    JSON.stringify(window.localStorage).includes("crash 3"),
-  );
+  await waitFor(page, () => JSON.stringify(window.localStorage).includes("crash 3"));
   await reload(page);
   await crashesLeft(2).waitFor();
   await picture(page, "work-challenge");
 
-  await page.evaluate(
-    () => (window.location.hash = "#/lesson/write-path/practice/1"),
-  );
+  await page.evaluate(() => (window.location.hash = "#/lesson/write-path/practice/1"));
   await page.locator("[data-answer]").first().click();
   const verdict = await verdictOf(page);
   await reload(page);
-  await expect
-    .poll(() => page.locator(".lesson .verdict").innerText())
-    .toBe(verdict);
+  await expect.poll(() => page.locator(".lesson .verdict").innerText()).toBe(verdict);
   await picture(page, "work-lesson");
-  expect(
-    await page.evaluate(() => window.localStorage.getItem("zablab.results")),
-  ).toMatch(/^write-path:p:practice:\d:1:$/);
+  expect(await page.evaluate(() => window.localStorage.getItem("zablab.results"))).toMatch(
+    /^write-path:p:practice:\d:1:$/,
+  );
   await page.goBack();
   await crashesLeft(2).waitFor();
   await close();
 });
 
-test("Practice starts with a weak topic, and counts each problem once", async ({
-  lab,
-}) => {
+test("Practice starts with a weak topic, and counts each problem once", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     route: "#/learn/practice",
@@ -220,10 +193,7 @@ test("Practice starts with a weak topic, and counts each problem once", async ({
 
   const other = await openTab(page, `${lab.url}#/learn/drill/voter/9`);
   await other.locator("[data-choice=keep]").click();
-  await page
-    .locator("[data-level=weak] [data-topic=voter]")
-    .getByText("0 of 1 solved")
-    .waitFor();
+  await page.locator("[data-level=weak] [data-topic=voter]").getByText("0 of 1 solved").waitFor();
   await reload(other);
   await other.locator("li[data-result=false]").waitFor();
   await picture(page, "practice-overview");
@@ -231,9 +201,7 @@ test("Practice starts with a weak topic, and counts each problem once", async ({
   await page.getByRole("link", { name: "Practice all topics" }).press("Enter");
   await page.locator("[data-drill=voter]").waitFor();
   await picture(page, "practice-drill");
-  await page.evaluate(
-    () => (window.location.hash = "#/learn/practice/using/watches/1"),
-  );
+  await page.evaluate(() => (window.location.hash = "#/learn/practice/using/watches/1"));
   await page.locator("[data-answer]").first().waitFor();
   expect(await axeFindings(page)).toEqual([]);
   await picture(page, "practice-question");
@@ -244,11 +212,9 @@ test("Practice starts with a weak topic, and counts each problem once", async ({
   await page.locator("[data-answer]").first().waitFor();
   expect(page.url()).toMatch(/practice\/using\/(?!watches\/1$)[\w-]+\/\d+$/);
   await page.goBack();
-  await expect
-    .poll(() => page.locator(".lesson .verdict").innerText())
-    .toBe(verdict);
-  expect(
-    await page.evaluate(() => window.localStorage.getItem("zablab.results")),
-  ).toMatch(/^voter:p:practice:0:1: watches:p:practice:\d:1:$/);
+  await expect.poll(() => page.locator(".lesson .verdict").innerText()).toBe(verdict);
+  expect(await page.evaluate(() => window.localStorage.getItem("zablab.results"))).toMatch(
+    /^voter:p:practice:0:1: watches:p:practice:\d:1:$/,
+  );
   await close();
 });
