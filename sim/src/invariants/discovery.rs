@@ -77,6 +77,6 @@ impl DiscoveryChecker {
     }
 
     fn discovery_of(&mut self, id: ServerId) -> &mut Discovery {
-        self.leaders.entry(id).or_insert(Discovery::default())
+        self.leaders.entry(id).or_default()
     }
 }
