@@ -366,7 +366,7 @@ fn reused_epoch_is_not_narrated_as_the_correct_rule() {
     };
     let text = &lessons()["scenarios/epochs/bug-accepted-epoch-proposed.txt"];
     assert!(!states_rule(text));
-    assert!(states_rule(&text.replace("given bug M57\n", "")));
+    assert!(states_rule(&text.replace("given bug M57\n", "").replace("expect-broken Z2\n", "")));
 }
 
 #[test]
