@@ -23,6 +23,7 @@
     sheet: Sheet;
   };
   let { settings, playlist, scenarios, sheet }: Props = $props();
+  let nav = $state<HTMLElement>();
 
   const { items } = $derived(playlist);
   const saved: unknown = window.history.state;
@@ -68,8 +69,8 @@
     window.history.replaceState(to, "");
     window.scrollTo(0, 0);
     void tick().then(() =>
-      document
-        .querySelector<HTMLElement>(".playlist-item, .playlist-narrow")
+      nav?.parentElement
+        ?.querySelector<HTMLElement>(".playlist-item, .playlist-narrow")
         ?.focus({ preventScroll: true }),
     );
   }
@@ -87,7 +88,7 @@
 
 <svelte:window {onstorage} />
 
-<nav class="playlist-row" aria-label={t("playlist.items")}>
+<nav class="playlist-row" bind:this={nav} aria-label={t("playlist.items")}>
   {#each items as one, index (index)}
     <button
       class="button"
