@@ -198,7 +198,10 @@ const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "f
     const isIcon = request.url().endsWith("/icon.svg");
     // The live page ends its streams by aborting them.
     const isStream = new URL(request.url()).pathname.startsWith("/live/");
-    if ((read || isIcon || isStream) && request.failure()?.errorText === "net::ERR_ABORTED") return;
+    // A reload aborts the chunks that are still loading.
+    const isChunk = ["script", "stylesheet", "font"].includes(request.resourceType());
+    const mayAbort = read || isIcon || isStream || isChunk;
+    if (mayAbort && request.failure()?.errorText === "net::ERR_ABORTED") return;
     const reason = request.failure()?.errorText ?? "failed";
     faults.push(`${request.method()} ${request.url()}: ${reason}`);
   });

@@ -139,7 +139,7 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("config", &["server.1=127.0.0.1:", ":participant\\n", "version=0", "utf-8"]);
     client.expect("config -c -s", &["\"data\":", "\"stat\":"]);
     client.expect("version", &["zablab"]);
-    client.expect("history", &["35 - version", "36 - history"]);
+    client.expect("history", &["36 - version", "37 - history"]);
     client.expect("redo 1", &["NODEEXISTS"]);
     client.expect("printwatches", &["printwatches is on"]);
     client.expect("help", &["getAllChildrenNumber path"]);

@@ -10,7 +10,8 @@
   import type { Player } from "./player.svelte";
   import { plainText } from "./text";
 
-  let { lab, player, clip }: { lab: LabApi; player: Player; clip: Clip } = $props();
+  // The clip becomes null just before this component is removed.
+  let { lab, player, clip }: { lab: LabApi; player: Player; clip: Clip | null } = $props();
 
   /** The least distance between two ticks at which they have labels. */
   const LABEL_PX = 84;
@@ -20,15 +21,16 @@
 
   const record = $derived(lab.recording?.record);
   const ticks = $derived.by(() => {
-    const { from, to, cues } = clip;
+    if (!clip) return [];
+    const { from, to, cues, pace } = clip;
     return [...new Set([from, ...cues.map(({ position }) => position), to])].map((position) => {
       const cue = cues.find((one) => one.position === position);
-      const text = cue && record ? cueText(record, cue, clip.pace) : "";
+      const text = cue && record ? cueText(record, cue, pace) : "";
       return {
         position,
         text,
         isAction: !!cue?.actions.length,
-        label: cue && text ? labelOf(cue, text) : [],
+        label: cue && text ? labelOf(cue, text, pace) : [],
       };
     });
   });
@@ -46,15 +48,15 @@
   const hasLabels = $derived(width / ticks.length >= LABEL_PX && isRoomy.current);
 
   /** The host, and the message that the cue's step sends or else receives. Without one, the caption. */
-  function labelOf(cue: Cue, text: string): string[] {
+  function labelOf(cue: Cue, text: string, pace: Clip["pace"]): string[] {
     const { position } = cue;
     if (cue.actions.length > 0 || !record) return text.split(" · ").slice(0, 2);
-    const lives = drawnMessages(record, position - 1, position, clip.pace);
+    const lives = drawnMessages(record, position - 1, position, pace);
     const message = (
       lives.find(({ sent }) => sent === position) ??
       lives.find(({ end, lost }) => end === position && !lost)
     )?.flight;
-    const isDrawn = message && clip.pace.view !== "data";
+    const isDrawn = message && pace.view !== "data";
     return isDrawn ? [actorNames(record, cue).join(" "), messageName(message)] : [plainText(text)];
   }
 </script>
