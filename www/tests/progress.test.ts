@@ -6,7 +6,7 @@ import { commonMistakes, encodeSheet, findSheets, type Sheet } from "../src/cour
 import { loadMissed } from "../src/course/missed";
 import { isLesson, LESSONS } from "../src/lesson/catalogue";
 import { loadFirstEdition } from "../src/lesson/first-edition";
-import { lessonAfter, lessonsOf, PATHS } from "../src/lesson/paths";
+import { lessonAfter, lessonsAfter, lessonsOf, PATHS } from "../src/lesson/paths";
 import * as progress from "../src/lesson/progress";
 
 // Without storage, as in other files, progress is kept in memory, which then hides the storage.
@@ -65,6 +65,11 @@ test("both paths begin with the opening lesson, and together they contain every 
   expect(new Set(PATHS.flatMap(lessonsOf))).toEqual(new Set(LESSONS));
   expect(PATHS.map((path) => lessonAfter("ensemble", path))).toEqual(["znodes", "leader-election"]);
   expect(PATHS.map((path) => lessonsOf(path).at(-1))).toEqual(["running", "running"]);
+});
+
+test("a chapter leads first to the next lesson by number, and then to a path's shortcut", () => {
+  expect(LESSONS.map((id) => lessonsAfter(id)[0])).toEqual([...LESSONS.slice(1), undefined]);
+  expect(lessonsAfter("queues")).toEqual(["leader-election", "running"]);
 });
 
 test("answer codes are found in a mail, and a damaged one is reported with its line", () => {

@@ -1,9 +1,16 @@
 <!-- The review of a chapter, or the recap of a whole path: missed predictions, then the summaries. -->
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import { cardOf, type Chapter, type LessonId, loadTexts, numberOf } from "../lesson/catalogue";
+  import {
+    cardOf,
+    type Chapter,
+    chapterOf,
+    type LessonId,
+    loadTexts,
+    numberOf,
+  } from "../lesson/catalogue";
   import Paragraphs from "../lesson/Paragraphs.svelte";
-  import { lessonAfter, lessonsOf, type Path, PATHS, pathsOf } from "../lesson/paths";
+  import { lessonsAfter, lessonsOf, type Path, PATHS, pathsOf } from "../lesson/paths";
   import { finished, results, scoreOf } from "../lesson/progress";
   import { END } from "../lesson/steps";
   import { plainText, replyOf, sectionOf } from "../lesson/text";
@@ -35,16 +42,24 @@
       ];
     }
     const last = subject.lessons.at(-1) as LessonId;
-    const all = pathsOf(last).map((path) => {
-      const id = lessonAfter(last, path);
-      if (id) return lessonLink(id, t(subject.path === "both" ? `path.${path}` : "lesson.next"));
-      return { href: `#/learn/recap/${path}`, title: t("review.recap"), note: t(`path.${path}`) };
-    });
-    return all.filter(({ href }, index) => all.findIndex((one) => one.href === href) === index);
+    const next = lessonsAfter(last);
+    if (next.length === 1) return next.map((id) => lessonLink(id, t("lesson.next")));
+    if (next.length > 1) {
+      return next.map((id) => {
+        const { path } = chapterOf(id);
+        return lessonLink(id, t(path === "both" ? "review.skip" : `path.${path}`));
+      });
+    }
+    return pathsOf(last).map((path) => ({
+      href: `#/learn/recap/${path}`,
+      title: t("review.recap"),
+      note: t(`path.${path}`),
+    }));
   });
 
   function lessonLink(id: LessonId, title: string): { href: string; title: string; note: string } {
-    return { href: `#/lesson/${id}`, title, note: titleOf(id) };
+    const note = `${t("lesson.number", { number: numberOf(id) })} · ${titleOf(id)}`;
+    return { href: `#/lesson/${id}`, title, note };
   }
 </script>
 
