@@ -4,6 +4,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vi
 import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
 import { openLesson } from "../src/lesson";
 import { cardOf, LESSONS, loadLesson } from "../src/lesson/catalogue";
+import { columnsOf } from "../src/lesson/column";
 import { cueText } from "../src/lesson/cues";
 import { settingAt } from "../src/lesson/layout";
 import type { Lesson } from "../src/lesson/lesson.svelte";
@@ -40,6 +41,15 @@ test.each(LESSONS)(
   },
   120_000,
 );
+
+test.each([
+  ["disks", "none narrow none"],
+  ["stale-reads", "none narrow none"],
+  ["write-path", "wide none narrow none"],
+] as const)("in %s, the side column changes only with the picture", async (id, expected) => {
+  const columns = [...columnsOf(await loadLesson(id)).values()];
+  expect(columns.filter((one, index) => one !== columns[index - 1]).join(" ")).toBe(expected);
+});
 
 describe("the files of a lesson", () => {
   const ASKS = "predict practice up({a}) after up({b}) within 1s as true=yes false=no";
@@ -216,6 +226,20 @@ describe("the player", () => {
     expect([...undrawn(lesson.passage, [])]).toEqual(["TRUNC is named but not drawn"]);
   });
 
+  test("shows no timer that would answer the open or the next question", async () => {
+    const { lesson } = await openAt("leader-election/better-vote");
+    await lesson.restoreAnswer("keeps");
+    expect(lesson.timers).toBe("none");
+    for (const [address, timers] of [
+      ["partial-partitions/one-way", "none"],
+      ["partial-partitions/deaf-leader", "none"],
+      ["two-leaders/isolate", "rings"],
+      ["majority/silence", "all"],
+    ] as const) {
+      expect((await openAt(address)).lesson.timers, address).toBe(timers);
+    }
+  });
+
   test("replays and scrubs a step without leaving it, however it was reached", async () => {
     const { lab, lesson } = await openAt("why-zookeeper/failover");
     const { player, step } = lesson;
@@ -239,7 +263,7 @@ describe("the player", () => {
       while (user === "hasty" && !player.busy) await new Promise(setImmediate);
       if (user === "reviewing") player.replay();
       lesson.sync();
-      await watch(lesson, attempt?.offer("to-s1"));
+      await watch(lesson, attempt?.offer("to-s3"));
       ends.push([lesson.solved, lab.picture?.at_us, lab.lanes.length]);
     }
     expect(ends).toEqual(Array(3).fill([true, (ends[0] as unknown[])[1], 1]));

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { statName } from "../src/data/stat";
 import { LANGUAGES } from "../src/i18n/language";
 import { isLesson } from "../src/lesson/catalogue";
+import { columnsOf } from "../src/lesson/column";
 import { CONTROL_PARTS } from "../src/lesson/directives";
 import { isFormerName } from "../src/lesson/first-edition";
 import { settingAt } from "../src/lesson/layout";
@@ -168,6 +169,9 @@ export async function structureDefects(
   for (const { is, name } of [...runs.values()].flatMap(({ milestones }) => milestones)) {
     const needsText = is === "question" || is === "task";
     if (needsText && !sectionOf(texts.en, name)) defects.push(`the ${is} ${name} has no section`);
+  }
+  for (const { code } of columnsOf(lesson).keys()) {
+    if (code) defects.push(`@code ${code} would move the servers or logs, so use another view`);
   }
   for (const { code } of sections.flatMap((section) => [section, ...section.replies])) {
     if (code && (await loadSnippet(code)).length === 0)

@@ -210,7 +210,7 @@
     flex: 1 1 auto;
     min-width: 11rem;
     min-height: 3.25rem;
-    padding-block: 0.375rem;
+    padding-block: 0.25rem;
     font-size: 1.0625rem;
     white-space: normal;
   }

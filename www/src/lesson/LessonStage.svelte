@@ -38,6 +38,8 @@
     violations?: readonly ViolationFrame[];
     /** True while a question is open, which hides whatever would give its answer away. */
     asking?: boolean;
+    /** False hides even the timers that are running out. */
+    timed?: boolean;
     /** True while the run still shows the previous step or task. */
     outdated?: boolean;
     /** The actions offered on a selected piece. Null offers all. */
@@ -62,6 +64,7 @@
     figure = null,
     violations,
     asking = false,
+    timed = true,
     outdated = false,
     allowed,
     actionSlot,
@@ -174,6 +177,7 @@
         picture={disclose(
           violations ? { ...lab.picture, broken: [...violations] } : lab.picture,
           parts,
+          timed,
         )}
         selection={lab.selection}
         {hidden}

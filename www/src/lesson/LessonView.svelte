@@ -13,10 +13,10 @@
   import { viewport } from "../ui/viewport.svelte";
   import { isTab, type Show, STAGE_VIEWS, type StageView } from "../ui/views";
   import type { LessonId } from "./catalogue";
+  import { columnsOf, DOCK_PARTS } from "./column";
   import { actorsOf } from "./cues";
   import type { Part } from "./directives";
   import { disclose, hiddenInDock, hostNamed } from "./disclosure";
-  import { DOCK_PARTS, reservesAside } from "./layout";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
   import LessonStage from "./LessonStage.svelte";
@@ -71,10 +71,9 @@
   const hasPicture = $derived(view !== null || figure !== null);
   const panel = $derived(isAsking || embed || !hasPicture ? null : setting.panel);
   const hasServers = $derived(view === "servers" && figure === null);
-  const hasTask = $derived(lesson.content.steps.some(({ is }) => is === "task"));
-  const isSteady = $derived(
-    (hasServers || view === "logs") && (hasTask || reservesAside(lesson.content.texts.en)),
-  );
+  const columns = $derived(columnsOf(lesson.content));
+  const column = $derived(columns.get(setting.passage ?? lesson.passage));
+  const isSteady = $derived(column !== undefined);
   const rules = $derived(hasPicture ? setting.rules : []);
   // A listing leaves room only for a tally.
   const hasDock = $derived(
@@ -85,7 +84,7 @@
   );
   /** A snippet alone takes only the width of its code. */
   const needsColumn = $derived(
-    isSteady ||
+    (column ?? "none") !== "none" ||
       lesson.passage.znode !== null ||
       passage.blocks.length + rules.length > 0 ||
       panel !== null ||
@@ -216,6 +215,7 @@
           {viewpoint}
           {figure}
           asking={isAsking}
+          timed={lesson.timers !== "none"}
           outdated={lesson.seeking && (step.is === "task" || lesson.hasNewRun)}
           {allowed}
           {actionSlot}
@@ -261,6 +261,7 @@
       <div
         class="aside"
         class:snug={!needsColumn}
+        class:narrow={column === "narrow"}
         tabindex={isAsking && passage.blocks.length === 0 && !lesson.passage.code ? -1 : 0}
         role="group"
         aria-label={t("lesson.details")}
@@ -269,7 +270,7 @@
           <div class="dock">
             {#if !isAsking}
               <Dock
-                picture={disclose(lab.picture, parts)}
+                picture={disclose(lab.picture, parts, lesson.timers === "all")}
                 selection={lab.selection}
                 hidden={dockHidden}
                 viewpoint={viewpoint && hostNamed(viewpoint, lab.picture)}
@@ -343,7 +344,7 @@
     display: grid;
     grid-area: top;
     align-content: center;
-    min-height: clamp(8rem, 19vh, 10.75rem);
+    min-height: clamp(9.75rem, 20.6vh, 11.625rem);
     padding: 0.75rem 1.5rem;
     border-bottom: 1px solid var(--hair);
     background: var(--surface);
@@ -418,6 +419,10 @@
     padding: 0.75rem 1.25rem 0.75rem 0.5rem;
     outline-offset: -0.1875rem;
     overflow-y: auto;
+  }
+
+  .narrow {
+    width: clamp(18rem, 23%, 20rem);
   }
 
   .snug {

@@ -70,7 +70,7 @@
   }
 
   .body {
-    max-width: 60rem;
+    max-width: 68rem;
     color: var(--muted);
     font-size: clamp(1rem, 2.15vh, 1.1875rem);
     line-height: 1.45;

@@ -72,7 +72,7 @@ export function hostNamed(name: string, { servers, clients }: Picture): Host | u
 }
 
 /** Removes the clients, messages and deadlines that are hidden. */
-export function disclose(picture: Picture, parts: ReadonlySet<Part>): Picture {
+export function disclose(picture: Picture, parts: ReadonlySet<Part>, timed = true): Picture {
   const { ensemble, servers } = picture;
   const running = servers.filter(({ up }) => up).map(({ sid }) => serverHost(sid));
   // Without roles, links that all end at one server would need an explanation.
@@ -86,6 +86,7 @@ export function disclose(picture: Picture, parts: ReadonlySet<Part>): Picture {
     ...(parts.has("session-timers") && {
       deadlines: picture.deadlines.filter(({ kind }) => kind === "session"),
     }),
+    ...(!timed && { deadlines: [] }),
     broken: parts.has("violations") ? picture.broken : [],
     ensemble: ensemble && {
       ...ensemble,

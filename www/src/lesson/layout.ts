@@ -11,6 +11,8 @@ export type Speed = "full" | "outline" | "fast";
 export type Pace = { speed: Speed; parts: ReadonlySet<Part>; view?: Layout["view"] };
 
 export type Setting = Layout & {
+  /** The English passage that has this setting. */
+  passage: Passage | undefined;
   parts: ReadonlySet<Part>;
   /** The parts that this step introduces. */
   introduced: ReadonlySet<Part>;
@@ -47,23 +49,12 @@ export function settingAt(text: LessonText, name: string, reply?: Passage): Sett
   // Nothing moves in the view of the quorums, so the run plays on the servers.
   const view = figure ? "none" : layout.view === "quorum" ? "servers" : layout.view;
   const pace: Pace = { speed, parts, view };
-  return { ...layout, parts, introduced: new Set(introduced), figure, pace };
+  return {
+    ...layout,
+    passage: reply ?? section,
+    parts,
+    introduced: new Set(introduced),
+    figure,
+    pace,
+  };
 }
-
-/** The parts that the dock shows. */
-export const DOCK_PARTS: readonly Part[] = ["tally", "votes", "timers", "session-timers"];
-
-/** Whether any step has something beside the servers or logs. All then keep its room, so that none moves. */
-export const reservesAside = (text: LessonText): boolean =>
-  text.sections.some((section) =>
-    [undefined, ...section.replies].some((reply) => {
-      const { view, panel, parts, rules } = settingAt(text, section.name, reply);
-      const { znode, code, blocks } = reply ?? section;
-      const hasMaterial =
-        znode !== null || code !== null || blocks.length + rules.length > 0 || panel !== null;
-      return (
-        (view === "servers" || view === "logs") &&
-        (hasMaterial || DOCK_PARTS.some((part) => parts.has(part)))
-      );
-    }),
-  );

@@ -3,6 +3,7 @@
 // The lesson's files contain no answers. The simulator answers a question by running a copy ahead.
 import type { LabApi } from "../model/api";
 import { Attempt, judge, type SavedAttempt } from "./attempt.svelte";
+import { showsTimers } from "./directives";
 import { type Setting, settingAt } from "./layout";
 import { Player } from "./player.svelte";
 import { explanationFor, type OpenPractice, openPractice } from "./practice";
@@ -116,6 +117,23 @@ export class Lesson {
     if (this.#isAdvancing || this.player.busy) return "playing";
     if (this.step.is === "question" && !this.#isExplained) return "question";
     return this.#at === this.content.steps.length - 1 ? "finished" : "reading";
+  }
+
+  /**
+   * A timer says what will happen next, so an open question shows none. The text before it shows
+   * only the rings that the lesson has introduced, without the dock's list of their effects.
+   */
+  get timers(): "all" | "rings" | "none" {
+    const [{ step }, next] = [this, this.content.steps[this.#at + 1]];
+    if (step.is !== "mark" && !this.#isExplained) {
+      if (step.is === "task" || (this.#isAdvancing && showsTimers(this.shown.parts))) return "all";
+      if (!this.#isAdvancing) return this.player.isReviewing ? this.#introducedTimers : "none";
+    }
+    return next?.is === "question" && next.run === step.run ? this.#introducedTimers : "all";
+  }
+
+  get #introducedTimers(): "rings" | "none" {
+    return showsTimers(this.shown.parts) ? "rings" : "none";
   }
 
   /** True if the user has changed the run outside a task. */
