@@ -115,6 +115,8 @@ describe.each(idsOf("break"))("%s", (id) => {
       if (found !== SOLVED) continue;
       expect([challenge.phase, challenge.solved]).toEqual(["result", true]);
       expect(challenge.showsHarm).toBe(true);
+      // Both halves commit, so the timeline may not report an outage.
+      if (id === "half-quorum") expect(lab.outages.filter(({ open }) => open)).toEqual([]);
       const labels = replyOf(challenge.section, "why")?.labels ?? [];
       expect([...labels, ...challenge.violations]).not.toHaveLength(0);
       await finish(challenge.showSafety());

@@ -11,7 +11,7 @@ import type { Lesson } from "../src/lesson/lesson.svelte";
 import { explanationFor, fill, generatePractice } from "../src/lesson/practice";
 import { clearProgress, results, serializeResult } from "../src/lesson/progress";
 import { lessonOf } from "../src/lesson/steps";
-import { parseLesson, type Section } from "../src/lesson/text";
+import { parseLesson, type Section, sectionOf } from "../src/lesson/text";
 import { Lab } from "../src/model/lab.svelte";
 import { checkAttempts } from "../tools/check-attempts";
 import { checkLesson, SEEDS } from "../tools/check-lesson";
@@ -49,6 +49,30 @@ test.each([
 ] as const)("in %s, the side column changes only with the picture", async (id, expected) => {
   const columns = [...columnsOf(await loadLesson(id)).values()];
   expect(columns.filter((one, index) => one !== columns[index - 1]).join(" ")).toBe(expected);
+});
+
+test("always choosing the same button answers at most half of the predictions", async () => {
+  const places = (await Promise.all(LESSONS.map(loadLesson))).flatMap(({ texts, runs }) => {
+    const scripts = [...runs.values()].map(({ script }) => script).join();
+    return [...scripts.matchAll(/^----\n(\S+) (\S+)$/gm)].map(([, name = "", key]) =>
+      sectionOf(texts.en, name)?.items.findIndex((item) => item.startsWith(`${key}:`)),
+    );
+  });
+  expect(places.length).toBeGreaterThan(LESSONS.length);
+  for (const place of new Set(places))
+    expect(places.filter((one) => one === place).length).toBeLessThanOrEqual(places.length / 2);
+});
+
+test("lessons and challenges use one term per concept", () => {
+  const synonyms =
+    /\bballot|received OK|Repair the network|条事务|半数以上|刷盘|修复网络|事务历史|(?<!也叫)羊群|回滚(日志|到)/;
+  const texts = import.meta.glob<string>("../../lessons/{course,challenges}/*/{en,zh-CN}.md", {
+    query: "?raw",
+    import: "default",
+    eager: true,
+  });
+  for (const [file, text] of Object.entries(texts))
+    expect.soft(synonyms.exec(text)?.[0], file).toBeUndefined();
 });
 
 describe("the files of a lesson", () => {

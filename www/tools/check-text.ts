@@ -110,6 +110,10 @@ export function* textDefects({ texts, steps }: LessonContent): Generator<string>
       if (new Set(labels.map((label) => BARE_ANSWER.test(label))).size > 1) {
         defects.push("a bare yes or no among longer answers can be guessed");
       }
+      const hasReason = labels.map((label) => /[:,] /.test(label.replace(/`.*`/, "")));
+      if (step?.is === "question" && language === "en" && new Set(hasReason).size > 1) {
+        defects.push("expected a reason in every answer or in none");
+      }
       const isKeyed = section.name === PRACTICE;
       if (isKeyed && sorted(keysOf(section.items)) !== sorted(keysOf(english.items))) {
         defects.push("expected the answers of the English text");

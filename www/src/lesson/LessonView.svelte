@@ -54,9 +54,11 @@
   const fill = $derived(lesson.practice?.fill ?? ((text: string) => text));
   const isPlaying = $derived(player.busy || player.isReviewing);
   const isAsking = $derived(mode === "question" && !isPlaying);
-  const parts = $derived(
-    new Set([...setting.parts].filter((part) => !isAsking || !SPOILERS.includes(part))),
+  /** The status counts the quorum, so it is also hidden while the run plays up to a question. */
+  const withheld: readonly Part[] = $derived(
+    isAsking ? SPOILERS : isPlaying && lesson.timers !== "all" ? ["status"] : [],
   );
+  const parts = $derived(new Set([...setting.parts].filter((part) => !withheld.includes(part))));
 
   /** The view that the user has switched to in this step. */
   let chosenView = $derived.by((): StageView | null => {
