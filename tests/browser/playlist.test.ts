@@ -71,7 +71,8 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
 });
 
 test("a student's first answer survives a reload, and the teacher marks it", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  await page.getByRole("link", { name: "For teachers" }).click();
   await page.getByRole("button", { name: "New assignment" }).click();
   await page.getByRole("searchbox").fill("newest-wins");
   await page.getByRole("tabpanel").getByRole("button").click();

@@ -33,6 +33,7 @@
 
 <Header>
   <a class="button quiet" href="#/learn">{t("header.course")}</a>
+  <a class="button quiet teach" href="#/learn/teach">{t("header.teach")}</a>
   <span class="divider"></span>
   <span class="scenario">
     <Menu label={t("scenario.label", { title })} class="button quiet strong" {items}>
@@ -99,6 +100,13 @@
     font-weight: 700;
     line-height: 1.5;
     text-overflow: ellipsis;
+  }
+
+  /* The title needs the width. Its menu has the link too. */
+  @media (width < 60em) {
+    .teach {
+      display: none;
+    }
   }
 
   @media (width < 45em) {

@@ -31,6 +31,7 @@ export function scenarioMenu(
     { label: t("scenario.open"), icon: "open", onselect: openDialog("open") },
     { label: t("scenario.search"), icon: "search", href: "#/learn/search" },
     { label: t("scenario.library"), icon: "book", href: "#/learn/scenarios" },
+    { label: t("header.teach"), icon: "present", href: "#/learn/teach" },
     { label: t("scenario.bugs"), icon: "bug", onselect: openDialog("bugs") },
     { label: t("scenario.faults"), icon: "warning", onselect: () => onfaults(false) },
     { label: t("scenario.randomFaults"), icon: "dice", onselect: () => onfaults(true) },

@@ -27,8 +27,11 @@
     {#snippet tools()}
       {#if viewport.phone}
         <LevelSwitch bind:level />
-      {:else if hasLiveEnsemble}
-        <a class="button quiet" href="#/live"><Icon name="disk" />{t("header.live")}</a>
+      {:else}
+        {#if hasLiveEnsemble}
+          <a class="button quiet" href="#/live"><Icon name="disk" />{t("header.live")}</a>
+        {/if}
+        <a class="button quiet" href="#/learn/teach">{t("header.teach")}</a>
       {/if}
       <SettingsMenu {settings} />
     {/snippet}
