@@ -2,7 +2,7 @@
 // The checksum detects truncation and typing errors. It does not prevent forgery.
 import { LESSONS, numberOf } from "../lesson/catalogue";
 import { type Result, parseResult, scoreOf, serializeResult } from "../lesson/progress";
-import { checksum as fnv } from "../playlist/checksum";
+import { checksum as fnv } from "../model/checksum";
 import { currentId } from "../ui/old-ids";
 
 export type Sheet = { name: string; finished: readonly string[]; results: readonly Result[] };

@@ -1,4 +1,5 @@
 // Places each message's label on its own arrow, between two lanes, where it covers nothing.
+import { groupBy } from "../model/group";
 import type { Piece } from "../pieces/marks";
 import { type Box, boxAround, type Extent, isNear, isWithin, overlaps, type Point } from "./box";
 import { type LabelForm, labelPiece, labelText } from "./label-forms";
@@ -75,10 +76,11 @@ export function placeLabels(plot: Plot, layout: LaneLayout, options: LabelOption
 /** Returns, in the order of picking, the alternative arrows for each label. */
 function requestsOf(segments: readonly Segment[], rank: LabelOptions["rank"]): Request[][] {
   // Of the messages that are sent together over one link, the last prompts the receiver to act.
-  const requests = groupBy(
+  const bundles = groupBy(
     segments,
     ({ arrow: { flight, sent } }) => `${flight.from} ${flight.to} ${sent}`,
-  ).flatMap((bundle) =>
+  );
+  const requests = [...bundles.values()].flatMap((bundle) =>
     bundle
       .map((segment, index) => ({
         segment,
@@ -94,7 +96,7 @@ function requestsOf(segments: readonly Segment[], rank: LabelOptions["rank"]): R
   // Retries pile up behind a blocked link, and share a label like the copies of a broadcast.
   const copyKey = ({ segment: { arrow }, text }: Request): string =>
     `${arrow.flight.from} ${arrow.blocked ? arrow.flight.kind : `${arrow.sent} ${text}`}`;
-  return groupBy(requests, copyKey)
+  return [...groupBy(requests, copyKey).values()]
     .flatMap((copies) =>
       copies.length < BROADCAST_MIN
         ? copies.map((request) => [request])
@@ -214,15 +216,4 @@ class Placer {
     }
     return cost;
   }
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return [...groups.values()];
 }

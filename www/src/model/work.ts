@@ -1,17 +1,13 @@
 // A student's answers and attempts. Each tab has its own copy, and a new tab continues the latest.
+import { checksum } from "./checksum";
 import { readStored, readText, removeStored, writeStored, writeText } from "./stored";
 
 const PREFIX = "zablab.work.";
 
 export const workKey = (...parts: string[]): string => PREFIX + parts.join(".");
 
-/** A short hash of a text (FNV-1a), for use in keys. */
-export function digest(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at += 1)
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return (hash >>> 0).toString(36);
-}
+/** A short hash of a text, for use in keys. */
+export const digest = (text: string): string => checksum(text).toString(36);
 
 export const readWork = <T>(key: string, isValid: (value: T) => boolean): T | undefined =>
   readStored("tab", key, isValid) ?? readStored("browser", key, isValid);

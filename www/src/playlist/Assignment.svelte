@@ -67,7 +67,7 @@
       {:then sheet}
         <Worksheet {settings} {playlist} {scenarios} {sheet} />
       {:catch}
-        <LoadError retry={() => Promise.resolve(window.location.reload())} />
+        <LoadError />
       {/await}
     {:else}
       <form class="playlist-card playlist-narrow" {onsubmit}>

@@ -1,6 +1,7 @@
 <!-- Marks the codes for one assignment: the common mistakes, then every student. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
+  import { groupBy } from "../model/group";
   import type { Article } from "../reference/texts";
   import Icon from "../ui/Icon.svelte";
   import LoadError from "../ui/LoadError.svelte";
@@ -9,7 +10,6 @@
   import { itemTitle, playlistTitle } from "./items";
   import {
     commonMistakes,
-    groupBy,
     type MarkedStudent,
     markStudent,
     roundPoints,
@@ -144,7 +144,7 @@
       csv={() => reportOf(all)}
     />
   {:else if hasFailed}
-    <LoadError retry={() => Promise.resolve(window.location.reload())} />
+    <LoadError />
   {:else}
     <label class="field">
       {t("mark.progress", { done, all: byStudent.length })}<progress

@@ -3,12 +3,12 @@
   import { onDestroy } from "svelte";
 
   import { t } from "../i18n/t.svelte";
+  import { groupBy } from "../model/group";
   import { spareCore } from "../model/spare";
   import type { Article } from "../reference/texts";
   import AssignmentMarks from "./AssignmentMarks.svelte";
   import { findAssigned } from "./drafts";
   import type { HandIn } from "./hand-in";
-  import { groupBy } from "./marks";
   import { exerciseAssignment, findPlaylists, findRunLinks, idOf } from "./playlist";
   import { Solver } from "./variants";
 

@@ -1,5 +1,6 @@
 // Marks hand-in codes. Each item is worth one point, which its questions share equally.
 import { t } from "../i18n/t.svelte";
+import { groupBy } from "../model/group";
 import type { Answer, HandIn } from "./hand-in";
 import type { Question, Variant } from "./variants";
 
@@ -148,15 +149,4 @@ export function labelsOf(
     given: choices.length > 0 ? given.join("; ") : "",
     correct: questions.map((question) => question.label(question.answer)).join("; "),
   };
-}
-
-/** Safari 16 has no `Map.groupBy`. */
-export function groupBy<T>(values: readonly T[], keyOf: (value: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const value of values) {
-    const group = groups.get(keyOf(value)) ?? [];
-    group.push(value);
-    groups.set(keyOf(value), group);
-  }
-  return groups;
 }

@@ -1,6 +1,6 @@
 // A playlist, which serves as a lecture or as an assignment, and its link (docs/learn/teaching.md).
+import { checksum } from "../model/checksum";
 import { armor, findArmored, type Found } from "./armor";
-import { checksum } from "./checksum";
 
 /** Ids are plain strings, because a link may come from a release with other lessons. */
 type Content =

@@ -7,13 +7,12 @@ import { choiceName } from "../drills/wording";
 import { isCorrect, labelOf as exerciseLabel, promptOf } from "../exercise/wording";
 import { currentLanguage, t } from "../i18n/t.svelte";
 import { isLesson, loadLesson } from "../lesson/catalogue";
-import { describeDraw, fill, generatePractice } from "../lesson/practice";
+import { describeDraw, fill, generatePractice, predictAt, solvePractice } from "../lesson/practice";
 import { type LessonTexts, PRACTICE } from "../lesson/steps";
 import { labelOf, plainText, sectionOf } from "../lesson/text";
-import { answerKey, predictAt } from "../problem/key";
+import { checksum } from "../model/checksum";
 import { isDrill, isTopic, loadTemplate, type Topic } from "../problem/topics";
 import { currentId } from "../ui/old-ids";
-import { checksum } from "./checksum";
 import { stepsOf } from "./items";
 import { idOf, isRunLink, type Item, type Playlist } from "./playlist";
 
@@ -120,10 +119,11 @@ export class Solver {
   }
 
   async #problem(topic: Topic, template: string, seed: number): Promise<Variant> {
-    const { draw, setup, line } = generatePractice(template, seed);
+    const practice = generatePractice(template, seed);
+    const { draw, setup, line } = practice;
     const script = [describeDraw(draw), setup.replace(/^#.*\n/gm, ""), line].join("\n");
     if (!isDrill(topic)) {
-      const [answer = ""] = await answerKey(this.#client, topic, seed);
+      const answer = await solvePractice(this.#client, practice);
       const { texts } = await loadLesson(topic);
       const address = `#/lesson/${topic}/${PRACTICE}/${seed}`;
       const filled = (text: string): string => fill(text, draw);

@@ -19,7 +19,7 @@
   import type { Asking } from "./props";
 
   type Props = Asking & { name: DrillName; seed: number; given?: readonly string[] | undefined };
-  let { name, seed, given, onchoose, onanswer, onresult, onward }: Props = $props();
+  let { name, seed, given, onchoose, onresult, onward }: Props = $props();
 
   const client = spareCore();
   onDestroy(() => client.close());
@@ -54,7 +54,6 @@
           {onward}
           onanswer={(index, choice, answer) => {
             onchoose?.(index, choice);
-            onanswer?.(index, choice, answer);
             if (choice !== answer || index === drill.decisions.length - 1)
               onresult?.(choice === answer);
           }}
@@ -62,6 +61,6 @@
       {/key}
     {/if}
   {:catch}
-    <LoadError retry={() => Promise.resolve(window.location.reload())} />
+    <LoadError />
   {/await}
 </Styled>

@@ -30,7 +30,7 @@
     /** Selects the steps to show, and the index of the first. */
     select?: (content: LessonContent) => { steps: LessonContent["steps"]; at: number };
   };
-  let { settings, id, seed, given, select, onchoose, onskip, onanswer, onresult, onward }: Props =
+  let { settings, id, seed, given, select, onchoose, onskip, onresult, onward }: Props =
     $props();
 
   const lab = new Lab();
@@ -61,7 +61,6 @@
     const { steps, at } = select?.(content) ?? { steps: content.steps, at: 0 };
     const opened: Lesson = new Lesson(lab, { ...content, steps }, (step, _, choice) => {
       if (step.is !== "question" || choice === null || opened.answer === null) return;
-      onanswer?.(indexOf(opened, step), choice, opened.answer);
       if (opened.practice) onresult?.(choice === opened.answer);
     });
     current = opened;

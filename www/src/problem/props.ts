@@ -7,8 +7,6 @@ export type Asking = {
   onchoose?: ((index: number, choice: string) => void) | undefined;
   /** Called if a lesson's run plays on to an answer that the user has not chosen. */
   onskip?: ((index: number) => void) | undefined;
-  /** Called when the correct answer is shown. */
-  onanswer?: ((index: number, choice: string, answer: string) => void) | undefined;
   /**
    * Called for a generated problem when its result is known, even if its answers were `given`. A
    * drill reports each mistake and its last decision, so only the first call counts.

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
 
-  let { retry }: { retry: () => Promise<unknown> } = $props();
+  let { retry = () => location.reload() }: { retry?: () => unknown } = $props();
 
   let busy = $state(false);
 
