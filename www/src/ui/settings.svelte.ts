@@ -104,7 +104,8 @@ export class Settings {
   /** Deletes the settings, the course progress, the answers and the drafts. The open run stays. */
   clearStorage(): void {
     removeStored("browser", "zablab.");
-    for (const prefix of ["zablab.work.", "zablab.draft"]) removeStored("tab", prefix);
+    for (const prefix of ["zablab.work.", "zablab.draft", "zablab.codes"])
+      removeStored("tab", prefix);
     this.#saved = DEFAULTS;
     this.#apply();
   }

@@ -9,11 +9,11 @@
 
   const GROUPS = Object.keys(KEY_HELP) as (keyof typeof KEY_HELP)[];
 
-  let cleared = $state(false);
+  let stage = $state<"storage" | "confirm" | "cleared">("storage");
 
   function clearStorage(): void {
-    settings.clearStorage();
-    cleared = true;
+    if (stage === "confirm") settings.clearStorage();
+    stage = stage === "confirm" ? "cleared" : "confirm";
   }
 </script>
 
@@ -40,8 +40,12 @@
       </div>
     {/if}
     <div class="storage">
-      <p class="muted" role="status">{t(cleared ? "help.cleared" : "help.storage")}</p>
-      <button class="button" onclick={clearStorage}>{t("help.clear")}</button>
+      <p class={stage === "confirm" ? "text-danger" : "muted"} role="status">
+        {t(`help.${stage}`)}
+      </p>
+      <button class="button" onclick={clearStorage}>
+        {t(stage === "confirm" ? "help.clearAll" : "help.clear")}
+      </button>
     </div>
   </div>
 </Dialog>
