@@ -5,7 +5,7 @@ import { expect } from "vitest";
 
 import { test } from "./fixtures";
 import { axeFindings, picture } from "./harness";
-import { opened } from "./reader";
+import { drop, opened } from "./reader";
 
 test("a lecture with an own example is presented with Page Down and Page Up", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
@@ -73,19 +73,20 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
 test("a student's first answer survives a reload, and the teacher marks it", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/lab" });
   await page.getByRole("link", { name: "For teachers" }).click();
-  await page.getByRole("button", { name: "New assignment" }).click();
+  // The draft begins as a lecture, and its title as a script would.
+  await page.getByRole("button", { name: "New lecture" }).click();
+  await page.getByLabel("Title").fill("Given the logs, who wins?");
+  await page.getByRole("tab", { name: "Problems" }).click();
   await page.getByRole("searchbox").fill("newest-wins");
   await page.getByRole("tabpanel").getByRole("button").click();
   await page.getByRole("button", { name: "Assign to students" }).click();
-  const link = await page.getByLabel("Link for students").inputValue();
+  const saving = page.waitForEvent("download");
+  await page.getByRole("dialog").getByRole("button", { name: "Save as a file" }).click();
+  const file = await readFile(await (await saving).path());
   // A student opens the assignment's file in the lab.
   await page.goto(`${lab.url}#/lab`);
   await opened(page);
-  await page.locator("body").evaluate((body, text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "assignment.txt"));
-    body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
-  }, `Week 3\r\n${link}\r\n`);
+  await drop(page, "assignment.txt", file);
   await page.getByLabel("Student id").fill("ａ 01");
   await page.getByLabel("Name").fill("=李明");
   await page.keyboard.press("Enter");

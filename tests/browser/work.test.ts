@@ -111,6 +111,15 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   const file = await saving;
   expect(file.suggestedFilename()).toBe("Homework-3-transcript.txt");
   expect(await readFile(await file.path(), "utf8")).toContain("\nHomework 3\nWho wins?\n");
+
+  await student.keyboard.press("Escape");
+  await card.getByRole("link", { name: "Hand in" }).click();
+  await student.getByLabel("Student id").fill("1");
+  await student.keyboard.press("Enter");
+  await student.getByText("Your first answer: S1 (0 of 1 point)").waitFor();
+  await student.locator("[data-host=s3]:visible").first().click();
+  await student.getByRole("button", { name: /^Crash/ }).click();
+  await button(student, "Return to the original").waitFor();
   await close();
 });
 

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
+import { isCorrect } from "../src/exercise/wording";
 import { loadBundles } from "../src/i18n/t.svelte";
 import { cardOf, isLesson, loadLesson } from "../src/lesson/catalogue";
 import { Lesson } from "../src/lesson/lesson.svelte";
@@ -10,6 +11,13 @@ import { Lab } from "../src/model/lab.svelte";
 import { spareCore } from "../src/model/spare";
 import { armor } from "../src/playlist/armor";
 import { formatCsv } from "../src/playlist/csv";
+import {
+  createDraft,
+  deleteDraft,
+  listDeleted,
+  listDrafts,
+  purgeDraft,
+} from "../src/playlist/drafts";
 import { encodeHandIn, findHandIns, type HandIn, normalizeId } from "../src/playlist/hand-in";
 import { readFiles } from "../src/playlist/input";
 import { commonMistakes, markOf, markStudent } from "../src/playlist/marks";
@@ -17,10 +25,11 @@ import { lecturePlans, minutesOf } from "../src/playlist/plans";
 import { encodePlaylist, findPlaylists, idOf, type Playlist } from "../src/playlist/playlist";
 import { reportOf } from "../src/playlist/report";
 import { Sheet } from "../src/playlist/sheet";
-import { Solver } from "../src/playlist/variants";
+import { type Question, Solver } from "../src/playlist/variants";
 import { TOPICS } from "../src/problem/topics";
 import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
+import { fillStorage, openTab } from "./support/tabs";
 
 const STUDENTS = Number(process.env["STUDENTS"] ?? 4);
 
@@ -40,14 +49,7 @@ const HAND_IN: HandIn = {
 };
 
 beforeAll(() => Promise.all([loadCore(), loadBundles("playlist", "drills", "exercise")]));
-beforeEach(() => {
-  const stored = new Map<string, string>();
-  const localStorage = {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => stored.set(key, value),
-  };
-  vi.stubGlobal("window", { localStorage });
-});
+beforeEach(() => void openTab());
 afterEach(() => void vi.unstubAllGlobals());
 
 describe("a code", () => {
@@ -94,8 +96,8 @@ describe("a code", () => {
 
   test("that is missing from one of several files is reported with the file's name", async () => {
     const files = [new File([encodeHandIn(HAND_IN)], "a.txt"), new File([], "李明.txt")];
-    const { errors } = await readFiles(files, { wanted: /zabhand/ });
-    expect(errors).toEqual(["“李明.txt” contains no code."]);
+    const { errors } = await readFiles(files, { hasCode: (text) => text !== "" });
+    expect(errors).toEqual(["“李明.txt” contains no readable code."]);
   });
 
   test("in an oversized file is not read", async () => {
@@ -246,4 +248,22 @@ test("only a first answer counts, and an answer to another version is not marked
   const [, row] = reportOf([markStudent([answered("other")], variants)]);
   expect(row?.slice(0, 5)).toEqual(["A1", "", null, 1, null]);
   expect(row?.at(-1)).toContain("Cannot mark item 1");
+});
+
+test("an empty answer gets its point if the value is empty", () => {
+  const question = { isCorrect: (choice: string) => isCorrect({ answer: "" }, choice) };
+  const variant = { version: "v", questions: [question as Question] };
+  const marks = ["", null].map((one) =>
+    markOf({ version: "v", choices: [one], reason: "" }, variant),
+  );
+  expect(marks).toEqual([1, 0]);
+});
+
+test("a draft can be deleted while the storage is full", () => {
+  const name = createDraft(assignmentOf(["locks"]));
+  fillStorage();
+  deleteDraft(name);
+  expect([listDrafts().length, listDeleted().length]).toEqual([0, 1]);
+  purgeDraft(name);
+  expect(listDeleted()).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { loadTemplate, type Topic, TOPICS } from "../src/problem/topics";
 import { parsePractice, practiceAddress } from "../src/practice/route";
 import { nextTopic, type Scope, standings } from "../src/practice/schedule";
 import { loadCore, realPort } from "./support/real";
-import { openTab } from "./support/tabs";
+import { fillStorage, openTab } from "./support/tabs";
 
 beforeAll(loadCore);
 beforeEach(() => {
@@ -126,6 +126,13 @@ describe("seeds", () => {
       expect(new Set(setups).size, topic).toBeGreaterThanOrEqual(3);
     }
   });
+});
+
+test("topics keep changing after the storage has become full", () => {
+  solve("locks", false);
+  nextTopic("watches");
+  fillStorage();
+  expect(new Set([nextTopic("all"), nextTopic("all"), nextTopic("all")]).size).toBe(3);
 });
 
 test("an address names its scope and its problem", () => {

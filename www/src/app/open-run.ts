@@ -3,6 +3,7 @@ import { readInput, sizeError } from "../editor/files";
 import type { EditorStart } from "../editor/start";
 import { loadBundles, t } from "../i18n/t.svelte";
 import type { LabApi } from "../model/api";
+import { findAddress } from "../playlist/input";
 
 /** Reading fails for a dropped directory. */
 const isRecording = async (file: File): Promise<boolean> =>
@@ -36,13 +37,14 @@ export async function openRun(
   }
   if (lab.replay) return refuse(t("recording.open.other"));
   const input = await readInput(lab, source);
+  // A playlist's file begins with its title, which may look like a line of a script or a `zoo.cfg`.
+  const address = await findAddress(source);
   if (signal.aborted) return false;
-  if ("error" in input) {
-    const address = await (await import("../playlist/input")).findAddress(source);
-    if (!address) return refuse(input.error);
+  if (address) {
     window.location.hash = address;
     return false;
   }
+  if ("error" in input) return refuse(input.error);
   const { kind, text, notice } = input;
   if (kind === "zoo-cfg") return { zooCfg: text };
   if (kind === "link") return (await lab.openLink(text)) || refuse(t("input.damaged"));

@@ -11,6 +11,7 @@
   import FileButton from "../playlist/FileButton.svelte";
   import { findHandIns } from "../playlist/hand-in";
   import { readFiles, tooLarge } from "../playlist/input";
+  import { findAssignments } from "../playlist/playlist";
   import styles from "../playlist/playlist.css?url";
   import { loadArticles } from "../reference/texts";
   import Lazy from "../ui/Lazy.svelte";
@@ -23,7 +24,6 @@
 
   const STORAGE_KEY = "zablab.codes";
   const LINES_SHOWN = 20;
-  const CODE_OR_LINK = /zab(hand|lab|play)\d|z1\./i;
 
   let text = $state(readText("tab", STORAGE_KEY) ?? "");
   let errors = $state.raw<readonly string[]>([]);
@@ -46,8 +46,11 @@
     writeText("tab", STORAGE_KEY, changed);
   }
 
+  const hasCode = (file: string): boolean =>
+    [findHandIns(file).values, findSheets(file).sheets, findAssignments(file)].flat().length > 0;
+
   async function addFiles(files: File[]): Promise<void> {
-    const read = await readFiles(files, { present: text.length, wanted: CODE_OR_LINK });
+    const read = await readFiles(files, { present: text.length, hasCode });
     setText([text, read.text].filter(Boolean).join("\n"), read.errors);
   }
 

@@ -43,6 +43,8 @@
     event.preventDefault();
     id = normalizeId(id);
     if (id === "") return;
+    // The worksheet keeps its position in the history entry. Another student starts at item 1.
+    if (id !== lastStudent(assignment)?.id) window.history.replaceState(null, "");
     student = { id, name: name.replace(/\s+/g, " ").trim() };
     rememberStudent(assignment, student);
   }

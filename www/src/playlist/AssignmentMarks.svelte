@@ -8,13 +8,7 @@
   import ClassTable from "./ClassTable.svelte";
   import type { HandIn } from "./hand-in";
   import { itemTitle, playlistTitle } from "./items";
-  import {
-    commonMistakes,
-    type MarkedStudent,
-    markStudent,
-    roundPoints,
-    totalOf,
-  } from "./marks";
+  import { commonMistakes, type MarkedStudent, markStudent, roundPoints, totalOf } from "./marks";
   import type { Playlist } from "./playlist";
   import { pointsOf, remarksOf, reportedItems, reportOf } from "./report";
   import type { Solver } from "./variants";

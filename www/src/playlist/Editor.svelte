@@ -72,6 +72,7 @@
 
   function restore(index: number, item: Item): void {
     splice(index, 0, item);
+    expanded = null;
     void focus(`li:nth-child(${index + 1}) button`);
   }
 
@@ -96,12 +97,12 @@
     sharing = { ...playlist, use };
   }
 
-  function save(playlist: Playlist, use: Use): void {
+  function save(playlist: Playlist): void {
     rememberAssigned(playlist);
     const title = playlistTitle(playlist);
     download(
-      fileName(playlist.title, `${use}.txt`),
-      `${title}\n${linkTo(addressOf(playlist, use))}\n`,
+      fileName(playlist.title, `${playlist.use}.txt`),
+      `${title}\n${linkTo(addressOf(playlist))}\n`,
       "text/plain",
     );
   }
@@ -141,7 +142,7 @@
       <button class="button" disabled={isEmpty} onclick={() => share(playlist, "lecture")}>
         {t("playlist.share.lecture")}
       </button>
-      <button class="button" disabled={isEmpty} onclick={() => save(playlist, playlist.use)}>
+      <button class="button" disabled={isEmpty} onclick={() => save(playlist)}>
         <Icon name="download" size={16} />{t("playlist.save")}
       </button>
     </div>
@@ -240,7 +241,9 @@
         {#if isLoopback(window.location.hostname)}<p class="muted">{t("playlist.local")}</p>{/if}
         {#if use === "assignment"}<p class="muted">{t("mark.cheating")}</p>{/if}
         <div class="playlist-row">
-          <button class="button" onclick={() => save(playlist, use)}>{t("playlist.save")}</button>
+          <button class="button" onclick={() => save({ ...playlist, use })}>
+            {t("playlist.save")}
+          </button>
           {#if use === "assignment"}
             <a class="button" href={link} target="_blank" rel="noopener">{t("playlist.preview")}</a>
             <a class="button" href="#/learn/mark">{t("mark.title")}</a>

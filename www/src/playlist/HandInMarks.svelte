@@ -9,7 +9,7 @@
   import AssignmentMarks from "./AssignmentMarks.svelte";
   import { findAssigned } from "./drafts";
   import type { HandIn } from "./hand-in";
-  import { exerciseAssignment, findPlaylists, findRunLinks, idOf } from "./playlist";
+  import { findAssignments, idOf } from "./playlist";
   import { Solver } from "./variants";
 
   type Props = { text: string; codes: readonly HandIn[]; scenarios: readonly Article[] };
@@ -19,10 +19,7 @@
   onDestroy(() => client.close());
   const solver = new Solver(client);
 
-  const pasted = $derived([
-    ...findPlaylists(text).values,
-    ...findRunLinks(text).map(exerciseAssignment),
-  ]);
+  const pasted = $derived(findAssignments(text));
   const groups = $derived([...groupBy(codes, ({ assignment }) => assignment)]);
 </script>
 

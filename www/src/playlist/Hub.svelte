@@ -10,6 +10,7 @@
     editorAddress,
     listDeleted,
     listDrafts,
+    purgeDraft,
     restoreDraft,
     saveDraft,
   } from "./drafts";
@@ -97,9 +98,12 @@
       {#each deleted as { name, playlist } (name)}
         <p class="playlist-row">
           <span class="playlist-grow" dir="auto">{playlistTitle(playlist)}</span>
-          <button class="button quiet" onclick={() => restoreDraft(name)}>
-            {t("hub.restore")}
-          </button>
+          <span>
+            <button class="button quiet" onclick={() => restoreDraft(name)}>
+              {t("hub.restore")}
+            </button>
+            <button class="button quiet" onclick={() => purgeDraft(name)}>{t("hub.purge")}</button>
+          </span>
         </p>
       {/each}
     </details>

@@ -29,32 +29,35 @@
   {/if}
   {#if item.is === "lesson" && isLesson(item.id)}
     {@const [id, range] = [item.id, item]}
-    <Lazy load={() => loadLesson(id)}>
-      {#snippet children({ steps, texts })}
-        {@const names = steps.map(({ name }) => name)}
-        {@const chosen = { from: range.from ?? names[0] ?? "", to: range.to ?? names.at(-1) ?? "" }}
-        {#each ["from", "to"] as const as end (end)}
-          <label class="field">
-            {t(`playlist.field.${end}`)}
-            <select
-              value={chosen[end]}
-              onchange={({ currentTarget }) => set({ [end]: currentTarget.value })}
-            >
-              {#each names as name, at (name)}
-                <option
-                  value={name}
-                  disabled={end === "from"
-                    ? at > names.indexOf(chosen.to)
-                    : at < names.indexOf(chosen.from)}
-                >
-                  {at + 1}. {plainText(sectionOf(texts[currentLanguage()], name)?.heading ?? "")}
-                </option>
-              {/each}
-            </select>
-          </label>
-        {/each}
-      {/snippet}
-    </Lazy>
+    {#key id}<Lazy load={() => loadLesson(id)}>
+        {#snippet children({ steps, texts })}
+          {@const names = steps.map(({ name }) => name)}
+          {@const chosen = {
+            from: range.from ?? names[0] ?? "",
+            to: range.to ?? names.at(-1) ?? "",
+          }}
+          {#each ["from", "to"] as const as end (end)}
+            <label class="field">
+              {t(`playlist.field.${end}`)}
+              <select
+                value={chosen[end]}
+                onchange={({ currentTarget }) => set({ [end]: currentTarget.value })}
+              >
+                {#each names as name, at (name)}
+                  <option
+                    value={name}
+                    disabled={end === "from"
+                      ? at > names.indexOf(chosen.to)
+                      : at < names.indexOf(chosen.from)}
+                  >
+                    {at + 1}. {plainText(sectionOf(texts[currentLanguage()], name)?.heading ?? "")}
+                  </option>
+                {/each}
+              </select>
+            </label>
+          {/each}
+        {/snippet}
+      </Lazy>{/key}
   {/if}
   <label class="field">
     {t(isText ? "playlist.field.text" : "playlist.field.note")}

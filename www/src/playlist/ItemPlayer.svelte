@@ -25,6 +25,7 @@
   };
   let { settings, item, seed, step, atEnd = false, given = [], ...asking }: Props = $props();
 
+  let lazy = $state<{ isLoading(): boolean }>();
   let player = $state<Remote & { currentLab(): LabApi | undefined }>();
 
   const id = $derived("id" in item ? currentId(item.id) : "");
@@ -42,18 +43,9 @@
     if (link) link.target = "_blank";
   }
 
-  export const next: Remote["next"] = () => player?.next() ?? false;
-  export const back: Remote["back"] = () => player?.back() ?? false;
+  export const next: Remote["next"] = () => player?.next() ?? lazy?.isLoading() ?? false;
+  export const back: Remote["back"] = () => player?.back() ?? lazy?.isLoading() ?? false;
   export const currentLab = (): LabApi | undefined => player?.currentLab();
-  /** False while the item's code is being downloaded. */
-  export const isReady = (): boolean => !isLoading || player !== undefined;
-
-  let isLoading = $state(false);
-  function track<T>(module: Promise<T>): Promise<T> {
-    isLoading = true;
-    module.catch(() => (isLoading = false));
-    return module;
-  }
 </script>
 
 <div class="playlist-item" data-item={item.is} tabindex="-1" {onclickcapture}>
@@ -64,7 +56,7 @@
     </div>
   {:else if item.is === "run" || item.is === "scenario"}
     {@const run = item}
-    <Lazy load={() => track(import("./RunPlayer.svelte"))}>
+    <Lazy bind:this={lazy} load={() => import("./RunPlayer.svelte")}>
       {#snippet children({ default: RunPlayer })}
         <RunPlayer
           bind:this={player}
@@ -87,7 +79,7 @@
     />
   {:else if item.is === "lesson" && isLesson(id)}
     {@const lesson = id}
-    <Lazy load={() => track(import("../problem/LessonPlayer.svelte"))}>
+    <Lazy bind:this={lazy} load={() => import("../problem/LessonPlayer.svelte")}>
       {#snippet children({ default: LessonPlayer })}
         <LessonPlayer bind:this={player} {settings} id={lesson} {select} {...asking} />
       {/snippet}

@@ -61,7 +61,7 @@
   async function move(by: 1 | -1): Promise<void> {
     if (whatIf !== null) return void (whatIf = null);
     const from = at;
-    if (player && (!player.isReady() || (await (by > 0 ? player.next() : player.back())))) return;
+    if (await (by > 0 ? player?.next() : player?.back())) return;
     if (at === from && at + by >= 0 && at + by <= items.length + 1) go(at + by, by < 0);
   }
 

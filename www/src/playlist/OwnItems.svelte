@@ -7,7 +7,7 @@
   import { storedRun } from "../model/storage.svelte";
   import FileButton from "./FileButton.svelte";
   import { readFiles } from "./input";
-  import { findRunLinks, type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "./playlist";
+  import { type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "./playlist";
 
   let { onadd, onbuild }: { onadd: (item: Item) => void; onbuild: () => void } = $props();
 
@@ -19,16 +19,17 @@
   /** Adds a link or a script, if the simulator can open it. */
   async function addRun(text: string): Promise<void> {
     if (text.length > PLAYLIST_SIZE_MAX) return void (error = t("playlist.full"));
-    const [link] = findRunLinks(text.replace(/\s/g, ""));
     const client = spareCore();
     try {
+      const { editor } = await client.ask({ do: "editor", task: { is: "identify", text } });
+      const isLink = editor?.is === "identify" && editor.kind === "link";
       const { exercise } = await client.ask({
         do: "open",
-        ...(link ? { link: text } : { played: text }),
+        ...(isLink ? { link: text } : { played: text }),
       });
       const title = exercise?.title || exercise?.question || (parseLinkQuery(text).title ?? "");
       const exported =
-        link && (exercise?.link ?? (await client.ask({ do: "export", as: "zlab" })).data);
+        isLink && (exercise?.link ?? (await client.ask({ do: "export", as: "zlab" })).data);
       onadd({ is: "run", title: title.slice(0, TITLE_MAX), source: exported || text });
       [pasted, error] = ["", ""];
     } catch (cause) {

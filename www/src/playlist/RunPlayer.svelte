@@ -49,6 +49,8 @@
   /** The moment that is being played to. */
   let target: number | null = null;
 
+  /** An effect that read `lab.exercise` itself would run after every change to the run. */
+  const openExercise = $derived(lab.exercise);
   const isAsking = $derived(lab.exercise !== null && lab.exercise.guess === undefined);
   const hasDiverged = $derived(
     script !== null && (script.edits !== lab.editCount || script.branch !== lab.cursor.branch),
@@ -112,7 +114,7 @@
 
   // The exercise's card replaces the run when it is answered or started over.
   $effect(() => {
-    const { exercise } = lab;
+    const exercise = openExercise;
     untrack(() => {
       if (typeof exercise?.guess === "string") onchoose?.(0, exercise.guess);
       if (!exercise || isOpening) return;
@@ -163,7 +165,10 @@
 {#if lab.exercise}<ExerciseCard {lab} exercise={lab.exercise} records={false} />{/if}
 <div class="playlist-passage" aria-live="polite" data-opening={isOpening || undefined}>
   {#if hasDiverged}
-    <p><b>{t("playlist.diverged")}</b></p>
+    <p class="playlist-row">
+      <b>{t("playlist.diverged")}</b>
+      <button class="button" onclick={back}>{t("playlist.original")}</button>
+    </p>
   {:else if passage}
     <h2>{passage.title}</h2>
     <Prose paragraphs={passage.paragraphs} />

@@ -47,21 +47,11 @@
     return isLate || reason.trim() === "" ? "reason.late" : "reason.final";
   });
 
-  /** The choices that the open player knows. */
-  let known = "";
-  function givenChoices(): string[] {
-    const { choices } = sheet.answer(at);
-    known = JSON.stringify(choices);
-    return marks[at] === "changed" ? [] : choices.filter((choice): choice is string => !!choice);
-  }
+  const givenChoices = (): string[] =>
+    marks[at] === "changed" ? [] : sheet.answer(at).choices.filter((one): one is string => !!one);
 
-  function choose(question: number, choice: string): void {
-    sheet.choose(at, question, choice);
-    known = JSON.stringify(sheet.answer(at).choices);
-  }
-
-  function onstorage(): void {
-    if (item && known !== JSON.stringify(sheet.answer(at).choices)) changes += 1;
+  function onstorage({ key }: StorageEvent): void {
+    if (key === sheet.key(at, "choices")) changes += 1;
   }
 
   function go(to: number): void {
@@ -119,8 +109,8 @@
         {item}
         seed={variant.seed}
         {given}
-        onchoose={choose}
-        onskip={(question) => choose(question, "")}
+        onchoose={(question, choice) => sheet.choose(at, question, choice)}
+        onskip={(question) => sheet.choose(at, question, "")}
       >
         {#snippet onward()}{/snippet}
       </ItemPlayer>

@@ -39,11 +39,15 @@ export const listDeleted = (): Draft[] => list(DELETED);
 
 function move(from: string, to: string): void {
   const code = readStored(from);
-  if (code !== null && writeStored(to, code)) writeStored(from, null);
+  if (code === null) return;
+  // Full storage has no room for a second copy.
+  writeStored(from, null);
+  writeStored(to, code);
 }
 
 export const deleteDraft = (name: string): void => move(DRAFT + name, DELETED + name);
 export const restoreDraft = (name: string): void => move(DELETED + name, DRAFT + name);
+export const purgeDraft = (name: string): void => void writeStored(DELETED + name, null);
 
 /** Keeps this version, so that its codes can be marked after the draft has changed. */
 export const rememberAssigned = (playlist: Playlist): void =>

@@ -14,7 +14,7 @@ export function markOf({ version, choices }: Answer, variant: Variant | null): M
   if (choices.length === 0) return version === "" ? null : 0;
   if (version !== variant?.version) return "changed";
   const { questions } = variant;
-  const right = questions.filter((question, at) => choices[at] && question.isCorrect(choices[at]));
+  const right = choices.filter((choice, at) => choice !== null && questions[at]?.isCorrect(choice));
   return questions.length === 0 ? null : right.length / questions.length;
 }
 

@@ -88,3 +88,9 @@ export const exerciseAssignment = (link: string): Playlist => ({
   title: "",
   items: [{ is: "run", title: "", source: link }],
 });
+
+/** Returns the playlists and exercises whose links are in a text. */
+export const findAssignments = (text: string): Playlist[] => [
+  ...findPlaylists(text).values,
+  ...findRunLinks(text).map(exerciseAssignment),
+];

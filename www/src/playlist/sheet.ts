@@ -38,14 +38,15 @@ export class Sheet {
     this.variants = variants;
   }
 
-  #key(item: number, field: "choices" | "reason" | "late"): string {
+  /** The storage key of a part of an answer. */
+  key(item: number, field: "choices" | "reason" | "late"): string {
     return `${PREFIX}${this.#assignment}.${item}.${field}.${this.#student.id}`;
   }
 
   answer(item: number): Answer {
-    const [version, ...choices] = readList(this.#key(item, "choices"));
-    const reason = readStored(this.#key(item, "reason")) ?? "";
-    const late = reason.trim() === "" ? (readStored(this.#key(item, "late")) ?? "") : "";
+    const [version, ...choices] = readList(this.key(item, "choices"));
+    const reason = readStored(this.key(item, "reason")) ?? "";
+    const late = reason.trim() === "" ? (readStored(this.key(item, "late")) ?? "") : "";
     return {
       version: version ?? this.variants[item]?.version ?? "",
       choices,
@@ -61,12 +62,12 @@ export class Sheet {
     if (typeof choices[question] === "string") return;
     const updated = [...choices];
     updated[question] = choice;
-    writeStored(this.#key(item, "choices"), JSON.stringify([version, ...updated]));
+    writeStored(this.key(item, "choices"), JSON.stringify([version, ...updated]));
   }
 
   /** Once the item is answered, an existing reason is final, and a new one is recorded as late. */
   setReason(item: number, reason: string): void {
-    writeStored(this.#key(item, this.isAnswered(item) ? "late" : "reason"), reason);
+    writeStored(this.key(item, this.isAnswered(item) ? "late" : "reason"), reason);
   }
 
   /** True if the item is marked and has no open question, so that its solution has been shown. */

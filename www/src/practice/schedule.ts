@@ -36,7 +36,7 @@ const WEAK_RUN_MAX = 2;
 const ASKED_KEY = workKey("topics");
 
 /** Replaces the stored list if the browser refuses to write. */
-let unstored: Asked[] = [];
+let unstored: Asked[] | undefined;
 
 const lessonsFor = (topic: Topic): readonly LessonId[] =>
   isDrill(topic) ? DRILLS[topic] : [topic];
@@ -90,7 +90,7 @@ export function chooseTopic(
 /** Chooses the next topic of a scope, and records it. Returns undefined if the scope is empty. */
 export function nextTopic(scope: Scope): Topic | undefined {
   const isValid = (list: Asked[]): boolean => list.every(({ topic }) => typeof topic === "string");
-  const asked = readStored("browser", ASKED_KEY, isValid) ?? unstored;
+  const asked = unstored ?? readStored("browser", ASKED_KEY, isValid) ?? [];
   const chosen = chooseTopic(standings(scope), asked);
   if (!chosen) return undefined;
   const { topic, level } = chosen;
@@ -98,6 +98,6 @@ export function nextTopic(scope: Scope): Topic | undefined {
     ...asked.filter((one) => one.topic !== topic),
     { topic, wasWeak: level === "weak" },
   ];
-  if (!writeStored("browser", ASKED_KEY, next)) unstored = next;
+  unstored = writeStored("browser", ASKED_KEY, next) ? undefined : next;
   return topic;
 }

@@ -26,19 +26,21 @@
 
   let view = $state<DrillView>();
   let queue: Promise<unknown> = Promise.resolve();
+  let hasFailed = false;
   let loading = $state.raw<Promise<Drill>>();
 
   const loaded = $derived(`${name}/${seed}`);
   $effect(() => {
     const [wanted, number] = loaded.split("/") as [DrillName, string];
     const drill = queue.then(() => generateDrill(client, wanted, Number(number)));
-    queue = drill.catch(() => undefined);
+    hasFailed = false;
+    queue = drill.catch(() => (hasFailed = true));
     loading = drill;
     recordSeed(TEMPLATES[wanted], Number(number));
   });
 
-  export const next = (): boolean => view?.next() ?? true;
-  export const back = (): boolean => view?.back() ?? true;
+  export const next = (): boolean => view?.next() ?? !hasFailed;
+  export const back = (): boolean => view?.back() ?? !hasFailed;
 </script>
 
 <Styled href={styles}>

@@ -30,8 +30,7 @@
     /** Selects the steps to show, and the index of the first. */
     select?: (content: LessonContent) => { steps: LessonContent["steps"]; at: number };
   };
-  let { settings, id, seed, given, select, onchoose, onskip, onresult, onward }: Props =
-    $props();
+  let { settings, id, seed, given, select, onchoose, onskip, onresult, onward }: Props = $props();
 
   const lab = new Lab();
   lab.setReading(readingTime);

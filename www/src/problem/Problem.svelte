@@ -15,24 +15,25 @@
   };
   let { settings, topic, seed, given, ...asking }: Props = $props();
 
+  let lazy = $state<{ isLoading(): boolean }>();
   let drill = $state<Remote>();
   let lesson = $state<Remote & { currentLab(): LabApi }>();
 
-  export const next: Remote["next"] = () => (drill ?? lesson)?.next() ?? true;
-  export const back: Remote["back"] = () => (drill ?? lesson)?.back() ?? true;
+  export const next: Remote["next"] = () => (drill ?? lesson)?.next() ?? lazy?.isLoading() ?? false;
+  export const back: Remote["back"] = () => (drill ?? lesson)?.back() ?? lazy?.isLoading() ?? false;
   export const currentLab = (): LabApi | undefined => lesson?.currentLab();
 </script>
 
 {#if isDrill(topic)}
   {@const name = topic}
-  <Lazy load={() => import("./DrillPlayer.svelte")}>
+  <Lazy bind:this={lazy} load={() => import("./DrillPlayer.svelte")}>
     {#snippet children({ default: DrillPlayer })}
       <DrillPlayer bind:this={drill} {name} {seed} {given} {...asking} />
     {/snippet}
   </Lazy>
 {:else}
   {@const id = topic}
-  <Lazy load={() => import("./LessonPlayer.svelte")}>
+  <Lazy bind:this={lazy} load={() => import("./LessonPlayer.svelte")}>
     {#snippet children({ default: LessonPlayer })}
       <LessonPlayer bind:this={lesson} {settings} {id} {seed} {given} {...asking} />
     {/snippet}

@@ -22,6 +22,8 @@
     loaded = { module: await load() };
   }
 
+  export const isLoading = (): boolean => !loaded && !failed;
+
   onMount(() => {
     attempt().catch((error: unknown) => {
       console.warn(error);

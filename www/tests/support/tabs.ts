@@ -22,3 +22,10 @@ export function openTab(other?: Tab): Tab {
   switchTo(tab);
   return tab;
 }
+
+/** Makes the current browser refuse further writes. */
+export function fillStorage(): void {
+  (Object.getPrototypeOf(window.localStorage) as Storage).setItem = () => {
+    throw new DOMException("full", "QuotaExceededError");
+  };
+}
