@@ -1,4 +1,6 @@
 // Playlists and hand-in codes: their encoding, the variants, the marks and the CSV.
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+
 import fc from "fast-check";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
@@ -22,7 +24,13 @@ import { encodeHandIn, findHandIns, type HandIn, normalizeId } from "../src/play
 import { readFiles } from "../src/playlist/input";
 import { commonMistakes, markOf, markStudent } from "../src/playlist/marks";
 import { lecturePlans, minutesOf } from "../src/playlist/plans";
-import { encodePlaylist, findPlaylists, idOf, type Playlist } from "../src/playlist/playlist";
+import {
+  encodePlaylist,
+  exerciseAssignment,
+  findPlaylists,
+  idOf,
+  type Playlist,
+} from "../src/playlist/playlist";
 import { reportOf } from "../src/playlist/report";
 import { Sheet } from "../src/playlist/sheet";
 import { type Question, Solver } from "../src/playlist/variants";
@@ -266,4 +274,21 @@ test("a draft can be deleted while the storage is full", () => {
   expect([listDrafts().length, listDeleted().length]).toEqual([0, 1]);
   purgeDraft(name);
   expect(listDeleted()).toEqual([]);
+});
+
+test("the codes for an exercise link of an earlier release can be marked", async () => {
+  const client = spareCore(realPort());
+  const played =
+    'given servers 3\ngiven question "Who?"\ngiven answer leader\npartition 1->2\nstart all\n';
+  const { link } = defined((await client.ask({ do: "open", played })).exercise);
+  const file = Buffer.from(defined(link.split(".")[1]), "base64url");
+  const content = inflateRawSync(file.subarray(9)).toString().replace("partition", "cut");
+  file.writeUInt32BE(content.length, 5);
+  const earlier = Buffer.concat([file.subarray(0, 9), deflateRawSync(content)]);
+  const sent = `#/lab/z1.${earlier.toString("base64url")}`;
+
+  const { exercise } = await client.ask({ do: "open", link: sent });
+  const handedIn = exerciseAssignment(defined(exercise).link);
+  expect(idOf(handedIn)).not.toBe(idOf(exerciseAssignment(sent)));
+  expect(await newSolver().findExercise(idOf(handedIn), ["#/lab/z1.x", sent])).toEqual(handedIn);
 });

@@ -9,7 +9,7 @@
   import AssignmentMarks from "./AssignmentMarks.svelte";
   import { findAssigned } from "./drafts";
   import type { HandIn } from "./hand-in";
-  import { findAssignments, idOf } from "./playlist";
+  import { findAssignments, findRunLinks, idOf } from "./playlist";
   import { Solver } from "./variants";
 
   type Props = { text: string; codes: readonly HandIn[]; scenarios: readonly Article[] };
@@ -24,13 +24,15 @@
 </script>
 
 {#each groups as [id, own] (id)}
-  {@const playlist = pasted.find((one) => idOf(one) === id) ?? findAssigned(id)}
-  {#if playlist}
-    <AssignmentMarks {playlist} codes={own} {solver} {scenarios} />
-  {:else}
-    {@const students = [...groupBy(own, ({ student }) => student).keys()]}
-    <p class="playlist-card text-danger" role="alert">
-      {t("mark.unknown", { count: students.length, student: students[0] ?? "" })}
-    </p>
-  {/if}
+  {@const known = pasted.find((one) => idOf(one) === id) ?? findAssigned(id)}
+  {#await known ?? solver.findExercise(id, findRunLinks(text)) then playlist}
+    {#if playlist}
+      <AssignmentMarks {playlist} codes={own} {solver} {scenarios} />
+    {:else}
+      {@const students = [...groupBy(own, ({ student }) => student).keys()]}
+      <p class="playlist-card text-danger" role="alert">
+        {t("mark.unknown", { count: students.length, student: students[0] ?? "" })}
+      </p>
+    {/if}
+  {/await}
 {/each}

@@ -14,7 +14,7 @@ import { checksum } from "../model/checksum";
 import { isDrill, isTopic, loadTemplate, type Topic } from "../problem/topics";
 import { currentId } from "../ui/old-ids";
 import { stepsOf } from "./items";
-import { idOf, isRunLink, type Item, type Playlist } from "./playlist";
+import { exerciseAssignment, idOf, isRunLink, type Item, type Playlist } from "./playlist";
 
 /** A question that the simulator answers. The texts are in the current language. */
 export type Question = {
@@ -95,6 +95,20 @@ export class Solver {
       }
     }
     return variants;
+  }
+
+  /**
+   * Finds an assignment among the links of exercises. A student hands in the link as the simulator
+   * has exported it again, which differs from the link that an earlier release made.
+   */
+  async findExercise(assignment: string, links: readonly string[]): Promise<Playlist | undefined> {
+    for (const link of links) {
+      const open = async () => (await this.#client.ask({ do: "open", link })).exercise;
+      const exercise = await this.#once(link, open).catch(() => undefined);
+      const playlist = exercise && exerciseAssignment(exercise.link);
+      if (playlist && idOf(playlist) === assignment) return playlist;
+    }
+    return undefined;
   }
 
   async #variant(
