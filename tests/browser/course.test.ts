@@ -109,7 +109,9 @@ test.for(Object.entries(READERS))(
   },
 );
 
-test("on a phone, a step's caption, tally and highlighted line are in view", async ({ lab }) => {
+test("on a phone, a step's caption, tally, highlighted line and buttons are in view", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({
     calm: true,
     size: SIZES.phone,
@@ -140,6 +142,12 @@ test("on a phone, a step's caption, tally and highlighted line are in view", asy
   }
   await page.locator("[data-whole-rule]").click();
   await expect.poll(() => page.locator("[data-line]").count()).toBeGreaterThan(3);
+
+  await page.evaluate(() => (window.location.hash = "#/lesson/sessions/register-again"));
+  await page.locator("[data-part=register-again]:not([data-seeking])").waitFor();
+  await press(page, "[data-offer=ephemeral]");
+  await page.locator("[data-outcome]").waitFor();
+  await expect.poll(() => isInView("[data-restart]")).toBe(true);
   await close();
 });
 

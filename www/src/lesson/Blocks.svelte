@@ -92,6 +92,7 @@
   }
 
   thead th {
+    min-width: 3.25em;
     color: var(--muted);
     font-size: max(0.75rem, 0.875em);
     font-weight: 600;

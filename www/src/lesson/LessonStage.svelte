@@ -35,7 +35,7 @@
     /** The name of a component in `figures/` that replaces the view. */
     figure?: string | null;
     /** Replaces the violations of the run. The caller explains them, so the stage omits their ids. */
-    violations?: readonly ViolationFrame[];
+    violations?: readonly ViolationFrame[] | undefined;
     /** True while a question is open, which hides whatever would give its answer away. */
     asking?: boolean;
     /** False hides even the timers that are running out. */

@@ -15,7 +15,7 @@
   import type { LessonId } from "./catalogue";
   import { columnsOf, DOCK_PARTS } from "./column";
   import { actorsOf } from "./cues";
-  import type { Part } from "./directives";
+  import { type Part, showsTimers } from "./directives";
   import { disclose, hiddenInDock, hostNamed } from "./disclosure";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
@@ -77,10 +77,13 @@
   const column = $derived(columns.get(setting.passage ?? lesson.passage));
   const isSteady = $derived(column !== undefined);
   const rules = $derived(hasPicture ? setting.rules : []);
-  // A listing leaves room only for a tally.
+  // A listing, or a task on a phone, leaves room only for a tally.
+  const isCrowded = $derived(rules.length > 0 || (viewport.phone && mode === "task"));
   const hasDock = $derived(
-    hasServers && (rules.length > 0 ? parts.has("tally") : DOCK_PARTS.some((p) => parts.has(p))),
+    hasServers && (isCrowded ? parts.has("tally") : DOCK_PARTS.some((p) => parts.has(p))),
   );
+  // A timer that the lesson has not introduced only explains a wait during playback.
+  const timers = $derived(isPlaying || showsTimers(parts) ? lesson.timers : "none");
   const dockHidden = $derived(
     hiddenInDock(parts, lab.stepPicture && tallyOf(lab.stepPicture, lab.selection)),
   );
@@ -168,7 +171,7 @@
 
 <section
   class="lesson"
-  class:violated={isViolated}
+  class:violated={isViolated && hasPicture}
   class:text-only={!hasPicture && !hasAside}
   aria-label={lesson.content.texts[currentLanguage()].title}
   tabindex="-1"
@@ -183,6 +186,7 @@
     class:alone={!hasPicture}
     class:shared={hasAside}
     class:steady={isSteady}
+    class:annotated={passage.blocks.some(({ is }) => is !== "note")}
     class:docked={hasDock}
     class:ruled={rules.length > 0}
     bind:this={middle}
@@ -217,7 +221,8 @@
           {viewpoint}
           {figure}
           asking={isAsking}
-          timed={lesson.timers !== "none"}
+          timed={timers !== "none"}
+          violations={isViolated ? lab.stepPicture?.broken : undefined}
           outdated={lesson.seeking && (step.is === "task" || lesson.hasNewRun)}
           {allowed}
           {actionSlot}
@@ -272,7 +277,7 @@
           <div class="dock">
             {#if !isAsking}
               <Dock
-                picture={disclose(lab.picture, parts, lesson.timers === "all")}
+                picture={disclose(lab.picture, parts, timers === "all")}
                 selection={lab.selection}
                 hidden={dockHidden}
                 viewpoint={viewpoint && hostNamed(viewpoint, lab.picture)}
@@ -507,6 +512,14 @@
       flex: none;
       /* A lower stage has no room for logs and epochs, but the caption must stay in view. */
       height: clamp(18.5rem, 100% - var(--dock) - var(--rule), max(23rem, 100dvh - 26rem));
+    }
+
+    .steady.annotated .board {
+      height: max(18.5rem, 100dvh - 34rem);
+    }
+
+    [data-mode="task"] .top {
+      min-height: 0;
     }
 
     [data-mode="task"] .steady .board {

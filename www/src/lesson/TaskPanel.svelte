@@ -76,7 +76,12 @@
     if (lab.problem?.kind === "run") lab.refuse(t("lesson.impossible", { action }));
   }
 
-  const reveal = (element: Element): void => element.scrollIntoView({ block: "nearest" });
+  /** Shows new text, and as many of the buttons as fit with it. */
+  function reveal(element: Element): void {
+    const task = element.closest(".task");
+    for (const one of [task?.querySelector("[data-go-back]") ?? task, element])
+      one?.scrollIntoView({ block: "nearest" });
+  }
 </script>
 
 <div class="task" bind:this={panel} data-busy={attempt.busy || undefined}>
@@ -161,6 +166,7 @@
   }
 
   .task {
+    scroll-margin-block: 0.25rem;
     font-size: 0.9375rem;
     line-height: 1.45;
   }
@@ -180,7 +186,6 @@
     border: 1.5px solid var(--line);
     border-radius: var(--r-l);
     background: var(--spot);
-    scroll-margin-block: 4rem;
   }
 
   .failed {
@@ -217,7 +222,6 @@
   }
 
   .hints p {
-    scroll-margin-bottom: 3rem;
     padding-inline-start: 0.625rem;
     border-inline-start: 3px solid var(--line);
   }
