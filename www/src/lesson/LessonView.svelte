@@ -87,12 +87,16 @@
   const dockHidden = $derived(
     hiddenInDock(parts, lab.stepPicture && tallyOf(lab.stepPicture, lab.selection)),
   );
+  const isViolated = $derived(
+    hasPicture && parts.has("violations") && (lab.stepPicture?.broken.length ?? 0) > 0,
+  );
   /** A snippet alone takes only the width of its code. */
   const needsColumn = $derived(
     (column ?? "none") !== "none" ||
       lesson.passage.znode !== null ||
       passage.blocks.length + rules.length > 0 ||
       panel !== null ||
+      isViolated ||
       mode === "task" ||
       step.name === END,
   );
@@ -115,7 +119,6 @@
   });
   const viewpoint = $derived(showsAll ? null : seenAs);
   const focus = $derived([...lesson.passage.focus, lesson.passage.znode?.path ?? []].flat());
-  const isViolated = $derived(parts.has("violations") && (lab.stepPicture?.broken.length ?? 0) > 0);
   const hasTimeline = $derived(!embed && parts.has("timeline"));
   const idleNotice = $derived.by(() => {
     const isStalled = lesson.seeking || (mode === "playing" && !player.busy);
@@ -171,7 +174,7 @@
 
 <section
   class="lesson"
-  class:violated={isViolated && hasPicture}
+  class:violated={isViolated}
   class:text-only={!hasPicture && !hasAside}
   aria-label={lesson.content.texts[currentLanguage()].title}
   tabindex="-1"
@@ -244,11 +247,6 @@
             />
           </div>
         {/if}
-        {#if isViolated}
-          <Lazy load={() => import("./Violation.svelte")}>
-            {#snippet children({ default: Violation })}<Violation {lab} />{/snippet}
-          </Lazy>
-        {/if}
         <PlayNotice
           {lab}
           {player}
@@ -273,6 +271,11 @@
         role="group"
         aria-label={t("lesson.details")}
       >
+        {#if isViolated}
+          <Lazy load={() => import("./Violation.svelte")}>
+            {#snippet children({ default: Violation })}<Violation {lab} />{/snippet}
+          </Lazy>
+        {/if}
         {#if hasDock && lab.picture}
           <div class="dock">
             {#if !isAsking}

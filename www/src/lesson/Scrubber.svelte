@@ -52,12 +52,11 @@
     const { position } = cue;
     if (cue.actions.length > 0 || !record) return text.split(" · ").slice(0, 2);
     const lives = drawnMessages(record, position - 1, position, pace);
-    const message = (
-      lives.find(({ sent }) => sent === position) ??
-      lives.find(({ end, lost }) => end === position && !lost)
-    )?.flight;
-    const isDrawn = message && pace.view !== "data";
-    return isDrawn ? [actorNames(record, cue).join(" "), messageName(message)] : [plainText(text)];
+    const sent = lives.find((life) => life.sent === position);
+    const message = (sent ?? lives.find(({ end, lost }) => end === position && !lost))?.flight;
+    if (!message || pace.view === "data") return [plainText(text)];
+    const hosts = actorNames(record, cue).join(" ");
+    return [sent ? `${hosts} →` : `→ ${hosts}`, messageName(message)];
   }
 </script>
 

@@ -133,11 +133,6 @@
   <div role="status">
     {#if isUnfinished}<p data-unfinished>{unfinished}</p>{/if}
   </div>
-  <div class="hints" aria-live="polite">
-    {#each section.items.slice(0, hints) as hint, index (index)}
-      <p {@attach reveal}><RichText text={hint} /></p>
-    {/each}
-  </div>
   <div class="help">
     {#if hints < section.items.length}
       <button class="button quiet" data-hint onclick={() => (hints += 1)}>
@@ -153,6 +148,11 @@
         {t("lesson.restart")}
       </button>
     {/if}
+  </div>
+  <div class="hints" aria-live="polite">
+    {#each section.items.slice(0, hints) as hint, index (index)}
+      <p {@attach reveal}><RichText text={hint} /></p>
+    {/each}
   </div>
 </div>
 

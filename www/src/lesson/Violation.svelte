@@ -19,8 +19,6 @@
 <style>
   p {
     flex: none;
-    align-self: center;
-    margin-inline: 0.625rem;
     padding: 0.25rem 0.75rem;
     border: 1px solid var(--danger);
     border-radius: var(--r-m);

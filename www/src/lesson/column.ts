@@ -5,7 +5,7 @@ import { type Setting, settingAt } from "./layout";
 import { type LessonContent, PRACTICE } from "./steps";
 import type { Passage } from "./text";
 
-/** The dock, a task and a note fit a narrow column. Listings and tables need a wide one. */
+/** The dock, a task, a violation and a note fit a narrow column. Listings and tables need a wide one. */
 const COLUMNS = ["none", "narrow", "wide"] as const;
 export type Column = (typeof COLUMNS)[number];
 
@@ -19,7 +19,7 @@ function needOf({ znode, blocks }: Passage, setting: Setting, isTask: boolean): 
   const { view, panel, parts, rules } = setting;
   if (znode || panel || rules.length > 0 || blocks.some(({ is }) => is !== "note")) return "wide";
   const hasDock = view === "servers" && DOCK_PARTS.some((part) => parts.has(part));
-  return isTask || hasDock || blocks.length > 0 ? "narrow" : "none";
+  return isTask || hasDock || parts.has("violations") || blocks.length > 0 ? "narrow" : "none";
 }
 
 /** Returns the column of each English passage that shows the servers or logs. */

@@ -56,9 +56,10 @@ const COUNTED: Record<QuorumKind, Part> = {
   acks: "broadcast",
 };
 
-/** The dock also hides a tally of messages that are not drawn. */
+/** The dock also hides a tally of messages that are not drawn, and the deadlines of healthy servers. */
 export function hiddenInDock(parts: ReadonlySet<Part>, tally: Tally | null): StagePart[] {
   const hidden = hiddenParts(parts);
+  if (parts.has("timers")) hidden.push("timers");
   return !tally || parts.has(COUNTED[tally.progress.of]) ? hidden : [...hidden, "tally"];
 }
 
