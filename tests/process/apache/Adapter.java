@@ -130,6 +130,8 @@ final class Adapter extends ClassLoader {
             method.insertBefore("Evidence.needsInternal(\"" + name + "\");");
         } else if (CLIENT_EVENTS.contains(name)) {
             method.insertBefore("Evidence.exchange();");
+        } else if (name.equals("ClientCnxn$SendThread.startConnect")) {
+            method.insertBefore("Suite.parkIfAbandoned($0);");
         } else if (TEST_ANNOTATIONS.stream().anyMatch(method::hasAnnotation)) {
             method.insertBefore("Evidence.inTestMethod(true);");
             method.insertAfter("Evidence.inTestMethod(false);");
@@ -154,7 +156,7 @@ final class Adapter extends ClassLoader {
             if (field.isReader()
                     && field.getClassName().equals(ZOOKEEPER + "server.quorum.QuorumPeer")
                     && field.getFieldName().matches("leader|follower|observer")) {
-                field.replace("$_ = ($r) Fixtures.role($0, \"" + field.getFieldName() + "\", $type);");
+                field.replace("$_ = ($r) Fixtures.role($0, \"" + field.getFieldName() + "\");");
             }
         }
     }

@@ -8,10 +8,13 @@ import org.apache.zookeeper.server.quorum.QuorumPeer.LearnerType;
 import org.apache.zookeeper.server.quorum.QuorumPeer.ServerState;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
-import org.objenesis.ObjenesisHelper;
+import org.objenesis.ObjenesisStd;
 
 /** Translates between the server objects that tests create and the external servers. */
 public final class Fixtures {
+    /** One per class loader, because Objenesis caches by class name. */
+    private static final ObjenesisStd OBJENESIS = new ObjenesisStd();
+
     private Fixtures() {}
 
     /** Starts a server with the zoo.cfg that a test wrote. */
@@ -89,9 +92,10 @@ public final class Fixtures {
         };
     }
 
-    /** Returns an uninitialized object of `type` if the server is in `mode`, and otherwise null. */
-    public static Object role(QuorumPeer peer, String mode, Class<?> type) {
-        return ServerProcess.mode(peer, peer.getClientPort()).equals(mode) ? ObjenesisHelper.newInstance(type) : null;
+    /** Returns an uninitialized value for the field named `mode` if the server is in that mode, or null. */
+    public static Object role(QuorumPeer peer, String mode) throws NoSuchFieldException {
+        Class<?> type = QuorumPeer.class.getField(mode).getType();
+        return ServerProcess.mode(peer, peer.getClientPort()).equals(mode) ? OBJENESIS.newInstance(type) : null;
     }
 
     /** A test's subclass or mock injects behavior that an external server would not have. */

@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 public final class ServerProcess {
     private static final Pattern SERVER_PROPERTY =
             Pattern.compile("(zookeeper|jute|znode|readonlymode|java\\.security\\.auth)\\..*");
+    /** Parsing a zoo.cfg copies its members into properties that no server reads. */
+    private static final Pattern MEMBER_PROPERTY = Pattern.compile("zookeeper\\.(server|group|weight)\\.\\d+");
     private static final int MAX_IDLE_JVMS = 8;
     private static final Map<Object, ServerProcess> RUNNING = new ConcurrentHashMap<>();
     /** `Control` JVMs without a server, oldest first. */
@@ -49,6 +51,7 @@ public final class ServerProcess {
     public static synchronized ServerProcess start(Object owner, Path config) throws IOException {
         String options = System.getProperties().stringPropertyNames().stream()
                 .filter(SERVER_PROPERTY.asMatchPredicate())
+                .filter(MEMBER_PROPERTY.asMatchPredicate().negate())
                 .sorted()
                 .map(key -> "\"-D" + key + "=" + System.getProperty(key) + "\"")
                 .collect(Collectors.joining(" "));

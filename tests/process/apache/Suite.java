@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.security.auth.login.Configuration;
@@ -27,6 +28,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
 public final class Suite implements TestExecutionListener {
     private static final PrintStream CONSOLE = System.out;
     private static final String TIMEOUT = "junit.jupiter.execution.timeout";
+    /** The loader of the running test class, or null between classes. */
+    private static volatile Adapter loader;
 
     private final List<Result> results = new ArrayList<>();
     private long started;
@@ -61,7 +64,7 @@ public final class Suite implements TestExecutionListener {
     private static void run(String name, Path file, Predicate<String> selected) throws Exception {
         ServerProcess.log = Path.of(file.toString().replaceAll("tsv$", "log")).toFile();
         Properties properties = (Properties) System.getProperties().clone();
-        Adapter loader = new Adapter();
+        loader = new Adapter();
         Thread.currentThread().setContextClassLoader(loader);
         Suite suite = new Suite();
         try (PrintStream log = new PrintStream(new FileOutputStream(ServerProcess.log, true), true)) {
@@ -78,6 +81,7 @@ public final class Suite implements TestExecutionListener {
             } catch (ClassNotFoundException | LinkageError | RuntimeException error) {
                 suite.record(name.replace(Adapter.ZOOKEEPER, ""), TestExecutionResult.failed(error));
             }
+            loader = null;
             ServerProcess.stopAll();
         }
         System.setProperties(properties);
@@ -85,6 +89,17 @@ public final class Suite implements TestExecutionListener {
         Files.write(file, suite.results.stream().map(Result::line).toList());
         long passed = suite.results.stream().filter(Result::passed).count();
         CONSOLE.printf("%s: %s: %d of %d%n", file.getParent().getFileName(), name, passed, suite.results.size());
+    }
+
+    /**
+     * Blocks a client that an earlier class left open. Its next connection attempt would load
+     * the JVM's JAAS configuration, possibly before the running class has set its own.
+     */
+    public static void parkIfAbandoned(Object client) {
+        while (client.getClass().getClassLoader() != loader) {
+            LockSupport.park();
+            Thread.interrupted();
+        }
     }
 
     /** Returns a name such as "test.ClientTest/testPing", with "/#1" for a parameterized test. */
