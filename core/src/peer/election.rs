@@ -10,6 +10,7 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
+use super::foreign_peers::{is_foreign_proposal, parse_config};
 use super::{Peer, RoleState};
 use crate::config::{Config, ElectionAlg, Ensemble, Membership, PeerRole};
 use crate::election::auth_fast::AuthFastElection;
@@ -547,8 +548,9 @@ impl Peer {
             parse_config(&notification.config).is_some_and(|config| ctx.activate(config));
         let last_seen = ctx.members.last_seen().version;
         let after = ctx.store.last_logged().max(Zxid(last_seen));
-        if let Some(next) =
-            parse_config(&notification.next).filter(|next| Zxid(next.version) > after)
+        if let Some(next) = parse_config(&notification.next)
+            && Zxid(next.version) > after
+            && !is_foreign_proposal(ctx, &notification.config, &next)
         {
             ctx.set_last_seen_config(next);
             learned = true;
@@ -642,11 +644,6 @@ impl Peer {
 fn peer_counts_local_vote(ctx: &Context, config: &[u8]) -> bool {
     let peer_config = parse_config(config).filter(|config| !config.servers.is_empty());
     peer_config.is_none_or(|config| config.is_voter(ctx.members.me()))
-}
-
-pub(super) fn parse_config(config: &[u8]) -> Option<Ensemble> {
-    let config = Ensemble::parse_received(core::str::from_utf8(config).ok()?).ok()?;
-    Some(config).filter(|config| !config.servers.is_empty())
 }
 
 fn recovers_dropped_votes(ctx: &Context) -> bool {

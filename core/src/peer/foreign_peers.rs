@@ -5,11 +5,10 @@
 //! history. Its epoch then proves nothing, so its votes, and votes for it, are ignored. See
 //! `docs/develop/decisions/0012-files-that-differ.md`.
 
-use super::election::parse_config;
 use crate::config::Ensemble;
 use crate::election::PeerVote;
 use crate::server::Context;
-use crate::server::members::peer_ignored;
+use crate::server::members::{Members, peer_ignored};
 use crate::sorted::{SortedMap, SortedSet};
 use crate::types::{ServerId, Zxid};
 use crate::wire::election::PeerState;
@@ -32,7 +31,7 @@ impl ForeignPeers {
             return false;
         }
         let Some(config) = parse_config(config) else { return false };
-        if ctx.config.rules.reconfig && !is_separate_version(&config, ctx.members.ensemble()) {
+        if ctx.config.rules.reconfig && !is_separate_version(&config, ctx.members) {
             return false;
         }
         let bypassed = ctx.history_configs().find(|own| !ctx.members.has_quorum_of(&config, own));
@@ -86,9 +85,27 @@ impl ForeignPeers {
     }
 }
 
-/// Returns whether `config` cannot descend from `own` by dynamic reconfiguration. Each
-/// reconfiguration has a new zxid as its version, and only an ensemble's first leader uses `(e,0)`.
-fn is_separate_version(config: &Ensemble, own: &Ensemble) -> bool {
+/// Parses a configuration that a peer has sent. Returns `None` if it is invalid or empty.
+pub(super) fn parse_config(config: &[u8]) -> Option<Ensemble> {
+    let config = Ensemble::parse_received(core::str::from_utf8(config).ok()?).ok()?;
+    Some(config).filter(|config| !config.servers.is_empty())
+}
+
+/// Returns whether a peer's proposal `next` only gives a first version to its configuration
+/// `active`, which has no quorum of the local one. Adopting it would hide that the peer is foreign.
+pub(super) fn is_foreign_proposal(ctx: &Context, active: &[u8], next: &Ensemble) -> bool {
+    ctx.config.revision.requires_own_quorum_to_join()
+        && parse_config(active).is_some_and(|it| it.version == 0 && it.servers == next.servers)
+        && !ctx.members.has_quorum_of(next, ctx.members.ensemble())
+}
+
+/// Returns whether `config` cannot descend from the active configuration. Each reconfiguration has
+/// a new zxid as its version, and only an ensemble's first leader uses `(e,0)`. The proposed
+/// configuration is a descendant with any version, which an operator may have written by hand.
+fn is_separate_version(config: &Ensemble, members: &Members) -> bool {
+    let own = members.ensemble();
     let is_new_ensemble = config.version > own.version && Zxid(config.version).counter() == 0;
-    own.version > 0 && (config.version == own.version || is_new_ensemble)
+    own.version > 0
+        && (config.version == own.version || is_new_ensemble)
+        && members.next() != Some(config)
 }

@@ -13,6 +13,10 @@ fn list(voters: &[i64]) -> Ensemble {
     Ensemble::parse(&voters.iter().map(line).collect::<String>()).expect("valid configuration")
 }
 
+fn versioned(voters: &[i64], version: Zxid) -> Ensemble {
+    Ensemble { version: version.0, ..list(voters) }
+}
+
 /// Returns the recovered state of a server whose last leader had the list `recorded`, if any.
 pub(super) fn history(recorded: Option<&[i64]>) -> Recovered {
     let state = Recovered::from_snapshot(Database { last_zxid: LAST, ..Database::initial() });
@@ -24,6 +28,29 @@ fn ids(sids: &[i64]) -> Vec<ServerId> {
 }
 
 impl Server {
+    /// Starts server 1 with a history and an established dynamic configuration.
+    fn with_dynamic_config() -> Server {
+        let zoo_cfg = format!("{ZOO_CFG}reconfigEnabled=true\n");
+        let (mut server, _) = Server::start_on(history(None), &zoo_cfg, 1);
+        server.hear(2, PeerState::Observing, 2, &versioned(&[1, 2, 3], BEGIN));
+        server
+    }
+
+    /// Elects server 3, and follows it up to a NEWLEADER with this configuration.
+    fn receive_newleader(&mut self, config: &Ensemble) -> ConnId {
+        let (election_epoch, peer_epoch) = (ElectionEpoch(9), Epoch(1));
+        let vote = Vote { leader: ServerId(3), zxid: LAST, election_epoch, peer_epoch };
+        self.notify(3, &Notification::new(PeerState::Looking, vote, Bytes::new()));
+        let (conn, _) = dialed(&self.wait_ms(1000), PortKind::Quorum)[0];
+        self.open_connection(conn, PortKind::Quorum);
+        let epoch = Zxid::new(Epoch(2), 0);
+        let info = LeaderInfo { protocol_version: PROTOCOL_VERSION };
+        self.packet(conn, PacketKind::LeaderInfo, epoch, Some(info.encode()));
+        self.packet(conn, PacketKind::Diff, LAST, None);
+        self.packet(conn, PacketKind::NewLeader, epoch, Some(config.to_text().into()));
+        conn
+    }
+
     /// Delivers a notification on a new connection from `from`.
     pub(super) fn notify(&mut self, from: i64, notification: &Notification) -> Vec<Effect> {
         let conn = self.accept(PortKind::Election);
@@ -94,29 +121,50 @@ fn a_new_server_joins_an_ensemble_of_one() {
 
 #[test]
 fn a_separately_created_dynamic_configuration_is_not_adopted() {
-    let zoo_cfg = format!("{ZOO_CFG}reconfigEnabled=true\n");
-    let version = |voters, version: Zxid| Ensemble { version: version.0, ..list(voters) };
     for (theirs, is_adopted) in [(Zxid::new(Epoch(7), 0), false), (Zxid::new(Epoch(7), 3), true)] {
-        let (mut server, _) = Server::start_on(history(None), &zoo_cfg, 1);
-        server.hear(2, PeerState::Observing, 2, &version(&[1, 2, 3], BEGIN));
-        server.hear(3, PeerState::Leading, 3, &version(&[3], theirs));
+        let mut server = Server::with_dynamic_config();
+        server.hear(3, PeerState::Leading, 3, &versioned(&[3], theirs));
         assert_eq!(server.outcome(), is_adopted.then_some(3));
         assert_eq!(server.has_ignored(3, &[3]), !is_adopted);
     }
 }
 
 #[test]
+fn a_peer_passes_on_a_proposal_unless_it_begins_a_separate_ensemble() {
+    let (own, next) = (versioned(&[1, 2, 3], BEGIN), versioned(&[3], Zxid::new(Epoch(7), 0)));
+    for (active, is_adopted) in [(&own, true), (&list(&[3]), false)] {
+        let zoo_cfg = format!("{ZOO_CFG}reconfigEnabled=true\n");
+        let unversioned = Server::start_on(history(None), &zoo_cfg, 1).0;
+        for mut server in [unversioned, Server::with_dynamic_config()] {
+            let vote = Vote::without_candidate(ElectionEpoch(1));
+            let plain = Notification::new(PeerState::Looking, vote, active.to_text().into());
+            server.notify(3, &Notification { next: next.to_text().into(), ..plain });
+            server.hear(2, PeerState::Observing, 2, &own);
+            server.hear(3, PeerState::Leading, 3, &next);
+            assert_eq!(server.outcome(), is_adopted.then_some(3));
+        }
+    }
+}
+
+/// As in ZooKeeper's `ReconfigRecoveryTest`, which writes the version `200000000` by hand.
+#[test]
+fn a_proposed_configuration_whose_activation_was_missed_is_adopted() {
+    let version = Zxid::new(Epoch(2), 0);
+    for (voters, is_adopted) in [([1, 4, 5], true), ([4, 5, 6], false)] {
+        let mut server = Server::with_dynamic_config();
+        let conn = server.receive_newleader(&versioned(&[1, 4, 5], version));
+        server.handle_input(Input::ConnDown { conn });
+        server.wait_ms(1000);
+        server.hear(5, PeerState::Leading, 5, &versioned(&voters, version));
+        server.hear(4, PeerState::Following, 5, &versioned(&voters, version));
+        assert_eq!(server.outcome(), is_adopted.then_some(5));
+    }
+}
+
+#[test]
 fn newleader_with_a_foreign_list_is_refused() {
     let (mut server, _) = Server::start_on(history(Some(&[1, 2, 3])), ZOO_CFG, 1);
-    let (election_epoch, peer_epoch) = (ElectionEpoch(1), Epoch(1));
-    let vote = Vote { leader: ServerId(3), zxid: LAST, election_epoch, peer_epoch };
-    server.notify(3, &Notification::new(PeerState::Looking, vote, Bytes::new()));
-    let (conn, _) = dialed(&server.wait_ms(1000), PortKind::Quorum)[0];
-    server.open_connection(conn, PortKind::Quorum);
-    let (epoch, info) = (Zxid::new(Epoch(2), 0), LeaderInfo { protocol_version: PROTOCOL_VERSION });
-    server.packet(conn, PacketKind::LeaderInfo, epoch, Some(info.encode()));
-    server.packet(conn, PacketKind::Diff, LAST, None);
-    server.packet(conn, PacketKind::NewLeader, epoch, Some(list(&[3]).to_text().into()));
+    server.receive_newleader(&list(&[3]));
     assert!(server.has_ignored(3, &[3]));
     assert_eq!((server.view().role, server.view().epochs.current), (Role::Looking, Epoch(1)));
 }
