@@ -14,6 +14,19 @@ use crate::sorted::SortedMap;
 
 pub(super) const REQUIRE_SASL: &str = "sessionRequireClientSASLAuth";
 
+/// The options that ZooKeeper trims when it reads them (`FourLetterCommands`,
+/// `EnsembleAuthenticationProvider`, `ZKConfig.getBoolean`). Java itself keeps their spaces.
+const TRIMMED_OPTIONS: [&str; 8] = [
+    "4lw.commands.whitelist",
+    "ensembleAuthName",
+    "ssl.allowReverseDnsLookup",
+    "ssl.clientHostnameVerification",
+    "ssl.hostnameVerification",
+    "ssl.quorum.allowReverseDnsLookup",
+    "ssl.quorum.clientHostnameVerification",
+    "ssl.quorum.hostnameVerification",
+];
+
 /// The properties that have not been consumed yet, and the accumulated warnings.
 #[derive(Clone)]
 pub(super) struct ConfigReader {
@@ -225,6 +238,11 @@ impl ConfigReader {
             Some("") => None,
             Some("\r") => Some(Deviation::CarriageReturn),
             Some("\n") => Some(Deviation::NotPassed),
+            _ if TRIMMED_OPTIONS.contains(&key)
+                && value.trim_matches([' ', '\t']) == property.value =>
+            {
+                None
+            }
             _ => Some(Deviation::Whitespace),
         };
         if deviation.is_none_or(|deviation| self.accept_deviation(&property, &deviation)) {

@@ -151,3 +151,18 @@ fn standalone_plaintext_port_matches_zookeeper() {
     let port = |myid| ServerConfig::parse(text, myid).expect("valid").membership.client_addr.port;
     assert_eq!([Some("1"), Some("2"), None].map(port), [1, 2, 2]);
 }
+
+#[test]
+fn spaces_around_an_option_are_accepted_only_where_zookeeper_trims_them() {
+    for (key, value, is_trimmed) in [
+        ("4lw.commands.whitelist", "ruok, stat", true),
+        ("ssl.quorum.hostnameVerification", "false", true),
+        ("skipACL", "yes", false),
+    ] {
+        let with =
+            |value: &str| read("", &[(&format!("zookeeper.{key}"), Some(value))]).expect(key);
+        assert_ne!(with(value).0, config(""), "{key}");
+        assert_eq!(with(&format!(" {value} \t")) == with(value), is_trimmed, "{key}");
+        assert_eq!(with(&format!("{value}\u{a0}")).0, config(""), "{key}");
+    }
+}
