@@ -91,7 +91,7 @@ fn parse_with_host_lookup(mut sources: Sources) -> Result<ServerConfig, ConfigLo
 }
 
 fn resolve_addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
-    let found = (of.host.as_str(), of.port).to_socket_addrs().into_iter().flatten();
+    let found = crate::net::resolver_input(of).to_socket_addrs().into_iter().flatten();
     found.map(|address| (of.host.clone(), address.ip()))
 }
 

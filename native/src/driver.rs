@@ -451,7 +451,12 @@ impl Driver {
 
     fn listen(&mut self, port: PortKind, addr: HostPort) {
         let mut tasks = JoinSet::new();
-        for listener in self.network.listeners(port, addr, self.endpoint.membership()) {
+        for mut listener in self.network.listeners(port, addr, self.endpoint.membership()) {
+            // A reconfig may name a port that is in use. The quorum may still need this server,
+            // also for the reconfig that corrects the mistake.
+            if self.is_ready && port == PortKind::Client {
+                listener.retry_s = None;
+            }
             self.pending_ports += 1;
             tasks.spawn(listener.run(self.inbox.clone()));
         }

@@ -244,7 +244,7 @@ impl Port {
 
 /// Binds without listening, so that no client connects. Fails if [`crate::net::bind`] would.
 fn probe(addr: &HostPort) -> io::Result<()> {
-    probe_resolved((addr.host.as_str(), addr.port).to_socket_addrs()?.collect())
+    probe_resolved(crate::net::resolver_input(addr).to_socket_addrs()?.collect())
 }
 
 /// Probes the first address that is local, preferring IPv4. A wildcard address must be free in both

@@ -20,7 +20,7 @@ const MAX_RESPONSE_SIZE: u64 = 1 << 20;
 /// Fails if the connection fails, the command times out, or the response is not UTF-8.
 pub async fn send_command(addr: &HostPort, word: &str) -> io::Result<String> {
     let asked = async {
-        let mut stream = TcpStream::connect((addr.host.as_str(), addr.port)).await?;
+        let mut stream = TcpStream::connect(crate::net::resolver_input(addr)).await?;
         stream.write_all(word.as_bytes()).await?;
         let mut answer = String::new();
         stream.take(MAX_RESPONSE_SIZE).read_to_string(&mut answer).await?;

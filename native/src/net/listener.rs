@@ -31,7 +31,7 @@ pub struct Listener {
     /// down.
     pub(super) addrs: Vec<HostPort>,
     /// The bind retry time in seconds, or `None` to retry forever.
-    pub(super) retry_s: Option<u32>,
+    pub(crate) retry_s: Option<u32>,
     pub(super) backlog: i32,
     pub(super) keep_alive: bool,
     /// One permit per connection, if this port has its own connection limit, and that limit.

@@ -25,6 +25,7 @@ pub use dial::{BindObserver, open};
 pub use gate::{BlockedPeers, Gate};
 pub use limiter::{ConnectionLimiter, Permit};
 pub use network::Network;
+pub(crate) use port::resolver_input;
 pub use port::{BoundPort, bind};
 pub use stream::Stream;
 pub use tls::{

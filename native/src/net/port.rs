@@ -53,9 +53,18 @@ impl fmt::Display for BoundPort {
     }
 }
 
+/// Returns an address in a form that the system resolver accepts. Java allows a named zone on any
+/// IPv6 address, as in `::1%lo`, but glibc only on a link-local one. Elsewhere it has no effect.
+pub(crate) fn resolver_input(addr: &HostPort) -> (&str, u16) {
+    let needs_no_zone =
+        |ip: &&str| ip.parse().is_ok_and(|ip: Ipv6Addr| !ip.is_unicast_link_local());
+    let bare = addr.host.split_once('%').map(|(ip, _)| ip).filter(needs_no_zone);
+    (bare.unwrap_or(&addr.host), addr.port)
+}
+
 /// Resolves a host to all of its addresses, IPv4 first.
 pub(super) async fn resolve(addr: &HostPort) -> io::Result<Vec<SocketAddr>> {
-    let found = ipv4_first(lookup_host((addr.host.as_str(), addr.port)).await?.collect());
+    let found = ipv4_first(lookup_host(resolver_input(addr)).await?.collect());
     if found.is_empty() {
         return Err(io::Error::new(io::ErrorKind::NotFound, "host name has no addresses"));
     }
@@ -146,6 +155,14 @@ mod tests {
             let _client = TcpStream::connect(address).await.expect("connect failed");
             assert_eq!(port.accept().await.expect("a connection").1.ip(), address.ip());
         }
+    }
+
+    #[tokio::test]
+    async fn only_a_link_local_address_keeps_its_zone() {
+        let at = |host: &str| HostPort { host: host.into(), port: 1 };
+        let found = resolve(&at("0:0:0:0:0:0:0:1%lo")).await.expect("a numeric address");
+        assert_eq!(found, [(Ipv6Addr::LOCALHOST, 1).into()]);
+        assert_eq!(resolver_input(&at("fe80::1%eth0")), ("fe80::1%eth0", 1));
     }
 
     #[tokio::test]

@@ -2,12 +2,13 @@
 //! `java.env` and the environment.
 
 use std::fs;
+use std::net::TcpListener;
 use std::process::Command;
 use std::time::Duration;
 
 use super::control::Standalone;
 use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
-use super::tools::{finish, four_letter, mode, run_to_failure, wait_for, zablab};
+use super::tools::{finish, four_letter, free_ports, mode, run_to_failure, wait_for, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -98,4 +99,20 @@ fn standalone_server_ignores_ensemble_settings() {
     fs::write(folder.join("acceptedEpoch"), "").expect("directory is writable");
     server.expect("start", 0);
     assert!(run_cli(server.port, "create /a 1\nget /a\n").ends_with("1\n"));
+}
+
+#[test]
+fn a_server_keeps_voting_while_its_new_client_port_is_in_use() {
+    let ensemble = Ensemble::configured(2, "reconfigEnabled=true\nskipACL=yes\n");
+    let (leader, follower) = (ensemble.port(ensemble.leader()), ensemble.follower());
+    let port = free_ports(1);
+    let other_program = TcpListener::bind(("127.0.0.1", port)).expect("the port is free");
+    let line = ensemble.member(follower, "participant");
+    let (peer_ports, _) = line.split_once(';').expect("the line has a client port");
+    run_cli(leader, &format!("reconfig -add {peer_ports};127.0.0.1:{port}\n"));
+    let has_warned = || ensemble.log(follower).contains("; retrying").then_some(());
+    wait_for(TIMEOUT, has_warned).expect("the server reports the port");
+    assert!(run_cli(leader, "create /both voted\nget /both\n").contains("voted"));
+    drop(other_program);
+    assert_eq!(wait_for(TIMEOUT, || mode(port)).as_deref(), Some("follower"));
 }
