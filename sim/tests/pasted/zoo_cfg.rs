@@ -61,8 +61,10 @@ fn the_variables_of_common_images_give_the_same_result() {
     }
     let differing = service("server.1=a:1:2") + &service(list);
     assert_eq!(apply(&differing), (apply(CLEAN).0, "zoo-cfg-environment zoo-cfg-conflict".into()));
-    let invalid = paste(&format!("services:\n{}", service("server.1=a:1:2 server.2=b")));
-    assert_eq!(invalid.rejected.expect("no ports").args["line"], "6");
+    for list in ["server.1=a:1:2 server.2=b", "a,b,c"] {
+        let invalid = paste(&format!("services:\n{}", service(list)));
+        assert_eq!(invalid.rejected.expect("no ports").args["line"], "6");
+    }
 }
 
 #[test]

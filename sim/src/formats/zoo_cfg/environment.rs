@@ -113,7 +113,9 @@ fn to_lines(variable: Variable, value: &str) -> Vec<String> {
         }
         // Bitnami and Confluent list only addresses. Bitnami's may end with `::ID`.
         Variable::Servers if !value.contains('=') => {
-            let entries = words.flat_map(|it| it.split(';')).filter(|it| it.contains([':', '$']));
+            // Other words may follow the addresses. A list without any port is kept for its error.
+            let is_entry = |it: &&str| it.contains([':', '$']) || !value.contains([':', '$']);
+            let entries = words.flat_map(|it| it.split(';')).filter(is_entry);
             let line = |(position, entry): (u32, &str)| match entry.rsplit_once("::") {
                 Some((address, id)) if id.parse::<u32>().is_ok() => {
                     format!("server.{id}={address}")
