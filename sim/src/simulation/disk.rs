@@ -38,6 +38,8 @@ pub struct Disk {
     /// True if deleting a log record without a copy is recorded in `deleted_record`.
     requires_copies: bool,
     deleted_record: Option<DeletedRecord>,
+    /// Whether a server has ignored a failed write, and may use files that were never created.
+    pub(crate) has_ignored_failure: bool,
 }
 
 /// The error returned when a write exceeds the free space.
@@ -222,6 +224,9 @@ impl Disk {
     }
 
     fn execute(&mut self, op: FileOp) -> Result<(), DiskFull> {
+        if self.has_ignored_failure && self.lacks_file_of(&op) {
+            return Ok(());
+        }
         let (op, fits) = self.fit_to_free_space(op);
         if self.requires_copies {
             self.check_copies(&op);
@@ -296,6 +301,17 @@ impl Disk {
             other => other,
         };
         (part, Err(DiskFull))
+    }
+
+    fn lacks_file_of(&self, op: &FileOp) -> bool {
+        match op {
+            FileOp::Create(_) | FileOp::SyncFolder(_) => false,
+            FileOp::WriteAt(file, ..)
+            | FileOp::SetLen(file, _)
+            | FileOp::Sync(file)
+            | FileOp::Rename(file, _)
+            | FileOp::Remove(file) => !self.names.contains_key(file),
+        }
     }
 
     fn inode(&self, file: &FileId) -> Inode {

@@ -212,6 +212,9 @@ impl World {
                 if self.reports_failure(what) {
                     self.handle_server_input(sid, Input::PersistFailed { ticket: first, error });
                 } else {
+                    if let Some(node) = self.nodes.get_mut(&sid) {
+                        node.disk.has_ignored_failure = true;
+                    }
                     self.checker.on_failed(sid, through);
                     self.handle_server_input(sid, Input::Persisted { through });
                 }
