@@ -38,7 +38,16 @@ fn correct_ensemble_survives_site_faults_and_durations() {
 
 #[test]
 fn correct_ensemble_survives_incidents() {
-    for name in ["damage-voter", "hang-disk", "interrupt-sync", "mistakes", "boundaries"] {
+    for name in [
+        "damage-voter",
+        "hang-disk",
+        "interrupt-sync",
+        "mistakes",
+        "boundaries",
+        "long-outage",
+        "catch-up",
+        "client-races",
+    ] {
         assert!(!FaultSet::ALL.contains(Kind::Drawn(name)), "{name} would change recorded seeds");
         let faults = FaultSet::ALL.without(Kind::ZooCfg).with(Kind::Drawn(name));
         let mut coverage = fuzz::Coverage::default();
@@ -107,14 +116,29 @@ fn every_simple_bug_is_caught() {
 
 /// Random faults alone almost never produce the orders that these bugs need.
 #[test]
-fn faults_at_boundaries_find_rare_bugs() {
-    let faults = FaultSet::NONE.with(Kind::Drawn("boundaries"));
-    for (bug, invariant) in [(Bug::M51, "K9"), (Bug::M52, "Q1"), (Bug::M53, "E2")] {
+fn incidents_find_rare_bugs() {
+    for (incident, bug, invariant) in [
+        ("long-outage", Bug::M48, "E5"),
+        ("client-races", Bug::M51, "K9"),
+        ("boundaries", Bug::M52, "Q1"),
+        ("boundaries", Bug::M53, "E2"),
+    ] {
+        let faults = FaultSet::NONE.with(Kind::Drawn(incident));
         let bugs = BugSet::default().with(bug);
         let found = (1..=1000)
             .find_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
         assert_eq!(found.map(|failure| failure.name()), Some(invariant), "{bug}");
     }
+}
+
+/// In the first schedule, the server uses a file that its failed batch would have created.
+#[test]
+fn an_ignored_disk_failure_is_a_violation_and_not_a_panic() {
+    let (bugs, faults) =
+        (BugSet::default().with(Bug::M17), FaultSet::ALL.with(Kind::Drawn("boundaries")));
+    let failure = (200_001..200_010)
+        .find_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
+    assert_eq!(failure.map(|failure| failure.name()), Some("L4"));
 }
 
 #[test]

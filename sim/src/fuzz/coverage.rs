@@ -102,9 +102,8 @@ kinds! {
 pub struct FaultSet(u64);
 
 impl FaultSet {
-    /// All faults except [`Kind::Sites`], [`Kind::Durations`] and the incidents (`damage-voter`,
-    /// `hang-disk`, `interrupt-sync`, `mistakes`, `boundaries`), which would change the schedules
-    /// of recorded seeds.
+    /// All faults except [`Kind::Sites`], [`Kind::Durations`] and the incidents, such as
+    /// `hang-disk`, which would change the schedules of recorded seeds.
     pub const ALL: FaultSet = FaultSet(!(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS));
     /// No faults are enabled.
     pub const NONE: FaultSet = FaultSet(0);
@@ -137,11 +136,25 @@ pub(super) const INTERRUPT_SYNC: Kind = Kind::Drawn("interrupt-sync");
 pub(super) const MISTAKES: Kind = Kind::Drawn("mistakes");
 /// Aims chains of faults at the boundaries between the protocol's steps.
 pub(super) const BOUNDARIES: Kind = Kind::Drawn("boundaries");
+/// Cuts links for minutes, and then leaves only a quorum running.
+pub(super) const LONG_OUTAGE: Kind = Kind::Drawn("long-outage");
+/// Lets a server rejoin with a log that is far behind or ahead.
+pub(super) const CATCH_UP: Kind = Kind::Drawn("catch-up");
+/// Lets clients race with a server that lags, is cut off or crashes.
+pub(super) const CLIENT_RACES: Kind = Kind::Drawn("client-races");
 /// All kinds of incident.
-pub(super) const INCIDENTS: [Kind; 5] =
-    [DAMAGE_VOTER, HANG_DISK, INTERRUPT_SYNC, MISTAKES, BOUNDARIES];
+pub(super) const INCIDENTS: [Kind; 8] = [
+    DAMAGE_VOTER,
+    HANG_DISK,
+    INTERRUPT_SYNC,
+    MISTAKES,
+    BOUNDARIES,
+    LONG_OUTAGE,
+    CATCH_UP,
+    CLIENT_RACES,
+];
 
-const FIRST_INCIDENT_BIT: u64 = 1 << 56;
+const FIRST_INCIDENT_BIT: u64 = SITES_BIT >> INCIDENTS.len();
 const INCIDENT_BITS: u64 = ((1 << INCIDENTS.len()) - 1) * FIRST_INCIDENT_BIT;
 const SITES_BIT: u64 = 1 << 62;
 const DURATIONS_BIT: u64 = 1 << 63;

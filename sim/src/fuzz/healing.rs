@@ -31,6 +31,8 @@ pub(super) struct Healing {
     pub(super) from: usize,
     /// The client workload.
     pub(super) load: Workload,
+    /// Whether the clients finally exit, after which every session must expire.
+    pub(super) awaits_expiry: bool,
 }
 
 impl Healing {
@@ -41,7 +43,11 @@ impl Healing {
         steps_max: usize,
     ) -> Result<(), Failure> {
         let (load, remedies) = (self.load.clone(), Remedies::default());
-        Healer { execution, steps_max, load, remedies, final_writes_started: false }.heal()
+        let mut healer = Healer { execution, steps_max, load, remedies, is_writing: false };
+        if healer.heal()? && self.awaits_expiry {
+            healer.expire_sessions()?;
+        }
+        Ok(())
     }
 }
 
@@ -50,12 +56,13 @@ struct Healer<'a> {
     steps_max: usize,
     load: Workload,
     remedies: Remedies,
-    /// True once the final writes, one through each server, have begun.
-    final_writes_started: bool,
+    /// True during the final writes, one through each server.
+    is_writing: bool,
 }
 
 impl Healer<'_> {
-    fn heal(&mut self) -> Result<(), Failure> {
+    /// Returns `false` if recovery is impossible or the step limit is hit.
+    fn heal(&mut self) -> Result<bool, Failure> {
         self.execution.apply(Step::Fault(Fault::HealAll))?;
         for host in targets::paused_hosts(&self.execution.world).collect::<Vec<_>>() {
             self.execution.apply(Step::Fault(Fault::Resume { host }))?;
@@ -72,7 +79,7 @@ impl Healer<'_> {
         let mut recovered = self.run_until("the servers have no common leader", |healer| {
             is_healed(&healer.execution.world)
         })?;
-        self.final_writes_started = true;
+        self.is_writing = true;
         let answer = "the final writes were not acknowledged";
         recovered = recovered
             && self.run_until(answer, |healer| {
@@ -80,12 +87,26 @@ impl Healer<'_> {
             })?;
         let same = "the replicas have not converged";
         if !recovered || !self.run_until(same, |healer| is_healed(&healer.execution.world))? {
-            return Ok(());
+            return Ok(false);
         }
         if let Some(violation) = self.execution.world.finish().first() {
             return Err(Failure::Broken(violation.clone()));
         }
-        workload::check_no_lost_writes(&self.execution.world)
+        workload::check_no_lost_writes(&self.execution.world).map(|()| true)
+    }
+
+    /// Kills the clients, and waits until no server has a session or an ephemeral znode.
+    fn expire_sessions(&mut self) -> Result<(), Failure> {
+        self.is_writing = false;
+        for client in self.execution.world.clients().map(|(id, _)| id).collect::<Vec<_>>() {
+            self.execution.apply(Step::Fault(Fault::DropClient { client }))?;
+        }
+        let is_clean = |healer: &Healer| {
+            let running = healer.execution.world.nodes().filter_map(|(_, node)| node.process());
+            let mut states = running.map(|process| process.database());
+            states.all(|state| state.sessions.is_empty() && state.tree.ephemeral_count() == 0)
+        };
+        self.run_until("a session or an ephemeral znode outlives its client", is_clean).map(drop)
     }
 
     /// Starts all stopped servers: initially the crashed ones, and later any server that a pending
@@ -180,7 +201,7 @@ impl Healer<'_> {
                     freed += 1;
                     end = self.execution.world.now().plus_ms(waited_ms);
                 }
-                if self.final_writes_started {
+                if self.is_writing {
                     for step in self.load.final_writes(&self.execution.world) {
                         self.execution.apply(step)?;
                     }

@@ -5,9 +5,11 @@
 //! Incidents are enabled by name, need the latest revision, and use their own random numbers.
 
 mod boundaries;
+mod clients;
 mod damage;
 mod disks;
 mod mistakes;
+mod outages;
 
 use std::collections::VecDeque;
 
@@ -16,7 +18,8 @@ use zablab_core::prng::Prng;
 use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
 
 use super::coverage::{
-    BOUNDARIES, Coverage, DAMAGE_VOTER, HANG_DISK, INCIDENTS, INTERRUPT_SYNC, Kind, MISTAKES,
+    BOUNDARIES, CATCH_UP, CLIENT_RACES, Coverage, DAMAGE_VOTER, HANG_DISK, INCIDENTS,
+    INTERRUPT_SYNC, Kind, LONG_OUTAGE, MISTAKES,
 };
 use super::{FuzzParams, targets};
 use crate::event_queue::QueueEntry;
@@ -54,14 +57,19 @@ enum Stage {
     AwaitLeader,
     /// Sends writes until this many more transactions are committed.
     Commit(usize),
-    /// Sends writes for this many steps.
-    Burst(u64),
+    /// Runs this workload for this many steps.
+    Load(Demand, u64),
     /// Waits until a client's heartbeat is due, and lets that client send a request instead.
     RequestBeforeHeartbeat,
     /// Runs this workload until a protocol event, and adds a fault that hits one of its servers.
     Aim(Aim, Demand),
     /// Lets this many milliseconds pass without client requests.
     Idle(u64),
+    /// Waits until all running servers serve under one running leader, for at most this many
+    /// milliseconds.
+    AwaitRecovery(u64),
+    /// Waits until a leader begins to synchronize this server, unless it has already joined.
+    AwaitSync(ServerId),
     /// Corrupts synced data on a server's disk.
     Damage(ServerId),
     /// Stalls the disk of a server in a random role, and adds the stages that end the stall.
@@ -92,6 +100,8 @@ pub(super) enum Demand {
     Writes,
     /// A high rate of reads.
     Reads,
+    /// A high rate of writes from the first client, and of syncs from the others.
+    WritesAndSyncs,
     /// No client requests.
     NoRequests,
     /// The usual workload.
@@ -115,6 +125,9 @@ enum Incident {
     HangDisk,
     InterruptSync,
     Boundaries,
+    LongOutage,
+    CatchUp,
+    ClientRaces,
     Mistake(Mistake),
 }
 
@@ -171,7 +184,7 @@ impl Incidents {
 
     /// Returns a session timeout in ticks, if the incident needs the whole permitted range.
     pub(super) fn session_timeout_ticks(&mut self) -> Option<u32> {
-        let is_varied = matches!(self.incident, Some(Incident::Boundaries));
+        let is_varied = matches!(self.incident, Some(Incident::Boundaries | Incident::ClientRaces));
         is_varied.then(|| 2 + self.prng.below(boundaries::SESSION_TICKS_MAX - 1) as u32)
     }
 
@@ -183,10 +196,21 @@ impl Incidents {
         }
     }
 
+    /// Returns true if the run should last until every session has expired.
+    pub(super) fn awaits_expiry(&self) -> bool {
+        matches!(
+            self.incident,
+            Some(Incident::LongOutage | Incident::CatchUp | Incident::ClientRaces)
+        )
+    }
+
     /// Returns true if the incident may disable a minority of the voters until an operator repairs
     /// them. The other voters must then be able to elect a leader on their own.
     pub(super) fn disables_voters(&self) -> bool {
-        matches!(self.incident, Some(Incident::DamageVoters(_) | Incident::Mistake(_)))
+        matches!(
+            self.incident,
+            Some(Incident::DamageVoters(_) | Incident::Mistake(_) | Incident::LongOutage)
+        )
     }
 
     /// Returns true while an incident is unfinished.
@@ -270,7 +294,7 @@ impl Incidents {
                 let demand = if has_leader(world) { Demand::Writes } else { Demand::NoRequests };
                 wait_until(committed >= count, demand)
             }
-            Stage::Burst(steps) => wait_until(self.waited >= steps, Demand::Writes),
+            Stage::Load(demand, steps) => wait_until(self.waited >= steps, demand),
             Stage::RequestBeforeHeartbeat => {
                 match world.event_queue().first().map(QueueEntry::step) {
                     Some(Step::Tick { host: Host::Client(id) }) => {
@@ -284,6 +308,14 @@ impl Incidents {
             }
             Stage::Idle(ms) => {
                 wait_until(world.now() >= self.start.time.plus_ms(ms), Demand::NoRequests)
+            }
+            Stage::AwaitRecovery(ms) => {
+                let is_late = world.now() >= self.start.time.plus_ms(ms);
+                wait_until(is_late || outages::has_recovered(world), Demand::NoRequests)
+            }
+            Stage::AwaitSync(server) => {
+                let is_done = outages::begins_sync(events, server) || outages::has_recovered(world);
+                wait_until(is_done, Demand::NoRequests)
             }
             Stage::Damage(server) => {
                 let fault = damage::choose_damage(prng, world, server);
@@ -315,6 +347,12 @@ impl Incident {
             INTERRUPT_SYNC => return Some(Incident::InterruptSync),
             BOUNDARIES => return Some(Incident::Boundaries),
             _ if plan.servers < 3 => return None,
+            LONG_OUTAGE => {
+                outages::configure_long_outage(prng, plan.servers, given);
+                return Some(Incident::LongOutage);
+            }
+            CLIENT_RACES => return Some(Incident::ClientRaces),
+            CATCH_UP => return Some(Incident::CatchUp),
             _ => {}
         }
         // The affected servers must remain a minority, so the membership is fixed and has at least
@@ -339,6 +377,9 @@ impl Incident {
             Incident::HangDisk => HANG_DISK,
             Incident::InterruptSync => INTERRUPT_SYNC,
             Incident::Boundaries => BOUNDARIES,
+            Incident::LongOutage => LONG_OUTAGE,
+            Incident::CatchUp => CATCH_UP,
+            Incident::ClientRaces => CLIENT_RACES,
             Incident::Mistake(_) => MISTAKES,
         }
     }
@@ -354,6 +395,9 @@ impl Incident {
             Incident::HangDisk => vec![Stage::Commit(1), Stage::Hang],
             Incident::InterruptSync => disks::interrupt_sync(prng, world),
             Incident::Boundaries => boundaries::stages(prng, world),
+            Incident::LongOutage => outages::long_outage(prng, world),
+            Incident::CatchUp => outages::catch_up(prng, world),
+            Incident::ClientRaces => clients::stages(prng, world),
             Incident::Mistake(mistake) => mistake.stages(prng, world),
         });
         stages.extend([Stage::KeepDown(ServerSet::default()), Stage::Calm(false)]);
@@ -414,4 +458,9 @@ fn crash(server: ServerId) -> Stage {
 
 fn start(server: ServerId) -> Stage {
     Stage::Inject(Fault::Start { server })
+}
+
+fn cut_off(server: ServerId, peers: &[ServerId]) -> Vec<Stage> {
+    let cut = |peer: &ServerId| Fault::Cut { a: Host::Server(server), b: Host::Server(*peer) };
+    peers.iter().map(cut).map(Stage::Inject).collect()
 }

@@ -139,7 +139,7 @@ pub fn run(plan: FuzzParams) -> FuzzReport {
     let mut failure = run.run_fault_phase().err();
     let mut healing = None;
     if failure.is_none() {
-        let begin = healing.insert(Healing { from: run.execution.steps.len(), load: run.load });
+        let begin = healing.insert(run.healing());
         failure = begin.run_healing(&mut run.execution, usize::MAX).err();
     }
     let schedule = Schedule { given, steps: run.execution.steps };
@@ -153,10 +153,9 @@ pub fn run_with_requests(plan: FuzzParams, settings: &[Given], requests: Request
     run.load.replace_requests(requests);
     run.execution.ignores_failures = true;
     // The external checker gives the verdict.
-    let _ = run.run_fault_phase().and_then(|()| {
-        let healing = Healing { from: run.execution.steps.len(), load: run.load.clone() };
-        healing.run_healing(&mut run.execution, usize::MAX)
-    });
+    let _ = run
+        .run_fault_phase()
+        .and_then(|()| run.healing().run_healing(&mut run.execution, usize::MAX));
     run.execution.world
 }
 
@@ -254,6 +253,12 @@ impl FuzzRun {
         Ok(())
     }
 
+    /// Returns the healing phase that begins at the current step.
+    fn healing(&self) -> Healing {
+        let (from, load) = (self.execution.steps.len(), self.load.clone());
+        Healing { from, load, awaits_expiry: self.incidents.awaits_expiry() }
+    }
+
     /// Chooses a fault, a client operation or a scheduled step.
     fn next_step(&mut self) -> Option<Step> {
         let Execution { world, events, coverage, .. } = &mut self.execution;
@@ -276,6 +281,7 @@ impl FuzzRun {
         let operation = match demand {
             Demand::Writes => self.load.next_write(&mut self.prng, world),
             Demand::Reads => self.load.next_read(&mut self.prng, world),
+            Demand::WritesAndSyncs => self.load.next_write_or_sync(&mut self.prng, world),
             Demand::Nothing => self.load.next_operation(&mut self.prng, world),
             Demand::Request(client) => Some(self.load.next_request(&mut self.prng, world, client)),
             Demand::Disconnect(client) => Some(workload::disconnect(client)),

@@ -126,19 +126,27 @@ impl Workload {
 
     /// Randomly returns a write, at a rate that fills batches of several sectors.
     pub(super) fn next_write(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
-        self.next_in_burst(prng, world, Workload::create_permanent_znode)
+        self.next_in_burst(prng, world, |load, _| load.create_permanent_znode())
     }
 
     /// Randomly returns a read, at the same rate.
     pub(super) fn next_read(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
-        self.next_in_burst(prng, world, |_| Request::Exists { path: path("/"), watch: false })
+        self.next_in_burst(prng, world, |_, _| Request::Exists { path: path("/"), watch: false })
+    }
+
+    /// Randomly returns a write of the first client or a sync of another, at the same rate.
+    pub(super) fn next_write_or_sync(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
+        self.next_in_burst(prng, world, |load, client| match client {
+            ClientId(1) => load.create_permanent_znode(),
+            _ => Request::Sync { path: path("/") },
+        })
     }
 
     fn next_in_burst(
         &mut self,
         prng: &mut Prng,
         world: &World,
-        request: fn(&mut Workload) -> Request,
+        request: fn(&mut Workload, ClientId) -> Request,
     ) -> Option<Step> {
         if prng.below(BURST_ONE_IN) > 0 {
             return None;
@@ -153,7 +161,7 @@ impl Workload {
         if self.requests.is_some() {
             return Some(self.next_request(prng, world, client));
         }
-        Some(Step::Act { client, op: Arc::new(ClientOp::Request(request(self))) })
+        Some(Step::Act { client, op: Arc::new(ClientOp::Request(request(self, client))) })
     }
 
     /// Returns the next steps of the idle final-write clients. Each client writes through its own

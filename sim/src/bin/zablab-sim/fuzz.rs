@@ -54,8 +54,8 @@ pub(crate) struct Options {
     #[arg(long = "bug", value_name = "NAME")]
     bugs: Vec<BugSet>,
     /// Faults to inject: all, none, or a comma-separated list of names. "all" omits sites,
-    /// durations, damage-voter, hang-disk, interrupt-sync, mistakes and boundaries; add them by
-    /// name.
+    /// durations, damage-voter, hang-disk, interrupt-sync, mistakes, boundaries, long-outage,
+    /// catch-up and client-races; add them by name.
     #[arg(long, value_name = "LIST", default_value = "all")]
     faults: FaultSet,
     /// Number of worker threads.

@@ -109,7 +109,7 @@ pub(super) fn stages(prng: &mut Prng, world: &World) -> Vec<Stage> {
         }
         stages.push(match prng.below(3) {
             0 => Stage::Idle((4 + prng.below(SESSION_TICKS_MAX)) * tick_ms),
-            1 => Stage::Burst(prng.below(150)),
+            1 => Stage::Load(Demand::Writes, prng.below(150)),
             _ => Stage::Run(prng.below(150)),
         });
     }
@@ -123,7 +123,7 @@ fn random_aim(prng: &mut Prng, world: &World, tick_ms: u64) -> Vec<Stage> {
     let demand = pick(prng, &[Demand::Nothing, Demand::Writes, Demand::Reads, Demand::NoRequests]);
     let wait = Stage::Aim(aim, demand.unwrap_or(Demand::Nothing));
     match prng.below(6) {
-        0 | 1 => vec![Stage::Burst(prng.below(150)), wait],
+        0 | 1 => vec![Stage::Load(Demand::Writes, prng.below(150)), wait],
         // A single request has only a few boundaries.
         2 => vec![
             Stage::Idle(prng.below(3 * tick_ms)),
@@ -150,7 +150,7 @@ fn random_handicaps(prng: &mut Prng, world: &World, server: ServerId) -> Vec<Sta
 }
 
 /// Makes a sync take up to syncLimit, so that the server stays in the ensemble.
-fn slow_disk(prng: &mut Prng, world: &World, server: ServerId) -> Stage {
+pub(super) fn slow_disk(prng: &mut Prng, world: &World, server: ServerId) -> Stage {
     let timing = &world.config().timing;
     let limit_us = 1000 * u64::from(timing.tick_time_ms) * u64::from(timing.sync_limit);
     set_latency(server, prng.below(limit_us))

@@ -1,0 +1,133 @@
+//! Absences that last long enough for a server's backoff to reach its limit, or for its log to
+//! differ widely from the leader's.
+
+use zablab_core::limits::NOTIFICATION_INTERVAL_MAX_MS;
+use zablab_core::prng::Prng;
+use zablab_core::trace::Event;
+use zablab_core::types::ServerId;
+
+use super::boundaries::slow_disk;
+use super::disks::set_latency;
+use super::{Demand, Stage, choose_minority, crash, cut_off, shuffled, start};
+use crate::fault::{CrashOutcome, Fault};
+use crate::fuzz::targets;
+use crate::invariants::TimeLimits;
+use crate::script::ast::{Given, ServerSelector};
+use crate::trace::{EventKind, TraceEvent};
+use crate::world::World;
+
+/// The number of outages in one incident.
+const OUTAGES: u64 = 3;
+/// ZooKeeper's usual `tickTime`. Shorter ticks would fill minutes of waiting with heartbeats.
+const TICK_US: u64 = 2_000_000;
+/// The drift of an ordinary clock, which keeps equal timers nearly in phase.
+const DRIFT_PPM_MAX: u64 = 200;
+
+/// Gives a run fixed voters, so that a quorum remains, and the timing of a real ensemble.
+pub(super) fn configure_long_outage(prng: &mut Prng, servers: u32, given: &mut Vec<Given>) {
+    given.retain(|it| !matches!(it, Given::Reconfig(_) | Given::Joining(_) | Given::Observers(_)));
+    given.retain(|it| !matches!(it, Given::Tick(_) | Given::ClockPpm(..)));
+    given.push(Given::Tick(TICK_US));
+    for sid in (1..=i64::from(servers)).map(ServerId) {
+        given.push(Given::ClockPpm(ServerSelector::one(sid), prng.below(DRIFT_PPM_MAX) as i32));
+    }
+}
+
+/// Cuts some links of one server for minutes. When they heal, a minority fails, and the other
+/// servers must recover without it. The healing phase cannot show this, because it starts them all.
+pub(super) fn long_outage(prng: &mut Prng, world: &World) -> Vec<Stage> {
+    let recovery = await_recovery(world);
+    let mut stages = Vec::new();
+    for _ in 0..OUTAGES {
+        stages.extend(restore_health(world));
+        let servers = shuffled(prng, world.nodes().map(|(sid, _)| sid));
+        let links = 1 + prng.below(servers.len() as u64 - 1) as usize;
+        stages.extend(cut_off(servers[0], &servers[1..=links]));
+        stages.extend((0..prng.below(4)).map(|_| Stage::Idle(NOTIFICATION_INTERVAL_MAX_MS)));
+        stages.push(Stage::Idle(prng.below(NOTIFICATION_INTERVAL_MAX_MS)));
+        for server in choose_minority(prng, servers.len() as u32) {
+            let power_off = Stage::Inject(Fault::PowerOff { server, keep: CrashOutcome::NOTHING });
+            stages.push(if prng.below(2) == 0 { crash(server) } else { power_off });
+        }
+        stages.extend([Stage::Inject(Fault::HealAll), recovery]);
+    }
+    stages
+}
+
+/// Lets servers rejoin with logs that are behind or ahead, and interrupts half of the
+/// synchronizations. A restart then shows what the server has stored.
+pub(super) fn catch_up(prng: &mut Prng, world: &World) -> Vec<Stage> {
+    let mut stages = Vec::new();
+    for _ in 0..OUTAGES {
+        stages.extend(restore_health(world));
+        let servers = shuffled(prng, world.nodes().map(|(sid, _)| sid));
+        stages.push(Stage::Commit(1 + prng.below(20) as usize));
+        stages.extend(match prng.below(2) {
+            0 => rejoin_behind(prng, world, &servers),
+            _ => rejoin_ahead(prng, world, &servers),
+        });
+        if prng.below(2) == 0 {
+            stages.push(Stage::AwaitSync(servers[0]));
+            stages.push(Stage::Load(Demand::NoRequests, prng.below(6)));
+            stages.extend([crash(servers[0]), start(servers[0])]);
+        }
+        stages.extend([await_recovery(world), crash(servers[0]), start(servers[0])]);
+    }
+    stages
+}
+
+/// Stops the first server during many writes, and restarts it while the writes continue. The other
+/// servers may be slow to read or write their logs.
+fn rejoin_behind(prng: &mut Prng, world: &World, servers: &[ServerId]) -> Vec<Stage> {
+    let mut stages = vec![crash(servers[0]), Stage::Commit(prng.below(30) as usize)];
+    let slow = servers[1..].iter().filter(|_| prng.below(3) > 0);
+    stages.extend(slow.map(|server| Stage::Inject(Fault::HoldReads { server: *server })));
+    if prng.below(2) == 0 {
+        stages.push(slow_disk(prng, world, servers[1]));
+        stages.push(Stage::Load(Demand::Writes, prng.below(100)));
+    }
+    stages.extend([start(servers[0]), Stage::Idle(prng.below(300))]);
+    stages.extend([Stage::Commit(prng.below(30) as usize), Stage::Inject(Fault::HealAll)]);
+    stages
+}
+
+/// Isolates the first server under load. If it leads, it logs proposals that never commit. It
+/// returns, perhaps after a restart, when the others have had time for an election.
+fn rejoin_ahead(prng: &mut Prng, world: &World, servers: &[ServerId]) -> Vec<Stage> {
+    let limits = TimeLimits::from_timing(&world.config().timing);
+    let mut stages = cut_off(servers[0], &servers[1..]);
+    stages.push(Stage::Load(Demand::Writes, prng.below(100)));
+    if prng.below(2) == 0 {
+        stages.extend([crash(servers[0]), start(servers[0])]);
+    }
+    stages.push(Stage::Idle((limits.sync_ticks + prng.below(4)) * limits.tick_ms));
+    stages.push(Stage::Inject(Fault::HealAll));
+    stages
+}
+
+/// Returns true if a leader begins to synchronize `server` in these events.
+pub(super) fn begins_sync(events: &[TraceEvent], server: ServerId) -> bool {
+    events.iter().any(|event| match event.what {
+        EventKind::Core(Event::SyncChosen { learner, .. }) => learner == server,
+        _ => false,
+    })
+}
+
+/// Returns true if all running servers serve under one running leader.
+pub(super) fn has_recovered(world: &World) -> bool {
+    let running = || world.nodes().filter(|(_, node)| node.is_up()).map(|(sid, _)| sid);
+    targets::common_leader(world, running()).is_some_and(|leader| running().any(|it| it == leader))
+}
+
+/// Pauses random faults, repairs everything, and waits for all servers.
+pub(super) fn restore_health(world: &World) -> impl Iterator<Item = Stage> {
+    let sync_us = world.config().timing.sync_us;
+    let disks = world.nodes().map(move |(server, _)| set_latency(server, sync_us));
+    disks.chain([Stage::Calm(true), Stage::Repair, await_recovery(world)])
+}
+
+/// Waits long enough for the invariants E5 and E6 to report an ensemble that does not recover.
+fn await_recovery(world: &World) -> Stage {
+    let limits = TimeLimits::from_timing(&world.config().timing);
+    Stage::AwaitRecovery(limits.recovery_limit_ms() + 2 * limits.tick_ms)
+}
