@@ -12,6 +12,7 @@ mod lab;
 mod limits;
 mod os;
 mod page;
+mod planted;
 mod portable;
 mod progress;
 mod release;
@@ -40,6 +41,7 @@ usage: cargo xtask <command>
   bench      count the instructions of the core's hot functions; `--time` times them;
              `--recording` measures what the recording of `zablab up` adds to a write
   fuzz       fuzz one shard of seeds, given a run number and a shard number
+  planted    time the fuzzer on the planted mistakes, or on the named mistakes and bugs
   soak [...] run real servers under load and faults; `--help` lists the options
   spec [...] check runs against Apache's TLA+ specification; `--help` lists the options
   calibrate  compare simulated outages with those of real servers
@@ -68,6 +70,7 @@ fn main() -> ExitCode {
         (Some("release"), _) => release::release(&rest),
         (Some("verify"), _) => release::verify::verify(&rest),
         (Some("fuzz"), _) => fuzz::fuzz(&rest),
+        (Some("planted"), _) => planted::planted(&rest),
         (Some("portable"), true) => portable::portable(),
         (Some("page"), true) => page::page(),
         (Some("size"), true) => page::check_size(),
