@@ -163,8 +163,13 @@ const visit = async (
   test.onTestFailed(() => {
     for (const fault of faults) console.error(fault);
   });
-  test.onTestFinished(async () => {
-    if (!isClosed) await context.close();
+  test.onTestFinished(async ({ task }) => {
+    if (isClosed) return;
+    if (task.result?.state === "fail") {
+      const text = await page.innerText("body", { timeout: 1_000 }).catch(String);
+      console.error(`The page shows: ${text.replaceAll(/\s+/g, " ").slice(0, 2_000)}`);
+    }
+    await context.close();
   });
   await reader.prepare?.(page);
   await page.goto((reader.url ?? url) + route);
