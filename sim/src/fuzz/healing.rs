@@ -10,7 +10,9 @@ use super::remedies::Remedies;
 use super::workload::{self, Workload};
 use super::{Execution, Failure, targets};
 use crate::fault::{CrashOutcome, Fault};
+use crate::ids::Side;
 use crate::invariants::TimeLimits;
+use crate::link::Link;
 use crate::scheduler::{Fifo, Scheduler};
 use crate::step::Step;
 use crate::world::World;
@@ -23,6 +25,9 @@ const RESTARTS_MAX: u32 = 20;
 /// The recovery timeout as a percentage of the limit of invariants E5 and E6. It exceeds 100 so
 /// that those invariants, which give better diagnostics, fail first.
 const TIMEOUT_PERCENT: u64 = 120;
+/// The number of messages in flight in one direction of a connection that counts as a flood. If
+/// each message causes several more, simulated time would never reach the recovery timeout.
+const IN_FLIGHT_MAX: usize = 10_000;
 
 /// The state at the start of a healing phase.
 #[derive(Clone, Debug)]
@@ -192,6 +197,10 @@ impl Healer<'_> {
                 self.start_all()?;
             }
             if looked == 0 {
+                if is_flooded(&self.execution.world) {
+                    let missing = format!("{missing}; over {IN_FLIGHT_MAX} messages are in flight");
+                    return Err(Failure::Stuck { waited_ms, missing });
+                }
                 for fault in self.remedies.wipe(&self.execution.world) {
                     self.execution.apply(Step::Fault(fault))?;
                     end = self.execution.world.now().plus_ms(waited_ms);
@@ -220,6 +229,14 @@ impl Healer<'_> {
         }
         Ok(true)
     }
+}
+
+fn is_flooded(world: &World) -> bool {
+    let is_full = |link: &Link, to| link.in_flight(to).nth(IN_FLIGHT_MAX).is_some();
+    world
+        .net()
+        .links()
+        .any(|(_, link)| is_full(link, Side::Opener) || is_full(link, Side::Acceptor))
 }
 
 /// Describes the state of every server, for error messages.
