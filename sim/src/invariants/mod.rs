@@ -155,7 +155,7 @@ invariants! {
     K2 "A session's requests are executed and answered in FIFO order.",
     K3 "A read returns the latest value as of the zxid in its reply.",
     K4 "The zxids in a session's replies never decrease.",
-    K5 "A sync reflects every write that was acknowledged before the sync began.",
+    K5 "A sync reflects every write acknowledged before it, unless its leader was deposed.",
     K6 "An acknowledged write is committed and is in the history of every later leader.",
     K7 "No request is executed twice.",
     K8 "Every ephemeral znode belongs to a live session.",
@@ -168,10 +168,10 @@ invariants! {
     W2 "Watch notifications arrive in the order of the changes.",
     W3 "A watch fires once, for a change made after the watch was set.",
     W4 "Every watched change triggers a notification.",
-    X1 "An acceptor's promised ballot never decreases, and its replies report only durable state.",
-    X2 "Once a value is chosen, every proposal with a higher ballot has that value.",
+    X1 "An acceptor's promised number never decreases, and its replies report only durable state.",
+    X2 "Once a value is chosen, every proposal with a higher number has that value.",
     X3 "At most one value is chosen, and it was proposed.",
-    X4 "No two proposals share a ballot, even after a proposer restarts.",
+    X4 "No two proposals share a number, even after a proposer restarts.",
     X5 "A read returns only a chosen value.",
 }
 
