@@ -254,10 +254,13 @@ describe("the player", () => {
     const { lesson } = await openAt("leader-election/better-vote");
     await lesson.restoreAnswer("keeps");
     expect(lesson.timers).toBe("none");
+    const { lesson: timed } = await openAt("two-leaders/old-leader");
+    await timed.restoreAnswer("leads");
+    expect(timed.timers).toBe("rings");
     for (const [address, timers] of [
       ["partial-partitions/one-way", "none"],
       ["partial-partitions/deaf-leader", "none"],
-      ["two-leaders/isolate", "rings"],
+      ["two-leaders/isolate", "none"],
       ["majority/silence", "all"],
     ] as const) {
       expect((await openAt(address)).lesson.timers, address).toBe(timers);

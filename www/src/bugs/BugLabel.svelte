@@ -1,4 +1,4 @@
-<!-- Labels an injected bug as a historical ZooKeeper bug or as a rule that was changed on purpose. -->
+<!-- Labels an injected bug as a reported ZooKeeper bug or as a rule that was changed on purpose. -->
 <script module lang="ts">
   import { loadBundles } from "../i18n/t.svelte";
 
@@ -10,15 +10,15 @@
   import { originOf } from "../model/bugs";
   import Icon from "../ui/Icon.svelte";
 
-  /** With `linked`, a historical bug links to its issue. */
+  /** With `linked`, a reported bug links to its issue. */
   let { bug, linked = false }: { bug: string; linked?: boolean } = $props();
 
   const origin = $derived(originOf(bug));
 </script>
 
-<span class="label" class:historical={origin.kind === "historical"} data-origin={origin.kind}>
-  <Icon name={origin.kind === "historical" ? "bug" : "warning"} size={14} />
-  {#if linked && origin.kind === "historical"}
+<span class="label" class:reported={origin.kind === "reported"} data-origin={origin.kind}>
+  <Icon name={origin.kind === "reported" ? "bug" : "warning"} size={14} />
+  {#if linked && origin.kind === "reported"}
     <a
       href="https://issues.apache.org/jira/browse/ZOOKEEPER-{origin.issue}"
       target="_blank"
@@ -48,7 +48,7 @@
     vertical-align: middle;
   }
 
-  .historical {
+  .reported {
     border-color: var(--danger);
     background: var(--danger-bg);
     color: var(--danger);

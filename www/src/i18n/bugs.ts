@@ -7,11 +7,11 @@ export function bugSentence(bug: string): string {
   return isKey(key) ? t(key) : "";
 }
 
-/** Says whether a bug is a historical one, with its issue number, or a rule changed on purpose. */
+/** Says whether a bug is a reported one, with its issue number, or a rule changed on purpose. */
 export function bugOrigin(bug: string): string {
   const origin = originOf(bug);
-  if (origin.kind !== "historical") return t(`bugs.origin.${origin.kind}`);
-  return t("bugs.origin.historical", { issue: String(origin.issue) });
+  if (origin.kind !== "reported") return t(`bugs.origin.${origin.kind}`);
+  return t("bugs.origin.reported", { issue: String(origin.issue) });
 }
 
 /** The origin and the sentence of a bug, for places that can show only plain text. */

@@ -87,15 +87,15 @@ const ISSUES: { readonly [B in Bug]?: number } = {
 };
 
 /** Behavior of Apache ZooKeeper 3.9 that Zablab improves on. */
-const APACHE_BEHAVIOR: readonly string[] = ["M48", "M51", "M52"];
+const APACHE_BEHAVIOR: readonly string[] = ["M47", "M48", "M51", "M52"];
 
 /** Where a bug comes from. `changed` is a rule that was changed on purpose. */
-export type BugOrigin = { kind: "historical"; issue: number } | { kind: "changed" | "apache" };
+export type BugOrigin = { kind: "reported"; issue: number } | { kind: "changed" | "apache" };
 
 export function originOf(name: string): BugOrigin {
   const bug = findBug(name);
   const issue = bug && ISSUES[bug];
-  if (issue) return { kind: "historical", issue };
+  if (issue) return { kind: "reported", issue };
   return { kind: bug && APACHE_BEHAVIOR.includes(bug) ? "apache" : "changed" };
 }
 

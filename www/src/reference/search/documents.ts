@@ -109,7 +109,7 @@ function scenarioDocuments(article: Article): SearchDocument[] {
   if (!scenario) return [];
   const { id, topic, bug } = scenario;
   const origin = bug === undefined ? undefined : originOf(bug);
-  const issue = origin?.kind === "historical" ? `ZOOKEEPER-${origin.issue}` : "";
+  const issue = origin?.kind === "reported" ? `ZOOKEEPER-${origin.issue}` : "";
   const topics = LANGUAGES.map((language) => messageOf(language, `topic.${topic}`));
   const keywords = [id, ...formerIds(id), bug, issue, ...topics].join("\n");
   return [{ ...fromArticle("scenario", routeOfScenario(scenario), article), keywords, bug }];
