@@ -11,6 +11,7 @@ import type { FlightNow, Picture } from "../src/model/picture";
 import { isGroup, type Mark } from "../src/pieces/marks";
 import { messagePill } from "../src/pieces/message";
 import { translatePath } from "../src/pieces/outlines";
+import { logTile } from "../src/pieces/tile";
 import { stepPanels } from "../src/stage/dock/arrange";
 import { tallyOf } from "../src/stage/dock/content";
 import { dragLine, dragMessage } from "../src/stage/drag";
@@ -242,6 +243,8 @@ describe("content", () => {
       "for NEWLEADER",
       "for UPTODATE",
     ]);
+    const lost = acks.map(({ flight }) => messagePill(flight, { form: "name", state: "dropped" }));
+    expect(lost.map(({ marks }) => textsOf(marks)[1]?.text)).toEqual(["lost", "lost"]);
   });
 
   test("the servers show a stale znode when no client has read or set one", async () => {
@@ -610,4 +613,8 @@ describe("a tooltip", () => {
   test("stays in the window", () => {
     expect(placeTooltip({ ...target, x: 0, y: 0 }, size, view)).toEqual({ x: 8, y: 50 });
   });
+});
+
+test("a snapshot's tile covers the earlier transactions", () => {
+  expect(textsOf(logTile({ epoch: 2, counter: 4 }, "snapshot").marks)[0]?.text).toBe("≤2:4");
 });

@@ -43,13 +43,15 @@ function slimLabel(message: MessageFrame, text: string): Piece {
 }
 
 export function labelPiece(message: MessageFrame, form: LabelForm): Piece {
+  const isRequest = message.family === "client" && !message.reply;
   switch (form) {
     case "slim-full":
       return slimLabel(message, labelText(message));
     case "slim-name":
       return slimLabel(message, messageName(message));
     case "slim-initials":
-      return slimLabel(message, message.letters || messageName(message));
+      // No legend explains the initials of a client's request.
+      return slimLabel(message, (!isRequest && message.letters) || messageName(message));
     default:
       return messagePill(message, { form, small: true });
   }

@@ -186,6 +186,7 @@
   <div class="top"><StepText {lesson} {section} {passage} {fill} /></div>
   <div
     class="middle"
+    data-theme={viewpoint ? "dark" : undefined}
     class:alone={!hasPicture}
     class:shared={hasAside}
     class:steady={isSteady}
@@ -426,7 +427,7 @@
     justify-content: safe center;
     gap: 0.75rem;
     width: clamp(18rem, 31%, 29rem);
-    padding: 0.75rem 1.25rem 0.75rem 0.5rem;
+    padding: 0.25rem 1.25rem 0.25rem 0.5rem;
     outline-offset: -0.1875rem;
     overflow-y: auto;
   }
@@ -446,6 +447,11 @@
     background:
       linear-gradient(transparent, var(--board) 40%) bottom / 100% 1.5rem no-repeat local,
       linear-gradient(transparent, var(--shadow2)) bottom / 100% 0.75rem no-repeat;
+  }
+
+  .middle[data-theme] {
+    background-color: var(--board);
+    color: var(--text);
   }
 
   .alone .aside {

@@ -5,6 +5,8 @@
   import { t } from "../i18n/t.svelte";
   import type { LabApi } from "../model/api";
   import { messageName } from "../pieces/message";
+  import { textWidth } from "../pieces/text";
+  import { measure, UNMEASURED } from "../ui/measure";
   import { actorNames, type Cue, cueText } from "./cues";
   import { type Clip, drawnMessages } from "./pace";
   import type { Player } from "./player.svelte";
@@ -14,16 +16,22 @@
   let { lab, player, clip }: { lab: LabApi; player: Player; clip: Clip | null } = $props();
 
   /** The least distance between two ticks at which they have labels. */
-  const LABEL_PX = 84;
+  const LABEL_WIDTH = 84;
+  const LABEL_PADDING = 8;
+  const LABEL_STYLE = { size: 12, weight: 650 };
 
   const isRoomy = new MediaQuery("(min-width: 45em) and (min-height: 36em)");
-  let width = $state(0);
+  let size = $state.raw(UNMEASURED);
+  const { width } = $derived(size);
 
   const record = $derived(lab.recording?.record);
+  const positions = $derived(
+    clip ? [...new Set([clip.from, ...clip.cues.map(({ position }) => position), clip.to])] : [],
+  );
   const ticks = $derived.by(() => {
     if (!clip) return [];
-    const { from, to, cues, pace } = clip;
-    return [...new Set([from, ...cues.map(({ position }) => position), to])].map((position) => {
+    const { cues, pace } = clip;
+    return positions.map((position) => {
       const cue = cues.find((one) => one.position === position);
       const text = cue && record ? cueText(record, cue, pace) : "";
       return {
@@ -45,17 +53,40 @@
     ticks[index]?.text ||
       (index === 0 ? t("lesson.clipStart") : index === last ? t("lesson.clipEnd") : undefined),
   );
-  const hasLabels = $derived(width / ticks.length >= LABEL_PX && isRoomy.current);
+  const hasLabels = $derived(width / ticks.length >= LABEL_WIDTH && isRoomy.current);
 
-  /** The host, and the message that the cue's step sends or else receives. Without one, the caption. */
+  /** True if a text wraps to at most two lines under a tick. */
+  function fits(text: string): boolean {
+    const room = width / positions.length - LABEL_PADDING;
+    const isShort = (line: string): boolean => textWidth(line.trim(), LABEL_STYLE) <= room;
+    return [...text.matchAll(/ |\p{Script=Han}|$/gu)].some(
+      ({ index }) => isShort(text.slice(0, index)) && isShort(text.slice(index)),
+    );
+  }
+
+  /**
+   * The host, and the message that the cue's step sends or else receives. Without one, the caption,
+   * its first clause or the host, whichever fits first.
+   */
   function labelOf(cue: Cue, text: string, pace: Clip["pace"]): string[] {
     const { position } = cue;
-    if (cue.actions.length > 0 || !record) return text.split(" · ").slice(0, 2);
+    if (cue.actions.length > 0 || !record) {
+      const [first = "", ...others] = text.split(" · ");
+      return [
+        first,
+        ...(others.length > 1 ? [t("lesson.moreActions", { count: others.length })] : others),
+      ];
+    }
     const lives = drawnMessages(record, position - 1, position, pace);
     const sent = lives.find((life) => life.sent === position);
     const message = (sent ?? lives.find(({ end, lost }) => end === position && !lost))?.flight;
-    if (!message || pace.view === "data") return [plainText(text)];
     const hosts = actorNames(record, cue).join(" ");
+    if (!message || pace.view === "data") {
+      const caption = plainText(text);
+      const [clause = ""] = caption.split(/[:,.] | (?:\(|and |once )|[：，。（]/);
+      // The data view may not draw the actor.
+      return [[caption, clause].find(fits) ?? (pace.view === "data" ? "" : hosts)];
+    }
     return [sent ? `${hosts} →` : `→ ${hosts}`, messageName(message)];
   }
 </script>
@@ -64,7 +95,7 @@
   class="scrubber"
   class:labeled={hasLabels}
   style:--ticks={ticks.length}
-  bind:clientWidth={width}
+  {@attach measure((measured) => (size = measured))}
 >
   <input
     type="range"

@@ -44,7 +44,7 @@
 <style>
   div {
     flex: none;
-    padding: 0.5rem 0.75rem;
+    padding: 0.375rem 0.625rem;
     border: 1px solid var(--hair);
     border-radius: var(--r-m);
     background: var(--surface);

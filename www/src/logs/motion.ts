@@ -11,7 +11,7 @@ import { drawLanes, type Lane } from "./lanes";
 import type { Layout } from "./layout";
 import { carriesEntry, isModePacket, modeOf, type Repair } from "./repairs";
 import { matchOf, serverName } from "./scene";
-import { bar, carriedTile, entryTile, packet, pin } from "./shapes";
+import { bar, carriedTile, entryTile, NOTE, packet, pin } from "./shapes";
 import type { Row, Table } from "./table";
 
 /** A message's drawing, placed at `y`. */
@@ -119,8 +119,9 @@ function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load 
   }
   if (flight.family === "sync") {
     if (isNarrow) return null;
-    const piece = packet(flight.kind, "sync", 22);
-    return { piece: moved(piece, packetsX(layout)) };
+    const { marks, box } = packet(flight.kind, "sync", 22);
+    const route = label(`${serverName(from)} → ${serverName(to)}`, 0, 22, NOTE, "middle");
+    return { piece: moved({ marks: [...marks, route], box }, packetsX(layout)) };
   }
   const slot = layout.slotOf(table.columnOf(flight.zxid));
   if (!slot || !flight.zxid) return null;

@@ -11,13 +11,11 @@ import { ellipsize, label, textWidth } from "../pieces/text";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { modeOf } from "./repairs";
-import { bar, DOTTED, entryTile, fitting } from "./shapes";
+import { bar, DOTTED, entryTile, fitting, NOTE } from "./shapes";
 import type { Cell, Row, Table } from "./table";
 
 /** Marks that slide to their new `x` when columns are folded. */
 export type Item = { key: string; x: number; marks: Mark[] };
-
-const NOTE = { size: 13, weight: 600, fill: "muted" };
 
 export const serverName = (sid: number): string => `S${sid}`;
 

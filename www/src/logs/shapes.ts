@@ -8,6 +8,7 @@ import { box, disc } from "../pieces/outlines";
 import { fitZxid, label, textWidth, type TextStyle } from "../pieces/text";
 import { logTile, type TileState } from "../pieces/tile";
 
+export const NOTE = { size: 13, weight: 600, fill: "muted" };
 export const DOTTED = { dash: "0.1 4.5", cap: "round", width: 2 } as const;
 
 /** Returns the first text that fits a width. */

@@ -19,8 +19,6 @@ export type MessageOptions = {
   /** The direction of travel in degrees. Without it, no arrow is drawn. */
   angle?: number;
   state?: TokenState;
-  /** The word for a held or lost message, shown in the full form. */
-  stateText?: string;
   small?: boolean;
 };
 
@@ -66,7 +64,7 @@ function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
 }
 
 export function messagePill(message: MessageFrame, options: MessageOptions = {}): Piece {
-  const { form = "full", angle, state = "flight", stateText = "", small = false } = options;
+  const { form = "full", angle, state = "flight", small = false } = options;
   const family = familyOf(message);
   const { kind, reply } = message;
   // The short names of requests are easier to read than their initials.
@@ -82,10 +80,10 @@ export function messagePill(message: MessageFrame, options: MessageOptions = {})
   const name = (form === "brief" && letters) || messageName(message);
   const parts = [textPiece(name, { size, weight: 800, fill })];
   if (form !== "name") parts.push(...payloadOf(message, fill, size));
-  if (state !== "flight") {
-    const text = form === "full" ? stateText : "";
-    parts.push(flag(text, "fault", state === "held" ? "pause" : "cross"));
-  }
+  if (state === "held")
+    parts.push(flag(form === "full" ? t("stage.message.held") : "", "fault", "pause"));
+  // A cross would read as the value X.
+  if (state === "dropped") parts.push(flag(t("stage.message.lost"), "fault"));
   if (angle !== undefined) {
     const arrow = sized(11, 0, [icon("arrow", 5.5, 0, fill, angle)]);
     if (Math.abs(angle) > 90) parts.unshift(arrow);

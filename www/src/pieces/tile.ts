@@ -57,6 +57,13 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
     ];
   };
 
+  // A snapshot stands for every transaction up to its zxid.
+  const range = (): Mark[] => {
+    const style = { size, weight: 700, fill: "cell-ink" };
+    const last = options.blank ? "" : fitZxid(formatZxid(zxid), width - CHECK_WIDTH - 3, style);
+    return [label(`≤${last}`, width / 2, height / 2, style, "middle")];
+  };
+
   const marks = (): Mark[] => {
     switch (state) {
       case "memory":
@@ -78,7 +85,7 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
           ...(state === "snapshot" ? [{ d: box(4, -2.5, width - 8, 8, 3), fill: lip }] : []),
           { d: face, fill: lip, dy: 2 },
           { d: face, fill, stroke: "cell-ink", width: 1 },
-          ...content("cell-ink", "check"),
+          ...(state === "snapshot" ? range() : content("cell-ink", "check")),
         ];
       case "damaged":
       case "torn": {

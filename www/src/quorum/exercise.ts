@@ -77,6 +77,7 @@ export function outcomeOf({ total, size, starts }: Setup, protocol: Protocol): O
     descriptions: [list(stored), list(voters)],
     verdict: t(`quorum.try.${protocol}.${isLost ? "lost" : "kept"}`, {
       server: nameOf(winner),
+      both: both.map(nameOf),
       value: value.text,
     }),
     isLost,

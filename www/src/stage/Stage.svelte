@@ -15,7 +15,7 @@
   import { Cache, deduplicator } from "./cache";
   import type { Dragged } from "./drag";
   import type DragLayerComponent from "./DragLayer.svelte";
-  import { grown, outline } from "./geometry";
+  import { cropped, grown, outline } from "./geometry";
   import { boxOf, hitTest, isSame, type Hit } from "./hit";
   import { keyItem } from "./key";
   import { slotOf, type Layout } from "./layout";
@@ -296,7 +296,13 @@
   {#if scene && root}
     {@const { layout } = scene}
     <svg viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
-      {#if light}<path class="light" data-theme="light" d={outline(grown(light, 8), 44)} />{/if}
+      {#if light}
+        <path
+          class="light"
+          data-theme="light"
+          d={outline(cropped(grown(light, 8), layout, 3), 28)}
+        />
+      {/if}
       <Marks marks={backdrop(scene, selection, highlighted, actor)} />
     </svg>
     <TimerLayer {scene} picture={visible} {scale} {moving} {reduced} lit={viewpoint} />

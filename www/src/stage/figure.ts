@@ -76,7 +76,7 @@ export function figureContent(
     paused,
     epoch: up?.epochs.current ?? server.current_epoch ?? 0,
     tiles,
-    hasEarlier: server.earlier > 0 || log.length > tiles.length,
+    hasEarlier: server.earlier > 0 || log.length > tiles.length || log[0]?.state === "snapshot",
     vote: up?.role === "Looking" && up.vote && !up.read_only ? voteText(up.vote) : null,
     read: up &&
       read && {

@@ -142,7 +142,7 @@ export function serverFlags(
   // A server that starts as an observer may follow or lead after a reconfig.
   const isRoleShown =
     up?.role === "Observing" || up?.role === "Following" || up?.role === "Leading";
-  if (server.observer && !isRoleShown) add("observer", "neutral", "arrow");
+  if (server.observer && !isRoleShown) add("observer", "neutral", "barred");
   const members = up?.members;
   if (members) {
     const voters = members.voters.map((voter) => `S${voter}`).join(" ");
@@ -153,7 +153,7 @@ export function serverFlags(
     if (isDisputed)
       flags.push({ topic: "voters", text, shorter: [voters], tone: "neutral", icon: "check" });
     else if (![...members.voters, ...members.observers].includes(sid))
-      add("nonVoter", "neutral", "arrow");
+      add("nonVoter", "neutral", "barred");
   }
   // Until a quorum accepts the new epoch, a new leader shows the old one.
   const proposed = up?.phase === "Discovery" ? up.tray?.epoch : null;

@@ -45,6 +45,14 @@ export function union(boxes: readonly Box[]): Box {
 }
 
 /** Whether two boxes are less than `gap` apart. */
+/** The part of a box that lies within an area, less a margin. */
+export function cropped(box: Box, area: Size, margin: number): Box {
+  const [x, y] = [Math.max(margin, box.x), Math.max(margin, box.y)];
+  const right = Math.min(area.width - margin, box.x + box.width);
+  const bottom = Math.min(area.height - margin, box.y + box.height);
+  return { x, y, width: right - x, height: bottom - y };
+}
+
 export const overlaps = (a: Box, b: Box, gap = 0): boolean =>
   a.x < b.x + b.width + gap &&
   b.x < a.x + a.width + gap &&

@@ -20,7 +20,7 @@ const TEXT = { size: 12, weight: 500, fill: "muted" };
 const SAMPLE = { width: 24, height: 15 };
 const [SYMBOL_GAP, ENTRY_GAP] = [5, 13];
 const UNSETTLED = ["memory", "disk", "truncated", "committed"] as const;
-type Shown = (typeof UNSETTLED)[number] | "applied";
+type Shown = (typeof UNSETTLED)[number] | "snapshot" | "applied";
 
 function tileEntries(topics: readonly string[], states: readonly Shown[]): Entry[] {
   return states.flatMap((state) => {
@@ -88,7 +88,7 @@ export function keyItem(
   const fields = VOTE_FIELDS.map((name) => (name === "id" ? t("stage.compare.id") : name));
   // A narrow key omits the last entries, so the least obvious symbols come first.
   const entries = [
-    ...tileEntries(topics, UNSETTLED),
+    ...tileEntries(topics, [...UNSETTLED, "snapshot"]),
     ...symbolEntries(scene, hasRings),
     ...(topics.includes("vote") ? [spelled(t("stage.vote"), `(${fields.join(", ")})`)] : []),
     ...(scene.hidden.includes("names") ? [] : messageEntries(messages)),

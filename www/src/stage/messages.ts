@@ -1,7 +1,6 @@
 // Places the messages in flight. Each gets the largest form that fits near its true position, and
 // none overlaps another message or any item of the scene.
 import type { Host, MessageFrame } from "../core/types";
-import { t } from "../i18n/t.svelte";
 import type { FlightNow } from "../model/picture";
 import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
@@ -352,12 +351,11 @@ function pillOf(
 ): Piece {
   const small = layout.size === "mini" || layout.size === "micro";
   const state = lost ? "dropped" : held ? "held" : "flight";
-  const stateText = lost ? t("stage.message.lost") : held ? t("stage.message.held") : "";
   const isPlain = hidden.includes("names") && !servers[0]?.paxos;
   if (state === "flight" && flight.ballot !== null && (isPlain || form === "token"))
     return ballot(`S${flight.ballot}`);
   if (isPlain && state === "flight") return plainMessage(flight, servers, form === "token");
-  return messagePill(flight, { form, angle, state, stateText, small });
+  return messagePill(flight, { form, angle, state, small });
 }
 
 /** The share of its remaining way that a message has traveled since it was placed. */

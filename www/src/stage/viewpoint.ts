@@ -55,6 +55,8 @@ export function believedLook(
 function lastWords({ message }: Heard): string {
   if (!message) return "";
   if (message.ballot !== null) return t("stage.belief.voted", { server: `S${message.ballot}` });
+  // The full name does not fit below a server on a phone.
+  if (message.kind === "connectResponse") return t("stage.belief.handshake");
   return [messageName(message), message.zxid && formatZxid(message.zxid)].filter(Boolean).join(" ");
 }
 
