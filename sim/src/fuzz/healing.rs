@@ -10,9 +10,7 @@ use super::remedies::Remedies;
 use super::workload::{self, Workload};
 use super::{Execution, Failure, targets};
 use crate::fault::{CrashOutcome, Fault};
-use crate::ids::Side;
 use crate::invariants::TimeLimits;
-use crate::link::Link;
 use crate::scheduler::{Fifo, Scheduler};
 use crate::step::Step;
 use crate::world::World;
@@ -25,9 +23,9 @@ const RESTARTS_MAX: u32 = 20;
 /// The recovery timeout as a percentage of the limit of invariants E5 and E6. It exceeds 100 so
 /// that those invariants, which give better diagnostics, fail first.
 const TIMEOUT_PERCENT: u64 = 120;
-/// The number of messages in flight in one direction of a connection that counts as a flood. If
-/// each message causes several more, simulated time would never reach the recovery timeout.
-const IN_FLIGHT_MAX: usize = 10_000;
+/// The number of steps after which a run fails. Servers that answer each other without end would
+/// exhaust the memory before simulated time reaches the recovery timeout.
+const RUN_STEPS_MAX: usize = 10_000_000;
 
 /// The state at the start of a healing phase.
 #[derive(Clone, Debug)]
@@ -190,6 +188,10 @@ impl Healer<'_> {
             if self.execution.steps.len() > self.steps_max {
                 return Ok(false);
             }
+            if self.execution.steps.len() > RUN_STEPS_MAX {
+                let missing = format!("{missing}; gave up after {RUN_STEPS_MAX} steps");
+                return Err(Failure::Stuck { waited_ms, missing });
+            }
             // Restart any server that a pending disk fault has stopped, instead of waiting for it.
             if restarted < RESTARTS_MAX && !self.startable_servers().is_empty() {
                 restarted += 1;
@@ -197,10 +199,6 @@ impl Healer<'_> {
                 self.start_all()?;
             }
             if looked == 0 {
-                if is_flooded(&self.execution.world) {
-                    let missing = format!("{missing}; over {IN_FLIGHT_MAX} messages are in flight");
-                    return Err(Failure::Stuck { waited_ms, missing });
-                }
                 for fault in self.remedies.wipe(&self.execution.world) {
                     self.execution.apply(Step::Fault(fault))?;
                     end = self.execution.world.now().plus_ms(waited_ms);
@@ -229,14 +227,6 @@ impl Healer<'_> {
         }
         Ok(true)
     }
-}
-
-fn is_flooded(world: &World) -> bool {
-    let is_full = |link: &Link, to| link.in_flight(to).nth(IN_FLIGHT_MAX).is_some();
-    world
-        .net()
-        .links()
-        .any(|(_, link)| is_full(link, Side::Opener) || is_full(link, Side::Acceptor))
 }
 
 /// Describes the state of every server, for error messages.
