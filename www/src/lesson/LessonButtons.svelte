@@ -50,11 +50,8 @@
 
   const guarded =
     (action: () => unknown) =>
-    (event: MouseEvent): void => {
-      // A finger covers the button, so the user does not see it change.
-      const isTap = event instanceof PointerEvent && event.pointerType === "touch";
-      const isSuspect = isTap || event.detail > 1;
-      if (!isSuspect || performance.now() - changedAt > MISCLICK_MS) void action();
+    ({ detail: clicks }: MouseEvent): void => {
+      if (clicks < 2 || performance.now() - changedAt > MISCLICK_MS) void action();
     };
 </script>
 
