@@ -36,22 +36,27 @@
 
   let announced = $state("");
   let announcedAt = 0;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   let swipeStart = 0;
 
-  $effect(() => {
-    const next = text;
-    const delay = Math.max(0, announcedAt + ANNOUNCE_MS - performance.now());
-    const timer = setTimeout(() => {
-      announced = next;
+  /** Replaces any announcement that is still waiting. */
+  function announce(message: string, delay: number): void {
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      announced = message;
       announcedAt = performance.now();
     }, delay);
+  }
+
+  $effect(() => {
+    announce(text, Math.max(0, announcedAt + ANNOUNCE_MS - performance.now()));
     return () => clearTimeout(timer);
   });
 
   /** Announces the caption again, or another text. */
   export function repeat(message: string = text): void {
     announced = "";
-    setTimeout(() => (announced = message), 50);
+    announce(message, 50);
   }
 
   /** A swipe to the left steps forward, and one to the right steps back. */
