@@ -27,7 +27,7 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
   expect(await axeFindings(page)).toEqual([]);
   await picture(page, "playlist/editor");
   await page.getByRole("button", { name: "Present" }).click();
-  await page.getByRole("button", { name: "Start" }).waitFor();
+  await page.getByRole("button", { name: "Start", exact: true }).waitFor();
 
   /** Returns the item's number and the position of its run, or null while the item is opening. */
   const place = (): Promise<{ at: number; position: number } | null> =>
