@@ -73,6 +73,19 @@ fn parse_executable_path(message: &str) -> Option<String> {
 mod tests {
     use super::*;
 
+    /// Tests build the whole workspace, where another package's features can hide a missing one.
+    #[test]
+    fn the_server_enables_every_runtime_feature_of_the_core() {
+        let mut server = include_str!("../../native/Cargo.toml").lines();
+        let dependency = server.find(|line| line.starts_with("zablab-core")).expect("a dependency");
+        let core = include_str!("../../core/Cargo.toml");
+        let (_, table) = core.split_once("[features]").expect("the core has features");
+        let lines = table.lines().take_while(|line| !line.starts_with('['));
+        for (name, _) in lines.filter_map(|line| line.split_once(" = ")) {
+            assert!(name == "ts" || dependency.contains(&format!("{name:?}")), "{name}");
+        }
+    }
+
     #[test]
     fn only_a_binary_has_an_executable() {
         let binary = r#"{"reason":"compiler-artifact","executable":"/a b/zablab","fresh":true}"#;
