@@ -58,7 +58,7 @@ pub enum Safeguard {
     TruncCheck,
     /// A learner requests SNAP after several failed synchronizations.
     SnapAfterFailures,
-    /// A server logs a peer's protocol error, and delays the next synchronization with that peer.
+    /// A server logs a peer's protocol error, and a learner delays its next synchronization.
     Backoff,
     /// In revisions 2 and 3, an election recovers the votes that a leader or follower dropped.
     DroppedVoteRecovery,

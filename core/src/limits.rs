@@ -13,8 +13,7 @@ pub const CATCH_UP_LOG_LEN: usize = 50_000;
 /// The maximum size of `committedLog`, in bytes. With large values it holds fewer transactions.
 pub const COMMITTED_LOG_BYTES_MAX: usize = 64 << 20;
 
-/// The maximum size of a DIFF from the log, in percent of the tree's data (`snapshotSizeFactor`,
-/// Java's default of 0.33). Above that, a snapshot is cheaper.
+/// The size limit of a DIFF from the log, in percent of a snapshot's estimated size (Java's 0.33).
 ///
 /// Runtime limit (servers, %): Size of the log files that a DIFF needs after the first, in percent
 /// of a snapshot (`snapshotSizeFactor`). The learner receives a snapshot instead.
@@ -97,7 +96,7 @@ pub const ELECTION_CONNECT_MS: u64 = 5_000;
 pub const LEARNER_RETRY_MS: u64 = 100;
 /// The number of times a learner tries to connect to the leader (Java's `connectToLeader`).
 pub const LEARNER_CONNECT_TRIES: u32 = 5;
-/// The delay before synchronizing again with a server that violated the protocol, in ms. It doubles
+/// The delay before synchronizing again with a leader that violated the protocol, in ms. It doubles
 /// with each further violation.
 pub const BACKOFF_MIN_MS: u64 = 250;
 /// The maximum backoff after a protocol violation, in ms.

@@ -283,3 +283,30 @@ fn unidentified_learner_is_printed_as_none_and_stored_output_still_matches() {
     assert!(text.contains("S3 LearnerRefused learner=none "), "{text}");
     play(&text.replace("=none", &format!("={}", i64::MIN)));
 }
+
+#[test]
+fn each_wait_of_a_new_leader_lasts_exactly_init_limit() {
+    play(include_str!("scripts/init-limit-epoch-ack.txt"));
+    play(include_str!("scripts/init-limit-newleader-ack.txt"));
+}
+
+#[test]
+fn epoch_writes_do_not_share_one_init_limit() {
+    play(include_str!("scripts/slow-epoch-writes.txt"));
+    play(include_str!("scripts/slow-epoch-writes-on-both.txt"));
+}
+
+#[test]
+fn old_quorum_alone_does_not_raise_current_epoch() {
+    play(include_str!("scripts/departure-old-quorum-epoch.txt"));
+}
+
+#[test]
+fn config_adopted_from_a_vote_needs_its_quorum() {
+    play(include_str!("scripts/departure-adopted-proposal.txt"));
+}
+
+#[test]
+fn damaged_end_of_an_older_log_prevents_startup() {
+    play(include_str!("scripts/damaged-end-of-an-epoch.txt"));
+}

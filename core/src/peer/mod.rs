@@ -187,7 +187,9 @@ impl Peer {
     pub fn deadline(&self, server: &Server) -> Option<MonoTime> {
         let of_role = match &self.role {
             RoleState::Looking(election) => Some(election.deadline()),
-            RoleState::Leading(leader) => Some(leader.deadline()),
+            RoleState::Leading(leader) => {
+                leader.init_deadline(&server.config).into_iter().chain([leader.deadline()]).min()
+            }
             RoleState::Learning(learner) => Some(learner.deadline(&server.config)),
             RoleState::Standalone(standalone) => standalone.deadline(),
             RoleState::Settling { .. } | RoleState::Halted => None,

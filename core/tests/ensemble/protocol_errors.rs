@@ -1,4 +1,4 @@
-//! A protocol error is reported, and the next synchronization is delayed.
+//! A protocol error is reported, and a learner delays its next synchronization.
 
 use super::*;
 
@@ -58,15 +58,15 @@ fn trunc_beyond_the_end_of_the_log_changes_nothing() {
 }
 
 #[test]
-fn a_leader_delays_a_learner_that_violated_the_protocol() {
+fn a_leader_readmits_a_learner_directly_after_a_protocol_error() {
     let (mut server, _) = Server::established();
     let conn = server.sync_learner(1);
     assert_eq!(closed_connections(&server.packet(conn, PacketKind::Ack, FIRST, None)), [conn]);
     assert!(reports(&server)[0].starts_with("1 Broadcast ACK with zxid 0x100000001"));
+    assert!(reports(&server)[0].ends_with("; closing the connection"));
     let conn = server.accept(PortKind::Quorum);
     let effects = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
-    assert_eq!(kinds(&effects, conn), []);
-    assert_eq!(kinds(&server.wait_ms(1000), conn), [PacketKind::LeaderInfo]);
+    assert_eq!(kinds(&effects, conn), [PacketKind::LeaderInfo]);
 }
 
 #[test]

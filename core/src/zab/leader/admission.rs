@@ -118,10 +118,11 @@ impl Learners {
         self.admit(next?.0)
     }
 
-    /// Returns whether server `sid` need not wait, as it must after a protocol error.
+    /// Returns whether server `sid` need not wait, which is always true from revision 4 on.
     fn may_admit(&self, ctx: &Context, conn: ConnId, sid: ServerId) -> bool {
-        ctx.handover.backoff.until(sid, ctx.now.mono).is_none()
-            && self.blocking_connection(ctx, conn, sid).is_none()
+        ctx.config.revision.matches_zookeeper()
+            || ctx.handover.backoff.until(sid, ctx.now.mono).is_none()
+                && self.blocking_connection(ctx, conn, sid).is_none()
     }
 
     fn admit(&mut self, conn: ConnId) -> Option<AdmittedLearner> {

@@ -142,7 +142,8 @@ impl LearnerHandler {
 impl Learners {
     /// M43: stops accepting learners when an unidentified connection closes.
     pub(super) fn inject_stop_accepting(&self, ctx: &mut Context, conn: ConnId) {
-        if self.is_unidentified(conn) && ctx.has_bug(Bug::AcceptorStops) {
+        let is_unidentified = self.handlers.get(&conn).is_some_and(|it| !it.sid.is_valid());
+        if is_unidentified && ctx.has_bug(Bug::AcceptorStops) {
             ctx.push(Effect::Unlisten { port: PortKind::Quorum });
         }
     }

@@ -19,17 +19,9 @@ use crate::types::{Epoch, MonoTime, ServerId, WriteSeq, Zxid};
 use crate::view::PendingQuorum;
 use crate::zab::packet;
 
-/// The leader's state during discovery.
-#[derive(Clone, Debug, Hash)]
-pub(super) struct Discovery {
-    step: Step,
-    /// The deadline of the current step: `initLimit` after the half tick in which it began.
-    pub(super) until: MonoTime,
-}
-
 /// The current step of discovery.
 #[derive(Clone, Debug, Hash)]
-enum Step {
+pub(super) enum Discovery {
     /// Collecting acceptedEpoch values from a quorum.
     CollectingEpochs(SortedMap<ServerId, Epoch>),
     /// Persisting the new acceptedEpoch. LEADERINFO is sent once it is durable.
@@ -45,22 +37,21 @@ impl Discovery {
     pub(super) fn begin(ctx: &mut Context) -> Discovery {
         ctx.milestone(Event::PhaseEntered { phase: Phase::Discovery });
         let accepted_epochs = SortedMap::from([(ctx.members.me(), ctx.store.epochs().accepted)]);
-        let until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
-        Discovery { step: Step::CollectingEpochs(accepted_epochs), until }
+        Self::CollectingEpochs(accepted_epochs)
     }
 
     /// Records a new learner's acceptedEpoch, or sends it LEADERINFO if the epoch is already
     /// chosen.
     pub(super) fn on_learner_admitted(&mut self, ctx: &mut Context, learner: &AdmittedLearner) {
-        match &mut self.step {
-            Step::CollectingEpochs(accepted_epochs) => {
+        match self {
+            Self::CollectingEpochs(accepted_epochs) => {
                 if let Some(accepted) = learner.accepted.filter(|_| learner.votes) {
                     let accepted = ctx.inject_reused_epoch(accepted_epochs, accepted);
                     accepted_epochs.insert(learner.sid, accepted);
                 }
             }
-            Step::PersistingAcceptedEpoch { .. } => {}
-            Step::AwaitingEpochAcks { epoch, .. } | Step::PersistingCurrentEpoch { epoch, .. } => {
+            Self::PersistingAcceptedEpoch { .. } => {}
+            Self::AwaitingEpochAcks { epoch, .. } | Self::PersistingCurrentEpoch { epoch, .. } => {
                 learner.send_leader_info(ctx, *epoch);
             }
         }
@@ -72,11 +63,11 @@ impl Discovery {
         ctx: &Context,
         promise: &EpochAck,
     ) -> Result<(), LearnerRejection> {
-        match &mut self.step {
-            Step::CollectingEpochs(_) | Step::PersistingAcceptedEpoch { .. } => {
+        match self {
+            Self::CollectingEpochs(_) | Self::PersistingAcceptedEpoch { .. } => {
                 Err(LearnerRejection::ProtocolError)
             }
-            Step::AwaitingEpochAcks { promised, .. } => {
+            Self::AwaitingEpochAcks { promised, .. } => {
                 // The election should have chosen the most recent history. If it did not, the
                 // learner may have committed transactions that this leader lacks.
                 if promise.is_ahead_of(ctx.store) && !ctx.has_bug(Bug::NewerHistoryAccepted) {
@@ -87,50 +78,60 @@ impl Discovery {
                 }
                 Ok(())
             }
-            Step::PersistingCurrentEpoch { .. } => Ok(()),
+            Self::PersistingCurrentEpoch { .. } => Ok(()),
         }
     }
 
     /// Advances as far as the received packets and durable writes allow. Returns the epoch once it
-    /// is this server's currentEpoch.
-    pub(super) fn advance(&mut self, ctx: &mut Context, learners: &Learners) -> Option<Epoch> {
+    /// is this server's currentEpoch. Each step has its own initLimit, and so moves `until`.
+    pub(super) fn advance(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+        until: &mut MonoTime,
+    ) -> Option<Epoch> {
         loop {
-            self.step = match &self.step {
-                Step::CollectingEpochs(accepted_epochs) => choose_epoch(ctx, accepted_epochs)?,
-                Step::PersistingAcceptedEpoch { epoch, ticket } => {
+            *self = match &*self {
+                Self::CollectingEpochs(accepted_epochs) => choose_epoch(ctx, accepted_epochs)?,
+                Self::PersistingAcceptedEpoch { epoch, ticket } => {
                     can_announce(ctx, *ticket).then(|| announce_epoch(ctx, learners, *epoch))?
                 }
-                Step::AwaitingEpochAcks { epoch, promised } => {
+                Self::AwaitingEpochAcks { epoch, promised } => {
                     let is_quorum = ctx.members.is_quorum(promised.iter().copied());
                     is_quorum.then(|| persist_current_epoch(ctx, *epoch))?
                 }
-                Step::PersistingCurrentEpoch { epoch, ticket } => {
+                Self::PersistingCurrentEpoch { epoch, ticket } => {
                     return can_announce(ctx, *ticket).then_some(*epoch);
                 }
             };
             if ctx.config.revision.matches_zookeeper() {
-                let exact = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
-                let used_us = exact.0.saturating_sub(self.until.0);
-                self.until.0 += used_us - used_us % (1000 * ctx.config.half_tick_ms());
+                *until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
+                // The time that a learner has waited for this leader does not count against it.
+                let is_acked = matches!(self, Self::PersistingCurrentEpoch { .. });
+                for handler in learners.handlers.values_mut() {
+                    if !is_acked || matches!(handler.progress, LearnerState::EpochAcked { .. }) {
+                        handler.last_heard = ctx.now.mono;
+                    }
+                }
             }
         }
     }
 
     /// Returns the quorum that discovery is waiting for and the servers counted so far.
     pub(super) fn pending_quorum(&self, me: ServerId) -> Option<(PendingQuorum, Vec<ServerId>)> {
-        match &self.step {
-            Step::CollectingEpochs(accepted_epochs) => Some((
+        match self {
+            Self::CollectingEpochs(accepted_epochs) => Some((
                 PendingQuorum::Promises { epoch: None },
                 accepted_epochs.keys().copied().collect(),
             )),
-            Step::PersistingAcceptedEpoch { epoch, .. } => {
+            Self::PersistingAcceptedEpoch { epoch, .. } => {
                 Some((PendingQuorum::Promises { epoch: Some(*epoch) }, Vec::from([me])))
             }
-            Step::AwaitingEpochAcks { epoch, promised } => {
+            Self::AwaitingEpochAcks { epoch, promised } => {
                 let what = PendingQuorum::Promises { epoch: Some(*epoch) };
                 Some((what, promised.iter().copied().collect()))
             }
-            Step::PersistingCurrentEpoch { .. } => None,
+            Self::PersistingCurrentEpoch { .. } => None,
         }
     }
 }
@@ -142,36 +143,36 @@ fn can_announce(ctx: &Context, ticket: WriteSeq) -> bool {
 
 /// Chooses the new epoch once a quorum has reported its acceptedEpoch: one more than the greatest
 /// of them (the paper's NEWEPOCH). Any two quorums intersect, so it exceeds every established one.
-fn choose_epoch(ctx: &mut Context, accepted_epochs: &SortedMap<ServerId, Epoch>) -> Option<Step> {
-    if !ctx.members.is_quorum(accepted_epochs.keys().copied()) {
+fn choose_epoch(ctx: &mut Context, accepted: &SortedMap<ServerId, Epoch>) -> Option<Discovery> {
+    if !ctx.members.is_quorum(accepted.keys().copied()) {
         return None;
     }
     // If epochs are exhausted, no server can lead again: every attempt times out after initLimit.
-    let epoch = accepted_epochs.values().max()?.next()?;
+    let epoch = accepted.values().max()?.next()?;
     ctx.milestone(Event::EpochProposed { epoch });
     let ticket = ctx.persist(Write::SetAcceptedEpoch(epoch));
-    Some(Step::PersistingAcceptedEpoch { epoch, ticket })
+    Some(Discovery::PersistingAcceptedEpoch { epoch, ticket })
 }
 
 /// Sends LEADERINFO to all admitted learners, now that acceptedEpoch is durable.
-fn announce_epoch(ctx: &mut Context, learners: &Learners, epoch: Epoch) -> Step {
+fn announce_epoch(ctx: &mut Context, learners: &Learners, epoch: Epoch) -> Discovery {
     ctx.milestone(Event::AcceptedEpochSet { epoch });
     ctx.inject_early_epoch_zxid(epoch);
     let informed = |progress| progress == LearnerState::Admitted;
     for (conn, handler) in learners.handlers.iter().filter(|(_, it)| informed(it.progress)) {
         ctx.send(*conn, handler.sid, &packet::leader_info(epoch));
     }
-    Step::AwaitingEpochAcks { epoch, promised: SortedSet::from([ctx.members.me()]) }
+    Discovery::AwaitingEpochAcks { epoch, promised: SortedSet::from([ctx.members.me()]) }
 }
 
 /// Persists currentEpoch after a quorum of ACKEPOCHs. The leader's history becomes the initial
 /// history of the epoch.
-fn persist_current_epoch(ctx: &mut Context, epoch: Epoch) -> Step {
+fn persist_current_epoch(ctx: &mut Context, epoch: Epoch) -> Discovery {
     if let Some(counter) = ctx.handover.first_counter.take() {
         let last_zxid = Zxid::new(epoch, counter);
         ctx.install_snapshot(Database { last_zxid, ..ctx.store.database().clone() });
     }
     version_initial_config(ctx, epoch);
     let ticket = ctx.set_current_epoch(epoch);
-    Step::PersistingCurrentEpoch { epoch, ticket }
+    Discovery::PersistingCurrentEpoch { epoch, ticket }
 }

@@ -39,6 +39,11 @@ impl Learners {
         conn: ConnId,
         peer_last: Zxid,
     ) {
+        if ctx.config.revision.matches_zookeeper()
+            && let Some(handler) = self.handlers.get_mut(&conn)
+        {
+            handler.last_heard = ctx.now.mono;
+        }
         let records = committed_records(ctx, target);
         let chosen = choose_sync(peer_last, last_processed(ctx), &records, sync_rules(ctx));
         let min_committed = records.first().map_or(last_processed(ctx), LogRecord::zxid);

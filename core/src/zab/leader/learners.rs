@@ -8,7 +8,6 @@ use alloc::vec::Vec;
 
 use crate::config::{Config, PeerRole};
 use crate::injected_bugs::Safeguard;
-use crate::limits::{HANDSHAKE_MESSAGE_MAX, QUORUM_PACKET_MAX};
 use crate::process::Effect;
 use crate::server::Context;
 use crate::server::store::Store;
@@ -55,7 +54,7 @@ pub(super) struct LearnerHandler {
 pub(super) enum LearnerState {
     /// Waiting for FOLLOWERINFO or OBSERVERINFO.
     Connected,
-    /// The server violated the protocol recently, and is admitted when its backoff ends.
+    /// Before revision 4: the server waits for its backoff or its previous connection to end.
     AwaitingAdmission { accepted: Epoch, since: MonoTime },
     /// Admitted, and waiting for ACKEPOCH.
     Admitted,
@@ -255,11 +254,6 @@ impl Learners {
         self.handlers.remove(&conn);
     }
 
-    /// Removes all connections and returns their ids.
-    pub(super) fn take_all(&mut self) -> impl Iterator<Item = ConnId> + use<> {
-        core::mem::take(&mut self.handlers).into_keys()
-    }
-
     /// Closes a learner's connection and logs the reason.
     pub(super) fn refuse(&mut self, ctx: &mut Context, conn: ConnId, why: LearnerRejection) {
         if let Some(handler) = self.handlers.get(&conn) {
@@ -288,12 +282,6 @@ impl Learners {
         true
     }
 
-    /// Returns the maximum size of the learner's next packet. Before it acknowledges NEWLEADER, a
-    /// learner is untrusted and sends only short handshake packets.
-    pub(super) fn max_packet_len(&self, conn: ConnId) -> usize {
-        if self.ready_learner(conn).is_some() { QUORUM_PACKET_MAX } else { HANDSHAKE_MESSAGE_MAX }
-    }
-
     /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
     pub(super) fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
         self.handlers.get(&conn).filter(|handler| handler.is_ready()).map(|handler| handler.sid)
@@ -314,11 +302,6 @@ impl Learners {
     fn server_ids(&self, counts: impl Fn(&LearnerHandler) -> bool) -> Vec<ServerId> {
         let ids = self.handlers.values().filter(|it| counts(it)).map(|it| it.sid);
         ids.collect::<SortedSet<_>>().iter().copied().collect()
-    }
-
-    /// Returns whether the learner on `conn` has not sent its server id yet.
-    pub(super) fn is_unidentified(&self, conn: ConnId) -> bool {
-        self.handlers.get(&conn).is_some_and(|handler| !handler.sid.is_valid())
     }
 
     /// Returns the handler of the connection on which a packet arrived.

@@ -21,7 +21,9 @@ mod synchronization;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
+use crate::config::Config;
 use crate::injected_bugs::Bug;
+use crate::limits::{HANDSHAKE_MESSAGE_MAX, QUORUM_PACKET_MAX};
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
 use crate::request::sessions::SessionTracker;
@@ -45,6 +47,8 @@ use synchronization::Synchronization;
 pub struct Leader {
     phase: LeaderPhase,
     learners: Learners,
+    /// When initLimit ends for the current step of discovery, or for synchronization.
+    until: MonoTime,
     next_half_tick: MonoTime,
     half_ticks: u64,
     /// No session expires before this time.
@@ -93,6 +97,7 @@ impl Leader {
         let mut leader = Leader {
             phase: LeaderPhase::Discovery(discovery),
             learners: Learners::default(),
+            until: ctx.now.mono.plus_ms(ctx.config.init_limit_ms()),
             next_half_tick: ctx.now.mono.plus_ms(ctx.config.half_tick_ms()),
             half_ticks: 0,
             no_expiry_before: ctx.now.mono,
@@ -103,7 +108,7 @@ impl Leader {
 
     /// Stops leading: disconnects all learners and closes the quorum port.
     pub fn stop(&mut self, ctx: &mut Context) {
-        for conn in self.learners.take_all() {
+        for conn in core::mem::take(&mut self.learners.handlers).into_keys() {
             ctx.push(Effect::Disconnect { conn });
         }
         ctx.push(Effect::Unlisten { port: PortKind::Quorum });
@@ -130,7 +135,9 @@ impl Leader {
             }
             (Synchronization(_) | Broadcast(_), Kind::AckEpoch) => {
                 learners.on_ack_epoch(conn, packet)?;
-                self.sync_learner(ctx, conn, packet);
+                if let Some(target) = self.sync_target(ctx) {
+                    self.learners.synchronize(ctx, &target, conn, packet.zxid);
+                }
             }
             (Synchronization(phase), Kind::Ack) => phase.on_ack(ctx, learners, conn, packet)?,
             (Broadcast(phase), Kind::Ack) => phase.on_ack(ctx, learners, conn, packet.zxid)?,
@@ -167,8 +174,9 @@ impl Leader {
     fn advance(&mut self, ctx: &mut Context) {
         let learners = &mut self.learners;
         if let LeaderPhase::Discovery(discovery) = &mut self.phase
-            && let Some(epoch) = discovery.advance(ctx, learners)
+            && let Some(epoch) = discovery.advance(ctx, learners, &mut self.until)
         {
+            self.until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
             let next = Synchronization::begin(ctx, learners, epoch);
             self.phase = LeaderPhase::Synchronization(next);
         }
@@ -220,11 +228,11 @@ impl Leader {
         self.step_down_if_replaced(ctx, false)
     }
 
-    /// Reports a learner's protocol violation. The backoff applies only after NEWLEADER was sent,
-    /// so that one forged packet cannot lock a server out.
+    /// Reports a learner's protocol violation. Before revision 4, the leader also backed off.
     pub fn report_protocol_error(&self, ctx: &mut Context, conn: ConnId, what: &str) {
         if let Some(handler) = self.learners.handlers.get(&conn) {
-            ctx.report_protocol_error(handler.sid, self.phase(), what, handler.is_forwarded());
+            let backs_off = handler.is_forwarded() && !ctx.config.revision.matches_zookeeper();
+            ctx.report_protocol_error(handler.sid, self.phase(), what, backs_off);
         }
     }
 
@@ -233,9 +241,10 @@ impl Leader {
         self.learners.ready_learner(conn)
     }
 
-    /// Returns the maximum size of the next packet on `conn`.
+    /// Returns the maximum size of the next packet on `conn`. Before it acknowledges NEWLEADER, a
+    /// learner is untrusted and sends only short handshake packets.
     pub fn max_packet_len(&self, conn: ConnId) -> usize {
-        self.learners.max_packet_len(conn)
+        if self.ready_learner(conn).is_some() { QUORUM_PACKET_MAX } else { HANDSHAKE_MESSAGE_MAX }
     }
 
     /// Handles a flush of the first `through` bytes to a learner.
@@ -265,12 +274,6 @@ impl Leader {
             LeaderPhase::Discovery(_) => None,
             LeaderPhase::Synchronization(phase) => Some(phase.sync_target(ctx)),
             LeaderPhase::Broadcast(phase) => Some(phase.sync_target()),
-        }
-    }
-
-    fn sync_learner(&mut self, ctx: &mut Context, conn: ConnId, ack_epoch: &QuorumPacket) {
-        if let Some(target) = self.sync_target(ctx) {
-            self.learners.synchronize(ctx, &target, conn, ack_epoch.zxid);
         }
     }
 
@@ -313,9 +316,14 @@ impl Leader {
         self.step_down_if_replaced(ctx, false)
     }
 
-    /// Returns when [`Leader::on_timer`] must be called next.
+    /// Returns when [`Leader::on_timer`] must be called next, unless initLimit ends earlier.
     pub fn deadline(&self) -> MonoTime {
         self.expiry().map_or(self.next_half_tick, |expiry| expiry.min(self.next_half_tick))
+    }
+
+    /// Returns when initLimit ends. Before revision 4, it was checked only every half tick.
+    pub(crate) fn init_deadline(&self, config: &Config) -> Option<MonoTime> {
+        (self.broadcast().is_none() && config.revision.matches_zookeeper()).then_some(self.until)
     }
 
     /// Returns when the leader next pings its learners and checks their timeouts.
@@ -343,6 +351,9 @@ impl Leader {
         {
             broadcast.expire_sessions_and_nodes(ctx, &mut self.learners)?;
         }
+        if self.init_deadline(ctx.config).is_some_and(|until| now >= until) {
+            return Err(RoleExitReason::NoQuorumInTime);
+        }
         if now < self.next_half_tick {
             return Ok(());
         }
@@ -352,19 +363,15 @@ impl Leader {
         self.learners.close_blocking_connections(ctx);
         self.admit_waiting_learners(ctx);
         self.inject_registration_on_tick(ctx)?;
-        let until = match &self.phase {
-            LeaderPhase::Discovery(discovery) => discovery.until,
-            LeaderPhase::Synchronization(synchronization) => synchronization.until,
-            LeaderPhase::Broadcast(broadcast) => {
-                self.learners.ping(ctx, broadcast.last_proposed());
-                let is_lost = self.half_ticks.is_multiple_of(2)
-                    && !self.learners.has_quorum(ctx)
-                    && !ctx.has_bug(Bug::NoQuorumCheck);
-                self.step_down_if_replaced(ctx, is_lost)?;
-                return if is_lost { Err(RoleExitReason::QuorumLost) } else { Ok(()) };
-            }
+        let LeaderPhase::Broadcast(broadcast) = &self.phase else {
+            return if now >= self.until { Err(RoleExitReason::NoQuorumInTime) } else { Ok(()) };
         };
-        if now >= until { Err(RoleExitReason::NoQuorumInTime) } else { Ok(()) }
+        self.learners.ping(ctx, broadcast.last_proposed());
+        let is_lost = self.half_ticks.is_multiple_of(2)
+            && !self.learners.has_quorum(ctx)
+            && !ctx.has_bug(Bug::NoQuorumCheck);
+        self.step_down_if_replaced(ctx, is_lost)?;
+        if is_lost { Err(RoleExitReason::QuorumLost) } else { Ok(()) }
     }
 
     /// Returns when [`Leader::on_timer`] gives up for lack of a quorum if no packet arrives.
@@ -373,8 +380,7 @@ impl Leader {
         const HALF_TICKS_MAX: u64 = 1000;
         let Server { config, members, .. } = server;
         let is_lost = |later: u64, time: MonoTime| match &self.phase {
-            LeaderPhase::Discovery(discovery) => time >= discovery.until,
-            LeaderPhase::Synchronization(synchronization) => time >= synchronization.until,
+            LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => time >= self.until,
             LeaderPhase::Broadcast(_) => {
                 let voters = self.learners.voters_until(config, time).into_iter();
                 (self.half_ticks + 1 + later).is_multiple_of(2)
@@ -386,7 +392,8 @@ impl Leader {
             return None;
         }
         let time_of = |later: u64| self.next_half_tick.plus_ms(later * config.half_tick_ms());
-        (0..HALF_TICKS_MAX).find(|later| is_lost(*later, time_of(*later))).map(time_of)
+        self.init_deadline(config)
+            .or_else(|| (0..HALF_TICKS_MAX).find(|it| is_lost(*it, time_of(*it))).map(time_of))
     }
 
     /// Steps down if the active configuration requires a different leader. As in ZooKeeper, the

@@ -11,7 +11,7 @@ use crate::injected_bugs::{Bug, Safeguard};
 use crate::server::Context;
 use crate::sorted::SortedSet;
 use crate::trace::{Event, LearnerRejection, Phase};
-use crate::types::{ConnId, Epoch, MonoTime, ServerId, Zxid};
+use crate::types::{ConnId, Epoch, ServerId, Zxid};
 use crate::view::PendingQuorum;
 use crate::wire::quorum::QuorumPacket;
 
@@ -20,8 +20,6 @@ use crate::wire::quorum::QuorumPacket;
 pub(super) struct Synchronization {
     pub(super) epoch: Epoch,
     acked: SortedSet<ServerId>,
-    /// The deadline for reaching a quorum (`initLimit`).
-    pub(super) until: MonoTime,
 }
 
 impl Synchronization {
@@ -38,9 +36,8 @@ impl Synchronization {
         let last = ctx.store.last_logged();
         ctx.milestone(Event::HistoryAdopted { epoch, last });
         ctx.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
-        let until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
         let acked = SortedSet::from([ctx.members.me()]);
-        let phase = Synchronization { epoch, acked, until };
+        let phase = Synchronization { epoch, acked };
         let promised =
             learners.handlers.iter().filter_map(|(conn, handler)| match handler.progress {
                 LearnerState::EpochAcked { last } => Some((*conn, last)),

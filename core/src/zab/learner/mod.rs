@@ -41,7 +41,7 @@ pub struct Learner {
     leader: LeaderConnection,
     /// The configured role, or observer if the server has lost its history.
     role: PeerRole,
-    /// When data last arrived from the leader.
+    /// When data last arrived from the leader, or this server resumed reading after a write.
     last_heard: MonoTime,
     acks: AckQueue,
     touches: SessionTouches,
@@ -343,6 +343,9 @@ impl Learner {
             LearnerPhase::Discovery(discovery) => {
                 if let Some(next) = discovery.on_persisted(ctx, self.leader) {
                     self.phase = LearnerPhase::Synchronization(next);
+                    if ctx.config.revision.matches_zookeeper() {
+                        self.last_heard = ctx.now.mono;
+                    }
                 }
             }
             LearnerPhase::Synchronization(synchronization) => {
