@@ -12,7 +12,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 HOST = "127.0.0.1"
-PROPOSAL, ACK, PING, FOLLOWERINFO, SNAP = 2, 3, 5, 11, 15
+PROPOSAL, ACK, PING, COMMITANDACTIVATE, FOLLOWERINFO, SNAP, ACKEPOCH = 2, 3, 5, 9, 11, 15, 18
 
 
 def read(stream: socket.socket, count: int) -> bytes:

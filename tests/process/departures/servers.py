@@ -5,7 +5,7 @@ import re
 import socket
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from kazoo.client import KazooClient
@@ -84,10 +84,10 @@ class Servers:
         assert happens(lambda: len({self.status(sid, "Zxid") for sid in ids}) == 1)
         return client
 
-    def start(self, *ids: int) -> None:
+    def start(self, *ids: int, java: Sequence[str] = ("java",)) -> None:
         for sid in ids:
             home = self.directory / str(sid)
-            command = ["java", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+            command = [*java, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
             command += [f"-DsocksProxyHost={HOST}", f"-DsocksProxyPort={self.network.listen(sid)}"]
             command += ["-DsocksNonProxyHosts=", "-cp", os.environ["ZK_JARS"]]
             command += ["org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{home}/zoo.cfg"]
@@ -133,6 +133,9 @@ class Servers:
                 if text in file.read(1 << 20):
                     return True
         return False
+
+    def count_logged(self, sid: int, text: str) -> int:
+        return (self.directory / f"{sid}/output").read_text().count(text)
 
     def client(self, sid: int, timeout: float = 600) -> KazooClient:
         client = KazooClient(f"{HOST}:{self.ports(sid)[2]}", timeout=timeout)

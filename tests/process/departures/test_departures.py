@@ -6,22 +6,12 @@ Zablab, and the scenario `bug-heartbeat-not-forwarded` has the early expiry.
 """
 
 import time
-from collections.abc import Iterator
-from pathlib import Path
 
-import pytest
-from network import ACK, FOLLOWERINFO, PING, PROPOSAL
+from network import ACK, COMMITANDACTIVATE, FOLLOWERINFO, PING, PROPOSAL
 from servers import Servers, happens
 
 # How long a stall must last, in seconds: more than initLimit, syncLimit and 15 resent votes.
 STALL = 35
-
-
-@pytest.fixture
-def zk(tmp_path: Path) -> Iterator[Servers]:
-    servers = Servers(tmp_path)
-    yield servers
-    servers.close()
 
 
 def test_stale_ack(zk: Servers) -> None:
@@ -164,6 +154,27 @@ def test_joiner_restart(zk: Servers) -> None:
     zk.await_not_serving(1, 2, 3)
 
 
+def test_old_quorum_epoch(zk: Servers) -> None:
+    """The old quorum alone raises its currentEpoch, and later overwrites an acknowledged write."""
+    client = zk.establish(voters=3, joining=2)
+    commits = [zk.network.hold(3, sid, COMMITANDACTIVATE) for sid in (1, 2, 4)]
+    client.reconfig(None, None, zk.members(1, 2, 3, 4, 5))
+    assert happens(lambda: all(commit.reached.is_set() for commit in commits))
+    assert happens(lambda: all(zk.has_stored(sid, b"server.5") for sid in (1, 2, 4)))
+    # Server 2 wins twice with the vote of server 4, but completes discovery without that server.
+    zk.network.hold(4, 2, FOLLOWERINFO)
+    zk.network.partition(3, 5)
+    assert happens(lambda: zk.epoch(1) == zk.epoch(2) == 3)
+    zk.network.partition(1, 2)
+    zk.await_serving(3, 4, 5, epoch=2)
+    assert zk.client(4).create("/write") == "/write"
+    leader = next(sid for sid in (3, 4, 5) if zk.mode(sid) == "leader")
+    zk.kill(leader)
+    zk.network.partition()
+    zk.await_serving(*zk.processes, epoch=4)
+    assert [zk.znodes(sid) for sid in zk.processes] == [set()] * 4
+
+
 def test_promoted_observer(zk: Servers) -> None:
     """Not a failure: as in Zablab, an observer completes the quorum of a proposed configuration."""
     client = zk.establish(voters=3, observers=1)
@@ -204,3 +215,19 @@ def test_early_expiry(zk: Servers) -> None:
     owner.get("/lock")
     zk.kill(1)
     assert happens(lambda: not watcher.exists("/lock"), 26)
+
+
+def test_sync_loop(zk: Servers) -> None:
+    """A follower that cannot read a packet makes the leader resend its history without a pause."""
+    client = zk.establish(voters=3)
+    zk.kill(1)
+    client.create("/large", bytes(500_000))
+    zk.start(1, java=["java", "-Djute.maxbuffer=100000"])
+    assert happens(lambda: zk.count_logged(1, "Unreasonable length"))
+    before = zk.count_logged(3, "Synchronizing with Learner sid: 1")
+    time.sleep(10)
+    attempts = zk.count_logged(3, "Synchronizing with Learner sid: 1") - before
+    print(f"{attempts} synchronizations in 10 s")
+    # Zablab's backoff allows five.
+    assert attempts > 25
+    assert zk.mode(1) is None
