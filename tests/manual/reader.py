@@ -29,12 +29,12 @@ ZK_CLI = "/usr/share/zookeeper/bin/zkCli.sh"
 
 def free_ports() -> range:
     """Returns five ports that are also free 1000 and 2000 higher, as `zablab up` requires."""
-    # Above the ports of `up --temporary`, and below the ephemeral ports.
-    for first in random.sample(range(21000, 30000, 5), 100):
+    # Above the ports of `up --temporary` and of the process tests, and below the ephemeral ports.
+    for first in random.sample(range(30000, 30750, 5), 100):
         ports = range(first, first + 5)
         if all(is_free(port + offset) for port in ports for offset in (0, 1000, 2000)):
             return ports
-    raise OSError("no free ports between 21000 and 32000")
+    raise OSError("no free ports between 30000 and 32750")
 
 
 def is_free(port: int) -> bool:

@@ -2,8 +2,8 @@
 
 use std::process::Command;
 
-use crate::os;
 use crate::shell::{Result, cargo, run_lines, run_merged};
+use crate::{os, wrapper};
 
 const MESSAGE_FORMAT: &str = "--message-format=json-render-diagnostics";
 
@@ -13,23 +13,25 @@ pub fn run(arguments: &[String]) -> Result {
         [name, rest @ ..] if name == "zablab" || name == "zablab-sim" => (name, rest),
         _ => return Err("usage: cargo xtask run zablab|zablab-sim [ARGUMENT...]".into()),
     };
-    let executable = build_package(name)?;
+    let executable = build(name)?;
     let error = os::exec(Command::new(&executable).args(arguments));
     Err(format!("cannot run {executable}: {error}"))
 }
 
-/// Builds only the package `name`, which is fastest in a fresh clone, and returns the path of its
-/// binary. Prints nothing if the binary is up to date, and leaves standard input unread.
-pub fn build_package(name: &str) -> Result<String> {
-    build_package_with(cargo(), name, |line| eprintln!("{line}"))
+/// Builds the binary `name`, and returns its path. Prints nothing if the binary is up to date, and
+/// leaves standard input unread.
+pub fn build(name: &str) -> Result<String> {
+    build_with(cargo(), name, |line| eprintln!("{line}"))
 }
 
-/// Like [`build_package`], with the given `cargo` command, and passes its messages to `print`.
-pub fn build_package_with(mut build: Command, name: &str, print: impl Fn(&str)) -> Result<String> {
+/// Like [`build`], with the given `cargo` command, and passes its messages to `print`.
+pub fn build_with(mut build: Command, name: &str, print: impl Fn(&str)) -> Result<String> {
     if name == "zablab" {
         os::require_server_support()?;
     }
-    build.args(["build", "--locked", "--profile", "ci", "--package", name, "--bin", name]);
+    // With the features and the compiler of the tests, every crate is compiled only once.
+    wrapper::enable(&mut build);
+    build.args(["build", "--locked", "--profile", "ci", "--workspace", "--bin", name]);
     let mut executable = None;
     run_merged(build.arg(MESSAGE_FORMAT), |line| {
         if line.starts_with('{') {
@@ -39,14 +41,6 @@ pub fn build_package_with(mut build: Command, name: &str, print: impl Fn(&str)) 
         }
     })?;
     executable.ok_or_else(|| format!("cargo reported no executable for {name}"))
-}
-
-/// Builds a binary with the profile and package selection of the tests, and returns its path.
-/// Any other selection would recompile the shared dependencies.
-pub fn build(name: &str) -> Result<String> {
-    let mut build = cargo();
-    build.args(["build", "--locked", "--profile", "ci", "--workspace", "--bin", name]);
-    build_executable(build, name)
 }
 
 /// Builds the server for release with these features, and returns its path.
@@ -75,19 +69,36 @@ fn parse_executable_path(message: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use std::collections::{BTreeMap, BTreeSet};
 
-    /// Tests build the whole workspace, where another package's features can hide a missing one.
+    use super::*;
+    use crate::shell::output;
+
+    /// Returns the enabled features of each package that is linked into the selected ones.
+    fn features(selection: &str) -> Result<BTreeMap<String, BTreeSet<String>>> {
+        let mut tree = cargo();
+        tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--prefix=none", selection]);
+        let printed = output(tree.arg("--format={p}|{f}|"))?;
+        let parse = |line: &str| {
+            let mut parts = line.split('|');
+            // `default` only enables other features, and `ts` only generates the page's types.
+            let package = parts.next()?.to_owned();
+            let names = parts.next()?.split(',').filter(|it| !["", "default", "ts"].contains(it));
+            Some((package, names.map(str::to_owned).collect()))
+        };
+        Ok(printed.lines().filter_map(parse).collect())
+    }
+
+    /// Packages and `cargo install` build the server alone. In the workspace, another package could
+    /// enable a feature that the server needs but does not ask for.
     #[test]
-    fn the_server_enables_every_runtime_feature_of_the_core() {
-        let mut server = include_str!("../../native/Cargo.toml").lines();
-        let dependency = server.find(|line| line.starts_with("zablab-core")).expect("a dependency");
-        let core = include_str!("../../core/Cargo.toml");
-        let (_, table) = core.split_once("[features]").expect("the core has features");
-        let lines = table.lines().take_while(|line| !line.starts_with('['));
-        for (name, _) in lines.filter_map(|line| line.split_once(" = ")) {
-            assert!(name == "ts" || dependency.contains(&format!("{name:?}")), "{name}");
+    fn the_server_has_the_same_features_alone_and_in_the_workspace() -> Result {
+        let (alone, workspace) = (features("--package=zablab")?, features("--workspace")?);
+        assert!(alone.keys().any(|package| package.starts_with("zablab-core ")));
+        for (package, names) in &alone {
+            assert_eq!(Some(names), workspace.get(package), "{package}");
         }
+        Ok(())
     }
 
     #[test]

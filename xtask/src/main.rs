@@ -22,6 +22,7 @@ mod spec;
 mod test;
 mod tidy;
 mod wasm;
+mod wrapper;
 
 use std::process::ExitCode;
 
@@ -52,7 +53,7 @@ usage: cargo xtask <command>
   tidy       check the repository rules that no linter covers";
 
 fn main() -> ExitCode {
-    if let Some(code) = test::run_if_wrapper() {
+    if let Some(code) = wrapper::run_if_wrapper() {
         return code;
     }
     let mut arguments = std::env::args().skip(1);

@@ -13,7 +13,7 @@ pub fn portable() -> Result {
     test.args(["test", "--quiet", "--locked", "--profile", "ci", "--lib", "--bins"]);
     run(test.args(["--package", "zablab-core", "--package", "zablab-sim", "--package", "xtask"]))?;
     match os::require_server_support() {
-        Ok(()) => _ = binary::build_package("zablab")?,
+        Ok(()) => _ = binary::build("zablab")?,
         Err(unsupported) => println!("skipped: {unsupported}"),
     }
     Ok(())

@@ -1,5 +1,7 @@
 //! Helpers for building and running binaries, allocating ports and creating temporary directories.
 
+use std::cell::RefCell;
+use std::collections::VecDeque;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -157,21 +159,34 @@ pub fn mode(port: u16) -> Option<String> {
     Some(mode.to_owned())
 }
 
-/// Returns a base port P such that `count` consecutive ports are free at each of P, P + 1000 and P
-/// + 2000, as `up` requires. The ports are below the ephemeral port range.
+/// Returns a base port P such that `count` consecutive ports are free at each of P, P + 1000 and
+/// P + 2000, as `up` requires. They lie between those of `up --temporary` and the ephemeral ports.
+///
+/// A stopped server leaves its ports unbound. Until the test's thread ends, a listener on P + 9
+/// therefore keeps other tests away from them, also those of other processes.
 pub fn free_ports(count: u16) -> u16 {
+    const BLOCKS: u16 = 300;
+    /// With `--test-threads 1`, all tests share a thread.
+    const LOCKS_PER_THREAD: usize = 20;
     static TRIES: AtomicU16 = AtomicU16::new(0);
-    let start = (std::process::id() % 97) as u16 * 100;
-    for _ in 0..200 {
-        let step = TRIES.fetch_add(1, Ordering::Relaxed) * 10;
-        let port = 12_000 + (start + step) % 16_000;
-        let ports = (0..count).flat_map(|n| [port + n, port + n + 1000, port + n + 2000]);
-        let mut free = ports.map(|port| TcpListener::bind(("127.0.0.1", port)).is_ok());
-        if free.all(|free| free) {
-            return port;
+    thread_local!(static LOCKS: RefCell<VecDeque<TcpListener>> = RefCell::default());
+
+    assert!(count <= 9, "a block has nine ports");
+    let bind = |port| TcpListener::bind(("127.0.0.1", port));
+    for _ in 0..BLOCKS {
+        let block = TRIES.fetch_add(1, Ordering::Relaxed) % BLOCKS;
+        let first = 21_000 + block / 100 * 3000 + block % 100 * 10;
+        let Ok(lock) = bind(first + 9) else { continue };
+        let mut ports = (first..first + count).flat_map(|port| [port, port + 1000, port + 2000]);
+        if ports.all(|port| bind(port).is_ok()) {
+            LOCKS.with_borrow_mut(|locks| {
+                locks.push_front(lock);
+                locks.truncate(LOCKS_PER_THREAD);
+            });
+            return first;
         }
     }
-    panic!("no free ports between 12000 and 30000");
+    panic!("no free ports between 21000 and 30000");
 }
 
 /// A temporary directory that is deleted when dropped.

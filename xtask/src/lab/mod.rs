@@ -43,19 +43,19 @@ pub fn up(arguments: &[String]) -> Result {
     }
     let skips_lab = |word: &String| word.starts_with("--page") || word == "--help" || word == "-h";
     if options(arguments).any(skips_lab) {
-        return exec_up(&binary::build_package("zablab")?, arguments, None);
+        return exec_up(&binary::build("zablab")?, arguments, None);
     }
     if options(arguments).any(|word| word == "--temporary") {
         // The port is not known yet, so there is no progress page.
         let page = page::build_for_lab(&Progress::new())?;
-        return exec_up(&binary::build_package("zablab")?, arguments, Some(&page));
+        return exec_up(&binary::build("zablab")?, arguments, Some(&page));
     }
     let (server, progress) = start(arguments, true)?;
     // Parts of the lab's build use only one core. The server's messages wait until the lab is done.
     let (sender, messages) = mpsc::channel();
     let building = std::thread::spawn(move || {
         let print = |line: &str| _ = sender.send(line.to_owned());
-        binary::build_package_with(background_cargo(), "zablab", print)
+        binary::build_with(background_cargo(), "zablab", print)
     });
     let page = match build(&server, &progress) {
         Some(page) => {

@@ -10,7 +10,6 @@ mod readme;
 mod rust;
 mod schedule;
 mod task;
-mod wrapper;
 
 use std::num::NonZero;
 
@@ -19,7 +18,6 @@ use crate::wasm::Profile;
 use counts::Counts;
 use plan::{DEFAULT_LAYERS, LAYERS, TASKS};
 use schedule::Outcome;
-pub use wrapper::run_if_wrapper;
 
 const USAGE: &str = "usage: cargo xtask test [LAYER... | all | --list]";
 
@@ -34,8 +32,8 @@ pub fn test(arguments: &[String]) -> Result {
     }
     let layers = select_layers(arguments)?;
     let tasks = schedule::select(TASKS, &layers);
-    // The extra task uses the time that the others spend waiting or on a single thread.
-    let concurrency = std::thread::available_parallelism().map_or(1, NonZero::get) + 1;
+    // The extra tasks use the time that the others spend waiting or on a single thread.
+    let concurrency = std::thread::available_parallelism().map_or(1, NonZero::get) + 2;
     // Optimizing and compressing the page takes minutes, and `up` has already built it without.
     let page = if layers.contains(&"release") { Profile::Release } else { Profile::Lab };
     let outcomes = schedule::run(&tasks, concurrency, page);

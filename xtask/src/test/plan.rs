@@ -35,7 +35,7 @@ pub const TASKS: &[Task] = &[
     setup("chromium", &[], |_| install::install_chromium()),
     setup("firefox", &[], |_| install::install_firefox()),
     setup("clients", &[], |_| install::interop_clients()),
-    task("readme", "up", &["curl"], readme::up),
+    task("readme", "up", &["rust-tools", "curl"], readme::up),
     after_up(setup("npm", &[], |_| {
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
     })),
@@ -48,11 +48,11 @@ pub const TASKS: &[Task] = &[
         it.run_tests([tests])
     }),
     task("process", "process", &["build", "curl", "strace"], rust::process),
-    task("sim", "sim", &["build"], rust::simulator),
     task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([npm("test")])),
+    task("sim", "sim", &["build"], rust::simulator),
     task("unit", "unit", &["build"], rust::unit),
     task("sim", "fuzz", &["build"], rust::fuzz),
-    // Java servers time out if they are starved, and the process tests use the same ports.
+    // Java servers time out if they are starved.
     Task {
         after: &["browser", "process", "fuzz"],
         ..task("interop", "interop", &["build", "clients", "curl"], rust::interop)

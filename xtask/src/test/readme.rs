@@ -1,7 +1,7 @@
 //! Runs the README's first command, `cargo xtask up`, and uses the lab and servers that it starts.
 //!
-//! No other task makes these builds: the tests compile the server with the features of the whole
-//! workspace, and the page with its development packages installed.
+//! It runs before the other builds, so that it cannot depend on their files or on the page's
+//! development packages.
 
 use std::fs;
 use std::io::{BufRead, BufReader};

@@ -3,15 +3,14 @@
 //! One cargo command compiles everything. The tasks then run the test binaries directly, so they do
 //! not wait for cargo's lock on the target directory.
 
-use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
 
 use super::artifacts::{Executable, Kind};
 use super::task::Context;
-use super::wrapper;
 use crate::shell::{Result, cargo, root, run_merged};
+use crate::wrapper;
 
 /// The modules of `zablab-tests` that start server processes.
 const PROCESS_TESTS: &str = "processes::";
@@ -30,19 +29,8 @@ static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
 fn workspace(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--quiet", "--locked", "--profile", "ci", "--workspace"]);
-    command.envs(lint_env());
+    wrapper::enable(&mut command);
     command
-}
-
-/// Returns the environment in which cargo compiles and lints through the [`wrapper`]. Cargo itself
-/// must see `CLIPPY_ARGS`: Clippy records it as an input, and a mismatch rebuilds every crate.
-fn lint_env() -> [(&'static str, OsString); 2] {
-    [("RUSTC_WORKSPACE_WRAPPER", xtask().into()), ("CLIPPY_ARGS", "--deny=warnings".into())]
-}
-
-/// Returns the path of this executable, which cargo runs as a [`wrapper`].
-fn xtask() -> PathBuf {
-    std::env::current_exe().expect("the system knows the path of this executable")
 }
 
 /// Compiles and lints every target.
@@ -50,16 +38,20 @@ pub fn build(context: &mut Context) -> Result {
     let mut build = workspace("build");
     build.args(["--all-targets", "--message-format=json-render-diagnostics"]);
     let mut executables = Vec::new();
+    // Not `--deny=warnings`: `cargo xtask up` shares these builds, and must work with a newer
+    // compiler. Cargo repeats the warnings of crates that are up to date.
+    let mut has_warnings = false;
     run_merged(&mut build, |line| {
         if line.starts_with('{') {
             executables.extend(Executable::parse(line));
         } else {
+            has_warnings |= line.contains("warning");
             context.print(line);
         }
     })?;
     executables.sort_by(|a, b| (&a.package_dir, &a.name).cmp(&(&b.package_dir, &b.name)));
     EXECUTABLES.get_or_init(|| executables);
-    Ok(())
+    if has_warnings { Err("the compiler or Clippy reported warnings".into()) } else { Ok(()) }
 }
 
 fn executables(kind: Kind) -> impl Iterator<Item = &'static Executable> {
@@ -76,7 +68,7 @@ pub fn server_binary() -> Result<&'static PathBuf> {
 fn test_command(tests: &Executable, arguments: &[&str]) -> Command {
     let mut command = tests.command();
     // Process tests call cargo to build the server, and must find it up to date.
-    command.envs(lint_env()).arg("--quiet").args(arguments);
+    wrapper::enable(&mut command).arg("--quiet").args(arguments);
     command
 }
 
@@ -124,19 +116,20 @@ pub fn fuzz(context: &mut Context) -> Result {
     })
 }
 
+/// These tests mostly wait for timers, so their number of threads does not depend on the cores.
 pub fn process(context: &mut Context) -> Result {
-    process_tests(context, &[PROCESS_TESTS, "--skip", INTEROP_TESTS])
+    let arguments = [PROCESS_TESTS, "--skip", INTEROP_TESTS, "--test-threads", "3"];
+    context.run_tests([process_tests(&arguments)?])
 }
 
 pub fn interop(context: &mut Context) -> Result {
-    process_tests(context, &[INTEROP_TESTS])
+    // With more threads, Java servers could be starved and time out.
+    context.run_tests([process_tests(&[INTEROP_TESTS, "--test-threads", "2"])?])
 }
 
-fn process_tests(context: &mut Context, filter: &[&str]) -> Result {
-    // One at a time: each test starts an ensemble, and starved servers would time out.
-    let arguments = [filter, &["--test-threads", "1"]].concat();
-    let selected = executables(Kind::Tests).filter(|tests| tests.name == "zablab_tests");
-    context.run_tests(selected.map(|tests| test_command(tests, &arguments)))
+fn process_tests(arguments: &[&str]) -> Result<Command> {
+    let tests = executables(Kind::Tests).find(|tests| tests.name == "zablab_tests");
+    Ok(test_command(tests.ok_or("cargo did not build zablab-tests")?, arguments))
 }
 
 /// Tests the server's static file handler with the built page embedded in it.
@@ -149,7 +142,7 @@ pub fn embedded_page(context: &mut Context) -> Result {
 /// Checks that the documentation of the two published libraries builds without warnings.
 pub fn rustdoc(context: &mut Context) -> Result {
     let mut doc = workspace("test");
-    doc.args(["--doc", "--no-fail-fast"]).env("RUSTDOC", xtask());
+    doc.args(["--doc", "--no-fail-fast"]).env("RUSTDOC", wrapper::path());
     doc.env(wrapper::RUSTDOC_OUTPUT, root().join("target/ci/doc"));
     context.run(&mut doc)
 }

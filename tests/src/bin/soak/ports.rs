@@ -7,8 +7,8 @@ use std::sync::Mutex;
 
 use crate::report::lock_ignoring_poison;
 
-/// The ports available to servers, below the operating system's ephemeral port range.
-const PORTS: std::ops::Range<u16> = 12_000..30_000;
+/// The ports available to servers, below those of the process tests and the ephemeral range.
+const PORTS: std::ops::Range<u16> = 12_000..21_000;
 
 /// The ports of all reservations in this process. A stopped server's port is free, but reserved.
 static RESERVED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
@@ -23,7 +23,7 @@ impl Reservation {
     /// Fails if too few ports are free.
     pub fn new(count: usize) -> io::Result<Reservation> {
         // Derive the first port from the pid to avoid collisions with concurrent runs.
-        let first = usize::from((std::process::id() as u16).wrapping_mul(101) % 12_000);
+        let first = usize::from((std::process::id() as u16).wrapping_mul(101) % 6_000);
         let mut reserved = lock_ignoring_poison(&RESERVED);
         let free = PORTS.skip(first).filter(|port| {
             // The port can be reused immediately because no connection was accepted on it.

@@ -5,6 +5,16 @@ use std::process::{Command, Stdio};
 
 use crate::processes::tools::root;
 
+/// A JVM lives for seconds here, so its optimizing compiler costs more than it saves.
+const JVM_FLAGS: [&str; 2] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
+
+/// Returns a `java` command for a short-lived program.
+fn java() -> Command {
+    let mut java = Command::new("java");
+    java.args(JVM_FLAGS);
+    java
+}
+
 /// Returns a command that runs ZooKeeper's command-line client.
 ///
 /// Uses the class path in `ZK_JARS` if it is set, and Debian's script otherwise.
@@ -15,7 +25,7 @@ pub fn zk_cli() -> Command {
     let script = Path::new("/usr/share/zookeeper/bin/zkCli.sh");
     let mut command = match std::env::var_os("ZK_JARS") {
         Some(class_path) => {
-            let mut java = Command::new("java");
+            let mut java = java();
             java.arg("-cp").arg(class_path).arg("org.apache.zookeeper.ZooKeeperMain");
             java
         }
@@ -70,7 +80,7 @@ pub fn java_server(properties: &[String]) -> Command {
         );
         jars.join(":")
     });
-    let mut java = Command::new("java");
+    let mut java = java();
     java.arg("-Xmx512m").args(properties).arg("-cp").arg(class_path);
     java.arg("org.apache.zookeeper.server.quorum.QuorumPeerMain");
     java
@@ -93,7 +103,7 @@ pub fn curator() -> Command {
         "Curator or the Java compiler is missing; install them with: \
          apt-get install -y --no-install-recommends default-jdk-headless libcurator-recipes-java"
     );
-    let mut java = Command::new("java");
+    let mut java = java();
     java.arg("-cp").arg(jars.join(":"));
     java
 }
@@ -167,7 +177,7 @@ pub fn java_with_netty() -> Command {
         );
         jars.join(":")
     });
-    let mut java = Command::new("java");
+    let mut java = java();
     java.arg("-cp").arg(class_path);
     java
 }

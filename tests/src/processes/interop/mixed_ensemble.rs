@@ -20,7 +20,7 @@ fn mixed(java: &[u16]) -> ThreeServerEnsemble {
 /// Returns the command that runs a ZooKeeper server with these `zoo.cfg` lines.
 pub fn zookeeper(lines: &str) -> Command {
     let mut java = java_with_netty();
-    java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]);
+    java.arg("-Xmx256m");
     // In FIPS mode, 3.9 disables DIGEST-MD5 and host name verification.
     java.args(["-Dzookeeper.forceSync=no", "-Dzookeeper.fips-mode=false"]);
     for line in lines.lines() {

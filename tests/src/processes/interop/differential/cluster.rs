@@ -188,10 +188,7 @@ impl Cluster {
                 command.arg("serve");
                 command
             }
-            // The JVM is short-lived, so disable the optimizing compiler.
             Implementation::ZooKeeper => java_server(&[
-                "-XX:TieredStopAtLevel=1".to_owned(),
-                "-XX:+UseSerialGC".to_owned(),
                 "-Dzookeeper.forceSync=no".to_owned(),
                 "-Dzookeeper.DigestAuthenticationProvider.superDigest=\
                  super:xQJmxLMiHGwaqBvst5y6rkB6HQs="

@@ -1,8 +1,10 @@
 //! Lets `xtask` stand in for rustc and rustdoc, to do what cargo's profiles cannot express.
 
 use std::env;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
+
+use crate::shell::succeeds;
 
 /// Set when cargo is to run `xtask` as rustdoc. The value is the output directory.
 pub const RUSTDOC_OUTPUT: &str = "ZABLAB_RUSTDOC_OUTPUT";
@@ -17,11 +19,22 @@ const CHECKS: [&str; 4] = [
     "--allow=explicit_builtin_cfgs_in_flags",
 ];
 
+/// Returns the path of this executable.
+pub fn path() -> PathBuf {
+    env::current_exe().expect("the system knows the path of this executable")
+}
+
+/// Makes cargo compile the workspace's crates through the wrapper, if `command` runs cargo.
+pub fn enable(command: &mut Command) -> &mut Command {
+    command.env("RUSTC_WORKSPACE_WRAPPER", path())
+}
+
 /// Runs the wrapped tool if cargo started this process as a wrapper. Returns `None` otherwise.
 pub fn run_if_wrapper() -> Option<ExitCode> {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let mut command = if Path::new(arguments.first()?).file_stem()? == "rustc" {
-        compiler(&arguments)
+        // The tests install Clippy. Other commands work without it.
+        compiler(&arguments, || succeeds(Command::new("clippy-driver").arg("--version")))
     } else {
         let output = env::var_os(RUSTDOC_OUTPUT)?;
         if !arguments.iter().any(|argument| DOCUMENTED.contains(&argument.as_str())) {
@@ -37,18 +50,23 @@ pub fn run_if_wrapper() -> Option<ExitCode> {
 }
 
 /// Compiles and lints one target. A separate `cargo clippy` would check every crate again.
-fn compiler(arguments: &[String]) -> Command {
-    // Clippy sees the code of a library or binary when its unit tests are compiled.
-    let is_in_src = arguments.iter().any(|it| Path::new(it).iter().nth(1) == Some("src".as_ref()));
+fn compiler(arguments: &[String], has_clippy: fn() -> bool) -> Command {
+    let source = arguments.iter().find(|argument| argument.ends_with(".rs"));
+    let src_depth = source.and_then(|file| Path::new(file).iter().position(|part| part == "src"));
     let is_test = arguments.iter().any(|argument| argument == "--test");
+    // Clippy sees the code of a top-level crate when its unit tests are compiled.
+    let is_linted = is_test || src_depth != Some(1);
     let mut command;
-    if is_in_src && !is_test {
-        command = Command::new(&arguments[0]);
-        command.args(&arguments[1..]).arg("--deny=warnings");
-    } else {
+    if is_linted && has_clippy() {
         command = Command::new("clippy-driver");
-        // The work of a test is in the libraries that it links, or takes less time than optimizing.
-        command.args(arguments).arg("-Copt-level=0");
+        command.args(arguments);
+    } else {
+        command = Command::new(&arguments[0]);
+        command.args(&arguments[1..]);
+    }
+    // The work of a test is in the libraries that it links, or takes less time than optimizing.
+    if is_test || src_depth.is_none() {
+        command.arg("-Copt-level=0");
     }
     command.args(CHECKS);
     command
@@ -80,7 +98,7 @@ mod tests {
     #[test]
     fn every_crate_is_linted_once_and_only_libraries_are_optimized() {
         let treatment = |line| {
-            let command = compiler(&words(line));
+            let command = compiler(&words(line), || true);
             let is_unoptimized = command.get_args().any(|it| it == "-Copt-level=0");
             (command.get_program() == "clippy-driver", is_unoptimized)
         };
@@ -88,6 +106,8 @@ mod tests {
         assert_eq!(treatment("rustc core/src/lib.rs --test"), (true, true));
         assert_eq!(treatment("rustc core/tests/main.rs --test"), (true, true));
         assert_eq!(treatment("rustc sim/examples/leader_crash.rs"), (true, true));
+        assert_eq!(treatment("rustc sim/explain/src/lib.rs --crate-type lib"), (true, false));
+        assert_eq!(compiler(&words("rustc native/build.rs"), || false).get_program(), "rustc");
     }
 
     #[test]
