@@ -53,7 +53,7 @@ export class Launcher {
   }
 
   /** The name of the current run, or else a description. */
-  get title(): string {
+  readonly title: string = $derived.by(() => {
     const { bugs } = this.#lab;
     const count = this.#serverCount;
     if (this.name) return isolate(this.name);
@@ -61,7 +61,7 @@ export class Launcher {
     if (bugs.length > 0) return t("title.bug", { bugs: [...bugs] });
     if (this.#isPaxos) return t("title.paxos");
     return t("title.ensemble", { count });
-  }
+  });
 
   /** True if Back or Forward has returned to the address of the current run. */
   isOpen(address: string | null): boolean {

@@ -363,6 +363,8 @@
     top: 0.75rem;
     right: 0.875rem;
     display: flex;
+    /* A layer shared with the caption would span the stage, and be blended in every frame. */
+    will-change: opacity;
   }
 
   .violated {
@@ -403,6 +405,8 @@
     border-top: 1px solid var(--hair);
     background: var(--surface);
     container-type: inline-size;
+    /* A new caption does not repaint the stage. */
+    will-change: opacity;
   }
 
   .action-slot {

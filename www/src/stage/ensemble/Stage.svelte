@@ -109,6 +109,7 @@
   const unit = $derived(remProbe ? remInPixels() / 16 : 1);
 
   const steps = followSteps(
+    "stage",
     () => picture,
     // The ages of beliefs grow between steps.
     () => (viewpoint ? Math.floor(picture.at_us / 1e5) : overlay),

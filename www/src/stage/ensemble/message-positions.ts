@@ -9,7 +9,7 @@ import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message"
 import { disc } from "../pieces/outlines";
 import { plainMessage } from "../pieces/plain-message";
 import { ballot } from "../pieces/vote";
-import { cachePer } from "./cache";
+import { cachePer, memoized } from "./cache";
 import { formatAge } from "./flags";
 import {
   distance,
@@ -66,6 +66,7 @@ type VisiblePart = { first: number; last: number; blockedAt: number };
 type Lane = VisiblePart & { track: Track; flights: FlightNow[] };
 
 const visibleParts = cachePer<VisiblePart>(4);
+const cachedBallot = memoized(ballot);
 
 function visiblePart(track: Track, sender: Box[], receiver: Box[], boundaries: Box[]): VisiblePart {
   const points = Array.from({ length: SAMPLES + 1 }, (_, i) => pointAt(track, i / SAMPLES));
@@ -372,7 +373,7 @@ function pillOf(
     flight.ballot !== null &&
     (isPlain || form === "slim" || form === "token")
   )
-    return ballot(`S${flight.ballot}`);
+    return cachedBallot(`S${flight.ballot}`);
   if (isPlain && state === "flight") return plainMessage(flight, servers, form === "token");
   return messagePill(flight, { form, angle, state, small });
 }

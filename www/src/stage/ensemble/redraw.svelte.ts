@@ -19,6 +19,8 @@ const TEXT_MS = 400;
  * repaint of its own only after this multiple of its wait.
  */
 const OWN_REPAINT_DELAY = 2;
+/** The frames by which a part follows the caption in playback. One frame is too short for all three. */
+const LAG_FRAMES = { stage: 2, dock: 5 };
 
 export type Steps = {
   /** The picture to draw. While it moves, steps that look like the last one are skipped. */
@@ -61,13 +63,18 @@ const looksAlike = (a: Picture, b: Picture): boolean =>
   isSameList(a.flights, b.flights, isSameFlight);
 
 /** A change of `extra` counts as a step. Call it while a component initializes. */
-export function followSteps(picture: () => Picture, extra: () => unknown): Steps {
+export function followSteps(
+  part: keyof typeof LAG_FRAMES,
+  picture: () => Picture,
+  extra?: () => unknown,
+): Steps {
   let step = $state.raw(untrack(picture));
   let moving = $state(false);
   let last = untrack(picture);
   let lastExtras: unknown[] = [];
   /** Whether a step is waiting to be drawn, and the start and duration of the last frame that drew one. */
   let [isPending, drawnAt, drawMs] = [false, -Infinity, 0];
+  let [pendingFrames, lastFrameAt] = [0, -Infinity];
 
   function follow(next: Picture, currentExtra: unknown): void {
     const { servers, flights, faults, at_us, cursor } = next;
@@ -79,19 +86,21 @@ export function followSteps(picture: () => Picture, extra: () => unknown): Steps
     drawMs ||= now - drawnAt;
     isPending ||= servers !== last.servers || flights.length !== last.flights.length;
     const wait = Math.min(WAIT_MAX_MS, drawMs / DRAW_SHARE);
-    const isDue =
-      !moving || now - drawnAt >= (next.moment === last.moment ? OWN_REPAINT_DELAY : 1) * wait;
+    pendingFrames = isPending ? pendingFrames + 1 : 0;
+    const hasTurn = pendingFrames > LAG_FRAMES[part] || now - lastFrameAt > SETTLE_MS;
+    const delay = (next.moment === step.moment ? OWN_REPAINT_DELAY : 1) * wait;
+    const isDue = !moving || (hasTurn && now - drawnAt >= delay);
     if (
       !isSameList(extras, lastExtras) ||
       (isPending && isDue && !(moving && looksAlike(step, next)))
     )
       [step, drawnAt, drawMs] = [next, now, 0];
     if (isDue) isPending = false;
-    [last, lastExtras] = [next, extras];
+    [last, lastExtras, lastFrameAt] = [next, extras, now];
   }
 
   $effect.pre(() => {
-    const [next, currentExtra] = [picture(), extra()];
+    const [next, currentExtra] = [picture(), extra?.()];
     untrack(() => follow(next, currentExtra));
   });
 

@@ -30,10 +30,7 @@
   let clientHeight = $state(0);
 
   const visible = (whole: Picture): Picture => (viewpoint ? ownPicture(whole, viewpoint) : whole);
-  const steps = followSteps(
-    () => picture,
-    () => null,
-  );
+  const steps = followSteps("dock", () => picture);
   const unit = $derived(clientWidth ? (zoom * remInPixels()) / 16 : 1);
   const size = $derived({
     width: Math.floor(clientWidth / unit),
