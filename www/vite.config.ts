@@ -18,6 +18,13 @@ import {
 } from "./tools/plugins.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
 
+/** Small modules that several pages load on demand. */
+const SHARED = [
+  /node_modules[\\/]svelte[\\/]/,
+  /[\\/]lab[\\/](actions[\\/](available-actions|action-conditions|script-lines|ConsoleButton)|timeline[\\/]action-label)\./,
+  /[\\/](stage[\\/]znodes[\\/](labels|paths-and-search|picked-server|stat)|pieces[\\/]((Client|Server)?Piece|ZxidChip)|ui[\\/](measure|old-ids))\./,
+];
+
 /**
  * The first view is two files: the early script, which runs while the other is loading, and
  * everything else, which compresses better as one file.
@@ -25,30 +32,25 @@ import { singleFile } from "./tools/single-file/pack.ts";
 const CHUNKS = [
   {
     name: "early",
-    test: /[\\/]src[\\/](app[\\/](early-downloads|first-visit)|course[\\/]lesson[\\/]fetch-lesson|engine[\\/](spawn-worker|model[\\/]browser-storage)|ui[\\/]route|i18n[\\/](fetch-messages|language|language-preference))\.ts$/,
+    test: /[\\/]src[\\/](app[\\/](early-downloads|first-visit)|course[\\/]lesson[\\/]fetch-lesson|engine[\\/](spawn-worker|model[\\/](browser-storage|deduplicate-frames))|ui[\\/]route|i18n[\\/](fetch-messages|language|language-preference))\.ts$/,
     priority: 1,
   },
   { name: "lab", tags: ["$initial" as const] },
-  // Small modules that several pages share. As files of their own, they would delay a lesson's start.
-  { name: "svelte-extras", test: /node_modules[\\/]svelte[\\/]/ },
-  {
-    name: "action-lists",
-    test: /[\\/]lab[\\/](actions[\\/](available-actions|action-conditions|script-lines|ConsoleButton)|timeline[\\/]action-label)\./,
-  },
-  {
-    name: "data-parts",
-    test: /[\\/](stage[\\/]znodes[\\/](labels|paths-and-search|picked-server|stat)|pieces[\\/]((Client|Server)?Piece|ZxidChip)|ui[\\/]measure)\./,
-  },
-  { name: "rich-text", test: /[\\/]course[\\/]lesson[\\/](RichText|Paragraphs|snippets)\./ },
+  // Over HTTP/1.1, a browser requests six files at a time. A lesson needs the next five, and its page.
+  { name: "shared", test: (id: string) => SHARED.some((pattern) => pattern.test(id)) },
   {
     name: "rule-model",
     test: /[\\/](rules[\\/](bug-lines|executed-lines|latest-execution|listings|rows|rule-at-step)|engine[\\/]sentences|model[\\/](fold-frames|spare-simulator))\./,
   },
-  { name: "old-ids", test: /[\\/]src[\\/]ui[\\/]old-ids\./ },
   {
     name: "catalogue",
-    test: /[\\/]course[\\/](outline[\\/](?!ItemHeader)|lesson[\\/](catalogue|first-edition|course-paths|saved-progress)\.)/,
+    test: /[\\/]course[\\/](outline[\\/](?!ItemHeader)|lesson[\\/](catalogue|first-edition|course-paths|saved-progress|RichText|Paragraphs|snippets)\.)/,
   },
+  {
+    name: "lesson-stage",
+    test: /[\\/]course[\\/]\w+[\\/](LessonStage|TaskPanel|PlayNotice|clip-player|task-attempt|page-lab|lecture-context|generate-problem|problem-seeds)\./,
+  },
+  { name: "lesson-view", test: /[\\/]course[\\/]lesson[\\/]open-lesson\./ },
   { name: manualChunk },
   // One file per challenge.
   {
@@ -62,8 +64,7 @@ const CHUNKS = [
  * The chunks that a first visit waits for. A hint makes Chromium compile their functions in the
  * background during the download, instead of on the main thread at the first call.
  */
-const EAGER_CHUNKS =
-  /^(lab|lesson|open-lesson|LessonPage|LessonView|TaskPanel|DataView|data-parts|rich-text)$/;
+const EAGER_CHUNKS = /^(lab|LessonPage|lesson-view|lesson-stage|catalogue|shared|DataView)$/;
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
 const CHECKS = { bundlerTimings: false, pluginTimings: false };

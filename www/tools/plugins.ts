@@ -95,7 +95,7 @@ export const lessonFiles: Plugin = {
 };
 
 /** The chunks that every lesson loads on demand, by a module of each. */
-const ANY_LESSON = [/[\\/]LessonPage\.svelte$/, /[\\/]lesson\.json$/];
+const ANY_LESSON = [/[\\/]LessonPage\.svelte$/];
 /** The same for the course map. */
 const COURSE_MAP = [/[\\/]LearnPages\.svelte$/, /[\\/](lesson|course)\.json$/];
 

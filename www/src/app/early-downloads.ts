@@ -1,8 +1,9 @@
 // A small script that starts the first view's downloads while the main script is still loading.
 import { fetchFirstStep, fetchLessonFiles } from "../course/lesson/fetch-lesson";
+import { shareAhead } from "../engine/model/deduplicate-frames";
 import type { Known } from "../engine/prerecorded-responses";
 import { preloadWorker } from "../engine/spawn-worker";
-import { fetchFirst } from "../i18n/fetch-messages";
+import { fetchFirst, fetchMessages } from "../i18n/fetch-messages";
 import { wantedLanguage } from "../i18n/language-preference";
 import { lessonRouteOf, routeOf } from "../ui/route";
 import { hasVisited } from "./first-visit";
@@ -10,25 +11,34 @@ import { hasVisited } from "./first-visit";
 const lesson = lessonRouteOf(window.location.hash);
 const route = routeOf(window.location.hash);
 
-fetchFirst(wantedLanguage()).then(
-  // The first instances load locale data, which is best done while waiting for the network.
-  () => [new Intl.PluralRules(), new Intl.ListFormat(), new Intl.NumberFormat()],
-  // main.ts requests the messages again and reports a failure.
-  () => undefined,
+// Whatever fails here is requested again by the page, which reports the failure.
+const messages = fetchFirst(wantedLanguage()).catch(() => undefined);
+
+// The first instances load locale data, which is best done while waiting for the network.
+requestAnimationFrame(() =>
+  setTimeout(() => [
+    new Intl.PluralRules(),
+    new Intl.ListFormat(),
+    new Intl.NumberFormat(),
+    new Intl.Collator(),
+  ]),
 );
 
 // The build lists the scripts of these pages in templates (tools/plugins.ts).
 const [lessonScripts, courseScripts] = document.querySelectorAll("template");
-if (lessonScripts && lesson) document.head.append(lessonScripts.content);
+if (lesson) {
+  const id = lesson.address.split("/")[2] ?? "";
+  const startSimulator = preloadWorker();
+  const recorded = fetchFirstStep(id)?.catch(() => []);
+  void Promise.allSettled([fetchLessonFiles(id), fetchMessages(wantedLanguage(), "lesson")]);
+  // Downloads share the bandwidth. These wait, so that the main script runs while they arrive.
+  void messages.then(async () => {
+    if (lessonScripts) document.head.append(lessonScripts.content);
+    startSimulator();
+    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
+  });
+}
 if (courseScripts && route.name === "learn") document.head.append(courseScripts.content);
-
-const lessonId = lesson?.address.split("/")[2] ?? "";
-
-// A lesson starts from recorded answers, so it gets the bandwidth first. Its page reports a failure.
-if (lesson)
-  void Promise.allSettled([fetchFirstStep(lessonId), fetchLessonFiles(lessonId)]).then(
-    preloadWorker,
-  );
 
 const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 

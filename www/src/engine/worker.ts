@@ -1,4 +1,5 @@
-// The worker: it loads the simulator and executes requests in order. A panic ends it.
+// The worker: it loads the simulator at its first message, and executes requests in order.
+// A panic ends it.
 import type { ToWorker, WorkerMessage } from "./worker-client";
 import init, { Core, lastPanic } from "./wasm/zablab_wasm.js";
 import address from "./wasm/zablab_wasm_bg.wasm?url";
@@ -36,7 +37,8 @@ async function fetchModule(): Promise<Response> {
 
 const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
-const core = fetchModule()
+const core = new Promise((start) => self.addEventListener("message", start, { once: true }))
+  .then(fetchModule)
   .then((response) => init({ module_or_path: response }))
   .then(({ memory }) => {
     // Exposed for memory benchmarks.
@@ -49,7 +51,8 @@ core.catch((error: unknown) => post({ is: "failed", message: messageOf(error) })
 
 let broken = false;
 
-self.onmessage = async (event: MessageEvent<ToWorker>) => {
+self.onmessage = async (event: MessageEvent<ToWorker | "load">) => {
+  if (event.data === "load") return;
   let instance: Core;
   try {
     instance = await core;

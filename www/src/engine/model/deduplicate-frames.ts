@@ -10,6 +10,18 @@ const recent = new Array<unknown>(2 ** CACHE_BITS);
 const mix = (hash: number, more: number): number =>
   Math.imul(hash ^ (hash >>> 15) ^ more, 0x9e3779b1);
 
+const sharedAhead = new WeakSet<object>();
+
+/** Deduplicates frames before a record needs them, while the page has time. */
+export function shareAhead(frames: readonly object[]): void {
+  for (const frame of frames) {
+    shareParts(frame);
+    sharedAhead.add(frame);
+  }
+}
+
+export const isShared = (frame: object): boolean => sharedAhead.has(frame);
+
 /** Replaces the parts of a JSON value with equal cached ones. Returns the value's hash. */
 export function shareParts(value: unknown): number {
   let hash = 1;

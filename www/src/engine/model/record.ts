@@ -26,7 +26,7 @@ import { isSuperseded, type KeyMoment, keyMomentOf } from "./key-moments";
 import { type Heard, learnsCommits } from "./host-knowledge";
 import { type Hold, type Life, MessageIndex } from "./messages-in-flight";
 import { isSamePhase, type PhaseState } from "./phases-and-outages";
-import { shareParts } from "./deduplicate-frames";
+import { isShared, shareParts } from "./deduplicate-frames";
 import { Story } from "./playback-time-mapping";
 import { Track, TrackMap } from "./value-history";
 
@@ -376,7 +376,7 @@ export class BranchRecord {
   }
 
   #add(frame: Frame, lead: Lead | null): void {
-    shareParts(frame);
+    if (!isShared(frame)) shareParts(frame);
     const { position, at_us, noise, action } = frame;
     const tracks = this.#tracks;
     const held = tracks.held.at(position) ?? NONE;
