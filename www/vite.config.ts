@@ -36,7 +36,7 @@ const CHUNKS = [
     priority: 1,
   },
   { name: "lab", tags: ["$initial" as const] },
-  // Over HTTP/1.1, a browser requests six files at a time. A lesson needs the next five, and its page.
+  // Over HTTP/1.1, a browser requests six files at a time. A lesson needs its page and these five.
   { name: "shared", test: (id: string) => SHARED.some((pattern) => pattern.test(id)) },
   {
     name: "rule-model",

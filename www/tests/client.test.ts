@@ -74,9 +74,9 @@ describe("the client", () => {
 
   test("reports the worker's status", () => {
     const { watcher, receive } = openPort();
-    receive({ is: "loading", loaded: 5, total: null });
+    receive({ is: "loading", loaded: 5 });
     receive({ is: "ready" });
-    expect(watcher.loading).toHaveBeenCalledWith(5, null);
+    expect(watcher.loading).toHaveBeenCalledWith(5);
     expect(watcher.ready).toHaveBeenCalledOnce();
   });
 

@@ -135,19 +135,17 @@
   {#snippet side()}
     {#if launcher.guided}
       <div class="guide" class:hidden={workspace.sheetOpen || workspace.presenting}>
-        <Lazy load={() => import("./ScenarioPanel.svelte")}>
-          {#snippet children({ default: ScenarioPanel })}
-            {#if launcher.guide}
-              <ScenarioPanel
-                {lab}
-                guide={launcher.guide}
-                onclose={() => launcher.closeGuide()}
-                onshow={workspace.show}
-                onarrange={(arrangement) => workspace.arrange(arrangement)}
-              />
-            {/if}
-          {/snippet}
-        </Lazy>
+        {#if launcher.guide}
+          {#key launcher.guide}
+            <launcher.guide.Card
+              {lab}
+              open={launcher.guide}
+              onclose={() => launcher.closeGuide()}
+              onshow={workspace.show}
+              onarrange={(arrangement) => workspace.arrange(arrangement)}
+            />
+          {/key}
+        {/if}
       </div>
     {/if}
   {/snippet}
@@ -206,6 +204,7 @@
     flex: none;
     flex-direction: column;
     width: clamp(18.5rem, 28vw, 21rem);
+    padding: 1.125rem 1rem;
     border-right: 1px solid var(--hair);
     background: var(--surface);
     overflow-y: auto;
@@ -219,6 +218,7 @@
     .guide {
       width: auto;
       max-height: 40dvh;
+      padding: 0.5rem 0.875rem 0.625rem;
       border-top: 1px solid var(--hair);
       border-right: 0;
     }

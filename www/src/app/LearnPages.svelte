@@ -9,7 +9,7 @@
   import { parseDrill } from "../course/outline/drills";
   import ItemHeader from "../course/outline/ItemHeader.svelte";
   import SiteHeader from "../ui/SiteHeader.svelte";
-  import Lazy from "../ui/Lazy.svelte";
+  import LazyComponent from "../ui/LazyComponent.svelte";
   import type { Settings } from "../ui/theme-and-settings.svelte";
   import "../course/map/course.css";
   import CourseMap from "../course/map/CourseMap.svelte";
@@ -55,28 +55,25 @@
   {/if}
   <main class:filled={isProblem} tabindex="-1" bind:this={main}>
     {#if page === "review"}
-      <Lazy load={() => import("../course/review/ReviewPage.svelte")}>
-        {#snippet children({ default: ReviewPage })}<ReviewPage {settings} {path} />{/snippet}
-      </Lazy>
+      <LazyComponent load={() => import("../course/review/ReviewPage.svelte")} {settings} {path} />
     {:else if page === "teach" || page === "handout"}
-      <Lazy load={() => import("../teach/TeacherPage.svelte")}>
-        {#snippet children({ default: TeacherPage })}<TeacherPage {settings} {path} />{/snippet}
-      </Lazy>
+      <LazyComponent load={() => import("../teach/TeacherPage.svelte")} {settings} {path} />
     {:else if page === "mark"}
-      <Lazy load={() => import("../teach/marking/Marking.svelte")}>
-        {#snippet children({ default: Marking })}<Marking title={t("course.page.mark")} />{/snippet}
-      </Lazy>
+      <LazyComponent
+        load={() => import("../teach/marking/Marking.svelte")}
+        title={t("course.page.mark")}
+      />
     {:else if page === "manual" || page === "testing"}
-      <Lazy load={() => import("../manual/docs/Manual.svelte")}>
-        {#snippet children({ default: Manual })}<Manual path={manualPathOf(path)} />{/snippet}
-      </Lazy>
+      <LazyComponent
+        load={() => import("../manual/docs/Manual.svelte")}
+        path={manualPathOf(path)}
+      />
     {:else if page && page !== "map"}
-      <Lazy load={() => import("../manual/ReferencePage.svelte")}>
-        {#snippet children({ default: ReferencePage })}<ReferencePage
-            {page}
-            anchor={path.split("/")[1]}
-          />{/snippet}
-      </Lazy>
+      <LazyComponent
+        load={() => import("../manual/ReferencePage.svelte")}
+        {page}
+        anchor={path.split("/")[1]}
+      />
     {:else}
       {#if !page}<p role="alert">{t("course.unknown", { path })}</p>{/if}
       <CourseMap tab={path.split("/")[1]} />

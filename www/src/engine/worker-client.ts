@@ -7,7 +7,7 @@ import type { Answer, Done, Problem, Request } from "./types";
 export type ToWorker = Request & { v: 1; id: number; silent?: true };
 /** A message from the worker. */
 export type FromWorker =
-  | { is: "loading"; loaded: number; total: number | null }
+  | { is: "loading"; loaded: number }
   | { is: "ready" }
   | { is: "failed"; message: string }
   | { is: "answer"; answer: Answer };
@@ -37,7 +37,7 @@ export class Broken extends Error {}
 
 /** Callbacks for the worker's status. */
 export type Watcher = {
-  loading(loaded: number, total: number | null): void;
+  loading(loaded: number): void;
   ready(): void;
   failed(message: string): void;
 };
@@ -86,7 +86,7 @@ export class Client {
     if (this.#broken !== null) return;
     switch (message.is) {
       case "loading":
-        return this.#watcher.loading(message.loaded, message.total);
+        return this.#watcher.loading(message.loaded);
       case "ready":
         return this.#watcher.ready();
       case "failed":

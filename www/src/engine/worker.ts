@@ -14,10 +14,6 @@ async function fetchModule(): Promise<Response> {
   const response = await fetch(new URL(address, import.meta.url));
   if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${response.url}`);
   const type = "application/wasm";
-  // The length of a compressed body does not match the number of decoded bytes.
-  const length = Number(response.headers.get("content-length"));
-  const plain = !response.headers.has("content-encoding");
-  const total = plain && length > 0 ? length : null;
   if (!response.body) return response;
   let loaded = 0;
   let reportedAt = -Infinity;
@@ -28,7 +24,7 @@ async function fetchModule(): Promise<Response> {
         out.enqueue(chunk);
         if (performance.now() - reportedAt < REPORT_MS) return;
         reportedAt = performance.now();
-        post({ is: "loading", loaded, total });
+        post({ is: "loading", loaded });
       },
     }),
   );

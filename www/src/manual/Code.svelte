@@ -13,7 +13,7 @@
 </script>
 
 <figure>
-  <figcaption>
+  <figcaption class="flex-row">
     <span class="muted">{name}</span>
     <button class="button" aria-live="polite" onclick={copy}>
       {t(`ref.${last?.code === code ? last.outcome : "copy"}`)}
@@ -40,9 +40,6 @@
     background: var(--raised);
   }
   figcaption {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: space-between;
     padding: 0.5rem 0.5rem 0 0.875rem;
     font-size: var(--t-14);

@@ -7,6 +7,7 @@
 
 <script lang="ts">
   import Lazy from "../ui/Lazy.svelte";
+  import LazyComponent from "../ui/LazyComponent.svelte";
   import Examples from "./Examples.svelte";
   import Glossary from "./Glossary.svelte";
   import Index from "./Index.svelte";
@@ -47,9 +48,7 @@
       {#snippet children([{ default: Recipes }, texts])}<Recipes {texts} {anchor} />{/snippet}
     </Lazy>
   {:else if page === "rules"}
-    <Lazy load={() => import("./Rules.svelte")}>
-      {#snippet children({ default: Rules })}<Rules />{/snippet}
-    </Lazy>
+    <LazyComponent load={() => import("./Rules.svelte")} />
   {:else if page === "index"}
     <Index />
   {/if}

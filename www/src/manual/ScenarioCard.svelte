@@ -24,7 +24,7 @@
   import type { Arrangement } from "../course/lesson/layout";
   import type { LabApi } from "../engine/model/api";
   import Icon from "../ui/Icon.svelte";
-  import Lazy from "../ui/Lazy.svelte";
+  import LazyComponent from "../ui/LazyComponent.svelte";
   import type { Show } from "../ui/views";
   import { describeEntry, type Entry } from "./index-entries";
   import KeyMoments, { type KeyMoment } from "./KeyMoments.svelte";
@@ -102,7 +102,7 @@
   {:else}
     <Prose {paragraphs} />
   {/if}
-  <div class="controls">
+  <div class="controls flex-row">
     {#if open.moments.length === 0}
       <button class="button" onclick={() => seek(isAtResult ? open.start : lab.preparedSteps)}>
         <Icon name={isAtResult ? "restart" : "end"} size={16} />{t(
@@ -129,12 +129,11 @@
         </a>{/if}
     </p>
   </div>
-  <Lazy load={() => import("./RelatedScenarios.svelte")}>
-    {#snippet children({ default: RelatedScenarios })}<RelatedScenarios
-        lesson={scenario.lesson}
-        {scenario}
-      />{/snippet}
-  </Lazy>
+  <LazyComponent
+    load={() => import("./RelatedScenarios.svelte")}
+    lesson={scenario.lesson}
+    {scenario}
+  />
 </section>
 
 <style>
@@ -154,9 +153,6 @@
     inset: -0.4375rem -0.625rem auto auto;
   }
   .controls {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0.375rem 0.875rem;
   }
   .entry {

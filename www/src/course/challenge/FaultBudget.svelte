@@ -45,7 +45,7 @@
             </span>
           {/each}
         </span>
-        <span class="left" class:none={left === 0}>
+        <span class="left" class:text-alert={left === 0}>
           {t("challenge.budget.left", { left, limit })}
         </span>
       </li>
@@ -102,11 +102,6 @@
 
   .left {
     margin-left: auto;
-  }
-
-  .none {
-    color: var(--danger);
-    font-weight: 700;
   }
 
   /* One line: the coins, and the button that refunds them. */

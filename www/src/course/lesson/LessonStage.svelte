@@ -5,8 +5,8 @@
   import type { ActionId } from "../../lab/actions/available-actions";
   import type { ActionController } from "../../lab/actions/execute-action.svelte";
   import type { Host, ViolationFrame } from "../../engine/types";
-  import { t } from "../../i18n/t.svelte";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
+  import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import type { LabApi } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture";
@@ -178,71 +178,51 @@
   data-view={figure ?? view}
 >
   <div class="view">
-    {#if lab.journal || lab.status === "failed"}
-      <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
-    {:else if !lab.picture}
-      <p role="status">{t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}</p>
-    {:else if figure}
-      {#key figure}
-        <Lazy load={async () => FIGURES[`./figures/${figure}.svelte`]?.()}>
-          {#snippet children(Figure)}<Figure {lab} />{/snippet}
-        </Lazy>
-      {/key}
-    {:else if view === "servers"}
-      <DockedStage
-        picture={disclose(
-          violations ? { ...lab.picture, broken: [...violations] } : lab.picture,
-          parts,
-          timed,
-        )}
-        selection={lab.selection}
-        {hidden}
-        viewpoint={hostOf(viewpoint ?? "")[0]}
-        {docked}
-      >
-        {#snippet children(shown)}
-          <Stage
-            {...shown}
-            {path}
-            {truncated}
-            bugs={lab.bugs}
-            reduced={lab.reducedMotion}
-            focus={highlighted}
-            {overlay}
-            onselect={select}
-            onmenu={(selection) => select(selection) && actions?.openMenu()}
-          />
-        {/snippet}
-      </DockedStage>
-    {:else if view === "logs"}
-      <LazyComponent
-        load={() => import("../../stage/logs/LogsView.svelte")}
-        {lab}
-        captioned
-        focus={highlighted}
-        onselect={select}
-      />
-    {:else if view === "quorum"}
-      <LazyComponent load={() => import("../../stage/quorum/QuorumView.svelte")} {lab} />
-    {:else if view === "data"}
-      <LazyComponent
-        load={() => import("../../stage/znodes/DataView.svelte")}
-        {lab}
-        focus={highlighted}
-        paths={focus.filter((name) => name.startsWith("/"))}
-        labels={hasCalls ? undefined : hostLabels}
-        versions={parts.has("versions")}
-        zxids={parts.has("logs")}
-        onselect={select}
-      />
-    {:else}
-      <LazyComponent
-        load={() => import("../../stage/diagram/SpaceTime.svelte")}
-        {lab}
-        onselect={select}
-        embedded
-      />
-    {/if}
+    <CurrentView
+      {lab}
+      view={figure ? null : view}
+      captioned
+      focus={highlighted}
+      paths={focus.filter((name) => name.startsWith("/"))}
+      labels={hasCalls ? undefined : hostLabels}
+      versions={parts.has("versions")}
+      zxids={parts.has("logs")}
+      onselect={select}
+    >
+      {#if figure}
+        {#key figure}
+          <Lazy load={async () => FIGURES[`./figures/${figure}.svelte`]?.()}>
+            {#snippet children(Figure)}<Figure {lab} />{/snippet}
+          </Lazy>
+        {/key}
+      {:else if lab.picture}
+        <DockedStage
+          picture={disclose(
+            violations ? { ...lab.picture, broken: [...violations] } : lab.picture,
+            parts,
+            timed,
+          )}
+          selection={lab.selection}
+          {hidden}
+          viewpoint={hostOf(viewpoint ?? "")[0]}
+          {docked}
+        >
+          {#snippet children(shown)}
+            <Stage
+              {...shown}
+              {path}
+              {truncated}
+              bugs={lab.bugs}
+              reduced={lab.reducedMotion}
+              focus={highlighted}
+              {overlay}
+              onselect={select}
+              onmenu={(selection) => select(selection) && actions?.openMenu()}
+            />
+          {/snippet}
+        </DockedStage>
+      {/if}
+    </CurrentView>
     {#if hasActions}
       <Lazy load={loadActions}>
         {#snippet children({ SelectionActions })}
@@ -300,11 +280,5 @@
 
   .asking :global([data-spoiler]) {
     visibility: hidden;
-  }
-
-  p {
-    display: grid;
-    place-content: center;
-    color: var(--muted);
   }
 </style>

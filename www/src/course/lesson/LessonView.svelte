@@ -140,7 +140,7 @@
   const idleNotice = $derived.by(() => {
     const isStalled = lesson.seeking || (mode === "playing" && !player.busy);
     if (isStalled && lab.status === "loading" && lab.picture) {
-      return t("load.core", { kb: Math.round(lab.loading.loaded / 1024) });
+      return t("load.core", { kb: Math.round(lab.loadedBytes / 1024) });
     }
     if (mode === "task" && !seenAs)
       return lesson.attempt?.busy || lesson.attempt?.hasBegun ? "" : t("lesson.paused");
@@ -190,7 +190,7 @@
 </script>
 
 <section
-  class="lesson"
+  class="lesson board-frame"
   class:violated={isViolated}
   class:projected={projection}
   class:banded={projection && hasPicture && !hasDetails && lesson.passage.code === null}
@@ -370,18 +370,12 @@
 <style>
   .lesson {
     display: grid;
-    flex: 1;
     grid-template: "top" auto "middle" minmax(0, 1fr) "bottom" auto "timeline" auto / minmax(
         0,
         1fr
       );
     min-width: 0;
-    min-height: 0;
-    border: 1px solid var(--hair);
-    border-radius: var(--r-xl);
-    background: var(--board);
     outline: none;
-    overflow: clip;
   }
 
   .violated {

@@ -63,7 +63,7 @@
       <Icon name="forward" size={16} />
     </button>
   {/if}
-  <Rule {lab} {names} {since} brief folded={foldable && !isOpen} />
+  <Rule {lab} {names} {since} folded={foldable && !isOpen} />
   {#if note && (isOpen || !foldable)}<Paragraphs text={note} />{/if}
 </div>
 

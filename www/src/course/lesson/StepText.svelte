@@ -40,7 +40,7 @@
 
 <div class="text" aria-live="polite" aria-atomic="true">
   {#if verdict}
-    <p class="verdict muted" class:correct={isCorrect} class:wrong={isJudged && !isCorrect}>
+    <p class="verdict muted" class:text-ok={isCorrect} class:text-danger={isJudged && !isCorrect}>
       {#if isCorrect || isJudged}
         <Icon name={isCorrect ? "check" : "close"} size={16} />
       {/if}
@@ -106,14 +106,6 @@
     font-size: 0.9375rem;
     font-weight: 650;
     line-height: 1.3;
-  }
-
-  .correct {
-    color: var(--ok);
-  }
-
-  .wrong {
-    color: var(--danger);
   }
 
   @media (width < 45em), (height < 36em) {

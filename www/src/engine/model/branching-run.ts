@@ -223,20 +223,21 @@ export class Run {
     });
   }
 
-  /** Evaluates a `predict` line from a position, on a copy of the run. */
-  predict(place: Position, line: string): Promise<string | null> {
+  #requestAt(place: Position, request: Request): Promise<Done> {
     return this.serialize(async () => {
       await this.#seek(place.branch, place.position);
-      return (await this.request({ do: "predict", line })).answer ?? null;
+      return this.request(request);
     });
   }
 
+  /** Evaluates a `predict` line from a position, on a copy of the run. */
+  async predict(place: Position, line: string): Promise<string | null> {
+    return (await this.#requestAt(place, { do: "predict", line })).answer ?? null;
+  }
+
   /** Evaluates a predicate at a position. */
-  check(place: Position, predicate: string): Promise<boolean> {
-    return this.serialize(async () => {
-      await this.#seek(place.branch, place.position);
-      return (await this.request({ do: "check", predicate })).value === true;
-    });
+  async check(place: Position, predicate: string): Promise<boolean> {
+    return (await this.#requestAt(place, { do: "check", predicate })).value === true;
   }
 
   /** Executes a task of the scenario editor. Only an export depends on the run and the position. */
@@ -248,11 +249,8 @@ export class Run {
   }
 
   /** Creates an exercise from a branch, with its question at a position. */
-  createExercise(place: Position, settings: string[]): Promise<Exercise | null> {
-    return this.serialize(async () => {
-      await this.#seek(place.branch, place.position);
-      return (await this.request({ do: "exercise", settings })).exercise ?? null;
-    });
+  async createExercise(place: Position, settings: string[]): Promise<Exercise | null> {
+    return (await this.#requestAt(place, { do: "exercise", settings })).exercise ?? null;
   }
 
   judge(range: TaskRange): Promise<number[][] | null> {
@@ -262,19 +260,13 @@ export class Run {
   }
 
   /** Sets the fault budget, and returns its use up to a position. */
-  restrict(place: Position, allow: string, from: number): Promise<Done["budget"]> {
-    return this.serialize(async () => {
-      await this.#seek(place.branch, place.position);
-      return (await this.request({ do: "restrict", allow, from })).budget;
-    });
+  async restrict(place: Position, allow: string, from: number): Promise<Done["budget"]> {
+    return (await this.#requestAt(place, { do: "restrict", allow, from })).budget;
   }
 
   /** Completes the last word of a zkCli command at a position. */
-  complete(place: Position, client: string, line: string): Promise<string | undefined> {
-    return this.serialize(async () => {
-      await this.#seek(place.branch, place.position);
-      return (await this.request({ do: "complete", client, line })).data;
-    });
+  async complete(place: Position, client: string, line: string): Promise<string | undefined> {
+    return (await this.#requestAt(place, { do: "complete", client, line })).data;
   }
 
   readCommands(text: string): Promise<CommandLine[]> {

@@ -1,27 +1,39 @@
-// The lab as components see it. It only connects its parts; api.ts documents every member.
+// The lab as components see it. It only connects its parts, and every property is reactive.
 import { type Port, startWorker } from "../worker-client";
 import type {
+  Allowance,
   CommandLine,
   EditorReply,
   EditorTask,
   Exercise,
+  ExportFormat as AnyExportFormat,
   Frame,
   Host,
+  Request,
   TaskRange,
 } from "../types";
-import type { Export, ExportFormat, LabApi, StepBy, ViewState, Wait } from "./api";
-import type { Position } from "./cursor";
-import { Editor } from "./run-commands.svelte";
+import type { Lane } from "./branch-list";
+import type { Outage, PhaseSpan } from "./phases-and-outages";
+import type { Fold, Story } from "./playback-time-mapping";
+import type { StepBy } from "./step-targets";
+import type { Cursor, Position } from "./cursor";
+import { Editor, type ViewState } from "./run-commands.svelte";
 import { type LinkView, parseLinkQuery } from "./share-link-query";
 import * as navigation from "./seek-and-step";
 import type { Picture, Selection } from "./picture";
-import { Playback } from "./playback.svelte";
+import { Playback, type Wait } from "./playback.svelte";
 import { clampSpeed } from "./playback-speed";
-import type { Arrival, BranchRecord, Moment } from "./record";
-import { Run } from "./branching-run";
-import { SeenRange } from "./timeline-data.svelte";
+import type { ActionAt, Arrival, BranchRecord, Moment } from "./record";
+import { type OpenExercise, Run } from "./branching-run";
+import { type MarkAt, SeenRange } from "./timeline-data.svelte";
 import { SelectionState } from "./selection.svelte";
-import { Session } from "./simulator-status.svelte";
+import { type Refusal, Session, type Status } from "./simulator-status.svelte";
+
+/** The formats that are text. */
+export type ExportFormat = Exclude<AnyExportFormat, "recording">;
+
+/** An exported file. */
+export type Export = { name: string; type: string; text: string };
 
 const FILES: Record<ExportFormat, Omit<Export, "text">> = {
   zlab: { name: "run.txt", type: "text/plain" },
@@ -30,7 +42,7 @@ const FILES: Record<ExportFormat, Omit<Export, "text">> = {
   schedule: { name: "schedule.json", type: "application/json" },
 };
 
-export class Lab implements LabApi {
+export class Lab {
   readonly #session: Session;
   readonly #playback: Playback;
   readonly #seen: SeenRange;
@@ -50,30 +62,36 @@ export class Lab implements LabApi {
     return { session: this.#session, playback: this.#playback, editor: this.#editor };
   }
 
-  get status(): LabApi["status"] {
+  get status(): Status {
     return this.#session.status;
   }
 
+  /** The reason for the status `failed`. */
   get failure(): string | null {
     return this.#session.failure;
   }
 
-  get journal(): LabApi["journal"] {
+  /** After the simulator has failed during a run, the requests that reproduce the run. */
+  get journal(): readonly Request[] | null {
     return this.#session.journal;
   }
 
-  get loading(): LabApi["loading"] {
-    return this.#session.loading;
+  /** How much of the simulator has been downloaded. */
+  get loadedBytes(): number {
+    return this.#session.loadedBytes;
   }
 
+  /** True while a request has been pending for more than 150 ms. */
   get working(): boolean {
     return this.#session.working;
   }
 
-  get problem(): LabApi["problem"] {
+  /** The last failed request. It remains until it is dismissed or an action succeeds. */
+  get problem(): Refusal | null {
     return this.#session.problem;
   }
 
+  /** The bugs injected into this run's servers. */
   get bugs(): readonly string[] {
     return this.#session.run.bugs;
   }
@@ -82,30 +100,37 @@ export class Lab implements LabApi {
     this.#session.problem = null;
   }
 
+  /** Reports a translated error that did not come from the simulator. */
   refuse(message: string): void {
     this.#session.problem = { kind: "translated", message };
   }
 
+  /** Evaluates a `predict` line from a position, on a copy of the run. Null if it has no answer. */
   predict(line: string, place: Position): Promise<string | null> {
     return this.#session.query((run) => run.predict(place, line), null);
   }
 
+  /** Evaluates a script predicate at a position. */
   check(predicate: string, place: Position): Promise<boolean> {
     return this.#session.query((run) => run.check(place, predicate), false);
   }
 
+  /** For each predicate of a task, returns the positions at which its value changes. */
   judge(range: TaskRange): Promise<number[][] | null> {
     return this.#session.query((run) => run.judge(range), null);
   }
 
-  restrict(allow: string, from: number): ReturnType<LabApi["restrict"]> {
+  /** Limits actions to an `allow` line from a position on, and returns their use up to the cursor. */
+  restrict(allow: string, from: number): Promise<Allowance[] | undefined> {
     return this.#session.query((run) => run.restrict(this.cursor, allow, from), undefined);
   }
 
+  /** Completes a zkCli command: the text before its last word, then one candidate per line. */
   complete(client: string, line: string): Promise<string | undefined> {
     return this.#session.query((run) => run.complete(this.cursor, client, line), undefined);
   }
 
+  /** Finds the zkCli commands in typed or pasted text. Returns null if that fails. */
   readCommands(text: string): Promise<CommandLine[] | null> {
     return this.#session.query((run) => run.readCommands(text), null);
   }
@@ -121,14 +146,17 @@ export class Lab implements LabApi {
     });
   }
 
-  get exercise(): LabApi["exercise"] {
+  /** The exercise that the open run belongs to. */
+  get exercise(): OpenExercise | null {
     return this.#session.run.exercise;
   }
 
+  /** True while the run ends at the exercise's question and cannot be changed. */
   get futureHidden(): boolean {
     return this.exercise?.hidden === true && this.exercise.guess === undefined;
   }
 
+  /** Replaces the run with the exercise's solution, at the question. */
   async answerExercise(guess: string | null): Promise<boolean> {
     const { exercise } = this;
     if (!exercise) return false;
@@ -136,10 +164,12 @@ export class Lab implements LabApi {
     return this.#editor.open({ prepared, from, answered: { ...exercise, guess } });
   }
 
+  /** Creates an exercise from a branch. `settings` are its `given` lines without that keyword. */
   createExercise(settings: string[], place: Position): Promise<Exercise | null> {
     return this.#session.query((run) => run.createExercise(place, settings), null);
   }
 
+  /** Executes a task of the scenario editor, which leaves the run unchanged. */
   editorTask(task: EditorTask): Promise<EditorReply | null> {
     return this.#session.query((run) => run.editorTask(this.cursor, task), null);
   }
@@ -149,10 +179,12 @@ export class Lab implements LabApi {
     this.#session.dispose();
   }
 
+  /** Opens a script's initial state and performs `actions`, which cannot be undone. */
   open(script: string, actions: readonly string[] = []): Promise<boolean> {
     return this.#editor.open({ script }, actions);
   }
 
+  /** Opens a link (`#/lab/z1.…`), and restores `view` if it is given. */
   async openLink(link: string, view?: ViewState): Promise<boolean> {
     const answered = view?.answered;
     const opened = await this.#editor.open({ zlab: link, ...(answered && { answered }) });
@@ -167,10 +199,12 @@ export class Lab implements LabApi {
     return true;
   }
 
+  /** Returns to a state of the open run. */
   restoreView(view: ViewState): Promise<boolean> {
     return this.#editor.restore(view);
   }
 
+  /** The run's name, if its link or its example has one. */
   get title(): string | null {
     return this.#editor.title;
   }
@@ -179,22 +213,25 @@ export class Lab implements LabApi {
     this.#editor.title = title;
   }
 
+  /** The view that the last opened link asks for. */
   get linkView(): LinkView | null {
     return this.#linkView;
   }
 
+  /**
+   * Runs a script to its end and opens it at a position, as a prepared run. Steps that match
+   * `isRoutine` are shown only when heartbeats are.
+   */
   openPlayed(script: string, from = 0, isRoutine?: (frame: Frame) => boolean): Promise<boolean> {
     return this.#editor.open({ played: script, from, isRoutine });
   }
 
+  /** Opens a prepared run. Its later steps are hidden until reached, and are never discarded. */
   openPrepared(link: string, from: number): Promise<boolean> {
     return this.#editor.open({ prepared: link, from });
   }
 
-  leavePrepared(): Promise<boolean> {
-    return this.#editor.leavePrepared();
-  }
-
+  /** The script that the run was opened from, with its comments, which a link does not contain. */
   get source(): string | null {
     return this.#editor.source;
   }
@@ -203,22 +240,27 @@ export class Lab implements LabApi {
     this.#editor.setSource(script);
   }
 
+  /** The number of prepared steps. */
   get preparedSteps(): number {
     return this.#session.run.preparedSteps;
   }
 
+  /** The number of runs opened so far. */
   get runs(): number {
     return this.#editor.runCount;
   }
 
+  /** The link of the previous run, with all its branches. */
   get previousRun(): string | null {
     return this.#editor.previousRun;
   }
 
+  /** Sets the previous run from an earlier visit, unless there already is one. */
   setPreviousRun(link: string): void {
     this.#editor.previousRun ??= link;
   }
 
+  /** Swaps the current run and the previous one. */
   openPreviousRun(): Promise<boolean> {
     return this.#editor.openPrevious();
   }
@@ -235,14 +277,19 @@ export class Lab implements LabApi {
     };
   }
 
+  /** Null until a run is open. */
   get picture(): Picture | null {
     return this.#playback.picture;
   }
 
-  get cursor(): LabApi["cursor"] {
+  get cursor(): Cursor {
     return this.#playback.cursor;
   }
 
+  /**
+   * The picture at the start of the cursor's step, and the position of that step. Unlike `picture`
+   * and `cursor`, they do not notify their readers on every animation frame.
+   */
   get stepPicture(): Picture | null {
     return this.#playback.stepPicture;
   }
@@ -251,23 +298,28 @@ export class Lab implements LabApi {
     return this.#playback.position;
   }
 
+  /** The last election notifications that a host received up to the cursor, oldest first. */
   notifications(host: Host, limit: number): Arrival[] {
     return this.#playback.record?.notifications(host, this.position, limit) ?? [];
   }
 
+  /** The last narrated steps up to the cursor, oldest first. */
   moments(limit: number): Moment[] {
     return this.#playback.record?.moments(this.position, limit, this.showHeartbeats) ?? [];
   }
 
+  /** A frame of the current branch, if it is recorded. */
   frameAt(position: number): Frame | undefined {
     return this.#playback.record?.frame(position);
   }
 
-  get recording(): LabApi["recording"] {
+  /** The whole current branch, including the steps that the user has not seen. */
+  get recording(): { record: BranchRecord; story: Story } | null {
     const { record, story } = this.#playback;
     return record && story && this.#session.isOpen ? { record, story } : null;
   }
 
+  /** Loads another branch, and returns the last position that it shares with the current one. */
   async loadBranch(id: number): Promise<{ record: BranchRecord; fork: number } | null> {
     const { branches } = this.#session.run;
     await this.#session.request((run) => run.load(id));
@@ -275,34 +327,38 @@ export class Lab implements LabApi {
     return record ? { record, fork: branches.shared(this.#playback.branch, id) } : null;
   }
 
-  get lanes(): LabApi["lanes"] {
+  /** The branches, in order of creation. */
+  get lanes(): Lane[] {
     return this.#seen.lanes;
   }
 
-  get marks(): LabApi["marks"] {
+  /** This and the next four cover the current branch as far as the user has seen it, in order. */
+  get marks(): MarkAt[] {
     return this.#seen.marks;
   }
 
-  get folds(): LabApi["folds"] {
+  get folds(): Fold[] {
     return this.#seen.folds;
   }
 
-  get phases(): LabApi["phases"] {
+  get phases(): readonly PhaseSpan[] {
     return this.#seen.phases;
   }
 
-  get outages(): LabApi["outages"] {
+  get outages(): readonly Outage[] {
     return this.#seen.outages;
   }
 
-  get actions(): LabApi["actions"] {
+  get actions(): readonly ActionAt[] {
     return this.#seen.actions;
   }
 
-  get duration(): LabApi["duration"] {
+  /** The story time at the end of what the user has seen. */
+  get duration(): number {
     return this.#seen.duration;
   }
 
+  /** The cursor's story time: the timeline's coordinate, in ms of playback at speed 1. */
   get storyNow(): number {
     return this.#playback.now;
   }
@@ -311,26 +367,32 @@ export class Lab implements LabApi {
     return this.#playback.playing;
   }
 
+  /** True if playback stopped by itself. It resumes at the next action. */
   get resting(): boolean {
     return this.#playback.resting;
   }
 
+  /** True if it stopped because nothing more happens. */
   get idle(): boolean {
     return this.resting && this.#playback.idle;
   }
 
+  /** True while playback is suspended by `wait`. */
   get waiting(): boolean {
     return this.#playback.waits.length > 0;
   }
 
+  /** From 0.25 to 4. */
   get speed(): number {
     return this.#playback.speed;
   }
 
+  /** True if the cursor is at the last step and the simulator has nothing scheduled. */
   get atEnd(): boolean {
     return this.#playback.atEnd;
   }
 
+  /** If true, nothing is animated, and messages are drawn at three fixed points. */
   get reducedMotion(): boolean {
     return this.#playback.reducedMotion;
   }
@@ -347,6 +409,10 @@ export class Lab implements LabApi {
     this.#playback.reducedMotion = on;
   }
 
+  /**
+   * Makes Play and the long steps go by key moments, with one caption per phase. This has no effect
+   * on a Paxos run, or while heartbeats are shown.
+   */
   setByPhase(on: boolean): void {
     this.#playback.byPhase = on;
   }
@@ -359,22 +425,27 @@ export class Lab implements LabApi {
     return this.#playback.waits.includes(reason);
   }
 
+  /** Suspends playback. It resumes when no reason remains, unless the user has paused since. */
   wait(reason: Wait, on: boolean): void {
     this.#playback.wait(reason, on);
   }
 
+  /** Sets the test for whether a question suspends playback before the step at `next`. */
   setQuestion(blocks: (next: number) => boolean): void {
     this.#playback.question = blocks;
   }
 
+  /** Lets a function move the cursor during playback. It gets each frame's time at speed 1. */
   setDriver(driver: ((ms: number) => void) | null): void {
     this.#playback.driver = driver;
   }
 
+  /** Limits the speed at which idle time is skipped, in simulated µs per ms. */
   setIdleRate(rate: number): void {
     this.#playback.idleRate = rate;
   }
 
+  /** Sets the time for which playback lingers on a caption, in ms at speed 1. */
   setReading(readingTime: (picture: Picture) => number): void {
     this.#playback.setReadingTime(readingTime);
   }
@@ -383,6 +454,10 @@ export class Lab implements LabApi {
     this.#playback.play();
   }
 
+  /**
+   * Plays to a recorded position within `ms` at speed 1, and rests there. False if playback was
+   * paused, moved or stopped by an invariant violation first.
+   */
   playTo(position: number, ms: number): Promise<boolean> {
     return this.#playback.playTo(position, ms);
   }
@@ -396,6 +471,7 @@ export class Lab implements LabApi {
     else this.play();
   }
 
+  /** Moves to the next shown step, simulating ahead if necessary. True if the cursor moved. */
   stepForward(by: StepBy = {}): Promise<boolean> {
     return this.#editor.navigate(() => navigation.stepForward(this.#playback, by));
   }
@@ -414,19 +490,26 @@ export class Lab implements LabApi {
     navigation.seekPosition(this.#playback, position, fraction);
   }
 
+  /** Goes to a key moment, and shows the caption of its phase. */
   seekKeyMoment(position: number): void {
     this.seekPosition(position);
     this.#playback.narratePhases(this.#playback.record?.keyMoment(position)?.position === position);
   }
 
+  /** Simulates up to a position without moving the cursor. False if it is out of reach. */
   reach(position: number): Promise<boolean> {
     return navigation.reach(this.#playback, position);
   }
 
+  /**
+   * Jumps to the point after which only heartbeats follow, or at most two minutes ahead. It stops
+   * at an invariant violation. True if the cursor moved.
+   */
   runUntilQuiet(): Promise<boolean> {
     return this.#editor.navigate(() => navigation.runUntilQuiet(this.#playback));
   }
 
+  /** Jumps ahead by exactly this much simulated time, or to an earlier invariant violation. */
   async advanceBy(ms: number): Promise<boolean> {
     const now = this.#playback.story?.time(this.cursor);
     if (now === undefined || !Number.isFinite(ms) || ms <= 0) return false;
@@ -439,26 +522,32 @@ export class Lab implements LabApi {
     this.seekPosition(0);
   }
 
+  /** Moves to the end of what the user has seen. */
   toEnd(): void {
     this.#playback.move({ branch: this.cursor.branch, ...this.#seen.end });
   }
 
+  /** Performs a script action such as `crash 3` at the cursor. On failure, see `problem`. */
   act(line: string): Promise<boolean> {
     return this.#editor.act({ line });
   }
 
+  /** Runs until quiet before and after each `settled` action, then performs the `started` ones. */
   prepare(settled: readonly string[], started: readonly string[]): Promise<boolean> {
     return this.#editor.prepare(settled, started);
   }
 
+  /** Takes an exact step such as `hold 12a.7`, `deliver 12a.7` or `release 12a`. */
   step(text: string): Promise<boolean> {
     return this.#editor.act({ step: text });
   }
 
+  /** True if the cursor is just after an action, and playback is paused. */
   get acted(): boolean {
     return !this.playing && !this.waiting && this.#editor.afterAction === this.cursor;
   }
 
+  /** Increases with every opened run, action, undo and redo. */
   get editCount(): number {
     return this.#editor.editCount;
   }
@@ -479,6 +568,10 @@ export class Lab implements LabApi {
     return this.#editor.redo();
   }
 
+  /**
+   * Returns to where the user switched away from a branch, or else to the furthest step seen on it.
+   * With `atFork`, it goes no further than the last step that both branches share.
+   */
   switchBranch(id: number, options?: { atFork: boolean }): Promise<boolean> {
     return this.#editor.switchBranch(id, options);
   }
@@ -492,6 +585,7 @@ export class Lab implements LabApi {
     return this.#selection.current;
   }
 
+  /** The znode whose value the cards show: the selected one, else the scenario's. */
   get shownPath(): string | null {
     return this.#selection.shownPath;
   }
@@ -500,6 +594,7 @@ export class Lab implements LabApi {
     this.#selection.select(selection);
   }
 
+  /** Names the open scenario's znode. With null, it is the one that a client last read or wrote. */
   setScenarioPath(path: string | null): void {
     this.#selection.scenarioPath = path;
   }

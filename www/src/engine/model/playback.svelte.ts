@@ -1,5 +1,4 @@
 // The cursor and its picture. Plays the run, and keeps the simulator ahead of the cursor.
-import type { Wait } from "./api";
 import { type Cursor, START } from "./cursor";
 import { drainRate } from "./timer-deadlines";
 import { Frames } from "./animation-loop";
@@ -18,6 +17,9 @@ import {
 import type { BranchRecord } from "./record";
 import type { Session } from "./simulator-status.svelte";
 import type { Story } from "./playback-time-mapping";
+
+/** A reason to suspend playback: a selected or held message, a prompt, a question or a dialog. */
+export type Wait = "message" | "held" | "fault" | "question" | "page";
 
 /** Playback towards a position. `rate` is in story ms per ms, and `cursor` is its last move. */
 type Target = { position: number; rate: number; cursor: Cursor; done: (reached: boolean) => void };

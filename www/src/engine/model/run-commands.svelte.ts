@@ -1,15 +1,26 @@
 // The commands that change the run: opening, actions, undo, redo and switching branches.
 //
 // They run one at a time, and each starts at the cursor that the previous one left.
-import type { Refusal, ViewState } from "./api";
+import type { BranchLabel } from "./branch-list";
 import type { Cursor } from "./cursor";
-import { EMPTY_HISTORY, History } from "./undo-stack.svelte";
+import { EMPTY_HISTORY, History, type HistoryState } from "./undo-stack.svelte";
 import { reach, runUntilQuiet } from "./seek-and-step";
 import type { Playback } from "./playback.svelte";
 import { AHEAD_US, CHUNK_STEPS } from "./playback-speed";
-import type { Action, Run, RunSource } from "./branching-run";
+import type { Action, OpenExercise, Run, RunSource } from "./branching-run";
 import type { SelectionState } from "./selection.svelte";
-import type { Session } from "./simulator-status.svelte";
+import type { Refusal, Session } from "./simulator-status.svelte";
+
+/** The state of a run that its link does not contain. It can be stored as JSON. */
+export type ViewState = {
+  cursor: Cursor;
+  labels: BranchLabel[];
+  history: HistoryState;
+  source?: string | null;
+  title?: string | null;
+  /** The exercise, once it has been answered. The link then holds only its solution. */
+  answered?: OpenExercise;
+};
 
 export class Editor {
   readonly history = new History();
@@ -99,14 +110,6 @@ export class Editor {
       const position = Math.min(cursor.position, (playback.record?.length ?? 1) - 1);
       await simulateAhead(run, { ...cursor, position });
       playback.move({ ...cursor, position });
-    });
-  }
-
-  /** Continues on a new branch, without the prepared steps. */
-  leavePrepared(): Promise<boolean> {
-    return this.#enqueue(async (run) => {
-      const { branch } = await run.forkUnchanged(this.#playback.cursor, null);
-      this.#playback.move({ ...this.#playback.cursor, branch });
     });
   }
 

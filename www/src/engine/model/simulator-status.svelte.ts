@@ -1,8 +1,22 @@
 // The connection to the simulator: its status, the open run, and the errors of requests.
 import { Broken, Client, type Port, Refused } from "../worker-client";
-import type { Request } from "../types";
-import type { Loading, Refusal, Status } from "./api";
+import type { Problem, Request } from "../types";
 import type { Run } from "./branching-run";
+
+/** The state of the simulator worker. */
+export type Status = "loading" | "ready" | "failed";
+
+/**
+ * A failed request. Besides the simulator's kinds: `link` is an invalid link, `trace` a link whose
+ * trace differs in this version, `rerun` a run that was converted to today's protocol, and
+ * `translated` a message that is ready to show.
+ */
+export type Refusal = {
+  kind: Problem["kind"] | "link" | "trace" | "rerun" | "translated";
+  message: string;
+  line?: number;
+  column?: number;
+};
 
 /** A request that takes longer than this sets `working`. */
 const WORKING_MS = 150;
@@ -10,7 +24,7 @@ const WORKING_MS = 150;
 export class Session {
   status = $state.raw<Status>("loading");
   failure = $state.raw<string | null>(null);
-  loading = $state.raw<Loading>({ loaded: 0, total: null });
+  loadedBytes = $state(0);
   working = $state(false);
   problem = $state.raw<Refusal | null>(null);
   /** True once a run has been opened. */
@@ -27,9 +41,7 @@ export class Session {
 
   constructor(port: Port, onfailure: () => void, RunClass: typeof Run) {
     this.#client = new Client(port, {
-      loading: (loaded, total) => {
-        this.loading = { loaded, total };
-      },
+      loading: (bytes) => (this.loadedBytes = bytes),
       ready: () => {
         this.#hasStarted = true;
         this.status = "ready";

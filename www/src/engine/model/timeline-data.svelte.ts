@@ -1,5 +1,5 @@
 // The timeline's data. It covers only what the user has seen, although the simulator runs ahead.
-import type { MarkAt } from "./api";
+import type { Frame, TimelineMark } from "../types";
 import type { Lane } from "./branch-list";
 import {
   type Outage,
@@ -13,6 +13,9 @@ import type { Playback } from "./playback.svelte";
 import type { ActionAt } from "./record";
 import type { Session } from "./simulator-status.svelte";
 import type { Fold, Place } from "./playback-time-mapping";
+
+/** A marker on the timeline, and the step that produced it. */
+export type MarkAt = { story: number; position: number; mark: TimelineMark; frame: Frame | null };
 
 export class SeenRange {
   readonly #session: Session;

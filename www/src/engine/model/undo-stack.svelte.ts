@@ -1,5 +1,18 @@
 // The undo stack. Undoing an action only moves the cursor: its steps remain on a branch.
-import type { HistoryEntry, HistoryState } from "./api";
+import type { Cursor } from "./cursor";
+
+/** An action on the undo stack. */
+export type HistoryEntry = {
+  /** The action in script syntax. */
+  line: string;
+  /** The simulated time of the action, in microseconds. */
+  at_us: number;
+  before: Cursor;
+  after: Cursor;
+};
+
+/** The undo and redo stacks have their next entry last. */
+export type HistoryState = { done: readonly HistoryEntry[]; undone: readonly HistoryEntry[] };
 
 export const EMPTY_HISTORY: HistoryState = { done: [], undone: [] };
 

@@ -1,16 +1,15 @@
 <!--
   "The rule that ran": listings, with the lines of the last step that ran them and its values.
+  Event handlers that did not run are omitted.
 
   Props:
   - `lab`: the run. The highlight depends only on its position, so stepping back restores it.
   - `names`: the listings to show, such as `["sync"]` or `["vote", "compare"]`. See `ListingName`
     and `isListingName` in listings.ts. Without it, the listings follow the run.
-  - `picture`: a picture of the lab's current branch, to show instead of the one at the cursor.
   - `server`: the id of the only server to follow.
   - `since`: highlights only what ran after this position.
-  - `brief`: omits the event handlers that did not run, for a small space.
   - `folded`: shows only the highlighted lines, for a very small space.
-  - `notes`: whether to add the notes on differences from ZooKeeper. The default is `!brief`.
+  - `notes`: whether to add the notes on differences from ZooKeeper.
 
   The component has no frame, inherits its font size and loads its own messages. Import it lazily.
   It shows what has already happened, so hide it while that would answer a question.
@@ -25,7 +24,6 @@
   import { bugSentence } from "../../i18n/bugs";
   import type { LabApi } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
-  import type { Picture } from "../../engine/model/picture";
   import Lines from "./Lines.svelte";
   import type { ListingName } from "./listings";
   import type { Row } from "./rows";
@@ -35,34 +33,21 @@
   type Props = {
     lab: Pick<LabApi, "frameAt" | "stepPicture" | "bugs">;
     names?: readonly ListingName[] | undefined;
-    picture?: Picture | undefined;
     server?: number | undefined;
     since?: number | undefined;
-    brief?: boolean;
     folded?: boolean;
     notes?: boolean;
   };
-  let {
-    lab,
-    names,
-    picture,
-    server,
-    since,
-    brief = false,
-    folded = false,
-    notes = !brief,
-  }: Props = $props();
+  let { lab, names, server, since, folded = false, notes = false }: Props = $props();
 
-  const shown = $derived(picture ?? lab.stepPicture);
+  const shown = $derived(lab.stepPicture);
   const host = $derived(server === undefined ? undefined : serverHost(server));
   const view = $derived(shown && ruleView(lab, shown, lab.bugs, names, host, since));
 
   function visible(rows: Row[]): Row[] {
     if (folded) return rows.filter(({ current }) => current);
     const running = rows.filter(({ mark }) => mark).map(({ handler }) => handler);
-    return brief && running.length > 0
-      ? rows.filter(({ handler }) => running.includes(handler))
-      : rows;
+    return running.length > 0 ? rows.filter(({ handler }) => running.includes(handler)) : rows;
   }
 </script>
 

@@ -202,7 +202,7 @@
 </div>
 <p class="caption" role="status" aria-live={level === "simple" ? "polite" : "off"}>
   {lab.working && lab.status === "loading"
-    ? t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })
+    ? t("load.core", { kb: Math.round(lab.loadedBytes / 1024) })
     : caption}
 </p>
 

@@ -23,6 +23,7 @@
   import Tabs from "../../ui/Tabs.svelte";
   import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
   import { STAGE_VIEWS, type StageView } from "../../ui/views";
+  import CurrentView from "./CurrentView.svelte";
   import ViewpointMenu from "./ViewpointMenu.svelte";
   import type { Workspace } from "./open-panels.svelte";
 
@@ -208,78 +209,63 @@
       tabindex="-1"
       aria-label={t(`view.${workspace.view}`)}
     >
-      {#if lab.status === "failed" || lab.journal}
-        <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
-      {:else if !lab.stepPicture}
-        <p class="loading" role="status">
-          {t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}
-        </p>
-      {:else if workspace.view === "servers"}
-        <DockedStage
-          picture={lab.picture ?? lab.stepPicture}
-          selection={lab.selection}
-          hidden={hiddenAt(workspace.level, lab.futureHidden)}
-          {viewpoint}
-          docked={!workspace.docksInInspector && !workspace.sheetOpen && !lab.futureHidden}
-          present={workspace.presenting}
-        >
-          {#snippet children(shown)}
-            {@const left = viewport.phone ? 0 : reserve}
-            {@const right = viewport.phone ? 0 : toolsReserve}
-            <div class="halves" bind:clientWidth={stageWidth}>
-              {#if isSplit}
-                <section aria-label={t("viewpoint.truth")} data-export="skip">
-                  <Stage {...shown} {...common} viewpoint={null} corners={[left, TRUTH_WIDTH]} />
-                  <p class="truth" aria-hidden="true">{t("viewpoint.truth")}</p>
-                </section>
+      <CurrentView
+        {lab}
+        view={workspace.view === "diagram" ? null : workspace.view}
+        {focus}
+        onselect={select}
+      >
+        {#if workspace.view === "servers" && lab.stepPicture}
+          <DockedStage
+            picture={lab.picture ?? lab.stepPicture}
+            selection={lab.selection}
+            hidden={hiddenAt(workspace.level, lab.futureHidden)}
+            {viewpoint}
+            docked={!workspace.docksInInspector && !workspace.sheetOpen && !lab.futureHidden}
+            present={workspace.presenting}
+          >
+            {#snippet children(shown)}
+              {@const left = viewport.phone ? 0 : reserve}
+              {@const right = viewport.phone ? 0 : toolsReserve}
+              <div class="halves" bind:clientWidth={stageWidth}>
+                {#if isSplit}
+                  <section aria-label={t("viewpoint.truth")} data-export="skip">
+                    <Stage {...shown} {...common} viewpoint={null} corners={[left, TRUTH_WIDTH]} />
+                    <p class="truth" aria-hidden="true">{t("viewpoint.truth")}</p>
+                  </section>
+                {/if}
+                <div data-known>
+                  <Stage
+                    bind:this={stage}
+                    {...shown}
+                    {...common}
+                    corners={[isSplit ? 0 : left, right]}
+                  />
+                </div>
+              </div>
+              {#if hasTools && !viewport.phone}
+                <div class="tools" data-export="skip" bind:offsetWidth={toolsWidth}>
+                  <ViewpointMenu {lab} {viewpoint} {workspace} />
+                </div>
               {/if}
-              <div data-known>
-                <Stage
-                  bind:this={stage}
-                  {...shown}
-                  {...common}
-                  corners={[isSplit ? 0 : left, right]}
-                />
-              </div>
-            </div>
-            {#if hasTools && !viewport.phone}
-              <div class="tools" data-export="skip" bind:offsetWidth={toolsWidth}>
-                <ViewpointMenu {lab} {viewpoint} {workspace} />
-              </div>
-            {/if}
-          {/snippet}
-        </DockedStage>
-      {:else if workspace.view === "logs"}
-        <LazyComponent
-          load={() => import("../../stage/logs/LogsView.svelte")}
-          {lab}
-          {focus}
-          onselect={select}
-        />
-      {:else if workspace.view === "quorum"}
-        <LazyComponent load={() => import("../../stage/quorum/QuorumView.svelte")} {lab} />
-      {:else if workspace.view === "data"}
-        <LazyComponent
-          load={() => import("../../stage/znodes/DataView.svelte")}
-          {lab}
-          {focus}
-          onselect={select}
-        />
-      {:else}
-        <Lazy
-          load={() =>
-            Promise.all([import("../../stage/diagram/SpaceTime.svelte"), import("../timeline")])}
-        >
-          {#snippet children([{ default: SpaceTime }, { branchName }])}
-            <SpaceTime
-              {lab}
-              bind:mode={workspace.diagramMode}
-              branchName={(lane) => branchName(lane, lab.picture)}
-              onselect={select}
-            />
-          {/snippet}
-        </Lazy>
-      {/if}
+            {/snippet}
+          </DockedStage>
+        {:else}
+          <Lazy
+            load={() =>
+              Promise.all([import("../../stage/diagram/SpaceTime.svelte"), import("../timeline")])}
+          >
+            {#snippet children([{ default: SpaceTime }, { branchName }])}
+              <SpaceTime
+                {lab}
+                bind:mode={workspace.diagramMode}
+                branchName={(lane) => branchName(lane, lab.picture)}
+                onselect={select}
+              />
+            {/snippet}
+          </Lazy>
+        {/if}
+      </CurrentView>
       {#if actions}
         <Lazy load={() => import("../actions")}>
           {#snippet children({ SelectionActions, WhyButton })}<WhyButton
@@ -386,13 +372,6 @@
 
   .picking {
     cursor: crosshair;
-  }
-
-  .loading {
-    display: grid;
-    place-content: center;
-    height: 100%;
-    color: var(--muted);
   }
 
   .caption-bar {

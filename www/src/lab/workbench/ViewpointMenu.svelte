@@ -3,8 +3,7 @@
   import type { Host } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../engine/model/api";
-  import { serverHost } from "../../engine/model/hosts";
-  import { deadlineName } from "../../stage/ensemble/dock/panels";
+  import { hostName, serverHost } from "../../engine/model/hosts";
   import { LEVELS } from "../../stage/ensemble/detail-levels";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
@@ -17,8 +16,7 @@
 
   let open = $state(false);
 
-  const nameOf = (host: Host): string =>
-    lab.stepPicture ? deadlineName(host, lab.stepPicture) : "";
+  const nameOf = (host: Host): string => hostName(host, lab.stepPicture);
   const label = $derived(
     viewpoint ? t("viewpoint.of", { host: nameOf(viewpoint) }) : t("viewpoint.label"),
   );

@@ -45,7 +45,7 @@
 
 <svelte:window onhashchange={() => (query = queryInUrl())} />
 
-<div role="search">
+<div class="flex-row" role="search">
   <label>
     <Icon name="search" />
     <input
@@ -75,9 +75,6 @@
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0.25rem 1rem;
   }
   label {

@@ -20,11 +20,6 @@
     text-autospace: no-autospace;
   }
 
-  g :global(.mono) {
-    font-family: var(--mono);
-    font-variant-ligatures: none;
-  }
-
   :global([data-motion]) g :global([data-eased]) {
     transition: fill 300ms;
   }

@@ -1,4 +1,4 @@
-<!-- The quorum that stored the last write, the quorum that then voted, and their overlap. Fills its parent unless it is compact. -->
+<!-- The quorum that stored the last write, the quorum that then voted, and their overlap. Fills its parent. -->
 <script module lang="ts">
   import { loadBundles, t } from "../../i18n/t.svelte";
 
@@ -14,14 +14,10 @@
 
   type Props = {
     lab: LabApi;
-    /** For a side panel: the view is only as high as its content. */
-    compact?: boolean;
     /** Shows the last transaction that the leader had at its election, committed or not. */
     inherited?: boolean;
   };
-  let { lab, compact = false, inherited = false }: Props = $props();
-
-  const COMPACT_HEIGHT = 190;
+  let { lab, inherited = false }: Props = $props();
 
   let size = $state.raw(UNMEASURED);
 
@@ -37,20 +33,15 @@
   });
 </script>
 
-<section class="quorum-view" class:compact aria-label={t("quorum.title")}>
+<section class="quorum-view" aria-label={t("quorum.title")}>
   {#if shown}
     {@const { figure, descriptions, verdict, isLost } = shown}
     <div class="room" {@attach measure((measured) => (size = measured))}>
       {#if size.width > 0}
-        <QuorumFigure
-          {figure}
-          {descriptions}
-          room={compact ? { ...size, height: COMPACT_HEIGHT } : size}
-          calm
-        />
+        <QuorumFigure {figure} {descriptions} room={size} calm />
       {/if}
     </div>
-    <p class:lost={isLost} data-spoiler>{verdict}</p>
+    <p class:text-danger={isLost} data-spoiler>{verdict}</p>
   {:else}
     <p class="empty muted">{t(isPaxos ? "quorum.paxos.none" : "quorum.zab.none")}</p>
   {/if}
@@ -64,9 +55,6 @@
     gap: 0.5rem;
     width: 100%;
     container-type: inline-size;
-  }
-
-  section:not(.compact) {
     height: 100%;
     /* The view switch, if it lies over the view. */
     padding: clamp(0.5rem, var(--switch-width, 0rem), 3rem) 0.25rem 0.75rem;
@@ -75,9 +63,6 @@
   .room {
     display: flex;
     align-items: center;
-  }
-
-  section:not(.compact) .room {
     flex: 0 1 clamp(13rem, 55cqi, 22rem);
     min-height: 0;
   }
@@ -90,10 +75,6 @@
     text-align: center;
     text-wrap: balance;
     overflow-wrap: anywhere;
-  }
-
-  .lost {
-    color: var(--danger);
   }
 
   .empty {

@@ -19,7 +19,7 @@
       </span>
     {/each}
   </div>
-  <b class:unsafe={sign !== ">"}>{first.count} + {second.count} {sign} {seats}</b>
+  <b class:text-danger={sign !== ">"}>{first.count} + {second.count} {sign} {seats}</b>
 </div>
 
 <style>
@@ -67,9 +67,5 @@
   b {
     font-weight: 800;
     white-space: nowrap;
-  }
-
-  .unsafe {
-    color: var(--danger);
   }
 </style>

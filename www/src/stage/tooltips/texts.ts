@@ -4,7 +4,7 @@ import type { ClientFrame, Host, Role, ServerFrame } from "../../engine/types";
 import { formatZxid, formatZxidHex } from "../../i18n/format";
 import { isKey, t } from "../../i18n/t.svelte";
 import { blockedPorts } from "../../engine/model/blocked-ports";
-import { called, isVoter, serverHost } from "../../engine/model/hosts";
+import { called, hostName, isVoter, serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture";
 import { isUncommitted } from "../../engine/model/uncommitted-writes";
 import { messageName } from "../pieces/message";
@@ -28,9 +28,7 @@ function legendEntry(topic: string): Explanation | null {
 export function explain(topic: string, host: Host | null, context: Context): Explanation | null {
   const { picture } = context;
   const [kind = "", ...args] = topic.split(" ");
-  const nameOf = (one: Host): string =>
-    picture.clients.find((client) => client.host === one)?.name.toUpperCase() ??
-    called(one, picture.servers);
+  const nameOf = (one: Host): string => hostName(one, picture);
   const server = picture.servers.find(({ sid }) => serverHost(sid) === host);
   if (server) return explainServer(kind, args[0], server, context) ?? legendEntry(kind);
   const client = picture.clients.find((one) => one.host === host);

@@ -132,7 +132,7 @@
           {flat ? shortName(path, data ? 26 : 32) : shortName(nameOf(path), data ? 18 : 26)}
         </bdi>
         <bdi class="data muted">{data}</bdi>
-        <span class="note muted" class:alert>{note}</span>
+        <span class="note muted" class:text-alert={alert}>{note}</span>
       </div>
     {/each}
   </div>
@@ -191,10 +191,5 @@
 
   .note {
     font: 500 0.75rem var(--font);
-  }
-
-  .alert {
-    color: var(--danger);
-    font-weight: 700;
   }
 </style>

@@ -4,14 +4,13 @@
 
   import { ActionController, SelectionActions } from "../../lab/actions";
   import { captionOf } from "../../i18n/caption";
-  import { t } from "../../i18n/t.svelte";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
+  import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import type { LabApi } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
   import DockedStage from "../../stage/ensemble/DockedStage.svelte";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
-  import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
 
   /** `actionSlot` holds the actions on the selection. */
@@ -41,54 +40,29 @@
 />
 
 <div class="view">
-  {#if lab.journal || lab.status === "failed"}
-    <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
-  {:else if !lab.picture}
-    {#if !lab.problem}
-      <p role="status">{t("load.core", { kb: Math.round(lab.loading.loaded / 1024) })}</p>
+  <CurrentView {lab} {view} {focus} onselect={select}>
+    {#if lab.picture}
+      <DockedStage
+        picture={lab.picture}
+        selection={lab.selection}
+        hidden={hiddenAt("protocol", lab.futureHidden)}
+        docked={!lab.futureHidden}
+      >
+        {#snippet children(shown)}
+          <Stage
+            {...shown}
+            path={lab.shownPath}
+            truncated={truncatedAt(lab, lab.position)}
+            bugs={lab.bugs}
+            reduced={lab.reducedMotion}
+            {focus}
+            onselect={select}
+            onmenu={(selection) => select(selection) && actions.openMenu()}
+          />
+        {/snippet}
+      </DockedStage>
     {/if}
-  {:else if view === "logs"}
-    <LazyComponent
-      load={() => import("../../stage/logs/LogsView.svelte")}
-      {lab}
-      {focus}
-      onselect={select}
-    />
-  {:else if view === "data"}
-    <LazyComponent
-      load={() => import("../../stage/znodes/DataView.svelte")}
-      {lab}
-      {focus}
-      onselect={select}
-    />
-  {:else if view === "diagram"}
-    <LazyComponent
-      load={() => import("../../stage/diagram/SpaceTime.svelte")}
-      {lab}
-      onselect={select}
-      embedded
-    />
-  {:else}
-    <DockedStage
-      picture={lab.picture}
-      selection={lab.selection}
-      hidden={hiddenAt("protocol", lab.futureHidden)}
-      docked={!lab.futureHidden}
-    >
-      {#snippet children(shown)}
-        <Stage
-          {...shown}
-          path={lab.shownPath}
-          truncated={truncatedAt(lab, lab.position)}
-          bugs={lab.bugs}
-          reduced={lab.reducedMotion}
-          {focus}
-          onselect={select}
-          onmenu={(selection) => select(selection) && actions.openMenu()}
-        />
-      {/snippet}
-    </DockedStage>
-  {/if}
+  </CurrentView>
   {#if !lab.futureHidden}<SelectionActions {lab} {actions} holder={actionSlot} />{/if}
 </div>
 
@@ -104,12 +78,5 @@
   /* A swipe on the stage scrolls the surrounding page. */
   .view :global(*) {
     touch-action: manipulation !important;
-  }
-
-  p {
-    display: grid;
-    place-content: center;
-    height: 100%;
-    color: var(--muted);
   }
 </style>

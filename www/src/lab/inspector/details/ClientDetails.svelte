@@ -83,7 +83,9 @@
     {#each client.claims as claim (`${claim.verb} ${claim.path}`)}
       <dl class="inspector-pairs">
         <dt class="inspector-code">{claim.verb} {claim.path}</dt>
-        <dd class:good={claim.held && !claim.lost} class:bad={claim.lost}>{claimStatus(claim)}</dd>
+        <dd class:good={claim.held && !claim.lost} class:text-alert={claim.lost}>
+          {claimStatus(claim)}
+        </dd>
         {#if claim.znode}
           <dt>znode</dt>
           <dd class="inspector-code">{claim.znode.slice(claim.znode.lastIndexOf("/") + 1)}</dd>
@@ -109,7 +111,13 @@
             {#if call.found !== null}
               <b class="inspector-code clamped">{call.found || '""'}</b>
             {:else}
-              <span class={call.result === null ? "muted" : call.result === "OK" ? "good" : "bad"}>
+              <span
+                class={call.result === null
+                  ? "muted"
+                  : call.result === "OK"
+                    ? "good"
+                    : "text-alert"}
+              >
                 {resultOf(call)}
               </span>
             {/if}
@@ -162,11 +170,6 @@
 
   .good {
     color: var(--ok);
-    font-weight: 700;
-  }
-
-  .bad {
-    color: var(--danger);
     font-weight: 700;
   }
 </style>

@@ -4,6 +4,7 @@
   import { sentencesFor } from "../../../i18n/caption";
   import { t } from "../../../i18n/t.svelte";
   import type { LabApi } from "../../../engine/model/api";
+  import { fieldOf } from "../../../stage/pieces/paxos-messages";
   import { serverHost } from "../../../engine/model/hosts";
   import TimeLink from "./TimeLink.svelte";
   import VoteValue from "./VoteValue.svelte";
@@ -22,9 +23,6 @@
       ({ flight, lost }) => !lost && flight.to === host && flight.kind === "NOTIFICATION",
     ) ?? [],
   );
-
-  const fieldOf = ({ fields }: MessageFrame, name: string): string =>
-    fields.find((field) => field.name === name)?.value ?? "";
 
   function decidingField(step: number): VoteField | null {
     return lab.frameAt(step)?.compared?.find((decision) => decision.sid === sid)?.field ?? null;

@@ -9,6 +9,6 @@
 </script>
 
 <Section id="rule" title={t("inspector.rule")} openByDefault={false}>
-  <LazyComponent load={() => import("../../rules/Rule.svelte")} {lab} {server} brief notes />
+  <LazyComponent load={() => import("../../rules/Rule.svelte")} {lab} {server} notes />
   <a class="inspector-link" href="#/learn/rules">{t("inspector.rule.all")}</a>
 </Section>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Host } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
+  import { hostName } from "../../../engine/model/hosts";
   import { notableDeadlines } from "../../../engine/model/timer-deadlines";
   import type { Picture, Selection } from "../../../engine/model/picture";
   import Marks from "../../pieces/Marks.svelte";
@@ -11,7 +12,6 @@
   import { followSteps } from "../redraw.svelte";
   import { ownPicture } from "../see-as-host";
   import { stepPanels, timerPanel } from "./arrange";
-  import { deadlineName } from "./panels";
 
   type Props = {
     picture: Picture;
@@ -64,7 +64,7 @@
       {#if instant && timers && !steps.moving}{#each notableDeadlines(instant) as deadline (deadline.host)}
           <li>
             {t("stage.deadline.summary", {
-              host: deadlineName(deadline.host, instant),
+              host: hostName(deadline.host, instant),
               effect: deadlineEffect(deadline),
               time: timeLeftText(deadline, instant.at_us),
             })}

@@ -2,7 +2,7 @@
 import type { ClientFrame, Host, ServerFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
 import { type Deadline, isRunningOut, nextDeadline } from "../../../engine/model/timer-deadlines";
-import { called, serverHost } from "../../../engine/model/hosts";
+import { called, hostName, serverHost } from "../../../engine/model/hosts";
 import { flag } from "../../pieces/chip";
 import { icon } from "../../pieces/icons";
 import { at, sized, type Mark, type Piece, type Size } from "../../pieces/marks";
@@ -134,9 +134,6 @@ type RankedComparison = Omit<Comparison, "winner" | "loser"> &
 
 type Hosts = { servers: readonly ServerFrame[]; clients: readonly ClientFrame[] };
 
-export const deadlineName = (host: Host, { servers, clients }: Hosts): string =>
-  clients.find((client) => client.host === host)?.name.toUpperCase() ?? called(host, servers);
-
 /** The deadlines as bars on one time axis. If not all fit, those that are running out come first. */
 export function deadlinePanel(
   deadlines: readonly Deadline[],
@@ -173,7 +170,7 @@ export function deadlinePanel(
         d: box(0, y - pitch / 2, space.width, pitch, 6),
         fill: deadline === next ? "spot" : "none",
       },
-      label(ellipsize(deadlineName(deadline.host, hosts), axis - 6, strong), 3, y, strong),
+      label(ellipsize(hostName(deadline.host, hosts), axis - 6, strong), 3, y, strong),
       { d: box(axis, y - 5, widthOf(deadline.span_us), 10, 3), fill: "groove" },
       {
         d: box(axis, y - 5, widthOf(deadline.due_us - at_us), 10, 3),

@@ -1,0 +1,56 @@
+<!-- One view of a run, loaded on demand, or the state of a simulator that has nothing to show. -->
+<script lang="ts">
+  import type { ComponentProps, Snippet } from "svelte";
+
+  import { t } from "../../i18n/t.svelte";
+  import type DataView from "../../stage/znodes/DataView.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
+  import type { StageView } from "../../ui/views";
+
+  /** `children` draws the servers, or the parent's own picture if `view` is null. */
+  type Props = { view: StageView | null; captioned?: boolean; children: Snippet };
+  let {
+    view,
+    captioned = false,
+    children,
+    ...data
+  }: Props & ComponentProps<typeof DataView> = $props();
+
+  const { lab, focus, onselect } = $derived(data);
+</script>
+
+{#if lab.status === "failed" || lab.journal}
+  <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
+{:else if !lab.stepPicture}
+  <p class="cover muted" role="status">
+    {#if !lab.problem}{t("load.core", { kb: Math.round(lab.loadedBytes / 1024) })}{/if}
+  </p>
+{:else if view === "logs"}
+  <LazyComponent
+    load={() => import("../../stage/logs/LogsView.svelte")}
+    {lab}
+    {captioned}
+    {focus}
+    {onselect}
+  />
+{:else if view === "quorum"}
+  <LazyComponent load={() => import("../../stage/quorum/QuorumView.svelte")} {lab} />
+{:else if view === "data"}
+  <LazyComponent load={() => import("../../stage/znodes/DataView.svelte")} {...data} />
+{:else if view === "diagram"}
+  <LazyComponent
+    load={() => import("../../stage/diagram/SpaceTime.svelte")}
+    {lab}
+    {onselect}
+    embedded
+  />
+{:else}
+  {@render children()}
+{/if}
+
+<style>
+  p {
+    display: grid;
+    place-content: center;
+  }
+</style>
