@@ -31,11 +31,11 @@ if (lesson) {
   const startSimulator = preloadWorker();
   const recorded = fetchFirstStep(id)?.catch(() => []);
   void Promise.allSettled([fetchLessonFiles(id), fetchMessages(wantedLanguage(), "lesson")]);
-  // Downloads share the bandwidth. These wait, so that the main script runs while they arrive.
   void messages.then(async () => {
+    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
+    // Downloads share the bandwidth. These wait, so that the main script runs while they arrive.
     if (lessonScripts) document.head.append(lessonScripts.content);
     startSimulator();
-    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
   });
 }
 if (courseScripts && route.name === "learn") document.head.append(courseScripts.content);
