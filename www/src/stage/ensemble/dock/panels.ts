@@ -1,5 +1,5 @@
 // Draws the panels of the dock. Each fits the space that it is given, or is null.
-import type { ClientFrame, Host, ServerFrame } from "../../../engine/types";
+import type { ClientFrame, ServerFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
 import { type Deadline, isRunningOut, nextDeadline } from "../../../engine/model/timer-deadlines";
 import { called, hostName, serverHost } from "../../../engine/model/hosts";
