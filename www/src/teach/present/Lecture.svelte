@@ -52,7 +52,7 @@
   let isJoining = $state(first.isJoining === true);
   let player = $state<ItemPlayer>();
   /** The link of the run on which the lecturer tries something else. */
-  let whatIf = $state<string | null>(null);
+  let whatIf = $state.raw<Promise<string | undefined> | null>(null);
   let sandbox = $state<{ toggle(): void }>();
   let showsText = $state(readText("browser", TEXT_KEY) !== "false");
   let chosenRules = $state(readText("browser", RULES_KEY));
@@ -180,8 +180,9 @@
       go(at + by, { atEnd: by < 0 });
   }
 
-  async function leaveScript(): Promise<void> {
-    whatIf = (await lab?.exportAs("zlab"))?.text ?? null;
+  /** The slide is hidden at once, because a selection on it would not be part of the copy. */
+  function leaveScript(): void {
+    whatIf = lab?.exportAs("zlab").then((file) => file?.text) ?? null;
   }
 
   /** The remote's keys work wherever the focus is. Enter activates the focused control. */
@@ -334,7 +335,7 @@
     <main>
       <Lazy load={() => import("./WhatIf.svelte")}>
         {#snippet children({ default: WhatIf })}
-          <WhatIf bind:this={sandbox} {settings} {link} />
+          <WhatIf bind:this={sandbox} {settings} {link} onfail={() => (whatIf = null)} />
         {/snippet}
       </Lazy>
     </main>

@@ -15,12 +15,18 @@
   import type { Settings } from "../../ui/theme-and-settings.svelte";
   import RunView from "../playlist/RunView.svelte";
 
-  let { settings, link }: { settings: Settings; link: string } = $props();
+  /** `onfail` is called if the run could not be copied. */
+  type Props = { settings: Settings; link: Promise<string | undefined>; onfail: () => void };
+  let { settings, link, onfail }: Props = $props();
 
   const lab = new Lab();
   lab.setReading(readingTime);
   ownLab(lab, () => settings.reduced);
-  onMount(() => void lab.openLink(link));
+  onMount(async () => {
+    const text = await link;
+    if (text === undefined) onfail();
+    else await lab.openLink(text);
+  });
 
   export const toggle = (): void => lab.toggle();
 </script>
