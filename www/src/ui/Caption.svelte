@@ -4,7 +4,7 @@
   import { untrack } from "svelte";
 
   import { captionOf } from "../i18n/caption";
-  import { t } from "../i18n/t.svelte";
+  import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabApi } from "../engine/model/api";
   import { buffered } from "./buffered.svelte";
   import { createSkipNotice } from "./idle-skip-notice";
@@ -15,6 +15,8 @@
   /** The minimum interval between two announcements to a screen reader. */
   const ANNOUNCE_MS = 1500;
   const SWIPE_PX = 48;
+  /** A longer caption has several sentences, and needs a smaller font. */
+  const LONG_CHARACTERS = { en: 95, "zh-CN": 52 };
   /** Host names and zxids. The capture group makes `split` keep them, at the odd indexes. */
   const EMPHASIZED = /(\b[SCPAL]\d+\b|\b\d+:\d+\b)/;
 
@@ -70,6 +72,7 @@
 
 <p
   class="narration"
+  class:long={text.length > LONG_CHARACTERS[currentLanguage()]}
   data-at={lab.stepPicture?.moment?.position}
   onpointerdown={({ clientX }) => (swipeStart = clientX)}
   onpointerup={endSwipe}
@@ -91,6 +94,11 @@
     line-height: 1.25;
     overflow-wrap: anywhere;
     touch-action: pan-y pinch-zoom;
+  }
+
+  .long {
+    font-size: max(0.75rem, 0.75em);
+    line-height: 1.1;
   }
 
   .text:not(:last-child) {
