@@ -150,7 +150,7 @@ impl<R> Evidence<R> {
         let scenario = &trial.scenario;
         self.plain_runs += usize::from(scenario.is_plain());
         let mut runs = 1;
-        // An inconclusive run is no evidence against another failure.
+        // An inconclusive run does not rule out another failure.
         let is_conclusive = failure.as_ref().is_none_or(|it| it.0.kind != Kind::Inconclusive);
         let is_affected = |it: &&mut Suspect<R>| {
             it.trial.scenario == *scenario && (is_conclusive || it.cause.kind == Kind::Inconclusive)

@@ -67,7 +67,7 @@ pub async fn delay(
     Ok(())
 }
 
-/// Lets the request go on, and waits until a connection holds back its output. Returns false, and
+/// Releases the request, and waits until a connection holds back its output. Returns false, and
 /// leaves the rule listed as failed, if the message to delay is never sent.
 async fn stall_output(held: &HeldRequest, rule: &Rule, link: Link, start: DelayStart) -> bool {
     let (live, (server, conn)) = (&held.live, link);

@@ -200,7 +200,7 @@ impl HeldRequest {
         live.on_action(&Action::Process(ProcessAction::Kill, Servers::from_ids(&ids)));
         // If they stopped in turn, clients would move to the remaining servers.
         try_join_all(ids.iter().map(|id| live.supervisor.kill(*id))).await?;
-        // The Java client gives its session up after this time (`ClientCnxn.expirationTimeout`).
+        // The Java client expires its session after this time (`ClientCnxn.expirationTimeout`).
         let restart = Instant::now() + self.session_timeout() * 4 / 3;
         // A server that joins an election late can stall it for several seconds.
         let (quorum, rest) = ids.split_at(live.quorum().min(ids.len()));

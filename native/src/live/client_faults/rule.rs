@@ -189,7 +189,7 @@ impl Rule {
                 };
                 match until {
                     Some(until) => format!("{message} is delayed until {}", until.describe()),
-                    None => format!("{message} is delayed while the other sessions go on"),
+                    None => format!("{message} is delayed while the other sessions continue"),
                 }
             }
             Fault::Lag(it) => format!("the server of session {it} lags behind from {request} on"),

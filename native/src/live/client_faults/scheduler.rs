@@ -1,4 +1,4 @@
-//! Decides when the requests of a run of `zablab explore` go on, so that the run can be repeated.
+//! Decides when the requests of a run of `zablab explore` proceed, so that it can be repeated.
 //!
 //! The scheduler only makes requests wait, and a connection has at most one request here. A slow
 //! network could therefore produce each of its orders.
