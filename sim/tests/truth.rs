@@ -1,6 +1,7 @@
 //! Checks every sentence of the narration against the simulated world.
 //!
-//! `TRUTH_RUNS` sets the number of random runs, and `TRUTH_SEED` prints and checks only that one.
+//! `TRUTH_RUNS` sets the number of random runs, and `TRUTH_SEED` the first seed. With
+//! `TRUTH_SEED`, the shipped scripts are skipped, and the script of a single run is printed.
 
 mod conditions;
 mod facts;
@@ -64,6 +65,11 @@ const REGRESSIONS: &[(&str, &str)] = &[
     ("state.delayed", "given revision 4\ngiven established\ncrash 2\ndelay 1->3 3s"),
     ("client.noSession", "given established\nc1: connect 1\nc1: crash\nc1: unlock /l"),
     ("result.absent", "given established\nc1: connect 1\nc1: exists /a\nrun for 1s"),
+    (
+        "refused.removed",
+        "given revision 4\ngiven reconfig on\ngiven skip-acl on\ngiven established\n\
+         c1: connect 1\nc1: reconfig members 1,2\nrun for 3s\ncrash 3\nstart 3",
+    ),
     ("state.failing", "given established\nfill-disk 3"),
     ("state.prompt", "given revision 4\ngiven established\nslow-disk 1 7s"),
     (
@@ -140,6 +146,12 @@ impl Checker {
         Checker { english: english.collect(), ..Checker::default() }
     }
 
+    fn check_seeds(&mut self, seeds: impl Iterator<Item = u64>) {
+        for seed in seeds {
+            self.check_run(&format!("seed {seed}"), &free_play::script(seed));
+        }
+    }
+
     fn check_run(&mut self, name: &str, script: &str) {
         let mut run = record_run(script);
         let (mut before, _) = initial_world(script);
@@ -205,17 +217,18 @@ fn every_sentence_is_true() {
     #[allow(clippy::disallowed_methods, reason = "the variables only select the runs")]
     let setting = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("a number"));
     let mut checker = Checker::new();
-    if let Some(script) = setting("TRUTH_SEED").map(free_play::script) {
-        println!("{script}");
-        checker.check_run("this run", &script);
+    if let Some(first) = setting("TRUTH_SEED") {
+        let runs = setting("TRUTH_RUNS").unwrap_or(1);
+        if runs == 1 {
+            println!("{}", free_play::script(first));
+        }
+        checker.check_seeds(first..first + runs);
         return checker.assert_all_true();
     }
     for (name, script) in lessons() {
         checker.check_run(&name, &script);
     }
-    for seed in (0..setting("TRUTH_RUNS").unwrap_or(DEFAULT_RUNS)).chain(REGRESSION_SEEDS) {
-        checker.check_run(&format!("seed {seed}"), &free_play::script(seed));
-    }
+    checker.check_seeds((0..setting("TRUTH_RUNS").unwrap_or(DEFAULT_RUNS)).chain(REGRESSION_SEEDS));
     let (all, reached) = (Sentence::KEYS.len(), checker.reached.len());
     let conditional = all - conditions::WITHOUT_CONDITION;
     println!("{conditional} of {all} sentences have a condition ({}%)", 100 * conditional / all);

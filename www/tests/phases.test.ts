@@ -151,3 +151,29 @@ test("a pause does not hide a partition", async () => {
     ?.reasons.map(({ item }) => item.key);
   expect(keys).toEqual(expect.arrayContaining(["cause.paused", "cause.partition"]));
 });
+
+test.each<[string, (string | number)[], string]>([
+  [
+    "a committed write does not wait for messages to the leader",
+    ["hold 1->3 ACK", "delay 3->1 5s", WRITE, 1_000, "pause 3"],
+    "wait.write.reply cause.slowLink",
+  ],
+  [
+    "a forwarded write does not wait for messages from the leader",
+    ["delay 3->1 5s", "partition 1->3", WRITE, 1_000],
+    "wait.write.leader cause.oneWay",
+  ],
+  [
+    "a paused client does not explain slow writes",
+    ["slow-disk 1,2 3s", "c1: pause"],
+    "state.delayed cause.slowDisk cause.slowDisk",
+  ],
+  [
+    "a follower that does not vote matters only with another fault",
+    ["power-off 3", "crash 2", "start 2", 500],
+    "wait.votes.missing cause.notVoting cause.down",
+  ],
+])("%s", async (_, steps, keys) => {
+  const { situation } = defined((await prepare(3, steps)).picture);
+  expect(situation?.outcome.map(({ key }) => key).join(" ")).toBe(keys);
+});

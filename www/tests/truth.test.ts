@@ -66,8 +66,8 @@ const [NO_FACT = [], COPIED = []] = read("truth/unchecked.txt")
 const { t } = i18n;
 let sentences: Parameters<typeof t>[] = [];
 const reached = new Set<string>();
-/** The first counterexample for each key. */
-const falsehoods = new Map<string, string>();
+/** The first counterexample for each key in each run. */
+const falsehoods: string[] = [];
 
 beforeAll(async () => {
   await loadCore();
@@ -110,6 +110,7 @@ function checkFrames(
   record.append(frames);
   record.close();
   const seen = new Set<string>();
+  const refuted = new Set<string>();
   let last: World | undefined;
   for (const world of frames.map((frame) => (last = new World(frame, last)))) {
     const { position, at_us, broken } = world.frame;
@@ -126,15 +127,15 @@ function checkFrames(
       draw();
       for (const [key, args = {}] of [...sentences]) {
         const condition = CONDITIONS[key];
-        if (!condition?.needs.every((need) => need in subject) || falsehoods.has(key)) continue;
+        if (!condition?.needs.every((need) => need in subject) || refuted.has(key)) continue;
         reached.add(key);
         const times = sentences.filter(([other]) => other === key).length;
         // Spreading subjects of many shapes would take a tenth of the test's time.
         const claim = Object.assign(subject, { world, args, isCurrent, hasGroups, times });
         if (condition.holds(claim as Required<Claim>)) continue;
         const host = subject.server?.sid ?? subject.client?.name ?? subject.session ?? "";
-        falsehoods.set(
-          key,
+        refuted.add(key);
+        falsehoods.push(
           `${key} ${host}: “${t(key, args)}” (${name}, step ${position}, ${at_us} µs)`,
         );
       }
@@ -160,11 +161,7 @@ async function checkScript(name: string, script: string): Promise<void> {
   );
 }
 
-function takeFalsehoods(): string[] {
-  const found = [...falsehoods.values()];
-  falsehoods.clear();
-  return found;
-}
+const takeFalsehoods = (): string[] => falsehoods.splice(0);
 
 test("every sentence has a condition, or is listed in truth/unchecked.txt", () => {
   const decided = [...Object.keys(CONDITIONS), ...NO_FACT, ...COPIED];

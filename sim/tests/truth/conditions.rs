@@ -51,7 +51,8 @@ macro_rules! summaries {
             CausePartition, CauseOneWay, CauseHeld, CauseQuorumPort, CauseElectionPort, CauseLossy,
             CauseSlowLink, CauseLostMessage, CauseSlowDisk, CauseOwnFsync,
             CauseHeldReads, CauseWrongId,
-            CauseMemberList, CauseNotVoting, CauseBackoff, CauseNotLeading, CauseNotServing,
+            CauseMemberList, CauseRemoved,
+            CauseNotVoting, CauseBackoff, CauseNotLeading, CauseNotServing,
             CauseClientAhead
         }
     };
@@ -364,8 +365,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         | S::HaltedOutOfOrder
         | S::Exited { .. }
         | S::Stopped { .. }
-        | S::RefusedOutOfOrder
-        | S::RefusedCorrupt => !after.node(sid)?.is_up(),
+        | S::RefusedOutOfOrder => !after.node(sid)?.is_up(),
+        S::RefusedCorrupt => !after.node(sid)?.is_up() && !after.node(sid)?.is_removed(),
+        S::RefusedRemoved => !after.node(sid)?.is_up() && after.node(sid)?.is_removed(),
         S::HaltedDiskFull | S::RefusedDiskFull => after.node(sid)?.disk().is_limited(),
         S::HaltedSyncFailed => before.node(sid)?.disk_activity() == DiskActivity::Failing,
         S::WriteFailed => holds(&S::HaltedSyncFailed, it)? || holds(&S::HaltedDiskFull, it)?,

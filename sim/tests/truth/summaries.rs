@@ -192,6 +192,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             .faults
             .iter()
             .any(|it| matches!(it, Fault::ZooCfg { server, .. } if *server == sid)),
+        S::CauseRemoved => leads && !it.is_electable(sid),
         S::CauseNotVoting { ref group } => all(group, |sid| !has_role(sid, Role::Looking)),
         S::CauseBackoff => {
             let is_vote = |it: &&MessageFrame| it.kind == "NOTIFICATION" && it.to == host;

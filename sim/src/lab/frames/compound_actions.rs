@@ -40,7 +40,7 @@ pub fn merge_compound_actions(frames: &mut [Frame], config: &SimConfig) {
         };
         for frame in rest.iter_mut().rev().take(count) {
             frame.set_narration(Vec::new());
-            (frame.mark, frame.action) = (None, None);
+            (frame.mark, frame.action, frame.summary) = (None, None, None);
         }
     }
 }

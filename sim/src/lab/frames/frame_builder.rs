@@ -251,6 +251,7 @@ impl FrameBuilder {
             connected: &[],
             paused: &[],
             changes_holds: false,
+            has_holds: !self.held_messages.is_empty(),
             quorums_reached: &[],
         }
     }

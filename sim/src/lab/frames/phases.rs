@@ -63,7 +63,7 @@ pub(super) fn summarize(
     }
     summarize_syncs(scene, &mut summary);
     summary.append(&mut write_outcomes(scene));
-    (is_key || !summary.is_empty()).then_some(summary)
+    (is_key && !narration.is_empty() || !summary.is_empty()).then_some(summary)
 }
 
 fn is_key_event(scene: &StepContext<'_>, event: &TraceEvent, ensemble: &EnsembleFrame) -> bool {

@@ -35,6 +35,8 @@ pub(super) struct StepContext<'a> {
     pub(super) paused: &'a [Host],
     /// True if the step changed which messages are held.
     pub(super) changes_holds: bool,
+    /// True if any message is held after the step.
+    pub(super) has_holds: bool,
     /// The quorums that were reached in the step.
     pub(super) quorums_reached: &'a [QuorumReached],
 }

@@ -80,7 +80,7 @@ impl SyncForecaster {
         let revision = node.config.revision;
         let process = node.process().filter(|it| it.role() == Role::Leading)?;
         let learner = server.sid;
-        let own = world.node(learner).filter(|own| learner != leader && !own.is_removed())?;
+        let own = world.node(learner).filter(|_| learner != leader)?;
         let last = match &server.up {
             Some(up) if up.phase == Phase::Broadcast || up.role == Role::Halted => return None,
             Some(_) => own.process()?.last_zxid(),
@@ -102,7 +102,8 @@ impl SyncForecaster {
             from_choice(&process.forecast_sync(learner, last, &read)?)
         });
         self.known.push(((learner, last), forecast));
-        forecast
+        // `is_removed` parses the configuration files, so it comes last.
+        forecast.filter(|_| !own.is_removed())
     }
 }
 

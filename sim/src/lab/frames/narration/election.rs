@@ -99,15 +99,14 @@ pub(super) fn notification(
     // The usual sentences state that the earlier fields are equal.
     let is_reordered = scene.world.bugs().reorders_votes() || is_older_election(scene);
     let is_blocked = |a, b| scene.world.net().is_blocked(Host::Server(a), Host::Server(b));
-    // An observer tracks the best candidate, but nobody counts its vote.
-    let is_observer = scene.servers.get(&sid).is_some_and(|it| it.observer)
-        && scene
-            .up(sid)
-            .and_then(|up| up.members.as_ref())
-            .is_none_or(|it| !it.voters.contains(&sid));
+    // An observer or a removed server tracks the best candidate, but its vote does not count.
+    let is_non_voter = match scene.up(sid).and_then(|up| up.members.as_ref()) {
+        Some(members) => !members.voters.contains(&sid),
+        None => scene.servers.get(&sid).is_some_and(|it| it.observer),
+    };
     match verdict {
-        VoteOutcome::Adopted(_) if is_observer => counted(S::VoteCandidate { from, leader }),
-        VoteOutcome::Kept(_) if is_observer && leader.is_valid() => {
+        VoteOutcome::Adopted(_) if is_non_voter => counted(S::VoteCandidate { from, leader }),
+        VoteOutcome::Kept(_) if is_non_voter && leader.is_valid() => {
             counted(S::VoteRecorded { from, leader })
         }
         VoteOutcome::Adopted(reason) if let Some(votes) = previous.map(against) => {
@@ -166,7 +165,7 @@ pub(super) fn notification(
         VoteOutcome::JoinedRound
             if leader.is_valid()
                 && leader != sid
-                && !is_observer
+                && !is_non_voter
                 && let Some(now) = current =>
         {
             let votes = against(previous.unwrap_or(now));

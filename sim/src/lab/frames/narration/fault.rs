@@ -88,6 +88,12 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
 fn has_effect(scene: &StepContext<'_>, fault: Fault) -> bool {
     let world = scene.world;
     match fault {
+        // A crashed client has no process.
+        Fault::Pause { host: Host::Client(id) } | Fault::Resume { host: Host::Client(id) }
+            if world.client(id).is_some_and(|it| it.state().is_none()) =>
+        {
+            false
+        }
         Fault::Pause { host } => world.net().is_paused(host) && !scene.paused.contains(&host),
         Fault::Oversleep { client } => world.net().is_paused(Host::Client(client)),
         Fault::Release { .. } => scene.changes_holds,

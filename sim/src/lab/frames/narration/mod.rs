@@ -92,6 +92,12 @@ fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {
         EventKind::Crashed { lost, .. } => on_server(&|sid| fault::crashed(scene, sid, *lost)),
         EventKind::Started { notes } => on_server(&|sid| disk::started(scene, sid, notes)),
         EventKind::SnapshotWritten { zxid } => on_server(&|sid| disk::snapshot(scene, sid, *zxid)),
+        EventKind::StartRefused { .. }
+            if let Some(Host::Server(sid)) = host
+                && scene.world.node(*sid).is_some_and(|node| node.is_removed()) =>
+        {
+            Summary(Sentence::RefusedRemoved)
+        }
         EventKind::StartRefused { why } | EventKind::DiskRefused { why, .. } => {
             Summary(disk::refused(Reason::of(why)))
         }

@@ -136,7 +136,7 @@ pub(crate) enum Importance {
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(tag = "is", content = "topic")]
 pub(crate) enum LessonCue {
-    /// It decides how the run goes on.
+    /// It decides how the run continues.
     Decisive(Topic),
     /// It leads up to a decision, and gets one caption between two actions.
     Supporting(Topic),

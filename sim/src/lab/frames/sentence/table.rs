@@ -210,6 +210,7 @@ sentences! {
         Stopped { why: Cause } = "stopped", Critical, Decisive(Any);
         RefusedOutOfOrder = "refused.gap", Critical, Decisive(Any);
         RefusedCorrupt = "refused.damaged", Critical, Decisive(Any);
+        RefusedRemoved = "refused.removed", Critical, Decisive(Any);
         RefusedDiskFull = "refused.full", Critical, Decisive(Any);
         WriteFailed = "write.failed", Normal, Skipped;
         PersistedAcceptedEpoch { epoch: Epoch } = "persisted.accepted.epoch", Normal, Skipped;
@@ -431,6 +432,7 @@ sentences! {
         CauseHeldReads = "cause.reads", Major, Skipped;
         CauseWrongId { myid: ServerId } = "cause.myid", Major, Skipped;
         CauseMemberList = "cause.members", Major, Skipped;
+        CauseRemoved = "cause.removed", Major, Skipped;
         CauseNotVoting { group: Group } = "cause.notVoting", Major, Skipped;
         CauseBackoff = "cause.backoff", Major, Skipped;
         CauseNotLeading = "cause.notLeading", Major, Skipped;

@@ -10,6 +10,7 @@ use super::obstacles::Obstacles;
 use super::{Relevance, Wait, WaitFrame, servers};
 use crate::client::Client;
 use crate::ids::{ClientId, Host};
+use crate::lab::frames::frame::QuorumKind;
 use crate::lab::frames::sentence::{Group, Operation, Sentence};
 use crate::world::history::WriteProgress;
 
@@ -21,10 +22,11 @@ pub(super) fn explain(
 ) -> Option<Wait> {
     let (scene, host) = (obstacles.scene, Host::Client(id));
     let client = scene.world.client(id)?;
+    let state = client.state()?;
     if obstacles.add_process(host) {
         return Some((Relevance::Client, None));
     }
-    let (is_stuck, sentence) = match client.state()? {
+    let (is_stuck, sentence) = match state {
         // A recording does not say whether a real client is trying to connect.
         SessionState::Connecting if client.real.is_some() => return None,
         SessionState::Connecting if client.away => (true, Sentence::StaysDisconnected),
@@ -51,6 +53,13 @@ fn add_unusable_servers(id: ClientId, client: &Client, obstacles: &mut Obstacles
     let add_blockage = |sid, it: &mut Obstacles<'_>| {
         it.add_blockage(host, Host::Server(sid), PortKind::Client, &[])
     };
+    // Opening a session takes a quorum, but resuming one takes only the leader.
+    let resumes = scene.clients.get(&id).is_some_and(|it| it.session.is_some());
+    let add_server_wait = |sid, it: &mut Obstacles<'_>| {
+        if !(resumes && scene.is_leader(sid) && scene.is_serving(sid)) {
+            servers::explain(sid, it);
+        }
+    };
     let add_refusal = |sid: ServerId, it: &mut Obstacles<'_>| {
         let (server, is_blocked) = (Host::Server(sid), add_blockage(sid, it));
         let Some(up) = scene.up(sid).filter(|_| !is_blocked) else { return };
@@ -59,8 +68,7 @@ fn add_unusable_servers(id: ClientId, client: &Client, obstacles: &mut Obstacles
         } else if up.last_processed < seen {
             it.add(Sentence::CauseClientAhead { client: host, zxid: seen }.at(server), None);
         } else {
-            // Opening or resuming a session involves the leader.
-            servers::explain(sid, it);
+            add_server_wait(sid, it);
         }
     };
     let is_stuck = obstacles.unaffected(&client.servers, &add_refusal).is_empty();
@@ -68,10 +76,10 @@ fn add_unusable_servers(id: ClientId, client: &Client, obstacles: &mut Obstacles
     let relevant = if is_stuck { &client.servers[..] } else { current.as_slice() };
     relevant.iter().for_each(|sid| add_refusal(*sid, obstacles));
     let reachable = obstacles.unaffected(relevant, &|sid, it| _ = add_blockage(sid, it));
-    // One server's troubles do not matter while another is about to serve.
-    let recovering = obstacles.unaffected(&reachable, &|sid, it| _ = servers::explain(sid, it));
+    // One server's obstacles do not matter while another is about to serve.
+    let recovering = obstacles.unaffected(&reachable, &add_server_wait);
     if let (Some(sid), []) = (reachable.first(), &recovering[..]) {
-        servers::explain(*sid, obstacles);
+        add_server_wait(*sid, obstacles);
     }
     is_stuck
 }
@@ -105,26 +113,41 @@ fn explain_request(
         Some(WriteProgress::Received(..)) => sentence = Sentence::WriteAwaitsLeader { op },
         Some(WriteProgress::Called) | None => {}
     }
-    let own = Host::Server(server);
-    if !obstacles.add_blockage(host, own, PortKind::Client, &[]) {
-        obstacles.add_link_quality(host, own);
+    // Only the part of the round trip that the sentence names can explain the wait.
+    let add_link = |from, to, port, listeners: &[_], it: &mut Obstacles<'_>| {
+        it.add_blockage(from, to, port, listeners);
+        if matches!(to, Host::Server(sid) if scene.up(sid).is_some()) {
+            it.add_link_quality(from, to);
+        }
+        match progress {
+            Some(WriteProgress::Committed(_)) => it.ignore_direction(from, to),
+            Some(WriteProgress::Received(..)) => it.ignore_direction(to, from),
+            _ => {}
+        }
+    };
+    let (own, up) = (Host::Server(server), scene.up(server));
+    let is_received = matches!(progress, Some(WriteProgress::Received(..)));
+    if !is_received || up.is_none() {
+        add_link(host, own, PortKind::Client, &[], obstacles);
     }
-    let needs_leader = call.request.op().is_write() || call.request.op() == OpCode::Sync;
-    if !needs_leader {
-        return Some(sentence);
-    }
-    match scene.role(server) {
-        Some(Role::Standalone) => obstacles.add_disk(server),
+    let needs_leader = match progress {
+        Some(WriteProgress::Committed(zxid)) => up.is_some_and(|up| up.last_applied < zxid),
+        _ => call.request.op().is_write() || call.request.op() == OpCode::Sync,
+    };
+    let Some(up) = up.filter(|_| needs_leader) else { return Some(sentence) };
+    obstacles.add_process(own);
+    match up.role {
+        Role::Standalone => obstacles.add_disk(server),
+        _ if is_received => {}
         _ => obstacles.add_unapplied_commit(server),
     }
-    let Some(leader) = scene.up(server).and_then(|up| up.leader) else { return Some(sentence) };
+    let Some(leader) = up.leader else { return Some(sentence) };
     // A `sync` or a rejected write also waits for the leader's proposals to commit.
-    if progress.is_none() && scene.is_leader(leader) {
+    if progress.is_none() && scene.quorum_progress(leader, QuorumKind::Acks).is_some() {
         servers::add_missing_followers(leader, obstacles);
     }
     if leader != server {
-        obstacles.add_blockage(own, Host::Server(leader), PortKind::Quorum, &[leader]);
-        obstacles.add_link_quality(own, Host::Server(leader));
+        add_link(own, Host::Server(leader), PortKind::Quorum, &[leader], obstacles);
     }
     Some(sentence)
 }

@@ -87,16 +87,20 @@ pub(super) fn situation(
     let mut faults = Obstacles::new(scene, ensemble);
     let service = service(&mut faults);
     let mut outcome = vec![service.clone()];
-    let mut causes: Vec<Statement> = match (best.0, waits.first()) {
-        (Relevance::Routine | Relevance::Stopped, _) | (_, None) => {
-            scene.servers.keys().for_each(|sid| _ = faults.add_process(Host::Server(*sid)));
-            faults.into_statements().into_iter().map(|it| it.0).collect()
-        }
-        (_, Some(wait)) => {
+    scene.servers.keys().for_each(|sid| _ = faults.add_process(Host::Server(*sid)));
+    // A wait without a cause of its own would read as the cause of a degraded service.
+    let hides_faults = best.0 == Relevance::Client && !faults.is_empty()
+        || matches!(
+            service.sentence,
+            Sentence::SomeServePromptly { .. } | Sentence::DisksFailing { .. }
+        );
+    let mut causes: Vec<Statement> = match waits.first() {
+        Some(wait) if best.0 < Relevance::Stopped && (wait.reasons.len() > 1 || !hides_faults) => {
             let mut reasons = wait.reasons.iter().map(|it| it.item.clone());
             outcome.extend(reasons.next());
             reasons.collect()
         }
+        _ => faults.into_statements().into_iter().map(|it| it.0).collect(),
     };
     match &outcome[..] {
         // Some of the causes would suggest that they suffice, so a caption has all or none.

@@ -56,6 +56,13 @@ impl<'a> Obstacles<'a> {
                 (CausePartition { group }, CausePartition { group: more }) if is_same_host => {
                     (group, more)
                 }
+                // A partition is symmetric.
+                (CausePartition { group }, CausePartition { group: more })
+                    if known.host == Some(more.servers[0])
+                        && statement.host.is_some_and(|it| group.servers.contains(&it)) =>
+                {
+                    return;
+                }
                 (known, new) if is_same_host && known == new => return,
                 _ => continue,
             };
@@ -108,10 +115,11 @@ impl<'a> Obstacles<'a> {
             return true;
         }
         for (from, to) in [(host, peer), (peer, host)] {
-            let is_held = half_connections(self.scene.world).any(|(half, link)| {
-                let ends = (link.end(half.to.other()).host, link.end(half.to).host);
-                link.port == port && ends == (from, to) && link.has_held_messages(half.to)
-            });
+            let is_held = self.scene.has_holds
+                && half_connections(self.scene.world).any(|(half, link)| {
+                    let ends = (link.end(half.to.other()).host, link.end(half.to).host);
+                    link.port == port && ends == (from, to) && link.has_held_messages(half.to)
+                });
             if net.is_blocked(from, to) {
                 self.add_fault(FaultKind::BlockedLink, (from, to), Sentence::CauseOneWay { to });
             } else if is_held {
@@ -132,11 +140,24 @@ impl<'a> Obstacles<'a> {
         is_blocked
     }
 
+    /// Removes the faults that only keep `peer` from handling the messages of `from`.
+    pub(super) fn ignore_direction(&mut self, from: Host, peer: Host) {
+        self.found.retain(|(it, _)| match it.sentence {
+            Sentence::CauseOneWay { to }
+            | Sentence::CauseHeld { to }
+            | Sentence::CauseLossy { to, .. }
+            | Sentence::CauseSlowLink { to, .. } => (it.host, to) != (Some(from), peer),
+            Sentence::CausePaused => it.host != Some(peer),
+            _ => true,
+        });
+    }
+
     /// Adds a slow or lossy link between two hosts.
     pub(super) fn add_link_quality(&mut self, host: Host, peer: Host) {
         for (from, to, quality) in self.scene.world.net().quality_overrides() {
             let (us, percent) = (quality.delay_us + quality.jitter_us, quality.loss_percent);
-            if (from, to) != (host, peer) && (from, to) != (peer, host) {
+            let is_between = (from, to) == (host, peer) || (from, to) == (peer, host);
+            if !is_between || self.scene.world.net().is_blocked(from, to) {
                 continue;
             }
             if percent > 0 {
@@ -150,7 +171,7 @@ impl<'a> Obstacles<'a> {
     }
 
     /// Adds a server's disk, if it is slow.
-    fn add_slow_disk(&mut self, sid: ServerId) {
+    pub(super) fn add_slow_disk(&mut self, sid: ServerId) {
         if let (Some(seconds), host) = (self.scene.slow_fsync(sid), Host::Server(sid)) {
             self.add_fault(FaultKind::SlowDisk, (host, host), Sentence::CauseSlowDisk { seconds });
         }

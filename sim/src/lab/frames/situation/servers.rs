@@ -9,7 +9,7 @@ use zablab_core::types::ServerId;
 use super::obstacles::Obstacles;
 use super::{Relevance, Wait};
 use crate::ids::Host;
-use crate::lab::frames::ensemble::{can_commit, is_quorum, supporters};
+use crate::lab::frames::ensemble::{can_commit, is_own_quorum, is_quorum, supporters};
 use crate::lab::frames::faults::is_running;
 use crate::lab::frames::frame::{QuorumSlotState, ServerState};
 use crate::lab::frames::messages::half_connections;
@@ -123,10 +123,16 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
         if group.count > 0 && leader.is_none() && !suffices(&reachable) {
             obstacles.add(Sentence::CauseNotVoting { group }.at(host), None);
         }
-        if obstacles.is_empty() && is_quiet && suffices(&reachable) {
+        if !obstacles.is_empty() && !suffices(&reachable) {
+            voters.iter().for_each(|it| _ = add_election_blockage(sid, *it, obstacles));
+        }
+        let is_vote_due = reachable.iter().any(|it| scene.role(*it) == Some(Role::Settling));
+        if obstacles.is_empty() && is_quiet && !is_vote_due && suffices(&reachable) {
             obstacles.add(Sentence::CauseBackoff.at(host), None);
         }
-        if let Some(leader) = leader {
+        // A leader whose followers have left is about to be replaced.
+        let is_abandoned = |it| scene.is_serving(it) && !obstacles.ensemble.available;
+        if let Some(leader) = leader.filter(|it| !is_abandoned(*it) || !obstacles.is_empty()) {
             return Sentence::AwaitsLeaderVote { leader };
         }
     }
@@ -173,6 +179,17 @@ fn explain_leader(
 pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<'_>) {
     let (scene, host) = (obstacles.scene, Host::Server(leader));
     let Some(up) = scene.up(leader) else { return };
+    let mut voters: Vec<ServerId> = scene.world.checker().quorums().voters().collect();
+    if scene.world.config().timing.reconfig && up.serving && !voters.contains(&leader) {
+        return obstacles.add(Sentence::CauseRemoved.at(host), None);
+    }
+    // A pending reconfig also needs a quorum of its own voters.
+    let membership = scene.world.node(leader).and_then(|it| Some(it.process()?.membership()));
+    for voter in membership.iter().flat_map(|it| &it.next).flat_map(|next| next.voters()) {
+        if !voters.contains(&voter) && scene.servers.contains_key(&voter) {
+            voters.push(voter);
+        }
+    }
     let add_blockage = |voter: ServerId, it: &mut Obstacles<'_>| {
         if voter != leader
             && !it.add_blockage(host, Host::Server(voter), PortKind::Quorum, &[leader])
@@ -185,10 +202,10 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
     let add_delays = |voter: ServerId, it: &mut Obstacles<'_>| {
         if !is_counted(up, voter) && (voter != leader || commits) {
             it.add_link_quality(host, Host::Server(voter));
-            it.add_disk(voter);
+            // A proposal that is still in flight will wait for an idle disk too.
+            if commits { it.add_slow_disk(voter) } else { it.add_disk(voter) }
         }
     };
-    let voters: Vec<ServerId> = scene.world.checker().quorums().voters().collect();
     let reachable = obstacles.unaffected(&voters, &add_blockage);
     let mut prompt = obstacles.unaffected(&reachable, &add_delays);
     if commits {
@@ -196,10 +213,10 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
         prompt.retain(|it| synced.contains(it) && !is_counted(up, *it));
         prompt.extend(voters.iter().filter(|it| is_counted(up, **it)));
     }
-    if is_quorum(scene.world, &prompt) {
+    if is_own_quorum(scene.world, leader, &prompt) {
         return;
     }
-    if is_quorum(scene.world, &reachable) {
+    if is_own_quorum(scene.world, leader, &reachable) {
         reachable.iter().for_each(|it| add_delays(*it, obstacles));
     }
     voters.iter().for_each(|it| add_blockage(*it, obstacles));
