@@ -2,6 +2,7 @@
 
 use zablab_core::client::{CallError, SessionState};
 use zablab_core::paxos::{Proposal, Stage};
+use zablab_core::storage::StorageDir;
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, Zxid};
 use zablab_core::view::TimerKind;
@@ -51,7 +52,7 @@ macro_rules! summaries {
             CausePartition, CauseOneWay, CauseHeld, CauseQuorumPort, CauseElectionPort, CauseLossy,
             CauseSlowLink, CauseLostMessage, CauseSlowDisk, CauseOwnFsync,
             CauseHeldReads, CauseWrongId,
-            CauseMemberList, CauseRemoved,
+            CauseMemberList, CauseRemoved, CauseJointQuorum,
             CauseNotVoting, CauseBackoff, CauseNotLeading, CauseNotServing,
             CauseClientAhead
         }
@@ -506,7 +507,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             net.is_paused(host) && it.lasts(FaultEffect::Paused(host), seconds)
         }
         S::Resumed { host } => before.net().is_paused(host) && !net.is_paused(host),
-        S::DiskWiped { server } => after.node(server)?.disk().size() == 0,
+        S::DiskWiped { server } => {
+            after.node(server)?.disk().files().all(|file| file.folder == StorageDir::Config)
+        }
         S::DiskFilled { server, .. } => after.node(server)?.disk().is_limited(),
         S::DiskFreed { server } => !after.node(server)?.disk().is_limited(),
         S::DiskCopied { server } => after.node(server)?.backup().is_some(),

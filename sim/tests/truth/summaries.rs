@@ -193,6 +193,11 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             .iter()
             .any(|it| matches!(it, Fault::ZooCfg { server, .. } if *server == sid)),
         S::CauseRemoved => leads && !it.is_electable(sid),
+        S::CauseJointQuorum { ref group } => {
+            let next = process(after, sid)?.membership().next.as_ref()?;
+            now?.outstanding.iter().any(|it| it.zxid.0 == next.version)
+                && all(group, |sid| next.is_voter(sid))
+        }
         S::CauseNotVoting { ref group } => all(group, |sid| !has_role(sid, Role::Looking)),
         S::CauseBackoff => {
             let is_vote = |it: &&MessageFrame| it.kind == "NOTIFICATION" && it.to == host;
@@ -291,6 +296,9 @@ fn reaches_quorum(world: &World, leader: ServerId) -> bool {
             && (*sid == leader || is_connected(*sid))
     };
     let servers: Vec<ServerId> = world.nodes().map(|(sid, _)| sid).filter(answers).collect();
+    // A removed leader may not commit (`Leader.allowedToCommit`).
+    let is_voter =
+        own.membership().ensemble.as_ref().is_some_and(|it| it.is_voter(own.membership().me));
     own.role() == Role::Standalone && is_open(leader, leader)
-        || own.role() == Role::Leading && own.is_quorum(&servers)
+        || own.role() == Role::Leading && is_voter && own.is_quorum(&servers)
 }

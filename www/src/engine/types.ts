@@ -1823,6 +1823,7 @@ export const SENTENCES = {
   "cause.myid": ["Situation", {myid: "hosts"}],
   "cause.members": ["Situation", {}],
   "cause.removed": ["Situation", {}],
+  "cause.jointQuorum": ["Situation", {servers: "hosts", count: "number"}],
   "cause.notVoting": ["Situation", {servers: "hosts", count: "number"}],
   "cause.backoff": ["Situation", {}],
   "cause.notLeading": ["Situation", {}],

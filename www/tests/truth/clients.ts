@@ -43,15 +43,20 @@ const exists = session(
     ),
 );
 const tracks = (world: World, name: unknown, session: string) =>
+  !world.isRemoved(name) &&
   world.running(name)?.sessions.some(({ id, expires_us }) => id === session && expires_us !== null);
 
 export const CLIENTS = {
   "explain.client.Connected": client(
     (claim) =>
       isConnected(claim) &&
-      claim.world.up(claim.args.server) &&
+      [claim.world.up(claim.args.server)].some((up) => up && (up.serving || up.read_only)) &&
+      !claim.client.paused &&
       !claim.client.expired_unaware &&
       !claim.world.isCut(claim.client.host, `s${claim.client.server}`),
+  ),
+  "explain.client.paused": client(
+    (claim) => isConnected(claim) && claim.world.hasFault("Pause", claim.client.host),
   ),
   "explain.client.unaware": client(isConnected),
   "explain.client.Disconnected": client(({ client }) => client.state !== "Connected"),

@@ -138,9 +138,7 @@ export const QUORUMS = {
       ({ kind, from, to }) => kind === "NOTIFICATION" && [from, to].sort()[0] === `s${server.sid}`,
     ),
   ),
-  "pieces.nonVoter.is": about("server")(
-    ({ server }) => server.up?.members?.voters.includes(server.sid) === false,
-  ),
+  "pieces.nonVoter.is": about("server")(({ world, server }) => world.isRemoved(server.sid)),
   "pieces.voters.is": about("server")(
     ({ world }) =>
       new Set(world.servers.flatMap(({ up }) => up?.members?.voters.join() ?? [])).size > 1,

@@ -169,11 +169,17 @@ export const SERVERS = {
   "explain.role.joining": server((claim) => hasChosen(claim) && !claim.server.up?.serving),
   "explain.role.orphaned": server((claim) => hasChosen(claim) && !isLinked(claim)),
   "explain.role.Leading": server(
-    ({ server: { up, paused, deposed } }) =>
-      up?.role === "Leading" && up.serving && !paused && !deposed,
+    ({ world, server: { sid, up, paused, deposed } }) =>
+      up?.role === "Leading" && up.serving && !paused && !deposed && !world.isRemoved(sid),
   ),
   "explain.role.Leading.early": server(
     ({ server: { up, paused } }) => up?.role === "Leading" && !up.serving && !paused,
+  ),
+  "explain.role.removed": server(
+    ({ world, server: { sid, up } }) =>
+      up?.role === "Leading" &&
+      world.isRemoved(sid) &&
+      !world.next?.frame.sent.some(({ from, kind }) => from === `s${sid}` && kind === "COMMIT"),
   ),
   "explain.role.Settling": acts("Settling"),
   "explain.role.Standalone": acts("Standalone"),

@@ -117,6 +117,12 @@ export class World {
     return this.server(name)?.paused ? undefined : this.up(name);
   }
 
+  /** Whether a server has activated a configuration in which it is not a voter. */
+  isRemoved(name: unknown): boolean {
+    const server = this.server(name);
+    return server?.up?.members?.voters.includes(server.sid) === false;
+  }
+
   /** Also applies to Paxos processes. */
   isRunning(name: unknown): boolean {
     const server = this.server(name);

@@ -103,7 +103,8 @@ pub(super) fn can_commit(
     if up.role != Role::Leading || up.phase != Phase::Broadcast {
         return up.role == Role::Standalone;
     }
-    is_own_quorum(world, sid, &supporters(world, servers, sid, up))
+    up.members.as_ref().is_none_or(|it| it.voters.contains(&sid))
+        && is_own_quorum(world, sid, &supporters(world, servers, sid, up))
 }
 
 /// Applies a server's own quorum rule, which also covers a pending reconfiguration.

@@ -5,7 +5,7 @@
 
 use zablab_core::config::ElectionAlg;
 use zablab_core::trace::Role;
-use zablab_core::types::ServerId;
+use zablab_core::types::{ServerId, Zxid};
 use zablab_core::view::{PendingQuorum, ServerView};
 
 use super::frame::{QuorumKind, QuorumProgress, QuorumSlot, QuorumSlotState};
@@ -43,6 +43,15 @@ pub(super) fn quorum_progress(
             awaited.counted.iter().filter(|sid| ensemble.is_some_and(|it| !it.is_voter(**sid))),
         );
     }
+    if let PendingQuorum::Acks { zxid } = awaited.what {
+        // A leader that a reconfig has removed commits nothing more.
+        if !voters.contains(&view.me) {
+            return None;
+        }
+        let mut added = proposed_voters(node, zxid);
+        added.retain(|sid| !voters.contains(sid));
+        voters.append(&mut added);
+    }
     let slots: Vec<QuorumSlot> =
         voters.into_iter().map(|sid| QuorumSlot { sid, state: state(sid) }).collect();
     let have = slots.iter().filter(|slot| slot.state == QuorumSlotState::In).count() as u32;
@@ -53,6 +62,21 @@ pub(super) fn quorum_progress(
         PendingQuorum::Acks { zxid } => (QuorumKind::Acks, None, None, Some(zxid)),
     };
     Some(QuorumProgress { of, candidate, epoch, zxid, slots, have, need: awaited.need })
+}
+
+/// Returns the voters of a pending reconfig, if they differ and a proposal needs their quorum too.
+pub(super) fn proposed_voters(leader: &Node, zxid: Zxid) -> Vec<ServerId> {
+    let membership = leader.process().map(|it| it.membership());
+    match membership.and_then(|it| it.ensemble.as_ref().zip(it.next.as_ref())) {
+        Some((active, next))
+            if active.version < next.version
+                && next.version <= zxid.0
+                && !active.voters().eq(next.voters()) =>
+        {
+            next.voters().collect()
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Returns true if either direction between two servers is blocked, which prevents a round trip.

@@ -128,10 +128,11 @@ function explainServer(
 function activityOf(
   { sid, up, paused }: ServerFrame,
   { servers, cuts, faults }: Picture,
-): Role | "Down" | "paused" | "Leading.early" | "joining" | "orphaned" {
+): Role | "Down" | "paused" | "Leading.early" | "joining" | "orphaned" | "removed" {
   if (!up) return "Down";
   if (paused) return "paused";
   if (up.role === "Leading" && !up.serving) return "Leading.early";
+  if (up.role === "Leading" && up.members?.voters.includes(sid) === false) return "removed";
   if (up.role !== "Following" && up.role !== "Observing") return up.role;
   if (!up.serving) return "joining";
   const leader = servers.find((server) => server.sid === up.leader);
@@ -144,16 +145,17 @@ function activityOf(
   return isBlocked || leader.paused || leader.up?.role !== "Leading" ? "orphaned" : up.role;
 }
 
-/** A client's state is only its belief. It also gives up a session that no server has expired. */
+/** A client's state is only its belief. It can learn of an expiry that is not committed. */
 function connectionOf(
-  { host, state, server, session, expired_unaware }: ClientFrame,
+  { host, state, server, session, paused, expired_unaware }: ClientFrame,
   { servers, cuts, data }: Picture,
-): ClientFrame["state"] | "unaware" | "expiring" {
+): ClientFrame["state"] | "unaware" | "expiring" | "paused" {
   const ends = [host, `s${server}`];
   const isUnreachable =
-    servers.some(({ sid, up }) => sid === server && !up) ||
+    servers.some(({ sid, up }) => sid === server && !up?.serving && !up?.read_only) ||
     cuts.some(({ from, to }) => ends.includes(from) && ends.includes(to));
   if (state === "Connected" && (expired_unaware || isUnreachable)) return "unaware";
+  if (state === "Connected" && paused) return "paused";
   if (state !== "Expired" || session === null) return state;
   return data.committed.all().some((znode) => znode.ephemeral_owner === session)
     ? "expiring"

@@ -433,6 +433,7 @@ sentences! {
         CauseWrongId { myid: ServerId } = "cause.myid", Major, Skipped;
         CauseMemberList = "cause.members", Major, Skipped;
         CauseRemoved = "cause.removed", Major, Skipped;
+        CauseJointQuorum { group: Group } = "cause.jointQuorum", Major, Skipped;
         CauseNotVoting { group: Group } = "cause.notVoting", Major, Skipped;
         CauseBackoff = "cause.backoff", Major, Skipped;
         CauseNotLeading = "cause.notLeading", Major, Skipped;

@@ -13,6 +13,7 @@ use crate::lab::frames::ensemble::{can_commit, is_own_quorum, is_quorum, support
 use crate::lab::frames::faults::is_running;
 use crate::lab::frames::frame::{QuorumSlotState, ServerState};
 use crate::lab::frames::messages::half_connections;
+use crate::lab::frames::quorum_progress::proposed_voters;
 use crate::lab::frames::sentence::Sentence;
 use crate::world::World;
 
@@ -183,12 +184,15 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
     if scene.world.config().timing.reconfig && up.serving && !voters.contains(&leader) {
         return obstacles.add(Sentence::CauseRemoved.at(host), None);
     }
-    // A pending reconfig also needs a quorum of its own voters.
-    let membership = scene.world.node(leader).and_then(|it| Some(it.process()?.membership()));
-    for voter in membership.iter().flat_map(|it| &it.next).flat_map(|next| next.voters()) {
-        if !voters.contains(&voter) && scene.servers.contains_key(&voter) {
-            voters.push(voter);
+    let zxid = up.tray.as_ref().and_then(|acks| acks.zxid);
+    if let Some((node, zxid)) = scene.world.node(leader).zip(zxid) {
+        let mut proposed = proposed_voters(node, zxid);
+        let group = scene.group(&|it| proposed.contains(&it));
+        if group.count > 0 {
+            obstacles.add(Sentence::CauseJointQuorum { group }.at(host), None);
         }
+        proposed.retain(|it| !voters.contains(it));
+        voters.append(&mut proposed);
     }
     let add_blockage = |voter: ServerId, it: &mut Obstacles<'_>| {
         if voter != leader

@@ -106,9 +106,14 @@ export function sessionRows(
   const replicas = servers.flatMap(
     ({ sid, up }) => up?.sessions.map((session) => ({ sid, ...session })) ?? [],
   );
-  // A paused or deposed leader still has deadlines, but cannot enforce them.
+  // A paused, deposed or removed leader still has deadlines, but cannot enforce them.
   const unable = new Set(
-    servers.filter(({ paused, deposed }) => paused || deposed).map(({ sid }) => sid),
+    servers
+      .filter(
+        ({ sid, up, paused, deposed }) =>
+          paused || up?.members?.voters.includes(sid) === false || deposed,
+      )
+      .map(({ sid }) => sid),
   );
   const lastSessions = new Map([...histories].map(([id, { host }]) => [host, id]));
   const ids = new Set([

@@ -28,7 +28,10 @@ const PHRASES: readonly [Key, RegExp][] = [
     /^the server of session (?<host>\w+) lags behind from (?<message>.+) on$/,
   ],
   ["recording.phrase.delayUntil", /^(?<message>.+) is delayed until (?<until>.+)$/],
-  ["recording.phrase.delay", /^(?<message>.+) is delayed while the other sessions continue$/],
+  [
+    "recording.phrase.delay",
+    /^(?<message>.+) is delayed while the other sessions (?:continue|go on)$/,
+  ],
   ["recording.phrase.arrived", /^(?<message>.+) arrives$/],
   ["recording.phrase.caughtUp", /^server (?<sid>\d+) catches up$/],
   ["recording.phrase.applied", /^(?<message>.+) on server (?<sid>\d+)$/],
