@@ -94,7 +94,7 @@ test("only the votes of a finished election have an age", async () => {
     for (const { piece } of panels) compared.add(textOf(piece.marks));
   }
   expect([...drawn].sort()).toEqual(["s1 false", "s2 false"]);
-  expect([...compared].join()).toMatch(/the received vote is 2(\.\d)? s old/);
+  expect([...compared].join()).toMatch(/the received vote is at least 2(\.\d)? s old/);
 });
 
 test("no form of a message abbreviates its name", async () => {

@@ -52,7 +52,7 @@ macro_rules! summaries {
             CausePartition, CauseOneWay, CauseHeld, CauseQuorumPort, CauseElectionPort, CauseLossy,
             CauseSlowLink, CauseLostMessage, CauseSlowDisk, CauseOwnFsync,
             CauseHeldReads, CauseWrongId,
-            CauseMemberList, CauseRemoved, CauseJointQuorum,
+            CauseMemberList, CauseRemoved, CauseJointQuorum, CauseNotSynced, AwaitsJointAcks,
             CauseNotVoting, CauseBackoff, CauseNotLeading, CauseNotServing,
             CauseClientAhead
         }
@@ -444,7 +444,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::CallQueued { ref op } => it.calls(op)? && server_of(after, host).is_none(),
         S::ResultOk => it.results().any(|(_, it)| it.code() == 0),
         S::ResultZxid { zxid } => {
-            it.results().any(|(_, it)| it.code() == 0 && it.zxid == Some(zxid))
+            it.results().any(|(op, it)| op.is_write() && it.code() == 0 && it.zxid == Some(zxid))
         }
         S::ResultValue { ref value, .. } | S::ResultConfig { ref value } => it.reads(value),
         S::ResultMultiFailed { .. } => {
@@ -544,7 +544,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::LinkBlocked { a, b } => net.is_blocked(a, b) && net.is_blocked(b, a),
         S::LinkHealed { a, b } => !net.is_blocked(a, b) && !net.is_blocked(b, a),
         S::DirectionBlocked { ref link } => {
-            net.is_blocked(link.from, link.to) && !net.is_blocked(link.to, link.from)
+            let block = |a, b| (net.is_blocked(a, b), after.fault_end(FaultEffect::Blocked(a, b)));
+            net.is_blocked(link.from, link.to)
+                && block(link.from, link.to) != block(link.to, link.from)
         }
         S::DirectionHealed { ref link } => !net.is_blocked(link.from, link.to),
         S::QuorumPortBlocked => is_port_blocked(after, "port:quorum", host),

@@ -132,6 +132,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::AwaitsFollowers => leads && now?.phase != Phase::Broadcast,
         S::LeadsWithoutQuorum => leads && !reaches_quorum(after, sid),
         S::AwaitsAcks { zxid, ref quorum } => lacks_acks(now?, zxid, quorum),
+        S::AwaitsJointAcks { zxid } => now?.outstanding.iter().any(|it| it.zxid == zxid),
         S::StillFollows { leader } => now?.leader? == leader && now?.phase == Phase::Broadcast,
         S::AwaitsSync { leader } => now?.leader? == leader && !now?.serving,
         S::StaysDisconnected => server_of(after, host).is_none() && net.conns_of(host).is_empty(),
@@ -197,6 +198,14 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             let next = process(after, sid)?.membership().next.as_ref()?;
             now?.outstanding.iter().any(|it| it.zxid.0 == next.version)
                 && all(group, |sid| next.is_voter(sid))
+        }
+        S::CauseNotSynced { ref group } => {
+            let learners = process(after, sid)?.learners();
+            all(group, |other| {
+                leader_of(after, other) != Some(sid)
+                    || !serves(other)
+                    || learners.iter().all(|it| it.sid != other)
+            })
         }
         S::CauseNotVoting { ref group } => all(group, |sid| !has_role(sid, Role::Looking)),
         S::CauseBackoff => {

@@ -12,6 +12,7 @@ use super::frame::{
     ClientFrame, ClientState, LogEntry, LogEntryState, QuorumKind, QuorumProgress, QuorumReached,
     QuorumSlotState, ServerFrame, ServerState,
 };
+use super::quorum_progress::proposed_voters;
 use super::sentence::{Decimal, Group, Quorum};
 use crate::ids::{ClientId, Host};
 use crate::trace::{EventKind, TraceEvent};
@@ -178,6 +179,11 @@ impl StepContext<'_> {
         let reached = self.quorums_reached.iter().find(|it| it.sid == sid).map(|it| &it.tray);
         let now = || self.up(sid)?.tray.as_ref();
         reached.filter(|it| it.of == of).or_else(now).filter(|it| it.of == of)
+    }
+
+    /// Returns true if a proposal needs two quorums, which one count cannot describe.
+    pub(super) fn needs_joint_quorum(&self, leader: ServerId, zxid: Zxid) -> bool {
+        self.world.node(leader).is_some_and(|it| !proposed_voters(it, zxid).is_empty())
     }
 
     /// Returns the count of a quorum of this kind, if a server has reached it with a majority.

@@ -142,6 +142,10 @@ function narrationAt(
 ): Pick<Picture, "moment" | "situation" | "summary"> {
   const situation = record.situation(position);
   const key = narrates === "step" ? undefined : record.keyMoment(position);
+  const { action, summary } = record.frame(position) ?? {};
+  // Part of a compound action is not a key moment, but it can contradict the previous one.
+  if (narrates === "phase" && action && summary)
+    return { moment: record.lastMoment(position, heartbeats), situation, summary };
   const moment = record.lastMoment(key?.position ?? position, heartbeats);
   if (!key || !situation) return { moment, situation };
   if (narrates === "situation") return { moment, situation, summary: situation.outcome };

@@ -68,6 +68,9 @@ pub(super) fn returned(
     outcome: &Outcome,
 ) -> Choice {
     let is_idle = scene.clients.get(&id).is_some_and(|client| client.pending.is_empty());
+    let calls = scene.world.client(id).map_or(&[][..], |client| client.history());
+    let is_write =
+        calls.iter().rfind(|it| it.id == call).is_some_and(|it| it.request.op().is_write());
     match &outcome.result {
         Ok(Response::Data { data: Some(data), .. }) => Summary(match path_of(scene, id, call) {
             Some(path) => S::ResultValue { value: value_text(data), path: path.to_owned() },
@@ -85,7 +88,8 @@ pub(super) fn returned(
             Summary(if is_queued { S::LockQueued { path } } else { S::RecipeWaiting { path } })
         }
         Ok(_) => Restated(match outcome.zxid {
-            Some(zxid) if zxid.to_wire() >= 0 => S::ResultZxid { zxid },
+            // The reply to a read carries the zxid of some earlier transaction.
+            Some(zxid) if zxid.to_wire() >= 0 && is_write => S::ResultZxid { zxid },
             _ => S::ResultOk,
         }),
         // For `exists`, NONODE is an answer.

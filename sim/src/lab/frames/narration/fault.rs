@@ -15,6 +15,7 @@ use crate::trace::EventKind;
 pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
     let ms = |us| Decimal(us, 3);
     let link = |from, to| Direction { from, to };
+    let end = |from, to| scene.world.fault_end(FaultEffect::Blocked(from, to));
     let crashes = scene.events.iter().any(|it| matches!(it.what, EventKind::Crashed { .. }));
     Restated(match fault {
         _ if !has_effect(scene, fault) => return Omitted,
@@ -50,7 +51,9 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
         Fault::CutOneWay { from, to } => match PeerPort::from_source(from) {
             Some(PeerPort::Quorum) => return About(to, S::QuorumPortBlocked),
             Some(PeerPort::Election) => return About(to, S::ElectionPortBlocked),
-            None if scene.world.net().is_blocked(to, from) => S::LinkBlocked { a: from, b: to },
+            None if scene.world.net().is_blocked(to, from) && end(from, to) == end(to, from) => {
+                S::LinkBlocked { a: from, b: to }
+            }
             None => S::DirectionBlocked { link: link(from, to) },
         },
         Fault::HealOneWay { from, to } => match PeerPort::from_source(from) {

@@ -7,7 +7,6 @@ use zablab_core::wire::quorum::PacketKind;
 use super::Choice::{self, Omitted, Restated, Routine, Summary};
 use crate::ids::Host;
 use crate::lab::frames::frame::QuorumKind;
-use crate::lab::frames::quorum_progress::proposed_voters;
 use crate::lab::frames::sentence::{Commit, ErrorNumber, Operation, Sentence as S};
 use crate::lab::frames::step_context::StepContext;
 use crate::trace::EventKind;
@@ -53,7 +52,8 @@ pub(super) fn synced(scene: &StepContext<'_>, sid: ServerId, zxid: Zxid) -> Choi
         matches!(event, Event::AcceptedEpochSet { .. } | Event::CurrentEpochSet { .. })
     };
     let to = scene.recipients(Host::Server(sid), PacketKind::Ack);
-    match to.is_empty() || scene.has_event(Host::Server(sid), &is_epoch_write) {
+    let is_up = |host: &Host| matches!(host, Host::Server(sid) if scene.up(*sid).is_some());
+    match !to.iter().any(is_up) || scene.has_event(Host::Server(sid), &is_epoch_write) {
         true => Omitted,
         // Only an injected bug ignores the error.
         false if scene.events.iter().any(|it| matches!(it.what, EventKind::DiskFailed { .. })) => {
@@ -70,9 +70,7 @@ pub(super) fn acked(scene: &StepContext<'_>, sid: ServerId, zxid: Zxid, by: Serv
     let acks = scene.quorum_progress(sid, QuorumKind::Acks).filter(|acks| acks.zxid == Some(zxid));
     // A count beside the ACK of a non-voter would seem to include it.
     let acks = acks.filter(|acks| acks.slots.iter().any(|slot| slot.sid == by));
-    // One count cannot describe the two quorums of a reconfig.
-    let is_joint = scene.world.node(sid).is_some_and(|it| !proposed_voters(it, zxid).is_empty());
-    let acks = acks.filter(|_| !is_joint);
+    let acks = acks.filter(|_| !scene.needs_joint_quorum(sid, zxid));
     let is_done = scene.before.get(&sid).is_some_and(|before| before.last_applied >= zxid);
     let is_unwritten = scene.up(sid).is_some_and(|up| up.last_durable < zxid);
     match (acks.map(|acks| acks.count()), by == sid) {

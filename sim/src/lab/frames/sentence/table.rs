@@ -409,6 +409,7 @@ sentences! {
         AwaitsFollowers = "wait.followers", Major, Skipped;
         LeadsWithoutQuorum = "wait.quorum", Major, Skipped;
         AwaitsAcks { zxid: Zxid, quorum: Quorum } = "wait.acks", Major, Skipped;
+        AwaitsJointAcks { zxid: Zxid } = "wait.acks.joint", Major, Skipped;
         StillFollows { leader: ServerId } = "wait.timeout", Major, Skipped;
         AwaitsSync { leader: ServerId } = "wait.sync", Major, Skipped;
         StaysDisconnected = "wait.away", Major, Skipped;
@@ -434,6 +435,7 @@ sentences! {
         CauseMemberList = "cause.members", Major, Skipped;
         CauseRemoved = "cause.removed", Major, Skipped;
         CauseJointQuorum { group: Group } = "cause.jointQuorum", Major, Skipped;
+        CauseNotSynced { group: Group } = "cause.notSynced", Major, Skipped;
         CauseNotVoting { group: Group } = "cause.notVoting", Major, Skipped;
         CauseBackoff = "cause.backoff", Major, Skipped;
         CauseNotLeading = "cause.notLeading", Major, Skipped;

@@ -63,7 +63,7 @@ fn add_unusable_servers(id: ClientId, client: &Client, obstacles: &mut Obstacles
     let add_refusal = |sid: ServerId, it: &mut Obstacles<'_>| {
         let (server, is_blocked) = (Host::Server(sid), add_blockage(sid, it));
         let Some(up) = scene.up(sid).filter(|_| !is_blocked) else { return };
-        if !up.serving && !up.read_only {
+        if !(up.serving || up.read_only && client.options.1) {
             it.add(Sentence::CauseNotServing { group: Group::of(server) }.at(server), None);
         } else if up.last_processed < seen {
             it.add(Sentence::CauseClientAhead { client: host, zxid: seen }.at(server), None);
@@ -105,7 +105,9 @@ fn explain_request(
                 servers::add_missing_followers(leader, obstacles);
             }
             let acks = scene.up(leader).and_then(|up| up.tray.as_ref());
-            if let Some(acks) = acks.filter(|acks| acks.zxid == Some(zxid)) {
+            if let Some(acks) = acks
+                .filter(|acks| acks.zxid == Some(zxid) && !scene.needs_joint_quorum(leader, zxid))
+            {
                 return Some(Sentence::WriteAwaitsAcks { op, zxid, quorum: acks.count() });
             }
         }
@@ -132,7 +134,11 @@ fn explain_request(
     }
     let needs_leader = match progress {
         Some(WriteProgress::Committed(zxid)) => up.is_some_and(|up| up.last_applied < zxid),
-        _ => call.request.op().is_write() || call.request.op() == OpCode::Sync,
+        // The request has not reached the server.
+        Some(WriteProgress::Called) if !obstacles.is_empty() => false,
+        // A leader answers its own client's `sync` locally.
+        _ if call.request.op() == OpCode::Sync => !scene.is_leader(server),
+        _ => call.request.op().is_write(),
     };
     let Some(up) = up.filter(|_| needs_leader) else { return Some(sentence) };
     obstacles.add_process(own);

@@ -121,7 +121,7 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
         }
         let group =
             scene.group(&|it| reachable.contains(&it) && scene.role(it) == Some(Role::Following));
-        if group.count > 0 && leader.is_none() && !suffices(&reachable) {
+        if group.count > 0 && voters.contains(&sid) && leader.is_none() && !suffices(&reachable) {
             obstacles.add(Sentence::CauseNotVoting { group }.at(host), None);
         }
         if !obstacles.is_empty() && !suffices(&reachable) {
@@ -137,7 +137,8 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
             return Sentence::AwaitsLeaderVote { leader };
         }
     }
-    let Some((tally, leader)) = up.tray.as_ref().and_then(|it| Some((it, it.candidate?))) else {
+    let tally = up.tray.as_ref().filter(|it| it.slots.iter().any(|slot| slot.sid == sid));
+    let Some((tally, leader)) = tally.and_then(|it| Some((it, it.candidate?))) else {
         return Sentence::AwaitsAnyLeader;
     };
     let group = scene.group(&|other| {
@@ -169,7 +170,12 @@ fn explain_leader(
         (Relevance::StaleRole, Sentence::LeadsWithoutQuorum)
     } else {
         let acks = up.tray.as_ref()?;
-        (Relevance::Proposal, Sentence::AwaitsAcks { zxid: acks.zxid?, quorum: acks.count() })
+        match acks.zxid? {
+            zxid if scene.needs_joint_quorum(sid, zxid) => {
+                (Relevance::Proposal, Sentence::AwaitsJointAcks { zxid })
+            }
+            zxid => (Relevance::Proposal, Sentence::AwaitsAcks { zxid, quorum: acks.count() }),
+        }
     };
     add_missing_followers(sid, obstacles);
     let is_routine = wait.0 == Relevance::Proposal && obstacles.is_empty();
@@ -194,6 +200,7 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
         proposed.retain(|it| !voters.contains(it));
         voters.append(&mut proposed);
     }
+    let commits = can_commit(scene.world, scene.servers, leader, up);
     let add_blockage = |voter: ServerId, it: &mut Obstacles<'_>| {
         if voter != leader
             && !it.add_blockage(host, Host::Server(voter), PortKind::Quorum, &[leader])
@@ -201,8 +208,11 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
         {
             add_election_blockage(voter, leader, it);
         }
+        let has_proposal = scene.up(voter).zip(zxid).is_some_and(|(up, it)| up.last_logged >= it);
+        if commits && has_proposal && is_running(scene.world, voter) {
+            it.ignore_direction(host, Host::Server(voter));
+        }
     };
-    let commits = can_commit(scene.world, scene.servers, leader, up);
     let add_delays = |voter: ServerId, it: &mut Obstacles<'_>| {
         if !is_counted(up, voter) && (voter != leader || commits) {
             it.add_link_quality(host, Host::Server(voter));
@@ -212,8 +222,15 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
     };
     let reachable = obstacles.unaffected(&voters, &add_blockage);
     let mut prompt = obstacles.unaffected(&reachable, &add_delays);
+    let synced = supporters(scene.world, scene.servers, leader, up);
+    if up.serving && !commits {
+        let group = scene.group(&|it| reachable.contains(&it) && !synced.contains(&it));
+        if group.count > 0 && is_own_quorum(scene.world, leader, &reachable) {
+            obstacles.add(Sentence::CauseNotSynced { group }.at(host), None);
+        }
+        return voters.iter().for_each(|it| add_blockage(*it, obstacles));
+    }
     if commits {
-        let synced = supporters(scene.world, scene.servers, leader, up);
         prompt.retain(|it| synced.contains(it) && !is_counted(up, *it));
         prompt.extend(voters.iter().filter(|it| is_counted(up, **it)));
     }
@@ -221,7 +238,9 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
         return;
     }
     if is_own_quorum(scene.world, leader, &reachable) {
-        reachable.iter().for_each(|it| add_delays(*it, obstacles));
+        let is_free =
+            |it: &&_| scene.up(**it).and_then(|up| up.leader).is_none_or(|it| it == leader);
+        reachable.iter().filter(is_free).for_each(|it| add_delays(*it, obstacles));
     }
     voters.iter().for_each(|it| add_blockage(*it, obstacles));
 }

@@ -30,7 +30,6 @@ export function stepPanels(
   const drawers: [key: string, text: string, draw: (space: Size) => Piece][] = [];
   if (comparison) {
     const text = t("stage.compare.summary", {
-      server: `S${comparison.sid}`,
       leader: `S${comparison.winner.leader}`,
       field: comparison.field === "id" ? t("stage.compare.id") : comparison.field,
     });
