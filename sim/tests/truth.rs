@@ -20,9 +20,9 @@ use facts::{Facts, Past, is_durable, process};
 
 const DEFAULT_RUNS: u64 = 40;
 /// Runs with a rare state: a leader crashes with a write whose client has stopped waiting,
-/// a server regains power with votes in flight to it, a reconfig waits for a delayed voter, and a
-/// removed leader receives ACKs.
-const REGRESSION_SEEDS: [u64; 4] = [1864, 316, 98, 333];
+/// a server regains power with votes in flight to it, a reconfig waits for a delayed voter, a
+/// removed leader receives ACKs, a `sync` waits for a paused leader, and a proposed voter votes.
+const REGRESSION_SEEDS: [u64; 6] = [1864, 316, 98, 333, 367, 4918];
 const ENGLISH: &str = include_str!("../../www/src/i18n/messages/en/narration.json");
 
 /// Runs that once had a false or misleading caption, with the sentence that each must now have.

@@ -206,7 +206,12 @@ fn session_end(scene: &StepContext<'_>, session: SessionId) -> Option<Sentence> 
 fn explain_win(scene: &StepContext<'_>, winner: &Vote) -> Option<Sentence> {
     let world = scene.world;
     let mut rivals = Vec::new();
-    for (sid, _) in world.nodes().filter(|(sid, _)| world.checker().quorums().is_electable(*sid)) {
+    let next = world.node(winner.leader)?.process()?.membership().next.as_ref();
+    // The voters of a pending reconfig are candidates too.
+    let is_candidate = |sid| {
+        world.checker().quorums().is_electable(sid) || next.is_some_and(|it| it.is_voter(sid))
+    };
+    for (sid, _) in world.nodes().filter(|(sid, _)| is_candidate(*sid)) {
         let supports =
             scene.vote(sid).is_some_and(|it| vote_sort_key(&it) == vote_sort_key(winner));
         if let Some(up) = scene.up(sid).filter(|_| supports && sid != winner.leader) {

@@ -98,8 +98,13 @@ pub(super) fn committed(scene: &StepContext<'_>, sid: ServerId, zxid: Zxid) -> C
         Event::Acked { by, .. } => Some(*by),
         _ => None,
     });
+    // The count of a reconfig does not apply to the proposals that commit behind it.
+    let follows_reconfig = scene.has_event(
+        host,
+        &|event| matches!(event, Event::ConfigActivated { version } if *version < zxid),
+    );
     match (scene.majority(sid, QuorumKind::Acks), by) {
-        (Some(quorum), Some(by)) if !to.is_empty() => {
+        (Some(quorum), Some(by)) if !to.is_empty() && !follows_reconfig => {
             let commit = Commit { zxid, by, disks: scene.durable_replica_count(zxid), to, quorum };
             Summary(match by == sid {
                 // A faulty disk or an injected bug acknowledged a write that is not durable.

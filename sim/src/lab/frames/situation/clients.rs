@@ -101,9 +101,7 @@ fn explain_request(
     match progress {
         Some(WriteProgress::Proposed { leader, zxid }) => {
             frame.zxid = Some(zxid);
-            if !obstacles.add_process(Host::Server(leader)) {
-                servers::add_missing_followers(leader, obstacles);
-            }
+            servers::add_missing_followers(leader, obstacles);
             let acks = scene.up(leader).and_then(|up| up.tray.as_ref());
             if let Some(acks) = acks
                 .filter(|acks| acks.zxid == Some(zxid) && !scene.needs_joint_quorum(leader, zxid))

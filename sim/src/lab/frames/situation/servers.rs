@@ -182,10 +182,11 @@ fn explain_leader(
     Some(if is_routine { (Relevance::Routine, wait.1) } else { wait })
 }
 
-/// Adds what keeps the voters from answering a leader.
+/// Adds what keeps a leader from counting the answers of a quorum.
 pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<'_>) {
     let (scene, host) = (obstacles.scene, Host::Server(leader));
-    let Some(up) = scene.up(leader) else { return };
+    let is_stopped = obstacles.add_process(host);
+    let Some(up) = scene.up(leader).filter(|_| !is_stopped) else { return };
     let mut voters: Vec<ServerId> = scene.world.checker().quorums().voters().collect();
     if scene.world.config().timing.reconfig && up.serving && !voters.contains(&leader) {
         return obstacles.add(Sentence::CauseRemoved.at(host), None);
