@@ -196,7 +196,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::CauseRemoved => leads && !it.is_electable(sid),
         S::CauseJointQuorum { ref group } => {
             let next = process(after, sid)?.membership().next.as_ref()?;
-            now?.outstanding.iter().any(|it| it.zxid.0 == next.version)
+            (is_looking || now?.outstanding.iter().any(|it| it.zxid.0 == next.version))
                 && all(group, |sid| next.is_voter(sid))
         }
         S::CauseNotSynced { ref group } => {

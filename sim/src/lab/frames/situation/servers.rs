@@ -4,7 +4,7 @@
 
 use zablab_core::process::PortKind;
 use zablab_core::trace::{Phase, Role};
-use zablab_core::types::ServerId;
+use zablab_core::types::{ServerId, Zxid};
 
 use super::obstacles::Obstacles;
 use super::{Relevance, Wait};
@@ -68,13 +68,38 @@ fn add_election_blockage(sid: ServerId, voter: ServerId, obstacles: &mut Obstacl
     voter != sid && obstacles.add_blockage(host, peer, PortKind::Election, &listeners)
 }
 
+/// Adds a pending reconfig up to `zxid`, and its new voters. Returns true if the server has one.
+fn add_joint_quorum(
+    sid: ServerId,
+    zxid: Zxid,
+    voters: &mut Vec<ServerId>,
+    obstacles: &mut Obstacles<'_>,
+) -> bool {
+    let scene = obstacles.scene;
+    let mut proposed = scene.world.node(sid).map_or(Vec::new(), |it| proposed_voters(it, zxid));
+    let group = scene.group(&|it| proposed.contains(&it));
+    if group.count == 0 {
+        return false;
+    }
+    obstacles.add(Sentence::CauseJointQuorum { group }.at(Host::Server(sid)), None);
+    proposed.retain(|it| !voters.contains(it));
+    voters.append(&mut proposed);
+    true
+}
+
 fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_>) -> Sentence {
     let (scene, host) = (obstacles.scene, Host::Server(sid));
     if let Some(vote) = up.vote.filter(|_| scene.is_deciding(sid)) {
         return Sentence::AwaitsBetterVote { leader: vote.leader };
     }
     obstacles.add_misconfiguration(sid);
-    let voters: Vec<ServerId> = scene.world.checker().quorums().voters().collect();
+    let mut voters: Vec<ServerId> = scene.world.checker().quorums().voters().collect();
+    // Joining an existing leader needs no quorum of a proposed configuration.
+    let is_joint = !obstacles.ensemble.available
+        && add_joint_quorum(sid, Zxid(u64::MAX), &mut voters, obstacles);
+    let is_enough = |servers: &[ServerId]| {
+        is_quorum(scene.world, servers) && (!is_joint || is_own_quorum(scene.world, sid, servers))
+    };
     let reachable =
         obstacles.unaffected(&voters, &|voter, it| _ = add_election_blockage(sid, voter, it));
     let prompt = obstacles
@@ -90,7 +115,7 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
                     && !scene.is_settling_slowly(*it)
             });
             agreeing.extend(leader.filter(|it| !servers.contains(it)));
-            is_quorum(scene.world, &agreeing)
+            is_enough(&agreeing)
         })
     };
     if let Some(leader) = leader
@@ -98,12 +123,12 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
     {
         obstacles.add_link_quality(host, Host::Server(leader));
     }
-    let reaches_quorum = is_quorum(scene.world, &reachable);
+    let reaches_quorum = is_enough(&reachable);
     if !suffices(&reachable) && (leader.is_some() || !reaches_quorum) {
         // While too few voters run, no repair of a link would help.
         let (running, stopped): (Vec<_>, Vec<_>) =
             voters.iter().copied().partition(|it| is_running(scene.world, *it));
-        let missing = if is_quorum(scene.world, &running) { &voters } else { &stopped };
+        let missing = if is_enough(&running) { &voters } else { &stopped };
         missing.iter().for_each(|it| _ = add_election_blockage(sid, *it, obstacles));
     }
     if reaches_quorum {
@@ -137,7 +162,8 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
             return Sentence::AwaitsLeaderVote { leader };
         }
     }
-    let tally = up.tray.as_ref().filter(|it| it.slots.iter().any(|slot| slot.sid == sid));
+    let tally =
+        up.tray.as_ref().filter(|it| !is_joint && it.slots.iter().any(|slot| slot.sid == sid));
     let Some((tally, leader)) = tally.and_then(|it| Some((it, it.candidate?))) else {
         return Sentence::AwaitsAnyLeader;
     };
@@ -192,14 +218,8 @@ pub(super) fn add_missing_followers(leader: ServerId, obstacles: &mut Obstacles<
         return obstacles.add(Sentence::CauseRemoved.at(host), None);
     }
     let zxid = up.tray.as_ref().and_then(|acks| acks.zxid);
-    if let Some((node, zxid)) = scene.world.node(leader).zip(zxid) {
-        let mut proposed = proposed_voters(node, zxid);
-        let group = scene.group(&|it| proposed.contains(&it));
-        if group.count > 0 {
-            obstacles.add(Sentence::CauseJointQuorum { group }.at(host), None);
-        }
-        proposed.retain(|it| !voters.contains(it));
-        voters.append(&mut proposed);
+    if let Some(zxid) = zxid {
+        add_joint_quorum(leader, zxid, &mut voters, obstacles);
     }
     let commits = can_commit(scene.world, scene.servers, leader, up);
     let add_blockage = |voter: ServerId, it: &mut Obstacles<'_>| {
