@@ -7,6 +7,7 @@ import { frames, sideBySide } from "./frames";
 import { idle, input } from "./input";
 import { LOAD_S, liveLatency, liveLoad } from "./live";
 import { load, size } from "./load";
+import { logReader } from "./log-reader";
 import { diagram, link, type Long, memory, openLong, seek } from "./long";
 import { RUNS } from "./runs";
 import { type Row, table } from "./table";
@@ -16,7 +17,7 @@ afterAll(() => {
   console.log(`\n${table(rows)}`);
 });
 
-const MEASURES = { size, load, frames, core, input, idle, liveLatency };
+const MEASURES = { size, load, frames, core, input, idle, liveLatency, logReader };
 for (const [name, measure] of Object.entries(MEASURES)) {
   test(name, async () => {
     rows.push(...(await measure()));
