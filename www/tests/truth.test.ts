@@ -32,6 +32,8 @@ const SCRIPT_STRIDE = IS_FULL ? 1 : 20;
 /** The scripts in which a sentence has been false. */
 const REGRESSIONS =
   /script-reconnect|script-queue|paused-leader|unused-epoch|watch-events|script-range|fsync-failure/;
+/** A server joins a round and switches its vote again, all in one step. */
+const QUEUED_VOTES_SEED = 2029;
 /** Longer scripts repeat a write or an election. */
 const STEPS_MAX = IS_FULL ? 1500 : 600;
 const NO_TIMEOUT = { timeout: 0 };
@@ -214,7 +216,8 @@ advance 8s`;
 });
 
 test("the sentences are true in random runs", NO_TIMEOUT, async () => {
-  for (const seed of SEEDS) await checkScript(`seed ${seed}`, randomScript(seed));
+  for (const seed of [...SEEDS, QUEUED_VOTES_SEED])
+    await checkScript(`seed ${seed}`, randomScript(seed));
   expect(takeFalsehoods()).toEqual([]);
 });
 

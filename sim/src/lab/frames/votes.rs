@@ -41,7 +41,8 @@ pub(super) fn compare_with_runner_up(
 pub(super) fn vote_decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision>> {
     let mut decisions = Vec::new();
     // A server can handle several queued notifications in one step.
-    let mut changed = None;
+    // A vote's change is traced before the notification that causes it.
+    let (mut changed, mut adopted) = (None, None);
     for event in scene.events {
         let (Some(Host::Server(sid)), EventKind::Core(core)) = (event.host, &event.what) else {
             continue;
@@ -49,10 +50,11 @@ pub(super) fn vote_decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision
         let own = changed.or_else(|| scene.before.get(&sid)?.vote);
         match *core {
             Event::VoteChanged { vote, reason: VoteReason::OwnVote } => changed = Some(vote),
+            Event::VoteChanged { vote, .. } => adopted = Some(vote),
             Event::NotificationReceived { from, vote, verdict, .. } if from != sid => {
                 let decision = own
                     .and_then(|own| build_vote_decision(scene, (sid, own), (from, vote), verdict));
-                changed = decision.map(|decision| decision.winner).or(changed);
+                changed = adopted.take().or(changed);
                 decisions.extend(decision);
             }
             _ => {}
