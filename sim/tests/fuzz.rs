@@ -1,11 +1,13 @@
 //! Runs a few random schedules as a smoke test. `zablab-sim fuzz` runs many more.
 
 use zablab_sim::bugs::{Bug, BugSet};
+use zablab_sim::fault::Fault;
 use zablab_sim::formats::zlab;
 use zablab_sim::fuzz::{self, Failure, FaultSet, FuzzParams, FuzzReport, Kind};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Payload, Request, RequestEnvelope, Source};
 use zablab_sim::script;
+use zablab_sim::step::Step;
 
 fn plan(servers: u32, seed: u64) -> FuzzParams {
     FuzzParams { servers, seed, bugs: BugSet::default(), faults: FaultSet::ALL }
@@ -139,7 +141,11 @@ fn healing_restarts_a_server_in_an_election_livelock() {
     let faults = "all,sites,durations,damage-voter,hang-disk,interrupt-sync,mistakes,boundaries,\
                   long-outage,catch-up,client-races";
     let faults = faults.parse().expect("the fault names are valid");
-    assert_eq!(fuzz::run(FuzzParams { faults, ..plan(3, 20_053_377) }).failure, None);
+    let report = fuzz::run(FuzzParams { faults, ..plan(3, 20_053_377) });
+    assert_eq!(report.failure, None);
+    let steps = report.schedule.steps.iter().rev();
+    let mut healing = steps.take_while(|step| !matches!(step, Step::Fault(Fault::HealAll)));
+    assert!(healing.any(|step| matches!(step, Step::Fault(Fault::Crash { .. }))));
 }
 
 /// After an ignored failure, a server may use a file that its failed batch would have created.
