@@ -48,7 +48,8 @@ export const liveLatency = (): Promise<Row[]> =>
     });
     const delays = [];
     for (let index = 0; index < WRITES; index += 1) {
-      const painted = page.evaluate(paintedAt, `/write-${index}-x`);
+      // Transaction 1:1 creates the session.
+      const painted = page.evaluate(paintedAt, `last commit 1:${index + 2}`);
       await page.waitForTimeout(BETWEEN_MS);
       const sent = Date.now();
       cli.stdin.write(`create /write-${index}-x\n`);
