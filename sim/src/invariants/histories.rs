@@ -91,6 +91,11 @@ impl HistoryTree {
         self.epoch_starts.entry(Zxid::new(epoch, 0)).or_insert(history);
     }
 
+    /// Returns whether an epoch later than `epoch` has been established.
+    pub(super) fn has_epoch_after(&self, epoch: Epoch) -> bool {
+        self.epoch_starts.keys().any(|start| start.epoch() > epoch)
+    }
+
     /// Returns the last transaction of a server that reports `zxid`. They differ only for the zxid
     /// `(e,0)` of an established epoch.
     pub(super) fn last_transaction(&self, zxid: Zxid) -> Zxid {

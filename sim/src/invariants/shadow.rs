@@ -590,7 +590,8 @@ impl ShadowState {
                     self.commit_all(history);
                     self.histories.set_epoch_start(*epoch, history);
                 }
-                if self.files_differ {
+                // Delayed ACKs can establish a leader that has already been replaced.
+                if self.files_differ && !self.histories.has_epoch_after(*epoch) {
                     self.quorums = self.quorums_of(id).clone();
                 }
                 self.start_serving(id);
