@@ -194,7 +194,7 @@ pub enum VoteOutcome {
     NotVoter,
     /// The vote was counted among those of servers that already lead or follow.
     OutOfElection,
-    /// This server is not LOOKING, so it replied with its current vote.
+    /// This server is not LOOKING, so it replied with the result of its last election.
     Answered,
     /// The notification was ignored.
     Ignored,

@@ -529,11 +529,11 @@ fn leader_persists_before_announcing_epoch_or_commit() {
     let sent = server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
     assert_eq!(kinds(&sent, conn), []);
     assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::LeaderInfo]);
-    // Synchronization waits until the current epoch is durable.
+    // Synchronization begins at once, but UPTODATE waits until the current epoch is durable.
     server.disk_stalled = true;
-    assert_eq!(kinds(&server.ack_epoch(conn), conn), []);
-    assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::Diff, PacketKind::NewLeader]);
-    server.packet(conn, PacketKind::Ack, BEGIN, None);
+    assert_eq!(kinds(&server.ack_epoch(conn), conn), [PacketKind::Diff, PacketKind::NewLeader]);
+    assert_eq!(kinds(&server.packet(conn, PacketKind::Ack, BEGIN, None), conn), []);
+    assert_eq!(kinds(&server.sync_disk(), conn), [PacketKind::UpToDate]);
     // A proposal is sent before the leader has logged it, but the leader's own ACK waits for the
     // disk.
     server.disk_stalled = true;
@@ -615,18 +615,22 @@ fn slow_snapshot_transfer_does_not_time_out() {
         !keeps_connection(&mut server, follower, conn, |_| {}),
         "a stalled learner should be dropped"
     );
-    let conn = server.sync_learner(1);
+    let conn = server.accept(PortKind::Quorum);
+    server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(1));
+    server.ack_epoch_at(conn, QuorumPacket::NO_ZXID);
+    let read =
+        |server: &mut Server| _ = server.handle_input(Input::SnapshotSent { conn, whole: false });
+    assert!(
+        keeps_connection(&mut server, follower, conn, read),
+        "a reading learner should be kept"
+    );
+    server.handle_input(Input::SnapshotSent { conn, whole: true });
     let mut through = 0;
     let mut drain = |server: &mut Server| {
         through += 1;
         server.handle_input(Input::Drained { conn, through });
     };
-    assert!(
-        keeps_connection(&mut server, follower, conn, &mut drain),
-        "a reading learner should be kept"
-    );
-    // After synchronization, the learner must send packets to stay connected.
-    server.packet(conn, PacketKind::Ack, BEGIN, None);
+    // After NEWLEADER, the learner must send packets to stay connected.
     assert!(
         !keeps_connection(&mut server, follower, conn, &mut drain),
         "a silent learner should be dropped"

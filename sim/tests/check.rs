@@ -41,7 +41,7 @@ fn explores_expected_number_of_states() {
     let bounds = Bounds { servers: 3, crashes: 0, epochs: 1, writes: 1, ..Bounds::default() };
     let search = search(&bounds, |_| {});
     assert!(search.whole && search.failure.is_none(), "{:?}", search.failure);
-    assert_eq!((search.states, search.ends), (4479, 30));
+    assert_eq!((search.states, search.ends), (4667, 30));
 }
 
 #[test]

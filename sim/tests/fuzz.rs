@@ -1,13 +1,11 @@
 //! Runs a few random schedules as a smoke test. `zablab-sim fuzz` runs many more.
 
 use zablab_sim::bugs::{Bug, BugSet};
-use zablab_sim::fault::Fault;
 use zablab_sim::formats::zlab;
 use zablab_sim::fuzz::{self, Failure, FaultSet, FuzzParams, FuzzReport, Kind};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Payload, Request, RequestEnvelope, Source};
 use zablab_sim::script;
-use zablab_sim::step::Step;
 
 fn plan(servers: u32, seed: u64) -> FuzzParams {
     FuzzParams { servers, seed, bugs: BugSet::default(), faults: FaultSet::ALL }
@@ -122,7 +120,7 @@ fn every_simple_bug_is_caught() {
 fn incidents_find_rare_bugs() {
     for (incident, bug, invariant) in [
         ("long-outage", Bug::M48, "E5"),
-        ("catch-up", Bug::M12, "gone"),
+        ("catch-up", Bug::M12, "Z17"),
         ("client-races", Bug::M51, "K9"),
         ("boundaries", Bug::M52, "Q1"),
         ("boundaries", Bug::M53, "E2"),
@@ -133,19 +131,6 @@ fn incidents_find_rare_bugs() {
             .find_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
         assert_eq!(found.map(|failure| failure.name()), Some(invariant), "{bug}");
     }
-}
-
-/// This seed ends in the state of `scripts/finalize-wait-livelock.txt`.
-#[test]
-fn healing_restarts_a_server_in_an_election_livelock() {
-    let faults = "all,sites,durations,damage-voter,hang-disk,interrupt-sync,mistakes,boundaries,\
-                  long-outage,catch-up,client-races";
-    let faults = faults.parse().expect("the fault names are valid");
-    let report = fuzz::run(FuzzParams { faults, ..plan(3, 20_053_377) });
-    assert_eq!(report.failure, None);
-    let steps = report.schedule.steps.iter().rev();
-    let mut healing = steps.take_while(|step| !matches!(step, Step::Fault(Fault::HealAll)));
-    assert!(healing.any(|step| matches!(step, Step::Fault(Fault::Crash { .. }))));
 }
 
 /// After an ignored failure, a server may use a file that its failed batch would have created.

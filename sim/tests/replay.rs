@@ -131,14 +131,18 @@ fn assert_recovers(mut world: World, context: &str) {
         world.apply(&Step::Fault(Fault::Start { server: *server }));
     }
     let has_recovered = |world: &World| {
-        let zxid = |sid: &ServerId| {
-            let process = world.node(*sid)?.process().filter(|process| process.is_serving())?;
-            Some(process.database().last_zxid)
-        };
+        let databases = ids.iter().filter_map(|sid| {
+            Some(world.node(*sid)?.process().filter(|process| process.is_serving())?.database())
+        });
+        let databases: Vec<_> = databases.collect();
+        // After a SNAP from an idle leader, the same history has the zxid `(e,0)`.
+        let zxids = databases.iter().map(|it| it.last_zxid).filter(|zxid| zxid.counter() > 0);
         let is_idle = |client: &Client| {
             client.pending() == 0 && client.state() != Some(SessionState::Connecting)
         };
-        ids.iter().all(|sid| zxid(sid).is_some() && zxid(sid) == zxid(&ids[0]))
+        databases.len() == ids.len()
+            && zxids.clone().min() == zxids.max()
+            && databases.iter().all(|it| it.tree.digest() == databases[0].tree.digest())
             && world.clients().all(|(_, client)| is_idle(client))
     };
     let (earliest, latest) = (world.now().plus_ms(500), world.now().plus_ms(60_000));

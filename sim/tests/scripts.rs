@@ -110,8 +110,8 @@ fn rejects_late_request_from_old_connection() {
 }
 
 #[test]
-fn follower_reconnects_if_leader_closes_before_handshake() {
-    play(include_str!("scripts/leader-hangs-up.txt"));
+fn follower_starts_an_election_if_leader_closes_before_handshake() {
+    play(include_str!("scripts/timers-closed-connection.txt"));
 }
 
 #[test]
@@ -309,4 +309,59 @@ fn config_adopted_from_a_vote_needs_its_quorum() {
 #[test]
 fn damaged_end_of_an_older_log_prevents_startup() {
     play(include_str!("scripts/damaged-end-of-an-epoch.txt"));
+}
+
+#[test]
+fn observer_does_not_return_to_the_previous_leader() {
+    play(include_str!("scripts/departure-observer-old-leader.txt"));
+}
+
+#[test]
+fn observer_raises_the_new_epoch() {
+    play(include_str!("scripts/observer-raises-epoch.txt"));
+}
+
+#[test]
+fn synchronized_follower_waits_only_sync_limit() {
+    play(include_str!("scripts/init-limit-synchronized-follower.txt"));
+}
+
+#[test]
+fn follower_synchronizes_during_the_leaders_epoch_write() {
+    play(include_str!("scripts/slow-epoch-writes-crash.txt"));
+}
+
+#[test]
+fn replaced_leader_does_not_define_the_checked_quorums() {
+    play(include_str!("scripts/replaced-leader-with-longer-list.txt"));
+}
+
+#[test]
+fn sync_limit_runs_from_the_proposal() {
+    play(include_str!("scripts/timers-ack-deadline.txt"));
+}
+
+#[test]
+fn leader_pings_before_the_ack_of_newleader() {
+    play(include_str!("scripts/timers-early-pings.txt"));
+}
+
+#[test]
+fn ticks_count_from_the_start_of_broadcast() {
+    play(include_str!("scripts/timers-first-tick.txt"));
+}
+
+#[test]
+fn server_with_pending_writes_answers_with_its_old_vote() {
+    play(include_str!("scripts/timers-vote-during-shutdown.txt"));
+}
+
+#[test]
+fn leader_checks_its_quorum_before_it_drops_slow_followers() {
+    play(include_str!("scripts/timers-quorum-check-first.txt"));
+}
+
+#[test]
+fn joining_follower_reports_its_hung_disk() {
+    play(include_str!("scripts/hung-disk-after-newleader.txt"));
 }

@@ -39,7 +39,7 @@ impl Revision {
     /// Returns whether a learner gets a full syncLimit after its ACK of NEWLEADER to acknowledge
     /// the proposals that were sent during its synchronization.
     pub(crate) fn starts_sync_limit_after_newleader(self) -> bool {
-        self.0 >= 2
+        matches!(self.0, 2 | 3)
     }
 
     /// Returns whether storage records how far the log was synced and keeps what it discards, and

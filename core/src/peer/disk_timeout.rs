@@ -90,11 +90,19 @@ impl Peer {
     /// Returns the real reason for an initLimit timeout if this server's own disk used up at least
     /// half of that time.
     pub(super) fn blame_own_disk(&self, ctx: &Context, why: RoleExitReason) -> Option<Event> {
-        let is_init_timeout = self.phase() != Phase::Broadcast
-            && matches!(why, RoleExitReason::LeaderSilent | RoleExitReason::NoQuorumInTime);
         let waited_ms = elapsed_ms(self.disk_waits.busy_since?, ctx);
         let limit_ms = ctx.config.init_limit_ms();
-        (is_init_timeout && waited_ms >= limit_ms / 2)
+        let is_own_fault = match why {
+            RoleExitReason::LeaderSilent | RoleExitReason::NoQuorumInTime => {
+                waited_ms >= limit_ms / 2
+            }
+            // A learner that is pinged does not time out. Its leader closes the connection.
+            RoleExitReason::LeaderLost => {
+                ctx.config.revision.matches_zookeeper() && waited_ms >= limit_ms
+            }
+            _ => false,
+        };
+        (is_own_fault && self.phase() != Phase::Broadcast)
             .then(|| self.disk_timed_out(waited_ms, limit_ms))
     }
 

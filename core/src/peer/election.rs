@@ -20,7 +20,7 @@ use crate::election::udp_messenger::UdpMessenger;
 use crate::election::{Election, ElectionEffect, PeerVote};
 use crate::injected_bugs::ExtraBug;
 use crate::limits::NOTIFICATION_QUEUE_LEN;
-use crate::process::{Effect, Output};
+use crate::process::Effect;
 use crate::server::Context;
 use crate::trace::{Event, Phase, Role, VoteOutcome};
 use crate::types::{ConnId, ElectionEpoch, Epoch, MonoTime, ServerId, Zxid};
@@ -70,23 +70,6 @@ impl ElectionTransport {
             ElectionTransport::Disabled
             | ElectionTransport::Tcp(_)
             | ElectionTransport::Polling => None,
-        }
-    }
-
-    pub(super) fn on_timer(
-        &mut self,
-        now: MonoTime,
-        round: ElectionEpoch,
-        out: &mut Output<Effect>,
-    ) {
-        if let ElectionTransport::Udp(messenger) = self {
-            messenger.on_timer(now, round, out);
-        }
-    }
-
-    pub(super) fn on_drained(&mut self, conn: ConnId, through: u64, out: &mut Output<Effect>) {
-        if let ElectionTransport::Tcp(connections) = self {
-            connections.on_drained(conn, through, out);
         }
     }
 }
@@ -164,7 +147,7 @@ impl Peer {
 
     /// Handles an election datagram. Invalid datagrams are dropped silently.
     pub fn on_datagram(&mut self, ctx: &mut Context, from: ServerId, bytes: &Bytes) {
-        // A server has no vote to report while it waits for its previous role's writes.
+        // Datagrams are dropped while a server waits for its previous role's writes.
         let Some(vote) = *ctx.vote else { return };
         let own_vote = PeerVote { state: self.state(), vote };
         match &mut self.transport {
@@ -310,14 +293,17 @@ impl Peer {
             RoleState::Looking(Election::Pushing(election)) => {
                 return election.on_notification(ctx.bugs(), now, from, ballot, ctx.out);
             }
-            RoleState::Leading(_) | RoleState::Learning(_) => {
-                // Over UDP no reply is needed, because the ACK already contained this server's
-                // vote.
+            RoleState::Leading(_)
+            | RoleState::Learning(_)
+            | RoleState::Settling { previous: Some(_), .. } => {
+                // Over UDP, the ACK has already carried this server's vote.
                 let is_answered = state == PeerState::Looking && self.transport.uses_connections();
                 let verdict =
                     if is_answered { VoteOutcome::Answered } else { VoteOutcome::Ignored };
                 ctx.milestone(Event::NotificationReceived { from, state, vote, verdict });
-                if is_answered && let Some(own) = *ctx.vote {
+                if is_answered
+                    && let Some(own) = ctx.vote.or(self.previous_vote().map(|it| it.vote))
+                {
                     self.dropped_votes.on_answered(ctx, from, vote);
                     self.notify(ctx, from, own);
                 }
@@ -340,18 +326,17 @@ impl Peer {
         ctx: &mut Context,
         effects: Vec<ElectionEffect>,
     ) {
-        // A poll can change the vote without producing any effect.
-        self.publish_proposal(ctx);
         let mut effects = VecDeque::from(effects);
-        while let Some(effect) = effects.pop_front() {
-            let Some(proposal) = self.publish_proposal(ctx) else { return };
+        // Publishing comes first, because a poll can change the vote without any effect.
+        while let Some(proposal) = self.publish_proposal(ctx)
+            && let Some(effect) = effects.pop_front()
+        {
             match effect {
                 ElectionEffect::SendToAll => {
                     // Execute the effects of this server's own vote before the remaining ones.
                     for effect in self.notify_voters(ctx, proposal).into_iter().rev() {
                         effects.push_front(effect);
                     }
-                    self.publish_proposal(ctx);
                 }
                 ElectionEffect::SendTo(sid) => self.notify(ctx, sid, proposal),
                 ElectionEffect::Nudge if self.has_delivered() => {
@@ -419,12 +404,17 @@ impl Peer {
         }
     }
 
+    fn previous_vote(&self) -> Option<PeerVote> {
+        if let RoleState::Settling { previous, .. } = self.role { previous } else { None }
+    }
+
     /// Returns the state that this server reports in notifications.
-    fn state(&self) -> PeerState {
+    pub(super) fn state(&self) -> PeerState {
         match self.role() {
             Role::Leading => PeerState::Leading,
             Role::Following => PeerState::Following,
             Role::Observing => PeerState::Observing,
+            Role::Settling if let Some(previous) = self.previous_vote() => previous.state,
             Role::Settling | Role::Looking | Role::Standalone | Role::Halted => PeerState::Looking,
         }
     }

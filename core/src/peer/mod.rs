@@ -34,6 +34,7 @@ use crate::storage::{LogChunk, Recovered};
 use crate::trace::{Event, Phase, RoleExitReason};
 use crate::tree::Database;
 use crate::types::{ConnId, ElectionEpoch, MonoTime, ServerId, SessionId, WriteSeq};
+use crate::wire::election::Vote;
 use crate::wire::quorum::{QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::leader::Leader;
 use crate::zab::learner::Learner;
@@ -48,7 +49,7 @@ pub struct Peer {
     dropped_votes: DroppedVotes,
     /// When to enter read-only mode if the election has not ended by then.
     read_only_at: Option<MonoTime>,
-    /// Notifications received while the previous role's writes were pending.
+    /// Before revision 4: notifications received while the previous role's writes were pending.
     queued_votes: VecDeque<(ServerId, PeerVote)>,
     /// The time of the most recent input.
     last_input_at: MonoTime,
@@ -61,6 +62,8 @@ enum RoleState {
     /// Waiting for the previous role's writes to become durable, or for `Input::Start`.
     Settling {
         through: WriteSeq,
+        /// The previous role's vote. As in ZooKeeper, it remains the answer to LOOKING servers.
+        previous: Option<PeerVote>,
     },
     Looking(Election),
     Leading(Leader),
@@ -74,7 +77,7 @@ impl Peer {
     /// Creates a peer, which is inactive until [`Peer::start`] is called.
     pub fn new(server: &Server) -> Peer {
         Peer {
-            role: RoleState::Settling { through: server.store.last_issued() },
+            role: RoleState::Settling { through: server.store.last_issued(), previous: None },
             transport: ElectionTransport::new(&server.config, server.members.membership()),
             round: ElectionEpoch(0),
             dropped_votes: DroppedVotes::default(),
@@ -165,12 +168,15 @@ impl Peer {
             RoleState::Settling { .. } | RoleState::Looking(_) | RoleState::Halted => {}
         }
         ctx.clients.stop_serving(ctx.out);
-        *ctx.vote = None;
+        let vote = ctx.vote.take().filter(|_| ctx.config.revision.matches_zookeeper());
+        let vote =
+            vote.map(|it| Vote { leader: ctx.handover.appointed.unwrap_or(it.leader), ..it });
+        let previous = vote.map(|vote| PeerVote { state: self.state(), vote });
         let through = ctx.store.last_issued();
         if ctx.store.is_durable(through) || ctx.has_bug(Bug::ElectionBeforeFsync) {
             self.start_election(ctx);
         } else {
-            self.enter_role(ctx, RoleState::Settling { through });
+            self.enter_role(ctx, RoleState::Settling { through, previous });
         }
     }
 
@@ -201,7 +207,9 @@ impl Peer {
 
     /// Runs the timers that are due.
     pub fn on_tick(&mut self, ctx: &mut Context) {
-        self.transport.on_timer(ctx.now.mono, self.round, ctx.out);
+        if let ElectionTransport::Udp(messenger) = &mut self.transport {
+            messenger.on_timer(ctx.now.mono, self.round, ctx.out);
+        }
         self.on_local_timer(ctx);
         if let Some(timeout) = self.apply_timeout(ctx) {
             return self.end_role(ctx, timeout);
@@ -232,7 +240,7 @@ impl Peer {
             }
             RoleState::Learning(learner) => learner.on_persisted(ctx),
             RoleState::Standalone(standalone) => standalone.apply_durable(ctx),
-            RoleState::Settling { through } if ctx.store.is_durable(*through) => {
+            RoleState::Settling { through, .. } if ctx.store.is_durable(*through) => {
                 self.start_election(ctx)
             }
             RoleState::Settling { .. } | RoleState::Looking(_) | RoleState::Halted => {}
@@ -289,7 +297,9 @@ impl Peer {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_drained(ctx, conn, through);
         }
-        self.transport.on_drained(conn, through, ctx.out);
+        if let ElectionTransport::Tcp(connections) = &mut self.transport {
+            connections.on_drained(conn, through, ctx.out);
+        }
         if let Some(touch) = ctx.clients.on_drained(ctx.now.mono, conn, through, ctx.out) {
             self.handle_upstream(ctx, touch);
         }

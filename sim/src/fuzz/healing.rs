@@ -283,3 +283,34 @@ fn is_healed(world: &World) -> bool {
         })
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use zablab_core::prng::Prng;
+
+    use super::*;
+    use crate::bugs::BugSet;
+    use crate::fuzz::{Coverage, FaultSet, FuzzParams};
+    use crate::script;
+
+    #[test]
+    fn restarts_a_server_in_an_election_livelock() {
+        let text = include_str!("../../tests/scripts/finalize-wait-livelock.txt");
+        let (livelock, _) = text.split_once("# S2 joins once").expect("the script has two parts");
+        let script = script::parse(livelock).expect("the script is valid");
+        let world = script::play(&script, false).expect("it passes").timeline.world().clone();
+        let coverage = Coverage::new(world.config());
+        let plan =
+            FuzzParams { servers: 3, seed: 1, bugs: BugSet::default(), faults: FaultSet::ALL };
+        let mut healer = Healer {
+            execution: &mut Execution::new(world, coverage),
+            steps_max: usize::MAX,
+            load: Workload::generate(&mut Prng::new(1), &plan),
+            remedies: Remedies::default(),
+            is_writing: false,
+        };
+        assert_eq!(healer.run_until("no leader", |it| is_healed(&it.execution.world)), Ok(true));
+        let restart = Fault::Crash { server: ServerId(2), keep: CrashOutcome::ALL };
+        assert_eq!(healer.execution.steps.first(), Some(&Step::Fault(restart)));
+    }
+}

@@ -63,7 +63,7 @@ impl DiscoveryChecker {
                     report.violation(Invariant::Z2, [id], why);
                 }
             }
-            Event::CurrentEpochSet { epoch } if is_known => {
+            Event::HistoryAdopted { epoch, .. } if is_known => {
                 let Some(leading) = &shadow_state.server(id).leading else { return };
                 let promised = broadcast.promised_in(leading.term);
                 if self.discovery_of(id).heard_quorum && !shadow_state.is_quorum_of(id, promised) {

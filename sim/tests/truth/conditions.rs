@@ -153,6 +153,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::AnsweredOther { leader, .. } | S::AnsweredSender { from: leader } => {
             now?.leader? == leader
         }
+        S::AnsweredWhileWriting { from } => {
+            now?.role == Role::Settling && it.votes_from(from).next().is_some()
+        }
         S::AnsweredItself { .. } | S::ElectionWon { .. } => leads,
         S::ElectedItself => leads && it.has_waited() && it.has_quorum_for(me)?,
         S::ElectedOther { leader } => now?.leader? == leader && it.has_waited(),

@@ -49,6 +49,8 @@ class Servers:
         self.network = Network(*({self.ports(sid)[at]: sid for sid in IDS} for at in (0, 1)))
         self.processes: dict[int, subprocess.Popen[bytes]] = {}
         self.clients: list[KazooClient] = []
+        # Lines that override SETTINGS.
+        self.settings: list[str] = []
 
     def ports(self, sid: int) -> list[int]:
         """Returns the quorum port, the election port and the client port."""
@@ -65,7 +67,7 @@ class Servers:
         home = self.directory / str(sid)
         home.mkdir()
         (home / "myid").write_text(str(sid))
-        (home / "zoo.cfg").write_text("\n".join([SETTINGS, f"dataDir={home}", *lines]))
+        (home / "zoo.cfg").write_text("\n".join([SETTINGS, *self.settings, f"dataDir={home}", *lines]))
 
     def establish(self, voters: int, joining: int = 0, observers: int = 0) -> KazooClient:
         """Starts an ensemble that the highest voter leads, and returns a client of the leader."""

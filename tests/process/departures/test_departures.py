@@ -1,10 +1,11 @@
 """Reproduces on ZooKeeper 3.9.5 the failures that decisions 11 and 15 avoid.
 
-A test passes if ZooKeeper fails as described. The faults are crashes, delays and closed
+A test passes if ZooKeeper fails as described. The faults are crashes, pauses, delays and closed
 connections; no file or packet is edited. `sim/tests/scripts/departure-*` has the same cases for
 Zablab, and the scenario `bug-heartbeat-not-forwarded` has the early expiry.
 """
 
+import signal
 import time
 
 from network import ACK, COMMITANDACTIVATE, FOLLOWERINFO, PING, PROPOSAL
@@ -215,6 +216,17 @@ def test_early_expiry(zk: Servers) -> None:
     owner.get("/lock")
     zk.kill(1)
     assert happens(lambda: not watcher.exists("/lock"), 26)
+
+
+def test_observer_old_leader(zk: Servers) -> None:
+    """LOOKING voters send an observer back to their previous leader, which no longer answers."""
+    # Without its random delay of up to 200 ms, the observer always asks during the election.
+    zk.settings = ["syncLimit=3", "observer.election.DelayMs=0"]
+    zk.establish(voters=3, observers=1)
+    zk.processes[3].send_signal(signal.SIGSTOP)
+    zk.await_serving(1, 2, epoch=2)
+    assert not happens(lambda: zk.mode(4), 20)
+    zk.await_serving(4, epoch=2)
 
 
 def test_sync_loop(zk: Servers) -> None:

@@ -91,6 +91,15 @@ LoseProposals(i, z) ==
        /\ UNCHANGED <<acceptedEpoch, currentEpoch, cepochRecv, ackeRecv, ackldRecv,
                       sendCounter, electionVars, verifyVars, recorder>>
 
+\* Leader i has crashed after it sent NEWLEADER, but before its own currentEpoch
+\* was durable. It must not have proposed anything in that epoch.
+LoseCurrentEpoch(i, previous) ==
+    /\ IsLooking(i) /\ previous < currentEpoch[i] /\ LastZxid(i)[1] <= previous
+    /\ (\A p \in proposalMsgsLog: p.zxid[1] /= currentEpoch[i]) = TRUE
+    /\ currentEpoch' = [currentEpoch EXCEPT ![i] = previous]
+    /\ UNCHANGED <<state, zabState, acceptedEpoch, history, lastCommitted, leaderVars,
+                   followerVars, electionVars, msgVars, verifyVars, recorder>>
+
 \* A follower leaves, and the leader continues without a quorum of connections.
 LeadWithoutQuorum(i, j) ==
     /\ IsLeader(i) /\ IsMyLearner(i, j) /\ IsMyLeader(j, i)
@@ -180,6 +189,7 @@ Take(s) ==
     [] a = "Timeout" -> Timeout(s[2], s[3])
     [] a = "Restart" -> Restart(s[2])
     [] a = "LoseProposals" -> LoseProposals(s[2], s[3])
+    [] a = "LoseCurrentEpoch" -> LoseCurrentEpoch(s[2], s[3])
     [] a = "LeadWithoutQuorum" -> LeadWithoutQuorum(s[2], s[3])
     [] a = "JoinEarlierLeader" -> JoinEarlierLeader(s[2])
     [] a = "SyncCommittedOnly" -> SyncCommittedOnly(s[2], s[3])

@@ -1,10 +1,13 @@
 //! Decides which runs the specification can describe.
 
+use std::collections::BTreeMap;
+
 use zablab_core::config::{ElectionAlg, PeerRole};
 use zablab_core::trace::Event;
+use zablab_core::types::{Epoch, ServerId};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
-use zablab_sim::{EventKind, Fault, Host, InitialServer, SimConfig, TraceEvent};
+use zablab_sim::{EventKind, Fault, Host, InitialServer, SimConfig, TraceEvent, World};
 
 /// The reason why a run is outside the specification.
 pub type Skip = &'static str;
@@ -62,5 +65,40 @@ fn check_event(config: &SimConfig, event: &TraceEvent, has_crash: bool) -> Resul
             EventKind::Core(Event::PacketSent { kind: PacketKind::ObserverInfo, .. }),
         ) if votes(server) => Err("a voter without data joins as an observer"),
         _ => Ok(()),
+    }
+}
+
+/// The highest acceptedEpoch that each leader has received from followers, and from observers.
+#[derive(Default)]
+pub struct ReportedEpochs(BTreeMap<ServerId, (Epoch, Epoch)>);
+
+impl ReportedEpochs {
+    /// Checks that no observer determines a new epoch, because the specification has no observers.
+    pub fn check_step(&mut self, world: &World, events: &[TraceEvent]) -> Result<(), Skip> {
+        for event in events {
+            let (Some(Host::Server(sid)), EventKind::Core(event)) = (event.host, &event.what)
+            else {
+                continue;
+            };
+            let (followers, observers) = self.0.entry(sid).or_default();
+            match *event {
+                Event::RoleChanged { .. } => _ = self.0.remove(&sid),
+                Event::PacketReceived { kind: PacketKind::FollowerInfo, zxid, .. } => {
+                    *followers = zxid.epoch().max(*followers);
+                }
+                Event::PacketReceived { kind: PacketKind::ObserverInfo, zxid, .. } => {
+                    *observers = zxid.epoch().max(*observers);
+                }
+                Event::EpochProposed { epoch }
+                    if observers.next() == Some(epoch)
+                        && observers > followers
+                        && world.view(sid).is_some_and(|it| *observers > it.epochs.accepted) =>
+                {
+                    return Err("an observer determines the new epoch");
+                }
+                _ => {}
+            }
+        }
+        Ok(())
     }
 }

@@ -39,6 +39,8 @@ pub enum Action {
     CheckVote(ServerId, Epoch, Zxid),
     /// Recovery raises currentEpoch to the epoch of the log.
     RaiseCurrentEpoch(ServerId),
+    /// A leader crashed while it wrote currentEpoch, which still has this value.
+    LoseCurrentEpoch(ServerId, Epoch),
     Term(TermId, TermAction),
     Conn(ConnId, ConnAction),
 }

@@ -123,7 +123,10 @@ impl<'a> Sequence<'a> {
                 }
                 change(&mut self.conns[conn]);
             }
-            Action::CheckDisk(..) | Action::CheckVote(..) | Action::RaiseCurrentEpoch(_) => {}
+            Action::CheckDisk(..)
+            | Action::CheckVote(..)
+            | Action::RaiseCurrentEpoch(_)
+            | Action::LoseCurrentEpoch(..) => {}
         }
     }
 
@@ -176,6 +179,9 @@ impl<'a> Sequence<'a> {
                 self.emit("CheckVote", [sid.into(), epoch.into(), zxid.into()]);
             }
             Action::RaiseCurrentEpoch(sid) => self.emit("RaiseCurrentEpoch", [sid.into()]),
+            Action::LoseCurrentEpoch(sid, epoch) => {
+                self.emit("LoseCurrentEpoch", [sid.into(), epoch.into()]);
+            }
             Action::Term(term, TermAction::Begin | TermAction::End(None))
                 if !self.joined.contains(&term) => {}
             Action::Term(term, ref action) => self.push_term_action(term, action),

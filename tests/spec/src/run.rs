@@ -227,8 +227,11 @@ impl Run {
         if !origin.is_recorded() {
             observe_start(origin, &mut observer);
         }
+        let mut reported = eligibility::ReportedEpochs::default();
         let mut visit = |world: &World, events: &[TraceEvent]| {
-            eligible = eligible.and_then(|()| eligibility::check_step(world.config(), events));
+            eligible = eligible
+                .and_then(|()| eligibility::check_step(world.config(), events))
+                .and_then(|()| reported.check_step(world, events));
             if eligible.is_ok() {
                 observer.add(step, world, events);
             }

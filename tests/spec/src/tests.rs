@@ -103,6 +103,14 @@ fn a_leader_that_crashes_before_its_fsync_loses_the_proposal() {
 }
 
 #[test]
+fn a_leader_that_crashes_while_it_writes_current_epoch_establishes_nothing() {
+    let text = "given revision 4\ngiven servers 3\nslow-disk 3 7s\nstart 2,3\nrun for 10s\n";
+    let steps = steps(&script(text));
+    assert_includes(&steps, &["FollowerProcessNEWLEADER(2, 3)", "LoseCurrentEpoch(3, 0)"]);
+    assert!(!steps.contains(&"LeaderProcessACKLD(3, 2)".to_owned()));
+}
+
+#[test]
 fn a_proposal_that_a_follower_has_not_synced_is_not_in_its_history() {
     let text = format!("{ESTABLISHED}slow-disk 2 60s\nc: create /a\nrun for 1s\n");
     let steps = steps(&script(&text));
@@ -143,6 +151,10 @@ fn a_bug_is_passed_on_as_it_happened() {
 fn runs_outside_the_specification_are_skipped_with_a_reason() {
     for (text, why) in [
         ("given servers 1\nstart 1\n", "a single voter"),
+        (
+            include_str!("../../../sim/tests/scripts/observer-raises-epoch.txt"),
+            "an observer determines the new epoch",
+        ),
         ("given servers 3\ngiven counter all: 7\n", "a preset zxid counter"),
         ("given revision 4\nlose-sectors 1 2\n", "a voter's synced data is damaged"),
         ("given servers 3\nwipe 1\n", "a voter's synced data is damaged"),

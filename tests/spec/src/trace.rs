@@ -6,8 +6,9 @@ use std::fmt;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
 /// The steps that are not actions of Apache's specification, apart from comparisons.
-pub const EXTENSIONS: [&str; 6] = [
+pub const EXTENSIONS: [&str; 7] = [
     "LoseProposals",
+    "LoseCurrentEpoch",
     "SyncCommittedOnly",
     "InterruptSync",
     "LeadWithoutQuorum",

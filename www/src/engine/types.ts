@@ -1475,6 +1475,7 @@ export const SENTENCES = {
   "vote.news.unreachable": ["Election", {from: "hosts", leader: "hosts"}],
   "vote.answered": ["Election", {from: "hosts", leader: "hosts"}],
   "vote.answered.self": ["Election", {from: "hosts"}],
+  "vote.answered.writing": ["Election", {from: "hosts"}],
   "vote.answered.you": ["Election", {from: "hosts"}],
   "elected.self": ["Election", {}],
   "elected.self.early": ["Election", {}],

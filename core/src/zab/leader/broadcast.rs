@@ -63,10 +63,6 @@ impl Broadcast {
         }
         // This must come last: once the pipeline has copied the tree, only transactions may modify
         // it.
-        Broadcast::new(ctx, epoch, transfer)
-    }
-
-    fn new(ctx: &Context, epoch: Epoch, transfer: Option<LeadershipTransfer>) -> Broadcast {
         let (database, config) = (ctx.store.database(), ctx.config);
         let known = database.sessions.iter().map(|(sid, ms)| (*sid, ctx.inject_zero_timeout(*ms)));
         let (tick_ms, lag_ms, now) = (config.tick_time_ms, config.touch_delay_ms(), ctx.now.mono);
@@ -166,7 +162,7 @@ impl Broadcast {
             learner.on_proposal_ack(ctx, zxid, self.epoch)?
         };
         let Some(zxid) = acked else { return Ok(()) };
-        learner.restart_ack_timeout(ctx.now.mono, self.last_proposed());
+        learner.restart_ack_timeout(ctx, self.last_proposed());
         if learner.votes() {
             let sid = learner.sid;
             self.count_ack(ctx, learners, sid, zxid);

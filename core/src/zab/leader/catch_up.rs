@@ -16,29 +16,13 @@ use crate::types::{ConnId, Zxid};
 use crate::zab::packet;
 
 impl Learners {
-    /// Starts the chunked transfer after the DIFF packet, for a learner whose last zxid is `last`.
-    pub(super) fn start_catch_up(
-        &mut self,
-        ctx: &mut Context,
-        target: &SyncTarget,
-        conn: ConnId,
-        last: Zxid,
-        part: &LogChunk,
-        before: u64,
-    ) {
-        let catch_up = CatchUp { last, log_position: None, sent: before, awaits: WaitingFor::Log };
-        self.set_catch_up(conn, catch_up);
-        self.send_chunk(ctx, target, conn, Some(part));
+    /// Starts the chunked transfer of the transactions after `last`, once `next` has occurred.
+    pub(super) fn start_catch_up(&mut self, conn: ConnId, last: Zxid, sent: u64, next: WaitingFor) {
+        self.set_catch_up(conn, CatchUp { last, log_position: None, sent, awaits: next });
     }
 
-    /// Waits for a snapshot up to `last` to be flushed before sending the remaining transactions.
-    pub(super) fn await_snapshot(&mut self, conn: ConnId, last: Zxid, before: u64) {
-        let awaits = WaitingFor::Snapshot;
-        self.set_catch_up(conn, CatchUp { last, log_position: None, sent: before, awaits });
-    }
-
-    /// Handles a flush of the first `through` bytes to a learner. A learner that reads data counts
-    /// as alive even if it sends nothing.
+    /// Handles a flush of the first `through` bytes to a learner. Until NEWLEADER is sent, a
+    /// learner that reads data counts as alive. Its ACK is then due within initLimit.
     pub(super) fn on_drained(
         &mut self,
         ctx: &mut Context,
@@ -54,13 +38,10 @@ impl Learners {
                     self.continue_catch_up(ctx, target, conn, catch_up);
                 }
             }
-            LearnerState::Synchronizing => handler.last_heard = ctx.now.mono,
-            LearnerState::Connected
-            | LearnerState::AwaitingAdmission { .. }
-            | LearnerState::Admitted
-            | LearnerState::EpochAcked { .. }
-            | LearnerState::ReadingLog { .. }
-            | LearnerState::Ready => {}
+            LearnerState::Synchronizing if !ctx.config.revision.matches_zookeeper() => {
+                handler.last_heard = ctx.now.mono;
+            }
+            _ => {}
         }
     }
 

@@ -22,13 +22,13 @@ use crate::zab::packet;
 /// The current step of discovery.
 #[derive(Clone, Debug, Hash)]
 pub(super) enum Discovery {
-    /// Collecting acceptedEpoch values from a quorum.
+    /// Collecting acceptedEpoch values from a quorum. Observers' values raise the leader's entry.
     CollectingEpochs(SortedMap<ServerId, Epoch>),
     /// Persisting the new acceptedEpoch. LEADERINFO is sent once it is durable.
     PersistingAcceptedEpoch { epoch: Epoch, ticket: WriteSeq },
     /// Waiting for ACKEPOCH from a quorum.
     AwaitingEpochAcks { epoch: Epoch, promised: SortedSet<ServerId> },
-    /// Persisting currentEpoch after a quorum has acknowledged the epoch.
+    /// A quorum has acknowledged the epoch. Before revision 4, learners waited for this write.
     PersistingCurrentEpoch { epoch: Epoch, ticket: WriteSeq },
 }
 
@@ -48,6 +48,10 @@ impl Discovery {
                 if let Some(accepted) = learner.accepted.filter(|_| learner.votes) {
                     let accepted = ctx.inject_reused_epoch(accepted_epochs, accepted);
                     accepted_epochs.insert(learner.sid, accepted);
+                } else if ctx.config.revision.matches_zookeeper() {
+                    // An observer can raise the epoch, but must not count toward the quorum.
+                    let own = accepted_epochs.entry(ctx.members.me()).or_default();
+                    *own = learner.accepted.unwrap_or_default().max(*own);
                 }
             }
             Self::PersistingAcceptedEpoch { .. } => {}
@@ -82,14 +86,15 @@ impl Discovery {
         }
     }
 
-    /// Advances as far as the received packets and durable writes allow. Returns the epoch once it
-    /// is this server's currentEpoch. Each step has its own initLimit, and so moves `until`.
+    /// Advances as far as the received packets and durable writes allow. Finally returns the epoch
+    /// and the write of currentEpoch. Each step has its own initLimit, and so moves `until`.
     pub(super) fn advance(
         &mut self,
         ctx: &mut Context,
         learners: &mut Learners,
         until: &mut MonoTime,
-    ) -> Option<Epoch> {
+    ) -> Option<(Epoch, WriteSeq)> {
+        let is_current = ctx.config.revision.matches_zookeeper();
         loop {
             *self = match &*self {
                 Self::CollectingEpochs(accepted_epochs) => choose_epoch(ctx, accepted_epochs)?,
@@ -101,18 +106,13 @@ impl Discovery {
                     is_quorum.then(|| persist_current_epoch(ctx, *epoch))?
                 }
                 Self::PersistingCurrentEpoch { epoch, ticket } => {
-                    return can_announce(ctx, *ticket).then_some(*epoch);
+                    return (is_current || can_announce(ctx, *ticket)).then_some((*epoch, *ticket));
                 }
             };
-            if ctx.config.revision.matches_zookeeper() {
+            if is_current && !matches!(self, Self::PersistingCurrentEpoch { .. }) {
                 *until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
                 // The time that a learner has waited for this leader does not count against it.
-                let is_acked = matches!(self, Self::PersistingCurrentEpoch { .. });
-                for handler in learners.handlers.values_mut() {
-                    if !is_acked || matches!(handler.progress, LearnerState::EpochAcked { .. }) {
-                        handler.last_heard = ctx.now.mono;
-                    }
-                }
+                learners.handlers.values_mut().for_each(|it| it.last_heard = ctx.now.mono);
             }
         }
     }
@@ -137,7 +137,7 @@ impl Discovery {
 }
 
 /// Returns whether an epoch write may be announced, which requires it to be durable.
-fn can_announce(ctx: &Context, ticket: WriteSeq) -> bool {
+pub(super) fn can_announce(ctx: &Context, ticket: WriteSeq) -> bool {
     ctx.store.is_durable(ticket) || ctx.has_bug(Bug::EpochSentBeforeFsync)
 }
 

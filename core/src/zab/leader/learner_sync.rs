@@ -10,7 +10,7 @@ use alloc::boxed::Box;
 use alloc::format;
 use alloc::vec::Vec;
 
-use super::learners::{LearnerState, Learners, SyncTarget};
+use super::learners::{LearnerState, Learners, SyncTarget, WaitingFor};
 use super::sync_plan::{SyncPlan, SyncRules, choose_sync, prepend_older, snapshot_plan};
 use crate::injected_bugs::{Bug, Safeguard};
 use crate::limits::LOG_DIFF_BYTES_MIN;
@@ -104,7 +104,8 @@ impl Learners {
         let entries = u32::try_from(entries).unwrap_or(u32::MAX);
         ctx.milestone(Event::SyncChosen { learner, peer_last, mode, to, entries });
         let sent = self.send_header(ctx, conn, mode, to);
-        self.start_catch_up(ctx, target, conn, peer_last, part, sent);
+        self.start_catch_up(conn, peer_last, sent, WaitingFor::Log);
+        self.send_chunk(ctx, target, conn, Some(part));
     }
 
     /// Sends a learner the missing transactions and starts forwarding new ones. Reading the history
@@ -137,7 +138,7 @@ impl Learners {
             let is_large = state.tree.data_size() > ctx.config.history_part;
             ctx.push(Effect::SendSnapshot { conn, state });
             if is_large {
-                return self.await_snapshot(conn, to, sent);
+                return self.start_catch_up(conn, to, sent, WaitingFor::Snapshot);
             }
         }
         self.finish_sync(ctx, target, conn, &records[plan.from..]);
@@ -211,6 +212,9 @@ impl Learners {
     pub(super) fn register(&mut self, ctx: &mut Context, target: &SyncTarget, conn: ConnId) {
         let Some(handler) = self.handlers.get_mut(&conn) else { return };
         handler.progress = LearnerState::Synchronizing;
+        if ctx.config.revision.matches_zookeeper() {
+            handler.last_heard = ctx.now.mono;
+        }
         // An uncommitted configuration is sent only as a proposal. In ZooKeeper, UPTODATE would
         // activate it before it is committed.
         let members = &ctx.members;

@@ -37,13 +37,15 @@ pub(super) struct LearnerHandler {
     pub(super) sid: ServerId,
     pub(super) role: PeerRole,
     pub(super) progress: LearnerState,
-    /// When the learner last sent a packet or read data.
+    /// When the learner last sent a packet, or read a part of a long history.
     pub(super) last_heard: MonoTime,
     /// When the learner last sent a packet.
     last_packet_at: MonoTime,
     pub(super) last_acked: Zxid,
-    /// The oldest unacknowledged proposal, and when the wait for its ACK began.
-    pub(super) unacked: Option<(Zxid, MonoTime)>,
+    /// The proposal whose ACK is due within syncLimit, and when it was sent (`SyncLimitCheck`).
+    unacked: Option<(Zxid, MonoTime)>,
+    /// When the latest proposal was sent.
+    last_proposal_at: MonoTime,
     /// The role that the learner reported, if it [may be ZooKeeper](packet::is_from_zookeeper).
     pub(super) zookeeper_role: Option<PeerRole>,
     /// Commits deferred until UPTODATE, for a ZooKeeper learner that cannot handle them earlier.
@@ -161,7 +163,7 @@ impl LearnerHandler {
         for commit in self.deferred_commits.take().into_iter().flatten() {
             ctx.send(conn, self.sid, &commit);
         }
-        // Start the syncLimit timeout now, because the synchronization may have taken longer.
+        // Before revision 4, proposals were already timed during the synchronization.
         if let Some((_, since)) = &mut self.unacked
             && ctx.config.revision.starts_sync_limit_after_newleader()
         {
@@ -190,11 +192,16 @@ impl LearnerHandler {
         Ok(counts.then_some(zxid))
     }
 
-    /// Restarts the syncLimit timeout for the next proposal, if the awaited one is acknowledged.
-    pub(super) fn restart_ack_timeout(&mut self, now: MonoTime, last_proposed: Zxid) {
+    /// Once the awaited proposal is acknowledged, awaits the latest one. Before revision 4, the
+    /// next one was awaited, with a full syncLimit from now.
+    pub(super) fn restart_ack_timeout(&mut self, ctx: &Context, last_proposed: Zxid) {
         let acked = self.last_acked;
         if self.unacked.is_some_and(|(oldest, _)| acked >= oldest) {
-            self.unacked = (acked < last_proposed).then(|| (Zxid(acked.0 + 1), now));
+            self.unacked =
+                (acked < last_proposed).then(|| match ctx.config.revision.matches_zookeeper() {
+                    true => (last_proposed, self.last_proposal_at),
+                    false => (Zxid(acked.0 + 1), ctx.now.mono),
+                });
         }
     }
 }
@@ -206,7 +213,10 @@ impl Learners {
         for (conn, handler) in &mut self.handlers {
             let is_follower = handler.is_forwarded() && handler.receives_proposals();
             if is_follower && !handler.inject_missed_proposal(ctx) {
-                handler.unacked.get_or_insert((proposal.zxid, ctx.now.mono));
+                if handler.is_ready() || !ctx.config.revision.matches_zookeeper() {
+                    handler.unacked.get_or_insert((proposal.zxid, ctx.now.mono));
+                }
+                handler.last_proposal_at = ctx.now.mono;
                 handler.send(ctx, *conn, proposal);
             }
         }
@@ -243,6 +253,7 @@ impl Learners {
             last_packet_at: now,
             last_acked: Zxid::ZERO,
             unacked: None,
+            last_proposal_at: now,
             zookeeper_role: None,
             deferred_commits: None,
         };
@@ -282,11 +293,6 @@ impl Learners {
         true
     }
 
-    /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
-    pub(super) fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
-        self.handlers.get(&conn).filter(|handler| handler.is_ready()).map(|handler| handler.sid)
-    }
-
     /// Returns the admitted connections of server `sid`, oldest first.
     pub(super) fn connections_of(&self, sid: ServerId) -> impl Iterator<Item = ConnId> {
         let own = self.handlers.iter().filter(move |(_, it)| it.sid == sid && it.is_admitted());
@@ -311,15 +317,17 @@ impl Learners {
 }
 
 impl LearnerHandler {
-    fn is_late(&self, config: &Config, now: MonoTime) -> bool {
+    /// Returns whether the learner has been silent too long at `now`, or owed an ACK at `pinged`.
+    fn is_late(&self, config: &Config, now: MonoTime, pinged: MonoTime) -> bool {
         let sync_ms = config.sync_limit_ms();
         let limit_ms = if self.is_ready() { sync_ms } else { config.init_limit_ms() };
-        let is_ack_overdue = self.unacked.is_some_and(|(_, at)| now >= at.plus_ms(sync_ms));
+        let is_ack_overdue = self.unacked.is_some_and(|(_, at)| pinged >= at.plus_ms(sync_ms));
         now >= self.last_heard.plus_ms(limit_ms) || (is_ack_overdue && self.is_ready())
     }
 
     fn is_live_voter(&self, config: &Config, now: MonoTime) -> bool {
-        now < self.last_packet_at.plus_ms(config.init_limit_ms())
+        let sync_ms = if config.revision.matches_zookeeper() { config.sync_limit_ms() } else { 0 };
+        now < self.last_packet_at.plus_ms(config.init_limit_ms() + sync_ms)
             && self.is_admitted()
             && self.votes()
     }
@@ -327,17 +335,19 @@ impl LearnerHandler {
 
 /// Liveness and quorum tracking.
 impl Learners {
-    /// Sends PING to every synchronized learner.
+    /// Sends PING to every learner that was sent NEWLEADER; before revision 4, only after its ACK.
     pub(super) fn ping(&self, ctx: &mut Context, last_proposed: Zxid) {
-        for (conn, handler) in self.handlers.iter().filter(|(_, handler)| handler.is_ready()) {
-            ctx.send(*conn, handler.sid, &packet::ping(last_proposed));
+        for (conn, handler) in self.handlers.iter().filter(|(_, handler)| handler.is_forwarded()) {
+            if handler.is_ready() || ctx.config.revision.matches_zookeeper() {
+                ctx.send(*conn, handler.sid, &packet::ping(last_proposed));
+            }
         }
     }
 
     /// Disconnects learners that have timed out, or that answer pings but do not acknowledge
     /// proposals.
     pub(super) fn disconnect_timed_out(&mut self, ctx: &mut Context) {
-        let is_late = |handler: &LearnerHandler| handler.is_late(ctx.config, ctx.now.mono);
+        let is_late = |it: &LearnerHandler| it.is_late(ctx.config, ctx.now.mono, ctx.now.mono);
         let timed_out = self.handlers.iter().filter(|(_, handler)| is_late(handler));
         let timed_out = timed_out.map(|(conn, it)| (*conn, self.is_superseded(*conn, it)));
         for (conn, is_superseded) in timed_out.collect::<Vec<_>>() {
@@ -350,16 +360,13 @@ impl Learners {
         }
     }
 
-    /// Returns whether a quorum is still connected. As in ZooKeeper, a synchronizing learner counts
-    /// for up to initLimit, so a quick reconnect does not trigger an election.
-    pub(super) fn has_quorum(&self, ctx: &Context) -> bool {
-        let voters = self.server_ids(|it| it.is_live_voter(ctx.config, ctx.now.mono));
-        ctx.members.is_quorum(voters.into_iter().chain([ctx.members.me()]))
-    }
-
-    /// Returns the voters that still count toward the quorum at `time` if no packet arrives.
+    /// Returns the voters that count in a quorum check at `time` if no packet arrives. As in
+    /// ZooKeeper, a synchronizing learner counts, so a quick reconnect triggers no election, and
+    /// overdue ACKs were last looked for half a tick earlier.
     pub(super) fn voters_until(&self, config: &Config, time: MonoTime) -> Vec<ServerId> {
-        self.server_ids(|it| it.is_live_voter(config, time) && !it.is_late(config, time))
+        let lag_ms = if config.revision.matches_zookeeper() { config.half_tick_ms() } else { 0 };
+        let pinged = MonoTime(time.0.saturating_sub(lag_ms * 1000));
+        self.server_ids(|it| it.is_live_voter(config, time) && !it.is_late(config, time, pinged))
     }
 
     /// Returns the learners that acknowledge proposals, whether or not they are voters.

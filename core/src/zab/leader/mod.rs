@@ -1,7 +1,7 @@
 //! The leader's state machine: tracks the Zab phase and dispatches each input to it.
 //!
-//! Each epoch is persisted before it is announced: acceptedEpoch before LEADERINFO
-//! (ZOOKEEPER-1291), and currentEpoch before the first learner is synchronized. Per-learner state
+//! An epoch is persisted before anything relies on it: acceptedEpoch before LEADERINFO
+//! (ZOOKEEPER-1291), and currentEpoch before the leader's own ACK of NEWLEADER. Per-learner state
 //! is in `learners`. Source: ZooKeeper's `Leader`, `LearnerHandler`.
 
 mod admission;
@@ -148,23 +148,7 @@ impl Leader {
             (Broadcast(phase), Kind::Ping) => phase.on_ping(ctx, packet)?,
             // Sessions are not tracked before the broadcast phase.
             (Discovery(_) | Synchronization(_), Kind::Ping) => {}
-            (Discovery(_), Kind::Ack)
-            | (Discovery(_) | Synchronization(_), Kind::Request | Kind::Revalidate)
-            | (
-                _,
-                Kind::Proposal
-                | Kind::Commit
-                | Kind::Sync
-                | Kind::Inform
-                | Kind::CommitAndActivate
-                | Kind::NewLeader
-                | Kind::UpToDate
-                | Kind::Diff
-                | Kind::Trunc
-                | Kind::Snap
-                | Kind::LeaderInfo
-                | Kind::InformAndActivate,
-            ) => return Err(LearnerRejection::ProtocolError.into()),
+            _ => return Err(LearnerRejection::ProtocolError.into()),
         }
         self.advance(ctx);
         Ok(())
@@ -174,17 +158,23 @@ impl Leader {
     fn advance(&mut self, ctx: &mut Context) {
         let learners = &mut self.learners;
         if let LeaderPhase::Discovery(discovery) = &mut self.phase
-            && let Some(epoch) = discovery.advance(ctx, learners, &mut self.until)
+            && let Some((epoch, ticket)) = discovery.advance(ctx, learners, &mut self.until)
         {
             self.until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
-            let next = Synchronization::begin(ctx, learners, epoch);
+            let next = Synchronization::begin(ctx, learners, epoch, ticket);
             self.phase = LeaderPhase::Synchronization(next);
         }
-        if let LeaderPhase::Synchronization(synchronization) = &self.phase
-            && synchronization.is_complete(ctx)
-        {
+        let LeaderPhase::Synchronization(synchronization) = &mut self.phase else { return };
+        if synchronization.count_own_ack(ctx) {
+            self.until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
+        }
+        if synchronization.is_complete(ctx) {
             let next = Broadcast::begin(ctx, learners, synchronization.epoch);
             self.phase = LeaderPhase::Broadcast(Box::new(next));
+            if ctx.config.revision.matches_zookeeper() {
+                self.half_ticks = 0;
+                self.next_half_tick = ctx.now.mono.plus_ms(ctx.config.half_tick_ms());
+            }
         }
     }
 }
@@ -238,7 +228,7 @@ impl Leader {
 
     /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
     pub fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
-        self.learners.ready_learner(conn)
+        self.learners.handlers.get(&conn).filter(|it| it.is_ready()).map(|it| it.sid)
     }
 
     /// Returns the maximum size of the next packet on `conn`. Before it acknowledges NEWLEADER, a
@@ -359,6 +349,7 @@ impl Leader {
         }
         self.half_ticks += 1;
         self.next_half_tick = now.plus_ms(half_tick_ms);
+        let mut voters = self.learners.voters_until(ctx.config, now);
         self.learners.disconnect_timed_out(ctx);
         self.learners.close_blocking_connections(ctx);
         self.admit_waiting_learners(ctx);
@@ -367,8 +358,11 @@ impl Leader {
             return if now >= self.until { Err(RoleExitReason::NoQuorumInTime) } else { Ok(()) };
         };
         self.learners.ping(ctx, broadcast.last_proposed());
+        if !ctx.config.revision.matches_zookeeper() {
+            voters = self.learners.voters_until(ctx.config, now);
+        }
         let is_lost = self.half_ticks.is_multiple_of(2)
-            && !self.learners.has_quorum(ctx)
+            && !ctx.members.is_quorum(voters.into_iter().chain([ctx.members.me()]))
             && !ctx.has_bug(Bug::NoQuorumCheck);
         self.step_down_if_replaced(ctx, is_lost)?;
         if is_lost { Err(RoleExitReason::QuorumLost) } else { Ok(()) }

@@ -5,13 +5,13 @@
 
 use alloc::vec::Vec;
 
-use super::PacketError;
+use super::discovery::can_announce;
 use super::learners::{LearnerState, Learners, SyncTarget};
 use crate::injected_bugs::{Bug, Safeguard};
 use crate::server::Context;
 use crate::sorted::SortedSet;
 use crate::trace::{Event, LearnerRejection, Phase};
-use crate::types::{ConnId, Epoch, ServerId, Zxid};
+use crate::types::{ConnId, Epoch, ServerId, WriteSeq, Zxid};
 use crate::view::PendingQuorum;
 use crate::wire::quorum::QuorumPacket;
 
@@ -19,6 +19,8 @@ use crate::wire::quorum::QuorumPacket;
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Synchronization {
     pub(super) epoch: Epoch,
+    /// The leader's write of currentEpoch, until it is durable.
+    epoch_write: Option<WriteSeq>,
     acked: SortedSet<ServerId>,
 }
 
@@ -28,16 +30,14 @@ impl Synchronization {
         ctx: &mut Context,
         learners: &mut Learners,
         epoch: Epoch,
+        ticket: WriteSeq,
     ) -> Synchronization {
-        if !ctx.has_bug(Bug::EpochSentBeforeFsync) {
-            ctx.store.check_current_epoch(epoch);
-        }
-        ctx.milestone(Event::CurrentEpochSet { epoch });
+        let acked = SortedSet::default();
+        let mut phase = Synchronization { epoch, epoch_write: Some(ticket), acked };
+        phase.count_own_ack(ctx);
         let last = ctx.store.last_logged();
         ctx.milestone(Event::HistoryAdopted { epoch, last });
         ctx.milestone(Event::PhaseEntered { phase: Phase::Synchronization });
-        let acked = SortedSet::from([ctx.members.me()]);
-        let phase = Synchronization { epoch, acked };
         let promised =
             learners.handlers.iter().filter_map(|(conn, handler)| match handler.progress {
                 LearnerState::EpochAcked { last } => Some((*conn, last)),
@@ -48,6 +48,18 @@ impl Synchronization {
             learners.synchronize(ctx, &target, conn, last);
         }
         phase
+    }
+
+    /// Counts the leader itself if its currentEpoch has just become durable, and returns true then.
+    pub(super) fn count_own_ack(&mut self, ctx: &mut Context) -> bool {
+        if self.epoch_write.take_if(|ticket| can_announce(ctx, *ticket)).is_none() {
+            return false;
+        }
+        if !ctx.has_bug(Bug::EpochSentBeforeFsync) {
+            ctx.store.check_current_epoch(self.epoch);
+        }
+        ctx.milestone(Event::CurrentEpochSet { epoch: self.epoch });
+        self.acked.insert(ctx.members.me())
     }
 
     /// Returns the sync target. The whole history counts as committed, which it will be once the
@@ -64,7 +76,7 @@ impl Synchronization {
         learners: &mut Learners,
         conn: ConnId,
         packet: &QuorumPacket,
-    ) -> Result<(), PacketError> {
+    ) -> Result<(), LearnerRejection> {
         let learner = learners.get(conn)?;
         if learner.is_ack_for_earlier_epoch(packet.zxid, self.epoch)
             && ctx.uses(Safeguard::OldAckTolerance)
@@ -72,7 +84,7 @@ impl Synchronization {
             return Ok(());
         }
         if packet.zxid != Zxid::new(self.epoch, 0) || !learner.is_forwarded() {
-            return Err(LearnerRejection::ProtocolError.into());
+            return Err(LearnerRejection::ProtocolError);
         }
         learner.progress = LearnerState::Ready;
         if learner.votes() || ctx.has_bug(Bug::ObserversCounted) {
@@ -81,9 +93,9 @@ impl Synchronization {
         Ok(())
     }
 
-    /// Returns whether a quorum has acknowledged NEWLEADER, which commits the initial history.
+    /// Returns whether the leader and a quorum have acknowledged NEWLEADER, committing the history.
     pub(super) fn is_complete(&self, ctx: &Context) -> bool {
-        ctx.members.is_quorum(self.acked.iter().copied())
+        self.epoch_write.is_none() && ctx.members.is_quorum(self.acked.iter().copied())
     }
 
     /// Returns the quorum that this phase is waiting for and the servers counted so far.

@@ -56,19 +56,18 @@ impl Discovery {
         leader.send(ctx, &packet::learner_info(kind, accepted, &info));
     }
 
-    /// Handles a failed or closed connection by scheduling a retry, if any are left.
+    /// Handles a failed or closed connection. A failed attempt is repeated, if any are left.
     pub(super) fn on_disconnected(&mut self, ctx: &Context) -> Result<(), RoleExitReason> {
         let now = ctx.now.mono;
-        // A newly elected leader may not be listening yet. The connection is then refused, or a
-        // proxy accepts and closes it. A proxy also does that if the leader has crashed, so both
-        // cases share one retry limit.
+        // A newly elected leader may not be listening yet. Before revision 4, a connection that
+        // was accepted and then closed was retried too.
         let (tries, until) = match *self {
             Discovery::Connecting { tries, until, .. } => (tries, until),
-            Discovery::Registered { tries, until } => {
+            Discovery::Registered { tries, until } if !ctx.config.revision.matches_zookeeper() => {
                 let all = u64::from(LEARNER_CONNECT_TRIES) * LEARNER_RETRY_MS;
                 (tries, until.min(now.plus_ms(all)))
             }
-            Discovery::PersistingEpoch { .. } => return Err(RoleExitReason::LeaderLost),
+            _ => return Err(RoleExitReason::LeaderLost),
         };
         if tries >= LEARNER_CONNECT_TRIES || now >= until {
             return Err(RoleExitReason::LeaderUnreachable);

@@ -56,7 +56,7 @@ fn z2_repeated_promise_does_not_count() {
     run.event(3, Event::EpochProposed { epoch: Epoch(1) });
     run.accept(3, 1);
     run.received(3, 2, PacketKind::AckEpoch, Zxid::ZERO);
-    run.event(3, Event::CurrentEpochSet { epoch: Epoch(1) });
+    run.event(3, Event::HistoryAdopted { epoch: Epoch(1), last: Zxid::ZERO });
     let found = run.checker.violations().iter().map(ToString::to_string).collect::<String>();
     assert!(found.contains("began epoch 1 without a quorum of new promises"), "{found}");
 }

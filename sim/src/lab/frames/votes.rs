@@ -40,7 +40,7 @@ pub(super) fn compare_with_runner_up(
 /// Returns the comparisons of different votes that servers made in a step.
 pub(super) fn vote_decisions(scene: &StepContext<'_>) -> Option<Vec<VoteDecision>> {
     let mut decisions = Vec::new();
-    // A server can handle several queued notifications in one step.
+    // Before revision 4, a server can handle several queued notifications in one step.
     // A vote's change is traced before the notification that causes it.
     let (mut changed, mut adopted) = (None, None);
     for event in scene.events {

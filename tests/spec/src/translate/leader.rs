@@ -26,6 +26,10 @@ pub(super) struct Term {
     /// The action that chose the epoch.
     chose_epoch: Option<NodeId>,
     has_adopted_epoch: bool,
+    /// Whether the leader's write of currentEpoch has completed.
+    is_epoch_durable: bool,
+    /// The connections whose ACK of NEWLEADER was received but not processed.
+    new_leader_acks: Vec<ConnId>,
     /// The last zxid of the history.
     last: Zxid,
     committed: Zxid,
@@ -90,6 +94,11 @@ impl Translator {
         let end = TermAction::End(has_lost_proposals.then_some(disk.last));
         // Followers may still add actions to the term, so the end does not become its head.
         self.at_server(sid, Action::Term(term, end), self.terms[term].head);
+        let is_epoch_durable = self.terms[term].is_epoch_durable;
+        if has_adopted_epoch && !is_epoch_durable && epoch != Some(disk.epochs.current) {
+            let previous = self.server(sid).disk.epochs.current;
+            self.at_server(sid, Action::LoseCurrentEpoch(sid, previous), None);
+        }
     }
 
     pub(super) fn on_leader_fact(&mut self, term: TermId, fact: &Fact) {
@@ -108,7 +117,11 @@ impl Translator {
             Fact::Proposed(txn) => self.propose(term, txn),
             Fact::Event(Event::EpochProposed { epoch }) => self.on_epoch_proposed(term, epoch),
             Fact::Event(Event::AcceptedEpochSet { .. }) => self.choose_epoch(term),
-            Fact::Event(Event::CurrentEpochSet { epoch }) => self.adopt_epoch(term, epoch),
+            Fact::Event(Event::HistoryAdopted { epoch, .. }) => self.adopt_epoch(term, epoch),
+            Fact::Event(Event::CurrentEpochSet { .. }) => {
+                self.terms[term].is_epoch_durable = true;
+                self.process_new_leader_acks(term);
+            }
             Fact::Event(Event::LearnerRefused { why: LearnerRejection::MoreRecent, .. }) => {
                 self.terms[term].counted.pop();
             }
@@ -139,12 +152,8 @@ impl Translator {
                 self.process_late_acks(term, conn);
             }
             PacketKind::Ack if stage == Stage::NewLeader => {
-                let cause = self.conns[conn].follower.sent_ack_ld;
-                self.consume(term, conn, ConnAction::ProcessAckLd, cause);
-                let ends = &mut self.conns[conn];
-                ends.leader.stage = Stage::NewLeaderAck;
-                ends.leader.acks.extend(&ends.follower.covered_by_new_leader);
-                self.process_late_acks(term, conn);
+                self.terms[term].new_leader_acks.push(conn);
+                self.process_new_leader_acks(term);
             }
             _ => {}
         }
@@ -269,6 +278,22 @@ impl Translator {
         let node = self.lead(term, Action::CheckDisk(sid, disk), None);
         for conn in counted {
             self.conns[conn].leader.sent_new_leader = Some((node, last));
+        }
+    }
+
+    /// The specification counts the leader's own ACK from the start. The followers' ACKs therefore
+    /// wait for its currentEpoch, or they would establish the epoch too early.
+    fn process_new_leader_acks(&mut self, term: TermId) {
+        if !self.terms[term].is_epoch_durable {
+            return;
+        }
+        for conn in std::mem::take(&mut self.terms[term].new_leader_acks) {
+            let cause = self.conns[conn].follower.sent_ack_ld;
+            self.consume(term, conn, ConnAction::ProcessAckLd, cause);
+            let ends = &mut self.conns[conn];
+            ends.leader.stage = Stage::NewLeaderAck;
+            ends.leader.acks.extend(&ends.follower.covered_by_new_leader);
+            self.process_late_acks(term, conn);
         }
     }
 

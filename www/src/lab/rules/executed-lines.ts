@@ -267,6 +267,7 @@ const RULES: Partial<Record<SentenceKey, Rule | null>> = {
   "vote.answered": null,
   "vote.answered.self": null,
   "vote.answered.you": null,
+  "vote.answered.writing": null,
   "vote.returned": null,
   // The vote is discarded before any rule.
   "vote.discarded": null,
@@ -299,6 +300,10 @@ const RULES: Partial<Record<SentenceKey, Rule | null>> = {
   "count.quorum": counts("epoch.accepted"),
   "history.leader": only("epoch.current", "epoch"),
   "history.leader.empty": only("epoch.current", "epoch"),
+  "persisted.current.epoch": (event) =>
+    event.after.get(event.host)?.up?.role === "Leading"
+      ? only("epoch.current", "epoch")(event)
+      : [],
   synced: only("epoch.synced", "from"),
   established: counts("epoch.serve"),
   "established.plain": counts("epoch.serve"),

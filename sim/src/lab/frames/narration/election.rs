@@ -156,6 +156,9 @@ pub(super) fn notification(
             Some(leader) if leader == sid => Summary(S::AnsweredItself { from }),
             Some(leader) if leader == from => Summary(S::AnsweredSender { from }),
             Some(leader) => Summary(S::AnsweredOther { from, leader }),
+            None if scene.role(sid) == Some(Role::Settling) => {
+                Summary(S::AnsweredWhileWriting { from })
+            }
             None => Routine(S::VoteReturned { from }),
         },
         VoteOutcome::Ignored if scene.is_deciding(sid) && !is_older_election(scene) => {

@@ -36,7 +36,10 @@ pub(super) fn accepted(scene: &StepContext<'_>, sid: ServerId, epoch: Epoch) -> 
 
 pub(super) fn current(scene: &StepContext<'_>, sid: ServerId, epoch: Epoch) -> Choice {
     let to = scene.recipients(Host::Server(sid), PacketKind::Ack);
+    let begins_sync =
+        scene.has_event(Host::Server(sid), &|event| matches!(event, Event::HistoryAdopted { .. }));
     match scene.up(sid).is_none_or(|up| up.epochs.current == epoch) {
+        true if scene.is_leader(sid) && !begins_sync => Summary(S::PersistedCurrentEpoch { epoch }),
         _ if scene.is_leader(sid) || to.is_empty() => Routine(S::PersistedCurrentEpoch { epoch }),
         true => Summary(S::NewLeaderAcked { epoch, to }),
         false => Summary(S::NewLeaderAckedUnwritten { epoch, to }),

@@ -55,6 +55,7 @@ sentences! {
         ReportedUnreachable { from: ServerId, leader: ServerId } = "vote.news.unreachable", Normal, Supporting(Roles);
         AnsweredOther { from: ServerId, leader: ServerId } = "vote.answered", Minor, Supporting(Election);
         AnsweredItself { from: ServerId } = "vote.answered.self", Minor, Supporting(Election);
+        AnsweredWhileWriting { from: ServerId } = "vote.answered.writing", Minor, Supporting(Election);
         AnsweredSender { from: ServerId } = "vote.answered.you", Minor, Supporting(Election);
         ElectedItself = "elected.self", Major, Decisive(Roles);
         ElectedItselfEarly = "elected.self.early", Major, Decisive(Roles);
