@@ -365,3 +365,8 @@ fn leader_checks_its_quorum_before_it_drops_slow_followers() {
 fn joining_follower_reports_its_hung_disk() {
     play(include_str!("scripts/hung-disk-after-newleader.txt"));
 }
+
+#[test]
+fn observer_may_join_one_resend_interval_after_a_long_election() {
+    play(include_str!("scripts/observer-asks-late.txt"));
+}

@@ -10,7 +10,7 @@ use super::remedies::Remedies;
 use super::workload::{self, Workload};
 use super::{Execution, Failure, targets};
 use crate::fault::{CrashOutcome, Fault};
-use crate::invariants::TimeLimits;
+use crate::invariants::{NON_VOTER_JOIN_MS, TimeLimits};
 use crate::scheduler::{Fifo, Scheduler};
 use crate::step::Step;
 use crate::world::World;
@@ -194,7 +194,8 @@ impl Healer<'_> {
         let waited_ms = TimeLimits::from_timing(&self.execution.world.config().timing)
             .recovery_limit_ms()
             * TIMEOUT_PERCENT
-            / 100;
+            / 100
+            + NON_VOTER_JOIN_MS;
         let mut end = self.execution.world.now().plus_ms(waited_ms);
         let (mut looked, mut freed, mut restarted) = (0, 0, 0);
         while looked != 0 || !condition(self) {

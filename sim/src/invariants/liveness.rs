@@ -21,10 +21,12 @@ use crate::sim_config::Timing;
 /// direction, and for tick granularity.
 pub(super) const SLACK_PERCENT: u64 = 130;
 
-/// The number of maximum notification timeouts that an undisturbed election may take. Within the
-/// first, every LOOKING server has broadcast its vote. Within the second, servers that missed the
-/// result ask again.
+/// The number of maximum notification timeouts that an undisturbed election may take. With the
+/// slack, it covers the 154 s for which worse votes can postpone a resend (decision 10).
 const ELECTION_WAITS: u64 = 2;
+
+/// How long a non-voter may take to find a new leader. Nobody notifies it, so it must ask again.
+pub(crate) const NON_VOTER_JOIN_MS: u64 = NOTIFICATION_INTERVAL_MAX_MS * SLACK_PERCENT / 100;
 
 /// The server timeouts that the time-based invariants depend on.
 #[derive(Clone, Copy, Debug)]
@@ -285,7 +287,12 @@ impl LivenessChecker {
             return report.violation(Invariant::E5, [], why);
         };
         let epoch = facts.server(leader).durable.epochs.current;
+        let established = self.established.get(&leader);
+        let is_new = established.is_some_and(|at| self.now < at.plus_ms(NON_VOTER_JOIN_MS));
         for id in self.up.iter().filter(|id| !facts.is_serving(**id) && !self.is_livelocked(**id)) {
+            if is_new && !facts.quorums_of(leader).is_voter(*id) {
+                continue;
+            }
             // A server joins only a leader that it lists, and that a quorum of its list follows.
             let serving = self.up.iter().copied().filter(|other| facts.is_serving(*other));
             let accepts_leader = !facts.files_differ

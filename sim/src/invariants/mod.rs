@@ -69,6 +69,7 @@ use trees::TreeChecker;
 use watches::WatchChecker;
 
 pub(crate) use exclusion::Exclusion;
+pub(crate) use liveness::NON_VOTER_JOIN_MS;
 pub use liveness::TimeLimits;
 
 #[doc(hidden)]
