@@ -67,7 +67,8 @@ class Servers:
         home = self.directory / str(sid)
         home.mkdir()
         (home / "myid").write_text(str(sid))
-        (home / "zoo.cfg").write_text("\n".join([SETTINGS, *self.settings, f"dataDir={home}", *lines]))
+        config = [SETTINGS, *self.settings, f"dataDir={home}", *lines]
+        (home / "zoo.cfg").write_text("\n".join(config))
 
     def establish(self, voters: int, joining: int = 0, observers: int = 0) -> KazooClient:
         """Starts an ensemble that the highest voter leads, and returns a client of the leader."""

@@ -300,10 +300,6 @@ const RULES: Partial<Record<SentenceKey, Rule | null>> = {
   "count.quorum": counts("epoch.accepted"),
   "history.leader": only("epoch.current", "epoch"),
   "history.leader.empty": only("epoch.current", "epoch"),
-  "persisted.current.epoch": (event) =>
-    event.after.get(event.host)?.up?.role === "Leading"
-      ? only("epoch.current", "epoch")(event)
-      : [],
   synced: only("epoch.synced", "from"),
   established: counts("epoch.serve"),
   "established.plain": counts("epoch.serve"),
