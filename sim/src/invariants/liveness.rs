@@ -25,7 +25,7 @@ pub(super) const SLACK_PERCENT: u64 = 130;
 /// slack, it covers the 154 s for which worse votes can postpone a resend (decision 10).
 const ELECTION_WAITS: u64 = 2;
 
-/// How long a non-voter may take to find a new leader. Nobody notifies it, so it must ask again.
+/// How long a non-voter may take to find a new leader. Voters reply only when it resends its vote.
 pub(crate) const NON_VOTER_JOIN_MS: u64 = NOTIFICATION_INTERVAL_MAX_MS * SLACK_PERCENT / 100;
 
 /// The server timeouts that the time-based invariants depend on.
