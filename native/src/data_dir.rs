@@ -81,9 +81,9 @@ impl DataDir {
         }
     }
 
-    /// Returns a [`Disk`] for these directories.
+    /// Returns a [`Disk`] for these directories, which reads the logs as a starting server would.
     pub fn disk(&self) -> Disk {
-        Disk::at(&self.data, &self.logs)
+        storage::hide_interrupted_move(Disk::at(&self.data, &self.logs))
     }
 }
 

@@ -209,6 +209,16 @@ impl StorageWriter {
         }
     }
 
+    /// Returns the log that receives the next record, unless that record starts a new one.
+    pub fn current_log(&self) -> Option<&FileId> {
+        self.writer.as_ref().map(|writer| &writer.file)
+    }
+
+    /// Makes the next record start a new log, as ZooKeeper's `FileTxnLog.rollLog` does.
+    pub fn roll_log(&mut self) {
+        self.writer = None;
+    }
+
     /// Forgets the snapshots and logs that are not in `files`, which a purge may have removed.
     ///
     /// `files` must list both data directories, as for [`super::recover()`].

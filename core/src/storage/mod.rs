@@ -14,6 +14,7 @@ pub mod epoch;
 mod error;
 pub mod files;
 pub mod history;
+mod last_batch;
 mod listing;
 mod log_reader;
 pub mod mark;

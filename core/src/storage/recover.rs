@@ -55,8 +55,12 @@ pub struct VerifiedRecovery {
     ///
     /// After a failed sync, Linux keeps the unwritten pages and marks them clean, so another sync
     /// does nothing (<https://wiki.postgresql.org/wiki/Fsync_Errors>). Before it runs the repairs,
-    /// a driver with a page cache must therefore replace this log with a synced copy.
+    /// a driver with a page cache must therefore store these records in new blocks, for example by
+    /// replacing the log with a synced copy.
     pub unconfirmed_log: Option<(FileId, u64)>,
+    /// The zxid and offset of the first record in `unconfirmed_log` whose sync may have failed. It
+    /// is beyond `durableZxid`, and at most one batch from the end.
+    pub unconfirmed_from: Option<(Zxid, u64)>,
 }
 
 /// The findings of recovery that affect a running server.
@@ -215,6 +219,7 @@ fn recover_with(
         warnings: loaded.warnings,
         summary: RecoverySummary { replayed: loaded.replayed, ..RecoverySummary::default() },
         unconfirmed_log: loaded.unconfirmed_log.filter(|_| found.marker.is_none()),
+        unconfirmed_from: loaded.last_batch.start().filter(|_| found.marker.is_none()),
     })
 }
 

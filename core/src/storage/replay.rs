@@ -10,6 +10,7 @@ use bytes::Bytes;
 
 use super::digests::DigestCheck;
 use super::error::RecoverError;
+use super::last_batch::LastBatch;
 use super::listing::Listing;
 use super::names::FileId;
 use super::read::{ReadFile, is_zero};
@@ -34,6 +35,8 @@ pub(super) struct ReplayResult {
     pub(super) truncations: Vec<(FileId, u64)>,
     /// See [`super::VerifiedRecovery::unconfirmed_log`].
     pub(super) unconfirmed_log: Option<(FileId, u64)>,
+    /// The records of that log whose sync may have failed.
+    pub(super) last_batch: LastBatch,
     /// The number and total size of the replayed transactions.
     pub(super) replayed: (u64, u64),
     /// The files that were read.
@@ -134,6 +137,7 @@ impl Replay {
                 notes,
                 truncations: Vec::new(),
                 unconfirmed_log: None,
+                last_batch: LastBatch::default(),
                 replayed: (0, 0),
                 files_read: Vec::new(),
                 warnings: Vec::new(),
@@ -232,6 +236,7 @@ impl Replay {
                     if log.next.is_none() && self.policy.synced_through < Some(record.zxid) {
                         let unconfirmed = &mut self.loaded.unconfirmed_log;
                         unconfirmed.get_or_insert_with(|| (file.clone(), end)).1 = scan.offset();
+                        self.loaded.last_batch.push(&record);
                     }
                     self.record(file, record)?;
                 }

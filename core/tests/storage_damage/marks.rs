@@ -190,3 +190,13 @@ fn a_log_is_unconfirmed_unless_the_mark_covers_all_its_records() {
     assert_eq!(unconfirmed(hundred_records()), whole_log);
     assert_eq!(unconfirmed(hundred_records().restarted()), None);
 }
+
+#[test]
+fn only_the_last_batch_beyond_the_mark_is_unconfirmed() {
+    let from = |dir: Dir| dir.recover().unwrap().unconfirmed_from;
+    let record = |n: u64| Some((Zxid(n), 16 + (n - 1) * record_len() as u64));
+    assert_eq!(from(hundred_records().synced_through(Zxid(97))), record(98));
+    assert_eq!(from(hundred_records()), record(1));
+    assert_eq!(from(Dir::new().log(Zxid(1), 1200, &[7; 100])), record(201));
+    assert_eq!(from(hundred_records().restarted()), None);
+}

@@ -28,7 +28,7 @@ use crate::live::recorder::PendingStart;
 use crate::logging::AuditLog;
 use crate::preflight::{self, Preflight, Purpose};
 use crate::process::is_same_file;
-use crate::storage::{self, DataLock, Disk, LogThread};
+use crate::storage::{self, DataLock, Disk, LogThread, OpenError};
 use crate::version::VERSION;
 
 /// The marker file that lets a new ensemble form with `db.autocreate=false`.
@@ -70,10 +70,8 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let counters = Arc::new(Counters::new());
     let files_config = config.files;
     let began = Instant::now();
-    let open =
-        if config.membership.ensemble.is_some() { storage::open } else { storage::open_standalone };
     let VerifiedRecovery { recovery, summary, .. } =
-        open(&mut disk, files_config).map_err(Failure::data)?;
+        recover(&mut disk, &config).map_err(Failure::data)?;
     counters.db_init.add(began.elapsed());
     config_file::back_up(&config)?;
     for file in initialize.iter().filter(|file| file.exists()) {
@@ -120,13 +118,25 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     }
 }
 
+/// Recovers the data. If that needs more space and `autopurge` is on, its first purge runs early.
+fn recover(disk: &mut Disk, config: &ServerConfig) -> Result<VerifiedRecovery, OpenError> {
+    let open =
+        if config.membership.ensemble.is_some() { storage::open } else { storage::open_standalone };
+    match open(disk, config.files) {
+        Err(OpenError::Space(_)) if config.purging.interval_hours.is_some() => {
+            storage::purge_and_log(disk, config.purging.keep);
+            open(disk, config.files)
+        }
+        outcome => outcome,
+    }
+}
+
 /// Fails if another process is using the data directories or one of the ports. Creates no files.
 fn require_exclusive_use(config: &ServerConfig, pid_file: &Path) -> Result<(), Failure> {
     for dir in preflight::data_dirs(config) {
         let is_served = || client::is_serving(&config.membership.client_addr);
         if let Some(pid) = storage::wait_for_release(dir, is_served) {
-            let dir = dir.display();
-            return Err(Failure::data(format!("{dir} is in use by another server, process {pid}")));
+            return Err(Failure::data(storage::in_use_message(dir, pid)));
         }
     }
     in_use::require_no_other_server(config, pid_file)?;

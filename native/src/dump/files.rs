@@ -6,11 +6,12 @@ use std::io::ErrorKind;
 use bytes::Bytes;
 use serde_json::{Value, json};
 use zablab_core::storage::history::{logs, snapshots};
+use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::snapshot::{self, Snapshot};
 use zablab_core::storage::txnlog::{
     HEADER_LEN, LogCorruption, LogScanner, Record, ScanError, ScanResult,
 };
-use zablab_core::storage::{FileId, ReadError, VerifiedRecovery};
+use zablab_core::storage::{FileId, ReadError};
 use zablab_core::types::Zxid;
 use zablab_core::wire::txn;
 
@@ -21,7 +22,7 @@ use crate::config_file;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
 use crate::preflight::{Purpose, check};
-use crate::storage::{Disk, inspect_live, replaced_summary};
+use crate::storage::{Disk, ignored_data_warnings, inspect_live, replaced_summary, require_space};
 
 /// Dumps a data directory. Without `print_contents`, only verifies the files and checks that a
 /// server would start on them.
@@ -67,8 +68,9 @@ pub fn check_startup(dir: &DataDir, output: &mut Output) -> Result<(), Failure> 
     let name = dir.data.display().to_string();
     let config = dir.config.as_deref().and_then(|path| config_file::load(path).ok());
     let standalone = config.is_some_and(|config| config.membership.ensemble.is_none());
-    let (recovered, warnings) = match inspect_live(&dir.disk(), dir.files, standalone) {
-        Ok(VerifiedRecovery { recovery, warnings, .. }) => (recovery.recovered, warnings),
+    let disk = dir.disk();
+    let verified = match inspect_live(&disk, dir.files, standalone) {
+        Ok(verified) => verified,
         Err(error) => {
             return output.report_corruption(
                 &name,
@@ -77,20 +79,27 @@ pub fn check_startup(dir: &DataDir, output: &mut Output) -> Result<(), Failure> 
             );
         }
     };
+    let recovered = &verified.recovery.recovered;
     for note in &recovered.notes {
         output.print(|| format!("{name}: recovery note: {note}"), || json!({ "note": note }))?;
     }
-    for warning in &warnings {
+    let end = HistoryMark::new(recovered.epochs.current, recovered.database.last_zxid);
+    report_ignored_data(dir, end, output)?;
+    for warning in &verified.warnings {
         output.report_corruption(&name, None, warning)?;
     }
-    if let Some(Err(failure)) = dir.config.as_ref().map(|path| check(path, Purpose::Report)) {
+    let checked = match &dir.config {
+        Some(path) => check(path, Purpose::Report).map(drop),
+        None => Ok(()),
+    };
+    if let Err(failure) = checked.and(require_space(&disk, &verified).map_err(Failure::data)) {
         let message =
             format!("the data is usable, but the server would not start: {}", failure.message);
         return Err(Failure { message, ..failure });
     }
     let (last, epochs) = (recovered.database.last_zxid, recovered.epochs);
     let (accepted, current) = (epochs.accepted, epochs.current);
-    let verdict = match warnings.is_empty() {
+    let verdict = match verified.warnings.is_empty() {
         true => "the server would start",
         false => "transactions may be missing; the server would start",
     };
@@ -100,6 +109,21 @@ pub fn check_startup(dir: &DataDir, output: &mut Output) -> Result<(), Failure> 
         let epochs = json!({ "accepted": accepted.0, "current": current.0 });
         json!({ "dir": name, "starts": true, "zxid": last.to_string(), "epochs": epochs })
     })
+}
+
+/// Reports the files in `dir` that only earlier releases used.
+pub fn report_ignored_data(
+    dir: &DataDir,
+    end: HistoryMark,
+    output: &mut Output,
+) -> Result<(), Failure> {
+    let disk = dir.disk();
+    let files = disk.list_without_creating().map_err(Failure::data)?;
+    for warning in ignored_data_warnings(&disk, &files, end) {
+        let text = || format!("{}: warning: {warning}", dir.data.display());
+        output.print(text, || json!({ "note": warning }))?;
+    }
+    Ok(())
 }
 
 /// Dumps one file. Without `print_contents`, prints only a summary line.

@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use serde_json::json;
 use zablab_core::storage::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
 use zablab_core::storage::history::{ValidHistory, final_name, logs, snapshots};
+use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::txnlog::{
     HEADER_LEN, LogCorruption, Record, ScanError, ScanResult, encode_header, encode_record,
 };
@@ -22,7 +23,9 @@ use zablab_core::types::{Epoch, Zxid};
 use zablab_core::wire::txn;
 
 use super::FileKind;
-use super::files::{TRUNCATED, ZEROED, check_startup, is_zeroed, open_log, read_error};
+use super::files::{
+    TRUNCATED, ZEROED, check_startup, is_zeroed, open_log, read_error, report_ignored_data,
+};
 use super::output::Output;
 use crate::data_dir::DataDir;
 use crate::failure::Failure;
@@ -65,6 +68,8 @@ pub fn repair_dir(
     history.suspected_loss =
         history.suspected_loss.take().or_else(|| recovery_warning(dir, &files));
     history.report(output)?;
+    // The copy omits these files.
+    report_ignored_data(dir, HistoryMark::new(Epoch(0), history.last), output)?;
     let greatest = logs(&files).last().map_or(zxid, |(first, _)| zxid.max(*first));
     let last = history.last.max(history.lost_last).max(greatest);
     copy_epoch_files(&disk, &mut history.disk, &files, last.epoch(), output)?;

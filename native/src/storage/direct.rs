@@ -16,6 +16,8 @@ const SMALL_APPEND_MAX: usize = 16 << 10;
 /// The number of zeros to write ahead. Later appends then overwrite allocated blocks, and their
 /// syncs need not update the file's metadata.
 const ZEROS_AHEAD: usize = 256 << 10;
+/// With less free space than this, no zeros are written ahead, so that records get the rest.
+const ZEROS_AHEAD_FREE_MIN: u64 = 16 * ZEROS_AHEAD as u64;
 /// The maximum size of an append, which bounds the buffer.
 const APPEND_MAX: usize = 4 << 20;
 
@@ -65,7 +67,7 @@ impl DirectAppender {
             return Ok(false);
         }
         let writes_ahead = bytes.len() <= SMALL_APPEND_MAX && start + used as u64 > self.allocated;
-        let ahead = if writes_ahead { ZEROS_AHEAD } else { 0 };
+        let ahead = if writes_ahead && !self.is_disk_nearly_full() { ZEROS_AHEAD } else { 0 };
         let len = (used + ahead).next_multiple_of(BLOCK_LEN).min(room);
 
         let blocks = aligned(&mut self.buffer, len);
@@ -82,6 +84,11 @@ impl DirectAppender {
         self.end = start + used as u64;
         self.allocated = self.allocated.max(start + len as u64);
         Ok(true)
+    }
+
+    fn is_disk_nearly_full(&self) -> bool {
+        rustix::fs::fstatvfs(&self.file)
+            .is_ok_and(|it| it.f_bavail.saturating_mul(it.f_frsize) < ZEROS_AHEAD_FREE_MIN)
     }
 }
 

@@ -1,5 +1,9 @@
 //! Runs [`FileOp`]s on the real file system.
 
+pub(super) mod copy;
+pub(super) mod free_space;
+pub(super) mod hard_links;
+
 use std::fs::{self, File, OpenOptions};
 use std::io;
 use std::os::unix::fs::{FileExt, MetadataExt};
@@ -9,8 +13,10 @@ use std::time::Instant;
 use tracing::warn;
 use zablab_core::config::Compression;
 use zablab_core::config::dynamic::STATIC_FILE;
+use zablab_core::storage::mark::DURABLE_ZXID;
 use zablab_core::storage::{FileId, FileOp, StorageDir};
 
+use self::hard_links::{has_other_links, unshare_before_cut, unshare_mark};
 use super::compression::Compressor;
 use super::direct::DirectAppender;
 use super::files_lock::FilesLock;
@@ -46,6 +52,8 @@ pub struct Disk {
     compressor: Option<(FileId, Compressor)>,
     /// The log that was created last, while it can be appended to with direct IO.
     appender: Option<(FileId, DirectAppender)>,
+    /// A log, and the offset at which it ends for readers.
+    hidden_tail: Option<(FileId, u64)>,
 }
 
 impl Disk {
@@ -94,6 +102,26 @@ impl Disk {
             open: None,
             compressor: None,
             appender: None,
+            hidden_tail: self.hidden_tail.clone(),
+        }
+    }
+
+    /// Makes `log` end at offset `from` for readers.
+    #[must_use]
+    pub(super) fn with_hidden_tail(self, log: FileId, from: u64) -> Disk {
+        Disk { hidden_tail: Some((log, from)), ..self }
+    }
+
+    /// Returns the offset at which `file` ends for readers, if its tail is hidden.
+    pub(super) fn visible_len(&self, file: &FileId) -> Option<u64> {
+        self.hidden_tail.as_ref().filter(|(log, _)| log == file).map(|(_, from)| *from)
+    }
+
+    /// Returns whether a file has another hard link, for example in a backup.
+    pub(super) fn is_shared(&self, file: &FileId) -> bool {
+        match &self.open {
+            Some((id, opened)) if id == file => has_other_links(opened),
+            Some(_) | None => self.path(file).metadata().is_ok_and(|found| found.nlink() > 1),
         }
     }
 
@@ -151,10 +179,14 @@ impl Disk {
             open: None,
             compressor: None,
             appender: None,
+            hidden_tail: None,
         }
     }
 
     fn write(&mut self, file: &FileId, offset: u64, bytes: &[u8]) -> Result<(), DiskError> {
+        if file.name == DURABLE_ZXID {
+            unshare_mark(self)?;
+        }
         if let Some((_, compressor)) = self.compressor.as_mut().filter(|(id, _)| id == file) {
             // The offset can be ignored because snapshots are written sequentially.
             return compressor.write(bytes).map_err(self.file_error("write", file));
@@ -213,6 +245,7 @@ impl Disk {
                 Ok(())
             }
             FileOp::SetLen(file, len) => {
+                unshare_before_cut(self, &file, len)?;
                 self.appender.take_if(|(id, appender)| *id == file && !appender.grow_to(len));
                 self.open(&file)?.set_len(len).map_err(self.file_error("set the length of", &file))
             }
@@ -310,7 +343,8 @@ impl Disk {
         PathBuf::from(path)
     }
 
-    fn dir_path(&self, folder: StorageDir) -> &Path {
+    /// Returns the path of a directory.
+    pub(super) fn dir_path(&self, folder: StorageDir) -> &Path {
         match folder {
             StorageDir::Data => &self.data,
             StorageDir::Log => &self.log,

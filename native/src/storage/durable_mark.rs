@@ -4,7 +4,7 @@
 //! its mark in two ways that copying does not preserve. The mark contains the file's inode number,
 //! which reveals a copy in another file. The file's modification time is ahead of its status change
 //! time, which reveals a copy over the same file: writing makes both equal, and restoring the
-//! modification time advances the status change time.
+//! modification time advances the status change time. So does adding or removing a hard link.
 
 use std::fs::{self, File, Metadata};
 use std::os::unix::fs::MetadataExt;
@@ -15,6 +15,7 @@ use tracing::warn;
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::{FileId, FileOp, StorageWriter};
 
+use super::disk::hard_links::unshare_mark;
 use super::disk::{Disk, DiskError, disk_error};
 
 /// The mark is updated this long after the first sync that it does not cover.
@@ -31,6 +32,8 @@ const POSTDATE_ATTEMPTS: usize = 3;
 pub(super) struct MarkSchedule {
     /// The time of the first sync since the last update, and the number of syncs since then.
     behind: Option<(Instant, u32)>,
+    /// The time of the last update.
+    written_at: Option<Instant>,
     /// Whether the last update failed, so that a lasting failure is logged once.
     has_failed: bool,
 }
@@ -43,23 +46,27 @@ impl MarkSchedule {
 
     /// Updates the mark if it has fallen far enough behind.
     pub(super) fn write_if_due(&mut self, files: &mut StorageWriter, disk: &Disk) {
-        let is_due = |(since, syncs): &mut (Instant, u32)| {
-            *syncs >= MARK_SYNCS || since.elapsed() >= MARK_DELAY
-        };
-        if self.behind.take_if(is_due).is_some() {
+        let Some((since, syncs)) = self.behind else { return };
+        let is_due = syncs >= MARK_SYNCS || since.elapsed() >= MARK_DELAY;
+        if is_due && !self.is_too_early_to_unshare(disk) {
+            self.behind = None;
             self.write(files, disk);
         }
+    }
+
+    /// Returns whether a backup shares a mark that is still postdated. Replacing the file now would
+    /// leave the backup with what looks like a server's own mark.
+    fn is_too_early_to_unshare(&self, disk: &Disk) -> bool {
+        let is_recent = self.written_at.is_some_and(|at| at.elapsed() < 2 * MODIFIED_AHEAD);
+        is_recent && disk.is_shared(&FileId::durable_mark())
     }
 
     /// Updates the mark if it is behind. The log must have been synced.
     pub(super) fn write(&mut self, files: &mut StorageWriter, disk: &Disk) {
         if files.is_durable_mark_behind() {
-            let path = disk.path(&FileId::durable_mark());
-            let mut ops = Vec::new();
-            files.record_durable_mark(path.metadata().ok().map(|found| found.ino()), &mut ops);
             // A separate handle leaves the log open.
-            let written = disk.clone_handle().run(ops);
-            self.report(written.and_then(|()| postdate(&path)));
+            self.report(write_labeled(files, &mut disk.clone_handle()));
+            self.written_at = Some(Instant::now());
         }
     }
 
@@ -80,13 +87,25 @@ impl MarkSchedule {
     }
 }
 
+/// Writes the mark with the labels that distinguish it from a copy.
+fn write_labeled(files: &mut StorageWriter, disk: &mut Disk) -> Result<(), DiskError> {
+    // This can change the inode number.
+    unshare_mark(disk)?;
+    let path = disk.path(&FileId::durable_mark());
+    let mut ops = Vec::new();
+    files.record_durable_mark(path.metadata().ok().map(|found| found.ino()), &mut ops);
+    disk.run(ops)?;
+    postdate(&path)
+}
+
 /// Returns whether `file` is a `durableZxid` that may have been copied while its server ran. Such a
 /// mark can be newer than the copy of the log.
 pub fn is_copied_mark(disk: &Disk, file: &FileId) -> bool {
     let path = disk.path(file);
     let origin = || HistoryMark::decode(&fs::read(&path).ok()?)?.1;
-    let is_original =
-        |origin| path.metadata().is_ok_and(|it| it.ino() == origin && is_postdated(&it));
+    let is_original = |origin| {
+        path.metadata().is_ok_and(|it| it.ino() == origin && it.nlink() == 1 && is_postdated(&it))
+    };
     *file == FileId::durable_mark() && origin().is_some_and(|origin| !is_original(origin))
 }
 

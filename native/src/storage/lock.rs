@@ -7,8 +7,10 @@
 //!
 //! On a file system without locks, that process counts as the holder while it has the file open.
 
+use std::fmt::Display;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read, Write};
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -50,10 +52,7 @@ impl DataLock {
             Ok(LockOutcome::Unsupported) => holder_pid(data_dir).is_none().then_some(Ok(())),
             Err(error) => Some(Err(failed(error))),
         });
-        locked.unwrap_or_else(|| {
-            let (dir, pid) = (data_dir.display(), holder_label(data_dir));
-            Err(format!("{dir} is in use by another server, process {pid}"))
-        })?;
+        locked.unwrap_or_else(|| Err(in_use_message(data_dir, holder_label(data_dir))))?;
         file.set_len(0).and_then(|()| write!(file, "{}", std::process::id())).map_err(failed)?;
         Ok(DataLock { _file: file })
     }
@@ -62,6 +61,17 @@ impl DataLock {
 /// Returns the path of a directory's lock file.
 pub fn lock_path(data_dir: &Path) -> PathBuf {
     data_dir.join(LOCK_FILE)
+}
+
+/// Returns the error message for a directory whose lock the process `holder` has.
+pub fn in_use_message(data_dir: &Path, holder: impl Display) -> String {
+    let message = format!("{} is in use by another server, process {holder}", data_dir.display());
+    let lock = lock_path(data_dir);
+    if lock.metadata().is_ok_and(|found| found.nlink() > 1) {
+        let lock = lock.display();
+        return format!("{message}; if that server uses another directory, remove the link {lock}");
+    }
+    message
 }
 
 /// Opens the lock file. A new file gets the directory's owner, so that starting as root does not

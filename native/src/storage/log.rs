@@ -197,6 +197,14 @@ impl Log {
         ticket: WriteSeq,
         records: &mut Vec<(Zxid, Bytes)>,
     ) -> Result<(), PersistError> {
+        if records.is_empty() {
+            return Ok(());
+        }
+        // A backup that shares the log would otherwise gain records without their epoch files.
+        if self.files.current_log().is_some_and(|log| self.disk.is_shared(log)) {
+            self.files.roll_log();
+        }
+
         let mut ops = Vec::new();
         self.files.append(records, &mut ops).map_err(persist_error(ticket))?;
         records.clear();

@@ -10,6 +10,7 @@ mod compression;
 mod direct;
 mod disk;
 mod durable_mark;
+mod earlier_releases;
 mod files_lock;
 mod job;
 mod lock;
@@ -21,19 +22,26 @@ mod read;
 mod recovery;
 mod rewrite;
 mod snapshot;
+mod space;
+mod tail_move;
+#[cfg(test)]
+mod testing;
 
 pub use crate::version::VERSION_DIR;
 pub use access::create_with_same_permissions;
 pub use disk::{Disk, DiskError};
 pub use durable_mark::is_copied_mark;
+pub use earlier_releases::ignored_data_warnings;
 pub use files_lock::FilesLock;
 pub use job::Job;
-pub use lock::{DataLock, holder_pid, is_free, lock_path, wait_for_release};
+pub use lock::{DataLock, holder_pid, in_use_message, is_free, lock_path, wait_for_release};
 pub use log_thread::LogThread;
 pub use owner::{copy_owner, create_dirs, create_new};
-pub use purge::{PlannedPurge, spawn_autopurge};
+pub use purge::{PlannedPurge, purge_and_log, spawn_autopurge};
 pub use read::Reader;
-pub use recovery::{inspect, inspect_live, open, open_standalone, replaced_summary};
+pub use recovery::{OpenError, inspect, inspect_live, open, open_standalone, replaced_summary};
+pub use space::require_space;
+pub use tail_move::hide_interrupted_move;
 
 use std::time::Duration;
 

@@ -97,22 +97,27 @@ pub(super) fn purge_replaced_files(disk: &mut Disk, installed: Zxid) -> Result<(
 pub fn spawn_autopurge(interval: Duration, mut disk: Disk, keep: usize) {
     let run = move || {
         loop {
-            let planned = PlannedPurge::new(&disk, keep);
-            match planned.and_then(|planned| planned.execute(&mut disk)) {
-                Ok(purged) if purged.files().next().is_none() => {}
-                Ok(PlannedPurge { purge, replaced, .. }) => info!(
-                    "removed {} old snapshots and {} logs, and {} replaced.* files",
-                    purge.snapshots.len(),
-                    purge.logs.len(),
-                    replaced.len()
-                ),
-                Err(error) => warn!("cannot purge old files: {error}"),
-            }
+            purge_and_log(&mut disk, keep);
             thread::sleep(interval);
         }
     };
     let thread = thread::Builder::new().name("purge".into()).spawn(run);
     thread.expect("failed to spawn the purge thread");
+}
+
+/// Runs one automatic purge, whose failure causes only a warning.
+pub fn purge_and_log(disk: &mut Disk, keep: usize) {
+    let planned = PlannedPurge::new(disk, keep);
+    match planned.and_then(|planned| planned.execute(disk)) {
+        Ok(purged) if purged.files().next().is_none() => {}
+        Ok(PlannedPurge { purge, replaced, .. }) => info!(
+            "removed {} old snapshots and {} logs, and {} replaced.* files",
+            purge.snapshots.len(),
+            purge.logs.len(),
+            replaced.len()
+        ),
+        Err(error) => warn!("cannot purge old files: {error}"),
+    }
 }
 
 fn is_valid_snapshot(disk: &Disk, file: &FileId) -> bool {

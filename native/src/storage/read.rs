@@ -38,6 +38,8 @@ impl Reader<'_> {
     /// # Errors
     /// Fails on an IO error, which the core handles.
     pub fn read(&mut self, file: &FileId, at: u64, len: usize) -> Result<Bytes, ReadError> {
+        let visible = self.disk.visible_len(file).map(|end| end.saturating_sub(at));
+        let len = visible.map_or(len, |visible| visible.min(len as u64) as usize);
         let part = self.read_range(file, at, len);
         part.map_err(|error| ReadError { message: error.to_string() })
     }

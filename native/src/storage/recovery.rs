@@ -1,4 +1,4 @@
-//! Runs the core's recovery on the real directories. No file changes until it has succeeded.
+//! Runs the core's recovery on the real directories. No data changes until it has succeeded.
 
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -6,13 +6,18 @@ use std::time::{Duration, Instant};
 use tracing::{info, warn};
 use zablab_core::config::FilesConfig;
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
+use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::{
     FileId, FileOp, RecoverError, Recovery, VerifiedRecovery, recover_verified,
 };
 
+use super::disk::free_space::is_out_of_space;
 use super::disk::{Disk, DiskError};
 use super::durable_mark::is_copied_mark;
-use super::rewrite::rewrite_log;
+use super::earlier_releases::ignored_data_warnings;
+use super::rewrite::UnconfirmedLog;
+use super::space::{SpaceError, SpaceNeeded, leftovers};
+use super::tail_move::TailMove;
 
 /// The maximum number of times that [`inspect_live`] reads files that keep changing.
 const LIVE_ATTEMPTS: usize = 5;
@@ -29,6 +34,9 @@ pub enum OpenError {
     /// The data is corrupt or inconsistent.
     #[error("{0}")]
     Recover(#[from] RecoverError),
+    /// There is not enough free space.
+    #[error(transparent)]
+    Space(#[from] SpaceError),
 }
 
 /// Runs recovery on `files` without modifying them.
@@ -125,30 +133,53 @@ fn open_with_mode(
 ) -> Result<VerifiedRecovery, OpenError> {
     let began = Instant::now();
     let _lock = disk.lock_files()?;
+    finish_interrupted_move(disk)?;
     let files = disk.list()?;
     let verified = inspect(disk, &files, config, standalone)?;
     let VerifiedRecovery { recovery, warnings, .. } = &verified;
     for note in recovery.recovered.notes.iter().chain(&replaced_summary(disk, &files)) {
         info!("recovery: {note}");
     }
-    for warning in warnings {
+    let last = recovery.recovered.database.last_zxid;
+    let end = HistoryMark::new(recovery.recovered.epochs.current, last);
+    for warning in warnings.iter().chain(&ignored_data_warnings(disk, &files, end)) {
         warn!("recovery: {warning}");
     }
-    for op in &recovery.repairs {
+
+    let needed = SpaceNeeded::for_recovery(disk, &verified);
+    needed.check(disk, &leftovers(&verified))?;
+    repair(disk, &files, &verified).map_err(|error| explain(disk, needed, error))?;
+    info!("recovered up to {last} in {} ms", began.elapsed().as_millis());
+    Ok(verified)
+}
+
+/// Completes the rewrite of a log that an earlier start began. This changes no transaction.
+fn finish_interrupted_move(disk: &mut Disk) -> Result<(), OpenError> {
+    let Some(tail_move) = TailMove::interrupted(disk, &disk.list()?) else { return Ok(()) };
+    let needed = SpaceNeeded::for_log(tail_move.space_needed(disk));
+    tail_move.finish(disk).map_err(|error| explain(disk, needed, error))
+}
+
+/// Makes the recovered state durable.
+fn repair(disk: &mut Disk, files: &[FileId], verified: &VerifiedRecovery) -> Result<(), DiskError> {
+    let repairs = &verified.recovery.repairs;
+    for op in repairs {
         if let FileOp::Remove(file) = op {
             info!("recovery: removing {file}");
         }
     }
-    if let Some((log, end)) = &verified.unconfirmed_log {
-        rewrite_log(disk, log, *end)?;
+    let outdated_markers = files.iter().filter(|file| TailMove::is_marker(file)).cloned();
+    disk.run(leftovers(verified).into_iter().chain(outdated_markers).map(FileOp::Remove))?;
+
+    // The repairs advance `durableZxid`, so the log must be durable first.
+    if let Some(log) = UnconfirmedLog::of(verified) {
+        log.rewrite(disk)?;
     }
-    disk.run(recovery.repairs.iter().cloned())?;
-    info!(
-        "recovered up to {} in {} ms",
-        recovery.recovered.database.last_zxid,
-        began.elapsed().as_millis()
-    );
-    Ok(verified)
+    disk.run(repairs.iter().cloned())
+}
+
+fn explain(disk: &Disk, needed: SpaceNeeded, error: DiskError) -> OpenError {
+    if is_out_of_space(&error) { needed.explain(disk, error).into() } else { error.into() }
 }
 
 /// Returns a summary of the `replaced.*` files among `files`, if there are any.
@@ -157,7 +188,10 @@ pub fn replaced_summary(disk: &Disk, files: &[FileId]) -> Option<String> {
     let replaced: Vec<_> = files.iter().filter(is_replaced).collect();
     let (count, megabytes) = (replaced.len(), disk.disk_usage(replaced) as f64 / 1e6);
     (count > 0).then(|| {
-        format!("{count} replaced.* files use {megabytes:.1} MB; the server does not need them")
+        format!(
+            "{count} replaced.* files use {megabytes:.1} MB; they keep data that was removed from \
+             this server's history, and are never loaded"
+        )
     })
 }
 
@@ -165,41 +199,24 @@ pub fn replaced_summary(disk: &Disk, files: &[FileId]) -> Option<String> {
 mod tests {
     use std::fs;
     use std::os::unix::fs::{MetadataExt, PermissionsExt, symlink};
-    use std::path::PathBuf;
 
     use zablab_core::storage::StorageDir;
-    use zablab_core::storage::txnlog::{encode_header, encode_record};
-    use zablab_core::txn::{Txn, TxnHeader};
-    use zablab_core::types::{SessionId, WallMs, Xid, Zxid};
-    use zablab_core::wire::txn;
+    use zablab_core::types::Zxid;
 
     use super::*;
+    use crate::storage::disk::copy::replace_log;
+    use crate::storage::testing::{initialized_disk, log_bytes};
     use crate::testing::TempDir;
-
-    /// Initializes a data directory, and returns it with the path of its not yet created first log.
-    fn initialized_disk(dir: &TempDir) -> (Disk, PathBuf) {
-        let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
-        open(&mut disk, FilesConfig::default()).expect("the directory is empty");
-        (disk, dir.path().join("version-2/log.1"))
-    }
 
     fn open_error(disk: &mut Disk) -> String {
         open_standalone(disk, FilesConfig::default()).expect_err("a file is unusable").to_string()
-    }
-
-    /// Returns a log with one transaction.
-    fn log_bytes() -> Vec<u8> {
-        let header =
-            TxnHeader { session: SessionId(1), cxid: Xid(0), zxid: Zxid(1), time: WallMs(0) };
-        let record = txn::encode(&header, &Txn::CreateSession { timeout_ms: 4000 }, None);
-        [encode_header(), encode_record(&record)].concat()
     }
 
     #[test]
     fn a_log_whose_sync_may_have_failed_is_replaced_by_a_copy_once() {
         let dir = TempDir::new();
         let (mut disk, log) = initialized_disk(&dir);
-        let bytes = [log_bytes(), vec![0; 1 << 20]].concat();
+        let bytes = [log_bytes(1), vec![0; 1 << 20]].concat();
         fs::write(&log, &bytes).expect("the directory is writable");
         fs::set_permissions(&log, fs::Permissions::from_mode(0o640)).expect("chmod failed");
         let (names, original) = (disk.list().expect("list failed"), log.metadata().expect("a log"));
@@ -220,10 +237,10 @@ mod tests {
     fn a_log_is_kept_if_its_copy_lacks_recovered_records() {
         let dir = TempDir::new();
         let (mut disk, log) = initialized_disk(&dir);
-        fs::write(&log, log_bytes()).expect("the directory is writable");
+        fs::write(&log, log_bytes(1)).expect("the directory is writable");
         let names = disk.list().expect("list failed");
         let file = FileId { folder: StorageDir::Log, name: "log.1".into() };
-        let error = rewrite_log(&mut disk, &file, 1000).expect_err("the log is shorter");
+        let error = replace_log(&mut disk, &file, u64::MAX, 1000).expect_err("the log is shorter");
         assert!(error.to_string().contains("have disappeared"), "{error}");
         assert_eq!(disk.list().expect("list failed"), names);
     }
@@ -232,7 +249,7 @@ mod tests {
     fn a_linked_log_is_read_and_never_overwritten() {
         let dir = TempDir::new();
         let ((mut disk, log), moved) = (initialized_disk(&dir), dir.path().join("moved"));
-        let bytes = log_bytes();
+        let bytes = log_bytes(1);
         fs::write(&moved, &bytes).expect("the directory is writable");
         symlink(&moved, log).expect("the directory is writable");
         let recovery =

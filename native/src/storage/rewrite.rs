@@ -1,69 +1,76 @@
-//! Makes a log durable whose last sync may have failed, by replacing it with a copy.
+//! Makes a log durable whose last sync may have failed.
 //!
 //! After a failed sync, records can exist only in the page cache. On ext4, even writing them again
-//! and syncing does not store them, so they need a new file. The copy takes the log's name only
-//! once it is synced: a crash at any point leaves either the original or the complete copy.
+//! and syncing does not store them, so they need new blocks. Replacing the log with a copy does
+//! that in one atomic step. If the copy would be expensive, only the [tail is moved](TailMove).
+//! Both leave the same files with the same content.
 
-use std::fs;
-use std::io;
-use std::os::unix::fs::FileExt;
+use std::fs::OpenOptions;
 
-use zablab_core::limits::READ_LEN;
-use zablab_core::storage::txnlog::{LogScanner, ScanResult};
-use zablab_core::storage::{FileId, FileOp, StorageDir};
+use zablab_core::storage::txnlog::HEADER_LEN;
+use zablab_core::storage::{FileId, VerifiedRecovery};
+use zablab_core::types::Zxid;
 
-use super::create_with_same_permissions;
-use super::disk::{Disk, DiskError, disk_error};
+use super::disk::copy::{replace_log, stored_len};
+use super::disk::free_space::{free_space, is_out_of_space};
+use super::disk::hard_links::has_room_to_unshare;
+use super::disk::{Disk, DiskError};
+use super::tail_move::TailMove;
 
-/// The name of the unfinished copy. ZooKeeper would read any `log.*` file as a log.
-const TMP_LOG: &str = "tmp.log";
+/// The size of the largest log that is copied although moving its tail would do.
+const CHEAP_COPY_MAX: u64 = 64 << 20;
+/// Such a copy may take one part in this many of the free space, which other servers may share.
+const FREE_SPACE_PARTS: u64 = 4;
 
-/// Replaces `log`, whose records reach to offset `end`, with a durable copy.
-///
-/// # Errors
-/// Fails on an IO error, or if records have disappeared since recovery read them.
-pub(super) fn rewrite_log(disk: &mut Disk, log: &FileId, end: u64) -> Result<(), DiskError> {
-    let tmp = FileId { folder: StorageDir::Log, name: TMP_LOG.into() };
-    if let Err(error) = copy(disk, log, &tmp).and_then(|()| verify(disk, &tmp, end)) {
-        // Free the space. If this fails too, the next attempt replaces the file.
-        let _ = fs::remove_file(disk.path(&tmp));
-        return Err(disk_error("make a durable copy of", disk.path(log))(error));
-    }
-    disk.run([FileOp::Rename(tmp, log.name.clone()), FileOp::SyncFolder(StorageDir::Log)])
+/// The newest log, with records that are not known to be durable.
+pub(super) struct UnconfirmedLog<'a> {
+    file: &'a FileId,
+    /// The first record that may not be durable.
+    first: Zxid,
+    /// The offset of that record.
+    from: u64,
+    /// The end of the last record.
+    end: u64,
 }
 
-/// Copies and syncs a file, and leaves its trailing zeros sparse. `io::copy` is unsuitable, because
-/// the kernel may share the original's blocks instead of writing new ones.
-fn copy(disk: &Disk, from: &FileId, to: &FileId) -> io::Result<()> {
-    let created = create_with_same_permissions(&disk.path(to), &disk.path(from))?;
-    let (mut reader, mut at) = (disk.reader(), 0);
-    loop {
-        let chunk = reader.read(from, at, READ_LEN).map_err(io::Error::other)?;
-        if chunk.is_empty() {
-            created.set_len(at)?;
-            return created.sync_all();
+impl UnconfirmedLog<'_> {
+    /// Returns the log that recovery found to be unconfirmed, if any.
+    pub(super) fn of(verified: &VerifiedRecovery) -> Option<UnconfirmedLog<'_>> {
+        let (file, end) = verified.unconfirmed_log.as_ref()?;
+        let (first, from) = verified.unconfirmed_from?;
+        Some(UnconfirmedLog { file, first, from, end: *end })
+    }
+
+    /// Returns the free space that [`UnconfirmedLog::rewrite`] needs, in bytes.
+    pub(super) fn space_needed(&self, disk: &Disk) -> u64 {
+        HEADER_LEN + stored_len(disk, self.file, self.from)
+    }
+
+    /// Stores the unconfirmed records in new blocks.
+    ///
+    /// # Errors
+    /// Fails on an IO error, or if records have disappeared since recovery read them.
+    pub(super) fn rewrite(&self, disk: &mut Disk) -> Result<(), DiskError> {
+        let is_writable = OpenOptions::new().write(true).open(disk.path(self.file)).is_ok();
+        if self.from == HEADER_LEN || !is_writable {
+            return replace_log(disk, self.file, u64::MAX, self.end);
         }
-        created.write_all_at(without_trailing_zeros(&chunk), at)?;
-        at += chunk.len() as u64;
-    }
-}
-
-/// Removes trailing blocks of zeros. Comparing whole blocks is fast enough for preallocated space.
-fn without_trailing_zeros(bytes: &[u8]) -> &[u8] {
-    const ZEROS: [u8; 4096] = [0; 4096];
-    let last = bytes.chunks(ZEROS.len()).rposition(|block| block != &ZEROS[..block.len()]);
-    &bytes[..last.map_or(0, |last| bytes.len().min((last + 1) * ZEROS.len()))]
-}
-
-/// Checks that a log has valid records up to `end`. The kernel can evict unwritten pages at any
-/// time, so the copy may lack records that recovery has replayed.
-fn verify(disk: &Disk, log: &FileId, end: u64) -> io::Result<()> {
-    let mut reader = disk.reader();
-    let mut scan = LogScanner::skip_header(|at, len| reader.read(log, at, len));
-    while scan.offset() < end {
-        if !matches!(scan.next_record().map_err(io::Error::other)?, ScanResult::Record(_)) {
-            return Err(io::Error::other("its last records have disappeared; start again"));
+        if self.prefers_copy(disk) {
+            match replace_log(disk, self.file, u64::MAX, self.end) {
+                // The reported free space ignores quotas.
+                Err(error) if is_out_of_space(&error) => {}
+                outcome => return outcome,
+            }
         }
+        TailMove::new(self.file, self.from, self.first).run(disk, self.end)
     }
-    Ok(())
+
+    fn prefers_copy(&self, disk: &Disk) -> bool {
+        // A move briefly shortens the log, and with it any backup that shares the file.
+        if disk.is_shared(self.file) {
+            return has_room_to_unshare(disk, self.end);
+        }
+        let free = free_space(disk, self.file.folder).unwrap_or(u64::MAX);
+        self.end <= CHEAP_COPY_MAX.min(free / FREE_SPACE_PARTS)
+    }
 }

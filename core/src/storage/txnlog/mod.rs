@@ -33,6 +33,8 @@ const ERROR: [u8; 4] = (-1_i32).to_be_bytes();
 const HEADER: [u8; 16] = *b"ZKLG\0\0\0\x02\0\0\0\0\0\0\0\0";
 /// The length of a record's header: checksum (8 bytes) and length (4 bytes).
 const RECORD_HEADER_LEN: usize = 12;
+/// The number of bytes that a record adds to its transaction: the header and the terminator.
+pub(super) const FRAMING_LEN: usize = RECORD_HEADER_LEN + 1;
 /// The last byte of a record, which shows that the record was completely written.
 const TERMINATOR: u8 = b'B';
 /// The length of a `TxnHeader`: session, cxid, zxid, time, type.
