@@ -7,7 +7,7 @@ use alloc::format;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-use crate::config::{Config, Membership, Whitelist};
+use crate::config::{Config, HostPort, Membership, Whitelist};
 use crate::injected_bugs::{ExtraBug, InjectedBugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
@@ -111,6 +111,13 @@ impl Endpoint {
     /// Returns the current membership, including this server's ports.
     pub fn membership(&self) -> &Membership {
         self.server.members.membership()
+    }
+
+    /// Returns all election addresses that a peer has advertised together with `first`, which is
+    /// the only one that an [`Effect::Connect`] names. Empty unless there are several.
+    #[doc(hidden)]
+    pub fn advertised_with(&self, first: &HostPort) -> &[HostPort] {
+        self.peer.advertised_with(first)
     }
 
     /// Returns the activity and latency statistics of each client connection.
@@ -248,6 +255,7 @@ impl Process for Endpoint {
             Input::ConnUp { conn, port, remote, subject } => {
                 streams.on_connected(peer, ctx, conn, port, (remote, subject));
             }
+            Input::ConnDown { conn: ConnId::QUORUM_LISTENER } => peer.on_listen_failed(ctx),
             Input::ConnDown { conn } => streams.on_disconnected(peer, ctx, conn),
             Input::Bytes { conn, chunk } => resumed = streams.on_bytes(peer, ctx, conn, chunk),
             Input::Drained { conn, through } => peer.on_drained(ctx, conn, through),

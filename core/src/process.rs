@@ -110,7 +110,8 @@ pub enum Input {
         /// The subject of the client's verified certificate, in RFC 2253 format.
         subject: Option<String>,
     },
-    /// A connection closed or could not be opened. Never sent after [`Effect::Disconnect`].
+    /// A connection closed or could not be opened. Never sent after [`Effect::Disconnect`]. With
+    /// [`ConnId::QUORUM_LISTENER`], the quorum port could not be opened.
     ConnDown {
         /// The connection id.
         conn: ConnId,

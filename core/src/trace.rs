@@ -71,6 +71,9 @@ pub enum Event {
     /// The server left a role because its process had not run for `paused_ms`, which is at least
     /// syncLimit (`limit_ms`). This event replaces `RoleLeft`.
     PauseDetected { role: Role, paused_ms: u64, limit_ms: u64 },
+    /// A new leader left its role because it could not open its quorum port. This event replaces
+    /// `RoleLeft`, and occurs only on real servers.
+    ListenFailed,
     // Discovery and synchronization.
     /// The leader chose a new epoch.
     EpochProposed { epoch: Epoch },

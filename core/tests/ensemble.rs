@@ -8,6 +8,7 @@ mod hung_disks;
 mod member_lists;
 mod protocol_errors;
 mod received_configs;
+mod sockets;
 mod zookeeper_peers;
 mod zxid_overflow;
 

@@ -11,7 +11,7 @@ use std::ffi::OsString;
 use std::fmt::Display;
 use std::fs;
 use std::io::{self, Write};
-use std::net::{IpAddr, ToSocketAddrs};
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
@@ -21,6 +21,7 @@ use zablab_core::config::{
 
 pub use self::java_options::{Variable, script_variables};
 use crate::failure::Failure;
+use crate::net::Resolver;
 use crate::{storage, text};
 
 /// The suffix of the backup of a `zoo.cfg` that contains the server list.
@@ -91,7 +92,7 @@ fn parse_with_host_lookup(mut sources: Sources) -> Result<ServerConfig, ConfigLo
 }
 
 fn resolve_addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
-    let found = crate::net::resolver_input(of).to_socket_addrs().into_iter().flatten();
+    let found = Resolver::system().resolve_blocking(of).into_iter().flatten();
     found.map(|address| (of.host.clone(), address.ip()))
 }
 

@@ -85,7 +85,7 @@ pub struct Driver {
     dirty: Vec<ConnId>,
     /// The accept tasks of each port, which are aborted when dropped.
     listeners: BTreeMap<PortKind, JoinSet<()>>,
-    /// The number of requested ports that are not open yet.
+    /// The number of requested client and election ports that are not open yet.
     pending_ports: usize,
     /// Whether all initial ports have been opened.
     is_ready: bool,
@@ -214,6 +214,7 @@ impl Driver {
         let mut timer = pin!(sleep(Duration::ZERO));
         // The first call makes the core collect refusals.
         self.endpoint.take_refusals();
+        self.network.look_up_members(self.endpoint.membership());
         self.handle(Input::Start);
         loop {
             self.finish_batch();
@@ -296,7 +297,11 @@ impl Driver {
                 let remote = remote.to_string();
                 self.handle(Input::ConnUp { conn, port, remote, subject });
             }
-            Event::Listening => self.port_opened(),
+            Event::Listening(PortKind::Client | PortKind::Election) => self.port_opened(),
+            Event::Listening(PortKind::Quorum) => {}
+            Event::QuorumPortFailed => {
+                self.handle(Input::ConnDown { conn: ConnId::QUORUM_LISTENER });
+            }
             // The requester may have dropped the receiver.
             Event::Query(query, reply) => drop(reply.send(self.status(query))),
             Event::Command(line) => self.handle_command(&line),
@@ -410,13 +415,18 @@ impl Driver {
             Effect::Known { conn } => {
                 if let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get(&conn) {
                     connection.mark_identified();
+                    if connection.port() == PortKind::Election {
+                        // The peer may have just started, and under a new address.
+                        self.network.look_up_members(self.endpoint.membership());
+                    }
                 }
             }
             Effect::PauseReads { conn } => self.set_reading(conn, false),
             Effect::ResumeReads { conn } => self.set_reading(conn, true),
             Effect::Connect { conn, port, addr } => {
                 let (gate, inbox) = (self.gate(addr.port), self.inbox.clone());
-                let call = self.network.dialer(port, addr, self.endpoint.membership());
+                let advertised = self.endpoint.advertised_with(&addr);
+                let call = self.network.dialer(port, addr, advertised, self.endpoint.membership());
                 let call = call.with_observer(self.recorder.bind_observer(conn));
                 let task = call.run(conn, self.inbox.clone());
                 let opening = tokio::spawn(async move {
@@ -461,7 +471,9 @@ impl Driver {
             if self.is_ready && port == PortKind::Client {
                 listener.retry_s = None;
             }
-            self.pending_ports += 1;
+            if port != PortKind::Quorum {
+                self.pending_ports += 1;
+            }
             tasks.spawn(listener.run(self.inbox.clone()));
         }
         self.listeners.insert(port, tasks);

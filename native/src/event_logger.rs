@@ -117,6 +117,9 @@ impl EventLogger {
             Event::PauseDetected { role, paused_ms, .. } => {
                 warn!("no longer {role:?}: {}", peers::explain_pause(*paused_ms, config));
             }
+            Event::ListenFailed => {
+                warn!("no longer Leading: this server could not open its quorum port");
+            }
             Event::LearnerRefused { learner, why } => {
                 let reason = self.peers.explain_rejection(*learner, *why, config, endpoint);
                 let reason = self.delays.explain_rejection(now, *why, reason);

@@ -9,11 +9,11 @@ use std::fmt;
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::iter::successors;
-use std::net::{Ipv6Addr, SocketAddr, ToSocketAddrs};
+use std::net::{Ipv6Addr, SocketAddr};
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use rustix::process::geteuid;
 use socket2::{Domain, Socket, Type};
@@ -22,6 +22,7 @@ use zablab_core::config::{BIND_RETRY_S, DataConfig, HostPort, PeerRole, ServerCo
 use zablab_core::process::PortKind;
 
 use crate::failure::Failure;
+use crate::net::Resolver;
 use crate::process::{Process, is_same_file};
 use crate::storage::{VERSION_DIR, lock_path};
 use crate::text;
@@ -183,8 +184,19 @@ pub struct Port {
     pub addr: HostPort,
     /// The bind retry time in seconds, or `None` to retry forever.
     pub retry_s: Option<u32>,
-    /// Whether startup fails if the address is not available on this machine.
-    is_required: bool,
+    need: Need,
+}
+
+/// Which failures to bind a port prevent startup.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Need {
+    /// Every failure.
+    Available,
+    /// Only that the port is in use. Its address may become available later.
+    Unused,
+    /// None, as in ZooKeeper: a server can follow without its quorum port, and needs only one of
+    /// several election addresses.
+    Optional,
 }
 
 impl Port {
@@ -193,23 +205,31 @@ impl Port {
         let usual = Some(BIND_RETRY_S);
         let secure = config.tls.as_ref().and_then(|tls| tls.addr.clone());
         let client =
-            |addr| Port { kind: PortKind::Client, addr, retry_s: usual, is_required: true };
+            |addr| Port { kind: PortKind::Client, addr, retry_s: usual, need: Need::Available };
         let clients = [config.membership.client_addr.clone()].into_iter().chain(secure);
         let mut ports: Vec<Port> = clients.map(client).collect();
         let Some(own) = &config.membership.own else { return ports };
+
         let bound = |addr: &HostPort| match config.sockets.listens_on_all {
             true => HostPort { host: "0.0.0.0".into(), port: addr.port },
             false => addr.clone(),
         };
         let retry_s = config.sockets.election_bind_retry_s;
-        // A longer retry time supports host names that resolve only after a readiness probe
-        // succeeds.
-        let is_required = retry_s == usual && own.election_addrs().count() == 1;
+        let need = if own.election_addrs().count() > 1 {
+            Need::Optional
+        } else if retry_s == usual {
+            Need::Available
+        } else {
+            // A longer retry time supports host names that resolve only after a readiness probe
+            // succeeds.
+            Need::Unused
+        };
         for addr in own.election_addrs().map(bound) {
-            ports.push(Port { kind: PortKind::Election, addr, retry_s, is_required });
+            ports.push(Port { kind: PortKind::Election, addr, retry_s, need });
         }
+
         for addr in own.quorum_addrs().filter(|_| own.role != PeerRole::Observer).map(bound) {
-            ports.push(Port { kind: PortKind::Quorum, addr, retry_s: usual, is_required: false });
+            ports.push(Port { kind: PortKind::Quorum, addr, retry_s: usual, need: Need::Optional });
         }
         ports
     }
@@ -222,14 +242,25 @@ impl Port {
     /// Checks once that this port would not prevent the server from starting.
     ///
     /// # Errors
-    /// Fails if the port is in use, or is required and cannot be bound.
+    /// Fails if the server needs the port and cannot bind it.
     pub fn check(&self) -> Result<(), Failure> {
+        if self.need == Need::Optional {
+            return Ok(());
+        }
         match probe(&self.addr) {
-            Err(error) if self.is_required || error.kind() == ErrorKind::AddrInUse => {
+            Err(error) if self.need == Need::Available || error.kind() == ErrorKind::AddrInUse => {
                 let Port { addr, kind, .. } = self;
                 Err(Failure::general(format!("cannot listen on {addr} ({kind:?} port): {error}")))
             }
             Ok(()) | Err(_) => Ok(()),
+        }
+    }
+
+    /// Warns if this is a quorum port that is in use. Otherwise nobody would notice that before the
+    /// server wins an election.
+    pub fn warn_if_unable_to_lead(&self) {
+        if self.kind == PortKind::Quorum && self.is_bound() {
+            warn!("the quorum port {} is in use; this server cannot lead on it", self.addr);
         }
     }
 
@@ -244,7 +275,7 @@ impl Port {
 
 /// Binds without listening, so that no client connects. Fails if [`crate::net::bind`] would.
 fn probe(addr: &HostPort) -> io::Result<()> {
-    probe_resolved(crate::net::resolver_input(addr).to_socket_addrs()?.collect())
+    probe_resolved(Resolver::system().resolve_blocking(addr)?)
 }
 
 /// Probes the first address that is local, preferring IPv4. A wildcard address must be free in both
@@ -274,18 +305,19 @@ fn bind(address: SocketAddr) -> io::Result<()> {
 }
 
 fn retry(seconds: Option<u32>, check: impl Fn() -> Result<(), Failure>) -> Result<(), Failure> {
-    let began = Instant::now();
-    let has_passed = |seconds: u32| began.elapsed() >= Duration::from_secs(seconds.into());
+    // Only the pauses count, so that a slow lookup does not use up the retries.
+    let mut waited = Duration::ZERO;
     let mut has_warned = false;
     while let Err(failure) = check() {
-        let is_late = has_passed(BIND_RETRY_S);
-        if seconds.is_some_and(has_passed) {
+        let has_waited = |seconds: u32| waited >= Duration::from_secs(seconds.into());
+        if seconds.is_some_and(has_waited) {
             return Err(failure);
         }
-        if is_late && !std::mem::replace(&mut has_warned, true) {
+        if has_waited(BIND_RETRY_S) && !std::mem::replace(&mut has_warned, true) {
             warn!("{}; retrying", failure.message);
         }
         sleep(RETRY_DELAY);
+        waited += RETRY_DELAY;
     }
     Ok(())
 }

@@ -38,7 +38,9 @@ pub enum Event {
         remote: SocketAddr,
     },
     /// A requested port has been opened.
-    Listening,
+    Listening(PortKind),
+    /// The quorum port could not be opened in time for the followers.
+    QuorumPortFailed,
     /// A status query, with the channel for its response.
     Query(StatusQuery, oneshot::Sender<Status>),
     /// An encoded command from the `zablab up` that this server is attached to.

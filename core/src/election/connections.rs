@@ -5,6 +5,7 @@
 //! message is sent again. A server that is not in the configuration may connect and is answered,
 //! but is dialed only in return. Source: ZooKeeper's `QuorumCnxManager`.
 
+use alloc::vec::Vec;
 use bytes::Bytes;
 
 use crate::config::{Ensemble, HostPort, ServerEntry};
@@ -31,6 +32,8 @@ pub struct ElectionConnections {
 struct PeerLink {
     /// The peer's configured address, or else the one that it advertised, if any.
     address: Option<HostPort>,
+    /// The addresses in the peer's last initial message, if there are several (`multiAddress`).
+    advertised: Vec<HostPort>,
     /// Whether the peer is in the configuration.
     is_listed: bool,
     state: LinkState,
@@ -174,6 +177,7 @@ impl ElectionConnections {
             out.push(Effect::Disconnect { conn });
             return None;
         };
+        link.record_advertised(initial_message.addresses());
         link.disconnect(sid < self.me, out);
         if sid < self.me {
             out.push(Effect::Disconnect { conn });
@@ -202,6 +206,12 @@ impl ElectionConnections {
             self.links.remove(&gone);
         }
         self.links.insert(sid, PeerLink::new(address, false));
+    }
+
+    /// Returns all addresses that a peer has advertised together with `first`, if there are several.
+    pub(crate) fn advertised_with(&self, first: &HostPort) -> &[HostPort] {
+        let link = self.links.values().find(|link| link.advertised.first() == Some(first));
+        link.map_or(&[], |link| &link.advertised)
     }
 
     /// Records flushed bytes and sends the queued message, if any.
@@ -249,7 +259,16 @@ fn version_pair(current: &Ensemble, next: Option<&Ensemble>) -> (u64, Option<u64
 impl PeerLink {
     fn new(address: Option<&HostPort>, is_listed: bool) -> PeerLink {
         let (address, state) = (address.cloned(), LinkState::Down);
-        PeerLink { address, is_listed, state, waiting: None, last_sent: None }
+        let advertised = Vec::new();
+        PeerLink { address, advertised, is_listed, state, waiting: None, last_sent: None }
+    }
+
+    fn record_advertised(&mut self, addresses: &[HostPort]) {
+        self.advertised.clear();
+        if addresses.len() > 1 {
+            let reachable = addresses.iter().filter(|address| !address.is_wildcard());
+            self.advertised.extend(reachable.cloned());
+        }
     }
 
     fn conn(&self) -> Option<ConnId> {

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::{Peer, RoleState};
-use crate::config::{Config, ElectionAlg, Ensemble, Membership, PeerRole};
+use crate::config::{Config, ElectionAlg, Ensemble, HostPort, Membership, PeerRole};
 use crate::election::auth_fast::AuthFastElection;
 use crate::election::connections::ElectionConnections;
 use crate::election::fast::FastElection;
@@ -71,6 +71,14 @@ impl ElectionTransport {
             | ElectionTransport::Tcp(_)
             | ElectionTransport::Polling => None,
         }
+    }
+}
+
+impl Peer {
+    /// See [`ElectionConnections::advertised_with`].
+    pub(crate) fn advertised_with(&self, first: &HostPort) -> &[HostPort] {
+        let ElectionTransport::Tcp(connections) = &self.transport else { return &[] };
+        connections.advertised_with(first)
     }
 }
 

@@ -447,6 +447,14 @@ impl Peer {
         }
     }
 
+    /// Gives up leading if the quorum port could not be opened, as `Leader`'s constructor does. A
+    /// leader that has found a quorum nevertheless, such as the only voter, continues.
+    pub(crate) fn on_listen_failed(&mut self, ctx: &mut Context) {
+        if self.as_leader().is_some() && self.phase() == Phase::Discovery {
+            self.end_role(ctx, Event::ListenFailed);
+        }
+    }
+
     /// Returns the learner state if `conn` is the connection to the leader.
     fn learner_for_connection(&mut self, conn: ConnId) -> Option<&mut Learner> {
         match &mut self.role {

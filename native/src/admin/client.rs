@@ -5,11 +5,12 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpStream;
 use tokio::time::timeout;
 use zablab_core::config::HostPort;
 
-/// The timeout for a command, including connecting.
+use crate::net::{Resolver, connect_to_any};
+
+/// The timeout for a command, including connecting but not the lookup of the host.
 pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The maximum response size in bytes; larger than the output of any command sent here.
 const MAX_RESPONSE_SIZE: u64 = 1 << 20;
@@ -19,8 +20,9 @@ const MAX_RESPONSE_SIZE: u64 = 1 << 20;
 /// # Errors
 /// Fails if the connection fails, the command times out, or the response is not UTF-8.
 pub async fn send_command(addr: &HostPort, word: &str) -> io::Result<String> {
+    let addresses = Resolver::system().resolve(addr).await?;
     let asked = async {
-        let mut stream = TcpStream::connect(crate::net::resolver_input(addr)).await?;
+        let (mut stream, _) = connect_to_any(&addresses, None).await?;
         stream.write_all(word.as_bytes()).await?;
         let mut answer = String::new();
         stream.take(MAX_RESPONSE_SIZE).read_to_string(&mut answer).await?;

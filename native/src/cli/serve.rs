@@ -140,7 +140,11 @@ fn require_exclusive_use(config: &ServerConfig, pid_file: &Path) -> Result<(), F
         }
     }
     in_use::require_no_other_server(config, pid_file)?;
-    Port::all(config).iter().try_for_each(Port::require_free)
+    for port in Port::all(config) {
+        port.require_free()?;
+        port.warn_if_unable_to_lead();
+    }
+    Ok(())
 }
 
 /// Makes a panic on any thread abort the process. The core's state is undefined after a panic, and

@@ -4,6 +4,7 @@
 use std::net::SocketAddr;
 
 use zablab_core::process::{PortKind, Process};
+use zablab_core::trace::Event;
 use zablab_core::types::ConnId;
 
 use super::{ConnectionSlot, Driver};
@@ -36,6 +37,9 @@ impl Driver {
         }
         let remote = self.input_conn.and_then(|conn| self.remote(conn));
         for event in self.out.events.drain(..) {
+            if matches!(event, Event::ConfigSeen { .. } | Event::ConfigActivated { .. }) {
+                self.network.look_up_members(self.endpoint.membership());
+            }
             self.reporter.record_event(self.now.mono, &event);
             self.event_logger.record(self.now.mono, &event, &self.endpoint, remote);
         }

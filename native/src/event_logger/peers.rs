@@ -54,7 +54,7 @@ impl PeerContext {
         let (init_limit, sync_limit) = (init_limit(config), sync_limit(config));
         match why {
             RoleExitReason::LeaderUnreachable => {
-                format!("{leader} did not accept a connection on its quorum port")
+                format!("the connection to {leader} could not be opened; see the warnings above")
             }
             RoleExitReason::LeaderLost => {
                 format!("the connection to {leader} was closed; see that server's log")

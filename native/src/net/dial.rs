@@ -1,30 +1,22 @@
-//! Outgoing connections to other servers.
+//! Outgoing connections to other servers: the choice among their addresses, and the handshakes.
 
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::io;
 use std::sync::Arc;
 use std::time::Duration;
-use std::{fmt, io};
 
-use socket2::SockRef;
-use tokio::net::{TcpSocket, TcpStream};
+use tokio::net::TcpStream;
 use tokio::task::JoinSet;
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 use tracing::warn;
 use zablab_core::config::{HostPort, Login};
-use zablab_core::limits::ELECTION_CONNECT_MS;
 use zablab_core::process::{Input, PortKind};
 use zablab_core::types::{ConnId, ServerId};
 use zablab_core::wire::election::InitialMessage;
 
-use super::port::resolve;
-use super::{Connector, HANDSHAKE_TIMEOUT, Stream, handshake_timed_out, sasl};
+use super::connect::{Attempt, BindObserver, Opened};
+use super::liveness::{Liveness, REACHABILITY_TIMEOUT};
+use super::{Connector, HANDSHAKE_TIMEOUT, Resolver, Stream, handshake_timed_out, sasl};
 use crate::inbox::{Event, Inbox};
-
-/// The retry delays in milliseconds for a refused quorum connection. The leader and its followers
-/// finish an election at the same time, so a follower often connects just before the port is open.
-const QUORUM_RETRY_DELAYS_MS: [u64; 4] = [1, 2, 4, 8];
-/// The delay before also trying a host's next address (Happy Eyeballs, RFC 8305).
-const CONNECTION_ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
 /// The parameters of an outgoing connection.
 #[derive(Debug)]
@@ -36,27 +28,14 @@ pub struct Dialer {
     pub(super) addrs: Vec<HostPort>,
     /// How long to wait for one address before also trying the next.
     pub(super) attempt_delay: Duration,
-    pub(super) keep_alive: bool,
+    pub(super) resolver: &'static Resolver,
+    pub(super) liveness: Liveness,
     pub(super) connector: Option<Arc<Connector>>,
     pub(super) login: Option<Login>,
     /// The core's first message on this port, which must be sent before SASL authentication.
     pub(super) initial_message: Option<InitialMessage>,
     pub(super) observer: Option<BindObserver>,
 }
-
-/// A callback that receives the local and the remote port of each connection attempt, before the
-/// other side can see the attempt.
-#[derive(Clone)]
-pub struct BindObserver(pub Arc<dyn Fn(u16, u16) + Send + Sync>);
-
-impl fmt::Debug for BindObserver {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("BindObserver")
-    }
-}
-
-/// The configured address that accepted the connection, the socket, and its remote address.
-type Connected = (HostPort, TcpStream, SocketAddr);
 
 impl Dialer {
     /// Sets the observer of the connection attempts.
@@ -69,7 +48,7 @@ impl Dialer {
     /// thread.
     pub async fn run(self, conn: ConnId, inbox: Inbox) {
         let port = self.port;
-        if let Some((addr, socket, remote)) = self.connect_any().await {
+        if let Some((addr, (socket, remote))) = self.connect_any().await {
             match self.handshake(socket, &addr.host).await {
                 Ok(stream) => return inbox.send(Event::Connected { conn, port, stream, remote }),
                 Err(error) => warn!("the handshake with {} failed: {error}", self.target(&addr)),
@@ -86,26 +65,51 @@ impl Dialer {
 
     /// Connects to the first address that accepts. The attempts overlap, because an unreachable
     /// network often drops packets instead of refusing the connection.
-    async fn connect_any(&self) -> Option<Connected> {
+    async fn connect_any(&self) -> Option<(HostPort, Opened)> {
+        let mut untried = self.addrs.iter();
         let mut attempts = JoinSet::new();
-        for addr in &self.addrs {
-            let (target, observer) = (self.target(addr), self.observer.clone());
-            attempts.spawn(try_connect(addr.clone(), target, self.port, observer));
-            if let Ok(Some(Ok(Some(answer)))) =
-                timeout(self.attempt_delay, attempts.join_next()).await
-            {
-                return Some(answer);
-            }
-        }
+        let mut was_refused = false;
         loop {
-            if let Ok(Some(answer)) = attempts.join_next().await? {
-                return Some(answer);
+            if let Some(addr) = untried.next() {
+                let attempt = self.attempt(addr);
+                attempts.spawn(async move { (attempt.addr.clone(), attempt.run().await) });
+            }
+
+            let finished = if untried.len() > 0 {
+                let Ok(finished) = timeout(self.attempt_delay, attempts.join_next()).await else {
+                    continue;
+                };
+                finished
+            } else if was_refused {
+                // One network reaches the server, so a silent one is not worth the whole connect
+                // timeout (`MultipleAddresses.getAllReachableAddressesOrAll`).
+                let limit = self.attempt_delay.max(REACHABILITY_TIMEOUT);
+                timeout(limit, attempts.join_next()).await.ok()?
+            } else {
+                attempts.join_next().await
+            };
+
+            match finished?.ok()? {
+                (addr, Ok(opened)) => return Some((addr, opened)),
+                (addr, Err(error)) => {
+                    warn!("cannot connect to {}: {error}", self.target(&addr));
+                    was_refused |= error.kind() == io::ErrorKind::ConnectionRefused;
+                }
             }
         }
     }
 
+    fn attempt(&self, addr: &HostPort) -> Attempt {
+        Attempt {
+            addr: addr.clone(),
+            port: self.port,
+            resolver: self.resolver,
+            observer: self.observer.clone(),
+        }
+    }
+
     async fn handshake(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
-        SockRef::from(&socket).set_keepalive(self.keep_alive)?;
+        self.liveness.apply(&socket)?;
         let stream = match &self.connector {
             Some(connector) => connector.connect(socket, host).await?,
             None => socket.into(),
@@ -116,93 +120,9 @@ impl Dialer {
             sasl::authenticate_outgoing(stream, login, self.initial_message.as_ref()),
         )
         .await
-        .map_err(|_| handshake_timed_out())?
+        .map_err(|_| handshake_timed_out(HANDSHAKE_TIMEOUT))?
     }
 }
 
-async fn try_connect(
-    addr: HostPort,
-    target: String,
-    port: PortKind,
-    observer: Option<BindObserver>,
-) -> Option<Connected> {
-    let opening = open_with_retries(&addr, port, observer.as_ref());
-    let opened = timeout(Duration::from_millis(ELECTION_CONNECT_MS), opening).await;
-    let timed_out = |_| Err(io::Error::other(format!("no answer within {ELECTION_CONNECT_MS} ms")));
-    match opened.unwrap_or_else(timed_out) {
-        Ok((socket, remote)) => Some((addr, socket, remote)),
-        Err(error) => {
-            warn!("cannot connect to {target}: {error}");
-            None
-        }
-    }
-}
-
-async fn open_with_retries(
-    addr: &HostPort,
-    port: PortKind,
-    observer: Option<&BindObserver>,
-) -> io::Result<(TcpStream, SocketAddr)> {
-    let mut pauses = QUORUM_RETRY_DELAYS_MS.into_iter().filter(|_| port == PortKind::Quorum);
-    loop {
-        match (open_observed(addr, observer).await, pauses.next()) {
-            (Err(error), Some(ms)) if error.kind() == io::ErrorKind::ConnectionRefused => {
-                sleep(Duration::from_millis(ms)).await;
-            }
-            (opened, _) => return opened,
-        }
-    }
-}
-
-/// Connects to the first address of a host that accepts, starting with IPv4.
-///
-/// # Errors
-/// If all attempts fail, returns the error of the first one to fail.
-pub async fn open(addr: &HostPort) -> io::Result<(TcpStream, SocketAddr)> {
-    open_observed(addr, None).await
-}
-
-async fn open_observed(
-    addr: &HostPort,
-    observer: Option<&BindObserver>,
-) -> io::Result<(TcpStream, SocketAddr)> {
-    let mut addresses = resolve(addr).await?.into_iter();
-    let (mut attempts, mut first_error) = (JoinSet::new(), None);
-    loop {
-        if let Some(address) = addresses.next() {
-            attempts.spawn(connect(address, observer.cloned()));
-        }
-        tokio::select! {
-            finished = attempts.join_next() => match finished.transpose()? {
-                Some(Ok(connected)) => return Ok(connected),
-                Some(Err(error)) => first_error = first_error.or(Some(error)),
-                None => return Err(first_error.unwrap_or_else(|| io::ErrorKind::NotFound.into())),
-            },
-            () = sleep(CONNECTION_ATTEMPT_DELAY), if addresses.len() > 0 => {}
-        }
-    }
-}
-
-async fn connect(
-    address: SocketAddr,
-    observer: Option<BindObserver>,
-) -> io::Result<(TcpStream, SocketAddr)> {
-    let stream = match observer {
-        None => TcpStream::connect(address).await?,
-        Some(BindObserver(observe)) => {
-            let (socket, any): (_, IpAddr) = match address {
-                SocketAddr::V4(_) => (TcpSocket::new_v4()?, Ipv4Addr::UNSPECIFIED.into()),
-                SocketAddr::V6(_) => (TcpSocket::new_v6()?, Ipv6Addr::UNSPECIFIED.into()),
-            };
-            socket.bind(SocketAddr::new(any, 0))?;
-            observe(socket.local_addr()?.port(), address.port());
-            socket.connect(address).await?
-        }
-    };
-    // Connecting to an unused local ephemeral port can result in a TCP self-connection.
-    if stream.local_addr()? == address {
-        return Err(io::ErrorKind::ConnectionRefused.into());
-    }
-    stream.set_nodelay(true)?;
-    Ok((stream, address))
-}
+#[cfg(test)]
+mod tests;

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use socket2::SockRef;
 use tokio::net::TcpStream;
 use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
@@ -17,11 +16,24 @@ use zablab_core::config::{BIND_RETRY_S, HostPort, QuorumAuth};
 use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 
+use super::liveness::Liveness;
 use super::{
     ACCEPT_RETRY_DELAY, AcceptMode, BIND_RETRY_DELAY, BoundPort, ConnectionLimiter, EVICTED,
     HANDSHAKE_TIMEOUT, Permit, Stream, bind, handshake_timed_out, sasl,
 };
 use crate::inbox::{Event, Inbox};
+
+/// ZooKeeper starts the next election at once, and wins it again for as long as the port is
+/// unavailable. This delay lets the other servers elect a leader among themselves, if they can.
+///
+/// Runtime limit (servers, s): Time for which a new leader keeps its role after it has failed to
+/// open its quorum port. It starts an election, unless a quorum has connected.
+const QUORUM_PORT_REPORT_DELAY: Duration = Duration::from_secs(2);
+/// Covers a reverse and a forward lookup that each wait for two dead name servers.
+///
+/// Runtime limit (clients, s): Timeout of the lookups that verify the host name in a certificate.
+/// The connection is closed.
+const HOST_CHECK_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The configuration of a listening port.
 #[derive(Debug)]
@@ -33,7 +45,7 @@ pub struct Listener {
     /// The bind retry time in seconds, or `None` to retry forever.
     pub(crate) retry_s: Option<u32>,
     pub(super) backlog: i32,
-    pub(super) keep_alive: bool,
+    pub(super) liveness: Liveness,
     /// One permit per connection, if this port has its own connection limit, and that limit.
     pub(super) limit: Option<(Arc<Semaphore>, u32)>,
     pub(super) accept_mode: AcceptMode,
@@ -49,21 +61,33 @@ pub struct Listener {
 impl Listener {
     /// Accepts connections until the task is aborted.
     ///
-    /// Sends [`Event::Fatal`] if the port cannot be opened within the retry time.
+    /// Sends [`Event::Fatal`] if the port cannot be opened within the retry time, or
+    /// [`Event::QuorumPortFailed`] if it is the quorum port.
     pub async fn run(self, inbox: Inbox) {
-        let began = Instant::now();
-        let has_tried_for = |seconds: u32| began.elapsed() >= Duration::from_secs(seconds.into());
-        let (mut closed, mut open) = (self.addrs.clone(), JoinSet::new());
         let listener = Arc::new(self);
+        let mut closed = listener.addrs.clone();
+        let mut open = JoinSet::new();
+        let mut pending_report = JoinSet::new();
+        // Only the pauses count, so that a slow lookup does not use up the retries.
+        let mut waited = Duration::ZERO;
         let mut has_warned = false;
         while let Err(why) = listener.open(&mut closed, &mut open, &inbox).await {
-            if open.is_empty() && listener.retry_s.is_some_and(has_tried_for) {
+            let has_waited = |seconds: u32| waited >= Duration::from_secs(seconds.into());
+            if open.is_empty() && listener.retry_s.is_some_and(has_waited) {
                 return inbox.send(Event::Fatal(why));
             }
-            if has_tried_for(BIND_RETRY_S) && !std::mem::replace(&mut has_warned, true) {
-                warn!("{why}; retrying");
+
+            let is_quorum_port = listener.port == PortKind::Quorum;
+            if is_quorum_port && open.is_empty() && pending_report.is_empty() {
+                pending_report.spawn(report_quorum_port(inbox.clone()));
             }
+            if !has_warned && (is_quorum_port || has_waited(BIND_RETRY_S)) {
+                warn!("{why}; retrying");
+                has_warned = true;
+            }
+
             sleep(BIND_RETRY_DELAY).await;
+            waited += BIND_RETRY_DELAY;
         }
         open.join_all().await;
     }
@@ -82,7 +106,7 @@ impl Listener {
                     let protection = self.security_label();
                     info!("listening on {addr} ({port:?} port{protection}), bound to {socket}");
                     if open.is_empty() {
-                        inbox.send(Event::Listening);
+                        inbox.send(Event::Listening(port));
                     }
                     open.spawn(Arc::clone(self).accept(socket, addr, inbox.clone()));
                 }
@@ -127,7 +151,7 @@ impl Listener {
 
     fn admit(&self, socket: &TcpStream, remote: SocketAddr) -> io::Result<Permit> {
         socket.set_nodelay(true)?;
-        SockRef::from(socket).set_keepalive(self.keep_alive)?;
+        self.liveness.apply(socket)?;
         let acquire = |(permits, max): (Arc<Semaphore>, u32)| {
             let full = |_| io::Error::other(format!("the port has reached maxCnxns={max}"));
             permits.try_acquire_owned().map_err(full)
@@ -151,16 +175,7 @@ impl Listener {
         }
         let (listener, inbox) = (Arc::clone(self), to.clone());
         self.handshake_runtime.spawn(async move {
-            let deadline = Instant::now() + HANDSHAKE_TIMEOUT;
-            let let_in = tokio::select! {
-                biased;
-                let_in = listener.handshake(socket, remote) => let_in,
-                () = place.expired(deadline) => Err(match Instant::now() < deadline {
-                    true => io::Error::other(EVICTED),
-                    false => handshake_timed_out(),
-                }),
-            };
-            match let_in {
+            match listener.handshake(socket, remote, &place).await {
                 Ok(stream) => {
                     inbox.send(listener.connected_event(stream.with_permit(place), remote))
                 }
@@ -181,16 +196,51 @@ impl Listener {
         });
     }
 
-    async fn handshake(&self, socket: TcpStream, remote: SocketAddr) -> io::Result<Stream> {
-        let stream = self.accept_mode.accept(socket, remote.ip()).await?;
-        match &self.auth {
-            Some(auth) => sasl::authenticate_incoming(stream, auth, self.port).await,
-            None => Ok(stream),
-        }
+    async fn handshake(
+        &self,
+        socket: TcpStream,
+        remote: SocketAddr,
+        place: &Permit,
+    ) -> io::Result<Stream> {
+        let tls = self.accept_mode.handshake(socket);
+        let stream = unless_expired(place, HANDSHAKE_TIMEOUT, tls).await?;
+
+        // Only a peer with a trusted certificate can cause these lookups.
+        let host_check = self.accept_mode.verify_host(&stream, remote.ip());
+        unless_expired(place, HOST_CHECK_TIMEOUT, host_check).await?;
+
+        let Some(auth) = &self.auth else { return Ok(stream) };
+        let login = sasl::authenticate_incoming(stream, auth, self.port);
+        unless_expired(place, HANDSHAKE_TIMEOUT, login).await
     }
 
     fn connected_event(&self, stream: Stream, remote: SocketAddr) -> Event {
         let conn = ConnId(self.next_conn_id.fetch_add(1, Ordering::Relaxed));
         Event::Connected { conn, port: self.port, stream, remote }
     }
+}
+
+/// Reports that the quorum port was not open when the followers tried to connect. They give up after
+/// half a second, so the report is sent even if a later attempt has opened the port.
+async fn report_quorum_port(inbox: Inbox) {
+    sleep(QUORUM_PORT_REPORT_DELAY).await;
+    inbox.send(Event::QuorumPortFailed);
+}
+
+/// Runs one step of a handshake, unless it exceeds `limit` or the connection is evicted.
+async fn unless_expired<T>(
+    place: &Permit,
+    limit: Duration,
+    step: impl Future<Output = io::Result<T>>,
+) -> io::Result<T> {
+    let deadline = Instant::now() + limit;
+    tokio::select! {
+        biased;
+        outcome = step => return outcome,
+        () = place.expired(deadline) => {}
+    }
+    if Instant::now() < deadline {
+        return Err(io::Error::other(EVICTED));
+    }
+    Err(handshake_timed_out(limit))
 }

@@ -4,15 +4,18 @@
 //! and the core's output is already framed. A connection's tasks run on the core thread, which also
 //! writes to the socket directly as long as that does not block.
 
+mod connect;
 mod connection;
 mod dial;
 mod gate;
 mod limiter;
 mod listener;
+mod liveness;
 mod network;
 mod outbox;
 mod port;
 mod reader;
+mod resolver;
 mod sasl;
 mod stream;
 mod subject;
@@ -20,13 +23,14 @@ mod tls;
 mod tls_error;
 mod writer;
 
+pub(crate) use connect::connect_to_any;
+pub use connect::{BindObserver, open};
 pub use connection::{Connection, ConnectionContext, FlushResult};
-pub use dial::{BindObserver, open};
 pub use gate::{BlockedPeers, Gate};
 pub use limiter::{ConnectionLimiter, Permit};
 pub use network::Network;
-pub(crate) use port::resolver_input;
 pub use port::{BoundPort, bind};
+pub use resolver::Resolver;
 pub use stream::Stream;
 pub use tls::{
     AcceptMode, Acceptor, ClientFiles, Connector, require_valid_dates, verify_client_chain,
@@ -63,8 +67,8 @@ const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
 /// data sends a reset, which can make the peer lose the last reply.
 const LINGER_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Returns the error for a handshake that exceeds [`HANDSHAKE_TIMEOUT`].
-fn handshake_timed_out() -> io::Error {
-    let seconds = HANDSHAKE_TIMEOUT.as_secs();
+/// Returns the error for a handshake that exceeds `limit`.
+fn handshake_timed_out(limit: Duration) -> io::Error {
+    let seconds = limit.as_secs();
     io::Error::new(io::ErrorKind::TimedOut, format!("handshake timed out after {seconds} s"))
 }

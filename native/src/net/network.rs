@@ -17,6 +17,8 @@ use zablab_core::wire::election::InitialMessage;
 use super::dial::Dialer;
 use super::limiter::ConnectionLimiter;
 use super::listener::Listener;
+use super::liveness::Liveness;
+use super::resolver::Resolver;
 use super::tls::{AcceptMode, Acceptor, Connector};
 use crate::descriptors::Budget;
 
@@ -24,6 +26,8 @@ use crate::descriptors::Budget;
 #[derive(Debug)]
 pub struct Network {
     sockets: SocketConfig,
+    /// Whether servers may have several addresses (`multiAddress.enabled`).
+    is_multi_address: bool,
     client_tls: Option<(Tls, Arc<Acceptor>)>,
     /// The accept mode of the quorum and election ports.
     peer_accept_mode: AcceptMode,
@@ -60,6 +64,7 @@ impl Network {
         let connector = calling.map(|tls| Connector::for_peers(&tls.context)).transpose()?;
         Ok(Network {
             sockets: config.sockets,
+            is_multi_address: config.core.rules.multi_address,
             client_tls,
             peer_accept_mode,
             connector: connector.map(Arc::new),
@@ -92,24 +97,58 @@ impl Network {
             .collect()
     }
 
-    /// Returns a dialer for the server at `addr`.
-    pub fn dialer(&self, port: PortKind, addr: HostPort, members: &Membership) -> Dialer {
+    /// Starts a lookup of every member, so that its address is known if the name service fails
+    /// before the next connection to it.
+    pub fn look_up_members(&self, members: &Membership) {
+        for ensemble in members.ensemble.iter().chain(&members.next) {
+            for addr in ensemble.servers.values().flat_map(ServerEntry::quorum_addrs) {
+                Resolver::system().look_up(addr);
+            }
+        }
+    }
+
+    /// Returns a dialer for the server at `addr`. If that server has `advertised` other addresses
+    /// with it, they are tried too, as in `QuorumCnxManager.handleConnection`.
+    pub fn dialer(
+        &self,
+        port: PortKind,
+        addr: HostPort,
+        advertised: &[HostPort],
+        members: &Membership,
+    ) -> Dialer {
         let ensembles = members.ensemble.iter().chain(&members.next);
         let own_entry = members.own.as_ref().filter(|_| port == PortKind::Election);
         let mut entries = ensembles.clone().flat_map(|ensemble| ensemble.servers.iter());
         let has_addr = |entry: &ServerEntry| {
             entry.quorum_addrs().chain(entry.election_addrs()).any(|it| *it == addr)
         };
+        let server = entries.find(|(_, entry)| has_addr(entry)).map(|(id, _)| *id);
+
+        let mut addrs = all_addrs(ensembles.flat_map(|ensemble| ensemble.servers.values()), addr);
+        for other in advertised {
+            if !addrs.contains(other) {
+                addrs.push(other.clone());
+            }
+        }
         Dialer {
             port,
-            server: entries.find(|(_, entry)| has_addr(entry)).map(|(id, _)| *id),
-            addrs: all_addrs(ensembles.flat_map(|ensemble| ensemble.servers.values()), addr),
+            server,
+            addrs,
             attempt_delay: Duration::from_millis(self.sockets.head_start_ms.into()),
-            keep_alive: self.sockets.server_keep_alive,
+            resolver: Resolver::system(),
+            liveness: self.peer_liveness(port),
             connector: self.connector.clone(),
             login: self.auth.as_ref().and_then(|auth| auth.login.clone()),
             initial_message: own_entry.map(|own| InitialMessage::of(members.me, own)),
             observer: None,
+        }
+    }
+
+    /// A quorum connection needs no check of its own, because `syncLimit` ends it.
+    fn peer_liveness(&self, port: PortKind) -> Liveness {
+        Liveness {
+            keep_alive: self.sockets.server_keep_alive,
+            checks_reachability: self.is_multi_address && port == PortKind::Election,
         }
     }
 
@@ -119,7 +158,10 @@ impl Network {
             addrs: vec![addr],
             retry_s: Some(BIND_RETRY_S),
             backlog: self.sockets.client_backlog,
-            keep_alive: self.sockets.client_keep_alive,
+            liveness: Liveness {
+                keep_alive: self.sockets.client_keep_alive,
+                ..Liveness::default()
+            },
             limit: self.sockets.max_cnxns.map(|max| (Arc::new(Semaphore::new(max as usize)), max)),
             accept_mode,
             auth: None,
@@ -142,10 +184,12 @@ impl Network {
             addrs,
             retry_s: match port {
                 PortKind::Election => self.sockets.election_bind_retry_s,
-                PortKind::Quorum | PortKind::Client => Some(BIND_RETRY_S),
+                // The core decides how long it leads without this port.
+                PortKind::Quorum => None,
+                PortKind::Client => Some(BIND_RETRY_S),
             },
             backlog: LISTEN_BACKLOG,
-            keep_alive: self.sockets.server_keep_alive,
+            liveness: self.peer_liveness(port),
             limit: None,
             accept_mode: self.peer_accept_mode.clone(),
             auth: self.auth.clone(),

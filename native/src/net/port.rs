@@ -1,4 +1,4 @@
-//! Name resolution, and listening on a name that has IPv4 and IPv6 addresses.
+//! Listens on a name that has IPv4 and IPv6 addresses.
 //!
 //! Java prefers the IPv4 address of a name, both to listen and to connect, whereas the system
 //! resolver usually puts IPv6 first.
@@ -9,9 +9,11 @@ use std::task::Poll;
 use std::{fmt, io};
 
 use socket2::{Domain, Protocol, Socket, Type};
-use tokio::net::{TcpListener, TcpStream, lookup_host};
+use tokio::net::{TcpListener, TcpStream};
 use tracing::warn;
 use zablab_core::config::HostPort;
+
+use super::Resolver;
 
 /// The listening sockets of one port: at most one for each address family.
 #[derive(Debug)]
@@ -53,36 +55,12 @@ impl fmt::Display for BoundPort {
     }
 }
 
-/// Returns an address in a form that the system resolver accepts. Java allows a named zone on any
-/// IPv6 address, as in `::1%lo`, but glibc only on a link-local one. Elsewhere it has no effect.
-pub(crate) fn resolver_input(addr: &HostPort) -> (&str, u16) {
-    let needs_no_zone =
-        |ip: &&str| ip.parse().is_ok_and(|ip: Ipv6Addr| !ip.is_unicast_link_local());
-    let bare = addr.host.split_once('%').map(|(ip, _)| ip).filter(needs_no_zone);
-    (bare.unwrap_or(&addr.host), addr.port)
-}
-
-/// Resolves a host to all of its addresses, IPv4 first.
-pub(super) async fn resolve(addr: &HostPort) -> io::Result<Vec<SocketAddr>> {
-    let found = ipv4_first(lookup_host(resolver_input(addr)).await?.collect());
-    if found.is_empty() {
-        return Err(io::Error::new(io::ErrorKind::NotFound, "host name has no addresses"));
-    }
-    Ok(found)
-}
-
-fn ipv4_first(mut addresses: Vec<SocketAddr>) -> Vec<SocketAddr> {
-    addresses.sort_by_key(SocketAddr::is_ipv6);
-    addresses.dedup();
-    addresses
-}
-
 /// Listens on the first local IPv4 address and the first local IPv6 address of a host.
 ///
 /// # Errors
 /// Fails if the preferred address is in use or no address of the host can be bound.
 pub async fn bind(addr: &HostPort, backlog: i32) -> io::Result<BoundPort> {
-    bind_resolved(&resolve(addr).await?, backlog)
+    bind_resolved(&Resolver::system().resolve(addr).await?, backlog)
 }
 
 fn bind_resolved(addresses: &[SocketAddr], backlog: i32) -> io::Result<BoundPort> {
@@ -140,9 +118,9 @@ fn bind_one(address: SocketAddr, backlog: i32) -> io::Result<(SocketAddr, TcpLis
 mod tests {
     use super::*;
 
-    /// Returns both loopback addresses, as `resolve` would for `localhost`.
+    /// Returns both loopback addresses, as the resolver would for `localhost`.
     fn localhost(port: u16) -> Vec<SocketAddr> {
-        ipv4_first(vec![(Ipv6Addr::LOCALHOST, port).into(), (Ipv4Addr::LOCALHOST, port).into()])
+        vec![(Ipv4Addr::LOCALHOST, port).into(), (Ipv6Addr::LOCALHOST, port).into()]
     }
 
     #[tokio::test]
@@ -155,14 +133,6 @@ mod tests {
             let _client = TcpStream::connect(address).await.expect("connect failed");
             assert_eq!(port.accept().await.expect("a connection").1.ip(), address.ip());
         }
-    }
-
-    #[tokio::test]
-    async fn only_a_link_local_address_keeps_its_zone() {
-        let at = |host: &str| HostPort { host: host.into(), port: 1 };
-        let found = resolve(&at("0:0:0:0:0:0:0:1%lo")).await.expect("a numeric address");
-        assert_eq!(found, [(Ipv6Addr::LOCALHOST, 1).into()]);
-        assert_eq!(resolver_input(&at("fe80::1%eth0")), ("fe80::1%eth0", 1));
     }
 
     #[tokio::test]

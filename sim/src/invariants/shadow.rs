@@ -565,6 +565,7 @@ impl ShadowState {
             Event::RoleLeft { .. }
             | Event::DiskTimedOut { .. }
             | Event::PauseDetected { .. }
+            | Event::ListenFailed
             | Event::Halted { .. } => self.server_mut(id).leave_role(),
             // Between roles the whole log is applied to the tree, even without an election.
             Event::LeaderDesignated { .. } => {

@@ -135,6 +135,7 @@ fn replay_input(
             }
             Some(port)
         }
+        Input::ConnDown { conn: ConnId::QUORUM_LISTENER } => None,
         Input::Bytes { conn, .. }
         | Input::ConnDown { conn }
         | Input::Drained { conn, .. }

@@ -333,7 +333,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         }
         S::LeaderTimeout => has_left && it.closed_by().is_none() && now?.role != Role::Settling,
         S::LeftWhileWriting => has_left && now?.role == Role::Settling,
-        S::LeftWithoutQuorum => has_left && was?.role == Role::Leading && !was?.serving,
+        S::LeftWithoutQuorum | S::LeftCannotListen => {
+            has_left && was?.role == Role::Leading && !was?.serving
+        }
         S::LeftQuorumLost => has_left && was?.role == Role::Leading && was?.serving,
         S::LeftCounterExhausted | S::HaltedCounterExhausted => {
             was?.last_logged.counter() >= u32::MAX - 1

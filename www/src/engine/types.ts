@@ -1587,6 +1587,7 @@ export const SENTENCES = {
   "left.cannot.truncate": ["Role", {}],
   "left.reconfigured": ["Role", {}],
   "left.to.vote": ["Role", {}],
+  "left.cannot.listen": ["Role", {}],
   "left.after.pause": ["Role", {}],
   "disk.timeout.joining": ["Role", {}],
   "disk.timeout.serving": ["Role", {}],

@@ -127,7 +127,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Bind the quorum and election ports to all interfaces, as needed with NAT or \
             containers.";
         Both Word "multiAddress.enabled" Served("`false`")
-            "Allow several addresses in a `server.N` line, separated by `|`.";
+            "Allow several addresses in a `server.N` line, separated by `|`, and move to another \
+             one if a network fails.";
         Both Word "multiAddress.reachabilityCheckTimeoutMs" Served("1000")
             "Time to wait for one address of a peer before also trying the next, in ms.";
         Both Word "electionPortBindRetry" Served("3")
@@ -298,6 +299,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "observers reconnect immediately after losing the leader";
         Both Word "cnxTimeout" Ignored("5000")
             "the connect timeout for elections is 5 s";
+        Both Word "multiAddress.reachabilityCheckEnabled" Ignored("true")
+            "reachability is always checked, by TCP instead of ICMP";
         Both Word "quorumCnxnTimeoutMs" Ignored("-1")
             "the handshake timeout between servers is 10 s";
         Both Word "fastleader.minNotificationInterval" Ignored("200")
@@ -399,8 +402,6 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "learner.asyncSending learner.closeSocketAsync leader.closeSocketAsync \
              quorum.cnxn.threads.size" Harmless
             "socket operations never block";
-        Both Word "multiAddress.reachabilityCheckEnabled" Harmless
-            "the first address that accepts the connection is used";
         Both Word "connection_throttle_fill_time connectionTokenFillTime \
              connection_throttle_fill_count connectionTokenFillCount \
              connection_throttle_freeze_time connectionFreezeTime \

@@ -21,7 +21,7 @@ use zablab_core::wire::client::{
 /// # Errors
 /// Fails if the server is not serving, or if the owner takes the session back first.
 pub async fn close_session(addr: &HostPort, session: SessionId, timeout_ms: i32) -> io::Result<()> {
-    let mut stream = TcpStream::connect(crate::net::resolver_input(addr)).await?;
+    let (mut stream, _) = crate::net::open(addr).await?;
     let connect = ConnectRequest {
         protocol_version: 0,
         last_zxid_seen: Zxid::default(),

@@ -1,6 +1,7 @@
 //! TLS for outgoing connections, from either a client or a server.
 
 use std::io;
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -103,18 +104,23 @@ impl Connector {
         let name = ServerName::try_from(host.to_owned()).unwrap_or(address.into());
         let session = ClientConnection::new(Arc::new(self.config()), name);
         let stream = Stream::new_tls(socket, session.map_err(io::Error::other)?);
-        let handshake = async {
-            stream.handshake().await?;
-            let certificate = stream.certificate().ok_or(io::ErrorKind::PermissionDenied)?;
-            self.host_check.verify(&certificate, host, address).await
+        let outcome = match timeout(HANDSHAKE_TIMEOUT, stream.handshake()).await {
+            Ok(Ok(())) => self.verify_host(&stream, host, address).await,
+            Ok(Err(error)) => Err(error),
+            Err(_) => Err(handshake_timed_out(HANDSHAKE_TIMEOUT)),
         };
         // Callers treat `InvalidData` as a TLS failure that a retry cannot fix.
-        let outcome = timeout(HANDSHAKE_TIMEOUT, handshake).await;
-        outcome.map_err(|_| handshake_timed_out())?.map_err(|error| match error.kind() {
+        outcome.map_err(|error| match error.kind() {
             io::ErrorKind::PermissionDenied => io::Error::new(io::ErrorKind::InvalidData, error),
             _ => error,
         })?;
         Ok(stream)
+    }
+
+    /// May need lookups, which do not count toward the handshake's timeout.
+    async fn verify_host(&self, stream: &Stream, host: &str, address: IpAddr) -> io::Result<()> {
+        let certificate = stream.certificate().ok_or(io::ErrorKind::PermissionDenied)?;
+        self.host_check.verify(&certificate, host, address).await
     }
 
     /// Returns the configuration for one connection, with the current contents of both stores.

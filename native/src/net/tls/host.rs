@@ -9,6 +9,7 @@ use std::io;
 use std::net::{IpAddr, ToSocketAddrs};
 
 use rustls::pki_types::CertificateDer;
+use tokio::task::spawn_blocking;
 use x509_parser::extensions::GeneralName;
 use zablab_core::config::TlsContext;
 
@@ -63,6 +64,7 @@ impl HostCheck {
             HostCheck::Https => matches_host_https(&certificate, host),
             _ => matches_host(&certificate, host),
         };
+        let mut lookup_failure = String::new();
         let (error_prefix, known_as) = match self {
             HostCheck::None => return Ok(()),
             _ if is_of(host) => return Ok(()),
@@ -71,10 +73,13 @@ impl HostCheck {
             HostCheck::Configured { key, .. } if host.parse::<IpAddr>().is_err() => {
                 (key.as_str(), Some(address.to_string()))
             }
-            HostCheck::Configured { key, reverse_lookup: true } => (
-                key.as_str(),
-                tokio::task::spawn_blocking(move || confirmed_host_name(address)).await?,
-            ),
+            HostCheck::Configured { key, reverse_lookup: true } => {
+                let name = spawn_blocking(move || confirmed_host_name(address)).await?;
+                if let Err(why) = &name {
+                    lookup_failure = format!("; {why}");
+                }
+                (key.as_str(), name.ok())
+            }
             HostCheck::Configured { key, reverse_lookup: false } => (key.as_str(), None),
         };
         if known_as.as_deref().is_some_and(is_of) {
@@ -89,7 +94,7 @@ impl HostCheck {
             ));
         }
         let why = format!(
-            "{error_prefix}: certificate does not match {host}{or}; valid for {}",
+            "{error_prefix}: certificate does not match {host}{or}; valid for {}{lookup_failure}",
             names.join(", ")
         );
         Err(io::Error::new(io::ErrorKind::PermissionDenied, why))
@@ -98,10 +103,18 @@ impl HostCheck {
 
 /// Performs a forward-confirmed reverse DNS lookup. The confirmation is needed because the owner of
 /// an address can give it any name.
-fn confirmed_host_name(address: IpAddr) -> Option<String> {
-    let name = dns_lookup::lookup_addr(&address).ok()?;
-    let leads_back = (name.as_str(), 0).to_socket_addrs().ok()?.any(|found| found.ip() == address);
-    leads_back.then_some(name)
+fn confirmed_host_name(address: IpAddr) -> Result<String, String> {
+    let name = dns_lookup::lookup_addr(&address)
+        .map_err(|error| format!("the reverse lookup of {address} failed: {error}"))?;
+
+    // Not the last known address: an outdated one must not authenticate its new owner.
+    let mut addresses = (name.as_str(), 0).to_socket_addrs().map_err(|error| {
+        format!("the lookup of its name, {}, failed: {error}", escape_control_chars(&name))
+    })?;
+    if !addresses.any(|found| found.ip() == address) {
+        return Err(format!("its name, {}, has another address", escape_control_chars(&name)));
+    }
+    Ok(name)
 }
 
 /// Returns the subject alternative names that identify a host.

@@ -48,15 +48,36 @@ pub enum AcceptMode {
 }
 
 impl AcceptMode {
-    /// Performs the TLS handshake if this mode requires one. The caller must apply a timeout.
+    /// Performs the TLS handshake if this mode requires one, and verifies the client's host name.
+    /// The caller must apply a timeout.
     ///
     /// # Errors
     /// Fails on a socket error, a TLS error or a rejected certificate.
     pub async fn accept(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+        let stream = self.handshake(socket).await?;
+        self.verify_host(&stream, address).await?;
+        Ok(stream)
+    }
+
+    /// The second step of [`AcceptMode::accept`], which may need lookups.
+    pub(in crate::net) async fn verify_host(
+        &self,
+        stream: &Stream,
+        address: IpAddr,
+    ) -> io::Result<()> {
+        let (AcceptMode::Tls(acceptor) | AcceptMode::Unified(acceptor)) = self else {
+            return Ok(());
+        };
+        let Some(certificate) = stream.certificate() else { return Ok(()) };
+        acceptor.host_check.verify(&certificate, &address.to_string(), address).await
+    }
+
+    /// The first step of [`AcceptMode::accept`]. The stream must not be used before the second.
+    pub(in crate::net) async fn handshake(&self, socket: TcpStream) -> io::Result<Stream> {
         match self {
             AcceptMode::Plain => Ok(socket.into()),
-            AcceptMode::Tls(acceptor) => acceptor.accept_tls(socket, address).await,
-            AcceptMode::Unified(acceptor) => acceptor.accept_unified(socket, address).await,
+            AcceptMode::Tls(acceptor) => acceptor.accept_tls(socket).await,
+            AcceptMode::Unified(acceptor) => acceptor.accept_unified(socket).await,
         }
     }
 }
@@ -98,16 +119,16 @@ impl Acceptor {
         config
     }
 
-    async fn accept_unified(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+    async fn accept_unified(&self, socket: TcpStream) -> io::Result<Stream> {
         let mut first = [0];
         match socket.peek(&mut first).await? {
             0 => Err(io::ErrorKind::UnexpectedEof.into()),
-            _ if first == [HANDSHAKE_RECORD] => self.accept_tls(socket, address).await,
+            _ if first == [HANDSHAKE_RECORD] => self.accept_tls(socket).await,
             _ => Ok(socket.into()),
         }
     }
 
-    async fn accept_tls(&self, socket: TcpStream, address: IpAddr) -> io::Result<Stream> {
+    async fn accept_tls(&self, socket: TcpStream) -> io::Result<Stream> {
         let session = ServerConnection::new(Arc::new(self.config())).map_err(io::Error::other)?;
         let stream = Stream::new_tls(socket, session);
         stream.handshake().await?;
@@ -122,7 +143,6 @@ impl Acceptor {
                 io::Error::new(io::ErrorKind::PermissionDenied, reason)
             })?;
         }
-        self.host_check.verify(&certificate, &address.to_string(), address).await?;
         let no_name = || io::Error::other("cannot parse the certificate subject");
         let subject = Certificate::parse(&certificate).ok().and_then(|it| it.subject_text());
         Ok(stream.with_subject(subject.ok_or_else(no_name)?))

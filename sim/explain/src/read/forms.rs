@@ -179,6 +179,7 @@ pub(super) const CAUSES: &[(&str, Cause)] = &[
 pub(super) const STAGES: &[(&str, Stage)] = &[
     (".connectToLeader(", Stage::Connect),
     ("did not accept a connection", Stage::Connect),
+    ("could not be opened; see", Stage::Connect),
     (".registerWithLeader(", Stage::Discovery),
     (".syncWithLeader(", Stage::Sync),
     ("made no progress within", Stage::Sync),

@@ -225,6 +225,7 @@ impl Notable {
             Event::RoleLeft { .. }
             | Event::DiskTimedOut { .. }
             | Event::PauseDetected { .. }
+            | Event::ListenFailed
             | Event::Established { .. } => Some(Notable::RoleChange),
             Event::Truncated { .. } => Some(Notable::Truncation),
             Event::SessionExpired { .. } => Some(Notable::Expiry),

@@ -41,6 +41,7 @@ pub const EVENTS: &[(&str, &[&str])] = &[
     ("RoleLeft", &["role", "why"]),
     ("DiskTimedOut", &["role", "phase", "waited_ms", "limit_ms"]),
     ("PauseDetected", &["role", "paused_ms", "limit_ms"]),
+    ("ListenFailed", &[]),
     ("EpochProposed", &["epoch"]),
     ("AcceptedEpochSet", &["epoch"]),
     ("CurrentEpochSet", &["epoch"]),

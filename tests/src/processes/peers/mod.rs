@@ -1,7 +1,8 @@
 //! Tests of server-to-server connections: TLS, SASL, addresses and member lists.
 
 pub mod member_lists;
-mod sockets;
+mod names;
+pub mod sockets;
 pub mod trio;
 mod unauthenticated;
 

@@ -43,6 +43,7 @@ pub(super) fn narrate(
         Event::DiskTimedOut { phase: Phase::Broadcast, .. } => Restated(S::DiskTimeoutServing),
         Event::DiskTimedOut { .. } => Restated(S::DiskTimeoutJoining),
         Event::PauseDetected { .. } => Restated(S::LeftAfterPause),
+        Event::ListenFailed => Restated(S::LeftCannotListen),
         Event::LearnerRefused { learner, why } => Restated(learner_rejected(learner, why)),
         Event::ConfigSeen { version } => match scene.up(sid).and_then(|up| up.members.as_ref()) {
             Some(active) if active.version >= version => Omitted,

@@ -180,6 +180,7 @@ sentences! {
         LeftCannotTruncate = "left.cannot.truncate", Major, Decisive(Roles);
         LeftReconfigured = "left.reconfigured", Major, Decisive(Roles);
         LeftToVote = "left.to.vote", Major, Decisive(Roles);
+        LeftCannotListen = "left.cannot.listen", Major, Decisive(Roles);
         LeftAfterPause = "left.after.pause", Major, Decisive(Roles);
         DiskTimeoutJoining = "disk.timeout.joining", Major, Decisive(Any);
         DiskTimeoutServing = "disk.timeout.serving", Major, Decisive(Any);

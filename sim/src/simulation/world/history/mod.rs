@@ -132,7 +132,10 @@ impl History {
                 let server = self.of_mut(host);
                 (server.is_active, server.failed_attempts, server.last_failure) = (true, 0, None);
             }
-            Event::RoleLeft { .. } | Event::DiskTimedOut { .. } | Event::PauseDetected { .. } => {
+            Event::RoleLeft { .. }
+            | Event::DiskTimedOut { .. }
+            | Event::PauseDetected { .. }
+            | Event::ListenFailed => {
                 let server = self.of_mut(host);
                 (server.sync, server.left_role) = (None, Some(now));
                 if server.is_active {

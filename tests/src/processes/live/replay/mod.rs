@@ -22,6 +22,7 @@ use zablab_sim::trace::EventKind;
 
 use super::Control;
 use crate::processes::ensemble::{Ensemble, STARTUP_TIMEOUT};
+use crate::processes::peers::sockets::OtherProgram;
 use crate::processes::tools::{finish, wait_for, zablab};
 use client::{Client, Session, create, random_request, set_data};
 
@@ -198,6 +199,24 @@ fn every_kind_of_synchronization_replays() -> io::Result<()> {
     run.check("synchronization", &mut counts);
     assert!(counts.has_every_kind(), "{counts:?}");
     Ok(())
+}
+
+#[test]
+fn a_winner_without_its_quorum_port_replays() {
+    let run = Run::start(3, "10s", None);
+    let leader = run.ensemble.leader();
+    let followers: Vec<u16> = run.ensemble.ids().filter(|id| *id != leader).collect();
+    let occupy = |id: &u16| OtherProgram::occupy(run.ensemble.port(*id) + 1000);
+    let other_programs: Vec<OtherProgram> = followers.iter().map(occupy).collect();
+    run.attempt("kill leader");
+
+    let has_given_up = |id: &&u16| {
+        let log = fs::read_to_string(run.ensemble.server_dir(**id).join("server.log"));
+        log.expect("the log exists").contains("could not open its quorum port")
+    };
+    wait_for(STARTUP_TIMEOUT, || followers.iter().find(has_given_up)).expect("a winner gives up");
+    drop(other_programs);
+    run.check("quorum-port", &mut Synchronizations::default());
 }
 
 #[test]
