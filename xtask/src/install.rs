@@ -46,6 +46,17 @@ pub fn install_strace() {
     }
 }
 
+/// Installs the programs that break a server's network and clock. Without them, the test that needs
+/// them is skipped.
+pub fn install_sandbox_tools() {
+    if !all_exist(&["/usr/sbin/ip", "/usr/sbin/nft", "/usr/bin/faketime"])
+        && let Err(advice) =
+            apt_install(&["iproute2", "nftables", "faketime"], "iproute2, nftables and faketime")
+    {
+        eprintln!("skipping the test of a server's surroundings: {advice}");
+    }
+}
+
 /// Installs Chromium and a Chinese font, unless `CHROMIUM` names another browser.
 pub fn install_chromium() -> Result {
     if std::env::var_os("CHROMIUM").is_some() || all_exist(&[page::CHROMIUM, CJK_FONT]) {

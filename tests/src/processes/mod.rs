@@ -28,6 +28,7 @@ mod preflight;
 mod recovery;
 mod released;
 mod shell;
+mod surroundings;
 mod temporary;
 mod tls;
 mod tools;

@@ -32,6 +32,10 @@ pub const TASKS: &[Task] = &[
         install::install_strace();
         Ok(())
     }),
+    setup("sandbox", &[], |_| {
+        install::install_sandbox_tools();
+        Ok(())
+    }),
     setup("chromium", &[], |_| install::install_chromium()),
     setup("firefox", &[], |_| install::install_firefox()),
     setup("clients", &[], |_| install::interop_clients()),
@@ -47,7 +51,7 @@ pub const TASKS: &[Task] = &[
         tests.env("ZABLAB", rust::server_binary()?).env("ZABLAB_PAGE", page::output_dir(it.page));
         it.run_tests([tests])
     }),
-    task("process", "process", &["build", "curl", "strace"], rust::process),
+    task("process", "process", &["build", "curl", "strace", "sandbox"], rust::process),
     task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([npm("test")])),
     task("sim", "sim", &["build"], rust::simulator),
     task("unit", "unit", &["build"], rust::unit),

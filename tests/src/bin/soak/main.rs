@@ -39,11 +39,20 @@ use options::{Options, Plan, USAGE};
 use report::Report;
 
 fn main() -> ExitCode {
-    if std::env::args().any(|argument| argument == "--help") {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    match operator::surroundings::run_child(&arguments) {
+        None => {}
+        Some(Ok(())) => return ExitCode::SUCCESS,
+        Some(Err(error)) => {
+            eprintln!("{error}");
+            return ExitCode::FAILURE;
+        }
+    }
+    if arguments.iter().any(|argument| argument == "--help") {
         println!("{USAGE}");
         return ExitCode::SUCCESS;
     }
-    let options = match Options::parse(std::env::args().skip(1)) {
+    let options = match Options::parse(arguments.into_iter()) {
         Ok(options) => options,
         Err(why) => {
             eprintln!("{why}\n\n{USAGE}");
@@ -56,7 +65,11 @@ fn main() -> ExitCode {
         Plan::Faults => phases::run(&options, &report),
         Plan::Growth => growth::run(&options, &report),
         Plan::Sessions => sessions::run(&options, &report),
-        Plan::Operator => operator::run(&options, &report),
+        Plan::Operator => {
+            operator::run(&options, &report);
+            Ok(())
+        }
+        Plan::Surroundings => operator::surroundings::run(&options, &report),
         Plan::Outcomes => outcomes::run(&options, &report),
     };
     if let Err(error) = ran {

@@ -18,6 +18,8 @@ pub enum Plan {
     Sessions,
     /// Compares Zablab with ZooKeeper under faults and operator mistakes.
     Operator,
+    /// Compares Zablab with ZooKeeper under faults of names, networks, ports, disks and clocks.
+    Surroundings,
     /// Compares the outcomes of settled steps with ZooKeeper's.
     Outcomes,
 }
@@ -47,13 +49,13 @@ pub struct Options {
     pub zookeeper: BTreeMap<u16, ZooKeeper>,
     /// How long each client waits between two requests.
     pub interval: Duration,
-    /// The number of sequences in the `operator` and `outcomes` plans.
+    /// The number of sequences in the `operator`, `surroundings` and `outcomes` plans.
     pub sequences: u64,
     /// The number of sequences that run in parallel.
     pub jobs: u64,
     /// How often a sequence runs if its outcomes differ.
     pub attempts: u64,
-    /// The ZooKeeper that the `operator` plan compares with, or the `outcomes` plan records.
+    /// The ZooKeeper that a plan compares with or records.
     pub reference: Option<ZooKeeper>,
     /// The directory that stores ZooKeeper's outcomes between runs.
     pub results: Option<PathBuf>,
@@ -66,8 +68,8 @@ pub const USAGE: &str = "\
 usage: cargo xtask soak [--plan faults] [--servers 3|5|7] [--minutes N] [--clients N] [--seed N]
                         [--zookeeper IDS[=PATH]]...
        cargo xtask soak --plan growth|sessions [--rounds N] [--seed N]
-       cargo xtask soak --plan operator [--sequences N] [--seed N] [--jobs N] [--attempts N]
-                        [--reference PATH] [--results DIR]
+       cargo xtask soak --plan operator|surroundings [--sequences N] [--seed N] [--jobs N]
+                        [--attempts N] [--reference PATH] [--results DIR]
        cargo xtask outcomes [--sequences N] [--seed N] [--lessons all|PREFIX] [--jobs N]
                             [--attempts N] [--reference PATH]
 
@@ -80,6 +82,10 @@ growth    from 3 to 5 and 7 servers and back, with rolling restarts, --rounds ti
 sessions  --rounds sessions (default 200) go idle on 5 servers during kills and pauses
 operator  applies --sequences (default 20) of faults and operator mistakes to 3 Zablab servers and
           to 3 ZooKeeper servers, --jobs (default 4) at a time, and compares the outcomes
+surroundings
+          like operator, with failing name servers, new addresses, packet loss, occupied ports, full
+          and read-only disks, links and stepped clocks, in Linux namespaces; needs util-linux,
+          iproute2, nftables and faketime
 outcomes  applies --sequences, or those derived from --lessons, to Zablab servers, and compares
           each settled step with ZooKeeper's transcript in tests/outcomes; with --reference, records
           the transcripts that are missing or differ from the simulator's
@@ -89,7 +95,8 @@ directory of jars, or a script that takes a zoo.cfg and execs a server; the defa
 path in ZK_JARS, or Debian's package. Repeat the option to mix versions. A mixed ensemble does not
 grow, and only its Zablab servers get power failures and full disks.
 
---reference selects the ZooKeeper of the operator plan, with a PATH and default as above. The
+--reference selects the ZooKeeper of the operator and surroundings plans, with a PATH and default as
+above. With `none`, the surroundings plan runs only Zablab, and fails on every symptom. The
 sequences have consecutive seeds. One whose outcomes differ runs --attempts times (default 3).
 --results stores ZooKeeper's outcomes, so that a later run starts ZooKeeper only for a difference.
 
@@ -123,6 +130,7 @@ impl Options {
             results: None,
             lessons: None,
         };
+        let mut reference = None;
         while let Some(option) = arguments.next() {
             let value = arguments.next().ok_or_else(|| format!("{option} needs a value"))?;
             match option.as_str() {
@@ -143,7 +151,7 @@ impl Options {
                 "--sequences" => options.sequences = parse_positive(&option, &value)?,
                 "--jobs" => options.jobs = parse_positive(&option, &value)?,
                 "--attempts" => options.attempts = parse_positive(&option, &value)?,
-                "--reference" => options.reference = Some(ZooKeeper::at(Path::new(&value))?),
+                "--reference" => reference = Some(value),
                 "--results" => options.results = Some(value.into()),
                 "--lessons" => options.lessons = Some(value),
                 "--folder" => options.folder = value.into(),
@@ -151,6 +159,7 @@ impl Options {
                 _ => return Err(format!("unknown option {option}")),
             }
         }
+        options.reference = select_reference(options.plan, reference.as_deref())?;
         if options.binary.as_os_str().is_empty() {
             return Err("--binary is missing".to_owned());
         }
@@ -161,26 +170,34 @@ impl Options {
             return Err("--lessons requires --plan outcomes".to_owned());
         }
         let count = options.servers;
-        if options.plan == Plan::Operator {
+        if matches!(options.plan, Plan::Operator | Plan::Surroundings) {
             if count != 3 {
-                return Err(format!("--plan operator requires 3 servers, found {count}"));
+                return Err(format!("this plan requires 3 servers, found {count}"));
             }
-            options.reference = Some(options.reference.map_or_else(ZooKeeper::installed, Ok)?);
         } else if options.results.is_some()
             || (options.reference.is_some() && options.plan != Plan::Outcomes)
         {
-            return Err("--reference and --results require --plan operator".to_owned());
+            return Err(
+                "--reference and --results require --plan operator or surroundings".to_owned()
+            );
         }
         if let Some(id) = options.zookeeper.keys().find(|id| !(1..=count).contains(id)) {
             return Err(format!("--zookeeper: expected a server id from 1 to {count}, found {id}"));
         }
         if options.rounds == 0 {
-            options.rounds = match options.plan {
-                Plan::Faults | Plan::Growth | Plan::Operator | Plan::Outcomes => 1,
-                Plan::Sessions => 200,
-            };
+            options.rounds = if options.plan == Plan::Sessions { 200 } else { 1 };
         }
         Ok(options)
+    }
+}
+
+/// Returns the ZooKeeper that `plan` uses with this value of `--reference`.
+fn select_reference(plan: Plan, value: Option<&str>) -> Result<Option<ZooKeeper>, String> {
+    match (plan, value) {
+        (Plan::Surroundings, Some("none")) => Ok(None),
+        (_, Some(path)) => ZooKeeper::at(Path::new(path)).map(Some),
+        (Plan::Operator | Plan::Surroundings, None) => ZooKeeper::installed().map(Some),
+        (_, None) => Ok(None),
     }
 }
 
@@ -190,9 +207,11 @@ fn parse_plan(name: &str) -> Result<Plan, String> {
         "growth" => Ok(Plan::Growth),
         "sessions" => Ok(Plan::Sessions),
         "operator" => Ok(Plan::Operator),
+        "surroundings" => Ok(Plan::Surroundings),
         "outcomes" => Ok(Plan::Outcomes),
         _ => Err(format!(
-            "unknown plan '{name}': expected faults, growth, sessions, operator or outcomes"
+            "unknown plan '{name}': expected faults, growth, sessions, operator, surroundings or \
+             outcomes"
         )),
     }
 }
@@ -242,6 +261,7 @@ mod tests {
             ("--lessons all", "requires --plan outcomes"),
             ("--reference /", "require --plan operator"),
             ("--plan operator --reference / --servers 5", "requires 3 servers, found 5"),
+            ("--plan operator --reference none", "cannot find ZooKeeper at none"),
             ("--plan operator --reference / --jobs 0", "expected a positive integer, found 0"),
         ] {
             let error = parse(arguments).expect_err(arguments);

@@ -41,6 +41,8 @@ pub struct Servers {
     ports: BTreeMap<u16, Ports>,
     /// The proxy ports through which one server reaches another, if proxies are enabled.
     proxy_ports: BTreeMap<(u16, u16), Ports>,
+    /// The client addresses of the servers that have a host of their own.
+    remote_addresses: BTreeMap<u16, SocketAddr>,
     running: BTreeMap<u16, Process>,
     _reservation: Reservation,
 }
@@ -101,6 +103,7 @@ impl Servers {
             lines,
             ports,
             proxy_ports,
+            remote_addresses: BTreeMap::new(),
             running,
             _reservation,
         })
@@ -128,12 +131,18 @@ impl Servers {
 
     /// Returns the client addresses of all servers.
     pub fn addresses(&self) -> Vec<SocketAddr> {
-        self.ports.values().map(|ports| (Ipv4Addr::LOCALHOST, ports.client).into()).collect()
+        self.ports.keys().map(|id| self.address(*id)).collect()
     }
 
     /// Returns the client address of server `id`.
     pub fn address(&self, id: u16) -> SocketAddr {
-        (Ipv4Addr::LOCALHOST, self.ports[&id].client).into()
+        let loopback = (Ipv4Addr::LOCALHOST, self.ports[&id].client).into();
+        self.remote_addresses.get(&id).copied().unwrap_or(loopback)
+    }
+
+    /// Sets the client address of a server that has a host of its own.
+    pub fn set_address(&mut self, id: u16, address: SocketAddr) {
+        self.remote_addresses.insert(id, address);
     }
 
     /// Returns the directory that holds the server's `zoo.cfg`, data and log output.
@@ -212,9 +221,22 @@ impl Servers {
     /// # Errors
     /// Fails if the process cannot be spawned.
     pub fn start(&mut self, id: u16) -> io::Result<()> {
+        self.spawn(id, self.command(id))
+    }
+
+    /// Like [`Servers::start`], through a `launcher` that `exec`s its further arguments.
+    ///
+    /// # Errors
+    /// Fails if the process cannot be spawned.
+    pub fn start_through(&mut self, id: u16, mut launcher: Command) -> io::Result<()> {
+        let serve = self.command(id);
+        launcher.arg(serve.get_program()).args(serve.get_args());
+        self.spawn(id, launcher)
+    }
+
+    fn spawn(&mut self, id: u16, mut serve: Command) -> io::Result<()> {
         let folder = self.folder(id);
         let log = OpenOptions::new().create(true).append(true).open(folder.join("server.log"))?;
-        let mut serve = self.zookeeper.get(&id).map_or_else(|| self.zablab(), ZooKeeper::command);
         serve.arg(folder.join("zoo.cfg"));
         serve.stdin(Stdio::piped()).stdout(log.try_clone()?).stderr(log);
         let mut child = serve.spawn()?;
@@ -223,7 +245,11 @@ impl Servers {
         Ok(())
     }
 
-    fn zablab(&self) -> Command {
+    /// Returns the command of server `id`, without the path of its `zoo.cfg`.
+    fn command(&self, id: u16) -> Command {
+        if let Some(zookeeper) = self.zookeeper.get(&id) {
+            return zookeeper.command();
+        }
         let mut serve = Command::new(&self.binary);
         serve.args(["serve", "--exit-with-parent"]);
         serve

@@ -11,7 +11,7 @@ use zablab_core::prng::Prng;
 use super::disk;
 use super::ledger::{Ledger, SESSION_TIMEOUT};
 use super::steps::{Damage, Role, Sequence, Step};
-use super::verdict::{Context, Outcome, Refusal, Symptom};
+use super::verdict::{Outcome, Refusal, Symptom};
 use crate::options::Options;
 use crate::power::{self, Tear};
 use crate::servers::{Exit, Servers};
@@ -102,8 +102,7 @@ impl Ensemble {
 
     /// Assigns the roles. Returns false unless all servers serve under one leader.
     fn begin_episode(&mut self) -> bool {
-        let is_down = |symptom: &Symptom| matches!(symptom, Symptom::Down(..));
-        if self.outcome.symptoms.keys().any(is_down) {
+        if self.outcome.has_server_down() {
             return false;
         }
         let mut leader = None;
@@ -279,7 +278,7 @@ impl Ensemble {
             }
         }
         self.check_writes();
-        self.check_recovery();
+        self.outcome.check_recovery();
         self.outcome.episodes += 1;
         Ok(())
     }
@@ -296,44 +295,7 @@ impl Ensemble {
             }
             this.servers.running().iter().all(|id| missing.contains_key(id))
         });
-        for (role, id) in Role::ALL.into_iter().zip(self.episode.ids) {
-            if !missing.contains_key(&id) {
-                self.record(
-                    Symptom::Down(self.outcome.episodes, role),
-                    None,
-                    format!("server {id}"),
-                );
-            }
-        }
-        let serving: Vec<u16> = missing.keys().copied().collect();
-        for batch in self.ledger.batches() {
-            let lacking: Vec<_> =
-                serving.iter().filter(|id| missing[id].contains(&batch)).collect();
-            let detail = format!("servers {lacking:?} of {serving:?}");
-            let is_lost = 2 * lacking.len() >= serving.len();
-            if is_lost || !lacking.is_empty() {
-                self.record(Symptom::Missing(batch), None, detail.clone());
-            }
-            if is_lost {
-                self.record(Symptom::Lost(batch), None, detail);
-            }
-        }
-    }
-
-    /// Checks that the remedy for a refusal restores every write, whatever ZooKeeper does.
-    fn check_recovery(&mut self) {
-        let episode = self.outcome.episodes;
-        let current = || self.outcome.symptoms.iter().filter(|(_, it)| it.episode == episode);
-        let has_refused = current().any(|(_, context)| context.refusal.is_some());
-        let failure = current().find(|(symptom, context)| {
-            context.refusal.is_none() && !matches!(symptom, Symptom::Unavailable(_))
-        });
-        if let Some((symptom, _)) = failure
-            && has_refused
-            && self.servers.is_zablab(MEMBERS[0])
-        {
-            self.record(Symptom::NoRecovery(episode), None, symptom.to_string());
-        }
+        self.outcome.record_reads(self.episode.ids, &self.ledger.batches(), &missing);
     }
 
     /// Starts server `id`, and waits until it has loaded its data or exited.
@@ -397,8 +359,7 @@ impl Ensemble {
 
     fn record(&mut self, symptom: Symptom, refusal: Option<Refusal>, detail: String) {
         let refusal = refusal.filter(|_| self.servers.is_zablab(MEMBERS[0]));
-        let context = Context { episode: self.outcome.episodes, refusal, detail };
-        self.outcome.symptoms.entry(symptom).or_insert(context);
+        self.outcome.record(symptom, refusal, detail);
     }
 
     /// Returns the member list in the `zoo.cfg` of server `id`.

@@ -44,6 +44,14 @@ pub fn generate(seed: u64) -> Sequence {
     Sequence { seed, first_start, snap_count, steps: generator.steps }
 }
 
+/// Returns `items` in random order.
+pub fn shuffle<T, const N: usize>(prng: &mut Prng, mut items: [T; N]) -> [T; N] {
+    for last in (1..N).rev() {
+        items.swap(last, prng.index(last + 1));
+    }
+    items
+}
+
 struct Generator {
     prng: Prng,
     steps: Vec<Step>,
@@ -253,11 +261,8 @@ impl Generator {
         self.prng.below(count) == 0
     }
 
-    fn shuffle<T, const N: usize>(&mut self, mut items: [T; N]) -> [T; N] {
-        for last in (1..N).rev() {
-            items.swap(last, self.prng.index(last + 1));
-        }
-        items
+    fn shuffle<T, const N: usize>(&mut self, items: [T; N]) -> [T; N] {
+        shuffle(&mut self.prng, items)
     }
 }
 

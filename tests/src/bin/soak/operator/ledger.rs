@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use bytes::Bytes;
-use zablab_core::wire::client::{CreateMode, Request, Response};
+use zablab_core::wire::client::{CreateMode, Request, Response, SetDataRequest};
 
 use crate::raw_session::RawSession;
 
@@ -16,6 +16,8 @@ pub const VALUE_LEN: usize = 1200;
 /// write and does not change between steps.
 pub const SESSION_TIMEOUT: Duration = Duration::from_secs(3600);
 const REPLY_TIMEOUT: Duration = Duration::from_secs(5);
+/// The length of each value that only serves to grow the logs.
+const LARGE_VALUE_LEN: u64 = 100_000;
 
 /// The acknowledged writes of one ensemble. The writes of a step form a batch.
 #[derive(Default)]
@@ -24,9 +26,17 @@ pub struct Ledger {
     batches: BTreeMap<usize, Vec<String>>,
     /// The number of writes sent. A write with an unknown outcome is not retried.
     sent: u64,
+    /// Whether every second znode is ephemeral.
+    has_ephemerals: bool,
 }
 
 impl Ledger {
+    /// Returns a ledger that also writes ephemeral znodes, so that a session that expires early
+    /// shows as a lost write.
+    pub fn with_ephemerals() -> Ledger {
+        Ledger { has_ephemerals: true, ..Ledger::default() }
+    }
+
     /// Writes through `server` until `batch` has `count` acknowledged writes.
     ///
     /// # Errors
@@ -37,7 +47,9 @@ impl Ledger {
         while (paths.len() as u64) < count {
             self.sent += 1;
             let path = format!("/step-{batch}-{}", self.sent);
-            session.create(&path, Some(value(&path)), CreateMode::Persistent)?;
+            let is_ephemeral = self.has_ephemerals && self.sent.is_multiple_of(2);
+            let mode = if is_ephemeral { CreateMode::Ephemeral } else { CreateMode::Persistent };
+            session.create(&path, Some(value(&path)), mode)?;
             paths.push(path);
         }
         Ok(())
@@ -73,6 +85,20 @@ impl Ledger {
         }
         Ok(missing)
     }
+}
+
+/// Adds about `len` bytes to the logs through `server`, but little to the tree.
+///
+/// # Errors
+/// Fails if the server does not acknowledge a write.
+pub fn overwrite_root(server: SocketAddr, len: u64) -> io::Result<()> {
+    let mut session = RawSession::open_with(server, SESSION_TIMEOUT, REPLY_TIMEOUT)?;
+    let data = Some(Bytes::from(vec![b'x'; LARGE_VALUE_LEN as usize]));
+    let request = Request::SetData(SetDataRequest { path: "/".into(), data, version: -1 });
+    for _ in 0..len.div_ceil(LARGE_VALUE_LEN) {
+        session.call(&request)?;
+    }
+    Ok(())
 }
 
 fn value(path: &str) -> Bytes {

@@ -4,7 +4,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use super::steps::Sequence;
+use super::Scenario;
 use super::verdict::Reference;
 use crate::zookeeper::ZooKeeper;
 
@@ -16,8 +16,8 @@ pub struct ResultFile {
 
 impl ResultFile {
     /// Returns the file in `directory`, which need not exist.
-    pub fn new(directory: &Path, sequence: &Sequence, zookeeper: &ZooKeeper) -> ResultFile {
-        let path = directory.join(format!("seed-{}.txt", sequence.seed));
+    pub fn new(directory: &Path, sequence: &impl Scenario, zookeeper: &ZooKeeper) -> ResultFile {
+        let path = directory.join(format!("{}.txt", sequence.name()));
         ResultFile { path, header: format!("{zookeeper:?}\n{sequence}episodes: ") }
     }
 
@@ -44,6 +44,7 @@ impl ResultFile {
 mod tests {
     use super::*;
     use crate::operator::generator::generate;
+    use crate::operator::steps::Sequence;
 
     #[test]
     fn an_outcome_is_reused_only_for_the_same_steps_and_zookeeper() {

@@ -1,10 +1,12 @@
 //! The steps of a sequence.
 
+use serde::{Deserialize, Serialize};
+
 use crate::power::Tear;
 
 /// A server, named by its role at the start of the episode. The two ensembles may elect different
 /// leaders, so server ids would not be comparable.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Role {
     /// The leader.
     Leader,

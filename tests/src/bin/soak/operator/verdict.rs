@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use super::steps::Role;
 
 const MISSING: &str = "a server lacks writes of step";
 
 /// Something that went wrong. Episodes and steps are counted from 0.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Symptom {
     /// The server exited on its own in this episode.
     Exited(usize, Role),
@@ -37,13 +39,16 @@ impl fmt::Display for Symptom {
     }
 }
 
-/// The refusals to start that `docs/run/differences.md` lists. They excuse an exit or an outage
-/// until the remedy is applied, but never a lost write.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+/// The refusals to run that `docs/develop/decisions/0015-departures.md` lists. They excuse an exit
+/// or an outage until the remedy is applied, but never a lost write.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Refusal {
     /// A server whose synced log was damaged exits with code 3, and leaves its logs and snapshots
     /// unchanged. The remedy is to resynchronize it.
     DamagedLog,
+    /// A server whose disk is completely full or read-only exits, and names that error. The remedy
+    /// is to repair the disk and start the server.
+    FailedWrite,
 }
 
 impl Refusal {
@@ -51,12 +56,13 @@ impl Refusal {
     pub fn counter(self) -> &'static str {
         match self {
             Refusal::DamagedLog => "refusals of a damaged log",
+            Refusal::FailedWrite => "exits after a failed write",
         }
     }
 }
 
 /// The circumstances of a symptom.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Context {
     /// The episode in which the symptom first appeared.
     pub episode: usize,
@@ -73,6 +79,62 @@ pub struct Outcome {
     pub episodes: usize,
     /// Everything that went wrong.
     pub symptoms: BTreeMap<Symptom, Context>,
+}
+
+impl Outcome {
+    /// Records `symptom` in the current episode, unless it has already appeared.
+    pub fn record(&mut self, symptom: Symptom, refusal: Option<Refusal>, detail: String) {
+        let context = Context { episode: self.episodes, refusal, detail };
+        self.symptoms.entry(symptom).or_insert(context);
+    }
+
+    /// Records the reads at the end of an episode. `ids` is in the order of [`Role::ALL`], and
+    /// `missing` has, for each serving server, those of `batches` in which it lacks a write.
+    pub fn record_reads(
+        &mut self,
+        ids: [u16; 3],
+        batches: &[usize],
+        missing: &BTreeMap<u16, BTreeSet<usize>>,
+    ) {
+        for (role, id) in Role::ALL.into_iter().zip(ids) {
+            if !missing.contains_key(&id) {
+                self.record(Symptom::Down(self.episodes, role), None, format!("server {id}"));
+            }
+        }
+
+        let serving: Vec<u16> = missing.keys().copied().collect();
+        for batch in batches {
+            let lacking: Vec<_> = serving.iter().filter(|id| missing[id].contains(batch)).collect();
+            let detail = format!("servers {lacking:?} of {serving:?}");
+            let is_lost = 2 * lacking.len() >= serving.len();
+            if is_lost || !lacking.is_empty() {
+                self.record(Symptom::Missing(*batch), None, detail.clone());
+            }
+            if is_lost {
+                self.record(Symptom::Lost(*batch), None, detail);
+            }
+        }
+    }
+
+    /// Checks that the remedy for a refusal restores every write, whatever ZooKeeper does.
+    pub fn check_recovery(&mut self) {
+        let episode = self.episodes;
+        let current = || self.symptoms.iter().filter(|(_, it)| it.episode == episode);
+        let has_refused = current().any(|(_, context)| context.refusal.is_some());
+        let failure = current().find(|(symptom, context)| {
+            context.refusal.is_none() && !matches!(symptom, Symptom::Unavailable(_))
+        });
+        if let Some((symptom, _)) = failure
+            && has_refused
+        {
+            self.record(Symptom::NoRecovery(episode), None, symptom.to_string());
+        }
+    }
+
+    /// Returns true if a server did not serve at the end of an episode.
+    pub fn has_server_down(&self) -> bool {
+        self.symptoms.keys().any(|symptom| matches!(symptom, Symptom::Down(..)))
+    }
 }
 
 impl fmt::Display for Outcome {
@@ -197,6 +259,23 @@ mod tests {
         assert_eq!(starts.differences(&zablab), []);
         assert_eq!(starts.refusals(&zablab), BTreeSet::from([Refusal::DamagedLog]));
         assert!(Reference::new(&[outcome(&exit, None)]).refusals(&zablab).is_empty());
+    }
+
+    #[test]
+    fn a_failed_write_excuses_the_exit_but_no_later_loss_or_outage() {
+        let exit = Symptom::Exited(0, Role::Low);
+        let after_exit = |missing: &[(u16, &[usize])]| {
+            let missing = missing.iter().map(|(id, it)| (*id, it.iter().copied().collect()));
+            let mut zablab = Outcome::default();
+            zablab.record(exit, Some(Refusal::FailedWrite), String::new());
+            zablab.record_reads([3, 1, 2], &[2], &missing.collect());
+            zablab.check_recovery();
+            Reference::new(&[outcome(&[], None)]).differences(&zablab)
+        };
+        let failed = Symptom::NoRecovery(0);
+        assert_eq!(after_exit(&[(1, &[]), (2, &[]), (3, &[])]), []);
+        assert_eq!(after_exit(&[(2, &[]), (3, &[])]), [Symptom::Down(0, Role::Low), failed]);
+        assert_eq!(after_exit(&[(1, &[2]), (2, &[]), (3, &[])]), [Symptom::Missing(2), failed]);
     }
 
     #[test]

@@ -1,0 +1,24 @@
+//! Runs one sequence of the soak test's `surroundings` plan, on Zablab alone.
+
+use std::process::Command;
+
+use super::tools::{TempDir, build, zablab};
+
+/// ZooKeeper shows no symptom in this sequence.
+#[test]
+fn an_ensemble_survives_packet_loss_and_a_stepped_clock() {
+    let folder = TempDir::new();
+    let mut soak = Command::new(build(&["--workspace", "--bin", "soak"]).join("soak"));
+    soak.args(["--plan", "surroundings", "--reference", "none", "--sequences", "1"]);
+    soak.args(["--seed", "8", "--binary"]).arg(zablab());
+    soak.arg("--folder").arg(folder.path().join("runs"));
+    let output = soak.output().expect("soak starts");
+
+    let printed = String::from_utf8_lossy(&output.stdout);
+    if let Some(line) = printed.lines().find(|line| line.contains("cannot create a sandbox")) {
+        eprintln!("skipped: {line}");
+        return;
+    }
+    assert!(output.status.success(), "{printed}");
+    assert!(printed.contains("clock stepped backwards 1"), "{printed}");
+}
