@@ -49,6 +49,9 @@ pub enum Refusal {
     /// A server whose disk is completely full or read-only exits, and names that error. The remedy
     /// is to repair the disk and start the server.
     FailedWrite,
+    /// A server whose disk is completely full exits at startup with code 3, and names the space
+    /// that recovery needs. The remedy is to free that space.
+    NoSpace,
 }
 
 impl Refusal {
@@ -57,6 +60,7 @@ impl Refusal {
         match self {
             Refusal::DamagedLog => "refusals of a damaged log",
             Refusal::FailedWrite => "exits after a failed write",
+            Refusal::NoSpace => "refusals of a full disk",
         }
     }
 }

@@ -34,6 +34,8 @@ const APPLY_LIMIT: Duration = Duration::from_secs(3);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// How Zablab prints ENOSPC and EROFS.
 const DISK_ERRORS: [&str; 2] = ["(os error 28)", "(os error 30)"];
+/// How Zablab says that recovery does not fit on the disk.
+const NO_SPACE: &str = "of free space in";
 
 /// Applies `sequence` to new Zablab servers, or to `zookeeper` servers if given.
 ///
@@ -368,6 +370,9 @@ fn explain_exit_on_unwritable_disk(exit: &Exit) -> Option<Refusal> {
     if names_cause && matches!(exit.code, Some(1 | 3)) {
         return Some(Refusal::FailedWrite);
     }
+    if exit.line.contains(NO_SPACE) && exit.code == Some(3) {
+        return Some(Refusal::NoSpace);
+    }
     None
 }
 
@@ -392,6 +397,9 @@ mod tests {
         assert_eq!(explain(Some(1), full), Some(Refusal::FailedWrite));
         assert_eq!(explain(Some(101), full), None);
         assert_eq!(explain(None, full), None);
+        let no_space = "recovery needs 46 kB of free space in version-2, which has 0 kB free";
+        assert_eq!(explain(Some(3), no_space), Some(Refusal::NoSpace));
+        assert_eq!(explain(Some(1), no_space), None);
         assert_eq!(explain(Some(1), "cannot listen: Address already in use (os error 98)"), None);
     }
 }
