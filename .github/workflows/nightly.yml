@@ -1,5 +1,5 @@
 # Fuzzes new seeds every night. A failed job uploads the counterexample as a .zlab file, with a
-# report that contains its lab link.
+# report that contains its lab link. Also tests the upgrade from the previous release.
 name: Nightly
 
 on:
@@ -39,3 +39,15 @@ jobs:
         with:
           name: counterexample-${{ strategy.job-index }}
           path: target/fuzz
+
+  upgrade:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          # The previous release is built from the history.
+          fetch-depth: 0
+      - uses: ./.github/actions/toolchain
+      - run: cargo xtask upgrade

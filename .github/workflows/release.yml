@@ -15,6 +15,18 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  upgrade:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          # The previous release is built from the history.
+          fetch-depth: 0
+      - uses: ./.github/actions/toolchain
+      - run: cargo xtask upgrade
+
   package:
     strategy:
       matrix:
@@ -90,7 +102,7 @@ jobs:
           sudo target/debug/xtask verify --debian-root target/debian
 
   publish:
-    needs: [test, verify]
+    needs: [test, upgrade, verify]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

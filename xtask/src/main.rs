@@ -21,6 +21,7 @@ mod soak;
 mod spec;
 mod test;
 mod tidy;
+mod upgrade;
 mod wasm;
 mod wrapper;
 
@@ -45,6 +46,8 @@ usage: cargo xtask <command>
   planted    time the fuzzer on the planted mistakes, or on the named mistakes and bugs
   soak [...] run real servers under load and faults; `--help` lists the options
   outcomes   compare real servers with ZooKeeper's stored outcomes; `--help` lists the options
+  upgrade    upgrade three servers under load, and back: from the previous release, a
+             given COMMIT, or `--binary FILE`
   spec [...] check runs against Apache's TLA+ specification; `--help` lists the options
   calibrate  compare simulated outages with those of real servers
   startup    time the start of temporary ensembles, and start 20 at once
@@ -66,6 +69,7 @@ fn main() -> ExitCode {
         (Some("bench"), _) => bench::bench(&rest),
         (Some("soak"), _) => soak::soak(&rest),
         (Some("outcomes"), _) => soak::outcomes(&rest),
+        (Some("upgrade"), _) => upgrade::upgrade(&rest),
         (Some("spec"), _) => spec::spec(&rest),
         (Some("calibrate"), true) => bench::calibrate(),
         (Some("startup"), true) => bench::startup(),

@@ -32,3 +32,4 @@ mod surroundings;
 mod temporary;
 mod tls;
 mod tools;
+mod upgrade;

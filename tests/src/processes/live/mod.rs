@@ -4,7 +4,7 @@ mod client_faults;
 mod gateway;
 mod partitions;
 mod recording;
-mod replay;
+pub mod replay;
 mod security;
 mod status;
 mod supervisor;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use crate::processes::ensemble::{STARTUP_TIMEOUT, signal};
@@ -22,6 +22,8 @@ pub struct ThreeServerEnsemble {
     running: BTreeMap<u16, ChildProcess>,
     /// Servers that run another implementation.
     commands: BTreeMap<u16, ServerCommand>,
+    /// Servers that run another build of Zablab.
+    binaries: BTreeMap<u16, PathBuf>,
     /// The server whose `zoo.cfg` lists no other server.
     alone: Option<u16>,
     port: u16,
@@ -36,6 +38,7 @@ impl ThreeServerEnsemble {
         ThreeServerEnsemble {
             running,
             commands: BTreeMap::new(),
+            binaries: BTreeMap::new(),
             alone: None,
             port: free_ports(8),
             written: 0,
@@ -47,6 +50,11 @@ impl ThreeServerEnsemble {
     pub fn with_command(mut self, id: u16, command: ServerCommand) -> ThreeServerEnsemble {
         self.commands.insert(id, command);
         self
+    }
+
+    /// Selects the `zablab` binary with which server `id` starts next.
+    pub fn set_binary(&mut self, id: u16, binary: &Path) {
+        self.binaries.insert(id, binary.to_owned());
     }
 
     /// Removes the other servers from the `zoo.cfg` with which server `id` starts next.
@@ -105,7 +113,7 @@ impl ThreeServerEnsemble {
         );
         fs::write(home.join("zoo.cfg"), text).expect("directory is writable");
         let log = fs::File::create(home.join("log")).expect("directory is writable");
-        let mut command = Command::new(zablab());
+        let mut command = Command::new(self.binaries.get(&id).map_or(zablab(), PathBuf::as_path));
         command.arg("serve");
         if let Some(other) = self.commands.get(&id) {
             command = other(lines);
@@ -123,6 +131,12 @@ impl ThreeServerEnsemble {
     /// Kills server `id` with SIGKILL.
     pub fn kill(&mut self, id: u16) {
         self.running.remove(&id);
+    }
+
+    /// Stops server `id` with SIGTERM, and checks its exit code.
+    pub fn stop(&mut self, id: u16) {
+        self.signal(id, "TERM");
+        self.running.remove(&id).expect("the server runs").finish(STARTUP_TIMEOUT);
     }
 
     /// Sends a signal, such as `STOP`, to server `id`.

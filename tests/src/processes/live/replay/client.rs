@@ -10,7 +10,7 @@ use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::types::{SessionId, Xid, Zxid};
 use zablab_core::wire::client::{
     ConnectRequest, ConnectResponse, CreateMode, CreateRequest, DeleteRequest, MultiOp,
-    ReplyHeader, Request, SetDataRequest, encode_request, session_password,
+    ReplyHeader, Request, Response, SetDataRequest, encode_request, session_password,
 };
 
 use crate::processes::ensemble::STARTUP_TIMEOUT;
@@ -18,7 +18,7 @@ use crate::processes::ensemble::STARTUP_TIMEOUT;
 /// What a client remembers from one connection to the next.
 #[derive(Clone, Copy, Default)]
 pub struct Session {
-    id: SessionId,
+    pub id: SessionId,
     last_zxid: Zxid,
 }
 
@@ -77,6 +77,18 @@ impl Client {
                 return Ok(());
             }
         }
+    }
+
+    /// Sends a request, and returns its response or its error code. No watch may be set.
+    pub fn ask(&mut self, request: &Request) -> io::Result<Result<Response, i32>> {
+        self.send(std::slice::from_ref(request))?;
+        let (header, body) = ReplyHeader::decode(self.read_frame()?).expect("a valid reply");
+        assert_eq!(header.xid, Xid(self.xid));
+        self.session.last_zxid = self.session.last_zxid.max(header.zxid);
+        if header.err != 0 {
+            return Ok(Err(header.err));
+        }
+        Ok(Ok(Response::decode(request.op(), body).expect("a valid response")))
     }
 
     fn read_frame(&mut self) -> io::Result<Bytes> {

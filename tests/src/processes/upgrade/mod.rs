@@ -1,0 +1,144 @@
+//! A rolling upgrade from an earlier release under load, and the way back. `cargo xtask upgrade`
+//! builds that release and runs this test.
+
+mod writer;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use bytes::Bytes;
+use zablab_core::wire::client::{Request, Response};
+use zablab_core::wire::records::Stat;
+
+use self::writer::{Writer, data_of};
+use super::live::replay::client::Client;
+use super::peers::trio::{IDS, ThreeServerEnsemble};
+use super::tools::zablab;
+
+/// These make each release take snapshots and read the other's, and allow a DIFF from the log.
+const SETTINGS: &str = "snapCount=2000\nsnapshotSizeFactor=0.33\n";
+/// The number of writes that each client completes in every state of the ensemble.
+const WRITES_PER_STATE: usize = 30;
+/// The same for a long outage, which exceeds the transactions that a leader keeps in memory.
+const WRITES_PER_LONG_OUTAGE: usize = 200;
+
+/// The data and stat of each znode.
+type Tree = BTreeMap<String, (Option<Bytes>, Stat)>;
+
+/// How a server is taken down.
+#[derive(Clone, Copy, Debug)]
+enum Stop {
+    Clean,
+    Kill,
+}
+
+/// When the leader's turn comes. Together, both orders let each release lead the other.
+#[derive(Clone, Copy, Debug)]
+enum Order {
+    LeaderFirst,
+    LeaderLast,
+}
+
+#[test]
+#[ignore = "needs the server of an earlier release; run `cargo xtask upgrade`"]
+fn a_rolling_upgrade_and_downgrade_lose_no_write_and_no_session() {
+    let previous = std::env::var_os("ZABLAB_PREVIOUS").expect("ZABLAB_PREVIOUS names a server");
+    let previous = PathBuf::from(previous);
+    let mut ensemble = ThreeServerEnsemble::new();
+    for id in IDS {
+        ensemble.set_binary(id, &previous);
+    }
+    ensemble.start(SETTINGS);
+    let ports = IDS.map(|id| ensemble.ports(id)[0]);
+    let writers: Vec<Writer> = (0..2 * IDS.len()).map(|id| Writer::start(id, ports)).collect();
+
+    let mut restarts = 0;
+    for stop in [Stop::Clean, Stop::Kill] {
+        for order in [Order::LeaderLast, Order::LeaderFirst] {
+            for binary in [zablab(), &previous] {
+                println!("{stop:?}, {order:?}: switching to {}", binary.display());
+                roll(&mut ensemble, &writers, binary, stop, order);
+                restarts += IDS.len();
+            }
+        }
+    }
+
+    let results: Vec<_> = writers.into_iter().map(Writer::finish).collect();
+    let trees = ports.map(read_tree);
+    for (id, tree) in IDS.iter().zip(&trees) {
+        let differs = |path: &&String| tree.get(*path) != trees[0].get(*path);
+        let difference = tree.keys().chain(trees[0].keys()).find(differs);
+        assert_eq!(difference, None, "the trees of servers 1 and {id} differ");
+    }
+    let tree = &trees[0];
+    for result in &results {
+        for path in &result.acknowledged {
+            let data = tree.get(path).and_then(|(data, _)| data.clone());
+            assert_eq!(data, Some(data_of(path)), "the acknowledged write of {path} is lost");
+        }
+        let owner = tree.get(&result.ephemeral).map(|(_, stat)| stat.ephemeral_owner);
+        assert_eq!(owner, Some(result.session), "{} has lost its session", result.ephemeral);
+    }
+    let writes: usize = results.iter().map(|result| result.acknowledged.len()).sum();
+    println!(
+        "{restarts} restarts kept all {writes} acknowledged writes and all {} sessions",
+        results.len()
+    );
+}
+
+/// Restarts the servers with `binary`, one at a time.
+fn roll(
+    ensemble: &mut ThreeServerEnsemble,
+    writers: &[Writer],
+    binary: &Path,
+    stop: Stop,
+    order: Order,
+) {
+    let leader = ensemble.leader();
+    let mut ids = IDS;
+    match order {
+        Order::LeaderFirst => ids.sort_by_key(|id| *id != leader),
+        Order::LeaderLast => ids.sort_by_key(|id| *id == leader),
+    }
+    let outages = [WRITES_PER_STATE, WRITES_PER_LONG_OUTAGE, WRITES_PER_STATE];
+    for (id, writes_while_down) in ids.into_iter().zip(outages) {
+        match stop {
+            Stop::Clean => ensemble.stop(id),
+            Stop::Kill => ensemble.kill(id),
+        }
+        wait_for_writes(writers, writes_while_down);
+        ensemble.set_binary(id, binary);
+        ensemble.serve(id, SETTINGS);
+        wait_for_writes(writers, WRITES_PER_STATE);
+    }
+}
+
+/// Waits until every writer has completed `count` more writes.
+fn wait_for_writes(writers: &[Writer], count: usize) {
+    let targets: Vec<usize> = writers.iter().map(|writer| writer.completed() + count).collect();
+    for (writer, target) in writers.iter().zip(targets) {
+        writer.wait_until(target);
+    }
+}
+
+/// Reads the whole tree of one server, after a `sync`.
+fn read_tree(port: u16) -> Tree {
+    let mut client = Client::connect(port, None).expect("the server is serving");
+    let mut ask = |request| client.ask(&request).expect("a reply").expect("the request succeeds");
+    ask(Request::Sync { path: "/".into() });
+
+    let mut tree = Tree::new();
+    let mut pending = vec!["/".to_owned()];
+    while let Some(path) = pending.pop() {
+        let read = Request::GetData { path: path.as_str().into(), watch: false };
+        let Response::Data { data, stat } = ask(read) else { panic!("expected data") };
+        if stat.num_children > 0 {
+            let list = Request::GetChildren { path: path.as_str().into(), watch: false };
+            let Response::Children(names) = ask(list) else { panic!("expected children") };
+            let parent = path.trim_end_matches('/');
+            pending.extend(names.iter().map(|name| format!("{parent}/{name}")));
+        }
+        tree.insert(path, (data, stat));
+    }
+    tree
+}

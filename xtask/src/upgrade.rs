@@ -1,0 +1,120 @@
+//! `cargo xtask upgrade`: tests a rolling upgrade from a release, and the way back
+//! (`tests/src/processes/upgrade`).
+
+use std::fs;
+use std::path::{self, Path, PathBuf};
+use std::process::Command;
+
+use crate::shell::{Result, at, cargo, output, root, run, succeeds};
+use crate::{binary, wrapper};
+
+/// The latest release, which `docs/run/compatibility.md` also names.
+const PREVIOUS_RELEASE: &str = "23c4f9b2";
+const USAGE: &str = "usage: cargo xtask upgrade [COMMIT | --binary FILE]";
+
+/// Runs the test with a release that is built from the history, or with an existing binary.
+pub fn upgrade(arguments: &[String]) -> Result {
+    let previous = match arguments {
+        [] => build_release(PREVIOUS_RELEASE)?,
+        [commit] if !commit.starts_with('-') => build_release(commit)?,
+        [option, file] if option == "--binary" => existing_binary(Path::new(file))?,
+        _ => return Err(USAGE.into()),
+    };
+    let mut test = cargo();
+    wrapper::enable(&mut test).env("ZABLAB_PREVIOUS", previous);
+    test.args(["test", "--locked", "--profile", "ci", "--workspace", "--lib"]);
+    run(test.args(["--quiet", "--", "--ignored", "--nocapture", "processes::upgrade::"]))
+}
+
+fn existing_binary(file: &Path) -> Result<PathBuf> {
+    let file = path::absolute(file).map_err(at(file))?;
+    if !succeeds(Command::new(&file).arg("--version")) {
+        return Err(format!("cannot run {}: expected a zablab binary", file.display()));
+    }
+    Ok(file)
+}
+
+/// Builds the server of `commit` unless an earlier run has, and returns its path.
+fn build_release(commit: &str) -> Result<PathBuf> {
+    let hash = resolve(commit)?;
+    let current = PathBuf::from(binary::build("zablab")?);
+    let profile_dir = current.parent().expect("an executable is in a directory");
+    let releases = profile_dir.with_file_name("releases");
+    let server = releases.join(format!("zablab-{hash}"));
+    if server.exists() {
+        return Ok(server);
+    }
+
+    eprintln!("building the server of {commit}");
+    let source = releases.join("source");
+    if source.exists() {
+        fs::remove_dir_all(&source).map_err(at(&source))?;
+    }
+    fs::create_dir_all(&source).map_err(at(&source))?;
+    let archive = source.join("source.tar");
+    run(git().args(["archive", "--output"]).arg(&archive).arg(&hash))?;
+    run(Command::new("tar").arg("-xf").arg(&archive).current_dir(&source))?;
+
+    // In a shared target directory, cargo would take the release's crates for today's.
+    let target = source.join("target");
+    copy_dependencies(profile_dir, &target.join("ci"))?;
+    let mut build = cargo();
+    build.current_dir(&source).args(["build", "--locked", "--profile", "ci", "--workspace"]);
+    build.args(["--bin", "zablab", "--target-dir"]).arg(&target);
+    let built = binary::build_executable(build, "zablab")?;
+    fs::rename(built, &server).map_err(at(&server))?;
+    fs::remove_dir_all(&source).map_err(at(&source))?;
+    Ok(server)
+}
+
+/// Returns the full hash of `commit`.
+fn resolve(commit: &str) -> Result<String> {
+    let mut parse = git();
+    parse.args(["rev-parse", "--quiet", "--verify", &format!("{commit}^{{commit}}")]);
+    match output(&mut parse) {
+        Ok(hash) => Ok(hash.trim().to_owned()),
+        Err(_) => Err(format!(
+            "cannot find the commit {commit} in the git history; in a shallow clone, run `git \
+             fetch --unshallow`, or pass that release's server with `--binary FILE`"
+        )),
+    }
+}
+
+/// Copies the compiled third-party crates with their timestamps, so that cargo reuses them.
+fn copy_dependencies(from: &Path, to: &Path) -> Result {
+    for (dir, prefix) in [(".fingerprint", ""), ("build", ""), ("deps", "lib")] {
+        let source = from.join(dir);
+        // With `build.build-dir`, these directories are elsewhere, and cargo compiles everything.
+        let Ok(entries) = fs::read_dir(&source) else { continue };
+        let names = entries.flatten().filter_map(|entry| entry.file_name().into_string().ok());
+        let names = names.filter(|name| name.starts_with(prefix) && !name.contains("zablab"));
+        let destination = to.join(dir);
+        fs::create_dir_all(&destination).map_err(at(&destination))?;
+        run(Command::new("cp").arg("-pR").args(names).arg(destination).current_dir(source))?;
+    }
+    Ok(())
+}
+
+fn git() -> Command {
+    let mut git = Command::new("git");
+    git.current_dir(root());
+    git
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_commit_is_reported_with_a_remedy() {
+        let error = resolve("0000000f").expect_err("no such commit exists");
+        assert!(error.contains("0000000f") && error.contains("--unshallow"), "{error}");
+    }
+
+    #[test]
+    fn the_default_is_the_newest_release_in_the_manual() {
+        let page = root().join("docs/run/compatibility.md");
+        let page = fs::read_to_string(page).expect("the page exists");
+        assert!(page.contains(&format!(" and {PREVIOUS_RELEASE}.")));
+    }
+}
