@@ -62,14 +62,14 @@ impl SpaceNeeded {
             needed.log += log.space_needed(disk);
         }
         let mark = FileId::durable_mark();
+        if disk.is_shared(&mark) || !disk.path(&mark).exists() {
+            needed.log += BLOCK_LEN;
+        }
         for op in &verified.recovery.repairs {
             match op {
-                FileOp::WriteAt(file, ..) if *file == mark => {
-                    if disk.is_shared(file) || !disk.path(file).exists() {
-                        needed.log += BLOCK_LEN;
-                    }
+                FileOp::WriteAt(file, _, bytes) if *file != mark => {
+                    needed.data += bytes.len() as u64;
                 }
-                FileOp::WriteAt(_, _, bytes) => needed.data += bytes.len() as u64,
                 FileOp::SetLen(log, len) if cuts_shared_records(disk, log, *len) => {
                     needed.log += len;
                 }
