@@ -208,7 +208,7 @@ impl ElectionConnections {
         self.links.insert(sid, PeerLink::new(address, false));
     }
 
-    /// Returns all addresses that a peer has advertised together with `first`, if there are several.
+    /// Returns all addresses that a peer has advertised with `first`, if there are several.
     pub(crate) fn advertised_with(&self, first: &HostPort) -> &[HostPort] {
         let link = self.links.values().find(|link| link.advertised.first() == Some(first));
         link.map_or(&[], |link| &link.advertised)

@@ -220,8 +220,8 @@ impl Listener {
     }
 }
 
-/// Reports that the quorum port was not open when the followers tried to connect. They give up after
-/// half a second, so the report is sent even if a later attempt has opened the port.
+/// Reports that the quorum port was not open when the followers tried to connect. They give up
+/// after half a second, so the report is sent even if a later attempt has opened the port.
 async fn report_quorum_port(inbox: Inbox) {
     sleep(QUORUM_PORT_REPORT_DELAY).await;
     inbox.send(Event::QuorumPortFailed);

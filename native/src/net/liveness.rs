@@ -9,7 +9,7 @@ use tokio::net::TcpStream;
 /// Leaves time for two retransmissions.
 ///
 /// Runtime limit (servers, s): Time for which a vote may remain unacknowledged by TCP, with
-/// `multiAddress.enabled` on Linux. The connection is closed, and the next vote tries all addresses.
+/// `multiAddress.enabled` on Linux. The connection is closed, and the next vote reconnects.
 pub const REACHABILITY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// How a connection notices that the other side has become unreachable.

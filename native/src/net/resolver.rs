@@ -5,8 +5,8 @@
 //! `MultipleAddresses.recreateSocketAddress`. They are also used while a lookup is slow, which in
 //! ZooKeeper is the effect of the JVM's cache.
 //!
-//! The system resolver blocks and cannot be cancelled. Each lookup therefore has its own thread, and
-//! its result is kept even if no caller waits for it any longer.
+//! The system resolver blocks and cannot be cancelled. Each lookup therefore has its own thread,
+//! and its result is kept even if no caller waits for it any longer.
 
 use std::collections::{BTreeSet, HashMap};
 use std::net::{IpAddr, Ipv6Addr, SocketAddr, ToSocketAddrs};
