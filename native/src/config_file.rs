@@ -3,8 +3,11 @@
 
 pub mod client;
 mod data_paths;
+pub mod initial_list;
 mod jaas_path;
 mod java_options;
+mod links;
+pub mod proposed;
 mod shell_words;
 
 use std::ffi::OsString;
@@ -15,8 +18,8 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, Ensemble, HostPort, ServerConfig,
-    Sources, dynamic, encoding,
+    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, HostPort, ServerConfig, Sources,
+    dynamic, encoding,
 };
 
 pub use self::java_options::{Variable, script_variables};
@@ -44,7 +47,8 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
         Err(_) => None,
     };
     let named = dynamic::dynamic_file_path(&zoo_cfg).map_err(|error| config_error(path, error))?;
-    let dynamic = read_dynamic_files(path, named.as_deref())?;
+    let names = links::chain(path).map_err(|error| config_error(path, error))?;
+    let dynamic = read_dynamic_files(&names, named.as_deref())?;
     let (options, script_warnings) = java_options::server_options(path);
     warnings.extend(script_warnings);
     let (zoo_cfg, myid, options) = (&*zoo_cfg, myid.as_deref(), &*options);
@@ -60,9 +64,15 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
         let jaas = text::read_utf8(jaas_path).map_err(|error| config_error(jaas_path, error))?;
         config.add_users(&jaas).map_err(|error| config_error(jaas_path, error))?;
     }
-    // Store an absolute path, because the server may be restarted from another directory.
-    let absolute = fs::canonicalize(path).map_err(|error| config_error(path, error))?;
-    config.membership.file = absolute.to_string_lossy().into_owned();
+    let rewritten = links::rewritten_name(&names);
+    if config.core.rules.reconfig && rewritten.is_symlink() {
+        let link = rewritten.display();
+        config.warnings.push(format!(
+            "{link} is a symbolic link, which the next configuration replaces with a file; always \
+             start the server with this path"
+        ));
+    }
+    config.membership.file = rewritten.to_string_lossy().into_owned();
     Ok(config)
 }
 
@@ -105,13 +115,18 @@ pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
         let path = Path::new(&config.membership.file);
         let zoo_cfg = fs::read(path).map_err(|error| config_error(path, error))?;
         let backup = with_suffix(path, BACKUP_SUFFIX);
-        let tmp = with_suffix(&backup, ".tmp");
-        let written = storage::create_with_same_permissions(&tmp, path)
-            .and_then(|mut file| file.write_all(&zoo_cfg).and_then(|()| file.sync_all()))
-            .and_then(|()| fs::rename(&tmp, &backup));
-        written.map_err(|error| config_error(&backup, error))?;
+        replace_file(&backup, &zoo_cfg, path).map_err(|error| config_error(&backup, error))?;
     }
     Ok(())
+}
+
+/// Replaces the file at `path` atomically with one that has the permissions of `model`.
+fn replace_file(path: &Path, content: &[u8], model: &Path) -> io::Result<()> {
+    let tmp = with_suffix(path, ".tmp");
+    let mut file = storage::create_with_same_permissions(&tmp, model)?;
+    file.write_all(content)?;
+    file.sync_all()?;
+    fs::rename(&tmp, path)
 }
 
 /// Returns whether [`back_up`] would write a file.
@@ -138,32 +153,38 @@ pub fn load_data_config(path: &Path) -> Result<DataConfig, Failure> {
 }
 
 /// Reads the dynamic configuration file that `zoo.cfg` names, and the file with the proposed
-/// configuration.
+/// configuration. `names` are the paths that lead to `zoo.cfg`.
 fn read_dynamic_files(
-    zoo_cfg: &Path,
+    names: &[PathBuf],
     named: Option<&str>,
 ) -> Result<Option<DynamicConfig>, Failure> {
     let current = match named {
         Some(name) => {
-            let path = Path::new(name);
+            let path = &locate_dynamic_file(names, name);
             let text = text::read(path).map_err(|error| config_error(path, error))?;
             let read = dynamic::parse(&text, dynamic::version_of(name));
             Some(read.map_err(|error| config_error(path, ConfigLoadError::from(error)))?)
         }
         None => None,
     };
-    let path = with_suffix(zoo_cfg, dynamic::NEXT_SUFFIX);
-    let next = match read_optional(&path)? {
-        Some(text) => {
-            Some(Ensemble::parse_received(&text).map_err(|error| config_error(&path, error))?)
-        }
-        None => None,
-    };
+    let next = proposed::read(names)?;
     let version = current.as_ref().map_or(0, |current| current.version);
     let next = next.filter(|next| next.version > version);
     let is_there = current.is_some() || next.is_some();
     let current = current.unwrap_or_default();
     Ok(is_there.then_some(DynamicConfig { current, next }))
+}
+
+/// Returns the path of the dynamic file. A server writes this file next to `zoo.cfg`, so it is
+/// still there if the recorded path leads through a link that has since been changed.
+fn locate_dynamic_file(names: &[PathBuf], named: &str) -> PathBuf {
+    let recorded = PathBuf::from(named);
+    let version = dynamic::version_of(named);
+    if version == 0 || recorded.exists() {
+        return recorded;
+    }
+    let mut places = names.iter().map(|name| with_suffix(name, &dynamic::suffix(version)));
+    places.find(|place| place.exists()).unwrap_or(recorded)
 }
 
 fn with_suffix(path: &Path, suffix: &str) -> PathBuf {

@@ -1,5 +1,7 @@
 //! Tests that load `zoo.cfg` and the files it refers to from disk.
 
+use std::os::unix::fs::symlink;
+
 use super::*;
 use crate::testing::TempDir;
 
@@ -131,4 +133,103 @@ fn rejects_non_utf8_jaas_password() {
     };
     assert!(with("café".as_bytes()).is_ok());
     assert!(with(b"caf\xe9").is_err_and(|error| error.ends_with("expected a value in UTF-8")));
+}
+
+const SERVERS: &str = "server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2;3\n";
+
+/// Creates `top/v1/zoo.cfg`, and `top/conf/zoo.cfg` as a link to it through `top/current`.
+fn linked_config(top: &Path) -> PathBuf {
+    for directory in ["v1", "conf"] {
+        fs::create_dir(top.join(directory)).expect("mkdir failed");
+    }
+    fs::write(top.join("myid"), "1").expect("write failed");
+    let settings = "initLimit=5\nsyncLimit=2\nreconfigEnabled=true";
+    let text = format!("dataDir={}\n{settings}\n{SERVERS}", top.display());
+    fs::write(top.join("v1/zoo.cfg"), text).expect("write failed");
+    symlink("v1", top.join("current")).expect("symlink failed");
+    symlink("../current/zoo.cfg", top.join("conf/middle")).expect("symlink failed");
+    symlink("middle", top.join("conf/zoo.cfg")).expect("symlink failed");
+    top.join("conf/zoo.cfg")
+}
+
+fn propose(name: &Path, version: u64) {
+    let text = format!("{SERVERS}version={version:x}");
+    fs::write(with_suffix(name, dynamic::NEXT_SUFFIX), text).expect("write failed");
+}
+
+fn proposed_version(path: &Path) -> Option<u64> {
+    load(path).expect("the files are valid").membership.next.map(|next| next.version)
+}
+
+#[test]
+fn proposal_is_read_where_it_was_written() {
+    for name in ["conf/zoo.cfg", "conf/../conf/middle", "current/zoo.cfg", "conf/hard"] {
+        let temp = TempDir::new();
+        let (top, path) = (temp.path(), temp.path().join(name));
+        linked_config(top);
+        fs::hard_link(top.join("v1/zoo.cfg"), top.join("conf/hard")).expect("link failed");
+        let written = load(&path).expect("the files are valid").membership.file;
+        assert!(!written.contains(".."), "{written}");
+        propose(Path::new(&written), 7);
+        assert_eq!(proposed_version(&path), Some(7), "{name}");
+    }
+}
+
+#[test]
+fn proposal_survives_a_retargeted_link() {
+    let temp = TempDir::new();
+    let (top, path) = (temp.path(), linked_config(temp.path()));
+    let written = load(&path).expect("the files are valid").membership.file;
+    propose(Path::new(&written), 7);
+
+    fs::create_dir(top.join("v2")).expect("mkdir failed");
+    fs::rename(top.join("v1/zoo.cfg"), top.join("v2/zoo.cfg")).expect("rename failed");
+    fs::remove_dir_all(top.join("v1")).expect("remove failed");
+    fs::remove_file(top.join("current")).expect("remove failed");
+    symlink("v2", top.join("current")).expect("symlink failed");
+    assert_eq!(proposed_version(&path), Some(7));
+}
+
+#[test]
+fn latest_proposal_is_taken_over_from_any_place() {
+    let places = ["conf/zoo.cfg", "conf/middle", "v1/zoo.cfg"];
+    for latest in places {
+        let temp = TempDir::new();
+        let (top, path) = (temp.path(), linked_config(temp.path()));
+        for place in places {
+            propose(&top.join(place), if place == latest { 9 } else { 7 });
+        }
+        let config = load(&path).expect("the files are valid");
+        proposed::take_over(&path, &config).expect("the directories are writable");
+        assert_eq!(proposed_version(&path), Some(9), "{latest}");
+
+        fs::remove_file(with_suffix(&path, dynamic::NEXT_SUFFIX)).expect("remove failed");
+        assert_eq!(proposed_version(&path), None, "{latest}");
+    }
+}
+
+#[test]
+fn dynamic_file_is_found_after_its_directory_link_is_gone() {
+    let temp = TempDir::new();
+    let top = temp.path();
+    let text = fs::read_to_string(linked_config(top)).expect("read failed");
+    let named = format!("dynamicConfigFile={}/gone/zoo.cfg.dynamic.5\n", top.display());
+    fs::write(top.join("v1/zoo.cfg"), text.replace(SERVERS, &named)).expect("write failed");
+    let error = load(&top.join("v1/zoo.cfg")).expect_err("the file is missing").message;
+    assert!(error.contains("gone/zoo.cfg.dynamic.5"), "{error}");
+
+    fs::write(top.join("members"), SERVERS).expect("write failed");
+    symlink("../members", top.join("v1/zoo.cfg.dynamic.5")).expect("symlink failed");
+    let config = load(&top.join("v1/zoo.cfg")).expect("the files are valid");
+    assert_eq!(config.membership.ensemble.map(|active| active.version), Some(5));
+}
+
+#[test]
+fn static_ensemble_ignores_a_proposal() {
+    let temp = TempDir::new();
+    let path = linked_config(temp.path());
+    propose(&path, 7);
+    let text = fs::read_to_string(&path).expect("read failed");
+    fs::write(&path, text.replace("reconfigEnabled=true", "")).expect("write failed");
+    assert_eq!(proposed_version(&path), None);
 }
