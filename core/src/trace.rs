@@ -107,6 +107,8 @@ pub enum Event {
     ConfigSeen { version: Zxid },
     /// A configuration became active.
     ConfigActivated { version: Zxid },
+    /// The reconfiguration at `zxid` was refused, because the active version is not below it.
+    ConfigVersionAhead { version: Zxid, zxid: Zxid },
     /// A reconfiguration designated a new leader.
     LeaderDesignated { leader: ServerId },
     // Packets between servers.

@@ -218,6 +218,11 @@ fn log_event(event: &Event) {
         Event::SnapshotInstalled { zxid } => info!("installed the leader's snapshot at {zxid}"),
         Event::ConfigSeen { version } => info!("configuration {version} was proposed"),
         Event::ConfigActivated { version } => info!("configuration {version} is now active"),
+        Event::ConfigVersionAhead { version, zxid } => error!(
+            "refused a reconfig: the configuration version {version} is not below the current zxid \
+             {zxid}, as happens after a restore; stop all servers, and on each rename the file in \
+             dynamicConfigFile so that its name has no version"
+        ),
         Event::LeaderDesignated { leader } => {
             info!("designated server {leader} as the next leader")
         }

@@ -10,6 +10,7 @@ mod lab;
 mod pasted;
 mod paxos;
 mod recipes;
+mod reconfig_restarts;
 mod replay;
 mod rerun;
 mod run_command;

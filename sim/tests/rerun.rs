@@ -194,6 +194,29 @@ fn a_rule_after_the_cursor_is_found() {
 }
 
 #[test]
+fn runs_with_a_joiner_are_rerun_only_if_a_deleted_rule_changed_them() {
+    let runs = links(repository("tests/released/23c4f9b2/reconfig-runs.txt"));
+    assert_eq!(runs.len(), 7);
+    for (name, stored) in runs {
+        let is_affected = name.starts_with("restarted") || name.starts_with("discarded");
+        assert_eq!(script::open(&stored).expect("the run opens").same, !is_affected, "{name}");
+        let (mut lab, done) = open_link(&stored);
+        assert_eq!(says_rerun(&done), is_affected, "{name}");
+        assert_eq!(rerun::convert_run(&export(&mut lab)), None, "{name}");
+    }
+}
+
+#[test]
+fn a_script_that_restarts_a_joiner_is_rerun_unless_it_expects_the_refusal() {
+    let restart = "given revision 4\ngiven servers 4\ngiven reconfig on\ngiven joining 4\n\
+                   start all\nrun for 5s\ncrash 4\nstart 4\n";
+    for (check, is_rerun) in [("", true), ("expect up(4)", true), ("expect not up(4)", false)] {
+        let parsed = script::parse(&format!("{restart}{check}\n")).expect("the script is valid");
+        assert_eq!(rerun::convert_script(&parsed).is_some(), is_rerun, "{check}");
+    }
+}
+
+#[test]
 fn a_limited_disk_causes_a_rerun_only_if_the_member_list_did_not_fit() {
     for (free, is_rerun) in [(100, true), (1000, false)] {
         let text = format!(

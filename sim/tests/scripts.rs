@@ -180,8 +180,13 @@ fn voter_of_a_proposed_config_can_win() {
 }
 
 #[test]
-fn joining_server_restarts_during_its_reconfig() {
-    play(include_str!("scripts/departure-joiner-restart.txt"));
+fn joining_server_cannot_restart_before_it_is_added() {
+    play(include_str!("scripts/joiner-restart.txt"));
+}
+
+#[test]
+fn discarded_proposal_is_not_adopted_from_a_vote() {
+    play(include_str!("scripts/reconfig-discarded-proposal.txt"));
 }
 
 #[test]

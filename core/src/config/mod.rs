@@ -588,6 +588,19 @@ pub enum ConfigError {
         /// The server id.
         me: ServerId,
     },
+    /// The active configuration does not list this server, which was removed or has not been added.
+    #[error(
+        "myid is {me}, but server.{me} is not configured in dynamicConfigFile (version \
+         {version:x}): the server was removed, or stopped before a reconfig added it; to let it \
+         join, replace dynamicConfigFile with the current members' server.N lines, and add \
+         server.{me} as an observer"
+    )]
+    NotInActiveConfig {
+        /// The server id.
+        me: ServerId,
+        /// The version of the active configuration.
+        version: u64,
+    },
     /// The server id is so large that its session ids would be mistaken for TTL markers.
     #[error("myid is {me}: the maximum with extendedTypesEnabled is {max}")]
     ServerIdTooLarge {

@@ -187,8 +187,17 @@ impl ConfigReader {
                 (current, next)
             }
             (Some(property), None) => return Err(property.unsupported("the file was not loaded")),
-            (None, dynamic) => (self.ensemble()?, dynamic.and_then(|dynamic| dynamic.next)),
+            (None, Some(dynamic)) if rules.reconfig => (self.ensemble()?, dynamic.next),
+            (None, _) => (self.ensemble()?, None),
         };
+        // This precedes the choice of standalone mode, in which a server that was to join a single
+        // voter would accept writes on its own.
+        if ensemble.version > 0
+            && let Ok(me) = parse_myid(myid, data_dir)
+            && !ensemble.servers.contains_key(&me)
+        {
+            return Err(ConfigError::NotInActiveConfig { me, version: ensemble.version });
+        }
         let voters = ensemble.voters().count();
         let observers = ensemble.servers.len() - voters;
         if standalone_enabled && voters <= 1 {
@@ -208,7 +217,7 @@ impl ConfigReader {
             return Err(ConfigError::NoParticipants);
         }
         let me = self.my_id(myid, data_dir)?;
-        let Some(entry) = ensemble.server_entry(next.as_ref(), me) else {
+        let Some(entry) = ensemble.servers.get(&me) else {
             return Err(ConfigError::MyIdNotListed { me });
         };
         let (client, own) = (entry.client.clone(), Some(entry.clone()));
@@ -233,13 +242,7 @@ impl ConfigReader {
     }
 
     fn my_id(&mut self, myid: Option<&str>, data_dir: &str) -> Result<ServerId, ConfigError> {
-        let Some(text) = myid else {
-            return Err(ConfigError::MyIdMissing { data_dir: data_dir.to_string() });
-        };
-        let first_line = text.trim().split(['\n', '\r']).next().unwrap_or("").trim();
-        let Some(me) = parse_sid(first_line.strip_prefix('+').unwrap_or(first_line)) else {
-            return Err(ConfigError::BadMyId { text: first_line.to_string() });
-        };
+        let me = parse_myid(myid, data_dir)?;
         if !(1..=255).contains(&me.0) {
             self.warn(format!("myid is {me}; the recommended range is 1 to 255"));
         }
@@ -456,6 +459,16 @@ impl Property {
 /// Converts a number whose range has already been checked.
 fn narrow_integer<T: TryFrom<i64>>(number: i64) -> T {
     T::try_from(number).ok().expect("the range of this key fits its type")
+}
+
+/// Parses the content of the `myid` file, which is `None` if `data_dir` has no such file.
+fn parse_myid(myid: Option<&str>, data_dir: &str) -> Result<ServerId, ConfigError> {
+    let Some(text) = myid else {
+        return Err(ConfigError::MyIdMissing { data_dir: data_dir.to_string() });
+    };
+    let first_line = text.trim().split(['\n', '\r']).next().unwrap_or("").trim();
+    let me = parse_sid(first_line.strip_prefix('+').unwrap_or(first_line));
+    me.ok_or_else(|| ConfigError::BadMyId { text: first_line.to_string() })
 }
 
 #[cfg(test)]

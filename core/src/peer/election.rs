@@ -430,7 +430,7 @@ impl Peer {
     /// Adopts a newer configuration from a notification while LOOKING, and restarts the election. A
     /// configuration that is active on any server is committed.
     ///
-    /// A proposed configuration is also adopted if it is newer than this server's last transaction.
+    /// A proposed configuration is also adopted if it is newer than this server's history.
     /// ZooKeeper does not do this, so servers that have seen the proposal and servers that have not
     /// can deadlock without a quorum.
     fn adopt_newer_configs(&mut self, ctx: &mut Context, notification: &Notification) {
@@ -440,7 +440,12 @@ impl Peer {
         let mut learned =
             parse_config(&notification.config).is_some_and(|config| ctx.activate(config));
         let last_seen = ctx.members.last_seen().version;
-        let after = ctx.store.last_logged().max(Zxid(last_seen));
+        let mut after = ctx.store.last_logged().max(Zxid(last_seen));
+        if ctx.config.revision.matches_zookeeper() {
+            // The leader of this server's epoch has discarded or completed all earlier proposals.
+            // A discarded one could otherwise replace one that has since been committed.
+            after = after.max(Zxid::new(ctx.store.epochs().current, 0));
+        }
         if let Some(next) = parse_config(&notification.next)
             && Zxid(next.version) > after
         {

@@ -47,6 +47,11 @@ pub fn next_ensemble(
     if next.is_some() {
         return Err(ErrorCode::ReconfigInProgress);
     }
+    // After a restore, the version can be ahead of the history, and servers would ignore the new
+    // configuration. ZooKeeper reports success once, and this error from then on.
+    if zxid.0 <= current.version {
+        return Err(ErrorCode::ReconfigInProgress);
+    }
     if request.from_config != -1 && request.from_config != current.version.cast_signed() {
         return Err(ErrorCode::BadVersion);
     }
@@ -266,6 +271,17 @@ mod tests {
         assert_eq!(try_reconfig(&old), Err(ErrorCode::BadVersion));
         let known = ReconfigRequest { from_config: 0x1_0000_0000, ..incremental_request("", "1") };
         assert!(try_reconfig(&known).is_ok());
+    }
+
+    #[test]
+    fn new_version_must_be_above_the_active_one() {
+        let (current, synced) = (current(), [1, 2, 3].map(ServerId));
+        let members = Some(EnsembleState { current: &current, next: None, synced: &synced });
+        let request = incremental_request("", "1");
+        let at = |zxid| next_ensemble(&request, Zxid(zxid), RECONFIG_ENABLED, members).map(drop);
+        assert_eq!(at(current.version - 1), Err(ErrorCode::ReconfigInProgress));
+        assert_eq!(at(current.version), Err(ErrorCode::ReconfigInProgress));
+        assert_eq!(at(current.version + 1), Ok(()));
     }
 
     #[test]

@@ -37,9 +37,6 @@ pub struct Members {
     peer_configs: PeerConfigs,
     /// Whether dynamic reconfiguration is enabled (`reconfigEnabled`).
     reconfig_enabled: bool,
-    /// Whether this server has been a member of a committed configuration. If not, the file on disk
-    /// is still the operator's initial configuration.
-    was_member: bool,
     bugs: InjectedBugs,
 }
 
@@ -58,7 +55,6 @@ impl Members {
         bugs: InjectedBugs,
         _led_by: Vec<Ensemble>,
     ) -> Members {
-        let was_member = membership.ensemble.as_ref().is_some_and(|ensemble| ensemble.version > 0);
         Members {
             quorums: membership.quorums(),
             ensemble_text: membership
@@ -70,7 +66,6 @@ impl Members {
             membership,
             peer_configs: PeerConfigs::default(),
             reconfig_enabled,
-            was_member,
             bugs,
         }
     }
@@ -240,19 +235,15 @@ impl Context<'_> {
         if !self.members.reconfig_enabled || config.version <= self.members.ensemble().version {
             return false;
         }
-        let (me, version) = (self.members.me(), config.version);
-        let is_done = self.members.next().is_some_and(|next| next.version <= version);
-        self.members.was_member |= config.servers.contains_key(&me);
-        if self.members.was_member {
-            let file = self.members.membership.file.clone();
-            let active = ActiveConfig { ensemble: config.clone(), me, file };
-            self.persist(Write::SetConfig(Box::new(active)));
-        } else if is_done {
-            // A joining server must restart from its initial configuration file, which lists the
-            // server.
-            self.persist(Write::SetNextConfig(None));
-        }
-        if is_done {
+
+        // A joining server stores the configuration too, although it cannot restart from it. With
+        // their initial lists, restarted joiners could form a second ensemble.
+        let file = self.members.membership.file.clone();
+        let active = ActiveConfig { ensemble: config.clone(), me: self.members.me(), file };
+        self.persist(Write::SetConfig(Box::new(active)));
+
+        let version = config.version;
+        if self.members.next().is_some_and(|next| next.version <= version) {
             self.members.membership.next = None;
         }
         self.members.ensemble_text = config.to_text().into();

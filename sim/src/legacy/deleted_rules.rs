@@ -11,7 +11,7 @@ use zablab_core::storage::epoch::CURRENT_EPOCH;
 use zablab_core::storage::mark::{DURABLE_ZXID, HistoryMark};
 use zablab_core::storage::txnlog::{LogScanner, ScanError, ScanResult};
 use zablab_core::storage::{FileId, in_memory};
-use zablab_core::trace::Event;
+use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, Zxid};
 
 use crate::bugs::Bug;
@@ -155,6 +155,21 @@ impl Detector {
 fn records_lists(world: &World) -> bool {
     let config = world.config();
     !config.standalone && !config.timing.reconfig && !world.bugs().contains(Bug::M50)
+}
+
+/// Returns whether a LOOKING server could receive a proposed configuration from before its
+/// `currentEpoch`, which the first release of revision 4 adopted.
+pub(super) fn may_receive_discarded_proposal(world: &World) -> bool {
+    let looking = || {
+        let processes = world.nodes().filter_map(|(sid, node)| Some((sid, node.process()?)));
+        processes.filter(|(sid, _)| world.role(*sid) == Some(Role::Looking))
+    };
+    let mut proposals = looking().filter_map(|(_, process)| process.membership().next.as_ref());
+    proposals.any(|proposal| {
+        let version = Zxid(proposal.version);
+        let mut views = looking().filter_map(|(sid, _)| world.view(sid));
+        views.any(|view| view.last_logged < version && version.epoch() < view.epochs.current)
+    })
 }
 
 /// Returns whether the newest log is damaged before its end, but after the part that `durableZxid`

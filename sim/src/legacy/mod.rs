@@ -5,6 +5,7 @@
 //! formats imports it, which `cargo xtask tidy` checks.
 
 pub(crate) mod deleted_rules;
+mod joiners;
 pub mod keywords;
 pub(crate) mod messages;
 mod player;

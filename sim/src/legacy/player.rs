@@ -2,7 +2,8 @@
 
 use zablab_core::sorted::{SortedMap, SortedSet};
 
-use super::deleted_rules::{Detector, Evidence};
+use super::deleted_rules::{Detector, Evidence, may_receive_discarded_proposal};
+use super::joiners::JoinerDetector;
 use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::{BranchPosition, Move, RecordedRun};
 use crate::script::ast::{Action, Command, Given, Line, Script};
@@ -22,6 +23,7 @@ pub(super) type Player = ScratchRun<Replay>;
 pub(super) struct Replay {
     scheduler: ScriptScheduler,
     detector: Detector,
+    joiners: JoinerDetector,
     /// The strongest evidence of a deleted rule since this field was last reset.
     pub(super) evidence: Evidence,
     pub(super) hash: TraceHash,
@@ -40,6 +42,7 @@ impl Player {
         let observer = Replay {
             hash: TraceHash::new(world.revision()).with(&world.take_events()),
             detector: Detector::new(&world),
+            joiners: JoinerDetector::new(&world),
             evidence: Evidence::None,
             scheduler,
         };
@@ -63,7 +66,12 @@ impl Player {
 
 impl StepObserver for Replay {
     fn on_step(&mut self, _: Step, world: &World, events: &[TraceEvent]) {
-        self.evidence = self.evidence.max(self.detector.observe(world, events));
+        if !world.revision().matches_zookeeper() {
+            self.evidence = self.evidence.max(self.detector.observe(world, events));
+        } else if may_receive_discarded_proposal(world) {
+            self.evidence = self.evidence.max(Evidence::Possible);
+        }
+        self.evidence = self.evidence.max(self.joiners.observe(world, events));
         self.hash = self.hash.with(events);
     }
 }

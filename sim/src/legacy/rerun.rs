@@ -1,8 +1,9 @@
 //! Converts a stored run that depends on a deleted protocol rule to the current revision.
 //!
-//! Revisions 1 to 3 had rules for differing member lists and damaged logs that ZooKeeper lacks. A
-//! run that used one cannot be replayed, so its actions are performed again on today's protocol.
-//! All other runs keep their revision. See `docs/develop/formats.md`.
+//! Revisions 1 to 3 had rules for differing member lists and damaged logs that ZooKeeper lacks, and
+//! revisions 1 to 4 had one for joining servers. A run that used one cannot be replayed, so its
+//! actions are performed again on today's protocol. All other runs keep their revision. See
+//! `docs/develop/formats.md`.
 
 use zablab_core::config::Revision;
 
@@ -41,6 +42,8 @@ pub fn convert_run(run: &RecordedRun) -> Option<RecordedRun> {
     let is_affected = match (is_same, up_to_cursor) {
         // No earlier release can have written this trace.
         (true, Evidence::Certain) => false,
+        // Today's runs have this revision too, so a mere difference in timing is tolerated.
+        (true, _) if has_current_rules(&run.given) => elsewhere == Evidence::Certain,
         (true, _) => elsewhere > Evidence::None,
         // The hash alone proves nothing: other corrections have changed traces, too.
         (false, _) => up_to_cursor.max(elsewhere) > Evidence::None,
@@ -66,6 +69,8 @@ pub fn convert_script(script: &Script) -> Option<ConvertedScript> {
         return None;
     }
     let LenientRun { played, failures, .. } = play_leniently(script).ok()?;
+    let may_be_new = has_current_rules(&given);
+    let is_confirmed = has_checks && failures.is_empty();
     let branch = Branch { from: None, moves: played.moves };
     let run = RecordedRun {
         core: String::new(),
@@ -81,7 +86,9 @@ pub fn convert_script(script: &Script) -> Option<ConvertedScript> {
     // list nearly always does, also on a server that has no peer to report it.
     match examine(&run).ok()?.up_to_cursor {
         Evidence::None => return None,
-        Evidence::Possible if !edits_list && has_checks && failures.is_empty() => return None,
+        Evidence::Possible if may_be_new => return None,
+        Evidence::Certain if may_be_new && is_confirmed => return None,
+        Evidence::Possible if !edits_list && is_confirmed => return None,
         Evidence::Possible | Evidence::Certain => {}
     }
     let latest = Command::Given(Given::Revision(Revision::LATEST));
@@ -104,10 +111,9 @@ fn may_depend_on_deleted_rule<'a>(
     given: &[Given],
     mut actions: impl Iterator<Item = &'a Action>,
 ) -> bool {
-    let revision = given.iter().rev().find_map(|given| match given {
-        Given::Revision(revision) => Some(*revision),
-        _ => None,
-    });
+    if given.contains(&Given::Reconfig(true)) {
+        return true;
+    }
     let is_relevant = |action: &Action| {
         matches!(
             action,
@@ -119,9 +125,18 @@ fn may_depend_on_deleted_rule<'a>(
                 | Action::FlipByte(..)
         )
     };
-    !revision.is_some_and(Revision::matches_zookeeper)
+    !has_current_rules(given)
         && (given.iter().any(|it| matches!(it, Given::Joining(_) | Given::Group(..)))
             || actions.any(is_relevant))
+}
+
+/// Returns whether the run is of revision 4 or later, which has lost only the rule for joiners.
+fn has_current_rules(given: &[Given]) -> bool {
+    let revision = given.iter().rev().find_map(|given| match given {
+        Given::Revision(revision) => Some(*revision),
+        _ => None,
+    });
+    revision.is_some_and(Revision::matches_zookeeper)
 }
 
 fn on_latest_revision(given: &[Given]) -> Vec<Given> {

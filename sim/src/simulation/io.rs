@@ -5,6 +5,8 @@
 //! history is being truncated or replaced. File formats are in `zablab_core::storage`, crashes in
 //! [`crate::disk`], and latencies in [`crate::world`].
 
+mod joiner_writes;
+
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
@@ -23,6 +25,7 @@ use zablab_core::tree::Database;
 use zablab_core::txn::LogRecord;
 use zablab_core::types::{ConnId, ServerId, WriteSeq, Zxid};
 
+pub(crate) use self::joiner_writes::JoinerWrites;
 use crate::bugs::{Bug, BugSet};
 use crate::disk::{Disk, DiskFull};
 use crate::fault::CorruptionTarget;
@@ -427,7 +430,7 @@ pub(crate) enum ConfigLoadError {
         /// The missing file.
         file: FileId,
     },
-    /// The server was removed from the ensemble.
+    /// The server was removed from the ensemble, or has not been added yet.
     #[error("this server is not in its own configuration: missing server.{me}")]
     Removed {
         /// The server's id.
@@ -478,7 +481,7 @@ pub(crate) fn read_config(disk: &Disk, given: &Membership) -> Result<Membership,
         membership.next = Some(next).filter(|next| next.version > current);
     }
     if let Some(ensemble) = membership.ensemble.as_ref().filter(|_| named.is_some()) {
-        let own = ensemble.server_entry(membership.next.as_ref(), membership.me);
+        let own = ensemble.servers.get(&membership.me);
         membership.own = Some(own.ok_or(ConfigLoadError::Removed { me: membership.me })?.clone());
     }
     Ok(membership)

@@ -71,6 +71,7 @@ pub(crate) enum NodeProcess {
 pub(crate) struct RunningServer {
     pub(crate) process: Endpoint,
     pub(crate) io: IoQueue,
+    pub(crate) joiner_writes: io::JoinerWrites,
     /// The ports on which the server is listening.
     pub(crate) listening: SortedSet<PortKind>,
     /// The number of connections accepted so far.

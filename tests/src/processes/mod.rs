@@ -25,6 +25,7 @@ mod operator;
 mod outcomes;
 mod peers;
 mod preflight;
+mod reconfig;
 mod recovery;
 mod released;
 mod shell;

@@ -20,7 +20,8 @@ const LAYERS: [(&str, &str); 3] = [
         "simulation::{fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue,disk} \
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} legacy \
          invariants simulation::{io,node,world,timeline} simulation formats::trace_json script \
-         formats::zlab script::execution::runner legacy::{deleted_rules,player,retime,rerun} \
+         formats::zlab script::execution::runner \
+         legacy::{deleted_rules,joiners,player,retime,rerun} \
          script::execution::saved_run formats recorded lab::frames fuzz check lab typescript",
     ),
     (

@@ -12,7 +12,7 @@ use crate::request::Request;
 use crate::request::reconfig::EnsembleState;
 use crate::server::Context;
 use crate::trace::{Event, LearnerRejection, RoleExitReason};
-use crate::types::{ConnId, ServerId};
+use crate::types::{ConnId, ServerId, Zxid};
 use crate::wire::client::OpCode;
 use crate::wire::quorum::{PingData, QuorumPacket, RevalidateReply, RevalidateRequest};
 use crate::zab::packet;
@@ -55,6 +55,10 @@ impl Broadcast {
         let members = Some(EnsembleState { current, next, synced: &synced });
         let applied = ctx.store.database();
         let record = self.pipeline.prepare(ctx.now, request, applied, members, ctx.out);
+        let version = Zxid(current.version);
+        if request.op == OpCode::Reconfig && ctx.config.rules.reconfig && record.zxid() <= version {
+            ctx.milestone(Event::ConfigVersionAhead { version, zxid: record.zxid() });
+        }
         self.propose(ctx, learners, record);
         Ok(())
     }

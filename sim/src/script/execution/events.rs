@@ -54,6 +54,7 @@ pub const EVENTS: &[(&str, &[&str])] = &[
     ("SnapshotInstalled", &["zxid"]),
     ("ConfigSeen", &["version"]),
     ("ConfigActivated", &["version"]),
+    ("ConfigVersionAhead", &["version", "zxid"]),
     ("LeaderDesignated", &["leader"]),
     ("PacketSent", &["to", "kind", "zxid"]),
     ("PacketReceived", &["from", "kind", "zxid"]),

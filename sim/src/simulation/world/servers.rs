@@ -19,7 +19,7 @@ use crate::bugs::Bug;
 use crate::event_queue::{Priority, QueueEntry, ScheduledStep};
 use crate::fault::{CorruptionTarget, CrashOutcome, ServerSet};
 use crate::ids::{HalfConnectionId, Host};
-use crate::io::{self, ActiveIo, BatchKind, IoQueue, LogReadRequest, UnusableDisk};
+use crate::io::{self, ActiveIo, BatchKind, IoQueue, JoinerWrites, LogReadRequest, UnusableDisk};
 use crate::link::{Arrival, Drained};
 use crate::node::{Node, NodeProcess, RunningServer};
 use crate::sim_config::{self, Preset};
@@ -104,12 +104,15 @@ impl World {
                 self.checker.on_persist_issued(sid, *ticket, write);
             }
         }
+        let joiner_writes = running.joiner_writes.clone();
         let mut moved = false;
         // Failed logins are only for a real server's log. The stored trace hashes do not have them.
         for event in out.events.drain(..).filter(|event| !event.is_failed_login()) {
             moved |= changes_state(&event);
             self.checker.on_event(sid, &event);
-            self.record(Some(Host::Server(sid)), EventKind::Core(event));
+            if let Some(event) = joiner_writes.for_trace(event) {
+                self.record(Some(Host::Server(sid)), EventKind::Core(event));
+            }
         }
         if let Some(process) = self.nodes.get(&sid).and_then(Node::process) {
             if moved {
@@ -124,6 +127,16 @@ impl World {
         }
         self.out = out;
         self.mark_dirty(Host::Server(sid));
+        self.report_joiner_write(sid);
+    }
+
+    /// Tells a server that a write without a step is durable, if it has just issued one.
+    fn report_joiner_write(&mut self, sid: ServerId) {
+        let running = self.nodes.get_mut(&sid).and_then(|node| node.running.server_mut());
+        if let Some(through) = running.and_then(|running| running.joiner_writes.take_unreported()) {
+            self.checker.on_durable(sid, through);
+            self.handle_server_input(sid, Input::Persisted { through });
+        }
     }
 
     fn run_server_effect(&mut self, sid: ServerId, effect: Effect) {
@@ -159,7 +172,9 @@ impl World {
             {
                 running.io.add_snapshot(ticket, *state);
             }
-            Effect::Persist { ticket, write } => running.io.persist(ticket, write),
+            Effect::Persist { ticket, write } => {
+                running.joiner_writes.persist(&mut running.io, &mut node.disk, ticket, write)
+            }
             Effect::Reload { ticket } => running.io.reload(ticket),
             Effect::ReadLog { conn, wanted } => {
                 running.io.read_log(LogReadRequest { conn, wanted })
@@ -196,6 +211,10 @@ impl World {
         match running.io.busy() {
             None => {}
             Some(ActiveIo::Writes { first, through, what }) => {
+                let synced =
+                    EventKind::DiskSynced { through: running.joiner_writes.renumber(through) };
+                let not_synced =
+                    EventKind::DiskFailed { ticket: running.joiner_writes.renumber(first) };
                 let failed = if std::mem::take(&mut node.sync_fails) {
                     running.io.abandon_batch();
                     self.fail_sync(sid, self.reports_failure(what));
@@ -205,10 +224,10 @@ impl World {
                 };
                 let Some(error) = failed else {
                     self.checker.on_durable(sid, through);
-                    self.record(Some(Host::Server(sid)), EventKind::DiskSynced { through });
+                    self.record(Some(Host::Server(sid)), synced);
                     return self.handle_server_input(sid, Input::Persisted { through });
                 };
-                self.record(Some(Host::Server(sid)), EventKind::DiskFailed { ticket: first });
+                self.record(Some(Host::Server(sid)), not_synced);
                 if self.reports_failure(what) {
                     self.handle_server_input(sid, Input::PersistFailed { ticket: first, error });
                 } else {
@@ -464,6 +483,7 @@ impl World {
         if let Some((first, last)) = preset.commit_log {
             recovered.recent.retain(|record| (first..=last).contains(&record.zxid()));
         }
+        let joiner_writes = JoinerWrites::new(&membership);
         let mut process = Endpoint::with_injected_bugs(
             membership,
             node.config.clone(),
@@ -481,7 +501,8 @@ impl World {
             process.preset_counter(counter);
         }
         let listening = SortedSet::new();
-        let running = RunningServer { process, io, listening, accepted: 0, halted: None };
+        let running =
+            RunningServer { process, io, joiner_writes, listening, accepted: 0, halted: None };
         node.running = NodeProcess::Server(Box::new(running));
         self.record(Some(host), EventKind::Started { notes });
         self.handle_server_input(sid, Input::Start);

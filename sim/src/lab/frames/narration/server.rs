@@ -50,6 +50,8 @@ pub(super) fn narrate(
             _ => Restated(S::ConfigProposed { version }),
         },
         Event::ConfigActivated { version } => Restated(S::ConfigActivated { version }),
+        // The reply to the client reports the error.
+        Event::ConfigVersionAhead { .. } => Omitted,
         Event::LeaderDesignated { leader } => Restated(S::LeaderDesignated { leader }),
         Event::ReadOnlyBegan => Restated(S::ReadonlyEntered),
         Event::ReadOnlyEnded => Restated(S::ReadonlyLeft),

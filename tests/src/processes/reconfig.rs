@@ -1,0 +1,129 @@
+//! Tests of the files that a reconfiguration leaves behind: restarts, links and restores.
+
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::Path;
+use std::process::Command;
+
+use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
+use super::tools::{finish, four_letter, run_to_failure, wait_for, zablab};
+
+const LINES: &str = "reconfigEnabled=true\nstandaloneEnabled=false\nskipACL=yes\n";
+
+fn cli(ensemble: &Ensemble, id: u16, words: &[&str]) -> Command {
+    let mut cli = Command::new(zablab());
+    cli.args(["cli", "--server", &ensemble.hosts([id])]).args(words);
+    cli
+}
+
+fn read(path: impl AsRef<Path>) -> String {
+    fs::read_to_string(path).expect("the file exists")
+}
+
+fn write(path: impl AsRef<Path>, text: &str) {
+    fs::write(path, text).expect("the directory is writable");
+}
+
+/// Starts an ensemble of one voter, which `up` alone would run standalone.
+fn single_voter() -> Ensemble {
+    let mut ensemble = Ensemble::start(1);
+    ensemble.end();
+    ensemble.wipe(1);
+    let zoo_cfg = ensemble.server_dir(1).join("zoo.cfg");
+    write(&zoo_cfg, &format!("{}{LINES}{}\n", read(&zoo_cfg), ensemble.member(1, "participant")));
+    ensemble.serve(1);
+    ensemble
+}
+
+/// Waits until server `id` has rewritten its `zoo.cfg`, and returns the dynamic file's path.
+fn dynamic_file(ensemble: &Ensemble, id: u16) -> String {
+    let named = || {
+        let zoo_cfg = read(ensemble.server_dir(id).join("zoo.cfg"));
+        Some(zoo_cfg.split_once("dynamicConfigFile=")?.1.trim().to_owned())
+    };
+    wait_for(STARTUP_TIMEOUT, named).expect("zoo.cfg is rewritten")
+}
+
+#[test]
+fn a_joiner_does_not_vote_with_its_initial_list_again() {
+    let mut ensemble = single_voter();
+    finish(cli(&ensemble, 1, &["create", "/kept"]), "", STARTUP_TIMEOUT);
+    ensemble.join(LINES);
+    let joiner = ensemble.join(LINES);
+    ensemble.wait_for_mode(joiner, "follower");
+    dynamic_file(&ensemble, joiner);
+    ensemble.kill(joiner);
+    let zoo_cfg = ensemble.server_dir(joiner).join("zoo.cfg");
+    let why = ensemble.expect_start_failure(joiner);
+    assert!(why.contains("stopped before a reconfig added it"), "{why}");
+
+    // The active configuration has one voter, but the joiner must not run standalone.
+    write(&zoo_cfg, &read(&zoo_cfg).replace("standaloneEnabled=false\n", ""));
+    let why = ensemble.expect_start_failure(joiner);
+    assert!(why.contains("stopped before a reconfig added it"), "{why}");
+
+    // Earlier releases kept the initial file, in which the joiners are two of three voters.
+    let initial = read(zoo_cfg.with_extension("cfg.bak"));
+    write(&zoo_cfg, &initial);
+    let why = ensemble.expect_start_failure(joiner);
+    assert!(why.contains("could elect a second leader"), "{why}");
+
+    let mut corrected = initial;
+    for id in [2, joiner] {
+        let election = ensemble.port(id) + 2000;
+        corrected = corrected
+            .replace(&format!(":{election}:participant"), &format!(":{election}:observer"));
+    }
+    write(&zoo_cfg, &corrected);
+    ensemble.serve(joiner);
+    assert!(finish(cli(&ensemble, joiner, &["ls", "/"]), "", STARTUP_TIMEOUT).contains("kept"));
+}
+
+#[test]
+fn a_proposal_next_to_the_target_of_a_link_counts_until_it_is_discarded() {
+    let mut ensemble = Ensemble::configured(3, LINES);
+    let id = ensemble.follower();
+    let active = dynamic_file(&ensemble, id);
+    ensemble.kill(id);
+    let home = ensemble.server_dir(id);
+    fs::create_dir(home.join("real")).expect("the directory is writable");
+    fs::rename(home.join("zoo.cfg"), home.join("real/zoo.cfg")).expect("zoo.cfg exists");
+    symlink("real/zoo.cfg", home.join("zoo.cfg")).expect("the directory is writable");
+    let proposal = format!("{}\nversion=ff00000001", read(active));
+    write(home.join("real/zoo.cfg.dynamic.next"), &proposal);
+
+    // The leader does not have this proposal, so its NEWLEADER discards it.
+    ensemble.serve(id);
+    assert!(ensemble.log(id).contains("the proposed configuration is now in"));
+    assert_eq!(read(home.join("real/zoo.cfg.dynamic.next.moved")), proposal);
+    for place in ["zoo.cfg.dynamic.next", "real/zoo.cfg.dynamic.next"] {
+        assert!(!home.join(place).exists(), "{place}");
+    }
+}
+
+#[test]
+fn reconfig_is_refused_while_the_version_is_ahead_of_the_data() {
+    let mut ensemble = single_voter();
+    let mut active = dynamic_file(&ensemble, 1);
+    let zoo_cfg = ensemble.server_dir(1).join("zoo.cfg");
+    let mut restart_with = |ensemble: &mut Ensemble, suffix: &str| {
+        ensemble.kill(1);
+        let renamed = format!("{}{suffix}", zoo_cfg.display());
+        fs::rename(&active, &renamed).expect("the dynamic file exists");
+        write(&zoo_cfg, &read(&zoo_cfg).replace(&active, &renamed));
+        active = renamed;
+        ensemble.serve(1);
+    };
+    let observer = ensemble.member(2, "observer");
+    let add = ["reconfig", "-add", &observer];
+
+    // This is the state after the restore of a backup from an earlier epoch.
+    restart_with(&mut ensemble, ".dynamic.900000000");
+    run_to_failure(&mut cli(&ensemble, 1, &add), STARTUP_TIMEOUT);
+    assert!(ensemble.log(1).contains("refused a reconfig"), "{}", ensemble.log(1));
+
+    restart_with(&mut ensemble, ".dynamic");
+    finish(cli(&ensemble, 1, &add), "", STARTUP_TIMEOUT);
+    let conf = four_letter(ensemble.port(1), "conf").expect("the server answers");
+    assert!(conf.contains(&observer), "{conf}");
+}
