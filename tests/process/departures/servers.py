@@ -42,6 +42,12 @@ def reserve_port() -> socket.socket:
     return reservation
 
 
+def zookeeper_command(java: Sequence[str]) -> list[str]:
+    options = ["-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+    main = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
+    return [*java, *options, "-cp", os.environ["ZK_JARS"], main]
+
+
 class Servers:
     def __init__(self, directory: Path) -> None:
         self.directory = directory
@@ -65,7 +71,7 @@ class Servers:
 
     def configure(self, sid: int, lines: list[str]) -> None:
         home = self.directory / str(sid)
-        home.mkdir()
+        home.mkdir(exist_ok=True)
         (home / "myid").write_text(str(sid))
         config = [SETTINGS, *self.settings, f"dataDir={home}", *lines]
         (home / "zoo.cfg").write_text("\n".join(config))
@@ -87,13 +93,15 @@ class Servers:
         assert happens(lambda: len({self.status(sid, "Zxid") for sid in ids}) == 1)
         return client
 
+    def command(self, sid: int, java: Sequence[str]) -> list[str]:
+        """Returns the command for server `sid`, without the path of its `zoo.cfg`."""
+        proxy = [f"-DsocksProxyHost={HOST}", f"-DsocksProxyPort={self.network.listen(sid)}"]
+        return zookeeper_command([*java, *proxy, "-DsocksNonProxyHosts="])
+
     def start(self, *ids: int, java: Sequence[str] = ("java",)) -> None:
         for sid in ids:
             home = self.directory / str(sid)
-            command = [*java, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
-            command += [f"-DsocksProxyHost={HOST}", f"-DsocksProxyPort={self.network.listen(sid)}"]
-            command += ["-DsocksNonProxyHosts=", "-cp", os.environ["ZK_JARS"]]
-            command += ["org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{home}/zoo.cfg"]
+            command = [*self.command(sid, java), f"{home}/zoo.cfg"]
             with (home / "output").open("ab") as output:
                 self.processes[sid] = subprocess.Popen(command, stdout=output, stderr=output)
 

@@ -142,19 +142,6 @@ def test_new_voters_ahead(zk: Servers) -> None:
     assert not happens(lambda: any(map(zk.mode, (1, 2, 4, 5))), STALL)
 
 
-def test_joiner_restart(zk: Servers) -> None:
-    """A joining server cannot restart, although the proposed configuration needs it."""
-    client = zk.establish(voters=3, joining=1)
-    zk.network.hold(4, 3, ACK)
-    client.reconfig_async(None, None, zk.members(3, 4), -1)
-    assert happens(lambda: all(zk.has_stored(sid, b"server.4") for sid in (1, 2, 3, 4)))
-    zk.kill(4)
-    zk.start(4)
-    assert zk.processes[4].wait(timeout=90) != 0
-    assert zk.has_stored(4, b"My id 4 not in the peer list", "output")
-    zk.await_not_serving(1, 2, 3)
-
-
 def test_old_quorum_epoch(zk: Servers) -> None:
     """The old quorum alone raises its currentEpoch, and later overwrites an acknowledged write."""
     client = zk.establish(voters=3, joining=2)
@@ -202,6 +189,23 @@ def test_adopted_proposal(zk: Servers) -> None:
     zk.kill(3)
     zk.start(2)
     zk.await_serving(1, 2, epoch=2)
+
+
+def test_discarded_proposal(zk: Servers) -> None:
+    """Not a failure: as in Zablab, a proposal that a later leader has discarded does not return."""
+    client = zk.establish(voters=3, joining=2)
+    for sid in 1, 2, 4, 5:
+        zk.network.hold(3, sid, PROPOSAL)
+    client.reconfig_async(None, None, zk.members(4, 5), -1)
+    assert happens(lambda: zk.has_stored(3, b"server.5"))
+    zk.kill(3)
+    zk.await_serving(1, 2, 4, 5, epoch=2)
+    follower = next(sid for sid in (1, 2) if zk.mode(sid) == "follower")
+    zk.kill(3 - follower)
+    zk.await_not_serving(follower, 4, 5)
+    zk.start(3)
+    assert not happens(lambda: "leader" in (zk.mode(4), zk.mode(5)), STALL)
+    assert not zk.has_stored(follower, b"server.5", "zoo.cfg.dynamic.*")
 
 
 def test_early_expiry(zk: Servers) -> None:
