@@ -6,13 +6,13 @@ use zablab_sim::script;
 const FIVE_SERVERS: [&str; 5] = [
     include_str!("scripts/departure-early-activation.txt"),
     include_str!("scripts/departure-removed-quorum.txt"),
-    include_str!("scripts/departure-new-voters-ahead.txt"),
+    include_str!("scripts/reconfig-new-voters-ahead.txt"),
     include_str!("scripts/departure-old-quorum-epoch.txt"),
     include_str!("scripts/reconfig-discarded-proposal.txt"),
 ];
 const FOUR_SERVERS: [&str; 3] = [
     include_str!("scripts/departure-locked-out.txt"),
-    include_str!("scripts/departure-adopted-proposal.txt"),
+    include_str!("scripts/reconfig-proposal-not-spread.txt"),
     include_str!("scripts/departure-promoted-observer.txt"),
 ];
 

@@ -175,13 +175,18 @@ fn proposal_does_not_wait_for_removed_servers() {
 }
 
 #[test]
-fn voter_of_a_proposed_config_can_win() {
-    play(include_str!("scripts/departure-new-voters-ahead.txt"));
+fn new_voters_with_the_longest_logs_wait_for_the_old_leader() {
+    play(include_str!("scripts/reconfig-new-voters-ahead.txt"));
 }
 
 #[test]
 fn joining_server_cannot_restart_before_it_is_added() {
     play(include_str!("scripts/joiner-restart.txt"));
+}
+
+#[test]
+fn servers_with_and_without_a_proposal_elect_a_leader() {
+    play(include_str!("scripts/reconfig-interrupted-twice.txt"));
 }
 
 #[test]
@@ -307,8 +312,8 @@ fn old_quorum_alone_does_not_raise_current_epoch() {
 }
 
 #[test]
-fn config_adopted_from_a_vote_needs_its_quorum() {
-    play(include_str!("scripts/departure-adopted-proposal.txt"));
+fn election_does_not_spread_a_proposed_config() {
+    play(include_str!("scripts/reconfig-proposal-not-spread.txt"));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
-use super::{Peer, RoleState};
+use super::{Peer, RoleState, old_revisions};
 use crate::config::{Config, ElectionAlg, Ensemble, HostPort, Membership, PeerRole};
 use crate::election::auth_fast::AuthFastElection;
 use crate::election::connections::ElectionConnections;
@@ -23,7 +23,7 @@ use crate::limits::NOTIFICATION_QUEUE_LEN;
 use crate::process::Effect;
 use crate::server::Context;
 use crate::trace::{Event, Phase, Role, VoteOutcome};
-use crate::types::{ConnId, ElectionEpoch, Epoch, MonoTime, ServerId, Zxid};
+use crate::types::{ConnId, ElectionEpoch, Epoch, MonoTime, ServerId};
 use crate::wire::datagram::{AuthFastMessage, PollMessage};
 use crate::wire::election::{InitialMessage, Notification, PeerState, Vote};
 use crate::zab::leader::Leader;
@@ -229,8 +229,10 @@ impl Peer {
 
     /// Returns the initial vote: for this server, or for no candidate if it is not a voter.
     fn initial_vote(&self, ctx: &Context) -> Vote {
+        // A voter of only the proposed configuration is no candidate (`getInitId`).
+        let is_candidate = ctx.members.is_voter() || old_revisions::is_proposed_candidate(ctx);
         match ctx.effective_role() {
-            PeerRole::Participant if ctx.members.has_vote() => Vote {
+            PeerRole::Participant if is_candidate => Vote {
                 leader: ctx.members.me(),
                 zxid: ctx.store.last_zxid(),
                 election_epoch: self.round,
@@ -399,8 +401,7 @@ impl Peer {
         match &mut self.transport {
             ElectionTransport::Tcp(connections) => {
                 ctx.event(|| Event::NotificationSent { to, state, vote });
-                let proposed = ctx.members.next().filter(|_| state == PeerState::Looking);
-                let next = proposed.map(|next| next.to_text().into()).unwrap_or_default();
+                let next = old_revisions::proposed_config_to_send(ctx, state);
                 let config = ctx.members.ensemble_text().clone();
                 let message = Notification { next, ..Notification::new(state, vote, config) };
                 connections.send(to, message.encode(), ctx.opened, ctx.out);
@@ -429,29 +430,13 @@ impl Peer {
 
     /// Adopts a newer configuration from a notification while LOOKING, and restarts the election. A
     /// configuration that is active on any server is committed.
-    ///
-    /// A proposed configuration is also adopted if it is newer than this server's history.
-    /// ZooKeeper does not do this, so servers that have seen the proposal and servers that have not
-    /// can deadlock without a quorum.
     fn adopt_newer_configs(&mut self, ctx: &mut Context, notification: &Notification) {
         if !ctx.config.rules.reconfig || !matches!(self.role, RoleState::Looking(_)) {
             return;
         }
         let mut learned =
             parse_config(&notification.config).is_some_and(|config| ctx.activate(config));
-        let last_seen = ctx.members.last_seen().version;
-        let mut after = ctx.store.last_logged().max(Zxid(last_seen));
-        if ctx.config.revision.matches_zookeeper() {
-            // The leader of this server's epoch has discarded or completed all earlier proposals.
-            // A discarded one could otherwise replace one that has since been committed.
-            after = after.max(Zxid::new(ctx.store.epochs().current, 0));
-        }
-        if let Some(next) = parse_config(&notification.next)
-            && Zxid(next.version) > after
-        {
-            ctx.set_last_seen_config(next);
-            learned = true;
-        }
+        learned |= old_revisions::adopt_proposed_config(ctx, parse_config(&notification.next));
         if learned {
             self.start_election(ctx);
         }

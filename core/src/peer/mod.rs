@@ -11,6 +11,7 @@ mod dropped_votes;
 mod election;
 mod inspect;
 mod local;
+mod old_revisions;
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;

@@ -261,8 +261,8 @@ pub struct Notification {
     pub version: i32,
     /// The sender's configuration as text, as in `/zookeeper/config`; empty from old servers.
     pub config: Bytes,
-    /// The proposed configuration that the sender has seen, or empty. This is a Zablab extension
-    /// after the standard fields, which ZooKeeper ignores.
+    /// The proposed configuration that the sender has seen, or empty. This is an extension after
+    /// the standard fields, which only revisions 1 to 3 send and use.
     pub next: Bytes,
 }
 

@@ -249,7 +249,24 @@ impl ShadowState {
     /// Returns true if the servers in `up` are a quorum of the active configuration and of each of
     /// their own.
     pub(super) fn can_lead(&self, up: impl Iterator<Item = ServerId> + Clone) -> bool {
-        self.is_quorum(up.clone()) && up.clone().all(|id| self.is_quorum_of(id, up.clone()))
+        let usable = up.clone().filter(|id| !self.is_ahead_of_candidates(*id, up.clone()));
+        self.is_quorum(usable.clone()) && up.clone().all(|id| self.is_quorum_of(id, usable.clone()))
+    }
+
+    /// Returns true if a server votes only in a proposed configuration, and has a more recent
+    /// history than every candidate in `up`. As in ZooKeeper, no leader can count it (decision 11).
+    fn is_ahead_of_candidates(&self, id: ServerId, up: impl Iterator<Item = ServerId>) -> bool {
+        let Some(server) = self.servers.get(&id) else { return false };
+        if server.next.is_none() || server.config.1.is_voter(id) {
+            return false;
+        }
+
+        let position = |of: &ServerShadow| {
+            (of.durable.epochs.current, self.histories.last(of.durable.history))
+        };
+        let others = up.filter_map(|other| Some((other, self.servers.get(&other)?)));
+        let mut candidates = others.filter(|(other, it)| it.config.1.is_voter(*other));
+        candidates.all(|(_, candidate)| position(candidate) < position(server))
     }
 
     /// Records the configurations that a server starts with. `may_change` is true if

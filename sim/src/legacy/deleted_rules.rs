@@ -157,18 +157,12 @@ fn records_lists(world: &World) -> bool {
     !config.standalone && !config.timing.reconfig && !world.bugs().contains(Bug::M50)
 }
 
-/// Returns whether a LOOKING server could receive a proposed configuration from before its
-/// `currentEpoch`, which the first release of revision 4 adopted.
-pub(super) fn may_receive_discarded_proposal(world: &World) -> bool {
-    let looking = || {
-        let processes = world.nodes().filter_map(|(sid, node)| Some((sid, node.process()?)));
-        processes.filter(|(sid, _)| world.role(*sid) == Some(Role::Looking))
-    };
-    let mut proposals = looking().filter_map(|(_, process)| process.membership().next.as_ref());
-    proposals.any(|proposal| {
-        let version = Zxid(proposal.version);
-        let mut views = looking().filter_map(|(sid, _)| world.view(sid));
-        views.any(|view| view.last_logged < version && version.epoch() < view.epochs.current)
+/// Returns whether a LOOKING server has a proposed configuration. In the first release of revision
+/// 4, its votes spread that configuration, and the configuration could make it a candidate.
+pub(super) fn has_proposal_in_election(world: &World) -> bool {
+    world.nodes().any(|(sid, node)| {
+        let has_proposal = node.process().is_some_and(|it| it.membership().next.is_some());
+        has_proposal && world.role(sid) == Some(Role::Looking)
     })
 }
 

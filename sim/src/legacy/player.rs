@@ -2,7 +2,7 @@
 
 use zablab_core::sorted::{SortedMap, SortedSet};
 
-use super::deleted_rules::{Detector, Evidence, may_receive_discarded_proposal};
+use super::deleted_rules::{Detector, Evidence, has_proposal_in_election};
 use super::joiners::JoinerDetector;
 use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::{BranchPosition, Move, RecordedRun};
@@ -68,7 +68,7 @@ impl StepObserver for Replay {
     fn on_step(&mut self, _: Step, world: &World, events: &[TraceEvent]) {
         if !world.revision().matches_zookeeper() {
             self.evidence = self.evidence.max(self.detector.observe(world, events));
-        } else if may_receive_discarded_proposal(world) {
+        } else if has_proposal_in_election(world) {
             self.evidence = self.evidence.max(Evidence::Possible);
         }
         self.evidence = self.evidence.max(self.joiners.observe(world, events));

@@ -1,7 +1,7 @@
 //! Converts a stored run that depends on a deleted protocol rule to the current revision.
 //!
 //! Revisions 1 to 3 had rules for differing member lists and damaged logs that ZooKeeper lacks, and
-//! revisions 1 to 4 had one for joining servers. A run that used one cannot be replayed, so its
+//! revisions 1 to 4 had rules for `reconfig`. A run that used one cannot be replayed, so its
 //! actions are performed again on today's protocol. All other runs keep their revision. See
 //! `docs/develop/formats.md`.
 
@@ -130,7 +130,7 @@ fn may_depend_on_deleted_rule<'a>(
             || actions.any(is_relevant))
 }
 
-/// Returns whether the run is of revision 4 or later, which has lost only the rule for joiners.
+/// Returns whether the run is of revision 4 or later, which has lost only two rules for `reconfig`.
 fn has_current_rules(given: &[Given]) -> bool {
     let revision = given.iter().rev().find_map(|given| match given {
         Given::Revision(revision) => Some(*revision),

@@ -177,7 +177,7 @@ def test_promoted_observer(zk: Servers) -> None:
 
 
 def test_adopted_proposal(zk: Servers) -> None:
-    """Not a failure: unlike in Zablab, an election does not spread a proposed configuration."""
+    """Not a failure: as in Zablab, an election does not spread a proposed configuration."""
     client = zk.establish(voters=3, joining=1)
     for sid in 1, 2:
         zk.network.hold(3, sid, PROPOSAL)
