@@ -220,8 +220,8 @@ fn log_event(event: &Event) {
         Event::ConfigActivated { version } => info!("configuration {version} is now active"),
         Event::ConfigVersionAhead { version, zxid } => error!(
             "refused a reconfig: the configuration version {version} is not below the current zxid \
-             {zxid}, as happens after a restore; stop all servers, and on each rename the file in \
-             dynamicConfigFile so that its name has no version"
+             {zxid}, as happens after a restore; stop all servers, and on each point \
+             dynamicConfigFile to a copy of its file whose name has no version"
         ),
         Event::LeaderDesignated { leader } => {
             info!("designated server {leader} as the next leader")

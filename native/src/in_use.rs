@@ -239,12 +239,17 @@ impl Port {
         probe(&self.addr).is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
     }
 
+    /// Returns whether the server starts even if another process holds this port.
+    pub fn is_optional(&self) -> bool {
+        self.need == Need::Optional
+    }
+
     /// Checks once that this port would not prevent the server from starting.
     ///
     /// # Errors
     /// Fails if the server needs the port and cannot bind it.
     pub fn check(&self) -> Result<(), Failure> {
-        if self.need == Need::Optional {
+        if self.is_optional() {
             return Ok(());
         }
         match probe(&self.addr) {

@@ -248,7 +248,8 @@ impl Server {
         if running.is_none() {
             in_use::check_pid_file_process(&self.pid_file)
                 .map_err(|failure| Failure::general(failure.message))?;
-            if let Some(port) = self.ports.iter().find(|port| port.is_bound())
+            if let Some(port) =
+                self.ports.iter().find(|port| !port.is_optional() && port.is_bound())
                 && !in_use::is_other_zookeeper(port.addr.port, &self.dirs())
                 && !self.is_other_zablab()
             {

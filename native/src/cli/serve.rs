@@ -74,7 +74,10 @@ pub fn serve(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
         recover(&mut disk, &config).map_err(Failure::data)?;
     counters.db_init.add(began.elapsed());
     config_file::initial_list::check(path, &config, &recovery.recovered.database)?;
-    config_file::proposed::take_over(path, &config)?;
+    if config.core.rules.reconfig {
+        let current_epoch = recovery.recovered.epochs.current;
+        config_file::proposed::take_over(path, &mut config.membership, current_epoch)?;
+    }
     config_file::back_up(&config)?;
     for file in initialize.iter().filter(|file| file.exists()) {
         let failed = |error| format!("cannot remove {}: {error}", file.display());

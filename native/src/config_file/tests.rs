@@ -2,6 +2,8 @@
 
 use std::os::unix::fs::symlink;
 
+use zablab_core::types::Epoch;
+
 use super::*;
 use crate::testing::TempDir;
 
@@ -199,13 +201,26 @@ fn latest_proposal_is_taken_over_from_any_place() {
         for place in places {
             propose(&top.join(place), if place == latest { 9 } else { 7 });
         }
-        let config = load(&path).expect("the files are valid");
-        proposed::take_over(&path, &config).expect("the directories are writable");
+        let mut config = load(&path).expect("the files are valid");
+        proposed::take_over(&path, &mut config.membership, Epoch(0))
+            .expect("the directories are writable");
         assert_eq!(proposed_version(&path), Some(9), "{latest}");
 
         fs::remove_file(with_suffix(&path, dynamic::NEXT_SUFFIX)).expect("remove failed");
         assert_eq!(proposed_version(&path), None, "{latest}");
     }
+}
+
+#[test]
+fn proposal_from_before_the_current_epoch_is_not_taken_over() {
+    let temp = TempDir::new();
+    let (top, path) = (temp.path(), linked_config(temp.path()));
+    propose(&top.join("v1/zoo.cfg"), 9);
+    let mut config = load(&path).expect("the files are valid");
+    proposed::take_over(&path, &mut config.membership, Epoch(1))
+        .expect("the directories are writable");
+    assert_eq!(config.membership.next, None);
+    assert_eq!(proposed_version(&path), None);
 }
 
 #[test]

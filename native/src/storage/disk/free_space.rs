@@ -39,15 +39,15 @@ impl fmt::Display for Size {
     }
 }
 
-/// Returns the bytes that the owner of a directory can still write to it. Returns `None` if the
-/// file system reports no size, or is read-only, as the medium of a backup may be.
+/// Returns the bytes that this process or the owner of a directory can still write to it. Returns
+/// `None` if the file system reports no size, or is read-only, as the medium of a backup may be.
 pub fn free_space(disk: &Disk, folder: StorageDir) -> Option<u64> {
     let dir = disk.dir_path(folder);
     let status = statvfs(dir).ok()?;
     if status.f_blocks == 0 || status.f_flag.contains(StatVfsMountFlags::RDONLY) {
         return None;
     }
-    let may_use_reserve = dir.metadata().ok()?.uid() == 0;
+    let may_use_reserve = rustix::process::geteuid().is_root() || dir.metadata().ok()?.uid() == 0;
     let blocks = if may_use_reserve { status.f_bfree } else { status.f_bavail };
     Some(blocks.saturating_mul(status.f_frsize))
 }
