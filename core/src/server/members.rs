@@ -207,6 +207,15 @@ impl Context<'_> {
         }
     }
 
+    /// Returns whether `sid` votes only in the proposed configuration. An observer does not receive
+    /// the proposal that promotes it, so it helps to establish a leader while it still connects as
+    /// an observer (`Leader.waitForNewLeaderAck`). Before revision 4, the election told it.
+    pub(crate) fn is_new_voter(&self, sid: ServerId) -> bool {
+        self.config.revision.matches_zookeeper()
+            && self.members.next().is_some_and(|next| next.is_voter(sid))
+            && !self.members.ensemble().is_voter(sid)
+    }
+
     /// Records a proposed configuration and persists it before any write that depends on it.
     pub fn set_last_seen_config(&mut self, seen: Ensemble) {
         if !self.members.reconfig_enabled || *self.members.last_seen() == seen {

@@ -45,7 +45,8 @@ impl Discovery {
     pub(super) fn on_learner_admitted(&mut self, ctx: &mut Context, learner: &AdmittedLearner) {
         match self {
             Self::CollectingEpochs(accepted_epochs) => {
-                if let Some(accepted) = learner.accepted.filter(|_| learner.votes) {
+                let counts = learner.votes || ctx.is_new_voter(learner.sid);
+                if counts && let Some(accepted) = learner.accepted {
                     let accepted = ctx.inject_reused_epoch(accepted_epochs, accepted);
                     accepted_epochs.insert(learner.sid, accepted);
                 } else if ctx.config.revision.matches_zookeeper() {
@@ -77,7 +78,8 @@ impl Discovery {
                 if promise.is_ahead_of(ctx.store) && !ctx.has_bug(Bug::NewerHistoryAccepted) {
                     return Err(LearnerRejection::MoreRecent);
                 }
-                if promise.votes && promise.current.is_some() {
+                let counts = promise.votes || ctx.is_new_voter(promise.sid);
+                if counts && promise.current.is_some() {
                     promised.insert(promise.sid);
                 }
                 Ok(())

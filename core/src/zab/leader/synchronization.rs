@@ -87,7 +87,7 @@ impl Synchronization {
             return Err(LearnerRejection::ProtocolError);
         }
         learner.progress = LearnerState::Ready;
-        if learner.votes() || ctx.has_bug(Bug::ObserversCounted) {
+        if learner.votes() || ctx.is_new_voter(learner.sid) || ctx.has_bug(Bug::ObserversCounted) {
             self.acked.insert(learner.sid);
         }
         Ok(())
