@@ -143,6 +143,18 @@ fn a_bound_port_is_found_before_any_file_changes() {
 }
 
 #[test]
+fn a_bound_quorum_port_prevents_neither_start_nor_stop() {
+    let server = Standalone::new("initLimit=5\nsyncLimit=5\nstandaloneEnabled=false\n");
+    let port = free_ports(1);
+    append_config(&server, &format!("server.1=127.0.0.1:{}:{}\n", port + 1000, port + 2000));
+    write(&server, "data/myid", "1");
+    let _quorum = TcpListener::bind(("127.0.0.1", port + 1000)).expect("port is free");
+    for command in ["stop", "restart", "stop"] {
+        server.expect(command, 0);
+    }
+}
+
+#[test]
 fn ignores_reused_pid_and_read_only_process() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\n");
