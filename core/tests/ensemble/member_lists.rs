@@ -244,10 +244,10 @@ fn a_dynamic_configuration_with_a_higher_version_is_adopted() {
 }
 
 #[test]
-fn a_peer_passes_on_a_proposed_configuration() {
+fn a_proposed_configuration_in_a_vote_is_ignored() {
     let (active, next) = (versioned(THREE, BEGIN), versioned(FIVE, Zxid::new(Epoch(1), 6)));
     let mut server = Server::with_history(1, "reconfigEnabled=true\n");
     let plain = Notification::new(PeerState::Looking, vote_for(3), active.to_text().into());
     server.notify(3, "three", &Notification { next: next.to_text().into(), ..plain });
-    assert_eq!(server.endpoint.membership().next, Some(next));
+    assert_eq!(server.endpoint.membership().next, None);
 }
