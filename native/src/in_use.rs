@@ -261,8 +261,8 @@ impl Port {
         }
     }
 
-    /// Warns if this is a quorum port that is in use. Otherwise nobody would notice that before the
-    /// server wins an election.
+    /// Warns if this is a quorum port that is in use. The conflict would otherwise appear only
+    /// when the server wins an election.
     pub fn warn_if_unable_to_lead(&self) {
         if self.kind == PortKind::Quorum && self.is_bound() {
             warn!("the quorum port {} is in use; this server cannot lead on it", self.addr);

@@ -229,7 +229,7 @@ impl Peer {
 
     /// Returns the initial vote: for this server, or for no candidate if it is not a voter.
     fn initial_vote(&self, ctx: &Context) -> Vote {
-        // A voter of only the proposed configuration is no candidate (`getInitId`).
+        // A voter of only the proposed configuration is not a candidate (`getInitId`).
         let is_candidate = ctx.members.is_voter() || old_revisions::is_proposed_candidate(ctx);
         match ctx.effective_role() {
             PeerRole::Participant if is_candidate => Vote {

@@ -209,7 +209,7 @@ impl Context<'_> {
 
     /// Returns whether `sid` votes only in the proposed configuration. An observer does not receive
     /// the proposal that promotes it, so it helps to establish a leader while it still connects as
-    /// an observer (`Leader.waitForNewLeaderAck`). Before revision 4, the election told it.
+    /// an observer (`Leader.waitForNewLeaderAck`). Before revision 4, votes spread the proposal.
     pub(crate) fn is_new_voter(&self, sid: ServerId) -> bool {
         self.config.revision.matches_zookeeper()
             && self.members.next().is_some_and(|next| next.is_voter(sid))

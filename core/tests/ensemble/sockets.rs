@@ -1,4 +1,4 @@
-//! What the core does about ports and addresses that only a real driver can tell apart.
+//! Tests of a quorum port that cannot be opened, and of peers that advertise several addresses.
 
 use super::*;
 

@@ -122,7 +122,8 @@ impl Resolver {
     pub fn look_up(&self, addr: &HostPort) -> Lookup {
         let name = self.name(addr);
         if name.state.send_if_modified(NameState::begin_lookup) {
-            let (shared, query) = (Arc::clone(&name), Arc::clone(&self.query));
+            let shared = Arc::clone(&name);
+            let query = Arc::clone(&self.query);
             let builder = thread::Builder::new().name("lookup".into());
             if let Err(error) = builder.spawn(move || shared.run_lookup(&*query)) {
                 name.record(Err(io::Error::other(format!("cannot start a lookup: {error}"))));
@@ -234,7 +235,8 @@ impl Name {
     fn set_slow(&self, is_slow: bool) {
         self.state.send_modify(|state| {
             if is_slow && !state.is_slow {
-                let (host, ms) = (&self.host, SLOW_LOOKUP.as_millis());
+                let host = &self.host;
+                let ms = SLOW_LOOKUP.as_millis();
                 warn!("the lookup of {host} takes more than {ms} ms; check the name servers");
             }
             state.is_slow = is_slow;
@@ -262,7 +264,8 @@ impl Name {
         if before.known.is_empty() {
             return;
         }
-        let (host, known) = (&self.host, list_ips(&before.known));
+        let host = &self.host;
+        let known = list_ips(&before.known);
         match result {
             Ok(addresses) if list_ips(addresses) != known => {
                 info!("the address of {host} has changed from {known} to {}", list_ips(addresses));

@@ -18,7 +18,7 @@ pub(crate) struct JoinerWrites {
     is_joiner: bool,
     /// The sequence number and configuration version of each such write.
     completed: Vec<(WriteSeq, u64)>,
-    /// A completed write that the server has not been told of.
+    /// A completed write that has not been reported to the server.
     unreported: Option<WriteSeq>,
 }
 

@@ -130,7 +130,7 @@ impl World {
         self.report_joiner_write(sid);
     }
 
-    /// Tells a server that a write without a step is durable, if it has just issued one.
+    /// Notifies a server that a write without a step is durable, if it has just issued one.
     fn report_joiner_write(&mut self, sid: ServerId) {
         let running = self.nodes.get_mut(&sid).and_then(|node| node.running.server_mut());
         if let Some(through) = running.and_then(|running| running.joiner_writes.take_unreported()) {

@@ -127,7 +127,7 @@ pub enum Step {
     Occupy(Role, Port),
     /// Another file takes all free space on the server's disk.
     FillDisk(Role),
-    /// Another file takes so much of the server's disk that a grown log would not fit again.
+    /// Another file fills the server's disk until a second copy of a grown log would not fit.
     CrowdDisk(Role),
     /// Mounts the disk of a stopped server read-only.
     ReadOnlyDisk(Role),
