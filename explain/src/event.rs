@@ -150,6 +150,8 @@ pub(crate) enum Fact {
     FirstProposal {
         epoch: u32,
     },
+    /// The server has applied a transaction. Only the ends of a series of them are recorded.
+    Committed,
     LeaderLost(Option<Sid>),
     LearnerConnected(Sid),
     SyncPlan(SyncPlan),
@@ -161,6 +163,8 @@ pub(crate) enum Fact {
     },
     Established {
         epoch: u32,
+        /// The servers that had synchronized, as `[1, 2]`. ZooKeeper 3.4.5 and Zablab omit them.
+        quorum: Option<Word>,
     },
     LearnerLost(Option<Sid>),
     LearnerClosed(Sid),

@@ -5,11 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use crate::InsertAll;
+use crate::episodes::Episodes;
 use crate::event::{Event, Sid};
-use crate::read::DAY_MS;
+use crate::kinds::{self, Part, Severity};
+use crate::order::Order;
+use crate::time::{time_of_day, timestamp};
 
 const EVIDENCE_MAX: usize = 12;
-const PER_TOPIC_MAX: usize = 50;
+/// Bounds the memory. The report lists far fewer.
+const PER_TOPIC_MAX: usize = 10_000;
+/// Outside an episode, occurrences with a longer pause between them are separate findings.
+const PAUSE_MS_MAX: i64 = 600_000;
 const NAMES_MAX: usize = 20;
 
 /// The value of a placeholder in a message.
@@ -33,13 +39,20 @@ pub enum Arg {
 pub type Args = BTreeMap<&'static str, Arg>;
 
 /// A sentence of the message catalog.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Message {
     /// The key in the catalog.
     pub key: String,
     /// The values of its placeholders.
     pub args: Args,
+}
+
+impl Message {
+    /// Returns the sentence `finding.NAME`.
+    pub(crate) fn new<const N: usize>(name: &str, args: [(&'static str, Arg); N]) -> Message {
+        Message { key: format!("finding.{name}"), args: args.into_iter().insert_all() }
+    }
 }
 
 impl Arg {
@@ -79,25 +92,6 @@ impl Arg {
     }
 }
 
-pub(crate) fn time_of_day(time: i64) -> String {
-    let seconds = time.rem_euclid(DAY_MS) / 1000;
-    let ms = time.rem_euclid(1000);
-    format!("{:02}:{:02}:{:02}.{ms:03}", seconds / 3600, seconds / 60 % 60, seconds % 60)
-}
-
-/// How much attention a finding needs.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
-#[serde(rename_all = "lowercase")]
-#[non_exhaustive]
-pub enum Severity {
-    /// Something failed.
-    Problem,
-    /// The protocol did its work, or the effect of a line is unknown.
-    Event,
-    /// A routine step, a side effect, or a line that only looks alarming.
-    Detail,
-}
-
 /// A conclusion from the logs.
 #[derive(Debug, Serialize)]
 #[non_exhaustive]
@@ -114,6 +108,10 @@ pub struct Finding {
     pub args: Args,
     /// The time of the first occurrence, on the clock of the server that logged it.
     pub time: Option<String>,
+    /// The date and time of the first occurrence, as far as the log states them.
+    pub start: Option<String>,
+    /// The date and time of the last occurrence.
+    pub end: Option<String>,
     /// The largest number of occurrences in one log.
     pub count: u32,
     /// The position of the line that shows the finding best.
@@ -122,11 +120,86 @@ pub struct Finding {
     pub evidence: BTreeSet<u32>,
     /// The id of the lesson that explains the background.
     pub lesson: &'static str,
+    /// What to check next. Not every finding has this message in the catalog.
+    pub next: Message,
+    /// The index of the incident that the finding belongs to.
+    pub incident: Option<usize>,
+    /// Whether later lines show that the trouble ended by itself.
+    pub is_healed: bool,
+    /// The position of the line that shows this.
+    #[serde(skip)]
+    pub(crate) healed_at: Option<u32>,
+    /// Whether the finding is the cause of its incident.
+    #[serde(skip)]
+    pub(crate) is_cause: bool,
+    /// Whether its incident is named after it.
+    #[serde(skip)]
+    pub(crate) is_subject: bool,
+    #[serde(skip)]
+    pub(crate) episode: Option<usize>,
+    /// The positions of the first and the last occurrence.
+    #[serde(skip)]
+    pub(crate) extent: (u32, u32),
+    /// The time of the latest occurrence, on the clock that the logs share.
+    #[serde(skip)]
+    latest_ms: Option<i64>,
     #[serde(skip)]
     witnesses: BTreeMap<(u32, bool, &'static str), (Option<Sid>, u32)>,
 }
 
 impl Finding {
+    /// Returns the message `title`, `text` or `next`.
+    pub fn message(&self, part: &str) -> Message {
+        Message { key: format!("finding.{}.{part}", self.topic), args: self.args.clone() }
+    }
+
+    pub(crate) fn part(&self) -> Part {
+        kinds::part(self.kind, self.topic)
+    }
+
+    fn new(topic: &'static str, server: Option<Sid>, event: &Event) -> Finding {
+        let kind = topic.split('.').next().unwrap_or(topic);
+        Finding {
+            kind,
+            topic,
+            severity: kinds::severity(kind, topic),
+            server,
+            args: [("server", Arg::server(server))].into_iter().insert_all::<Args>(),
+            time: None,
+            start: None,
+            end: None,
+            count: 0,
+            position: event.position,
+            evidence: BTreeSet::new(),
+            lesson: kinds::lesson(kind),
+            next: Message { key: String::new(), args: Args::new() },
+            incident: None,
+            is_healed: false,
+            healed_at: None,
+            is_cause: false,
+            is_subject: false,
+            episode: None,
+            extent: (event.position, event.position),
+            latest_ms: None,
+            witnesses: BTreeMap::new(),
+        }
+    }
+
+    fn record(&mut self, event: &Event) {
+        self.extent = (self.extent.0.min(event.position), self.extent.1.max(event.position));
+
+        // One failure may be both printed and logged, or have several lines. Each is counted apart.
+        let witness = (event.log, event.has_level, event.fact.notice().map_or("", |it| it.pattern));
+        let (_, count) = self.witnesses.entry(witness).or_insert((event.server, 0));
+        *count += 1;
+        self.count = self.count.max(*count);
+
+        // Leave room for the other logs.
+        if *count <= 3 {
+            self.cite([event]);
+        }
+    }
+
     pub(crate) fn arg(&mut self, name: &'static str, value: Arg) -> &mut Finding {
         if self.args.get(name).is_none_or(|old| name == "ms" && *old < value) {
             self.args.insert(name, value);
@@ -141,15 +214,24 @@ impl Finding {
     }
 }
 
-/// Occurrences with the same topic, server and distinction are one finding.
-#[derive(Default)]
-pub(crate) struct Findings {
-    by_topic: BTreeMap<&'static str, BTreeMap<(Option<Sid>, u64), Finding>>,
+/// The server, the rule's own distinction, the episode, and the time of the first occurrence.
+type Key = (Option<Sid>, u64, Option<usize>, i64);
+
+/// Occurrences with the same topic, server and distinction are one finding, if they are in the
+/// same episode or close in time.
+pub(crate) struct Findings<'a> {
+    episodes: &'a Episodes<'a>,
+    order: &'a Order,
+    by_topic: BTreeMap<&'static str, BTreeMap<Key, Finding>>,
     /// Absorbs the occurrences beyond the limit.
     overflow: Option<Finding>,
 }
 
-impl Findings {
+impl<'a> Findings<'a> {
+    pub fn new(episodes: &'a Episodes<'a>, order: &'a Order) -> Findings<'a> {
+        Findings { episodes, order, by_topic: BTreeMap::new(), overflow: None }
+    }
+
     pub fn add(&mut self, topic: &'static str, server: Option<Sid>, event: &Event) -> &mut Finding {
         self.add_distinct(topic, server, 0, event)
     }
@@ -161,95 +243,69 @@ impl Findings {
         distinction: u64,
         event: &Event,
     ) -> &mut Finding {
-        let create = || {
-            let kind = topic.split('.').next().unwrap_or(topic);
-            Finding {
-                kind,
-                topic,
-                severity: severity(kind, topic),
-                server,
-                args: [("server", Arg::server(server))].into_iter().insert_all::<Args>(),
-                time: event.time.map(time_of_day),
-                count: 0,
-                position: event.position,
-                evidence: BTreeSet::new(),
-                lesson: lesson(kind),
-                witnesses: BTreeMap::new(),
-            }
-        };
+        let time = self.order.time(event);
+        let kind = topic.split('.').next().unwrap_or(topic);
+        // A remark means the same whenever it occurs.
+        let is_remark = kinds::severity(kind, topic) == Severity::Detail || kind == "unrecognized";
+        let episode = if is_remark { None } else { self.episodes.of(event, server) };
 
         let similar = self.by_topic.entry(topic).or_default();
-        if similar.len() >= PER_TOPIC_MAX && !similar.contains_key(&(server, distinction)) {
-            return self.overflow.get_or_insert_with(create);
+        let mut key = (server, distinction, episode, 0);
+        if let Some(time) = time
+            && !is_remark
+            && episode.is_none()
+        {
+            key = nearby_key(similar, (server, distinction, None, time));
         }
-        let finding = similar.entry((server, distinction)).or_insert_with(create);
 
-        // One failure may be both printed and logged, or have several lines. Each is counted apart.
-        let witness = (event.log, event.has_level, event.fact.notice().map_or("", |it| it.pattern));
-        let (_, count) = finding.witnesses.entry(witness).or_insert((event.server, 0));
-        *count += 1;
-        finding.count = finding.count.max(*count);
-
-        // Leave room for the other logs.
-        if *count <= 3 {
-            finding.cite([event]);
+        if similar.len() >= PER_TOPIC_MAX && !similar.contains_key(&key) {
+            return self.overflow.get_or_insert_with(|| Finding::new(topic, server, event));
         }
+        let finding = similar.entry(key).or_insert_with(|| Finding::new(topic, server, event));
+        finding.episode = episode;
+        finding.latest_ms = finding.latest_ms.max(time);
+        finding.record(event);
         finding
     }
 
-    pub fn has(&self, topic: &str, server: Option<Sid>) -> bool {
-        let range = (server, 0)..=(server, u64::MAX);
-        self.by_topic.get(topic).is_some_and(|it| it.range(range).next().is_some())
+    /// Whether the episode of this line has such a finding.
+    pub fn has(&self, topic: &str, server: Option<Sid>, event: &Event) -> bool {
+        let episode = self.episodes.of(event, server);
+        let Some(similar) = self.by_topic.get(topic) else { return false };
+        let range = (server, 0, None, i64::MIN)..=(server, u64::MAX, Some(usize::MAX), i64::MAX);
+        similar.range(range).any(|(key, _)| key.2 == episode)
     }
 
-    /// Returns the findings by severity and time, and whether some were left out.
-    pub fn finish(self) -> (Vec<Finding>, bool) {
+    /// Returns the findings in the order of the logs, and whether some were left out.
+    pub fn finish(self, events: &[Event]) -> (Vec<Finding>, bool) {
+        let time = |position: u32| events[self.order.events[position as usize] as usize].time;
         let mut all: Vec<Finding> =
             self.by_topic.into_values().flat_map(BTreeMap::into_values).collect();
         for finding in &mut all {
             let ids: BTreeSet<Sid> = finding.witnesses.values().filter_map(|it| it.0).insert_all();
             finding.arg("by", Arg::servers(ids));
+            finding.time = time(finding.position).map(time_of_day);
+            finding.start = time(finding.extent.0).map(timestamp);
+            finding.end = time(finding.extent.1).map(timestamp);
         }
-        all.sort_unstable_by_key(|it| (it.severity, it.position, it.topic, it.server));
+
+        sort(&mut all, |it| (0, it.extent.0));
         (all, self.overflow.is_some())
     }
 }
 
-fn severity(kind: &str, topic: &str) -> Severity {
-    match kind {
-        _ if matches!(topic, "status.idle" | "status.error" | "client-closed.runtime") => {
-            Severity::Problem
-        }
-        _ if matches!(topic, "sync.same" | "unrecognized.warning") => Severity::Detail,
-        "harmless" | "client-activity" | "setup" | "channel-closed" | "client-closed"
-        | "joined" | "clock-skew" | "not-serving" => Severity::Detail,
-        "election" | "role" | "sync" | "reconfig" | "status" | "standalone" | "ensemble-size"
-        | "exit" | "trace" | "client-log" | "unrecognized" => Severity::Event,
-        _ => Severity::Problem,
-    }
+/// Sorts by a key, and then by topic and server.
+pub(crate) fn sort(findings: &mut [Finding], key: fn(&Finding) -> (usize, u32)) {
+    findings.sort_unstable_by_key(|it| (key(it), it.topic, it.server));
 }
 
-fn lesson(kind: &str) -> &'static str {
-    match kind {
-        "election" => "newest-wins",
-        "role" | "joined" | "leader-stopped" => "leader-election",
-        "leader-timed-out" | "quorum-lost" | "pause" => "two-leaders",
-        "reconfig" => "reconfig",
-        "auth" => "stat-and-acl",
-        "no-quorum" | "not-serving" | "ensemble-size" => "majority",
-        "port-unreachable" | "quorum-port" | "no-callback" | "disconnected"
-        | "learner-timed-out" => "partial-partitions",
-        "epoch-conflict" | "not-established" | "zxid-rollover" => "epochs",
-        "sync" | "sync-timed-out" => "catching-up",
-        "slow-fsync" | "slow-ack" | "slow-snapshot" | "disk-full" | "unreadable-data" => "disks",
-        "client-ahead" => "stale-reads",
-        "session-expired" | "client-log" | "client-activity" | "client-closed"
-        | "connection-limit" => "sessions",
-        "request-too-large" => "znodes",
-        "wrong-myid" | "unresolved-name" | "cannot-bind" | "loopback" | "startup-failed" => {
-            "running"
-        }
-        "standalone" | "status" | "setup" | "bad-config" | "java" | "system-error" => "running",
-        _ => "reading-logs",
+/// Returns the key of the finding that an occurrence outside an episode continues, or its own key.
+fn nearby_key(similar: &BTreeMap<Key, Finding>, own: Key) -> Key {
+    let (server, distinction, _, time) = own;
+    let range =
+        (server, distinction, None, i64::MIN)..=(server, distinction, None, time + PAUSE_MS_MAX);
+    match similar.range(range).next_back() {
+        Some((key, finding)) if finding.latest_ms >= Some(time - PAUSE_MS_MAX) => *key,
+        _ => own,
     }
 }

@@ -3,14 +3,22 @@
 //! 1. `read` matches lines against a table of forms, and assigns the events to servers.
 //! 2. `terms` divides each server's events by role, and `tally` recomputes its elections.
 //! 3. `order` merges the logs by cause and time.
-//! 4. `rules` derives the findings. No rule compares the clocks of two servers to find a cause.
+//! 4. `absences` finds when each server did not serve, and `episodes` groups those periods.
+//! 5. `rules` derives the findings, and checks the history against ZooKeeper's guarantees.
+//! 6. `incidents` gives each episode its cause, and ranks the incidents.
 //!
 //! The results hold message keys and arguments. Their wording is in the page's `findings.json`.
 //! This crate serves `zablab-sim explain` and the page, and has no stable API.
 
+mod absences;
+mod chart;
 mod elections;
+mod episodes;
 mod event;
 mod finding;
+mod headline;
+mod incidents;
+mod kinds;
 mod notice;
 mod order;
 mod read;
@@ -19,10 +27,13 @@ mod report;
 mod rules;
 mod tally;
 mod terms;
+mod time;
 mod view;
 
 pub use event::Vote;
-pub use finding::{Arg, Args, Finding, Message, Severity};
+pub use finding::{Arg, Args, Finding, Message};
+pub use incidents::{Impact, Incident};
+pub use kinds::Severity;
 pub use read::{BYTES_MAX, Error, Reader};
 pub use replay::Replay;
 pub use report::{Epoch, Report, Summary};

@@ -9,6 +9,9 @@ use crate::read::MIXED_LOG;
 use crate::tally::Tally;
 use crate::terms::{History, Term};
 
+/// The largest error between two clocks that count as aligned.
+pub(crate) const CLOCK_ERROR_MS: i64 = 1000;
+
 /// A learner, its leader and its last zxid identify a synchronization in both logs.
 pub(crate) type SyncKey = (Sid, Sid, u64);
 
@@ -19,6 +22,20 @@ pub(crate) struct Order {
     pub offsets: Vec<i64>,
     /// The cause and the effect that precedes it by the most time.
     pub worst_skew: Option<(usize, usize)>,
+    /// For each log, the first log whose clock is known relative to its own.
+    clocks: Vec<usize>,
+}
+
+impl Order {
+    /// Returns the time of an event on a clock that all logs share, as far as their causes show.
+    pub fn time(&self, event: &Event) -> Option<i64> {
+        Some(event.time? + self.offsets[event.log as usize])
+    }
+
+    /// Whether messages in both directions fix the difference between the clocks of two logs.
+    pub fn is_aligned(&self, a: u32, b: u32) -> bool {
+        self.clocks[a as usize] == self.clocks[b as usize]
+    }
 }
 
 pub(crate) fn learner_key(history: &History, term: &Term) -> Option<SyncKey> {
@@ -62,6 +79,7 @@ pub(crate) fn merge(history: &mut History) -> Order {
     let fitted =
         [0, 100, 2000, 60_000].iter().find_map(|slack| fit_offsets(&bounds, count, *slack));
     let offsets = fitted.unwrap_or_else(|| vec![0; count]);
+    let clocks = align_clocks(&bounds, &offsets);
 
     let start = |log: usize| events.partition_point(|event| (event.log as usize) < log);
     let mut unread: Vec<Range<usize>> = (0..count).map(|log| start(log)..start(log + 1)).collect();
@@ -78,7 +96,24 @@ pub(crate) fn merge(history: &mut History) -> Order {
         order.push(unread[log].start as u32);
         unread[log].start += 1;
     }
-    Order { events: order, offsets, worst_skew }
+    Order { events: order, offsets, worst_skew, clocks }
+}
+
+/// Joins the logs whose offsets leave little room in either direction.
+fn align_clocks(bounds: &BTreeMap<(usize, usize), i64>, offsets: &[i64]) -> Vec<usize> {
+    let is_tight = |sender: usize, receiver: usize| {
+        let Some(ms) = bounds.get(&(sender, receiver)) else { return false };
+        (offsets[receiver] - offsets[sender] - ms).abs() <= CLOCK_ERROR_MS
+    };
+
+    let mut clocks: Vec<usize> = (0..offsets.len()).collect();
+    for &(a, b) in bounds.keys().filter(|(a, b)| is_tight(*a, *b) && is_tight(*b, *a)) {
+        let (kept, replaced) = (clocks[a].min(clocks[b]), clocks[a].max(clocks[b]));
+        for clock in clocks.iter_mut().filter(|clock| **clock == replaced) {
+            *clock = kept;
+        }
+    }
+    clocks
 }
 
 /// Finds the smallest shifts that put every effect after its cause (Bellman-Ford).

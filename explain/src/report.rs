@@ -6,13 +6,17 @@ use serde::Serialize;
 
 use crate::InsertAll;
 use crate::elections::{Election, known_voters};
-use crate::event::{Fact, Role, Sid};
-use crate::finding::{Arg, Args, Finding, Message};
+use crate::episodes::Episodes;
+use crate::event::{Fact, Sid};
+use crate::finding::{Finding, Findings, Message};
+use crate::headline;
+use crate::incidents::{self, Impact, Incident};
 use crate::order::{self, Order};
-use crate::read::{Error, Input, Lines, MIXED_LOG, Reader};
+use crate::read::{Error, Input, Lines, Reader};
 use crate::replay::Replay;
 use crate::rules;
-use crate::terms::{History, Term};
+use crate::terms::History;
+use crate::time::timestamp;
 
 /// An epoch that a quorum established.
 #[derive(Debug, Serialize)]
@@ -30,6 +34,12 @@ pub struct Epoch {
 pub struct Summary {
     /// Who led, and how the logs end.
     pub headline: Vec<Message>,
+    /// The worst first.
+    pub incidents: Vec<Incident>,
+    /// The earliest time in the logs.
+    pub from: Option<String>,
+    /// The latest time in the logs.
+    pub to: Option<String>,
     /// The epochs whose leaders the logs show, in order.
     pub epochs: Vec<Epoch>,
     /// Problems first, then in the order of the logs.
@@ -61,80 +71,50 @@ impl Report {
         let Input { lines, events, words } = reader.finish()?;
         let mut history = History::new(events, words);
         let order = order::merge(&mut history);
-        let (findings, is_partial) = rules::apply(&history, &order).finish();
+        let voters = known_voters(&history);
 
-        let mut headline: Vec<Message> =
-            leaders(&history).into_iter().chain(ending(&history)).collect();
-        if findings.is_empty() {
-            headline.push(sentence("nothing", []));
+        let episodes = Episodes::new(&history, &order);
+        let mut findings = Findings::new(&episodes, &order);
+        rules::apply(&history, &order, &mut findings);
+        let (mut findings, has_overflow) = findings.finish(&history.events);
+        rules::advice::choose(&history, &order, &voters, &mut findings);
+        let (incidents, is_partial) =
+            incidents::collect(&history, &order, &voters, &episodes, &mut findings);
+
+        let mut headline = Vec::new();
+        // After a violation, the epochs do not form one succession.
+        if incidents.first().is_none_or(|it| it.severity != Impact::Violation) {
+            headline.extend(headline::leaders(&history));
         }
-        if is_partial {
-            headline.push(sentence("partial", []));
+        headline.extend(headline::ending(&history));
+        if findings.is_empty() && incidents.is_empty() {
+            headline.push(Message::new("headline.nothing", []));
+        }
+        if is_partial || has_overflow {
+            headline.push(Message::new("headline.partial", []));
         }
 
+        let times = || history.events.iter().filter_map(|event| event.time);
         let versions = history.events.iter().filter_map(|event| match event.fact {
             Fact::Version(word) => history.words[word as usize].split('-').next(),
             _ => None,
         });
         let summary = Summary {
             headline,
+            incidents,
+            from: times().min().map(timestamp),
+            to: times().max().map(timestamp),
             epochs: history.epochs.iter().map(|&(epoch, leader)| Epoch { epoch, leader }).collect(),
             findings,
             versions: versions.take(100).map(str::to_owned).insert_all(),
             lines: lines.count,
             explained: history.events.len(),
         };
-        Ok(Report { summary, voters: known_voters(&history), lines, history, order })
+        Ok(Report { summary, voters, lines, history, order })
     }
 
     /// Returns a simulation of each election that ended.
     pub fn replays(&self) -> impl Iterator<Item = Replay> {
         Election::all(&self.history, None).filter_map(|it| Replay::new(&it, &self.voters))
     }
-}
-
-fn sentence<const N: usize>(key: &str, args: [(&'static str, Arg); N]) -> Message {
-    Message { key: format!("finding.headline.{key}"), args: args.into_iter().insert_all::<Args>() }
-}
-
-fn leaders(history: &History) -> Option<Message> {
-    let (&(first, other), &(epoch, leader)) = history.epochs.first().zip(history.epochs.last())?;
-    let key = match history.epochs.len() {
-        1 => "one",
-        2 if other != leader && epoch - first == 1 => "takeover",
-        _ => "many",
-    };
-    let number = ("number", Arg::Number(history.epochs.len() as u64));
-    Some(sentence(
-        key,
-        [
-            ("leader", Arg::server(leader)),
-            ("other", Arg::server(other)),
-            ("epoch", Arg::text(epoch)),
-            number,
-        ],
-    ))
-}
-
-fn ending(history: &History) -> Option<Message> {
-    let logs = history.terms.chunk_by(|a, b| a.log == b.log).filter_map(<[Term]>::last);
-    let last: Vec<&Term> = logs.filter(|term| term.log != MIXED_LOG).collect();
-    let looking = last.iter().filter(|term| term.role == Some(Role::Looking));
-    let looking: BTreeSet<Sid> = looking.filter_map(|term| term.server).insert_all();
-    if !looking.is_empty() {
-        return Some(sentence("looking", [("servers", Arg::servers(looking))]));
-    }
-
-    let &(epoch, leader) = history.epochs.last()?;
-    let is_in_sync = |term: &&Term| {
-        let is_failure = |it: &Fact| {
-            matches!(it, Fact::LeaderLost(_) | Fact::LearnerLost(_)) || it.is_notice("quorum-lost")
-        };
-        let is_current = term.leader == Some(leader) && term.epoch.is_none_or(|it| it == epoch);
-        term.served && is_current && history.find(term, is_failure).is_none()
-    };
-    if last.len() <= 1 || !last.iter().all(is_in_sync) {
-        return None;
-    }
-    Some(sentence("inSync", [("number", Arg::Number(last.len() as u64))]))
 }

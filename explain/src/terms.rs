@@ -92,6 +92,11 @@ impl History {
         Some(self.term_of(end)).filter(|next| next.continues)
     }
 
+    /// Whether the log ends in this term.
+    pub fn is_last(&self, term: &Term) -> bool {
+        self.events.get(term.events.end).is_none_or(|next| next.log != term.log)
+    }
+
     /// Returns the previous term of the same process.
     pub fn previous(&self, term: &Term) -> Option<&Term> {
         if term.continues { Some(self.term_of(term.events.start - 1)) } else { None }
@@ -155,7 +160,7 @@ impl History {
                     leader = leader.or_else(|| *hosts.get(self.host(word, ":2888")?)?);
                 }
                 Fact::CurrentEpoch(current) => epoch = Some(current),
-                Fact::Established { epoch: current } => {
+                Fact::Established { epoch: current, .. } => {
                     epoch = Some(current);
                     served = true;
                 }

@@ -6,18 +6,18 @@ use std::ops::Range;
 use serde::Serialize;
 
 use crate::InsertAll;
+use crate::chart::{self, Chart, Plotter};
 use crate::elections::Election;
 use crate::event::{Cause, Event, Fact, Role, Sid, Verdict, Vote};
-use crate::finding::{Arg, Args, Message, time_of_day};
+use crate::finding::{Arg, Args, Message};
 use crate::read::{MIXED_LOG, without_header};
 use crate::replay::Replay;
 use crate::report::Report;
 use crate::rules::read_notice;
 use crate::tally::{Outcome, Tally};
 use crate::terms::Term;
+use crate::time::time_of_day;
 
-/// The timeline shows this many role changes at a time.
-const TERMS_SHOWN: usize = 40;
 const SERVERS_SHOWN: usize = 12;
 
 /// A line of the input, without control characters.
@@ -49,10 +49,8 @@ pub struct Moment {
     arrow: Option<(Sid, Sid)>,
     comparison: Option<Comparison>,
     replay: Option<Replay>,
-    spans: Vec<Span>,
-    /// Positions in the neighboring parts of a long timeline.
-    earlier: Option<u32>,
-    later: Option<u32>,
+    #[serde(flatten)]
+    chart: Chart,
 }
 
 #[derive(Debug, Default, Serialize)]
@@ -71,25 +69,6 @@ struct Comparison {
     loser: Vote,
     field: &'static str,
     kind: &'static str,
-}
-
-#[derive(Debug, Serialize)]
-struct Span {
-    lane: u32,
-    server: Option<Sid>,
-    role: Role,
-    epoch: Option<u32>,
-    from: Point,
-    to: Point,
-    /// For a new leader: from the loss of its predecessor until its epoch was established.
-    failover: Option<(Point, Point)>,
-}
-
-#[derive(Debug, Serialize)]
-struct Point {
-    position: u32,
-    /// On the clock of the first log.
-    ms: Option<i64>,
 }
 
 impl Report {
@@ -179,6 +158,7 @@ impl Report {
             Fact::CurrentEpoch(epoch) => with("epoch", "epoch", Arg::text(epoch)),
             Fact::Serving => "serving",
             Fact::FirstProposal { .. } => "proposal",
+            Fact::Committed => "committed",
             Fact::LeaderLost(_) if event.cause == Some(Cause::ReadTimeout) => "leaderSilent",
             Fact::LeaderLost(_) => "leaderLost",
             Fact::LearnerConnected(peer) => with("connected", "peer", Arg::server(peer)),
@@ -187,7 +167,7 @@ impl Report {
                 with("sent", "peer", Arg::learner(learner));
                 with("sent", "mode", upper(&mode))
             }
-            Fact::Established { epoch } => with("established", "epoch", Arg::text(epoch)),
+            Fact::Established { epoch, .. } => with("established", "epoch", Arg::text(epoch)),
             // A connection that has not identified itself has the id 0.
             Fact::LearnerLost(_) | Fact::LearnerClosed(0) => "learnerLost",
             Fact::LearnerClosed(peer) => with("learnerClosed", "peer", Arg::server(peer)),
@@ -197,6 +177,11 @@ impl Report {
 
     /// Returns the state at a position of the merged order.
     pub fn moment(&self, position: u32) -> Option<Moment> {
+        self.moment_in(position, None)
+    }
+
+    /// Like [`Report::moment`], but the chart shows only the incident with this index.
+    pub fn moment_in(&self, position: u32, incident: Option<usize>) -> Option<Moment> {
         let event = self.event(position)?;
         let history = &self.history;
         let term = history.term_of(self.order.events[position as usize] as usize);
@@ -209,12 +194,9 @@ impl Report {
         let outcome = outcome.filter(|it| matches!(it, Outcome::Elected { .. }));
         let election = outcome.and_then(|it| Election::all(history, Some(it)).next());
 
-        let mut starts: Vec<u32> = self.known_terms().map(|term| self.extent(term).start).collect();
-        starts.sort_unstable();
-        let first = starts.partition_point(|it| *it <= position).saturating_sub(1) / TERMS_SHOWN
-            * TERMS_SHOWN;
-        let later = starts.get(first + TERMS_SHOWN).copied();
-        let shown = starts.get(first).copied().unwrap_or(0)..later.unwrap_or(u32::MAX);
+        let incident = incident.and_then(|index| self.summary.incidents.get(index));
+        let clock = incident.and_then(|it| self.event(it.from)).map_or(MIXED_LOG + 1, |it| it.log);
+        let chart = Plotter { history, order: &self.order, clock }.chart(position, incident);
 
         Some(Moment {
             row: self.explained_row(position)?,
@@ -226,55 +208,7 @@ impl Report {
                 .filter(|it| it.0 != it.1),
             comparison: if is_looking { self.comparison(term, event) } else { None },
             replay: election.and_then(|it| Replay::new(&it, &self.voters)),
-            spans: self.known_terms().filter_map(|term| self.span(term, &shown)).collect(),
-            earlier: first.checked_sub(1).map(|index| starts[index]),
-            later,
-        })
-    }
-
-    fn known_terms(&self) -> impl Iterator<Item = &Term> {
-        self.history.terms.iter().filter(|term| term.log != MIXED_LOG && term.role.is_some())
-    }
-
-    /// A role is known until the next one, or else until the last line of the process.
-    fn extent(&self, term: &Term) -> Range<u32> {
-        let events = &self.history.events;
-        let last = term.events.end - usize::from(self.history.next(term).is_none());
-        events[term.events.start].position..events[last].position
-    }
-
-    fn point(&self, position: u32) -> Point {
-        let offset = |log: u32| self.order.offsets.get(log as usize).copied().unwrap_or(0);
-        let ms = self
-            .event(position)
-            .and_then(|it| Some(it.time? + offset(it.log) - offset(MIXED_LOG + 1)));
-        Point { position, ms }
-    }
-
-    fn span(&self, term: &Term, shown: &Range<u32>) -> Option<Span> {
-        let history = &self.history;
-        let extent = self.extent(term);
-        if extent.start >= shown.end || extent.end < shown.start {
-            return None;
-        }
-
-        let failover = || {
-            let before = history.previous(history.previous(term)?).filter(|it| it.served)?;
-            let loss = history.find(before, |fact| matches!(fact, Fact::LeaderLost(_)))?;
-            let end = history.find(term, |fact| matches!(fact, Fact::Established { .. }))?;
-            if !shown.contains(&loss.position) || !shown.contains(&end.position) {
-                return None;
-            }
-            Some((self.point(loss.position), self.point(end.position)))
-        };
-        Some(Span {
-            lane: term.log,
-            server: term.server,
-            role: term.role?,
-            epoch: term.epoch,
-            from: self.point(extent.start.max(shown.start)),
-            to: self.point(extent.end.min(shown.end)),
-            failover: failover(),
+            chart,
         })
     }
 
@@ -324,8 +258,8 @@ impl Report {
             servers.insert(server.id, server);
         }
 
-        for term in self.known_terms() {
-            let extent = self.extent(term);
+        for term in chart::known_terms(&self.history) {
+            let extent = chart::extent(&self.history, term);
             if let Some(id) = term.server
                 && (extent.start..=extent.end).contains(&position)
             {

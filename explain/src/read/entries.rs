@@ -7,9 +7,10 @@ use std::collections::BTreeMap;
 
 use super::entry::{ENTRY_LEN_MAX, Entry};
 use super::forms;
-use super::layout::{self, DAY_MS};
+use super::layout;
 use super::servers::{DISORDER_MS, MIXED_LOG};
 use crate::event::{Event, Fact, Sid, Word};
+use crate::time::DAY_MS;
 
 /// The number of lines of each routine form that are recorded per source.
 const ROUTINE_MAX: usize = 10;
@@ -45,6 +46,8 @@ struct Source {
     is_foreign: bool,
     /// The patterns of the routine lines that were recorded.
     routine: Vec<&'static str>,
+    /// The number of commits that were recorded in a row, and the index of the last.
+    commits: (u32, usize),
 }
 
 impl Entries {
@@ -295,6 +298,17 @@ impl Entries {
         }
 
         source.recorded_server = event.server.or(source.recorded_server);
+
+        // A busy server logs millions of commits. The latest one replaces its predecessor.
+        let (count, last) = source.commits;
+        if event.fact != Fact::Committed {
+            source.commits = (0, 0);
+        } else if count >= 2 && self.events[last].server == event.server {
+            self.events[last] = event;
+            return;
+        } else {
+            source.commits = (count + 1, self.events.len());
+        }
         self.events.push(event);
     }
 

@@ -100,9 +100,14 @@ const ZOOKEEPER: &[(&str, Build)] = &[
     ("Sending snapshot last zxid of peer is 0x{zxid}", |v| sent(Snap, None, Some(v[0]), None)),
     ("Sending DIFF$", |_| sent(Diff, None, None, None)),
     ("Sending TRUNC$", |_| sent(Trunc, None, None, None)),
+    ("Have quorum of supporters, sids: {ids}; *last processed zxid: 0x{zxid}", |v| {
+        Fact::Established { epoch: split_zxid(v[1]).0, quorum: Some(v[0] as u32) }
+    }),
     ("Have quorum of supporters*last processed zxid: 0x{zxid}", |v| Fact::Established {
         epoch: split_zxid(v[0]).0,
+        quorum: None,
     }),
+    ("Committing global session", |_| Fact::Committed),
     ("Unexpected exception causing shutdown while sock", |_| Fact::LearnerLost(None)),
     ("Unexpected exception in LearnerHandler:", |_| Fact::LearnerLost(None)),
     ("Synchronously closing socket to learner {id}", |v| Fact::LearnerClosed(v[0] as u32)),
@@ -138,7 +143,10 @@ const ZABLAB: &[(&str, Build)] = &[
     ("syncing server {id} from 0x{zxid} to 0x{zxid} using Diff", |v| syncing(Diff, v)),
     ("syncing server {id} from 0x{zxid} to 0x{zxid} using Trunc", |v| syncing(Trunc, v)),
     ("syncing server {id} from 0x{zxid} to 0x{zxid} using Snap", |v| syncing(Snap, v)),
-    ("established leadership in epoch {epoch}", |v| Fact::Established { epoch: v[0] as u32 }),
+    ("established leadership in epoch {epoch}", |v| Fact::Established {
+        epoch: v[0] as u32,
+        quorum: None,
+    }),
     ("disconnected server {id}*it did not respond", |v| Fact::LearnerLost(Some(v[0] as u32))),
 ];
 

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use crate::event::Sid;
+use crate::time::{DAY_MS, UNKNOWN_YEAR, days};
 
-pub(crate) const DAY_MS: i64 = 86_400_000;
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
@@ -199,15 +199,10 @@ pub(super) fn time(header: &str) -> Option<i64> {
     let syslog = || {
         let name = header.get(at.checked_sub(7)?..at - 4)?;
         let (month, _) = (1..).zip(MONTHS).find(|it| it.1 == name)?;
-        Some(days(4, month, number(at - 3, 2)?))
+        Some(days(UNKNOWN_YEAR, month, number(at - 3, 2)?))
     };
 
     Some(iso().or_else(syslog).unwrap_or(0) * DAY_MS + seconds * 1000 + ms)
-}
-
-fn days(year: i64, month: i64, day: i64) -> i64 {
-    let (year, month) = if month <= 2 { (year - 1, month + 9) } else { (year, month - 3) };
-    year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day
 }
 
 /// Returns the id from `[myid:1]` or from the name of the thread.

@@ -12,7 +12,6 @@ mod text;
 use std::io::{self, BufRead, Read};
 
 use self::entries::Entries;
-pub(crate) use self::layout::DAY_MS;
 pub(crate) use self::servers::MIXED_LOG;
 pub(crate) use self::text::Lines;
 use crate::event::Event;

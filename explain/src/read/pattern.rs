@@ -22,7 +22,7 @@ pub(crate) struct Match<'a> {
 }
 
 pub(crate) fn is_word(name: &str) -> bool {
-    matches!(name, "address" | "word" | "text")
+    matches!(name, "address" | "word" | "text" | "ids")
 }
 
 pub(crate) fn capture_names(pattern: &str) -> impl Iterator<Item = &str> {
@@ -96,7 +96,11 @@ pub(crate) fn match_start<'a>(mut pattern: &str, mut text: &'a str) -> Option<Ma
 
 /// Reads the capture `name`, which is a word or the rest of the line. Returns it and what follows.
 fn word<'a>(text: &'a str, name: &str) -> Option<(&'a str, &'a str)> {
-    let ends = if name == "text" { "\n(`" } else { "\n(` \t,)\"" };
+    let ends = match name {
+        "text" => "\n(`",
+        "ids" => ";",
+        _ => "\n(` \t,)\"",
+    };
     let end = text.find(|c| ends.contains(c)).unwrap_or(text.len());
     if end > WORD_MAX {
         return None;

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use super::per_epoch;
 use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Role, Sid, Stage};
 use crate::finding::{Arg, Findings};
@@ -16,9 +15,9 @@ const AFTERMATH_MS: i64 = 15_000;
 /// A leader and its epoch.
 type Leadership = (Sid, u32);
 
-struct Failures<'a> {
+struct Failures<'a, 'b> {
     history: &'a History,
-    findings: &'a mut Findings,
+    findings: &'a mut Findings<'b>,
     /// The leaders that logged the loss of their quorum.
     resigned: BTreeSet<Leadership>,
     /// The leaders whose end a finding explains.
@@ -91,7 +90,7 @@ fn leadership(term: &Term) -> Option<Leadership> {
     term.leader.zip(term.epoch)
 }
 
-impl Failures<'_> {
+impl Failures<'_, '_> {
     fn quorum_port(&mut self, term: &Term, loss: Option<&Event>) -> bool {
         let events = self.history.events_of(term);
         let attempt = events.iter().rfind(|it| matches!(it.fact, Fact::LeaderUnreachable(_)));
@@ -194,8 +193,7 @@ impl Failures<'_> {
         };
 
         self.ended.extend(leadership(term));
-        let finding =
-            self.findings.add_distinct(topic, term.leader, per_epoch(history, term.epoch), loss);
+        let finding = self.findings.add(topic, term.leader, loss);
         finding.cite(proof).arg("leader", Arg::leader(term.leader));
         true
     }
@@ -207,13 +205,7 @@ impl Failures<'_> {
             && term.role == Some(Role::Leading)
             && leadership(term).is_some_and(|it| self.ended.insert(it))
         {
-            let distinction = per_epoch(self.history, term.epoch);
-            let finding = self.findings.add_distinct(
-                "leader-stopped.restarted",
-                term.server,
-                distinction,
-                start,
-            );
+            let finding = self.findings.add("leader-stopped.restarted", term.server, start);
             finding.cite([&events[term.events.start], &events[term.events.end - 1]]);
         }
     }
@@ -236,7 +228,8 @@ impl Failures<'_> {
         }
 
         let is_explained = leadership(term).is_some_and(|it| self.ended.contains(&it));
-        if is_explained && (!is_silent || self.findings.has("leader-timed-out", term.leader)) {
+        if is_explained && (!is_silent || self.findings.has("leader-timed-out", term.leader, loss))
+        {
             return;
         }
 

@@ -3,8 +3,10 @@
 //! A false finding is worse than a missing one. A rule names a cause only if lines show it, never
 //! because a line is absent: an excerpt may omit anything.
 
+pub(crate) mod advice;
 mod connections;
 mod failures;
+mod guarantees;
 mod sync;
 mod voting;
 
@@ -14,30 +16,18 @@ use crate::event::{Cause, Fact, Sid, split_zxid};
 use crate::finding::{Arg, Args, Findings};
 use crate::notice::Notice;
 use crate::order::Order;
-use crate::read::DAY_MS;
 use crate::read::pattern::{capture_names, is_word};
 use crate::terms::History;
+use crate::time::DAY_MS;
 
-/// With more epochs, equal findings of different epochs collapse into one.
-const SEPARATE_EPOCHS_MAX: usize = 8;
-
-pub(crate) fn apply(history: &History, order: &Order) -> Findings {
-    let mut findings = Findings::default();
-    notices(history, &mut findings);
-    let slow_syncs = sync::explain(history, &mut findings);
-    let explained = failures::explain(history, &slow_syncs, &mut findings);
-    voting::explain(history, &mut findings);
-    connections::explain(history, &explained, &mut findings);
-    clocks(history, order, &mut findings);
-    findings
-}
-
-/// Returns the distinction that keeps the findings of different epochs apart.
-fn per_epoch(history: &History, epoch: Option<u32>) -> u64 {
-    if history.epochs.len() > SEPARATE_EPOCHS_MAX {
-        return 0;
-    }
-    epoch.map_or(0, u64::from)
+pub(crate) fn apply(history: &History, order: &Order, findings: &mut Findings) {
+    notices(history, findings);
+    let slow_syncs = sync::explain(history, findings);
+    let explained = failures::explain(history, &slow_syncs, findings);
+    voting::explain(history, findings);
+    connections::explain(history, &explained, findings);
+    guarantees::check(history, order, findings);
+    clocks(history, order, findings);
 }
 
 /// Returns the topic and the arguments of a notice, and the server that it names.
@@ -57,6 +47,7 @@ pub(crate) fn read_notice(
                 args.extend([(name, Arg::zxid(value)), ("epoch", Arg::text(split_zxid(value).0))])
             }
             "ownZxid" | "hexEpoch" | "hexOwn" => args.extend([(name, Arg::zxid(value))]),
+            "other" => args.extend([(name, Arg::server(value as Sid))]),
             "ms" => args.extend([(name, Arg::Number(value))]),
             "length" => {
                 let bytes = (value as u32).to_be_bytes();

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::per_epoch;
 use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Mode, Sid, SyncPlan, split_zxid};
 use crate::finding::{Arg, Findings};
@@ -121,8 +120,7 @@ fn choice(history: &History, term: &Term, index: usize, findings: &mut Findings)
         _ => return None,
     };
 
-    let finding =
-        findings.add_distinct(topic, Some(learner), per_epoch(history, term.epoch), event);
+    let finding = findings.add(topic, Some(learner), event);
     finding.cite(sent).arg("leader", Arg::leader(event.server)).arg("zxid", Arg::zxid(from));
     if let Fact::SyncPlan(plan) = event.fact {
         finding.arg("min", Arg::zxid(plan.min)).arg("max", Arg::zxid(plan.max));

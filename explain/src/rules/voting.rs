@@ -1,9 +1,9 @@
 //! Who won each election, and which elections found no quorum.
 
-use super::per_epoch;
 use crate::elections::Election;
 use crate::event::{Event, Fact, Role, Verdict, Vote};
 use crate::finding::{Arg, Finding, Findings};
+use crate::headline::ends_looking;
 use crate::read::MIXED_LOG;
 use crate::tally::{Outcome, Tally, counted};
 use crate::terms::{History, Term};
@@ -37,7 +37,7 @@ pub(super) fn explain(history: &History, findings: &mut Findings) {
             {
                 let fields =
                     ["election.epoch", "election.zxid", "election.id", "election.unopposed"];
-                if !fields.iter().any(|topic| findings.has(topic, term.server)) {
+                if !fields.iter().any(|topic| findings.has(topic, term.server, first)) {
                     findings.add("election.unknown", term.server, first);
                 }
             }
@@ -75,7 +75,7 @@ fn winner(history: &History, election: &Election<'_>, findings: &mut Findings) {
         None => "election.unopposed",
     };
 
-    let distinction = per_epoch(history, Some(winner.epoch));
+    let distinction = winner.epoch.into();
     // The loser's log shows the comparison best.
     let (own, others): (Vec<&Term>, Vec<&Term>) =
         election.terms.iter().partition(|term| term.server == loser.map(|it| it.leader));
@@ -149,7 +149,7 @@ fn unfinished(history: &History, term: &Term, findings: &mut Findings) {
     }
 
     let heard = |events| Tally::of(events).others().count();
-    let is_last = history.next(term).is_none() && term.log != MIXED_LOG;
+    let is_last = history.is_last(term) && term.log != MIXED_LOG && ends_looking(history, term);
     if is_last && stall.is_none_or(|last| heard(&events[..last]) < heard(events)) {
         standing(term, events, None, findings);
     }

@@ -86,8 +86,8 @@ impl LogReport {
         json(&self.0.rows(from..to))
     }
 
-    /// Returns the state at a position, or `null`.
-    pub fn moment(&self, position: u32) -> String {
-        json(&self.0.moment(position))
+    /// Returns the state at a position, or `null`. Its chart shows the incident, if one is given.
+    pub fn moment(&self, position: u32, incident: Option<usize>) -> String {
+        json(&self.0.moment_in(position, incident))
     }
 }

@@ -1,0 +1,150 @@
+//! Finds the periods in which a server served no clients, from its own log alone.
+
+use std::ops::Range;
+
+use crate::event::{Event, Fact, Role, Stage};
+use crate::read::MIXED_LOG;
+use crate::terms::{History, Term};
+
+/// A LOOKING server writes a line every minute. After a much longer silence, lines are missing.
+const SILENCE_MS_MAX: i64 = 4 * 3_600_000;
+/// A server that keeps a role for this long has synchronized, even if no line says so.
+const SETTLED_MS: i64 = 60_000;
+
+/// A period without service. Its fields are indexes of events.
+#[derive(Clone, Copy)]
+pub(crate) struct Absence {
+    pub first: usize,
+    /// The line at which the server serves again, or else the last that shows it absent.
+    pub last: usize,
+    /// Whether the log shows the end.
+    pub is_over: bool,
+}
+
+/// What a line shows about the service of its server.
+enum Sign {
+    Absent,
+    /// The server has a role, but may still fail to synchronize.
+    Joining,
+    /// The server begins to serve.
+    Ready,
+    /// The server has been serving for an unknown time.
+    Serving,
+}
+
+impl Absence {
+    pub fn events(&self) -> Range<usize> {
+        self.first..self.last + 1
+    }
+
+    /// Whether the absence begins with a new process, rather than with the loss of a leader.
+    pub fn is_start(&self, history: &History) -> bool {
+        history.events[self.first].fact == Fact::Started
+    }
+
+    /// Returns the line before a restart.
+    pub fn previous_line<'a>(&self, history: &'a History) -> Option<&'a Event> {
+        let previous = &history.events[self.first.checked_sub(1)?];
+        let is_same_log = previous.log == history.events[self.first].log;
+        if is_same_log && self.is_start(history) { Some(previous) } else { None }
+    }
+}
+
+/// Returns the absences in the order of their events.
+pub(crate) fn find(history: &History) -> Vec<Absence> {
+    let mut absences = Vec::new();
+    for terms in history.terms.chunk_by(|a, b| a.log == b.log) {
+        if terms[0].log == MIXED_LOG {
+            continue;
+        }
+
+        let mut search = Search { history, absences: &mut absences, open: None, joined: None };
+        for term in terms {
+            for index in term.events.clone() {
+                search.read(term, index);
+            }
+        }
+        search.close(search.joined);
+    }
+    absences
+}
+
+fn sign(term: &Term, event: &Event) -> Option<Sign> {
+    const FAILURES: [&str; 4] = ["quorum-lost", "not-established", "startup-failed", "fatal-error"];
+    let is_looking = term.role == Some(Role::Looking);
+    match event.fact {
+        Fact::Started | Fact::LeaderLost(_) | Fact::Role(Role::Looking, _) => Some(Sign::Absent),
+        Fact::NewElection { .. } | Fact::NotificationTimeout(_) => Some(Sign::Absent),
+        Fact::Notification(it) if is_looking && it.own_state == Some(Role::Looking) => {
+            Some(Sign::Absent)
+        }
+        Fact::Role(..) | Fact::ElectionTook(_) | Fact::SyncReceived(_) => Some(Sign::Joining),
+        Fact::Serving | Fact::Established { .. } => Some(Sign::Ready),
+        fact if FAILURES.iter().any(|kind| fact.is_notice(kind)) => Some(Sign::Absent),
+        fact if fact.is_notice("client-activity.session") => Some(Sign::Serving),
+        _ => None,
+    }
+}
+
+/// The search in one log.
+struct Search<'a> {
+    history: &'a History,
+    absences: &'a mut Vec<Absence>,
+    open: Option<Absence>,
+    /// The line that ends the open absence, unless the server fails to synchronize.
+    joined: Option<usize>,
+}
+
+impl Search<'_> {
+    fn read(&mut self, term: &Term, index: usize) {
+        let event = &self.history.events[index];
+        let Some(sign) = sign(term, event) else { return };
+
+        if let Some(open) = self.open
+            && event.ms_since(&self.history.events[open.last]) > Some(SILENCE_MS_MAX)
+        {
+            self.close(self.joined);
+        }
+
+        match sign {
+            Sign::Absent => {
+                if self.joined.is_some_and(|joined| self.has_served(joined, event)) {
+                    self.close(self.joined);
+                }
+                self.joined = None;
+                let first = self.open.map_or(index, |open| open.first);
+                self.open = Some(Absence { first, last: index, is_over: false });
+            }
+            Sign::Joining if self.open.is_some() => self.joined = Some(index),
+            Sign::Ready => self.close(Some(index)),
+            Sign::Serving if term.role != Some(Role::Looking) => {
+                self.close(self.joined.or(Some(index)));
+            }
+            _ => {}
+        }
+    }
+
+    /// Whether the server served between taking its role and this sign of a new absence.
+    fn has_served(&self, joined: usize, next: &Event) -> bool {
+        let has_failed_early = next.stage.is_some_and(|stage| stage != Stage::Broadcast)
+            || next.fact.is_notice("not-established");
+        if has_failed_early {
+            return false;
+        }
+
+        let joining = &self.history.events[joined];
+        self.history.term_of(joined).served
+            || next.fact == Fact::Started
+            || next.ms_since(joining) > Some(SETTLED_MS)
+    }
+
+    fn close(&mut self, end: Option<usize>) {
+        self.joined = None;
+        let Some(mut absence) = self.open.take() else { return };
+        if let Some(end) = end {
+            absence.last = end;
+            absence.is_over = true;
+        }
+        self.absences.push(absence);
+    }
+}

@@ -1,0 +1,139 @@
+//! The roles of the servers over time, around one line or one incident.
+
+use std::ops::Range;
+
+use serde::Serialize;
+
+use crate::event::{Event, Fact, Sid};
+use crate::incidents::Incident;
+use crate::order::Order;
+use crate::read::MIXED_LOG;
+use crate::terms::{History, Term};
+use crate::time::timestamp;
+
+/// A chart shows this many role changes at a time.
+const TERMS_SHOWN: usize = 40;
+/// A chart of an incident also shows the role changes that are this close to it.
+const CONTEXT_MS: i64 = 30_000;
+
+#[derive(Debug, Serialize)]
+pub(crate) struct Chart {
+    spans: Vec<Span>,
+    /// Positions in the neighboring parts of a long chart.
+    earlier: Option<u32>,
+    later: Option<u32>,
+}
+
+#[derive(Debug, Serialize)]
+struct Span {
+    lane: u32,
+    server: Option<Sid>,
+    session: Option<String>,
+    /// The role of a server, or the state of a session.
+    role: String,
+    leader: Option<Sid>,
+    epoch: Option<u32>,
+    from: Point,
+    to: Point,
+    /// For a new leader: from the loss of its predecessor until its epoch was established.
+    failover: Option<(Point, Point)>,
+}
+
+#[derive(Debug, Serialize)]
+struct Point {
+    position: u32,
+    /// On the clock of the chart.
+    ms: Option<i64>,
+    time: Option<String>,
+}
+
+pub(crate) struct Plotter<'a> {
+    pub history: &'a History,
+    pub order: &'a Order,
+    /// The log whose clock the chart has.
+    pub clock: u32,
+}
+
+/// A role is known until the next one, or else until the last line of the process.
+pub(crate) fn extent(history: &History, term: &Term) -> Range<u32> {
+    let last = term.events.end - usize::from(history.next(term).is_none());
+    history.events[term.events.start].position..history.events[last].position
+}
+
+pub(crate) fn known_terms(history: &History) -> impl Iterator<Item = &Term> {
+    history.terms.iter().filter(|term| term.log != MIXED_LOG && term.role.is_some())
+}
+
+impl Plotter<'_> {
+    /// Returns the part of the chart that has this position.
+    pub fn chart(&self, position: u32, incident: Option<&Incident>) -> Chart {
+        let whole = incident.map_or(0..u32::MAX, |it| self.surroundings(it, position));
+        let starts = known_terms(self.history).map(|term| extent(self.history, term).start);
+        let mut starts: Vec<u32> = starts.filter(|it| whole.contains(it)).collect();
+        starts.sort_unstable();
+
+        let page = starts.partition_point(|it| *it <= position).saturating_sub(1) / TERMS_SHOWN;
+        let first = page * TERMS_SHOWN;
+        let later = starts.get(first + TERMS_SHOWN).copied();
+        let begin = if first == 0 { whole.start } else { starts[first] };
+        let shown = begin..later.unwrap_or(whole.end);
+
+        let spans = known_terms(self.history).filter_map(|term| self.span(term, &shown)).collect();
+        Chart { spans, earlier: first.checked_sub(1).map(|index| starts[index]), later }
+    }
+
+    fn event(&self, position: u32) -> Option<&Event> {
+        self.order.events.get(position as usize).map(|index| &self.history.events[*index as usize])
+    }
+
+    /// Returns the positions of an incident and of a line, with those shortly before and after.
+    fn surroundings(&self, incident: &Incident, position: u32) -> Range<u32> {
+        let time = |position: u32| self.order.time(self.event(position)?);
+        let is_near = |position: u32, edge: u32| match time(position).zip(time(edge)) {
+            Some((a, b)) => (a - b).abs() <= CONTEXT_MS,
+            None => self.event(position).is_some(),
+        };
+
+        let cited = || incident.evidence.iter().copied().chain([position]);
+        let from = cited().fold(incident.from, u32::min);
+        let to = cited().fold(incident.to, u32::max);
+        let before = (0..from).rev().take_while(|it| is_near(*it, from)).count() as u32;
+        let after = (to + 1..).take_while(|it| is_near(*it, to)).count() as u32;
+        (from - before).saturating_sub(1)..to + after + 1
+    }
+
+    fn point(&self, position: u32) -> Point {
+        let shift = self.order.offsets.get(self.clock as usize).copied().unwrap_or(0);
+        let ms = self.event(position).and_then(|event| self.order.time(event)).map(|it| it - shift);
+        Point { position, ms, time: ms.map(timestamp) }
+    }
+
+    fn span(&self, term: &Term, shown: &Range<u32>) -> Option<Span> {
+        let history = self.history;
+        let extent = extent(history, term);
+        if extent.start >= shown.end || extent.end < shown.start {
+            return None;
+        }
+
+        let failover = || {
+            let before = history.previous(history.previous(term)?).filter(|it| it.served)?;
+            let loss = history.find(before, |fact| matches!(fact, Fact::LeaderLost(_)))?;
+            let end = history.find(term, |fact| matches!(fact, Fact::Established { .. }))?;
+            if !shown.contains(&loss.position) || !shown.contains(&end.position) {
+                return None;
+            }
+            Some((self.point(loss.position), self.point(end.position)))
+        };
+        Some(Span {
+            lane: term.log,
+            server: term.server,
+            session: None,
+            role: format!("{:?}", term.role?),
+            leader: term.leader,
+            epoch: term.epoch,
+            from: self.point(extent.start.max(shown.start)),
+            to: self.point(extent.end.min(shown.end)),
+            failover: failover(),
+        })
+    }
+}

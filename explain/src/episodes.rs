@@ -1,0 +1,139 @@
+//! Groups the absences of several servers into episodes, and finds the episode of a line.
+
+use std::collections::BTreeMap;
+
+use crate::absences::{self, Absence};
+use crate::event::{Event, Sid};
+use crate::order::Order;
+use crate::terms::History;
+
+/// An absence that begins much later than those of an episode is a new event, even if they last.
+const JOIN_MS: i64 = 60_000;
+/// Servers notice the same event at slightly different times.
+const SLACK_MS: i64 = 1000;
+/// A cause may be logged this long before the absence that it causes, and an error after it.
+const MARGIN_MS: i64 = 15_000;
+
+/// Absences that belong together, at most one for each log.
+pub(crate) struct Episode {
+    /// In the order of their beginnings.
+    pub absences: Vec<Absence>,
+}
+
+pub(crate) struct Episodes<'a> {
+    history: &'a History,
+    order: &'a Order,
+    pub all: Vec<Episode>,
+    /// The absences of each log in order, with their episodes.
+    by_log: BTreeMap<u32, Vec<(Absence, usize)>>,
+    logs: BTreeMap<Sid, u32>,
+}
+
+impl<'a> Episodes<'a> {
+    pub fn new(history: &'a History, order: &'a Order) -> Episodes<'a> {
+        let mut episodes = Episodes {
+            history,
+            order,
+            all: Vec::new(),
+            by_log: BTreeMap::new(),
+            logs: BTreeMap::new(),
+        };
+
+        let mut absences = absences::find(history);
+        absences.sort_unstable_by_key(|absence| history.events[absence.first].position);
+        for absence in absences {
+            episodes.add(absence);
+        }
+        episodes
+    }
+
+    /// The time on a clock that all logs share. Lines without a time are simultaneous.
+    fn time(&self, event: usize) -> i64 {
+        self.order.time(&self.history.events[event]).unwrap_or(0)
+    }
+
+    fn add(&mut self, absence: Absence) {
+        // Only the latest episodes can still be joined.
+        const RECENT: usize = 20;
+
+        let mut recent = (0..self.all.len()).rev().take(RECENT);
+        let joined = recent.find(|index| self.belongs_to(&absence, &self.all[*index]));
+        let index = joined.unwrap_or(self.all.len());
+        if joined.is_none() {
+            self.all.push(Episode { absences: Vec::new() });
+        }
+        self.all[index].absences.push(absence);
+
+        let first = &self.history.events[absence.first];
+        self.by_log.entry(first.log).or_default().push((absence, index));
+        if let Some(server) = first.server {
+            self.logs.entry(server).or_insert(first.log);
+        }
+    }
+
+    fn belongs_to(&self, absence: &Absence, episode: &Episode) -> bool {
+        let events = &self.history.events;
+        let log = events[absence.first].log;
+        if episode.absences.iter().any(|other| events[other.first].log == log) {
+            return false;
+        }
+
+        let begin = self.time(absence.first);
+        let episode_begin = self.time(episode.absences[0].first);
+        let episode_end = episode.absences.iter().map(|it| self.time(it.last)).max().unwrap_or(0);
+        let overlaps = begin <= episode_end + SLACK_MS;
+        let is_soon = begin <= episode_begin + JOIN_MS;
+        if !absence.is_start(self.history) {
+            return overlaps && is_soon;
+        }
+
+        // A new process may have been down since the episode began, and may be what ends it.
+        let last_line = absence.previous_line(self.history).and_then(|it| self.order.time(it));
+        let was_down = last_line.is_none_or(|time| time <= episode_begin + SLACK_MS);
+        let has_lost_leader = !episode.absences[0].is_start(self.history);
+        (overlaps && (is_soon || was_down)) || (is_soon && was_down && has_lost_leader)
+    }
+
+    /// Returns the episode in which a line's server was absent, or else the server that it is about.
+    pub fn of(&self, event: &Event, subject: Option<Sid>) -> Option<usize> {
+        self.during_own_absence(event).or_else(|| self.during_absence_of(subject?, event))
+    }
+
+    fn during_own_absence(&self, event: &Event) -> Option<usize> {
+        let absences = self.by_log.get(&event.log)?;
+        let events = &self.history.events;
+        let begun = absences.partition_point(|it| events[it.0.first].position <= event.position);
+
+        let previous = begun.checked_sub(1).map(|index| absences[index]);
+        if let Some((absence, episode)) = previous {
+            let last = &events[absence.last];
+            let is_aftermath = !absence.is_over && event.ms_since(last) <= Some(MARGIN_MS);
+            if event.position <= last.position || is_aftermath {
+                return Some(episode);
+            }
+        }
+
+        if let Some(&(absence, episode)) = absences.get(begun)
+            && events[absence.first].ms_since(event) <= Some(MARGIN_MS)
+            && !absence.is_start(self.history)
+        {
+            return Some(episode);
+        }
+
+        // Other threads may log the last lines of an absence after its end.
+        let (absence, episode) = previous?;
+        if event.ms_since(&events[absence.last])? <= SLACK_MS { Some(episode) } else { None }
+    }
+
+    fn during_absence_of(&self, server: Sid, event: &Event) -> Option<usize> {
+        let absences = self.by_log.get(self.logs.get(&server)?)?;
+        let time = self.order.time(event).unwrap_or(0);
+        let ended = absences.partition_point(|it| self.time(it.0.last) + SLACK_MS < time);
+        let &(absence, episode) = absences.get(ended)?;
+
+        // Before a restart, the server may have been down since its last line.
+        let last_line = absence.previous_line(self.history).and_then(|it| self.order.time(it));
+        let begin = last_line.unwrap_or(self.time(absence.first) - MARGIN_MS);
+        if begin <= time + SLACK_MS { Some(episode) } else { None }
+    }
+}

@@ -1,0 +1,365 @@
+//! Turns episodes into incidents: outages, changes of leader, absent servers and restarts.
+
+use std::collections::BTreeSet;
+
+use super::{Context, Impact, Incident, Rank};
+use crate::InsertAll;
+use crate::absences::Absence;
+use crate::episodes::Episodes;
+use crate::event::{Event, Fact, Role, Sid};
+use crate::finding::{Arg, Finding, Message};
+use crate::kinds::{Part, Severity};
+use crate::tally::Outcome;
+use crate::terms::Term;
+
+/// Clients reconnect within this time without losing their sessions, with usual timeouts.
+const BRIEF_MS: u64 = 5000;
+/// A server that is absent for this long after the others have a leader is an incident of its own.
+const STRAGGLER_MS: i64 = 60_000;
+/// A delay below this explains no timeout. The default `syncLimit` is 10 s.
+const SYNC_LIMIT_MS_MIN: u64 = 1000;
+
+/// Absences that are one incident.
+struct Case<'a> {
+    absences: Vec<Absence>,
+    /// The findings that belong to it.
+    members: Vec<usize>,
+    /// The term in which the first server had served before.
+    before: Option<&'a Term>,
+    /// The first term of a new leader, or of its follower, and the line at which it serves.
+    takeover: Option<(&'a Term, &'a Event)>,
+}
+
+pub(super) fn add(context: &mut Context, episodes: &Episodes, incidents: &mut Vec<Incident>) {
+    let mut members = vec![Vec::new(); episodes.all.len()];
+    for (index, finding) in context.findings.iter().enumerate() {
+        // Other trouble with clients does not depend on the servers' roles.
+        let is_consequence = matches!(finding.kind, "session-expired" | "client-ahead");
+        let is_related = finding.part() < Part::Request || is_consequence;
+        if let Some(episode) = finding.episode
+            && is_related
+            && finding.incident.is_none()
+        {
+            members[episode].push(index);
+        }
+    }
+
+    for (episode, members) in episodes.all.iter().zip(members) {
+        let mut case = Case::new(context, episode.absences.clone(), members);
+        let stragglers = case.split_off_stragglers(context);
+        for case in [Some(case), stragglers].into_iter().flatten() {
+            if let Some((incident, members)) = case.describe(context) {
+                context.push(incidents, incident, &members);
+            }
+        }
+    }
+}
+
+impl<'a> Case<'a> {
+    fn new(context: &Context<'a>, absences: Vec<Absence>, members: Vec<usize>) -> Case<'a> {
+        let history = context.history;
+        let served_before = |absence: &Absence| {
+            let term = history.term_of(absence.first);
+            let has_role = |term: &&Term| term.role.is_some_and(|role| role != Role::Looking);
+            Some(term).filter(has_role).or_else(|| history.previous(term).filter(has_role))
+        };
+        let before = served_before(&absences[0]);
+
+        let is_new = |term: &Term| {
+            let has_new_epoch = before.and_then(|it| it.epoch.zip(term.epoch)).map(|(a, b)| a < b);
+            let is_elected = matches!(term.outcome, Some(Outcome::Elected { .. }));
+            term.role == Some(Role::Leading) || has_new_epoch.unwrap_or(is_elected)
+        };
+        let ends = absences.iter().filter(|it| it.is_over);
+        let ends = ends.map(|it| (history.term_of(it.last), &history.events[it.last]));
+        let takeover = ends.filter(|it| is_new(it.0)).min_by_key(|it| it.1.position);
+        Case { absences, members, before, takeover }
+    }
+
+    /// Separates the servers that stay absent after the others have a new leader.
+    fn split_off_stragglers(&mut self, context: &Context<'a>) -> Option<Case<'a>> {
+        let (_, takeover) = self.takeover?;
+        let limit = context.order.time(takeover)? + STRAGGLER_MS;
+        let events = &context.history.events;
+        let is_late = |it: &Absence| context.order.time(&events[it.last]) > Some(limit);
+        let has_failed = |it: &Absence| !it.is_over && it.is_start(context.history);
+
+        let (late, prompt): (Vec<Absence>, Vec<Absence>) =
+            self.absences.iter().partition(|it| is_late(it) || has_failed(it));
+        if late.is_empty() {
+            return None;
+        }
+        self.absences = prompt;
+
+        let is_theirs = |index: &usize| {
+            let finding = &context.findings[*index];
+            let last = context.event(finding.extent.1);
+            late.iter().any(|it| events[it.first].log == last.log)
+                && last.position > takeover.position
+        };
+        let (theirs, own) = self.members.iter().partition(|index| is_theirs(index));
+        self.members = own;
+        Some(Case { absences: late, members: theirs, before: None, takeover: None })
+    }
+
+    fn problems<'b>(&self, context: &'b Context) -> impl Iterator<Item = (usize, &'b Finding)> {
+        let findings = self.members.iter().map(|index| (*index, &context.findings[*index]));
+        findings.filter(|it| it.1.severity == Severity::Problem)
+    }
+
+    fn servers(&self, context: &Context) -> BTreeSet<Sid> {
+        let events = &context.history.events;
+        self.absences.iter().filter_map(|it| events[it.first].server).insert_all()
+    }
+
+    /// Whether a server failed to start or to join, beyond the refusals of every start.
+    fn has_failure(&self, context: &Context) -> bool {
+        let has_served = self.absences.iter().all(|it| it.is_over);
+        self.problems(context).any(|(_, finding)| match finding.part() {
+            Part::Exit | Part::Symptom => true,
+            Part::Leadership => finding.topic != "leader-stopped.restarted",
+            Part::Fault => !has_served && !finding.is_healed,
+            _ => false,
+        })
+    }
+
+    /// Returns the incident and its findings, unless the servers merely started.
+    fn describe(&self, context: &Context) -> Option<(Incident, Vec<usize>)> {
+        let history = context.history;
+        let has_failure = self.has_failure(context);
+        // An excerpt may begin with the first election of a process.
+        let has_loss = self.absences.iter().any(|absence| {
+            let first = &history.events[absence.first];
+            let follows_role = history
+                .previous(history.term_of(absence.first))
+                .is_some_and(|it| it.role.is_some());
+            let is_election = history.term_of(absence.first).role == Some(Role::Looking);
+            first.fact != Fact::Started && (follows_role || !is_election)
+        });
+        let is_restart = self.absences.iter().any(|it| it.previous_line(history).is_some());
+
+        let mut incident = if has_loss || has_failure {
+            self.absence(context, has_failure)
+        } else if is_restart {
+            self.restart(context)
+        } else {
+            return None;
+        };
+
+        if let Some(cause) = incident.cause.map(|index| &context.findings[index]) {
+            incident.advice.insert(0, cause.next.clone());
+            incident.position = cause.position;
+            incident.lesson = cause.lesson;
+        }
+
+        // An unrelated problem must not disappear in an incident that needs no attention.
+        let is_folded = |index: &usize| {
+            let finding = &context.findings[*index];
+            let is_lost_leader = self.before.is_some_and(|it| it.leader == finding.server);
+            let is_effect = match finding.part() {
+                Part::Connection | Part::Link => is_lost_leader,
+                part => matches!(part, Part::Leadership | Part::Symptom),
+            };
+            incident.severity != Impact::Recovered
+                || finding.severity != Severity::Problem
+                || finding.is_healed
+                || is_effect
+        };
+        let members = self.members.iter().copied().filter(is_folded).collect();
+        Some((incident, members))
+    }
+
+    fn extent(&self, context: &Context) -> (u32, u32) {
+        let position = |index: usize| context.history.events[index].position;
+        let from = position(self.absences[0].first);
+        let last = self.absences.iter().map(|it| position(it.last)).max().unwrap_or(from);
+        (from, self.takeover.map_or(last, |(_, event)| event.position))
+    }
+
+    fn restart(&self, context: &Context) -> Incident {
+        let (from, to) = self.extent(context);
+        let is_over = self.absences.iter().all(|it| it.is_over);
+        let args = [("servers", Arg::servers(self.servers(context)))];
+        let mut incident =
+            context.incident("restart", Message::new("incident.restart", args), from, to);
+        incident.severity = Impact::Recovered;
+        incident.rank = Rank::Server;
+        incident.is_open = !is_over;
+        incident.lesson = "catching-up";
+        incident.effect.push(Message::new("effect.restart", []));
+        if is_over {
+            incident.effect.push(Message::new("effect.rejoined", []));
+        }
+
+        // The loss of a server's data is worth a look, although the ensemble repairs it.
+        if let Some((index, _)) = self.problems(context).find(|it| it.1.kind == "data-reset") {
+            incident.cause = Some(index);
+            incident.severity = Impact::Problem;
+        }
+        incident
+    }
+
+    fn absence(&self, context: &Context, has_failure: bool) -> Incident {
+        let (from, to) = self.extent(context);
+        let servers = self.servers(context);
+        let mut incident = context.incident("server-out", Message::new("", []), from, to);
+        incident.is_open = self.takeover.is_none() && self.absences.iter().any(|it| !it.is_over);
+        incident.lesson = "leader-election";
+
+        let is_brief = !incident.is_open && incident.duration_ms < Some(BRIEF_MS);
+        incident.cause = self.cause(context, is_brief);
+        let cause = incident.cause.map(|index| &context.findings[index]);
+        let is_expected = cause.is_none_or(|it| {
+            matches!(it.kind, "leader-stopped" | "learner-lost" | "zxid-rollover")
+                || it.topic == "disconnected"
+        });
+        let is_timeout = self.problems(context).any(|it| it.1.topic.ends_with(".silent"));
+        if is_brief && is_expected && !is_timeout {
+            incident.severity = Impact::Recovered;
+        }
+
+        let is_majority = 2 * servers.len() > context.voters.len().max(2);
+        let has_lost_quorum = self.problems(context).any(|it| it.1.kind == "quorum-lost");
+        let is_start = self.absences.iter().all(|it| it.is_start(context.history));
+        let has_voted = self.absences.iter().any(|it| {
+            let events = &context.history.events[it.events()];
+            events.iter().any(|event| {
+                matches!(
+                    event.fact,
+                    Fact::Role(..)
+                        | Fact::NewElection { .. }
+                        | Fact::NotificationTimeout(_)
+                        | Fact::LeaderLost(_)
+                )
+            })
+        });
+        let is_quick = incident.duration_ms < Some(STRAGGLER_MS.unsigned_abs());
+        let new_leader = self.takeover.and_then(|(term, _)| term.leader);
+        let old_leader = self.before.and_then(|term| term.leader);
+
+        let names = ("servers", Arg::servers(servers));
+        if self.takeover.is_some() && is_quick && !is_start {
+            incident.kind = "failover";
+            incident.rank = Rank::Outage;
+            incident.title = failover_title(old_leader, new_leader);
+            let effect = if is_brief { "effect.failover" } else { "effect.outage" };
+            incident.effect.push(Message::new(effect, []));
+        } else if is_majority && has_voted {
+            incident.kind = "outage";
+            incident.rank = Rank::Outage;
+            incident.title = Message::new("incident.noLeader", [names]);
+            incident.effect.push(Message::new("effect.outage", []));
+        } else {
+            let title = match (has_voted || has_lost_quorum, is_start) {
+                (true, _) => "incident.noLeader",
+                (false, true) => "incident.notStarted",
+                (false, false) => "incident.stopped",
+            };
+            incident.title = Message::new(title, [names.clone()]);
+            incident.effect.push(Message::new("effect.serverOut", [names]));
+            self.add_others(context, &mut incident);
+        }
+
+        if incident.is_open {
+            incident.effect.push(Message::new("effect.open", []));
+        } else if incident.kind != "failover" && new_leader.is_some() {
+            incident
+                .effect
+                .push(Message::new("effect.leader", [("leader", Arg::leader(new_leader))]));
+        }
+        if incident.cause.is_none() && (has_failure || incident.severity == Impact::Problem) {
+            self.add_symptom(context, &mut incident);
+        }
+        incident
+    }
+
+    /// Says whether the rest of the ensemble served while a minority was absent.
+    fn add_others(&self, context: &Context, incident: &mut Incident) {
+        let history = context.history;
+        let servers = self.servers(context);
+        let is_leader_lost = self.problems(context).any(|(_, finding)| {
+            matches!(finding.kind, "leader-stopped" | "leader-timed-out" | "quorum-lost")
+        });
+        let has_led_throughout = |term: &&Term| {
+            let has_lasted = match history.events.get(term.events.end) {
+                _ if history.is_last(term) => !is_leader_lost,
+                Some(next) if next.fact != Fact::Started => next.position > incident.to,
+                _ => history.events[term.events.end - 1].position > incident.to,
+            };
+            has_lasted && term.server.is_some_and(|id| !servers.contains(&id))
+        };
+        let begun = context
+            .leaders
+            .partition_point(|it| history.events[it.events.start].position < incident.from);
+        let leader = context.leaders[..begun].last().filter(|term| has_led_throughout(term));
+
+        let has_rejoined = self.problems(context).any(|it| it.1.kind == "disconnected");
+        incident.rank = Rank::Server;
+        if let Some(term) = leader {
+            let leader = ("leader", Arg::leader(term.server));
+            incident.effect.push(Message::new("effect.othersServed", [leader]));
+        } else if !has_rejoined && context.voters.len() > 1 {
+            incident.rank = Rank::Outage;
+            incident.effect.push(Message::new("effect.othersUnknown", []));
+        }
+    }
+
+    /// Without a cause, the first symptom has the best description and advice.
+    fn add_symptom(&self, context: &Context, incident: &mut Incident) {
+        if let Some((_, symptom)) = self.problems(context).find(|it| it.1.part() == Part::Symptom) {
+            incident.effect.extend([symptom.message("title"), symptom.message("text")]);
+            incident.advice.push(symptom.next.clone());
+            incident.evidence.extend(&symptom.evidence);
+            incident.position = symptom.position;
+            incident.lesson = symptom.lesson;
+        } else {
+            incident.effect.push(Message::new("effect.noCause", []));
+        }
+    }
+
+    /// Chooses the finding that comes first in the chain of causes.
+    fn cause(&self, context: &Context, is_brief: bool) -> Option<usize> {
+        let servers = self.servers(context);
+        let old_leader = self.before.and_then(|term| term.leader);
+        let has_stopped = self.problems(context).any(|it| it.1.kind == "leader-stopped");
+
+        let explains = |finding: &Finding| {
+            let is_involved =
+                finding.server.is_none_or(|id| Some(id) == old_leader || servers.contains(&id));
+            // Once another server leads, only the fate of the old leader explains the change.
+            let is_about_leader = old_leader.is_none() || finding.server == old_leader;
+            let fits = is_about_leader || !is_brief || self.takeover.is_none();
+            match finding.part() {
+                Part::Fault => {
+                    fits && finding.kind != "data-reset" && !(finding.is_healed && is_brief)
+                }
+                Part::Delay => {
+                    let is_long = finding.args.get("ms") >= Some(&Arg::Number(SYNC_LIMIT_MS_MIN));
+                    is_involved && is_long && !has_stopped
+                }
+                Part::Exit | Part::Leadership => fits,
+                Part::Connection => !is_brief,
+                Part::Link => self.takeover.is_none() || !is_brief,
+                _ => false,
+            }
+        };
+
+        // A refusal also follows from a start, and a general line from a specific one.
+        let is_vague = |it: &Finding| {
+            matches!(it.kind, "port-refused" | "learner-lost" | "disconnected" | "member-lists")
+        };
+        let candidates = self.problems(context).filter(|it| explains(it.1));
+        let best = candidates.min_by_key(|(_, it)| (it.part(), is_vague(it), it.extent.0));
+        best.map(|it| it.0)
+    }
+}
+
+fn failover_title(old: Option<Sid>, new: Option<Sid>) -> Message {
+    let leader = ("leader", Arg::server(new));
+    match (old, new) {
+        (_, None) => Message::new("incident.elected", []),
+        (Some(_), _) if old == new => Message::new("incident.reelected", [leader]),
+        (Some(_), _) => Message::new("incident.takeover", [leader, ("other", Arg::server(old))]),
+        (None, _) => Message::new("incident.newLeader", [leader]),
+    }
+}

@@ -1,0 +1,128 @@
+//! The incidents that are named after a finding: violations, and problems outside an episode.
+
+use super::{Context, Impact, Incident, Rank};
+use crate::finding::{Finding, Message};
+use crate::kinds::{Part, Severity};
+
+/// Problems of the servers that begin within this time of each other are one incident.
+const TOGETHER_MS: i64 = 60_000;
+/// Trouble that heals within this time is not an incident.
+const HEALED_MS: u64 = 60_000;
+
+pub(super) fn add_violations(context: &mut Context, incidents: &mut Vec<Incident>) {
+    let is_kind = |it: &Finding, kinds: &[&str]| kinds.contains(&it.kind);
+    let indexes = |context: &Context, wanted: &dyn Fn(&Finding) -> bool| {
+        Vec::from_iter((0..context.findings.len()).filter(|it| wanted(&context.findings[*it])))
+    };
+
+    let violations = indexes(context, &|it| it.part() == Part::Violation);
+    let mut clues = indexes(context, &|it| is_kind(it, &["member-lists", "data-reset"]));
+    for (number, index) in violations.iter().enumerate() {
+        let finding = &context.findings[*index];
+        let mut incident = context.incident_about(*index, finding.extent.0, finding.extent.1);
+        incident.severity = Impact::Violation;
+        incident.advice.insert(0, Message::new("advice.copy", []));
+        incident.is_open = finding.topic == "two-leaders";
+        if finding.args.contains_key("discarded") {
+            incident.effect.push(finding.message("discarded"));
+        }
+
+        // The clues up to the next violation belong to this one.
+        let wanted = if finding.kind == "two-leaders" { "member-lists" } else { "data-reset" };
+        let end = match violations.get(number + 1) {
+            _ if wanted == "data-reset" => finding.position,
+            Some(next) => context.findings[*next].position,
+            None => u32::MAX,
+        };
+        let passed = clues.partition_point(|it| context.findings[*it].extent.0 < end);
+        let mut members: Vec<usize> = clues.drain(..passed).collect();
+        members.retain(|it| context.findings[*it].kind == wanted);
+
+        incident.cause = members.last().copied();
+        context.push(incidents, incident, &members);
+    }
+
+    // Different member lists are a danger even while the ensemble works.
+    let lists = indexes(context, &|it| it.kind == "member-lists" && it.incident.is_none());
+    for group in groups(context, &lists) {
+        let mut incident = incident_of(context, &group);
+        if !group.iter().all(|it| context.findings[*it].is_healed) {
+            incident.rank = Rank::Danger;
+            incident.is_open = true;
+        }
+        context.push(incidents, incident, &group);
+    }
+}
+
+pub(super) fn add_remaining(context: &mut Context, incidents: &mut Vec<Incident>) {
+    let mut remaining = Vec::new();
+    for index in 0..context.findings.len() {
+        if !context.is_free_problem(index) {
+            continue;
+        }
+        let incident = incident_of(context, &[index]);
+        let finding = &mut context.findings[index];
+        if finding.is_healed
+            && incident.duration_ms < Some(HEALED_MS)
+            && finding.kind != "data-reset"
+        {
+            finding.severity = Severity::Detail;
+        } else {
+            remaining.push(index);
+        }
+    }
+
+    for group in groups(context, &remaining) {
+        let mut incident = incident_of(context, &group);
+        let is_healed = |it: &usize| context.findings[*it].is_healed;
+        if group.iter().all(is_healed) && incident.kind != "data-reset" {
+            incident.severity = Impact::Recovered;
+            incident.effect.push(Message::new("effect.healed", []));
+            for index in &group {
+                context.findings[*index].severity = Severity::Event;
+            }
+        }
+        context.push(incidents, incident, &group);
+    }
+}
+
+/// Groups findings that are in the order of their beginnings.
+fn groups(context: &Context, indexes: &[usize]) -> Vec<Vec<usize>> {
+    // Only the latest groups can still be joined.
+    const RECENT: usize = 20;
+
+    let belong_together = |a: usize, b: usize| {
+        let (a, b) = (&context.findings[a], &context.findings[b]);
+        let is_related = a.kind == b.kind || a.part().max(b.part()) < Part::Request;
+        let delay = context.time(b.extent.0).zip(context.time(a.extent.0)).map(|(b, a)| b - a);
+        is_related && delay.is_none_or(|ms| ms.abs() <= TOGETHER_MS)
+    };
+
+    let mut groups: Vec<Vec<usize>> = Vec::new();
+    for index in indexes {
+        let mut recent = groups.iter_mut().rev().take(RECENT);
+        match recent.find(|group| belong_together(group[0], *index)) {
+            Some(group) => group.push(*index),
+            None => groups.push(vec![*index]),
+        }
+    }
+    groups
+}
+
+/// Returns an incident about the finding that comes first in the chain of causes.
+fn incident_of(context: &Context, group: &[usize]) -> Incident {
+    let findings = || group.iter().map(|index| (*index, &context.findings[*index]));
+    let main = findings().min_by_key(|(_, it)| (it.is_healed, it.part(), it.extent.0));
+    let main = main.map_or(group[0], |it| it.0);
+
+    let from = context.findings[group[0]].extent.0;
+    let ends = findings().map(|(_, it)| it.healed_at.unwrap_or(it.extent.1));
+    let mut incident = context.incident_about(main, from, ends.max().unwrap_or(from));
+
+    let finding = &context.findings[main];
+    let is_lasting = finding.kind == "foreign-protocol" && finding.count > 1;
+    if finding.part() < Part::Request || is_lasting {
+        incident.rank = Rank::Server;
+    }
+    incident
+}

@@ -1,0 +1,110 @@
+//! Chooses each finding's advice. Where it would send the user to a log that was supplied, it
+//! says what that log shows instead.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::event::{Event, Fact, ROLES, Role, Sid};
+use crate::finding::{Arg, Finding, Message};
+use crate::order::Order;
+use crate::read::MIXED_LOG;
+use crate::terms::History;
+use crate::time::readable;
+
+/// A server needs this long from its start until it listens for votes.
+const LISTEN_MS: i64 = 2000;
+
+/// What a server's log shows at some time.
+enum State<'a> {
+    /// A process ran, and had this role.
+    Running(Role),
+    /// The next line is this start of a process.
+    Down(&'a Event),
+    /// This is the log's last line.
+    Ended(&'a Event),
+}
+
+struct Witnesses<'a> {
+    history: &'a History,
+    order: &'a Order,
+    /// The events of each server's first log.
+    logs: BTreeMap<Sid, &'a [Event]>,
+}
+
+pub(crate) fn choose(
+    history: &History,
+    order: &Order,
+    voters: &BTreeSet<Sid>,
+    findings: &mut [Finding],
+) {
+    let mut logs = BTreeMap::new();
+    for log in history.events.chunk_by(|a, b| a.log == b.log).filter(|it| it[0].log != MIXED_LOG) {
+        if let Some(server) = log[0].server {
+            logs.entry(server).or_insert(log);
+        }
+    }
+    let is_complete = voters.len() > 1 && voters.iter().all(|id| logs.contains_key(id));
+
+    let witnesses = Witnesses { history, order, logs };
+    for finding in findings {
+        finding.next = match finding.kind {
+            "no-quorum" | "quorum-lost" | "not-established" if is_complete => {
+                Message::new(&format!("{}.nextWithLogs", finding.kind), [])
+            }
+            _ => witnesses.advice(finding).unwrap_or_else(|| finding.message("next")),
+        };
+    }
+}
+
+impl Witnesses<'_> {
+    /// Returns advice from the log of the server that a finding from another log is about.
+    fn advice(&self, finding: &Finding) -> Option<Message> {
+        let subject = match finding.kind {
+            "quorum-port" if finding.topic != "quorum-port.tls" => "quorumPort",
+            "port-refused" | "no-callback" => "port",
+            "port-unreachable" if !matches!(finding.topic, "port-unreachable.tls") => "port",
+            "leader-stopped" => "stopped",
+            "leader-timed-out" | "learner-timed-out" => "silent",
+            "leader-lost" | "learner-lost" => "closed",
+            _ => return None,
+        };
+        let event = &self.history.events[self.order.events[finding.position as usize] as usize];
+        let server = finding.server.filter(|id| event.server != Some(*id))?;
+
+        let time = |line: &Event| Some(("time", Arg::Text(readable(line.time?))));
+        let (case, detail) = match self.state(self.logs.get(&server)?, event)? {
+            State::Down(start) => ("down".to_owned(), time(start)?),
+            State::Ended(last) => ("ended".to_owned(), time(last)?),
+            State::Running(role) => {
+                let name = ROLES.iter().find(|it| it.1 == role)?.0;
+                let case = match subject {
+                    "stopped" => return None,
+                    "quorumPort" if role != Role::Leading => "notLeading",
+                    other => other,
+                };
+                (case.to_owned(), ("role", Arg::text(name)))
+            }
+        };
+        Some(Message::new(&format!("witness.{case}"), [("server", Arg::server(server)), detail]))
+    }
+
+    fn state<'a>(&self, log: &'a [Event], event: &Event) -> Option<State<'a>> {
+        let time = self.order.time(event)?;
+        let written = log.partition_point(|it| self.order.time(it) <= Some(time));
+        let is_aligned = self.order.is_aligned(log[0].log, event.log);
+
+        let Some(next) = log.get(written) else {
+            return if is_aligned { log.last().map(State::Ended) } else { None };
+        };
+        if next.fact == Fact::Started && is_aligned {
+            return Some(State::Down(next));
+        }
+
+        let previous = log[..written].last()?;
+        if previous.fact == Fact::Started && time - self.order.time(previous)? < LISTEN_MS {
+            return None;
+        }
+        let index = self.order.events[previous.position as usize] as usize;
+        let role = self.history.term_of(index).role?;
+        if next.fact == Fact::Started { None } else { Some(State::Running(role)) }
+    }
+}

@@ -1,0 +1,356 @@
+//! Checks the history against ZooKeeper's guarantees.
+//!
+//! A deposed leader may lead for a while without noticing, clocks differ, and logs have gaps. So
+//! each check rests on epochs, zxids, quorums or the order within one log, which no legal run can
+//! produce. Only one compares clocks, and only those that messages have aligned.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::InsertAll;
+use crate::event::{Event, Fact, Role, Sid, SyncPlan, split_zxid};
+use crate::finding::{Arg, Finding, Findings};
+use crate::order::{CLOCK_ERROR_MS, Order};
+use crate::read::MIXED_LOG;
+use crate::terms::{History, Term};
+use crate::time::has_year;
+
+/// A leader that has lost its quorum notices within `syncLimit`, which is far shorter than this.
+const NOTICE_MS: i64 = 60_000;
+/// Leaders that are further apart may belong to different stages of a reconfigured ensemble.
+const CONTEMPORARY_MS: i64 = 300_000;
+/// The number of preceding leaders with which a leader is compared.
+const COMPARED: usize = 10;
+
+/// A term in which a leader established its epoch.
+struct Leadership<'a> {
+    term: &'a Term,
+    leader: Sid,
+    epoch: u32,
+    established: &'a Event,
+    /// The servers that established the epoch. It is empty if the line does not list them.
+    quorum: BTreeSet<Sid>,
+}
+
+/// A server that started with less than its log had shown before.
+struct Reset<'a> {
+    server: Sid,
+    /// The latest epoch that the server had reached, and a line from that time.
+    epoch: u32,
+    before: &'a Event,
+    /// The first line that shows the loss.
+    after: &'a Event,
+    is_empty: bool,
+}
+
+struct Checks<'a> {
+    history: &'a History,
+    order: &'a Order,
+    /// In the merged order.
+    leaderships: Vec<Leadership<'a>>,
+    /// By their server and position.
+    resets: BTreeMap<(Sid, u32), Reset<'a>>,
+}
+
+pub(super) fn check(history: &History, order: &Order, findings: &mut Findings) {
+    let mut leaderships: Vec<Leadership> =
+        history.terms.iter().filter_map(|term| Leadership::new(history, term)).collect();
+    leaderships.sort_unstable_by_key(|it| it.established.position);
+    let checks = Checks { history, order, leaderships, resets: resets(history) };
+
+    for reset in checks.resets.values() {
+        let topic = if reset.is_empty { "data-reset.empty" } else { "data-reset.older" };
+        let finding = findings.add(topic, Some(reset.server), reset.after);
+        finding.cite([reset.before]).arg("epoch", Arg::text(reset.epoch));
+    }
+
+    // A violation replaces the history, so later leaders are compared only with the new one.
+    let mut first = 0;
+    let mut since = 0;
+    for (index, later) in checks.leaderships.iter().enumerate() {
+        let earlier = &checks.leaderships[first.max(index.saturating_sub(COMPARED))..index];
+        let is_broken = checks.epoch_went_back(later, since, findings)
+            || earlier.iter().rev().any(|it| checks.two_leaders(it, later, findings))
+            || earlier.iter().rev().any(|it| checks.commit_is_missing(it, later, findings));
+        if is_broken {
+            first = index;
+            since = later.established.position;
+        }
+    }
+
+    member_lists(history, findings);
+}
+
+impl<'a> Leadership<'a> {
+    fn new(history: &'a History, term: &'a Term) -> Option<Leadership<'a>> {
+        let established = history.find(term, |fact| matches!(fact, Fact::Established { .. }))?;
+        let Fact::Established { epoch, quorum } = established.fact else { return None };
+        let list = quorum.map_or("", |word| &history.words[word as usize]);
+        let ids = list.split(|c: char| !c.is_ascii_digit()).filter_map(|id| id.parse::<Sid>().ok());
+        Some(Leadership {
+            term,
+            leader: term.server?,
+            epoch,
+            established,
+            quorum: ids.insert_all(),
+        })
+    }
+
+    fn plans(&self, history: &'a History) -> impl Iterator<Item = (SyncPlan, &'a Event)> {
+        history.events_of(self.term).iter().filter_map(|event| match event.fact {
+            Fact::SyncPlan(plan) => Some((plan, event)),
+            _ => None,
+        })
+    }
+
+    /// Returns every server that the leader is known to have led.
+    fn members(&self, history: &History) -> BTreeSet<Sid> {
+        let mut members = self.quorum.clone();
+        members.insert(self.leader);
+        for event in history.events_of(self.term) {
+            match event.fact {
+                Fact::LearnerConnected(learner)
+                | Fact::SyncPlan(SyncPlan { learner, .. })
+                | Fact::SyncSent { learner: Some(learner), .. } => members.extend([learner]),
+                _ => {}
+            }
+        }
+        members
+    }
+
+    /// Returns the vote with which the leader stood for election, and its line.
+    fn own_zxid(&self, history: &'a History) -> Option<(u64, &'a Event)> {
+        // Without an outcome, the election before the term may be an earlier one.
+        self.term.outcome?;
+        let election = history.events_of(history.previous(self.term)?);
+        election.iter().find_map(|event| match event.fact {
+            Fact::NewElection { zxid, .. } => Some((zxid, event)),
+            _ => None,
+        })
+    }
+
+    /// Returns the highest zxid that the leader's log shows to be committed, and its line.
+    fn committed(&self, history: &'a History) -> Option<(u64, &'a Event)> {
+        let logged = self.plans(history).map(|(plan, event)| (plan.max, event));
+        // A zxid with the counter 0 only marks the beginning of an epoch.
+        let transactions = logged.chain(self.own_zxid(history)).filter(|it| split_zxid(it.0).1 > 0);
+        transactions.max_by_key(|it| it.0)
+    }
+}
+
+/// Returns the epoch that a line shows its server to have reached.
+fn epoch_reached(term: &Term, event: &Event) -> Option<u32> {
+    match event.fact {
+        Fact::Established { epoch, .. } | Fact::CurrentEpoch(epoch) => Some(epoch),
+        Fact::NewElection { .. } => Some(term.own_vote?.epoch),
+        // Every established epoch is at least 1.
+        Fact::Serving => Some(1),
+        _ => None,
+    }
+}
+
+/// Finds the restarts after which a server's `currentEpoch` is missing or lower than before.
+fn resets(history: &History) -> BTreeMap<(Sid, u32), Reset<'_>> {
+    let mut resets = BTreeMap::new();
+    let mut reached: Option<(u32, &Event)> = None;
+    for term in history.terms.iter().filter(|term| term.log != MIXED_LOG) {
+        for event in history.events_of(term) {
+            let is_empty = event.fact.is_notice("setup.epoch");
+            let shown = if is_empty { Some(0) } else { epoch_reached(term, event) };
+            let (Some(shown), Some(server)) = (shown, event.server) else { continue };
+
+            let Some((epoch, before)) = reached.filter(|it| it.1.log == event.log) else {
+                reached = Some((shown, event));
+                continue;
+            };
+            if shown < epoch && event.fact == Fact::Serving {
+                continue;
+            }
+            if shown < epoch && is_certainly_later(event, before) {
+                let reset = Reset { server, epoch, before, after: event, is_empty: shown == 0 };
+                resets.insert((server, event.position), reset);
+            }
+            reached = Some((shown, event));
+        }
+    }
+    resets
+}
+
+/// The parts of a log are sorted by time, which can reverse them if their lines have no year.
+fn is_certainly_later(event: &Event, earlier: &Event) -> bool {
+    event.line > earlier.line || [event, earlier].iter().all(|it| it.time.is_some_and(has_year))
+}
+
+impl<'a> Checks<'a> {
+    /// Returns the last reset of a server between two positions.
+    fn last_reset(&self, server: Sid, from: u32, to: u32) -> Option<&Reset<'a>> {
+        self.resets.range((server, from.min(to))..(server, to)).next_back().map(|it| it.1)
+    }
+
+    /// A new epoch is higher than every epoch that a quorum has seen, unless its members forgot.
+    fn epoch_went_back(&self, later: &Leadership, since: u32, findings: &mut Findings) -> bool {
+        // The leader's own log orders its reset before its epoch, whatever the clocks say.
+        let position = later.established.position;
+        let own = self.last_reset(later.leader, since, position);
+        let Some(own) = own.filter(|it| it.epoch >= later.epoch) else { return false };
+
+        let members = later.members(self.history).into_iter();
+        let resets: Vec<&Reset> =
+            members.filter_map(|id| self.last_reset(id, own.before.position, position)).collect();
+        let topic = if own.is_empty { "data-lost.empty" } else { "data-lost.older" };
+        let finding = findings.add(topic, Some(later.leader), later.established);
+        finding
+            .arg("servers", Arg::servers(resets.iter().map(|it| it.server)))
+            .arg("epoch", Arg::text(later.epoch))
+            .arg("otherEpoch", Arg::text(own.epoch))
+            .cite(resets.iter().map(|it| it.after))
+            .cite([own.before]);
+        self.add_discarded(later, finding);
+        true
+    }
+
+    /// Names the first server that returned with transactions that the new leader lacks.
+    fn add_discarded(&self, leadership: &Leadership, finding: &mut Finding) {
+        for (plan, event) in leadership.plans(self.history) {
+            let Some(last) = plan.last else { continue };
+            let (own, theirs) = (split_zxid(last), split_zxid(plan.from));
+            if own.0 == theirs.0 && own.1 < theirs.1 {
+                finding
+                    .arg("learner", Arg::server(plan.learner))
+                    .arg("discarded", Arg::Number((theirs.1 - own.1).into()))
+                    .cite([event]);
+                return;
+            }
+        }
+    }
+
+    /// A leader has every transaction that was committed in an earlier epoch.
+    fn commit_is_missing(
+        &self,
+        earlier: &Leadership,
+        later: &Leadership,
+        findings: &mut Findings,
+    ) -> bool {
+        let Some((committed, proof)) = earlier.committed(self.history) else { return false };
+        let Some((zxid, vote)) = later.own_zxid(self.history) else { return false };
+        if later.epoch <= earlier.epoch || zxid >= committed {
+            return false;
+        }
+
+        let finding = findings.add("data-lost.commit", Some(later.leader), later.established);
+        finding
+            .arg("zxid", Arg::zxid(zxid))
+            .arg("other", Arg::server(earlier.leader))
+            .arg("otherZxid", Arg::zxid(committed))
+            .cite([proof, vote]);
+        self.add_discarded(later, finding);
+        true
+    }
+
+    fn two_leaders(
+        &self,
+        earlier: &Leadership,
+        later: &Leadership,
+        findings: &mut Findings,
+    ) -> bool {
+        if earlier.leader == later.leader {
+            return false;
+        }
+
+        let late_commit = self.commit_after(earlier, later);
+        let is_same_epoch = earlier.epoch == later.epoch;
+        if !is_same_epoch && late_commit.is_none() && !self.have_separate_quorums(earlier, later) {
+            return false;
+        }
+
+        let overlaps = late_commit.is_some() || !self.has_ended_before(earlier, later);
+        let topic = match (overlaps, is_same_epoch) {
+            (true, _) => "two-leaders",
+            (false, true) => "two-leaders.epoch",
+            (false, false) => "two-leaders.quorums",
+        };
+        let (low, high) = (earlier.leader.min(later.leader), earlier.leader.max(later.leader));
+        let finding = findings.add(topic, Some(later.leader), later.established);
+        finding
+            .arg("leaders", Arg::servers([low, high]))
+            .arg("other", Arg::server(earlier.leader))
+            .arg("epoch", Arg::text(later.epoch))
+            .arg("otherEpoch", Arg::text(earlier.epoch))
+            .cite([earlier.established])
+            .cite(late_commit);
+
+        if overlaps {
+            let end = |it: &Leadership| self.history.events[it.term.events.end - 1].position;
+            finding.extent.1 = end(earlier).min(end(later)).max(finding.extent.0);
+        }
+        true
+    }
+
+    /// Whether the log shows that a leader stopped or stepped down before another one began.
+    fn has_ended_before(&self, earlier: &Leadership, later: &Leadership) -> bool {
+        let last = &self.history.events[earlier.term.events.end - 1];
+        !self.history.is_last(earlier.term) && last.position < later.established.position
+    }
+
+    /// Any two quorums of one member list have a server in common.
+    fn have_separate_quorums(&self, earlier: &Leadership, later: &Leadership) -> bool {
+        if earlier.quorum.is_empty() || later.quorum.is_empty() {
+            return false;
+        }
+
+        let last = &self.history.events[earlier.term.events.end - 1];
+        let gap = later.established.ms_since(last);
+        gap < Some(CONTEMPORARY_MS)
+            && earlier.members(self.history).is_disjoint(&later.members(self.history))
+    }
+
+    /// Returns a commit with which a leader went on after another had established a later epoch.
+    fn commit_after(&self, earlier: &Leadership, later: &Leadership) -> Option<&'a Event> {
+        if later.epoch <= earlier.epoch {
+            return None;
+        }
+        let commit = self.last_commit_after(earlier.term, later.established)?;
+
+        // A second log must agree, because the leader's clock may have jumped.
+        let is_follower = |term: &&Term| {
+            term.role == Some(Role::Following)
+                && term.leader == Some(earlier.leader)
+                && term.server.is_some_and(|id| !later.quorum.contains(&id))
+        };
+        let mut followers = self.history.terms.iter().filter(is_follower);
+        followers.find_map(|term| self.last_commit_after(term, later.established))?;
+        Some(commit)
+    }
+
+    fn last_commit_after(&self, term: &Term, event: &Event) -> Option<&'a Event> {
+        let events = &self.history.events[term.events.clone()];
+        let commit = events.iter().rfind(|it| it.fact == Fact::Committed)?;
+        let delay = self.order.time(commit)? - self.order.time(event)?;
+        if !self.order.is_aligned(commit.log, event.log) || delay <= 2 * CLOCK_ERROR_MS {
+            return None;
+        }
+
+        // After a pause, a server applies what was committed before, and then notices.
+        match self.history.next(term) {
+            Some(next) if self.history.events[next.events.start].ms_since(commit)? < NOTICE_MS => {
+                None
+            }
+            _ => Some(commit),
+        }
+    }
+}
+
+/// A vote from or for a stranger shows different lists, unless a reconfiguration explains it.
+fn member_lists(history: &History, findings: &mut Findings) {
+    let is_reconfigured = history.events.iter().any(|event| {
+        event.fact.is_notice("reconfig.applied") || event.fact.is_notice("reconfig.election")
+    });
+    if is_reconfigured {
+        return;
+    }
+
+    for event in history.events.iter().filter(|it| it.fact.is_notice("reconfig.outsider")) {
+        if let Fact::Notice(_, [peer, ..]) = event.fact {
+            findings.add("member-lists.vote", Some(peer as Sid), event);
+        }
+    }
+}
