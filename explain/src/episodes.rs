@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::absences::{self, Absence};
-use crate::event::{Event, Sid};
+use crate::event::{Event, Role, Sid};
 use crate::order::Order;
 use crate::terms::History;
 
@@ -76,6 +76,21 @@ impl<'a> Episodes<'a> {
         let log = events[absence.first].log;
         if episode.absences.iter().any(|other| events[other.first].log == log) {
             return false;
+        }
+
+        // A deposed leader notices only when it runs again.
+        let term = self.history.term_of(absence.first);
+        let followed = self.history.term_of(episode.absences[0].first);
+        let has_lost_it =
+            followed.is_learner() && followed.leader.is_some() && followed.leader == term.server;
+        let has_successor =
+            || episode.absences.iter().any(|it| self.history.term_of(it.last).epoch > term.epoch);
+        if term.role == Some(Role::Leading)
+            && has_lost_it
+            && followed.epoch == term.epoch
+            && has_successor()
+        {
+            return true;
         }
 
         let begin = self.time(absence.first);

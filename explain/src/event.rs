@@ -150,8 +150,8 @@ pub(crate) enum Fact {
     FirstProposal {
         epoch: u32,
     },
-    /// The server has applied a transaction. Only the ends of a series of them are recorded.
-    Committed,
+    /// The server has applied the creation of this session. Only the ends of a series are recorded.
+    Committed(u64),
     LeaderLost(Option<Sid>),
     LearnerConnected(Sid),
     SyncPlan(SyncPlan),

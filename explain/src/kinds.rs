@@ -70,6 +70,7 @@ pub(crate) fn severity(kind: &str, topic: &str) -> Severity {
         _ if matches!(topic, "status.idle" | "status.error" | "client-closed.runtime") => {
             Severity::Problem
         }
+        _ if topic == "standalone.member" => Severity::Problem,
         _ if matches!(topic, "sync.same" | "unrecognized.warning") => Severity::Detail,
         "harmless" | "client-activity" | "setup" | "channel-closed" | "client-closed"
         | "joined" | "clock-skew" | "not-serving" => Severity::Detail,

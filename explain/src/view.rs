@@ -158,7 +158,7 @@ impl Report {
             Fact::CurrentEpoch(epoch) => with("epoch", "epoch", Arg::text(epoch)),
             Fact::Serving => "serving",
             Fact::FirstProposal { .. } => "proposal",
-            Fact::Committed => "committed",
+            Fact::Committed(_) => "committed",
             Fact::LeaderLost(_) if event.cause == Some(Cause::ReadTimeout) => "leaderSilent",
             Fact::LeaderLost(_) => "leaderLost",
             Fact::LearnerConnected(peer) => with("connected", "peer", Arg::server(peer)),

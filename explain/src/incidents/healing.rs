@@ -19,6 +19,12 @@ struct Signs {
 
 pub(super) fn mark(history: &History, order: &Order, findings: &mut [Finding]) {
     let event = |position: u32| &history.events[order.events[position as usize] as usize];
+    // A process logs several lines that mean a start.
+    let is_restart = |position: u32| {
+        let index = order.events[position as usize] as usize;
+        history.term_of(index).events.start == index
+    };
+
     let mut signs = Signs::default();
     for position in 0..order.events.len() as u32 {
         let event = event(position);
@@ -31,7 +37,7 @@ pub(super) fn mark(history: &History, order: &Order, findings: &mut [Finding]) {
             Fact::Serving | Fact::Established { .. } | Fact::SyncReceived(_) => {
                 signs.serving.entry(event.server).or_default()
             }
-            Fact::Started => signs.started.entry(event.server).or_default(),
+            Fact::Started if is_restart(position) => signs.started.entry(event.server).or_default(),
             _ => continue,
         };
         positions.push(position);
@@ -47,7 +53,7 @@ pub(super) fn mark(history: &History, order: &Order, findings: &mut [Finding]) {
         let served = after(signs.serving.get(&finding.server));
         finding.healed_at = match (finding.kind, finding.part()) {
             // Only a restart gives a server another list.
-            ("member-lists", _) => {
+            ("member-lists" | "standalone", _) => {
                 let restarts =
                     [finding.server, last.server].map(|id| after(signs.started.get(&id)));
                 restarts.into_iter().flatten().min()

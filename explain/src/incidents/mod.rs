@@ -245,7 +245,8 @@ impl<'a> Context<'a> {
 
         for index in &incident.findings {
             let finding = &mut self.findings[*index];
-            let is_over = finding.is_healed || finding.part() == Part::Symptom;
+            let is_over =
+                finding.is_healed || matches!(finding.part(), Part::Leadership | Part::Symptom);
             if incident.severity == Impact::Recovered && is_over {
                 finding.severity = finding.severity.max(Severity::Event);
             }

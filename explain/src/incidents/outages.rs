@@ -10,12 +10,14 @@ use crate::event::{Event, Fact, Role, Sid};
 use crate::finding::{Arg, Finding, Message};
 use crate::kinds::{Part, Severity};
 use crate::tally::Outcome;
-use crate::terms::Term;
+use crate::terms::{History, Term};
 
 /// Clients reconnect within this time without losing their sessions, with usual timeouts.
 const BRIEF_MS: u64 = 5000;
 /// A server that is absent for this long after the others have a leader is an incident of its own.
 const STRAGGLER_MS: i64 = 60_000;
+/// The absence of a single server ranks as an outage if it lasts this long.
+const LONG_MS: u64 = 3_600_000;
 /// A delay below this explains no timeout. The default `syncLimit` is 10 s.
 const SYNC_LIMIT_MS_MIN: u64 = 1000;
 
@@ -68,7 +70,8 @@ impl<'a> Case<'a> {
         let is_new = |term: &Term| {
             let has_new_epoch = before.and_then(|it| it.epoch.zip(term.epoch)).map(|(a, b)| a < b);
             let is_elected = matches!(term.outcome, Some(Outcome::Elected { .. }));
-            term.role == Some(Role::Leading) || has_new_epoch.unwrap_or(is_elected)
+            let has_joined = matches!(term.outcome, Some(Outcome::Joined(_)));
+            term.role == Some(Role::Leading) || (has_new_epoch.unwrap_or(is_elected) && !has_joined)
         };
         let ends = absences.iter().filter(|it| it.is_over);
         let ends = ends.map(|it| (history.term_of(it.last), &history.events[it.last]));
@@ -127,15 +130,7 @@ impl<'a> Case<'a> {
     fn describe(&self, context: &Context) -> Option<(Incident, Vec<usize>)> {
         let history = context.history;
         let has_failure = self.has_failure(context);
-        // An excerpt may begin with the first election of a process.
-        let has_loss = self.absences.iter().any(|absence| {
-            let first = &history.events[absence.first];
-            let follows_role = history
-                .previous(history.term_of(absence.first))
-                .is_some_and(|it| it.role.is_some());
-            let is_election = history.term_of(absence.first).role == Some(Role::Looking);
-            first.fact != Fact::Started && (follows_role || !is_election)
-        });
+        let has_loss = self.absences.iter().any(|absence| is_loss(history, absence));
         let is_restart = self.absences.iter().any(|it| it.previous_line(history).is_some());
 
         let mut incident = if has_loss || has_failure {
@@ -162,7 +157,7 @@ impl<'a> Case<'a> {
             };
             incident.severity != Impact::Recovered
                 || finding.severity != Severity::Problem
-                || finding.is_healed
+                || (finding.is_healed && finding.kind != "data-reset")
                 || is_effect
         };
         let members = self.members.iter().copied().filter(is_folded).collect();
@@ -199,64 +194,39 @@ impl<'a> Case<'a> {
         incident
     }
 
+    fn has(&self, context: &Context, kind: &str) -> bool {
+        self.problems(context).any(|(_, finding)| finding.kind == kind)
+    }
+
     fn absence(&self, context: &Context, has_failure: bool) -> Incident {
         let (from, to) = self.extent(context);
-        let servers = self.servers(context);
-        let mut incident = context.incident("server-out", Message::new("", []), from, to);
+        let servers = ("servers", Arg::servers(self.servers(context)));
+        let title = Message::new(self.title_key(context), [servers.clone()]);
+        let mut incident = context.incident("server-out", title, from, to);
         incident.is_open = self.takeover.is_none() && self.absences.iter().any(|it| !it.is_over);
         incident.lesson = "leader-election";
 
         let is_brief = !incident.is_open && incident.duration_ms < Some(BRIEF_MS);
         incident.cause = self.cause(context, is_brief);
-        let cause = incident.cause.map(|index| &context.findings[index]);
-        let is_expected = cause.is_none_or(|it| {
-            matches!(it.kind, "leader-stopped" | "learner-lost" | "zxid-rollover")
-                || it.topic == "disconnected"
-        });
-        let is_timeout = self.problems(context).any(|it| it.1.topic.ends_with(".silent"));
-        if is_brief && is_expected && !is_timeout {
+        if is_brief && self.is_routine(context, incident.cause) {
             incident.severity = Impact::Recovered;
         }
 
-        let is_majority = 2 * servers.len() > context.voters.len().max(2);
-        let has_lost_quorum = self.problems(context).any(|it| it.1.kind == "quorum-lost");
         let is_start = self.absences.iter().all(|it| it.is_start(context.history));
-        let has_voted = self.absences.iter().any(|it| {
-            let events = &context.history.events[it.events()];
-            events.iter().any(|event| {
-                matches!(
-                    event.fact,
-                    Fact::Role(..)
-                        | Fact::NewElection { .. }
-                        | Fact::NotificationTimeout(_)
-                        | Fact::LeaderLost(_)
-                )
-            })
-        });
         let is_quick = incident.duration_ms < Some(STRAGGLER_MS.unsigned_abs());
         let new_leader = self.takeover.and_then(|(term, _)| term.leader);
-        let old_leader = self.before.and_then(|term| term.leader);
-
-        let names = ("servers", Arg::servers(servers));
         if self.takeover.is_some() && is_quick && !is_start {
             incident.kind = "failover";
             incident.rank = Rank::Outage;
-            incident.title = failover_title(old_leader, new_leader);
+            incident.title = failover_title(self.before.and_then(|term| term.leader), new_leader);
             let effect = if is_brief { "effect.failover" } else { "effect.outage" };
             incident.effect.push(Message::new(effect, []));
-        } else if is_majority && has_voted {
+        } else if self.is_majority(context) {
             incident.kind = "outage";
             incident.rank = Rank::Outage;
-            incident.title = Message::new("incident.noLeader", [names]);
             incident.effect.push(Message::new("effect.outage", []));
         } else {
-            let title = match (has_voted || has_lost_quorum, is_start) {
-                (true, _) => "incident.noLeader",
-                (false, true) => "incident.notStarted",
-                (false, false) => "incident.stopped",
-            };
-            incident.title = Message::new(title, [names.clone()]);
-            incident.effect.push(Message::new("effect.serverOut", [names]));
+            incident.effect.push(Message::new("effect.serverOut", [servers]));
             self.add_others(context, &mut incident);
         }
 
@@ -271,6 +241,55 @@ impl<'a> Case<'a> {
             self.add_symptom(context, &mut incident);
         }
         incident
+    }
+
+    fn title_key(&self, context: &Context) -> &'static str {
+        let history = context.history;
+        let has_role = |it: &Absence| history.term_of(it.last).role.is_some();
+        let has_exited = |it: &Absence| {
+            ["startup-failed", "fatal-error"]
+                .iter()
+                .any(|kind| history.events[it.last].fact.is_notice(kind))
+        };
+        if self.absences.iter().any(|it| has_role(it) && !has_exited(it)) {
+            "incident.noLeader"
+        } else if self.absences.iter().any(|it| it.is_start(history))
+            || self.has(context, "startup-failed")
+        {
+            "incident.notStarted"
+        } else {
+            "incident.stopped"
+        }
+    }
+
+    /// Whether a brief absence is what a restart or a closed connection always causes.
+    fn is_routine(&self, context: &Context, cause: Option<usize>) -> bool {
+        // A timeout means that clients had already waited for seconds.
+        let has_timeout = self.problems(context).any(|it| it.1.topic.ends_with(".silent"));
+        let is_harmless = match cause.map(|index| &context.findings[index]) {
+            Some(it) => matches!(
+                it.kind,
+                "leader-stopped" | "learner-lost" | "disconnected" | "zxid-rollover"
+            ),
+            None => !self.has(context, "quorum-lost"),
+        };
+        is_harmless && !has_timeout
+    }
+
+    /// Whether the absent servers, and those that evidently stopped, leave no quorum.
+    fn is_majority(&self, context: &Context) -> bool {
+        let named = |kind: &'static str| {
+            let findings = self.problems(context).filter(move |it| it.1.kind == kind);
+            findings.filter_map(|it| it.1.server)
+        };
+        let closed: BTreeSet<Sid> =
+            named("learner-lost").chain(named("leader-stopped")).insert_all();
+        let mut missing = self.servers(context);
+        missing.extend(named("port-refused").filter(|id| closed.contains(id)));
+        missing.extend(named("leader-stopped"));
+
+        // Two known voters may be part of a larger ensemble.
+        2 * missing.len() > context.voters.len().max(3)
     }
 
     /// Says whether the rest of the ensemble served while a minority was absent.
@@ -293,8 +312,9 @@ impl<'a> Case<'a> {
             .partition_point(|it| history.events[it.events.start].position < incident.from);
         let leader = context.leaders[..begun].last().filter(|term| has_led_throughout(term));
 
-        let has_rejoined = self.problems(context).any(|it| it.1.kind == "disconnected");
-        incident.rank = Rank::Server;
+        let has_rejoined = self.has(context, "disconnected");
+        incident.rank =
+            if incident.duration_ms < Some(LONG_MS) { Rank::Server } else { Rank::Outage };
         if let Some(term) = leader {
             let leader = ("leader", Arg::leader(term.server));
             incident.effect.push(Message::new("effect.othersServed", [leader]));
@@ -306,12 +326,15 @@ impl<'a> Case<'a> {
 
     /// Without a cause, the first symptom has the best description and advice.
     fn add_symptom(&self, context: &Context, incident: &mut Incident) {
-        if let Some((_, symptom)) = self.problems(context).find(|it| it.1.part() == Part::Symptom) {
+        if let Some((index, symptom)) =
+            self.problems(context).find(|it| it.1.part() == Part::Symptom)
+        {
             incident.effect.extend([symptom.message("title"), symptom.message("text")]);
             incident.advice.push(symptom.next.clone());
             incident.evidence.extend(&symptom.evidence);
             incident.position = symptom.position;
             incident.lesson = symptom.lesson;
+            incident.subject = Some(index);
         } else {
             incident.effect.push(Message::new("effect.noCause", []));
         }
@@ -321,7 +344,7 @@ impl<'a> Case<'a> {
     fn cause(&self, context: &Context, is_brief: bool) -> Option<usize> {
         let servers = self.servers(context);
         let old_leader = self.before.and_then(|term| term.leader);
-        let has_stopped = self.problems(context).any(|it| it.1.kind == "leader-stopped");
+        let has_stopped = self.has(context, "leader-stopped");
 
         let explains = |finding: &Finding| {
             let is_involved =
@@ -346,11 +369,34 @@ impl<'a> Case<'a> {
 
         // A refusal also follows from a start, and a general line from a specific one.
         let is_vague = |it: &Finding| {
-            matches!(it.kind, "port-refused" | "learner-lost" | "disconnected" | "member-lists")
+            matches!(it.kind, "port-refused" | "learner-lost" | "disconnected")
+                || it.topic == "cannot-bind.unresolved"
         };
         let candidates = self.problems(context).filter(|it| explains(it.1));
-        let best = candidates.min_by_key(|(_, it)| (it.part(), is_vague(it), it.extent.0));
+        // A server cannot listen on a name that does not resolve.
+        let part = |it: &Finding| match it.kind {
+            "unresolved-name"
+                if servers.len() == 1 && it.server.is_none_or(|id| servers.contains(&id)) =>
+            {
+                Part::Fault
+            }
+            _ => it.part(),
+        };
+        let best = candidates.min_by_key(|(_, it)| (part(it), is_vague(it), it.extent.0));
         best.map(|it| it.0)
+    }
+}
+
+/// Whether a server had served before. An excerpt may begin with a process's first election.
+fn is_loss(history: &History, absence: &Absence) -> bool {
+    let term = history.term_of(absence.first);
+    if absence.is_start(history) {
+        false
+    } else if term.role == Some(Role::Looking) {
+        // In a log with gaps, a few votes may be all that is left of an election.
+        absence.is_over && history.previous(term).is_some_and(|it| it.role.is_some())
+    } else {
+        true
     }
 }
 

@@ -43,7 +43,10 @@ pub(super) fn add_violations(context: &mut Context, incidents: &mut Vec<Incident
     }
 
     // Different member lists are a danger even while the ensemble works.
-    let lists = indexes(context, &|it| it.kind == "member-lists" && it.incident.is_none());
+    let lists = indexes(context, &|it| {
+        let is_list = it.kind == "member-lists" || it.topic == "standalone.member";
+        is_list && it.incident.is_none()
+    });
     for group in groups(context, &lists) {
         let mut incident = incident_of(context, &group);
         if !group.iter().all(|it| context.findings[*it].is_healed) {

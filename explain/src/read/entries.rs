@@ -301,7 +301,7 @@ impl Entries {
 
         // A busy server logs millions of commits. The latest one replaces its predecessor.
         let (count, last) = source.commits;
-        if event.fact != Fact::Committed {
+        if !matches!(event.fact, Fact::Committed(_)) {
             source.commits = (0, 0);
         } else if count >= 2 && self.events[last].server == event.server {
             self.events[last] = event;

@@ -107,7 +107,7 @@ const ZOOKEEPER: &[(&str, Build)] = &[
         epoch: split_zxid(v[0]).0,
         quorum: None,
     }),
-    ("Committing global session", |_| Fact::Committed),
+    ("Committing global session 0x{session}", |v| Fact::Committed(v[0])),
     ("Unexpected exception causing shutdown while sock", |_| Fact::LearnerLost(None)),
     ("Unexpected exception in LearnerHandler:", |_| Fact::LearnerLost(None)),
     ("Synchronously closing socket to learner {id}", |v| Fact::LearnerClosed(v[0] as u32)),

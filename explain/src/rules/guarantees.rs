@@ -70,14 +70,13 @@ pub(super) fn check(history: &History, order: &Order, findings: &mut Findings) {
         let earlier = &checks.leaderships[first.max(index.saturating_sub(COMPARED))..index];
         let is_broken = checks.epoch_went_back(later, since, findings)
             || earlier.iter().rev().any(|it| checks.two_leaders(it, later, findings))
-            || earlier.iter().rev().any(|it| checks.commit_is_missing(it, later, findings));
+            || earlier.iter().rev().any(|it| checks.commit_is_missing(it, later, findings))
+            || earlier.last().is_some_and(|it| checks.voter_forgot(it, later, findings));
         if is_broken {
             first = index;
             since = later.established.position;
         }
     }
-
-    member_lists(history, findings);
 }
 
 impl<'a> Leadership<'a> {
@@ -135,6 +134,14 @@ impl<'a> Leadership<'a> {
         let transactions = logged.chain(self.own_zxid(history)).filter(|it| split_zxid(it.0).1 > 0);
         transactions.max_by_key(|it| it.0)
     }
+}
+
+fn is_commit(event: &Event) -> bool {
+    matches!(event.fact, Fact::Committed(_))
+}
+
+fn last_commit(events: &[Event]) -> Option<&Event> {
+    events.iter().rfind(|it| is_commit(it))
 }
 
 /// Returns the epoch that a line shows its server to have reached.
@@ -246,6 +253,43 @@ impl<'a> Checks<'a> {
         true
     }
 
+    /// A voter without its data can elect a stale leader. No line shows the last committed zxid,
+    /// but the old leader's last session and the log of a returning server show the gap.
+    fn voter_forgot(
+        &self,
+        earlier: &Leadership,
+        later: &Leadership,
+        findings: &mut Findings,
+    ) -> bool {
+        let history = self.history;
+        let Some((zxid, vote)) = later.own_zxid(history) else { return false };
+        let (since, until) = (earlier.established.position, later.established.position);
+        let reset = later.quorum.iter().find_map(|id| self.last_reset(*id, since, until));
+        let Some(reset) = reset.filter(|it| it.epoch >= earlier.epoch) else { return false };
+
+        let is_ahead =
+            |plan: &SyncPlan| plan.from > zxid && split_zxid(plan.from).0 == earlier.epoch;
+        let Some((plan, sync)) = later.plans(history).find(|it| is_ahead(&it.0)) else {
+            return false;
+        };
+        let Some(commit) = last_commit(history.events_of(earlier.term)) else { return false };
+        let own_lines = history.events[..later.term.events.start].iter().rev();
+        let own_commit =
+            own_lines.take_while(|it| it.log == later.term.log).find(|it| is_commit(it));
+        if own_commit.is_some_and(|it| it.fact == commit.fact) {
+            return false;
+        }
+
+        let finding = findings.add("data-lost.voter", Some(later.leader), later.established);
+        finding
+            .arg("voter", Arg::server(reset.server))
+            .arg("zxid", Arg::zxid(zxid))
+            .arg("other", Arg::server(plan.learner))
+            .arg("otherZxid", Arg::zxid(plan.from))
+            .cite([commit, reset.after, vote, sync]);
+        true
+    }
+
     fn two_leaders(
         &self,
         earlier: &Leadership,
@@ -305,7 +349,9 @@ impl<'a> Checks<'a> {
 
     /// Returns a commit with which a leader went on after another had established a later epoch.
     fn commit_after(&self, earlier: &Leadership, later: &Leadership) -> Option<&'a Event> {
-        if later.epoch <= earlier.epoch {
+        // Clocks alone are too weak a proof if the old leader knew the whole new quorum.
+        let has_stranger = !later.quorum.is_subset(&earlier.members(self.history));
+        if later.epoch <= earlier.epoch || !has_stranger {
             return None;
         }
         let commit = self.last_commit_after(earlier.term, later.established)?;
@@ -323,9 +369,9 @@ impl<'a> Checks<'a> {
 
     fn last_commit_after(&self, term: &Term, event: &Event) -> Option<&'a Event> {
         let events = &self.history.events[term.events.clone()];
-        let commit = events.iter().rfind(|it| it.fact == Fact::Committed)?;
+        let commit = last_commit(events)?;
         let delay = self.order.time(commit)? - self.order.time(event)?;
-        if !self.order.is_aligned(commit.log, event.log) || delay <= 2 * CLOCK_ERROR_MS {
+        if !self.order.is_aligned(commit.log, event.log) || delay <= CLOCK_ERROR_MS {
             return None;
         }
 
@@ -335,22 +381,6 @@ impl<'a> Checks<'a> {
                 None
             }
             _ => Some(commit),
-        }
-    }
-}
-
-/// A vote from or for a stranger shows different lists, unless a reconfiguration explains it.
-fn member_lists(history: &History, findings: &mut Findings) {
-    let is_reconfigured = history.events.iter().any(|event| {
-        event.fact.is_notice("reconfig.applied") || event.fact.is_notice("reconfig.election")
-    });
-    if is_reconfigured {
-        return;
-    }
-
-    for event in history.events.iter().filter(|it| it.fact.is_notice("reconfig.outsider")) {
-        if let Fact::Notice(_, [peer, ..]) = event.fact {
-            findings.add("member-lists.vote", Some(peer as Sid), event);
         }
     }
 }

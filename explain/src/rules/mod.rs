@@ -7,6 +7,7 @@ pub(crate) mod advice;
 mod connections;
 mod failures;
 mod guarantees;
+mod members;
 mod sync;
 mod voting;
 
@@ -27,6 +28,7 @@ pub(crate) fn apply(history: &History, order: &Order, findings: &mut Findings) {
     voting::explain(history, findings);
     connections::explain(history, &explained, findings);
     guarantees::check(history, order, findings);
+    members::check(history, findings);
     clocks(history, order, findings);
 }
 
