@@ -2,6 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
+use crate::client::ClientLine;
 use crate::notice::Notice;
 
 pub(crate) type Sid = u32;
@@ -164,6 +165,7 @@ pub(crate) enum Fact {
     },
     LearnerLost(Option<Sid>),
     LearnerClosed(Sid),
+    Client(ClientLine),
     Notice(&'static Notice, [u64; 3]),
 }
 

@@ -221,6 +221,8 @@ fn severity(kind: &str, topic: &str) -> Severity {
             Severity::Problem
         }
         _ if matches!(topic, "sync.same" | "unrecognized.warning") => Severity::Detail,
+        _ if matches!(topic, "client-log.sasl" | "client-log.late") => Severity::Detail,
+        _ if topic == "client-auth.skipped" => Severity::Event,
         "harmless" | "client-activity" | "setup" | "channel-closed" | "client-closed"
         | "joined" | "clock-skew" | "not-serving" => Severity::Detail,
         "election" | "role" | "sync" | "reconfig" | "status" | "standalone" | "ensemble-size"
@@ -235,7 +237,7 @@ fn lesson(kind: &str) -> &'static str {
         "role" | "joined" | "leader-stopped" => "leader-election",
         "leader-timed-out" | "quorum-lost" | "pause" => "two-leaders",
         "reconfig" => "reconfig",
-        "auth" => "stat-and-acl",
+        "auth" | "client-auth" => "stat-and-acl",
         "no-quorum" | "not-serving" | "ensemble-size" => "majority",
         "port-unreachable" | "quorum-port" | "no-callback" | "disconnected"
         | "learner-timed-out" => "partial-partitions",
@@ -245,7 +247,10 @@ fn lesson(kind: &str) -> &'static str {
         "client-ahead" => "stale-reads",
         "session-expired" | "client-log" | "client-activity" | "client-closed"
         | "connection-limit" => "sessions",
-        "request-too-large" => "znodes",
+        "client-connect" | "client-expired" => "sessions",
+        "client-disconnected" => "lost-answer",
+        "client-paused" => "fencing",
+        "request-too-large" | "client-too-large" => "znodes",
         "wrong-myid" | "unresolved-name" | "cannot-bind" | "loopback" | "startup-failed" => {
             "running"
         }

@@ -16,4 +16,6 @@ pub(crate) struct Notice {
     pub is_fallback: bool,
     /// A healthy server may write millions of these lines, so only the first are recorded.
     pub is_routine: bool,
+    /// A client's log may name the same session. The last value is its id, or 0.
+    pub is_joined: bool,
 }

@@ -12,7 +12,7 @@ use crate::finding::{Arg, Args, Message, time_of_day};
 use crate::read::{MIXED_LOG, without_header};
 use crate::replay::Replay;
 use crate::report::Report;
-use crate::rules::read_notice;
+use crate::rules::{clients, read_notice};
 use crate::tally::{Outcome, Tally};
 use crate::terms::Term;
 
@@ -145,6 +145,10 @@ impl Report {
                     ("by", Arg::server(event.server)),
                 ]);
                 return Message { key: format!("finding.{topic}.title"), args };
+            }
+            Fact::Client(line) => {
+                let key = format!("finding.{}.title", clients::topic(&line));
+                return Message { key, args: clients::args(&self.history, &line) };
             }
             Fact::Notification(it) => {
                 let key = match (it.state, event.verdict) {

@@ -5,16 +5,21 @@
 
 use std::collections::BTreeMap;
 
+use super::clients::{self, Clients};
 use super::entry::{ENTRY_LEN_MAX, Entry};
 use super::forms;
 use super::layout::{self, DAY_MS};
 use super::servers::{DISORDER_MS, MIXED_LOG};
+use crate::client::{ClientLine, Sign};
 use crate::event::{Event, Fact, Sid, Word};
 
 /// The number of lines of each routine form that are recorded per source.
 const ROUTINE_MAX: usize = 10;
 const WRAP_WIDTH_MAX: usize = 132;
 const SOURCES_MAX: usize = 200;
+/// With one of these in the input, a line that other programs also write counts as ZooKeeper's.
+const NAMES: [&str; 9] =
+    ["ookeeper", "Keeper", "/myid", "kazoo", "urator", "ZOO_", "zk: ", "ZK", "Coordination::"];
 
 #[derive(Default)]
 pub(super) struct Entries {
@@ -45,6 +50,22 @@ struct Source {
     is_foreign: bool,
     /// The patterns of the routine lines that were recorded.
     routine: Vec<&'static str>,
+    /// The index in `events` at which the section began.
+    first_event: usize,
+    /// Whether a server wrote an entry of this section.
+    has_server_entry: bool,
+    clients: Clients,
+}
+
+impl Source {
+    /// Counts a routine line, and returns whether it is among the first of its form.
+    fn admits_routine(&mut self, form: &'static str) -> bool {
+        let has_room = self.routine.iter().filter(|it| **it == form).count() < ROUTINE_MAX;
+        if has_room {
+            self.routine.push(form);
+        }
+        has_room
+    }
 }
 
 impl Entries {
@@ -56,7 +77,7 @@ impl Entries {
         let line = layout::unquote(line);
         self.mentions_zookeeper = self.mentions_zookeeper
             || self.has_zookeeper_line
-            || ["ookeeper", "ooKeeper", "/myid"].iter().any(|it| line.contains(it));
+            || NAMES.iter().any(|it| line.contains(it));
 
         let (name, content) = layout::split_source(&line);
         let mut sources = std::mem::take(&mut self.sources);
@@ -87,7 +108,8 @@ impl Entries {
 
             for (number, part) in layout::split_trace(&rest[..end]).enumerate() {
                 let part = &part[..part.floor_char_boundary(ENTRY_LEN_MAX)];
-                self.add_part(source, index, part, level.is_some() && number == 0);
+                let level = level.filter(|at| number == 0 && *at < part.len());
+                self.add_part(source, index, part, level);
             }
             rest = &rest[end..];
         }
@@ -106,12 +128,19 @@ impl Entries {
     }
 
     fn end_section(&mut self, source: &mut Source) {
-        self.events.extend(source.last_line);
+        if source.clients.has_lines() && !source.has_server_entry {
+            let events = self.events[source.first_event..].iter_mut();
+            events.filter(|it| Some(it.log) == source.section).for_each(attribute_to_client);
+        } else {
+            self.events.extend(source.last_line);
+        }
+
         let routine = std::mem::take(&mut source.routine);
         *source = Source { is_foreign: source.is_foreign, routine, ..Source::default() };
     }
 
-    fn add_part(&mut self, source: &mut Source, index: u32, line: &str, has_level: bool) {
+    fn add_part(&mut self, source: &mut Source, index: u32, line: &str, level: Option<usize>) {
+        let has_level = level.is_some();
         let frame = layout::stack_frame(line);
         if (source.is_foreign || !self.has_zookeeper_line) && (has_level || frame.is_some()) {
             let is_server = layout::is_from_server(line);
@@ -126,6 +155,7 @@ impl Entries {
         if has_level || !source.entry.is_continued_by(line) {
             self.end_entry(source);
             source.entry.has_level = has_level;
+            source.entry.level_offset = level.unwrap_or(0);
         }
         source.entry.add_line(index, line);
     }
@@ -136,20 +166,10 @@ impl Entries {
             return;
         }
 
-        let (blank, mut events, rest) = self.read_messages(source, &entry);
-        let is_shared = |it: &Event| it.fact.notice().is_some_and(|it| it.is_shared);
-        events.retain(|it| !(is_shared(it) && (source.is_foreign || entry.is_from_client())));
-        add_fallback(&entry, blank, &mut events);
-
-        let count = self.events.len();
-        for event in events {
-            self.push(source, event);
-        }
-        if self.events.len() == count && entry.has_level {
-            source.last_line = Some(blank).filter(|it| it.time.is_some());
-            if blank.server.is_some() && source.recorded_server.is_none() {
-                self.push(source, Event { fact: Fact::OwnId, ..blank });
-            }
+        let (blank, events, rest) = self.read_messages(source, &entry);
+        match client_sign(source, &entry, &events) {
+            Some(sign) => self.add_client_entry(source, &entry, blank, sign),
+            None => self.add_server_entry(source, &entry, blank, events),
         }
 
         let text = entry.text.as_str();
@@ -165,6 +185,60 @@ impl Entries {
         }
         if width > 0 {
             source.width = width;
+        }
+    }
+
+    fn add_client_entry(&mut self, source: &mut Source, entry: &Entry, blank: Event, sign: Sign) {
+        let address = clients::address(&entry.text).map(|it| self.intern(&it));
+        let line = source.clients.read(&entry.text, sign, address);
+        self.has_shared_line = true;
+        if sign.is_routine() && !source.admits_routine(routine_name(sign)) {
+            return;
+        }
+
+        let time =
+            if entry.has_level { blank.time } else { layout::time(&entry.text).or(blank.time) };
+        let mut event =
+            Event { fact: Fact::Client(line), log: MIXED_LOG, server: None, time, ..blank };
+        entry.describe(&mut event, 0..0);
+        self.events.push(event);
+    }
+
+    fn add_server_entry(
+        &mut self,
+        source: &mut Source,
+        entry: &Entry,
+        blank: Event,
+        mut events: Vec<Event>,
+    ) {
+        events.retain(|it| match it.fact {
+            Fact::Client(_) => false,
+            Fact::Notice(notice, _) if notice.is_shared => {
+                !source.is_foreign && !entry.is_from_client() && !entry.is_from_kafka()
+            }
+            _ => true,
+        });
+        add_fallback(entry, blank, &mut events);
+        source.has_server_entry = source.has_server_entry
+            || blank.server.is_some()
+            || events.iter().any(is_from_server)
+            || entry.text.contains("zookeeper.server");
+
+        let count = self.events.len();
+        for mut event in events {
+            if let Fact::Notice(notice, [.., session]) = &mut event.fact
+                && notice.is_joined
+            {
+                *session = clients::session_id(&entry.text).unwrap_or(0);
+            }
+            self.push(source, event);
+        }
+
+        if self.events.len() == count && entry.has_level {
+            source.last_line = Some(blank).filter(|it| it.time.is_some());
+            if blank.server.is_some() && source.recorded_server.is_none() {
+                self.push(source, Event { fact: Fact::OwnId, ..blank });
+            }
         }
     }
 
@@ -185,6 +259,7 @@ impl Entries {
                 found.values[slot] = self.intern(word).into();
             }
             let fact = form.fact(found.values);
+            self.mentions_zookeeper |= !form.is_shared();
             let start = end + at;
             let mut event = Event { fact, server: found.own_id.or(blank.server), ..blank };
             end = entry.describe(&mut event, start..text.len() - found.rest.len());
@@ -246,6 +321,7 @@ impl Entries {
         source.server = layout::own_id(longer).or(inherited);
         source.time = time.or(source.time);
         let section = *source.section.get_or_insert_with(|| {
+            source.first_event = self.events.len();
             self.sections += 1;
             self.sections
         });
@@ -272,17 +348,14 @@ impl Entries {
             self.has_shared_line |= !event.fact.is_notice("unrecognized");
         } else {
             self.has_zookeeper_line = true;
-            source.is_foreign &= event.fact.is_notice("client-log");
+            source.is_foreign = false;
         }
 
-        if let Some(notice) = notice.filter(|it| it.is_routine) {
-            if source.routine.iter().filter(|it| **it == notice.pattern).count() == ROUTINE_MAX {
-                return;
-            }
-            source.routine.push(notice.pattern);
+        if notice.is_some_and(|it| it.is_routine && !source.admits_routine(it.pattern)) {
+            return;
         }
 
-        if event.fact.is_notice("status") || event.fact.is_notice("client-log") {
+        if event.fact.is_notice("status") {
             event.log = MIXED_LOG;
             event.server = None;
             event.time = None;
@@ -302,6 +375,51 @@ impl Entries {
         let next = self.words.len() as Word;
         *self.words.entry(word.to_owned()).or_insert(next)
     }
+}
+
+fn is_from_server(event: &Event) -> bool {
+    match event.fact {
+        Fact::Client(_) => false,
+        Fact::Notice(notice, _) => !notice.is_shared,
+        _ => true,
+    }
+}
+
+/// Returns the sign of an entry that a client wrote. `events` are the forms that it matches.
+fn client_sign(source: &Source, entry: &Entry, events: &[Event]) -> Option<Sign> {
+    if events.iter().any(is_from_server) {
+        return None;
+    }
+
+    let signs = events.iter().filter_map(|event| match event.fact {
+        Fact::Client(line) => Some(line.sign),
+        _ => None,
+    });
+    let mut signs: Vec<Sign> = signs.collect();
+    // An exception that a server may also have decides nothing without a client's name.
+    if signs.is_empty() && (events.is_empty() || entry.is_from_client()) {
+        signs.extend(clients::sign_of_error(entry, source.has_server_entry));
+    }
+    if signs.is_empty() { None } else { Some(clients::classify(&entry.text, &signs)) }
+}
+
+fn routine_name(sign: Sign) -> &'static str {
+    if sign == Sign::AttemptWithoutSasl { "client without SASL" } else { "client" }
+}
+
+/// In a log that only a client wrote, a pause or a full disk is not a server's.
+fn attribute_to_client(event: &mut Event) {
+    let Fact::Notice(notice, [value, ..]) = event.fact else { return };
+    let line = match notice.topic {
+        "pause" => ClientLine { amount: Some(value as u32), ..ClientLine::new(Sign::Paused) },
+        "unresolved-name.host" => {
+            ClientLine { address: Some(value as Word), ..ClientLine::new(Sign::Unresolved) }
+        }
+        topic if topic.starts_with("setup") || topic.starts_with("harmless") => return,
+        _ => ClientLine::new(Sign::Error),
+    };
+    event.fact = Fact::Client(line);
+    event.log = MIXED_LOG;
 }
 
 /// Keeps the best explanation: a specific message, a fallback, a stack frame or the bare error.

@@ -18,10 +18,12 @@ pub(super) struct Entry {
     /// The index of each line of `text` in the input.
     pub lines: Vec<u32>,
     pub has_level: bool,
+    pub level_offset: usize,
     /// The innermost stack frame that has a notice, and its line.
     pub frame: Option<(&'static Notice, u32)>,
-    has_frames: bool,
+    pub has_frames: bool,
     has_client_frame: bool,
+    has_server_frame: bool,
     stage: Option<Stage>,
 }
 
@@ -40,6 +42,7 @@ impl Entry {
         }
         self.has_frames = true;
         self.has_client_frame |= frame.starts_with("org.apache.zookeeper.ClientCnxn");
+        self.has_server_frame |= frame.starts_with("org.apache.zookeeper.server.");
         self.frame = self.frame.or_else(|| Some((notices::for_frame(frame)?, index)));
         if self.stage.is_none() && frame.contains("Leader(") {
             self.stage = stage(frame);
@@ -54,19 +57,41 @@ impl Entry {
         if layout::is_exception(line) {
             return !self.has_frames || line.contains("Caused by");
         }
+        // Some programs write no level that is known here.
+        if !self.has_level && begins_with_time(line) && begins_with_time(&self.text) {
+            return false;
+        }
         let is_mode = line.starts_with("Mode:") && self.text.starts_with("Zxid:");
         let is_role = !self.has_level && ROLES.iter().any(|(name, _)| line.ends_with(name));
         is_mode || !(is_role || forms::begins_message(line))
     }
 
     pub fn is_from_client(&self) -> bool {
-        let signs = ["ClientCnxn", "SendThread(", "zookeeper.client.", "(kafka."];
+        let signs = ["ClientCnxn", "SendThread(", "zookeeper.client."];
         self.has_client_frame || signs.iter().any(|sign| self.text.contains(sign))
+    }
+
+    pub fn is_from_kafka(&self) -> bool {
+        self.text.contains("(kafka.")
+    }
+
+    pub fn is_from_server(&self) -> bool {
+        self.has_server_frame || layout::is_from_server(&self.text)
+    }
+
+    /// Returns the text from the level on.
+    pub fn message(&self) -> &str {
+        &self.text[self.level_offset..]
+    }
+
+    /// Whether the level is WARN or higher.
+    pub fn is_warning(&self) -> bool {
+        self.has_level && self.message().starts_with(['W', 'E', 'F'])
     }
 
     /// Returns the fact of an error or exception that matches no form.
     pub fn unrecognized(&self) -> Option<Fact> {
-        let message = &self.text[layout::find_level(&self.text).unwrap_or(0)..];
+        let message = self.message();
         let notice: &Notice = match message.get(..4)? {
             "ERRO" | "FATA" => &UNRECOGNIZED,
             "INFO" | "DEBU" | "TRAC" => return None,
@@ -131,6 +156,10 @@ impl Entry {
         }
         span.end
     }
+}
+
+fn begins_with_time(line: &str) -> bool {
+    layout::time(&line[..line.floor_char_boundary(30)]).is_some()
 }
 
 fn cause(text: &str) -> Option<(Cause, &str)> {

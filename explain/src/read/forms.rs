@@ -3,8 +3,9 @@
 use std::sync::LazyLock;
 
 use super::layout::is_level;
-use super::notices;
 use super::pattern::{Match, leading_literal, match_start, strip_literal};
+use super::{client_forms, notices};
+use crate::client::{ClientLine, Sign};
 use crate::event::Mode::{self, Diff, Snap, Trunc};
 use crate::event::Role::{Following, Leading, Looking, Observing};
 use crate::event::{Cause, Fact, Notification, ROLES, Stage, SyncPlan, Vote, split_zxid};
@@ -223,6 +224,7 @@ pub(super) struct Form {
 enum Meaning {
     Fact(Build),
     Notice(&'static Notice),
+    Client { sign: Sign, is_shared: bool },
 }
 
 impl Form {
@@ -230,12 +232,31 @@ impl Form {
         match self.meaning {
             Meaning::Fact(build) => build(values),
             Meaning::Notice(notice) => Fact::Notice(notice, [values[0], values[1], values[2]]),
+            Meaning::Client { sign, .. } => Fact::Client(ClientLine::new(sign)),
         }
     }
 
     /// Whether the words before the pattern are part of the message, such as a file's name.
     pub fn is_fragment(&self) -> bool {
-        matches!(self.meaning, Meaning::Notice(it) if it.is_inside || it.is_shared)
+        self.is_inside() || self.is_shared()
+    }
+
+    /// Whether other programs write such lines too.
+    pub fn is_shared(&self) -> bool {
+        match self.meaning {
+            Meaning::Fact(_) => false,
+            Meaning::Notice(notice) => notice.is_shared,
+            Meaning::Client { is_shared, .. } => is_shared,
+        }
+    }
+
+    /// Applications put any words before a client's message.
+    fn is_inside(&self) -> bool {
+        match self.meaning {
+            Meaning::Fact(_) => false,
+            Meaning::Notice(notice) => notice.is_inside,
+            Meaning::Client { is_shared, .. } => !is_shared,
+        }
     }
 
     /// Other programs also print `Mode:`.
@@ -266,7 +287,11 @@ static INDEX: LazyLock<Vec<Vec<Form>>> = LazyLock::new(|| {
     index.resize_with(BUCKETS, Vec::new);
     let notices = notices::messages().iter().map(|it| (it.pattern, Meaning::Notice(it)));
     let facts = ZOOKEEPER.iter().chain(ZABLAB).map(|it| (it.0, Meaning::Fact(it.1)));
-    for (pattern, meaning) in notices.chain(facts) {
+    let clients = [(client_forms::DISTINCT, false), (client_forms::SHARED, true)];
+    let clients = clients.into_iter().flat_map(|(table, is_shared)| {
+        table.iter().map(move |&(pattern, sign)| (pattern, Meaning::Client { sign, is_shared }))
+    });
+    for (pattern, meaning) in notices.chain(facts).chain(clients) {
         let literal = leading_literal(pattern);
         debug_assert_eq!(bucket(literal.as_bytes()), bucket(pattern.as_bytes()), "{pattern}");
         index[bucket(literal.as_bytes())].push(Form { pattern, literal, meaning });
@@ -285,9 +310,11 @@ pub(super) fn find(text: &str) -> Option<(usize, &'static Form, Match<'_>)> {
 /// Whether a line without a header begins a message, which may continue on the next line.
 pub(super) fn begins_message(line: &str) -> bool {
     let found = search(line, |at, form| {
-        let is_distinct = form.literal.len() >= 12 || form.literal.contains(':');
+        let is_distinct = (form.literal.len() >= 12 || form.literal.contains(':'))
+            && !matches!(form.meaning, Meaning::Client { .. });
+        let is_bare_word = form.pattern.ends_with('$') && !form.is_shared();
         let is_whole = || match_start(form.pattern, &line[at..]).is_some();
-        if is_distinct || (!form.pattern.ends_with('$') && is_whole()) { Some(()) } else { None }
+        if is_distinct || (!is_bare_word && is_whole()) { Some(()) } else { None }
     });
     found.is_some()
 }
@@ -312,8 +339,7 @@ fn search<T>(text: &str, mut attempt: impl FnMut(usize, &'static Form) -> Option
             if strip_literal(&text[at..], form.literal).is_none() {
                 continue;
             }
-            let is_inside = matches!(form.meaning, Meaning::Notice(it) if it.is_inside);
-            if (is_inside || ends_header(&text[..at]))
+            if (form.is_inside() || ends_header(&text[..at]))
                 && let Some(found) = attempt(at, form)
             {
                 return Some(found);

@@ -215,7 +215,12 @@ pub(super) fn own_id(text: &str) -> Option<Sid> {
     text.bytes().enumerate().filter(|it| matches!(it.1, b':' | b'=')).find_map(|(at, _)| {
         let before = &text[..at];
         let after = &text[at + 1..];
-        let id = leading_digits(after).parse().ok()?;
+        let digits = leading_digits(after);
+        // A client puts its server's address there.
+        if after[digits.len()..].starts_with('.') {
+            return None;
+        }
+        let id = digits.parse().ok()?;
         // A standalone server names its threads with 0.
         let threads = ["SyncThread", "CommitProcessor", "ProcessThread(sid"];
         let is_thread = || id != 0 && threads.iter().any(|it| before.ends_with(it));

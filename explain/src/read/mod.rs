@@ -1,5 +1,7 @@
 //! Turns files into events.
 
+mod client_forms;
+mod clients;
 mod entries;
 mod entry;
 mod forms;

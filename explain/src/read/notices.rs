@@ -22,6 +22,7 @@ fn parse(row: &'static str) -> Option<Notice> {
             "general" => notice.is_general = true,
             "fallback" => notice.is_fallback = true,
             "routine" => notice.is_routine = true,
+            "joined" => notice.is_joined = true,
             _ => unreachable!("unknown flag in notices.txt: {flag}"),
         }
     }

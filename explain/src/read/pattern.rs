@@ -94,6 +94,12 @@ pub(crate) fn match_start<'a>(mut pattern: &str, mut text: &'a str) -> Option<Ma
     }
 }
 
+/// Returns the first match of a pattern that begins with a letter.
+pub(super) fn match_anywhere<'a>(pattern: &str, text: &'a str) -> Option<Match<'a>> {
+    let first_word = leading_literal(pattern).split(' ').next()?;
+    text.match_indices(first_word).find_map(|(at, _)| match_start(pattern, &text[at..]))
+}
+
 /// Reads the capture `name`, which is a word or the rest of the line. Returns it and what follows.
 fn word<'a>(text: &'a str, name: &str) -> Option<(&'a str, &'a str)> {
     let ends = if name == "text" { "\n(`" } else { "\n(` \t,)\"" };

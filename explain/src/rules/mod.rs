@@ -3,6 +3,7 @@
 //! A false finding is worse than a missing one. A rule names a cause only if lines show it, never
 //! because a line is absent: an excerpt may omit anything.
 
+pub(crate) mod clients;
 mod connections;
 mod failures;
 mod sync;
@@ -28,6 +29,7 @@ pub(crate) fn apply(history: &History, order: &Order) -> Findings {
     let explained = failures::explain(history, &slow_syncs, &mut findings);
     voting::explain(history, &mut findings);
     connections::explain(history, &explained, &mut findings);
+    clients::explain(history, &mut findings);
     clocks(history, order, &mut findings);
     findings
 }

@@ -1,5 +1,6 @@
 //! Tests of the log reader.
 
+mod clients;
 mod excerpts;
 mod layouts;
 mod runs;

@@ -1,0 +1,228 @@
+//! What a client's log shows, and what the servers' logs add about the same session.
+
+use std::collections::BTreeMap;
+
+use crate::InsertAll;
+use crate::client::{ClientLine, SessionState, Sign};
+use crate::event::{Event, Fact};
+use crate::finding::{Arg, Args, Findings};
+use crate::terms::History;
+
+/// The lines about one failure are at most this far apart.
+const NEIGHBORS_MAX: usize = 8;
+const NEIGHBOR_MS_MAX: i64 = 5000;
+/// A server's line about the same connection is at most this far away, if the clocks differ.
+const JOIN_MS_MAX: i64 = 120_000;
+/// The number of a session's lines in the servers' logs that are kept for each kind.
+const JOINED_MAX: usize = 50;
+/// A shorter delay is no sign of a pause.
+const PAUSE_MS_MIN: u64 = 1000;
+/// Between two attempts, the Java client sleeps for up to this long.
+const RETRY_DELAY_MS_MAX: u64 = 2000;
+
+/// The servers' lines, by session and by the kind of their notice.
+type ServerLines<'a> = BTreeMap<(u64, &'static str), Vec<&'a Event>>;
+
+pub(super) fn explain(history: &History, findings: &mut Findings) {
+    let lines = history.events.iter().filter_map(|event| match &event.fact {
+        Fact::Client(line) => Some((event, line)),
+        _ => None,
+    });
+    let lines: Vec<(&Event, &ClientLine)> = lines.collect();
+    if lines.is_empty() {
+        return;
+    }
+    let server_lines = server_lines(history);
+    let is_all_routine = lines.iter().all(|(_, line)| topic(line) == "client-log");
+
+    for (index, &(event, line)) in lines.iter().enumerate() {
+        let around = index.saturating_sub(NEIGHBORS_MAX)..lines.len().min(index + NEIGHBORS_MAX);
+        let is_consequence = lines[around].iter().any(|(other_event, other)| {
+            let is_near = other_event.ms_since(event).is_none_or(|ms| ms.abs() <= NEIGHBOR_MS_MAX);
+            is_near && accounts_for(other, line)
+        });
+        if line.is_repeated || is_consequence || (topic(line) == "client-log" && !is_all_routine) {
+            continue;
+        }
+        add(history, &server_lines, event, line, findings);
+    }
+}
+
+/// Whether `line` adds nothing to its neighbor `cause`.
+fn accounts_for(cause: &ClientLine, line: &ClientLine) -> bool {
+    if cause.session.zip(line.session).is_some_and(|(a, b)| a != b) {
+        return false;
+    }
+    match line.sign {
+        Sign::Lost => {
+            cause.state == Some(SessionState::Disconnected)
+                && !matches!(cause.sign, Sign::Lost | Sign::GaveUp)
+        }
+        Sign::Expired => {
+            cause.sign == Sign::AssumedExpired
+                || (cause.sign == Sign::Expired && cause.session > line.session)
+        }
+        Sign::AuthFailed => matches!(cause.sign, Sign::SaslFailed | Sign::SaslSkipped),
+        Sign::AttemptTimedOut => cause.sign == Sign::AssumedExpired && cause.amount == line.amount,
+        _ => false,
+    }
+}
+
+fn server_lines(history: &History) -> ServerLines<'_> {
+    let mut lines = ServerLines::new();
+    for event in &history.events {
+        if let Fact::Notice(notice, [.., session]) = event.fact
+            && notice.is_joined
+        {
+            let kind = notice.topic.split('.').next().unwrap_or_default();
+            let similar = lines.entry((session, kind)).or_default();
+            if similar.len() < JOINED_MAX {
+                similar.push(event);
+            }
+        }
+    }
+    lines
+}
+
+fn add(
+    history: &History,
+    server_lines: &ServerLines<'_>,
+    event: &Event,
+    line: &ClientLine,
+    findings: &mut Findings,
+) {
+    let of_kind = |kind| line.session.and_then(|id| server_lines.get(&(id, kind)));
+    let nearby = |kind| {
+        let distance = |it: &&Event| it.ms_since(event).map_or(0, i64::abs);
+        of_kind(kind)?.iter().copied().min_by_key(distance).filter(|it| distance(it) <= JOIN_MS_MAX)
+    };
+    let expiry = of_kind("session-expired")
+        .and_then(|events| events.iter().find_map(|it| Some((*it, expired_after_ms(it)?))));
+    let line = ClientLine { timeout_ms: line.timeout_ms.or(expiry.map(|it| it.1)), ..*line };
+    let expiry = expiry.map(|it| it.0);
+
+    let (topic, witness) = match topic(&line) {
+        "client-expired" | "client-expired.assumed" if expiry.is_some() => {
+            ("client-expired.confirmed", expiry)
+        }
+        "client-expired" if nearby("session-expired").is_some() => {
+            ("client-expired.refused", nearby("session-expired"))
+        }
+        "client-disconnected.closed" if nearby("request-too-large").is_some() => {
+            ("client-too-large.request", nearby("request-too-large"))
+        }
+        "client-disconnected.closed" if nearby("session-expired").is_some() && expiry.is_some() => {
+            ("client-disconnected.expired", expiry)
+        }
+        "client-disconnected.silent" if nearby("client-closed").is_some() => {
+            ("client-disconnected.noticed", nearby("client-closed"))
+        }
+        topic @ "client-paused" => (topic, expiry),
+        topic if topic.starts_with("client-auth") => (topic, nearby("auth")),
+        topic => (topic, None),
+    };
+
+    // The title names the address or the session.
+    let distinction = match topic.split('.').next() {
+        Some("client-connect" | "client-disconnected") => {
+            line.address.map_or(0, |it| u64::from(it) + 1)
+        }
+        Some("client-expired" | "client-paused") => line.session.unwrap_or(0),
+        _ => 0,
+    };
+    let finding = findings.add_distinct(topic, None, distinction, event).cite(witness);
+    for (name, value) in args(history, &line) {
+        finding.arg(name, value);
+    }
+    if let Some(witness) = witness {
+        finding.arg("other", Arg::server(witness.server));
+    }
+
+    // The line that ends a session may also be the only one that shows the pause.
+    if line.sign == Sign::AssumedExpired && is_paused(&line) {
+        add(history, server_lines, event, &ClientLine { sign: Sign::Silent, ..line }, findings);
+    }
+}
+
+/// Returns the timeout in a server's line that expires a session.
+fn expired_after_ms(event: &Event) -> Option<u32> {
+    match event.fact {
+        Fact::Notice(notice, [_, ms, _]) if notice.topic == "session-expired" => Some(ms as u32),
+        _ => None,
+    }
+}
+
+/// Whether the silence is longer than a running client would have waited.
+fn is_paused(line: &ClientLine) -> bool {
+    let Some((silence, timeout)) = line.amount.zip(line.timeout_ms) else { return false };
+    let timeout = u64::from(timeout);
+    let limit = if line.was_connected {
+        timeout * 2 / 3
+    } else {
+        // From 3.9.3, a client counts across its attempts, up to 4/3 of the timeout. The last
+        // attempt may add a whole timeout.
+        timeout * 7 / 3 + RETRY_DELAY_MS_MAX
+    };
+    u64::from(silence) > limit + PAUSE_MS_MIN.max(limit / 10)
+}
+
+/// Returns the topic of a line by itself.
+pub(crate) fn topic(line: &ClientLine) -> &'static str {
+    match line.sign {
+        Sign::Routine | Sign::Created | Sign::Attempt | Sign::Ended => "client-log",
+        Sign::AttemptWithoutSasl => "client-log.sasl",
+        Sign::Connected => "client-log.connected",
+        Sign::ErrorResult => "client-log.result",
+        Sign::Error => "client-log.error",
+
+        Sign::Silent | Sign::AttemptTimedOut if is_paused(line) => "client-paused",
+        Sign::Paused if line.amount.is_some_and(|ms| u64::from(ms) < PAUSE_MS_MIN) => {
+            "client-log.late"
+        }
+        Sign::Paused => "client-paused.measured",
+
+        Sign::Refused => "client-connect.refused",
+        Sign::NoRoute => "client-connect.route",
+        Sign::Unresolved => "client-connect.unresolved",
+        Sign::AttemptTimedOut => "client-connect.timeout",
+        Sign::AttemptClosed => "client-connect.closed",
+        Sign::TlsFailed => "client-connect.tls",
+        Sign::GaveUp => "client-connect.gaveUp",
+
+        Sign::Closed => "client-disconnected.closed",
+        Sign::Silent => "client-disconnected.silent",
+        Sign::Lost => "client-disconnected",
+        Sign::Expired => "client-expired",
+        Sign::AssumedExpired => "client-expired.assumed",
+
+        // The client reads the first four bytes of any protocol as a length.
+        Sign::InvalidLength => match line.amount.unwrap_or(0).to_be_bytes() {
+            [0x15 | 0x16, 3, ..] => "client-connect.secure",
+            bytes if bytes.iter().all(u8::is_ascii_graphic) => "client-connect.protocol",
+            _ => "client-too-large",
+        },
+
+        Sign::SaslFailed => "client-auth.sasl",
+        Sign::SaslSkipped => "client-auth.skipped",
+        Sign::AuthFailed => "client-auth.rejected",
+        Sign::NoAuth => "client-auth.acl",
+    }
+}
+
+pub(crate) fn args(history: &History, line: &ClientLine) -> Args {
+    let unknown = Arg::Phrase { key: "finding.clientServer" };
+    let address = line.address.map_or(unknown, |word| Arg::Text(history.address(word)));
+    let mut args = [("address", address)].into_iter().insert_all::<Args>();
+
+    args.extend(line.session.map(|id| ("session", Arg::Text(format!("{id:#x}")))));
+    args.extend(line.timeout_ms.map(|ms| ("timeout", Arg::text(ms))));
+    match line.amount {
+        Some(length) if line.sign == Sign::InvalidLength => {
+            let text = Arg::text(length.to_be_bytes().escape_ascii());
+            args.extend([("length", Arg::text(length)), ("text", text)]);
+        }
+        Some(ms) => args.extend([("ms", Arg::Number(ms.into()))]),
+        None => {}
+    }
+    args
+}
