@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::io::{BufRead, BufReader};
+use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::CommandExt;
 use std::process::{Child, Command, Output, Stdio};
@@ -11,7 +12,7 @@ use zablab_sim::recorded::{self, StopReason};
 use zablab_sim::trace::EventKind;
 
 use super::ensemble::{STARTUP_TIMEOUT, signal};
-use super::tools::{TempDir, run_to_failure, wait_for, zablab};
+use super::tools::{TempDir, free_ports, run_to_failure, wait_for, zablab};
 
 /// Prints the pid of the only server.
 const PRINT_SERVER_PID: &str = r#"grep . "${ZABLAB_CONTROL%/*}/server-1/data/zablab.lock""#;
@@ -68,6 +69,58 @@ fn successful_command_reaches_the_ensemble_and_leaves_nothing() {
 }
 
 #[test]
+fn command_gets_the_connect_string_where_it_asks_for_it() {
+    let script = r#"echo "$ZABLAB_SERVERS $ZK_URL $1""#;
+    let variable = "ZK_URL=zk://{servers}/app";
+    let arguments = ["--env", variable, "--", "sh", "-c", script, "sh", "--zk={servers}"];
+    let (code, stdout, stderr) = run(&TempDir::new(), &arguments);
+    assert_eq!(code, Some(0), "{stderr}");
+
+    let (servers, rest) = stdout.split_once(' ').expect("three words");
+    assert!(servers.starts_with("127.0.0.1:"), "{stdout}");
+    assert_eq!(rest, format!("zk://{servers}/app --zk={servers}\n"));
+}
+
+#[test]
+fn fixed_port_serves_a_fixed_address_unless_it_is_taken() {
+    let tmp = TempDir::new();
+    let port = free_ports(1);
+    let script = format!("zablab cli --server 127.0.0.1:{port} ls /");
+    let arguments = ["--client-port", &port.to_string(), "--", "sh", "-c", &script];
+    let (code, stdout, stderr) = run(&tmp, &arguments);
+    assert_eq!((code, stdout.as_str()), (Some(0), "[zookeeper]\n"), "{stderr}");
+
+    let _other_program = TcpListener::bind(("127.0.0.1", port)).expect("the port is free again");
+    let (code, _, stderr) = run(&tmp, &arguments);
+    let cause = format!("cannot listen on 127.0.0.1:{port}");
+    assert!(code == Some(1) && stderr.contains(&cause), "{code:?}: {stderr}");
+    assert_eq!(files(&tmp), [""; 0]);
+}
+
+#[test]
+fn printed_variable_leads_another_terminal_to_the_ensemble() {
+    let tmp = TempDir::new();
+    let spaced = tmp.path().join("it's here");
+    fs::create_dir(&spaced).expect("mkdir failed");
+    let mut up = up(&tmp, &[]).env("TMPDIR", spaced).spawn().expect("the binary starts");
+    let mut lines = BufReader::new(up.stdout.take().expect("stdout is piped")).lines();
+    let export = lines.find_map(|line| Some(line.ok()?.split_once("fault`: ")?.1.to_owned()));
+
+    let run_fault = |setup: &str| {
+        let mut shell = Command::new("/bin/sh");
+        shell.args(["-c", &format!(r#"{setup}; "$0" fault wait"#)]).arg(zablab());
+        shell.current_dir(tmp.path()).output().expect("sh runs")
+    };
+    let without = run_fault("unset ZABLAB_CONTROL");
+    let with = run_fault(&export.unwrap_or_default());
+    signal("TERM", up.id());
+    up.wait().expect("child process handle");
+
+    assert!(String::from_utf8_lossy(&without.stderr).contains("--temporary"), "{without:?}");
+    assert!(with.status.success(), "{with:?}");
+}
+
+#[test]
 fn failed_command_leaves_only_its_recording() {
     let tmp = TempDir::new();
     let script = r#"zablab fault lose-reply create /a
@@ -119,6 +172,8 @@ fn invalid_invocation_names_the_cause() {
         (&["--fail-on-unfired"], 2, "COMMAND"),
         (&["--tick-time", "fast"], 2, "expected a duration"),
         (&["--data", "kept"], 2, "cannot be used with"),
+        (&["--env", "ZK={servers}"], 2, "COMMAND"),
+        (&["--env", "ZK", "--", "true"], 2, "expected NAME=VALUE"),
     ] {
         let (code, _, stderr) = run(&tmp, arguments);
         assert!(code == Some(expected_code) && stderr.contains(cause), "{code:?}: {stderr}");

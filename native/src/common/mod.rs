@@ -6,6 +6,7 @@ pub mod failure;
 pub mod file_system;
 pub mod process;
 pub mod secret_files;
+pub mod shell_words;
 #[cfg(test)]
 pub mod testing;
 pub mod text;

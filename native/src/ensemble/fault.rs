@@ -17,7 +17,10 @@ use crate::ensemble::live::files::{CONTROL_VERSION, ControlInfo};
 
 /// The environment variable that names a `control.json`.
 pub const CONTROL_VARIABLE: &str = "ZABLAB_CONTROL";
-const DEFAULT_DATA: &str = "zablab-data";
+/// The default of `--data`, for `up` and `fault`.
+pub const DEFAULT_DATA: &str = "zablab-data";
+const OTHER_DIRECTORY_ADVICE: &str = "; if `up` uses another directory, as with --temporary, pass it \
+                                      with --data or set ZABLAB_CONTROL as `up` has printed";
 const RESPONSE_BYTES_MAX: u64 = 1 << 20;
 
 pub const HELP: &str = "\
@@ -99,14 +102,16 @@ pub fn fault(args: &FaultArgs) -> Result<(), Failure> {
         Failure::config(error)
     })?;
 
-    let path = match (&args.data, env::var_os(CONTROL_VARIABLE).filter(|it| !it.is_empty())) {
-        (Some(data), _) => data.join(CONTROL_FILE),
-        (None, Some(path)) => path.into(),
-        (None, None) => Path::new(DEFAULT_DATA).join(CONTROL_FILE),
+    let variable = env::var_os(CONTROL_VARIABLE).filter(|it| !it.is_empty());
+    let (path, advice) = match (&args.data, variable) {
+        (Some(data), _) => (data.join(CONTROL_FILE), ""),
+        (None, Some(path)) => (path.into(), ""),
+        (None, None) => (Path::new(DEFAULT_DATA).join(CONTROL_FILE), OTHER_DIRECTORY_ADVICE),
     };
-    let no_ensemble = |reason: String| Failure {
-        code: 3,
-        message: format!("no running `zablab up` found through {}: {reason}", path.display()),
+    let no_ensemble = |reason: String| {
+        let path = path.display();
+        let message = format!("no running `zablab up` found through {path}: {reason}{advice}");
+        Failure { code: 3, message }
     };
     let (port, token) = read_control_file(&path).map_err(no_ensemble)?;
 

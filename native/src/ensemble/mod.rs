@@ -5,6 +5,7 @@
 //! [`up`] runs an ensemble, [`fault`] sends it an action, and [`explore`] runs a client's test once
 //! for each fault.
 
+mod connect;
 pub mod explore;
 pub mod fault;
 mod interrupt;

@@ -67,11 +67,11 @@ pub struct ReservedPorts {
 }
 
 impl ReservedPorts {
-    /// Reserves `count` ports on the loopback interface.
+    /// Reserves `count` ports on the loopback interface, and none of those in `excluded`.
     ///
     /// # Errors
     /// Fails if too few blocks are free.
-    pub fn reserve(count: usize) -> Result<ReservedPorts, String> {
+    pub fn reserve(count: usize, excluded: &[u16]) -> Result<ReservedPorts, String> {
         let start = (std::process::id() % START_BLOCKS) as usize;
         let blocks = PORTS.step_by(BLOCK_LEN.into());
 
@@ -79,6 +79,10 @@ impl ReservedPorts {
         let mut locks = Vec::new();
         let mut reason = "all are taken".to_owned();
         for first in blocks.clone().skip(start).chain(blocks.take(start)) {
+            if excluded.iter().any(|port| (first..first + BLOCK_LEN).contains(port)) {
+                continue;
+            }
+
             let ports = (first + 1..first + BLOCK_LEN).take(count - numbers.len());
             let lock = TcpListener::bind((HOST, first)).and_then(|lock| {
                 ports.clone().try_for_each(|port| TcpListener::bind((HOST, port)).map(drop))?;
@@ -112,7 +116,7 @@ mod tests {
 
     #[test]
     fn concurrent_reservations_share_no_port() {
-        let reserve = |count| std::thread::spawn(move || ReservedPorts::reserve(count));
+        let reserve = |count| std::thread::spawn(move || ReservedPorts::reserve(count, &[]));
         let threads: Vec<_> = (10..30).map(reserve).collect();
         let join = |thread: std::thread::JoinHandle<_>| thread.join().expect("no panic");
         let reserved: Result<Vec<ReservedPorts>, String> = threads.into_iter().map(join).collect();
@@ -123,8 +127,15 @@ mod tests {
         let taken = reserved[0].numbers[0];
         let _other_program = TcpListener::bind((HOST, taken)).expect("a reserved port is free");
         drop(reserved);
-        let again = ReservedPorts::reserve(ports.len() * 2).expect("enough free ports");
+        let again = ReservedPorts::reserve(ports.len() * 2, &[]).expect("enough free ports");
         assert!(!again.numbers.contains(&taken));
+    }
+
+    #[test]
+    fn excluded_ports_are_not_reserved() {
+        let excluded = ReservedPorts::reserve(10, &[]).expect("enough free ports").numbers;
+        let reserved = ReservedPorts::reserve(10, &excluded).expect("enough free ports");
+        assert!(reserved.numbers.iter().all(|port| !excluded.contains(port)));
     }
 
     #[test]

@@ -15,6 +15,7 @@ use tokio::time::{Instant, sleep, timeout};
 use super::cannot_explore;
 use crate::common::failure::Failure;
 use crate::common::process::Process;
+use crate::ensemble::connect::ConnectArgs;
 use crate::ensemble::fault::CONTROL_VARIABLE;
 use crate::ensemble::live::Live;
 use crate::ensemble::live::client_faults::log::TrafficLog;
@@ -53,13 +54,13 @@ impl<'a> RunningCommand<'a> {
         fs::create_dir(&tmp).map_err(cannot_explore)?;
         let (stdout, stderr) = create_shared(output).map_err(cannot_explore)?;
 
+        let mut command = ConnectArgs::default().command(words, servers);
+        // A command that is killed cannot remove its temporary files.
+        command.env("TMPDIR", &tmp).process_group(0);
+        command.stdin(Stdio::null()).stdout(stdout).stderr(stderr);
+
         let started = Instant::now();
-        let child = test_command::spawn(words, live, &bin, |command| {
-            // A command that is killed cannot remove its temporary files.
-            command.env("TMPDIR", &tmp).process_group(0);
-            command.env("ZABLAB_SERVERS", servers);
-            command.stdin(Stdio::null()).stdout(stdout).stderr(stderr);
-        })?;
+        let child = test_command::spawn(command, live, &bin)?;
 
         let group = child.id().and_then(|pid| Pid::from_raw(pid.cast_signed()));
         let group = group.expect("the child has not been awaited");

@@ -21,6 +21,7 @@ use super::{
     CANNOT_EXPLORE, DEFAULT_OUTPUT, DEFAULT_SERVERS, DEFAULT_SESSION_TIMEOUT, ExploreArgs,
     SERVERS_FOR_FAILOVER,
 };
+use crate::common::shell_words::quote;
 use crate::ensemble::live::client_faults::log::Race;
 use crate::server::attach::protocol::encode;
 use crate::server::attach::session::SessionName;
@@ -267,14 +268,6 @@ impl Builder<'_> {
         words.extend(args.command.iter().map(|word| quote(&word.to_string_lossy())));
         words.join(" ")
     }
-}
-
-fn quote(word: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,+@".contains(c);
-    if !word.is_empty() && word.chars().all(is_plain) {
-        return word.to_owned();
-    }
-    format!("'{}'", word.replace('\'', r"'\''"))
 }
 
 impl Files {

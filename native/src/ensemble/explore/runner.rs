@@ -178,7 +178,7 @@ impl Runner<'_> {
         let tick_ms = self.tick_ms(scenario, setup);
         let without_ensemble = |failure: Failure| cannot_explore(failure.message);
         let mut layout =
-            Layout::temporary(self.args.servers, 0, tick_ms).map_err(without_ensemble)?;
+            Layout::temporary(self.args.servers, 0, tick_ms, None).map_err(without_ensemble)?;
         for member in &mut layout.members {
             member.sync_limit = SYNC_LIMIT_MS.div_ceil(tick_ms);
         }

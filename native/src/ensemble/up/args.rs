@@ -6,6 +6,9 @@ use std::path::PathBuf;
 
 use clap::Args;
 
+use crate::ensemble::connect::ConnectArgs;
+use crate::ensemble::fault::DEFAULT_DATA;
+
 /// The accepted values of `--tick-time`, in milliseconds.
 const TICK_TIMES_MS: RangeInclusive<u32> = 10..=600_000;
 
@@ -18,15 +21,13 @@ pub struct UpArgs {
     /// Number of observers; their ids follow those of the voters.
     #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..=99))]
     pub observers: u16,
-    /// Client port of server 1; further servers use consecutive ports. Each server's quorum port is
-    /// 1000 higher than its client port, and its election port 2000 higher.
-    #[arg(long, default_value_t = 2181, value_parser = clap::value_parser!(u16).range(1..))]
-    pub client_port: u16,
+    #[command(flatten)]
+    pub connect: ConnectArgs,
     /// HTTP port of the web UI.
     #[arg(long, default_value_t = 8080, value_parser = clap::value_parser!(u16).range(1..))]
     pub http: u16,
     /// Directory for configuration, data and logs; reused on the next start.
-    #[arg(long, default_value = "zablab-data")]
+    #[arg(long, default_value = DEFAULT_DATA)]
     pub data: PathBuf,
     /// Directory of the web UI. Default: `../share/zablab/page` relative to the binary's directory,
     /// then the built-in web UI, then a plain server list.
@@ -35,8 +36,9 @@ pub struct UpArgs {
     /// Do not record the servers in `live.zrec`. The live view then shows only their current state.
     #[arg(long)]
     pub no_record: bool,
-    /// Use free ports and a temporary directory, which is removed at exit.
-    #[arg(long, conflicts_with_all = ["client_port", "http", "data"])]
+    /// Use free ports and a temporary directory, which is removed at exit. Otherwise, a server's
+    /// quorum port is 1000 higher than its client port, and its election port 2000 higher.
+    #[arg(long, conflicts_with_all = ["http", "data"])]
     pub temporary: bool,
     /// The servers' tickTime, such as 200ms. Session timeouts are limited to 2 to 20 ticks.
     #[arg(long, value_name = "DURATION", default_value = "2s")]
@@ -53,6 +55,7 @@ pub struct UpArgs {
     #[arg(long, requires = "command")]
     pub fail_on_unfired: bool,
     /// Run this command with ZABLAB_SERVERS and ZABLAB_CONTROL set, and exit with its exit code.
+    /// The connect string replaces {servers} in its arguments.
     #[arg(last = true)]
     pub command: Vec<OsString>,
 }

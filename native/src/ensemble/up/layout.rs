@@ -3,6 +3,7 @@
 use std::fmt::Write;
 use std::fs;
 use std::io;
+use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::HostPort;
@@ -14,6 +15,8 @@ use crate::ensemble::temporary::{PrivateDir, ReservedPorts};
 use crate::server::attach::recorder::SNAP_SIZE_LIMIT_KIB;
 use crate::server::in_use;
 
+/// ZooKeeper's usual client port.
+const DEFAULT_CLIENT_PORT: u16 = 2181;
 /// The offset of a server's quorum port from its client port.
 const QUORUM_PORT_OFFSET: u16 = 1000;
 /// The offset of a server's election port from its client port.
@@ -43,12 +46,13 @@ impl Layout {
     /// # Errors
     /// Fails if the arguments are invalid, or if a temporary resource is unavailable.
     pub fn new(args: &UpArgs) -> Result<Layout, Failure> {
+        let client_port = args.connect.client_port;
         let mut layout = if args.temporary {
-            Layout::temporary(args.servers, args.observers, args.tick_time)?
+            Layout::temporary(args.servers, args.observers, args.tick_time, client_port)?
         } else {
             let data = std::path::absolute(&args.data).map_err(Failure::config)?;
-            let members =
-                members(args.servers, args.observers, args.client_port, args.tick_time, &data);
+            let client_port = client_port.unwrap_or(DEFAULT_CLIENT_PORT);
+            let members = members(args.servers, args.observers, client_port, args.tick_time, &data);
             let members = members.map_err(Failure::config)?;
             Layout { members, data, http_port: args.http, _temporary: None }
         };
@@ -56,20 +60,34 @@ impl Layout {
         Ok(layout)
     }
 
-    /// Returns a layout in a new temporary directory, on reserved ports.
+    /// Returns a layout in a new temporary directory, on reserved ports. With `client_port`, the
+    /// client ports are consecutive from there instead, and may be in use.
     ///
     /// # Errors
     /// Fails if the numbers of servers are invalid, or if a temporary resource is unavailable.
-    pub fn temporary(voters: u16, observers: u16, tick_ms: u32) -> Result<Layout, Failure> {
+    pub fn temporary(
+        voters: u16,
+        observers: u16,
+        tick_ms: u32,
+        client_port: Option<u16>,
+    ) -> Result<Layout, Failure> {
         let dir = PrivateDir::create().map_err(Failure::general)?;
         let members = members(voters, observers, 1, tick_ms, dir.path());
         let mut members = members.map_err(Failure::config)?;
 
         let count = members.len();
-        let ports = ReservedPorts::reserve(1 + 3 * count).map_err(Failure::general)?;
+        let fixed_ports: Vec<u16> = match client_port {
+            Some(first) => client_ports(first, voters + observers)?.collect(),
+            None => Vec::new(),
+        };
+        let ports = ReservedPorts::reserve(1 + 3 * count, &fixed_ports);
+        let ports = ports.map_err(Failure::general)?;
         for (index, member) in members.iter_mut().enumerate() {
             [member.client_port, member.quorum_port, member.election_port] =
                 [0, 1, 2].map(|kind| ports.numbers[1 + kind * count + index]);
+        }
+        for (member, port) in members.iter_mut().zip(fixed_ports) {
+            member.client_port = port;
         }
 
         let data = dir.path().to_owned();
@@ -139,6 +157,21 @@ impl Member {
     }
 }
 
+/// Returns the fixed client ports of a temporary ensemble with `count` servers.
+///
+/// # Errors
+/// Fails if a port would exceed 65535.
+pub fn client_ports(first: u16, count: u16) -> Result<RangeInclusive<u16>, Failure> {
+    match first.checked_add(count - 1) {
+        Some(last) => Ok(first..=last),
+        None => Err(Failure::config(port_too_high(first))),
+    }
+}
+
+fn port_too_high(client_port: u16) -> String {
+    format!("client port {client_port} is too high: a port would exceed 65535")
+}
+
 /// Returns the servers, voters first, with their directories in `data`.
 ///
 /// # Errors
@@ -156,7 +189,7 @@ fn members(
     }
     let highest = u32::from(first_port) + u32::from(ELECTION_PORT_OFFSET) + u32::from(count);
     if highest > u32::from(u16::MAX) + 1 {
-        return Err(format!("client port {first_port} is too high: a port would exceed 65535"));
+        return Err(port_too_high(first_port));
     }
 
     let member = |id: u16| {
@@ -285,6 +318,14 @@ pub(super) mod tests {
         let members = members(1, 0, 2181, Path::new("x")).expect("one server");
         let config = ServerConfig::parse(&zoo_cfg(&members[0], &members), Some("1\n"));
         assert_eq!(config.expect("invalid config").membership.ensemble, None);
+    }
+
+    #[test]
+    fn temporary_ensemble_keeps_fixed_client_ports() {
+        let layout = Layout::temporary(2, 1, 2000, Some(65_533)).expect("enough free ports");
+        let ports: Vec<u16> = layout.members.iter().map(|member| member.client_port).collect();
+        assert_eq!(ports, [65_533, 65_534, 65_535]);
+        assert!(Layout::temporary(2, 1, 2000, Some(65_534)).is_err());
     }
 
     #[test]

@@ -11,6 +11,7 @@ mod voters;
 use std::convert::Infallible;
 use std::fmt;
 use std::io::{self, Write};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -23,8 +24,9 @@ use zablab_core::config::{HostPort, LISTEN_BACKLOG};
 pub use self::args::UpArgs;
 use self::layout::{Layout, Member};
 use super::interrupt::Interrupt;
-use crate::common::descriptors;
 use crate::common::failure::Failure;
+use crate::common::{descriptors, shell_words};
+use crate::ensemble::fault::{CONTROL_VARIABLE, DEFAULT_DATA};
 use crate::ensemble::live::api::ApiError;
 use crate::ensemble::live::supervisor::ProcessEvent;
 use crate::ensemble::live::{HOST, Live, Options, ServerSpec, files};
@@ -38,6 +40,8 @@ use crate::server::storage;
 
 /// How long the servers may take to start serving clients.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
+const MISSING_PAGE_ADVICE: &str =
+    "to get it, run `cargo xtask up` in the source tree, or pass a built page with --page DIR";
 
 /// Runs an ensemble until it is interrupted, or until the command in `args` has ended.
 ///
@@ -145,6 +149,12 @@ async fn supervise(
                 page::MISSING_REASON
             ),
         );
+        print_line(args, format_args!("{MISSING_PAGE_ADVICE}"));
+    }
+    // A command inherits the variable, and `zablab fault` finds the default directory by itself.
+    if args.command.is_empty() && (args.temporary || args.data != Path::new(DEFAULT_DATA)) {
+        let path = shell_words::quote(&live.control_path().to_string_lossy());
+        print_line(args, format_args!("for `zablab fault`: export {CONTROL_VARIABLE}={path}"));
     }
     print_line(args, format_args!("ready {}", live.url()));
     if args.json {

@@ -58,13 +58,14 @@ pub fn check_arguments(args: &UpArgs) -> Result<(), String> {
 /// Fails with the command's exit code, or if the command cannot be started.
 pub async fn run(args: &UpArgs, live: &Live, interrupt: &mut Interrupt) -> Result<(), Failure> {
     let bin = PrivateDir::create().map_err(Failure::general)?;
+    let mut command = args.connect.command(&args.command, &live.control_info().servers);
+
+    // Only the foreground process group can use the terminal.
     let is_interactive = io::stdin().is_terminal() || io::stderr().is_terminal();
-    let mut child = spawn(&args.command, live, bin.path(), |command| {
-        // Only the foreground process group can use the terminal.
-        if !is_interactive {
-            command.process_group(0);
-        }
-    })?;
+    if !is_interactive {
+        command.process_group(0);
+    }
+    let mut child = spawn(command, live, bin.path())?;
 
     let status = wait(&mut child, is_interactive, interrupt).await.map_err(Failure::general)?;
     if status.success() {
@@ -76,35 +77,23 @@ pub async fn run(args: &UpArgs, live: &Live, interrupt: &mut Interrupt) -> Resul
     Err(Failure { message: message.unwrap_or_default(), ..failure })
 }
 
-/// Starts a command with the connect string and the control file in its environment, and with a
-/// link to this binary in the empty directory `bin`.
+/// Starts a command with the control file in its environment, and with a link to this binary in the
+/// empty directory `bin`.
 ///
 /// # Errors
 /// Fails with a shell's exit code if the command cannot be started.
-pub fn spawn(
-    words: &[OsString],
-    live: &Live,
-    bin: &Path,
-    configure: impl FnOnce(&mut Command),
-) -> Result<Child, Failure> {
-    let (program, arguments) = words.split_first().expect("the caller has a command");
+pub fn spawn(mut command: Command, live: &Live, bin: &Path) -> Result<Child, Failure> {
     let search_path = expose_binary(bin)
         .map_err(|error| Failure::general(format!("cannot add zablab to PATH: {error}")))?;
-
-    let mut command = Command::new(program);
-    command
-        .args(arguments)
-        .env("ZABLAB_SERVERS", live.control_info().servers)
-        .env(CONTROL_VARIABLE, live.control_path())
-        .env("PATH", search_path);
-    configure(&mut command);
+    command.env(CONTROL_VARIABLE, live.control_path()).env("PATH", search_path);
 
     let child = command.spawn().map_err(|error| {
         let (code, reason) = match error.kind() {
             io::ErrorKind::NotFound => (NOT_FOUND, "command not found".to_owned()),
             _ => (NOT_EXECUTABLE, error.to_string()),
         };
-        Failure { code, message: format!("cannot run '{}': {reason}", program.display()) }
+        let program = command.as_std().get_program().display();
+        Failure { code, message: format!("cannot run '{program}': {reason}") }
     })?;
     live.faults().activity.command = child.id().map(Process);
     Ok(child)
