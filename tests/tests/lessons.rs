@@ -151,8 +151,8 @@ fn every_script_selects_the_revision_of_the_server() {
 
 #[test]
 fn documented_example_script_passes() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/develop/formats.md");
-    let docs = fs::read_to_string(docs).expect("formats.md is readable");
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/learn/script-reference.md");
+    let docs = fs::read_to_string(docs).expect("the reference is readable");
     let example = docs.split("```text\n").find(|block| block.starts_with(script::HEADER));
     let example = example.and_then(|block| block.split("```").next()).expect("example script");
     assert_eq!(play(Path::new(""), example, true).map(|_| ()), Ok(()));

@@ -24,7 +24,7 @@ fn assert_same_as_zookeeper(file: &str, sequences: &[Sequence]) -> usize {
     assert!(
         failures.is_empty(),
         "{}\n\nThe simulator (+) differs from ZooKeeper (-) in {} sequences. If their steps have \
-         changed, record them again as described in docs/develop/verification.md.",
+         changed, record them again as described in tests/transcripts/README.md.",
         failures.join("\n\n"),
         failures.len()
     );

@@ -13,7 +13,7 @@ import {
   startingAt,
 } from "../src/lab/actions/script-lines";
 
-/** Parses a string literal (docs/develop/formats.md, 1.1). Null if the text is not exactly one. */
+/** Parses a string literal of a script. Null if the text is not exactly one. */
 function unquote(text: string): string | null {
   const content = /^"((?:[^"\\]|\\["\\nt])*)"$/u.exec(text)?.[1];
   return (

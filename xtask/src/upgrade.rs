@@ -8,7 +8,7 @@ use std::process::Command;
 use crate::shell::{Result, at, cargo, output, root, run, succeeds};
 use crate::{binary, wrapper};
 
-/// The latest release, which `docs/run/compatibility.md` also names.
+/// The latest release, which is also the first row of the table in `CHANGELOG.md`.
 const PREVIOUS_RELEASE: &str = "23c4f9b2";
 const USAGE: &str = "usage: cargo xtask upgrade [COMMIT | --binary FILE]";
 
@@ -112,9 +112,9 @@ mod tests {
     }
 
     #[test]
-    fn the_default_is_the_newest_release_in_the_manual() {
-        let page = root().join("docs/run/compatibility.md");
-        let page = fs::read_to_string(page).expect("the page exists");
-        assert!(page.contains(&format!(" and {PREVIOUS_RELEASE}.")));
+    fn the_default_is_the_newest_release_in_the_changelog() {
+        let changelog = fs::read_to_string(root().join("CHANGELOG.md")).expect("the file exists");
+        let newest = changelog.lines().find(|line| line.starts_with("| `"));
+        assert!(newest.is_some_and(|row| row.contains(PREVIOUS_RELEASE)), "{newest:?}");
     }
 }

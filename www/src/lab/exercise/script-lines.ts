@@ -1,4 +1,5 @@
-// Reads and writes the exercise lines of a script (docs/develop/formats.md), leaving the rest as is.
+// Reads and writes the exercise lines of a script (docs/learn/script-reference.md), and keeps
+// the other lines.
 import { quoted } from "../../engine/model/script-text";
 
 /** The kinds of `given answer`, and what each one names. `open` stands for no such line. */
