@@ -1,7 +1,5 @@
 //! Finds the periods in which a server served no clients, from its own log alone.
 
-use std::ops::Range;
-
 use crate::event::{Event, Fact, Role, Stage};
 use crate::read::MIXED_LOG;
 use crate::terms::{History, Term};
@@ -33,10 +31,6 @@ enum Sign {
 }
 
 impl Absence {
-    pub fn events(&self) -> Range<usize> {
-        self.first..self.last + 1
-    }
-
     /// Whether the absence begins with a new process, rather than with the loss of a leader.
     pub fn is_start(&self, history: &History) -> bool {
         history.events[self.first].fact == Fact::Started

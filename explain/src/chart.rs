@@ -8,6 +8,7 @@ use crate::event::{Event, Fact, Sid};
 use crate::incidents::Incident;
 use crate::order::Order;
 use crate::read::MIXED_LOG;
+use crate::sessions;
 use crate::terms::{History, Term};
 use crate::time::timestamp;
 
@@ -78,7 +79,9 @@ impl Plotter<'_> {
         let begin = if first == 0 { whole.start } else { starts[first] };
         let shown = begin..later.unwrap_or(whole.end);
 
-        let spans = known_terms(self.history).filter_map(|term| self.span(term, &shown)).collect();
+        let terms = known_terms(self.history);
+        let mut spans: Vec<Span> = terms.filter_map(|term| self.span(term, &shown)).collect();
+        self.add_sessions(&shown, &mut spans);
         Chart { spans, earlier: first.checked_sub(1).map(|index| starts[index]), later }
     }
 
@@ -106,6 +109,25 @@ impl Plotter<'_> {
         let shift = self.order.offsets.get(self.clock as usize).copied().unwrap_or(0);
         let ms = self.event(position).and_then(|event| self.order.time(event)).map(|it| it - shift);
         Point { position, ms, time: ms.map(timestamp) }
+    }
+
+    fn add_sessions(&self, shown: &Range<u32>, spans: &mut Vec<Span>) {
+        let stretches = sessions::stretches(self.history, shown);
+        let lanes = stretches.chunk_by(|a, b| a.session == b.session);
+        // The lanes of the servers have the numbers of their logs.
+        for (lane, stretches) in (self.order.offsets.len() as u32..).zip(lanes) {
+            spans.extend(stretches.iter().map(|stretch| Span {
+                lane,
+                server: None,
+                session: stretch.session.map(|id| format!("{id:#x}")),
+                role: format!("{:?}", stretch.state),
+                leader: None,
+                epoch: None,
+                from: self.point(stretch.positions.start),
+                to: self.point(stretch.positions.end),
+                failover: None,
+            }));
+        }
     }
 
     fn span(&self, term: &Term, shown: &Range<u32>) -> Option<Span> {

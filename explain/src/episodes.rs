@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::absences::{self, Absence};
-use crate::event::{Event, Role, Sid};
+use crate::event::{Event, Fact, Role, Sid};
 use crate::order::Order;
+use crate::sessions::{self, Interruption};
 use crate::terms::History;
 
 /// An absence that begins much later than those of an episode is a new event, even if they last.
@@ -24,6 +25,10 @@ pub(crate) struct Episodes<'a> {
     history: &'a History,
     order: &'a Order,
     pub all: Vec<Episode>,
+    /// The episodes of clients. Their numbers continue after those of `all`.
+    pub interruptions: Vec<Interruption>,
+    /// The last interruption of each session.
+    by_session: BTreeMap<u64, usize>,
     /// The absences of each log in order, with their episodes.
     by_log: BTreeMap<u32, Vec<(Absence, usize)>>,
     logs: BTreeMap<Sid, u32>,
@@ -35,9 +40,15 @@ impl<'a> Episodes<'a> {
             history,
             order,
             all: Vec::new(),
+            interruptions: sessions::interruptions(history),
+            by_session: BTreeMap::new(),
             by_log: BTreeMap::new(),
             logs: BTreeMap::new(),
         };
+
+        for (index, interruption) in episodes.interruptions.iter().enumerate() {
+            episodes.by_session.extend(interruption.sessions.iter().map(|id| (*id, index)));
+        }
 
         let mut absences = absences::find(history);
         absences.sort_unstable_by_key(|absence| history.events[absence.first].position);
@@ -111,7 +122,33 @@ impl<'a> Episodes<'a> {
 
     /// Returns the episode in which a line's server was absent, or else the server that it is about.
     pub fn of(&self, event: &Event, subject: Option<Sid>) -> Option<usize> {
+        let interruption = match event.fact {
+            Fact::Client(_) => self.interruption_of(event),
+            Fact::Notice(notice, [.., session]) if notice.is_joined => {
+                self.by_session.get(&session).copied()
+            }
+            _ => None,
+        };
+        if let Some(index) = interruption {
+            return Some(self.all.len() + index);
+        }
         self.during_own_absence(event).or_else(|| self.during_absence_of(subject?, event))
+    }
+
+    /// A client may log a pause or a failed login just before it loses its connection.
+    fn interruption_of(&self, event: &Event) -> Option<usize> {
+        let line =
+            |position: u32| &self.history.events[self.order.events[position as usize] as usize];
+        let ended = self.interruptions.partition_point(|it| it.to < event.position);
+        if let Some(next) = self.interruptions.get(ended)
+            && line(next.from).ms_since(event) <= Some(SLACK_MS)
+        {
+            return Some(ended);
+        }
+
+        let previous = ended.checked_sub(1).filter(|it| !self.interruptions[*it].is_over)?;
+        let delay = event.ms_since(line(self.interruptions[previous].to));
+        if delay <= Some(MARGIN_MS) { Some(previous) } else { None }
     }
 
     fn during_own_absence(&self, event: &Event) -> Option<usize> {

@@ -44,6 +44,7 @@ pub(crate) fn part(kind: &str, topic: &str) -> Part {
     match kind {
         "two-leaders" | "data-lost" => Part::Violation,
         _ if topic == "foreign-protocol.swapped" || topic == "auth.quorum" => Part::Fault,
+        _ if topic == "cannot-bind.unresolved" => Part::Connection,
         _ if topic == "auth.login" || topic == "tls.store" => Part::Fault,
         _ if topic.starts_with("client-log") || topic == "client-closed.runtime" => Part::Request,
         "client-ahead" | "session-expired" | "connection-limit" | "request-too-large" => {
@@ -71,6 +72,8 @@ pub(crate) fn severity(kind: &str, topic: &str) -> Severity {
             Severity::Problem
         }
         _ if topic == "standalone.member" => Severity::Problem,
+        _ if matches!(topic, "client-log.sasl" | "client-log.late") => Severity::Detail,
+        _ if topic == "client-auth.skipped" => Severity::Event,
         _ if matches!(topic, "sync.same" | "unrecognized.warning") => Severity::Detail,
         "harmless" | "client-activity" | "setup" | "channel-closed" | "client-closed"
         | "joined" | "clock-skew" | "not-serving" => Severity::Detail,
@@ -87,7 +90,7 @@ pub(crate) fn lesson(kind: &str) -> &'static str {
         "leader-timed-out" | "quorum-lost" | "pause" => "two-leaders",
         "data-lost" | "data-reset" => "disks",
         "reconfig" | "member-lists" | "two-leaders" => "reconfig",
-        "auth" => "stat-and-acl",
+        "auth" | "client-auth" => "stat-and-acl",
         "no-quorum" | "not-serving" | "ensemble-size" => "majority",
         "port-unreachable" | "quorum-port" | "no-callback" | "disconnected"
         | "learner-timed-out" => "partial-partitions",
@@ -97,7 +100,10 @@ pub(crate) fn lesson(kind: &str) -> &'static str {
         "client-ahead" => "stale-reads",
         "session-expired" | "client-log" | "client-activity" | "client-closed"
         | "connection-limit" => "sessions",
-        "request-too-large" => "znodes",
+        "client-connect" | "client-expired" => "sessions",
+        "client-disconnected" => "lost-answer",
+        "client-paused" => "fencing",
+        "request-too-large" | "client-too-large" => "znodes",
         "wrong-myid" | "unresolved-name" | "cannot-bind" | "loopback" | "startup-failed" => {
             "running"
         }

@@ -12,6 +12,7 @@
 
 mod absences;
 mod chart;
+mod client;
 mod elections;
 mod episodes;
 mod event;
@@ -25,6 +26,7 @@ mod read;
 mod replay;
 mod report;
 mod rules;
+mod sessions;
 mod tally;
 mod terms;
 mod time;

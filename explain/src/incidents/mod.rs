@@ -4,6 +4,7 @@
 //! comes from a violation, from an episode of absent servers, from the trouble of a client, or
 //! from problems that have none of these around them.
 
+mod clients;
 mod healing;
 mod outages;
 mod separate;
@@ -118,6 +119,7 @@ pub(crate) fn collect(
     let mut incidents = Vec::new();
     separate::add_violations(&mut context, &mut incidents);
     outages::add(&mut context, episodes, &mut incidents);
+    clients::add(&mut context, episodes, &mut incidents);
     separate::add_remaining(&mut context, &mut incidents);
 
     incidents.sort_unstable_by_key(|it| (it.severity, it.rank, Reverse(it.weight()), it.from));
@@ -240,6 +242,11 @@ impl<'a> Context<'a> {
 
     /// Gives the incident its findings. What healed within it is not a problem of its own.
     fn push(&mut self, incidents: &mut Vec<Incident>, mut incident: Incident, members: &[usize]) {
+        // A few lines in a row say nothing about a duration.
+        if incident.is_open && incident.duration_ms < Some(1000) {
+            incident.duration_ms = None;
+        }
+
         let is_main = |index: &usize| [incident.cause, incident.subject].contains(&Some(*index));
         incident.findings = members.iter().copied().filter(|it| !is_main(it)).collect();
 

@@ -39,6 +39,7 @@ pub(super) fn add(context: &mut Context, episodes: &Episodes, incidents: &mut Ve
         let is_consequence = matches!(finding.kind, "session-expired" | "client-ahead");
         let is_related = finding.part() < Part::Request || is_consequence;
         if let Some(episode) = finding.episode
+            && episode < episodes.all.len()
             && is_related
             && finding.incident.is_none()
         {
@@ -214,6 +215,12 @@ impl<'a> Case<'a> {
 
         let is_start = self.absences.iter().all(|it| it.is_start(context.history));
         let is_quick = incident.duration_ms < Some(STRAGGLER_MS.unsigned_abs());
+        // Servers that start at different times may need several elections.
+        let has_fault = incident.cause.is_some_and(|it| context.findings[it].part() <= Part::Exit);
+        if is_start && is_quick && self.takeover.is_some() && !has_fault {
+            incident.severity = Impact::Recovered;
+        }
+
         let new_leader = self.takeover.and_then(|(term, _)| term.leader);
         if self.takeover.is_some() && is_quick && !is_start {
             incident.kind = "failover";
@@ -223,6 +230,7 @@ impl<'a> Case<'a> {
             incident.effect.push(Message::new(effect, []));
         } else if self.is_majority(context) {
             incident.kind = "outage";
+            incident.title = Message::new("incident.outage", []);
             incident.rank = Rank::Outage;
             incident.effect.push(Message::new("effect.outage", []));
         } else {
@@ -373,16 +381,7 @@ impl<'a> Case<'a> {
                 || it.topic == "cannot-bind.unresolved"
         };
         let candidates = self.problems(context).filter(|it| explains(it.1));
-        // A server cannot listen on a name that does not resolve.
-        let part = |it: &Finding| match it.kind {
-            "unresolved-name"
-                if servers.len() == 1 && it.server.is_none_or(|id| servers.contains(&id)) =>
-            {
-                Part::Fault
-            }
-            _ => it.part(),
-        };
-        let best = candidates.min_by_key(|(_, it)| (part(it), is_vague(it), it.extent.0));
+        let best = candidates.min_by_key(|(_, it)| (it.part(), is_vague(it), it.extent.0));
         best.map(|it| it.0)
     }
 }

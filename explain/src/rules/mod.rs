@@ -4,6 +4,7 @@
 //! because a line is absent: an excerpt may omit anything.
 
 pub(crate) mod advice;
+pub(crate) mod clients;
 mod connections;
 mod failures;
 mod guarantees;
@@ -27,6 +28,7 @@ pub(crate) fn apply(history: &History, order: &Order, findings: &mut Findings) {
     let explained = failures::explain(history, &slow_syncs, findings);
     voting::explain(history, findings);
     connections::explain(history, &explained, findings);
+    clients::explain(history, findings);
     guarantees::check(history, order, findings);
     members::check(history, findings);
     clocks(history, order, findings);
