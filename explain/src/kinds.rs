@@ -53,7 +53,7 @@ pub(crate) fn part(kind: &str, topic: &str) -> Part {
         "request-failed" | "foreign-protocol" | "auth" | "status" => Part::Request,
         _ if kind.starts_with("client-") => Part::Client,
         "pause" | "slow-fsync" | "slow-snapshot" => Part::Delay,
-        "startup-failed" | "fatal-error" | "thread-died" | "listener-stopped" => Part::Exit,
+        "startup-failed" | "fatal-error" | "thread-died" => Part::Exit,
         "leader-stopped" | "leader-timed-out" | "sync-timed-out" | "quorum-port" => {
             Part::Leadership
         }
@@ -62,6 +62,7 @@ pub(crate) fn part(kind: &str, topic: &str) -> Part {
         }
         "learner-timed-out" | "learner-lost" | "slow-ack" | "disconnected" => Part::Link,
         "no-quorum" | "quorum-lost" | "not-established" | "leader-lost" => Part::Symptom,
+        "listener-stopped" => Part::Symptom,
         _ => Part::Fault,
     }
 }

@@ -89,10 +89,36 @@ fn json_has_epochs_and_findings_with_their_lines() {
 }
 
 #[test]
+fn the_terminal_and_json_begin_with_the_worst_incident() {
+    let logs = [1, 2, 3].map(|id| format!("3.9-wiped-majority/zk{id}.log.gz"));
+    let run = |options: &[&str]| {
+        let arguments = [options, &[&logs[0], &logs[1], &logs[2]]].concat();
+        String::from_utf8(explain(&arguments, "").stdout).expect("UTF-8")
+    };
+
+    let result: Value = serde_json::from_str(&run(&["--json"])).expect("JSON");
+    let incident = &result["incidents"][0];
+    assert_eq!(
+        (&incident["kind"], &incident["severity"]),
+        (&json!("data-lost"), &json!("violation"))
+    );
+    assert!(incident["start"].is_string() && incident["duration_ms"].is_null(), "{incident}");
+    assert!(incident["next"].to_string().contains("copy the data directories"), "{incident}");
+
+    let text = run(&[]);
+    assert!(text.starts_with(result["summary"].as_str().expect("text")), "{text}");
+    assert!(text.starts_with("Data was lost") && !text.contains("[harmless"), "{text}");
+    assert!(run(&["--details"]).contains("[harmless"));
+}
+
+#[test]
 fn log_text_cannot_control_the_terminal() {
     let output = explain(&["-"], "WARN Failed to resolve address: {by}\x1b[2J\x07\u{9b}\u{202e}x");
     let text = String::from_utf8(output.stdout).expect("UTF-8");
-    assert!(text.contains("The name {by}x did not resolve.\n  A server found"), "{text}");
+    assert!(
+        text.contains("The name {by}x did not resolve.\n  What happened: A server found"),
+        "{text}"
+    );
     assert!(text.chars().all(|c| c == '\n' || (' '..='~').contains(&c)), "{text}");
 }
 

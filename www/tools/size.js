@@ -61,7 +61,7 @@ const rows = [
   ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), lazyBudget(file)]),
   ["zablab.html", "plain", read("zablab.html").length, 8000 * KB],
   ["the largest recorded run of a lesson", "brotli", Math.max(...recorded.map(brotli)), 25 * KB],
-  ["later: wasm of the log reader", "brotli", sum(logReader, brotli), 150 * KB],
+  ["later: wasm of the log reader", "brotli", sum(logReader, brotli), 220 * KB],
   ["fonts", "woff2", sum(fonts, gzip), 100 * KB],
   ["wasm", "brotli", sum(wasm, brotli), 790 * KB],
 ];

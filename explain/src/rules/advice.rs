@@ -70,8 +70,14 @@ impl Witnesses<'_> {
         let event = &self.history.events[self.order.events[finding.position as usize] as usize];
         let server = finding.server.filter(|id| event.server != Some(*id))?;
 
+        let log = self.logs.get(&server)?;
+        // A follower gives up at about the time at which its leader does.
+        if subject == "quorumPort" && self.has_led_during_term(log, event) {
+            return Some(Message::new("witness.quorumPort", [("server", Arg::server(server))]));
+        }
+
         let time = |line: &Event| Some(("time", Arg::Text(readable(line.time?))));
-        let (case, detail) = match self.state(self.logs.get(&server)?, event)? {
+        let (case, detail) = match self.state(log, event)? {
             State::Down(start) => ("down".to_owned(), time(start)?),
             State::Ended(last) => ("ended".to_owned(), time(last)?),
             State::Running(role) => {
@@ -85,6 +91,18 @@ impl Witnesses<'_> {
             }
         };
         Some(Message::new(&format!("witness.{case}"), [("server", Arg::server(server)), detail]))
+    }
+
+    /// Whether a log became LEADING between the beginning of an event's term and the event.
+    fn has_led_during_term(&self, log: &[Event], event: &Event) -> bool {
+        let term = self.history.term_of(self.order.events[event.position as usize] as usize);
+        let Some(begin) = self.order.time(&self.history.events[term.events.start]) else {
+            return false;
+        };
+        let from = log.partition_point(|it| self.order.time(it) < Some(begin - LISTEN_MS));
+        let mut during =
+            log[from..].iter().take_while(|it| self.order.time(it) <= self.order.time(event));
+        during.any(|it| matches!(it.fact, Fact::Role(Role::Leading, _)))
     }
 
     fn state<'a>(&self, log: &'a [Event], event: &Event) -> Option<State<'a>> {

@@ -15,6 +15,8 @@ fn conclusions(report: &Report) -> Vec<String> {
     let mut all = topics(report);
     all.retain(|it| !it.starts_with("clock-skew"));
     all.sort();
+    // Without times, repetitions are not told apart.
+    all.dedup();
     all.push(format!("{:?}", report.summary.epochs));
     all
 }

@@ -2,6 +2,7 @@
 
 mod clients;
 mod excerpts;
+mod incidents;
 mod layouts;
 mod runs;
 mod witnesses;

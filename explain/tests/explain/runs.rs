@@ -15,7 +15,12 @@ use crate::explain;
 use crate::witnesses::confirm;
 
 #[derive(Deserialize)]
-struct Truth {
+pub struct Truth {
+    /// The guarantee that the fault broke.
+    pub broken: Option<String>,
+    /// The kinds that name the fault, as the kind of an incident or of its cause.
+    #[serde(default)]
+    pub trouble: Vec<String>,
     cause: String,
     facts: BTreeSet<String>,
     epochs: Vec<(u32, u32)>,
@@ -34,7 +39,11 @@ fn stored() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/runs")
 }
 
-fn truth(run: &Path) -> Truth {
+pub fn all_runs() -> BTreeSet<PathBuf> {
+    list(&std::env::var_os("LOG_RUNS").map_or_else(stored, PathBuf::from))
+}
+
+pub fn truth(run: &Path) -> Truth {
     serde_json::from_slice(&fs::read(run.join("truth.json")).expect("a file")).expect("JSON")
 }
 
@@ -119,7 +128,7 @@ fn epochs(report: &Report) -> Vec<(u32, u32)> {
 
 #[test]
 fn findings_name_the_injected_fault_and_nothing_false() {
-    let runs = list(&std::env::var_os("LOG_RUNS").map_or_else(stored, PathBuf::from));
+    let runs = all_runs();
     let (mut errors, mut checked) = (Vec::new(), 0);
     for run in &runs {
         let truth = truth(run);
