@@ -222,7 +222,7 @@ fn severity(kind: &str, topic: &str) -> Severity {
         }
         _ if matches!(topic, "sync.same" | "unrecognized.warning") => Severity::Detail,
         _ if matches!(topic, "client-log.sasl" | "client-log.late") => Severity::Detail,
-        _ if topic == "client-auth.skipped" => Severity::Event,
+        _ if matches!(topic, "client-auth.skipped" | "server-message.warning") => Severity::Event,
         "harmless" | "client-activity" | "setup" | "channel-closed" | "client-closed"
         | "joined" | "clock-skew" | "not-serving" => Severity::Detail,
         "election" | "role" | "sync" | "reconfig" | "status" | "standalone" | "ensemble-size"
@@ -254,7 +254,8 @@ fn lesson(kind: &str) -> &'static str {
         "wrong-myid" | "unresolved-name" | "cannot-bind" | "loopback" | "startup-failed" => {
             "running"
         }
-        "standalone" | "status" | "setup" | "bad-config" | "java" | "system-error" => "running",
+        "standalone" | "status" | "setup" | "bad-config" | "java" | "system-error"
+        | "server-message" => "running",
         _ => "reading-logs",
     }
 }

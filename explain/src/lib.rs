@@ -24,7 +24,7 @@ mod view;
 
 pub use event::Vote;
 pub use finding::{Arg, Args, Finding, Message, Severity};
-pub use read::{BYTES_MAX, Error, Reader};
+pub use read::{BYTES_MAX, Error, Reader, Unrecognized};
 pub use replay::Replay;
 pub use report::{Epoch, Report, Summary};
 pub use view::{Moment, Row};

@@ -18,4 +18,7 @@ pub(crate) struct Notice {
     pub is_routine: bool,
     /// A client's log may name the same session. The last value is its id, or 0.
     pub is_joined: bool,
+    /// The message explains itself, so the finding quotes it. Such a row is a fallback unless it is
+    /// general. Its values are a hash of the message, and the message.
+    pub is_quoted: bool,
 }

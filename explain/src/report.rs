@@ -9,7 +9,7 @@ use crate::elections::{Election, known_voters};
 use crate::event::{Fact, Role, Sid};
 use crate::finding::{Arg, Args, Finding, Message};
 use crate::order::{self, Order};
-use crate::read::{Error, Input, Lines, MIXED_LOG, Reader};
+use crate::read::{Error, Input, Lines, MIXED_LOG, Reader, Unrecognized};
 use crate::replay::Replay;
 use crate::rules;
 use crate::terms::{History, Term};
@@ -40,6 +40,8 @@ pub struct Summary {
     pub lines: u32,
     /// The number of explained lines. Their positions count from 0.
     pub explained: usize,
+    /// The warnings and errors that were not understood.
+    pub unrecognized: Unrecognized,
 }
 
 /// The explained logs.
@@ -58,7 +60,7 @@ impl Report {
     /// # Errors
     /// Fails if they contain no ZooKeeper line.
     pub fn new(reader: Reader) -> Result<Report, Error> {
-        let Input { lines, events, words } = reader.finish()?;
+        let Input { lines, events, words, unrecognized } = reader.finish()?;
         let mut history = History::new(events, words);
         let order = order::merge(&mut history);
         let (findings, is_partial) = rules::apply(&history, &order).finish();
@@ -83,6 +85,7 @@ impl Report {
             versions: versions.take(100).map(str::to_owned).insert_all(),
             lines: lines.count,
             explained: history.events.len(),
+            unrecognized,
         };
         Ok(Report { summary, voters: known_voters(&history), lines, history, order })
     }

@@ -9,22 +9,36 @@ use super::clients::{self, Clients};
 use super::entry::{ENTRY_LEN_MAX, Entry};
 use super::forms;
 use super::layout::{self, DAY_MS};
+use super::notices::{OWN_ERROR, OWN_EXIT, OWN_WARNING};
 use super::servers::{DISORDER_MS, MIXED_LOG};
+use super::unrecognized::{Counter, kind_of};
 use crate::client::{ClientLine, Sign};
 use crate::event::{Event, Fact, Sid, Word};
 
 /// The number of lines of each routine form that are recorded per source.
 const ROUTINE_MAX: usize = 10;
+const QUOTE_LEN_MAX: usize = 500;
 const WRAP_WIDTH_MAX: usize = 132;
 const SOURCES_MAX: usize = 200;
 /// With one of these in the input, a line that other programs also write counts as ZooKeeper's.
-const NAMES: [&str; 9] =
-    ["ookeeper", "Keeper", "/myid", "kazoo", "urator", "ZOO_", "zk: ", "ZK", "Coordination::"];
+const NAMES: [&str; 10] = [
+    "ookeeper",
+    "Keeper",
+    "/myid",
+    "kazoo",
+    "urator",
+    "ZOO_",
+    "zk: ",
+    "ZK",
+    "Coordination::",
+    "zablab",
+];
 
 #[derive(Default)]
 pub(super) struct Entries {
     pub events: Vec<Event>,
     pub words: BTreeMap<String, Word>,
+    pub unrecognized: Counter,
     has_zookeeper_line: bool,
     has_shared_line: bool,
     mentions_zookeeper: bool,
@@ -54,6 +68,8 @@ struct Source {
     first_event: usize,
     /// Whether a server wrote an entry of this section.
     has_server_entry: bool,
+    /// Whether the server has taken a role since it started.
+    is_running: bool,
     clients: Clients,
 }
 
@@ -192,6 +208,9 @@ impl Entries {
         let address = clients::address(&entry.text).map(|it| self.intern(&it));
         let line = source.clients.read(&entry.text, sign, address);
         self.has_shared_line = true;
+        if sign == Sign::Error {
+            self.unrecognized.add(kind_of(entry.message()));
+        }
         if sign.is_routine() && !source.admits_routine(routine_name(sign)) {
             return;
         }
@@ -219,6 +238,9 @@ impl Entries {
             _ => true,
         });
         add_fallback(entry, blank, &mut events);
+        if events.is_empty() {
+            events.extend(self.read_unmatched(source, entry, blank));
+        }
         source.has_server_entry = source.has_server_entry
             || blank.server.is_some()
             || events.iter().any(is_from_server)
@@ -234,12 +256,46 @@ impl Entries {
             self.push(source, event);
         }
 
-        if self.events.len() == count && entry.has_level {
+        if entry.has_level && self.events[count..].iter().all(|it| it.log == MIXED_LOG) {
             source.last_line = Some(blank).filter(|it| it.time.is_some());
             if blank.server.is_some() && source.recorded_server.is_none() {
                 self.push(source, Event { fact: Fact::OwnId, ..blank });
             }
         }
+    }
+
+    /// Returns the event of a warning or an error that matches no form, if one is to be recorded.
+    fn read_unmatched(&mut self, source: &Source, entry: &Entry, blank: Event) -> Option<Event> {
+        let mut event = blank;
+        if let Some(message) = entry.zablab_message().filter(|_| source.has_server_entry) {
+            let notice = if entry.is_error() { &OWN_ERROR } else { &OWN_WARNING };
+            event.fact = Fact::Notice(notice, self.quote(message));
+        } else {
+            let notice = entry.unrecognized()?;
+            let kind = kind_of(entry.message());
+            let is_first = self.unrecognized.add(kind);
+            // A log may repeat one warning millions of times.
+            if !is_first && !entry.is_error() {
+                return None;
+            }
+
+            event.fact = Fact::Notice(notice, [kind, 0, 0]);
+            // A line without an id may be from another program.
+            if blank.server.is_none() {
+                event.log = MIXED_LOG;
+            }
+        }
+
+        entry.describe(&mut event, 0..0);
+        Some(event)
+    }
+
+    /// Returns the values of a notice that quotes the first line of this text.
+    fn quote(&mut self, text: &str) -> [u64; 3] {
+        let line = text.split('\n').next().unwrap_or_default();
+        let line = line.strip_prefix("zablab:").unwrap_or(line).trim_ascii();
+        let line = &line[..line.floor_char_boundary(QUOTE_LEN_MAX)];
+        [kind_of(line), self.intern(line).into(), 0]
     }
 
     /// Returns the entry's header, the events of its messages, and the text after them.
@@ -258,9 +314,16 @@ impl Entries {
             if let Some((slot, word)) = found.word {
                 found.values[slot] = self.intern(word).into();
             }
-            let fact = form.fact(found.values);
-            self.mentions_zookeeper |= !form.is_shared();
             let start = end + at;
+            let mut fact = form.fact(found.values);
+            if let Some(mut notice) = fact.notice().filter(|it| it.is_quoted) {
+                if notice.topic == "startup-failed.quoted" && source.is_running {
+                    notice = &OWN_EXIT;
+                }
+                let quoted = entry.zablab_message().unwrap_or(&text[start..]);
+                fact = Fact::Notice(notice, self.quote(quoted));
+            }
+            self.mentions_zookeeper |= !form.is_shared();
             let mut event = Event { fact, server: found.own_id.or(blank.server), ..blank };
             end = entry.describe(&mut event, start..text.len() - found.rest.len());
 
@@ -359,7 +422,7 @@ impl Entries {
             event.log = MIXED_LOG;
             event.server = None;
             event.time = None;
-        } else if let Some(last) = source.last_line.take()
+        } else if event.log != MIXED_LOG && let Some(last) = source.last_line.take()
             && event.fact == Fact::Started
             // A line just before the start may be from the new process.
             && event.ms_since(&last).is_some_and(|ms| ms > 1000)
@@ -367,6 +430,11 @@ impl Entries {
             self.events.push(last);
         }
 
+        match event.fact {
+            Fact::Started => source.is_running = false,
+            Fact::Role(..) | Fact::Serving => source.is_running = true,
+            _ => {}
+        }
         source.recorded_server = event.server.or(source.recorded_server);
         self.events.push(event);
     }
@@ -422,19 +490,14 @@ fn attribute_to_client(event: &mut Event) {
     event.log = MIXED_LOG;
 }
 
-/// Keeps the best explanation: a specific message, a fallback, a stack frame or the bare error.
+/// Keeps the best explanation: a specific message, a fallback or a stack frame.
 fn add_fallback(entry: &Entry, blank: Event, events: &mut Vec<Event>) {
-    let described = |fact| {
-        let mut event = Event { fact, ..blank };
-        entry.describe(&mut event, 0..0);
-        event
-    };
-
     if let Some((notice, line)) = entry.frame
         // Below an unknown message, a frame does not show what failed.
         && (!notice.is_fallback || !entry.has_level || !events.is_empty())
     {
-        let mut event = described(Fact::Notice(notice, [0; 3]));
+        let mut event = Event { fact: Fact::Notice(notice, [0; 3]), ..blank };
+        entry.describe(&mut event, 0..0);
         event.include_line(line);
         events.push(event);
     }
@@ -450,12 +513,4 @@ fn add_fallback(entry: &Entry, blank: Event, events: &mut Vec<Event>) {
         is_explained = true;
         is_needed
     });
-
-    if events.is_empty()
-        && let Some(fact) = entry.unrecognized()
-    {
-        // A line without an id may be from another program.
-        let log = if blank.server.is_some() { blank.log } else { MIXED_LOG };
-        events.push(Event { log, ..described(fact) });
-    }
 }

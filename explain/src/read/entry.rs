@@ -54,6 +54,9 @@ impl Entry {
         if self.text.len() > ENTRY_LEN_MAX {
             return false;
         }
+        if line.starts_with("zablab: ") {
+            return false;
+        }
         if layout::is_exception(line) {
             return !self.has_frames || line.contains("Caused by");
         }
@@ -84,25 +87,33 @@ impl Entry {
         &self.text[self.level_offset..]
     }
 
+    pub fn is_error(&self) -> bool {
+        self.has_level && self.message().starts_with(['E', 'F'])
+    }
+
     /// Whether the level is WARN or higher.
     pub fn is_warning(&self) -> bool {
         self.has_level && self.message().starts_with(['W', 'E', 'F'])
     }
 
-    /// Returns the fact of an error or exception that matches no form.
-    pub fn unrecognized(&self) -> Option<Fact> {
-        let message = self.message();
-        let notice: &Notice = match message.get(..4)? {
-            "ERRO" | "FATA" => &UNRECOGNIZED,
-            "INFO" | "DEBU" | "TRAC" => return None,
-            _ if self.has_frames && message.split('\n').any(layout::is_exception) => {
-                &UNRECOGNIZED_WARNING
-            }
-            _ => return None,
-        };
-        let bytes = message.split('\n').next()?.bytes().filter(|byte| !byte.is_ascii_hexdigit());
-        let hash = bytes.fold(0, |hash: u64, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
-        Some(Fact::Notice(notice, [hash, 0, 0]))
+    /// Returns the notice of a warning, an error or an exception that matches no form.
+    pub fn unrecognized(&self) -> Option<&'static Notice> {
+        let is_trace = || self.has_frames && self.text.split('\n').any(layout::is_exception);
+        if self.is_error() {
+            Some(&UNRECOGNIZED)
+        } else if self.is_warning() || (!self.has_level && is_trace()) {
+            Some(&UNRECOGNIZED_WARNING)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the message of a warning or an error in Zablab's layout.
+    pub fn zablab_message(&self) -> Option<&str> {
+        if !self.is_warning() || !layout::is_zablab_header(&self.text[..self.level_offset]) {
+            return None;
+        }
+        Some(self.message().split_once(' ')?.1)
     }
 
     /// A role's name also ends comments, DEBUG lines and votes that were cut off.

@@ -136,6 +136,9 @@ const ZABLAB: &[(&str, Build)] = &[
     ("synchronized with the leader of epoch {epoch}", |v| Fact::CurrentEpoch(v[0] as u32)),
     ("phase: Broadcast", |_| Fact::Serving),
     ("no longer Following: *the leader, server {id},", |v| Fact::LeaderLost(Some(v[0] as u32))),
+    ("no longer Observing: *the leader, server {id},", |v| Fact::LeaderLost(Some(v[0] as u32))),
+    ("no longer Following", |_| Fact::LeaderLost(None)),
+    ("no longer Observing", |_| Fact::LeaderLost(None)),
     ("syncing server {id} from 0x{zxid} to 0x{zxid} using Diff", |v| syncing(Diff, v)),
     ("syncing server {id} from 0x{zxid} to 0x{zxid} using Trunc", |v| syncing(Trunc, v)),
     ("syncing server {id} from 0x{zxid} to 0x{zxid} using Snap", |v| syncing(Snap, v)),
@@ -250,6 +253,16 @@ impl Form {
         }
     }
 
+    fn may_follow(&self, before: &str) -> bool {
+        if self.is_inside() {
+            return true;
+        }
+        match self.meaning {
+            Meaning::Notice(notice) if notice.is_quoted => ends_zablab_header(before),
+            _ => ends_header(before),
+        }
+    }
+
     /// Applications put any words before a client's message.
     fn is_inside(&self) -> bool {
         match self.meaning {
@@ -285,13 +298,16 @@ fn bucket(text: &[u8]) -> usize {
 static INDEX: LazyLock<Vec<Vec<Form>>> = LazyLock::new(|| {
     let mut index = Vec::new();
     index.resize_with(BUCKETS, Vec::new);
-    let notices = notices::messages().iter().map(|it| (it.pattern, Meaning::Notice(it)));
+    let notices = |is_quoted| {
+        let rows = notices::messages().iter().filter(move |it| it.is_quoted == is_quoted);
+        rows.map(|it| (it.pattern, Meaning::Notice(it)))
+    };
     let facts = ZOOKEEPER.iter().chain(ZABLAB).map(|it| (it.0, Meaning::Fact(it.1)));
     let clients = [(client_forms::DISTINCT, false), (client_forms::SHARED, true)];
     let clients = clients.into_iter().flat_map(|(table, is_shared)| {
         table.iter().map(move |&(pattern, sign)| (pattern, Meaning::Client { sign, is_shared }))
     });
-    for (pattern, meaning) in notices.chain(facts).chain(clients) {
+    for (pattern, meaning) in notices(false).chain(facts).chain(clients).chain(notices(true)) {
         let literal = leading_literal(pattern);
         debug_assert_eq!(bucket(literal.as_bytes()), bucket(pattern.as_bytes()), "{pattern}");
         index[bucket(literal.as_bytes())].push(Form { pattern, literal, meaning });
@@ -339,7 +355,7 @@ fn search<T>(text: &str, mut attempt: impl FnMut(usize, &'static Form) -> Option
             if strip_literal(&text[at..], form.literal).is_none() {
                 continue;
             }
-            if (form.is_inside() || ends_header(&text[..at]))
+            if form.may_follow(&text[..at])
                 && let Some(found) = attempt(at, form)
             {
                 return Some(found);
@@ -352,6 +368,12 @@ fn search<T>(text: &str, mut attempt: impl FnMut(usize, &'static Form) -> Option
         }
     }
     None
+}
+
+/// Zablab's message follows its level, a count of repetitions or a container's timestamp.
+fn ends_zablab_header(before: &str) -> bool {
+    let word = before.trim_ascii_end().rsplit(' ').next().unwrap_or_default();
+    word.is_empty() || is_level(word.as_bytes()) || word == "times]" || word.ends_with('Z')
 }
 
 /// A message follows punctuation, a level or a class name, but no ordinary word.

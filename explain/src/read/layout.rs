@@ -116,6 +116,13 @@ pub(super) fn is_from_server(line: &str) -> bool {
         .any(|sign| line.contains(sign))
 }
 
+/// Whether the text before a level ends like Zablab's header: a time in UTC, with microseconds.
+pub(super) fn is_zablab_header(before_level: &str) -> bool {
+    const SHAPE: &[u8] = b"T00:00:00.000000Z";
+    let bytes = before_level.trim_ascii_end().as_bytes();
+    bytes.len().checked_sub(SHAPE.len()).is_some_and(|at| has_shape(&bytes[at..], SHAPE))
+}
+
 /// Restores the lines of a stack trace whose line breaks were lost.
 pub(super) fn split_trace(mut rest: &str) -> impl Iterator<Item = &str> {
     // The fields of a JSON object may follow its stack trace.

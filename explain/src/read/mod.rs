@@ -10,6 +10,7 @@ mod notices;
 pub(crate) mod pattern;
 mod servers;
 mod text;
+mod unrecognized;
 
 use std::io::{self, BufRead, Read};
 
@@ -17,6 +18,7 @@ use self::entries::Entries;
 pub(crate) use self::layout::DAY_MS;
 pub(crate) use self::servers::MIXED_LOG;
 pub(crate) use self::text::Lines;
+pub use self::unrecognized::Unrecognized;
 use crate::event::Event;
 
 /// The limit on the text of all files, after decompression.
@@ -60,6 +62,7 @@ pub(crate) struct Input {
     /// Sorted by log, and in the order of writing within each log.
     pub events: Vec<Event>,
     pub words: Vec<String>,
+    pub unrecognized: Unrecognized,
 }
 
 impl Reader {
@@ -106,13 +109,13 @@ impl Reader {
         if !self.entries.is_zookeeper() {
             return Err(Error::NotALog);
         }
-        let Entries { mut events, words, .. } = self.entries;
+        let Entries { mut events, words, unrecognized, .. } = self.entries;
         servers::assign_logs(&mut events);
         let mut table = vec![String::new(); words.len()];
         for (word, index) in words {
             table[index as usize] = word;
         }
-        Ok(Input { lines: self.lines, events, words: table })
+        Ok(Input { lines: self.lines, events, words: table, unrecognized: unrecognized.total() })
     }
 }
 

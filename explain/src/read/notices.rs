@@ -23,9 +23,11 @@ fn parse(row: &'static str) -> Option<Notice> {
             "fallback" => notice.is_fallback = true,
             "routine" => notice.is_routine = true,
             "joined" => notice.is_joined = true,
+            "quoted" => notice.is_quoted = true,
             _ => unreachable!("unknown flag in notices.txt: {flag}"),
         }
     }
+    notice.is_fallback |= notice.is_quoted && !notice.is_general;
     Some(notice)
 }
 
@@ -39,9 +41,24 @@ static TABLE: LazyLock<(Vec<Notice>, Vec<Notice>)> = LazyLock::new(|| {
 pub(super) static UNRECOGNIZED: LazyLock<Notice> =
     LazyLock::new(|| Notice { topic: "unrecognized", is_shared: true, ..Notice::default() });
 
-/// A warning with an exception that matches no form.
+/// A warning or an exception that matches no form.
 pub(super) static UNRECOGNIZED_WARNING: LazyLock<Notice> =
-    LazyLock::new(|| Notice { topic: "unrecognized.warning", is_routine: true, ..*UNRECOGNIZED });
+    LazyLock::new(|| Notice { topic: "unrecognized.warning", ..*UNRECOGNIZED });
+
+/// A warning of Zablab that begins with no fixed words, such as one about a setting.
+pub(super) static OWN_WARNING: LazyLock<Notice> = LazyLock::new(|| Notice {
+    topic: "server-message.warning",
+    is_quoted: true,
+    ..Notice::default()
+});
+
+/// An error of Zablab that begins with no fixed words, such as the reason for its exit.
+pub(super) static OWN_ERROR: LazyLock<Notice> =
+    LazyLock::new(|| Notice { topic: "server-message.error", ..*OWN_WARNING });
+
+/// Zablab's exit message, if the server had started.
+pub(super) static OWN_EXIT: LazyLock<Notice> =
+    LazyLock::new(|| Notice { topic: "fatal-error.quoted", is_general: true, ..*OWN_WARNING });
 
 pub(super) fn messages() -> &'static [Notice] {
     &TABLE.1

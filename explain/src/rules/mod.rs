@@ -51,6 +51,9 @@ pub(crate) fn read_notice(
     let mut topic = notice.topic;
     let mut args = Args::new();
     let mut peer = None;
+    if notice.is_quoted {
+        args.insert("message", Arg::text(&history.words[values[1] as usize]));
+    }
 
     for (name, value) in capture_names(notice.pattern).zip(values) {
         match name {
@@ -94,6 +97,7 @@ fn notices(history: &History, findings: &mut Findings) {
         let (topic, args, peer) = read_notice(history, notice, values);
         let (server, distinction) = match topic.split('.').next() {
             Some("harmless" | "client-activity" | "setup") => (None, 0),
+            _ if notice.is_quoted => (event.server, values[0]),
             Some("status" | "unresolved-name") => (None, values[0] ^ values[1].rotate_right(8)),
             // The title names the first value.
             Some("connection-limit" | "tls" | "unreadable-data" | "role" | "exit") => {

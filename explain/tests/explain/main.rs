@@ -3,7 +3,9 @@
 mod clients;
 mod excerpts;
 mod layouts;
+mod own_messages;
 mod runs;
+mod unrecognized;
 mod witnesses;
 
 use zablab_explain::{Reader, Report};
