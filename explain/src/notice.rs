@@ -21,4 +21,6 @@ pub(crate) struct Notice {
     /// The message explains itself, so the finding quotes it. Such a row is a fallback unless it is
     /// general. Its values are a hash of the message, and the message.
     pub is_quoted: bool,
+    /// The notice is not a row, but comes from `read/senders.rs`.
+    pub is_wrong_port: bool,
 }

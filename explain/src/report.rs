@@ -42,6 +42,8 @@ pub struct Summary {
     pub explained: usize,
     /// The warnings and errors that were not understood.
     pub unrecognized: Unrecognized,
+    /// Whether a file listed its newest line first, and was read from its end.
+    pub is_reversed: bool,
 }
 
 /// The explained logs.
@@ -60,7 +62,7 @@ impl Report {
     /// # Errors
     /// Fails if they contain no ZooKeeper line.
     pub fn new(reader: Reader) -> Result<Report, Error> {
-        let Input { lines, events, words, unrecognized } = reader.finish()?;
+        let Input { lines, events, words, unrecognized, is_reversed } = reader.finish()?;
         let mut history = History::new(events, words);
         let order = order::merge(&mut history);
         let (findings, is_partial) = rules::apply(&history, &order).finish();
@@ -86,6 +88,7 @@ impl Report {
             lines: lines.count,
             explained: history.events.len(),
             unrecognized,
+            is_reversed,
         };
         Ok(Report { summary, voters: known_voters(&history), lines, history, order })
     }

@@ -26,7 +26,9 @@ const SERVERS_SHOWN: usize = 12;
 pub struct Row {
     /// The index of the file, in the order of reading.
     pub file: usize,
-    /// The 1-based line number in that file.
+    /// The path inside that file, if it is an archive.
+    pub member: Option<String>,
+    /// The 1-based line number in that file or member.
     pub number: u32,
     /// The line. An explained line includes its continuation and its exception.
     pub text: String,
@@ -117,6 +119,7 @@ impl Report {
         let text = lines.join("\n");
         Row {
             file,
+            member: self.lines.member(index).map(str::to_owned),
             number,
             message: without_header(&text).to_owned(),
             text,

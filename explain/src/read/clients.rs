@@ -156,12 +156,15 @@ impl Clients {
             _ => sign,
         };
 
+        // The line before an assumed expiry reports the same silence.
+        let continues_silence = sign == Sign::AssumedExpired
+            && self.previous.is_some_and(|(_, it)| it.was_connected && it.amount == amount);
         let line = ClientLine {
             session,
             address: address.or(connected.and_then(|it| it.address)).or(self.address),
             amount,
             timeout_ms: number(text, TIMEOUTS).or(known.and_then(|it| it.timeout_ms)),
-            was_connected: connected.is_some(),
+            was_connected: connected.is_some() || continues_silence,
             ..ClientLine::new(meaning)
         };
         self.remember(sign, line);

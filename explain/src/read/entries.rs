@@ -10,6 +10,7 @@ use super::entry::{ENTRY_LEN_MAX, Entry};
 use super::forms;
 use super::layout::{self, DAY_MS};
 use super::notices::{OWN_ERROR, OWN_EXIT, OWN_WARNING};
+use super::senders;
 use super::servers::{DISORDER_MS, MIXED_LOG};
 use super::unrecognized::{Counter, kind_of};
 use crate::client::{ClientLine, Sign};
@@ -18,6 +19,8 @@ use crate::event::{Event, Fact, Sid, Word};
 /// The number of lines of each routine form that are recorded per source.
 const ROUTINE_MAX: usize = 10;
 const QUOTE_LEN_MAX: usize = 500;
+/// A connection fails this soon after it was accepted, if it has the wrong protocol.
+const CALLER_MS_MAX: i64 = 50;
 const WRAP_WIDTH_MAX: usize = 132;
 const SOURCES_MAX: usize = 200;
 /// With one of these in the input, a line that other programs also write counts as ZooKeeper's.
@@ -70,6 +73,8 @@ struct Source {
     has_server_entry: bool,
     /// Whether the server has taken a role since it started.
     is_running: bool,
+    /// The host that last connected to the election port, and the time.
+    caller: Option<(Word, Option<i64>)>,
     clients: Clients,
 }
 
@@ -237,7 +242,12 @@ impl Entries {
             }
             _ => true,
         });
-        add_fallback(entry, blank, &mut events);
+        if let Some(event) = self.read_wrong_port(source, entry, blank) {
+            // What the line seems to say about a peer or about the data is false.
+            events = vec![event];
+        } else {
+            add_fallback(entry, blank, &mut events);
+        }
         if events.is_empty() {
             events.extend(self.read_unmatched(source, entry, blank));
         }
@@ -262,6 +272,38 @@ impl Entries {
                 self.push(source, Event { fact: Fact::OwnId, ..blank });
             }
         }
+    }
+
+    /// Returns the event of an entry that traffic on the wrong port caused.
+    fn read_wrong_port(
+        &mut self,
+        source: &mut Source,
+        entry: &Entry,
+        blank: Event,
+    ) -> Option<Event> {
+        if !entry.is_warning() && entry.text.contains("Received connection request") {
+            source.caller = senders::host(&entry.text).map(|it| (self.intern(it), blank.time));
+        }
+        if entry.has_level && !entry.is_warning() {
+            return None;
+        }
+
+        let notice = senders::identify(entry)?;
+        let is_recent = |(_, time): &(Word, Option<i64>)| {
+            blank.time.zip(*time).is_none_or(|(now, then)| now - then <= CALLER_MS_MAX)
+        };
+        let host = match senders::host(&entry.text) {
+            Some(host) => Some(self.intern(host)),
+            None if entry.text.contains(" id") => {
+                source.caller.take().filter(is_recent).map(|it| it.0)
+            }
+            None => None,
+        };
+
+        let fact = Fact::Notice(notice, [host.map_or(0, |it| u64::from(it) + 1), 0, 0]);
+        let mut event = Event { fact, ..blank };
+        entry.describe(&mut event, 0..0);
+        Some(event)
     }
 
     /// Returns the event of a warning or an error that matches no form, if one is to be recorded.

@@ -22,6 +22,8 @@ pub(super) struct Entry {
     /// The innermost stack frame that has a notice, and its line.
     pub frame: Option<(&'static Notice, u32)>,
     pub has_frames: bool,
+    /// Whether the error occurred while an `Id` was decoded.
+    pub has_id_frame: bool,
     has_client_frame: bool,
     has_server_frame: bool,
     stage: Option<Stage>,
@@ -43,6 +45,7 @@ impl Entry {
         self.has_frames = true;
         self.has_client_frame |= frame.starts_with("org.apache.zookeeper.ClientCnxn");
         self.has_server_frame |= frame.starts_with("org.apache.zookeeper.server.");
+        self.has_id_frame |= frame.starts_with("org.apache.zookeeper.data.Id.deserialize");
         self.frame = self.frame.or_else(|| Some((notices::for_frame(frame)?, index)));
         if self.stage.is_none() && frame.contains("Leader(") {
             self.stage = stage(frame);
@@ -57,6 +60,10 @@ impl Entry {
         if line.starts_with("zablab: ") {
             return false;
         }
+        // The packet in this message ends with a line break.
+        if self.has_level && line.starts_with("is not FOLLOWERINFO") {
+            return true;
+        }
         if layout::is_exception(line) {
             return !self.has_frames || line.contains("Caused by");
         }
@@ -66,7 +73,15 @@ impl Entry {
         }
         let is_mode = line.starts_with("Mode:") && self.text.starts_with("Zxid:");
         let is_role = !self.has_level && ROLES.iter().any(|(name, _)| line.ends_with(name));
-        is_mode || !(is_role || forms::begins_message(line))
+        is_mode || !(is_role || forms::begins_message(line)) || self.lacks_message()
+    }
+
+    /// Whether the line was wrapped before the end of its header.
+    fn lacks_message(&self) -> bool {
+        let message = self.message().trim_ascii_end();
+        let is_in_thread_name = message.matches('[').count() > message.matches(']').count();
+        let ends_with_header = message.ends_with(']') || message.ends_with("] -");
+        self.is_warning() && !message.contains("] - ") && (is_in_thread_name || ends_with_header)
     }
 
     pub fn is_from_client(&self) -> bool {
@@ -79,7 +94,8 @@ impl Entry {
     }
 
     pub fn is_from_server(&self) -> bool {
-        self.has_server_frame || layout::is_from_server(&self.text)
+        // The layout that ZooKeeper ships gives a client's lines an empty `myid`.
+        self.has_server_frame || layout::is_from_server(&self.text.replace("[myid:]", ""))
     }
 
     /// Returns the text from the level on.

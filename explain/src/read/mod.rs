@@ -1,5 +1,6 @@
 //! Turns files into events.
 
+mod archive;
 mod client_forms;
 mod clients;
 mod entries;
@@ -8,14 +9,17 @@ mod forms;
 mod layout;
 mod notices;
 pub(crate) mod pattern;
+mod reversed;
+mod senders;
 mod servers;
 mod text;
 mod unrecognized;
 
-use std::io::{self, BufRead, Read};
+use std::io::{self, BufRead, BufReader, Read};
 
 use self::entries::Entries;
 pub(crate) use self::layout::DAY_MS;
+use self::reversed::Reversed;
 pub(crate) use self::servers::MIXED_LOG;
 pub(crate) use self::text::Lines;
 pub use self::unrecognized::Unrecognized;
@@ -27,6 +31,7 @@ const LINES_MAX: u32 = 10_000_000;
 const EVENTS_MAX: usize = 1_000_000;
 /// The rest of a longer line is skipped.
 const LINE_LEN_MAX: usize = 1 << 20;
+const SAMPLE_LINES: usize = 2000;
 
 /// The reason that the input cannot be explained.
 #[derive(Debug, thiserror::Error)]
@@ -40,8 +45,8 @@ pub enum Error {
     TooLarge,
     /// Nothing in the input comes from ZooKeeper.
     #[error(
-        "found no ZooKeeper line; expected a server log as text or gzip, or the output of srvr, \
-         stat, mntr or zkServer.sh status"
+        "found no ZooKeeper line; expected the log of a server or client as text, gzip or ZIP, or \
+         the output of srvr, stat, mntr or zkServer.sh status"
     )]
     NotALog,
     /// A file cannot be read or decompressed.
@@ -54,7 +59,10 @@ pub enum Error {
 pub struct Reader {
     lines: Lines,
     entries: Entries,
+    files: usize,
     bytes: u64,
+    buffer: Vec<u8>,
+    is_reversed: bool,
 }
 
 pub(crate) struct Input {
@@ -63,45 +71,116 @@ pub(crate) struct Input {
     pub events: Vec<Event>,
     pub words: Vec<String>,
     pub unrecognized: Unrecognized,
+    /// Whether a file listed its newest line first.
+    pub is_reversed: bool,
 }
 
 impl Reader {
-    /// Reads a file or an excerpt, which may hold the lines of several servers.
+    /// Reads a file or an excerpt, which may hold the lines of several servers. It may be
+    /// compressed with gzip, or be a ZIP archive of such files.
     ///
     /// # Errors
     /// Fails if the input cannot be read, or exceeds a limit.
     pub fn add(&mut self, input: &mut dyn Read) -> Result<(), Error> {
-        self.lines.file_starts.push(self.lines.count);
-        let mut input = text::decode(input)?.take((BYTES_MAX + 1).saturating_sub(self.bytes));
-        let mut buffer = Vec::new();
-        while input.by_ref().take(LINE_LEN_MAX as u64).read_until(b'\n', &mut buffer)? > 0 {
-            if buffer.len() == LINE_LEN_MAX && !buffer.ends_with(b"\n") {
-                if buffer.contains(&b'\r') {
-                    // The lines end with CR alone.
-                    input.by_ref().take(LINE_LEN_MAX as u64).read_until(b'\r', &mut buffer)?;
-                } else {
-                    input.skip_until(b'\n')?;
-                }
-            }
-
-            // `contains` is much faster than `split`.
-            let parts = if buffer.contains(&b'\r') { usize::MAX } else { 1 };
-            for bytes in buffer.trim_ascii_end().splitn(parts, |byte| *byte == b'\r') {
-                let line = text::clean(bytes);
-                self.entries.add_line(self.lines.count, &line);
-                self.lines.push(&line);
-            }
-            buffer.clear();
-
-            self.bytes = BYTES_MAX + 1 - input.limit();
-            let has_too_many =
-                self.lines.count > LINES_MAX || self.entries.events.len() > EVENTS_MAX;
-            if self.bytes > BYTES_MAX || has_too_many {
-                return Err(Error::TooLarge);
-            }
+        let file = self.files;
+        self.files += 1;
+        let (start, mut input) = text::peek(input, 4)?;
+        if !archive::is_archive(&start) {
+            self.lines.begin_part(file, None);
+            return self.add_text(&mut text::decode(&mut input)?);
         }
 
+        // The directory of an archive is at its end.
+        let mut bytes = Vec::new();
+        input.take(BYTES_MAX + 1).read_to_end(&mut bytes)?;
+        if bytes.len() as u64 > BYTES_MAX {
+            return Err(Error::TooLarge);
+        }
+        let members = archive::members(&bytes)?;
+        let total = members.iter().fold(self.bytes, |sum, it| sum.saturating_add(it.size));
+        if total > BYTES_MAX {
+            return Err(Error::TooLarge);
+        }
+
+        for member in members {
+            member.unpack(&mut |content| self.add_member(file, &member.name, content))?;
+        }
+        Ok(())
+    }
+
+    /// Returns whether the member was read, which a binary one is not.
+    fn add_member(
+        &mut self,
+        file: usize,
+        name: &str,
+        content: &mut dyn Read,
+    ) -> Result<bool, Error> {
+        let (start, content) = text::peek(text::decode(content)?, archive::SAMPLE_LEN)?;
+        if archive::is_binary(name, &start) {
+            return Ok(false);
+        }
+        self.lines.begin_part(file, Some(name));
+        self.add_text(&mut BufReader::new(content))?;
+        Ok(true)
+    }
+
+    fn add_text(&mut self, input: &mut dyn BufRead) -> Result<(), Error> {
+        // The first lines show in which order the file must be read.
+        let mut sample = Vec::new();
+        let mut sample_len = 0;
+        let mut has_more = true;
+        while has_more && sample.len() < SAMPLE_LINES && sample_len < LINE_LEN_MAX {
+            has_more = read_line(input, &mut self.bytes, &mut self.buffer, &mut |line| {
+                sample_len += line.len();
+                sample.push(line.to_owned());
+            })?;
+        }
+
+        if reversed::is_newest_first(&sample) {
+            self.add_reversed(&sample, input)?;
+        } else {
+            self.add_in_order(&sample, input)?;
+        }
         self.entries.end_file();
+        self.check_counts(0)
+    }
+
+    fn add_in_order(&mut self, sample: &[String], rest: &mut dyn BufRead) -> Result<(), Error> {
+        for line in sample {
+            add_line(&mut self.entries, &mut self.lines, line);
+        }
+        while read_line(rest, &mut self.bytes, &mut self.buffer, &mut |line| {
+            add_line(&mut self.entries, &mut self.lines, line);
+        })? {
+            self.check_counts(0)?;
+        }
+        Ok(())
+    }
+
+    fn add_reversed(&mut self, sample: &[String], rest: &mut dyn BufRead) -> Result<(), Error> {
+        let mut reversed = Reversed::default();
+        for line in sample {
+            reversed.push(line);
+        }
+        while read_line(rest, &mut self.bytes, &mut self.buffer, &mut |it| reversed.push(it))? {
+            self.check_counts(reversed.count())?;
+        }
+
+        self.is_reversed = true;
+        reversed.restore(&mut |number, line| {
+            // The caller reports the excess.
+            if self.entries.events.len() <= EVENTS_MAX {
+                self.lines.push_number(number);
+                add_line(&mut self.entries, &mut self.lines, line);
+            }
+        });
+        Ok(())
+    }
+
+    fn check_counts(&self, pending_lines: u32) -> Result<(), Error> {
+        if self.lines.count + pending_lines > LINES_MAX || self.entries.events.len() > EVENTS_MAX {
+            return Err(Error::TooLarge);
+        }
         Ok(())
     }
 
@@ -115,8 +194,55 @@ impl Reader {
         for (word, index) in words {
             table[index as usize] = word;
         }
-        Ok(Input { lines: self.lines, events, words: table, unrecognized: unrecognized.total() })
+        Ok(Input {
+            lines: self.lines,
+            events,
+            words: table,
+            unrecognized: unrecognized.total(),
+            is_reversed: self.is_reversed,
+        })
     }
+}
+
+fn add_line(entries: &mut Entries, lines: &mut Lines, line: &str) {
+    entries.add_line(lines.count, line);
+    lines.push(line);
+}
+
+/// Reads up to the next LF, passes each line in that text to `add`, and adds its size to `total`.
+/// Returns `false` at the end of the input.
+fn read_line(
+    input: &mut dyn BufRead,
+    total: &mut u64,
+    buffer: &mut Vec<u8>,
+    add: &mut dyn FnMut(&str),
+) -> Result<bool, Error> {
+    let mut input = input.take((BYTES_MAX + 1).saturating_sub(*total));
+    buffer.clear();
+    input.by_ref().take(LINE_LEN_MAX as u64).read_until(b'\n', buffer)?;
+    if buffer.len() == LINE_LEN_MAX && !buffer.ends_with(b"\n") {
+        if buffer.contains(&b'\r') {
+            // The lines end with CR alone.
+            input.by_ref().take(LINE_LEN_MAX as u64).read_until(b'\r', buffer)?;
+        } else {
+            input.skip_until(b'\n')?;
+        }
+    }
+
+    *total = BYTES_MAX + 1 - input.limit();
+    if *total > BYTES_MAX {
+        return Err(Error::TooLarge);
+    }
+    if buffer.is_empty() {
+        return Ok(false);
+    }
+
+    // `contains` is much faster than `split`.
+    let parts = if buffer.contains(&b'\r') { usize::MAX } else { 1 };
+    for bytes in buffer.trim_ascii_end().splitn(parts, |byte| *byte == b'\r') {
+        add(&text::clean(bytes));
+    }
+    Ok(true)
 }
 
 /// Returns a line from its message on, or the whole line if it matches no form.

@@ -15,8 +15,17 @@ pub(crate) struct Lines {
     blocks: Vec<Box<str>>,
     open: String,
     pub count: u32,
-    /// The index of each file's first line.
-    pub file_starts: Vec<u32>,
+    parts: Vec<Part>,
+}
+
+/// A file, or a member of an archive.
+struct Part {
+    /// The index of its first line.
+    start: u32,
+    file: usize,
+    member: Option<String>,
+    /// The numbers of its lines, unless they count from 1.
+    numbers: Vec<u32>,
 }
 
 impl Lines {
@@ -35,18 +44,46 @@ impl Lines {
         block.split('\n').nth(line as usize % BLOCK_LINES).unwrap_or_default()
     }
 
-    /// Returns the index of the file, and the 1-based number of the line in it.
+    pub(super) fn begin_part(&mut self, file: usize, member: Option<&str>) {
+        let member = member.map(str::to_owned);
+        self.parts.push(Part { start: self.count, file, member, numbers: Vec::new() });
+    }
+
+    /// Records the number that the next line has in a file that is read out of order.
+    pub(super) fn push_number(&mut self, number: u32) {
+        if let Some(part) = self.parts.last_mut() {
+            part.numbers.push(number);
+        }
+    }
+
+    /// Returns the text in blocks of whole lines.
+    pub(super) fn into_blocks(mut self) -> Vec<Box<str>> {
+        self.blocks.push(self.open.into());
+        self.blocks
+    }
+
+    fn part(&self, line: u32) -> &Part {
+        &self.parts[self.parts.partition_point(|part| part.start <= line) - 1]
+    }
+
+    /// Returns the index of the file, and the 1-based number of the line in it or in its member.
     pub fn locate(&self, line: u32) -> (usize, u32) {
-        let file = self.file_starts.partition_point(|start| *start <= line) - 1;
-        (file, line - self.file_starts[file] + 1)
+        let part = self.part(line);
+        let offset = line - part.start;
+        (part.file, part.numbers.get(offset as usize).copied().unwrap_or(offset + 1))
+    }
+
+    /// Returns the line's file inside an archive.
+    pub fn member(&self, line: u32) -> Option<&str> {
+        self.part(line).member.as_deref()
     }
 }
 
 /// Decompresses gzip, and converts UTF-16 to UTF-8.
-pub(super) fn decode<'a>(input: impl Read + 'a) -> io::Result<impl BufRead + 'a> {
-    let (mut start, mut input) = peek(BufReader::with_capacity(BUFFER_LEN, input))?;
+pub(super) fn decode(input: &mut dyn Read) -> io::Result<impl BufRead> {
+    let (mut start, mut input) = peek(BufReader::with_capacity(BUFFER_LEN, input), 2)?;
     if start == [0x1f, 0x8b] {
-        (start, input) = peek(MultiGzDecoder::new(input))?;
+        (start, input) = peek(MultiGzDecoder::new(input), 2)?;
     }
     let unit: Option<fn([u8; 2]) -> u16> = match start[..] {
         [0xff, 0xfe] | [1..=127, 0] => Some(u16::from_le_bytes),
@@ -59,9 +96,13 @@ pub(super) fn decode<'a>(input: impl Read + 'a) -> io::Result<impl BufRead + 'a>
     Ok(BufReader::new(input))
 }
 
-fn peek<'a>(mut input: impl Read + 'a) -> io::Result<(Vec<u8>, Box<dyn Read + 'a>)> {
+/// Returns the first bytes, and a reader that still begins with them.
+pub(super) fn peek<'a>(
+    mut input: impl Read + 'a,
+    len: u64,
+) -> io::Result<(Vec<u8>, Box<dyn Read + 'a>)> {
     let mut start = Vec::new();
-    input.by_ref().take(2).read_to_end(&mut start)?;
+    input.by_ref().take(len).read_to_end(&mut start)?;
     Ok((start.clone(), Box::new(Cursor::new(start).chain(input))))
 }
 

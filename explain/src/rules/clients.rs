@@ -63,7 +63,9 @@ fn accounts_for(cause: &ClientLine, line: &ClientLine) -> bool {
                 || (cause.sign == Sign::Expired && cause.session > line.session)
         }
         Sign::AuthFailed => matches!(cause.sign, Sign::SaslFailed | Sign::SaslSkipped),
-        Sign::AttemptTimedOut => cause.sign == Sign::AssumedExpired && cause.amount == line.amount,
+        Sign::Silent | Sign::AttemptTimedOut => {
+            cause.sign == Sign::AssumedExpired && cause.amount == line.amount
+        }
         _ => false,
     }
 }

@@ -6,6 +6,7 @@
 pub(crate) mod clients;
 mod connections;
 mod failures;
+mod ports;
 mod sync;
 mod voting;
 
@@ -26,7 +27,8 @@ pub(crate) fn apply(history: &History, order: &Order) -> Findings {
     let mut findings = Findings::default();
     notices(history, &mut findings);
     let slow_syncs = sync::explain(history, &mut findings);
-    let explained = failures::explain(history, &slow_syncs, &mut findings);
+    let mut explained = failures::explain(history, &slow_syncs, &mut findings);
+    explained.extend(ports::explain(history, &mut findings));
     voting::explain(history, &mut findings);
     connections::explain(history, &explained, &mut findings);
     clients::explain(history, &mut findings);
@@ -94,6 +96,9 @@ fn notices(history: &History, findings: &mut Findings) {
     let mut errors = BTreeSet::new();
     for event in &history.events {
         let Fact::Notice(notice, values) = event.fact else { continue };
+        if notice.is_wrong_port {
+            continue;
+        }
         let (topic, args, peer) = read_notice(history, notice, values);
         let (server, distinction) = match topic.split('.').next() {
             Some("harmless" | "client-activity" | "setup") => (None, 0),

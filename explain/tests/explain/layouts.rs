@@ -112,6 +112,28 @@ fn encodings_rotation_and_copies_do_not_change_the_findings() {
 }
 
 #[test]
+fn newest_first_gives_the_same_findings_with_true_line_numbers() {
+    let logs = logs(RUN);
+    let original = explain(&logs);
+    assert!(!original.summary.is_reversed);
+
+    let by_line = |log: &String| Vec::from_iter(log.lines().rev()).join("\n");
+    let by_entry = |log: &String| {
+        let marked = log.trim_end().replace("\n20", "\x0020");
+        Vec::from_iter(marked.rsplit('\x00')).join("\n")
+    };
+    for files in [Vec::from_iter(logs.iter().map(by_line)), logs.iter().map(by_entry).collect()] {
+        let report = explain(&files);
+        assert!(report.summary.is_reversed);
+        assert_eq!(conclusions(&report), conclusions(&original));
+        for row in report.rows(0..report.summary.lines) {
+            let line = files[row.file].lines().nth(row.number as usize - 1);
+            assert_eq!(line.map(str::trim_end), Some(row.text.as_str()));
+        }
+    }
+}
+
+#[test]
 fn a_sync_is_received_after_it_is_chosen_whatever_the_clocks_say() {
     for wrong in 0..3 {
         let mut logs = logs(RUN);

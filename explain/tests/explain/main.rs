@@ -1,9 +1,11 @@
 //! Tests of the log reader.
 
+mod archives;
 mod clients;
 mod excerpts;
 mod layouts;
 mod own_messages;
+mod ports;
 mod runs;
 mod unrecognized;
 mod witnesses;

@@ -1,0 +1,80 @@
+//! A ZIP archive is read like its files.
+
+use std::io::Write;
+
+use flate2::Compression;
+use flate2::write::{DeflateEncoder, GzEncoder};
+use rawzip::{CompressionMethod, ZipArchiveWriter};
+use zablab_explain::{Error, Reader};
+
+use crate::runs::logs;
+use crate::{explain, topics};
+
+/// The offsets of fields in a record of the central directory.
+const FLAGS: usize = 8;
+const CRC: usize = 16;
+const SIZE: usize = 24;
+
+/// The sizes follow the data, as in an archive that was written to a stream.
+fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut archive = ZipArchiveWriter::new(Vec::new());
+    for (name, content) in files {
+        let file = archive.new_file(*name).compression_method(CompressionMethod::DEFLATE);
+        let (mut entry, config) = file.start().expect("a valid name");
+        let mut writer = config.wrap(DeflateEncoder::new(&mut entry, Compression::fast()));
+        writer.write_all(content).expect("in memory");
+        let (encoder, descriptor) = writer.finish().expect("in memory");
+        encoder.finish().expect("in memory");
+        entry.finish(descriptor).expect("in memory");
+    }
+    archive.finish().expect("in memory")
+}
+
+fn with_field(offset: usize, value: &[u8]) -> Vec<u8> {
+    let mut bytes = zip(&[("a.log", b"INFO LOOKING")]);
+    let record = bytes.windows(4).position(|it| it == b"PK\x01\x02").expect("a directory");
+    bytes[record + offset..][..value.len()].copy_from_slice(value);
+    bytes
+}
+
+fn error(mut bytes: &[u8]) -> Error {
+    Reader::default().add(&mut bytes).expect_err("an invalid archive")
+}
+
+#[test]
+fn the_logs_are_read_and_other_members_are_skipped() {
+    let logs = logs("3.9-restart-leader");
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
+    encoder.write_all(logs[2].as_bytes()).expect("in memory");
+    let archive = zip(&[
+        ("zk1/zookeeper.log", logs[0].as_bytes()),
+        ("zk1/version-2/log.1", b"ERROR data"),
+        ("__MACOSX/zk1/._zookeeper.log", b"ERROR metadata"),
+        ("heap.bin", b"\0\0\nERROR binary"),
+        ("zk2\x1b[31m.log", logs[1].as_bytes()),
+        ("zk3.log.gz", &encoder.finish().expect("in memory")),
+    ]);
+
+    let report = explain(&[&b""[..], &archive]);
+    let plain = explain(&logs);
+    assert_eq!((topics(&report), report.summary.lines), (topics(&plain), plain.summary.lines));
+    let rows = report.rows(0..report.summary.lines).into_iter().filter(|row| row.number == 1);
+    let starts: Vec<_> = rows.map(|row| (row.file, row.member.unwrap_or_default())).collect();
+    assert_eq!(starts, ["zk1/zookeeper.log", "zk2.log", "zk3.log.gz"].map(|it| (1, it.to_owned())));
+}
+
+#[test]
+fn a_declared_size_beyond_the_limit_is_refused() {
+    assert!(matches!(error(&with_field(SIZE, &300_000_000_u32.to_le_bytes())), Error::TooLarge));
+}
+
+#[test]
+fn an_encrypted_or_damaged_archive_is_named_as_such() {
+    assert!(error(&with_field(FLAGS, &[1])).to_string().contains("encrypted"));
+
+    let whole = zip(&[("a.log", b"INFO LOOKING")]);
+    let truncated = whole[..whole.len() - 30].to_vec();
+    for bytes in [truncated, with_field(CRC, &[0; 4]), with_field(SIZE, &[3])] {
+        assert!(error(&bytes).to_string().contains("damaged"));
+    }
+}
