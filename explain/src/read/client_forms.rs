@@ -194,7 +194,6 @@ pub(super) const ADDRESSES: &[&str] = &[
     "Unable to resolve address: {address}",
     "Cannot resolve {address} [Errno",
     "Socket {address} zk retcode",
-    "Connecting to {address}(",
     "SendThread({address})",
     "UnknownHostException: {address}",
     "dial tcp {address}",

@@ -92,6 +92,11 @@ pub(super) fn session_id(text: &str) -> Option<u64> {
 
 /// Returns the address of the server that an entry names, as `host:port`.
 pub(super) fn address(text: &str) -> Option<String> {
+    // kazoo writes `name(IP):port`.
+    if let Some(found) = match_anywhere("Connecting to {address}(*):{port}", text) {
+        return Some(format!("{}:{}", found.word?.1, found.values[1]));
+    }
+
     let words = ADDRESSES.iter().filter_map(|pattern| match_anywhere(pattern, text)?.word);
     let mut words = words.map(|(_, word)| word.trim_end_matches('.'));
     let word = words.find(|it| !it.is_empty() && *it != "null")?;
@@ -136,10 +141,9 @@ impl Clients {
         let stated = session_id(text);
         let amount = number(text, AMOUNTS);
         if let Some((previous_sign, previous)) = self.previous
-            && matches!(sign, Sign::Silent | Sign::Expired)
-            && stated.is_some()
-            && (previous_sign, previous.session.or(Some(0)), previous.amount)
-                == (sign, stated, amount)
+            && (sign == Sign::Expired || (sign == Sign::Silent && stated.is_some()))
+            && (previous_sign, previous.session.unwrap_or(0), previous.amount)
+                == (sign, stated.unwrap_or(0), amount)
         {
             return ClientLine { is_repeated: true, ..previous };
         }

@@ -235,8 +235,11 @@ impl Entries {
         blank: Event,
         mut events: Vec<Event>,
     ) {
+        let is_informational = entry.has_level && !entry.is_warning();
         events.retain(|it| match it.fact {
             Fact::Client(_) => false,
+            // Zablab reports routine refusals in the same words, but not as warnings.
+            Fact::Notice(notice, _) if notice.is_quoted && is_informational => false,
             Fact::Notice(notice, _) if notice.is_shared => {
                 !source.is_foreign && !entry.is_from_client() && !entry.is_from_kafka()
             }

@@ -72,3 +72,12 @@ fn a_line_gets_a_session_only_if_the_log_has_no_other() {
     assert_eq!(session_of_loss(connected("0x1a")), Some(Arg::Text("0x1a".into())));
     assert_eq!(session_of_loss(connected("0x1a") + &connected("0x1b")), None);
 }
+
+#[test]
+fn kazoo_reports_one_expiry_in_two_lines() {
+    let report = explain(&["INFO Connecting to zk1(10.0.0.1):2181, use_ssl: False
+        WARNING Session has expired
+        INFO Zookeeper session closed, state: EXPIRED_SESSION"]);
+    let expiry = finding(&report, "client-expired");
+    assert_eq!((expiry.count, &expiry.args["address"]), (1, &Arg::Text("zk1:2181".into())));
+}
