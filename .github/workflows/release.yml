@@ -44,6 +44,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
+      # Builds the archive, the Python wheel and, on Linux, the Debian package.
       - run: cargo xtask package
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -92,6 +93,7 @@ jobs:
         with:
           name: release
           path: target/package
+      - run: cargo xtask verify --wheel
       - if: runner.os == 'macOS'
         run: cargo xtask verify
       - if: runner.os == 'Linux'

@@ -9,7 +9,11 @@ use std::sync::{Mutex, PoisonError};
 use crate::page;
 use crate::shell::{Result, cargo, root, run, succeeds};
 
-const KAZOO: [&str; 4] = ["kazoo==2.11.0", "pure-sasl==0.6.2", "pytest==9.2.0", "pexpect==4.9.0"];
+const PYTEST: &str = "pytest==9.2.0";
+const KAZOO: [&str; 4] = ["kazoo==2.11.0", "pure-sasl==0.6.2", PYTEST, "pexpect==4.9.0"];
+const HATCHLING: &str = "hatchling==1.33.0";
+const AUDITWHEEL: &str = "auditwheel==6.8.2; sys_platform == 'linux'";
+const MYPY: &str = "mypy==2.5.0";
 const RUFF: [&str; 1] = ["ruff==0.17.8"];
 const CJK_FONT: &str = "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc";
 
@@ -26,6 +30,27 @@ pub fn rust_components() -> Result {
 /// Installs Ruff for [`python_command`].
 pub fn install_ruff() -> Result {
     pip_install(&RUFF)
+}
+
+/// Installs mypy, and the packages that the Python package imports.
+pub fn install_mypy() -> Result {
+    pip_install(&[MYPY, PYTEST, HATCHLING])
+}
+
+/// Installs the tools that build the wheel.
+pub fn install_wheel_tools() -> Result {
+    pip_install(&[HATCHLING, AUDITWHEEL])
+}
+
+/// Installs kazoo and pytest.
+pub fn install_kazoo() -> Result {
+    pip_install(&KAZOO)
+}
+
+/// Installs the current pytest plugin, without the programs, for the examples that use it.
+fn install_pytest_plugin() -> Result {
+    pip_install(&[HATCHLING])?;
+    pip_install(&["--no-build-isolation", &python_package_dir().to_string_lossy()])
 }
 
 /// Installs curl, the HTTP client of the process tests.
@@ -73,7 +98,7 @@ pub fn install_firefox() -> Result {
     apt_install(&["firefox-esr"], "Firefox")
 }
 
-/// Installs ZooKeeper, Curator, kazoo, the C client and the Rust client.
+/// Installs ZooKeeper, Curator, kazoo with the pytest plugin, and the C and Rust clients.
 pub fn interop_clients() -> Result {
     let files = [
         "/usr/bin/javac",
@@ -87,7 +112,9 @@ pub fn interop_clients() -> Result {
         apt_install(&packages, "Java with ZooKeeper, Curator and the C client")?;
     }
 
-    pip_install(&KAZOO)?;
+    install_kazoo()?;
+    install_pytest_plugin()?;
+
     let mut build = cargo();
     build.args(["build", "--quiet", "--locked", "--target-dir", "target/tokio_client"]);
     run(build.args(["--manifest-path", "tests/process/clients/tokio_client/Cargo.toml"]))
@@ -96,6 +123,11 @@ pub fn interop_clients() -> Result {
 /// Returns the Python interpreter of the workspace's virtual environment.
 pub fn python_command() -> Command {
     Command::new(venv_dir().join(crate::os::VENV_PYTHON))
+}
+
+/// Returns the source directory of the Python package.
+pub fn python_package_dir() -> PathBuf {
+    root().join("native/python")
 }
 
 fn venv_dir() -> PathBuf {

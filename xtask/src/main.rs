@@ -35,10 +35,12 @@ usage: cargo xtask <command>
   run NAME   build and run zablab or zablab-sim; short: `cargo zablab`, `cargo zablab-sim`
   page       build the lab for publishing: static files and zablab.html in www/dist
   size       compare the built page with its size budgets
-  package    build this platform's archive and Debian package; `--no-page` leaves the page
-             out, and `--binary FILE` packages an existing binary
+  package    build this platform's archive, Python wheel and Debian package; `--no-page` leaves
+             the page out, and `--binary FILE` packages an existing zablab and the zablab-sim
+             beside it
   release    add the page's zip, install.sh and SHA256SUMS, given the release's download URL
-  verify     install the archive and check it; `--debian-root DIR` does so in a minimal system
+  verify     install the archive and check it; `--debian-root DIR` does so in a minimal system,
+             and `--wheel` checks the wheel instead
   limits     generate the manual's table of limits from the sources
   bench      count the instructions of the core's hot functions; `--time` times them;
              `--recording` measures what the recording of `zablab up` adds to a write

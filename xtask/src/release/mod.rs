@@ -2,7 +2,9 @@
 //! adds the shared ones, and `verify` checks them as a user would.
 
 pub mod package;
+pub mod programs;
 pub mod verify;
+pub mod wheel;
 
 use std::env::consts::{ARCH, OS};
 use std::fs;
@@ -16,6 +18,8 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 const PAGE_ZIP: &str = "zablab-page.zip";
 const INSTALL_SCRIPT: &str = "install.sh";
 const CHECKSUMS: &str = "SHA256SUMS";
+const PLAIN: &str = "644";
+const EXECUTABLE: &str = "755";
 
 /// `cargo xtask release URL`: writes the page as a zip and as one file, the install script and the
 /// checksums. `URL` is where the files will be downloaded from, and ends with the release's tag.
@@ -51,7 +55,7 @@ fn install_script(url: &str) -> Result<String> {
     Ok(template.replace("@URL@", url).replace("@VERSION@", VERSION))
 }
 
-/// The names of this version's archives and Debian packages, sorted.
+/// The names of this version's archives, wheels and Debian packages, sorted.
 fn package_file_names(directory: &Path) -> Result<Vec<String>> {
     let prefixes = [format!("zablab-{VERSION}-"), format!("zablab_{VERSION}_")];
     let entries = fs::read_dir(directory).into_iter().flatten().flatten();
@@ -89,6 +93,12 @@ fn archive_stem() -> String {
 
 fn packaging_dir(name: &str) -> PathBuf {
     root().join("native/packaging").join(name)
+}
+
+/// Copies a file and creates its directories, with modes that do not depend on the umask.
+fn install(from: &Path, to: &Path, mode: &str) -> Result {
+    run(Command::new("install").arg("-d").args(to.parent()))?;
+    run(Command::new("install").args(["-m", mode]).args([from, to]))
 }
 
 #[cfg(test)]

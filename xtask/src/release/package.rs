@@ -1,17 +1,17 @@
-//! `cargo xtask package`: this platform's archive, and on Linux the Debian package.
+//! `cargo xtask package`: this platform's archive and wheel, and on Linux the Debian package.
 
 use std::env::consts::OS;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{VERSION, archive_stem, packaging_dir};
+use super::programs::{self, Programs};
+use super::{EXECUTABLE, PLAIN, VERSION, archive_stem, install, packaging_dir, wheel};
+use crate::install::install_wheel_tools;
 use crate::shell::{Result, at, output, root, run, succeeds};
-use crate::{binary, os, page};
+use crate::{os, page};
 
 const USAGE: &str = "usage: cargo xtask package [--no-page | --binary FILE]";
-const PLAIN: &str = "644";
-const EXECUTABLE: &str = "755";
 const DOC: &str = "share/doc/zablab";
 const MANUAL: [&str; 6] =
     ["LICENSE", "README.md", "README.zh-CN.md", "CHANGELOG.md", "native/README.md", "docs"];
@@ -19,46 +19,51 @@ const MANUAL: [&str; 6] =
 /// Builds the packages and prints their paths.
 pub fn package(arguments: &[String]) -> Result {
     os::require_server_support()?;
-    let binary = select_binary(arguments)?;
+    let programs = select_programs(arguments)?;
     let directory = super::release_dir();
     let stage = directory.join("stage");
     if stage.exists() {
         fs::remove_dir_all(&stage).map_err(at(&stage))?;
     }
 
-    println!("{}", build_tarball(&binary, &stage, &directory)?.display());
-    if OS != "linux" {
-        return Ok(());
+    // Each package needs its own tools, so a missing one does not prevent the others.
+    let mut results = vec![
+        build_tarball(&programs, &stage, &directory),
+        build_wheel(&programs, &stage, &directory),
+    ];
+    if OS == "linux" {
+        results.push(build_debian_package(&programs, &stage, &directory));
     }
 
-    if !succeeds(Command::new("dpkg-shlibdeps").arg("--version")) {
-        return Err("the Debian package needs dpkg-dev: apt-get install dpkg-dev".into());
+    let mut errors = Vec::new();
+    for result in results {
+        match result {
+            Ok(package) => println!("{}", package.display()),
+            Err(error) => errors.push(error),
+        }
     }
-    println!("{}", build_debian_package(&binary, &stage, &directory)?.display());
-    Ok(())
+    if errors.is_empty() { Ok(()) } else { Err(errors.join("\n")) }
 }
 
-fn select_binary(arguments: &[String]) -> Result<PathBuf> {
+fn select_programs(arguments: &[String]) -> Result<Programs> {
     match arguments {
-        [] => page::build().and_then(|_| binary::release("page")),
-        [flag] if flag == "--no-page" => binary::release(""),
-        [flag, file] if flag == "--binary" => {
-            let binary = fs::canonicalize(file).map_err(|error| format!("{file}: {error}"))?;
-            let printed = output(Command::new(&binary).arg("--version"))?;
-            if printed.trim() != format!("zablab {VERSION}") {
-                return Err(format!("{file} is not zablab {VERSION}"));
-            }
-            Ok(binary)
-        }
+        [] => page::build().and_then(|_| Programs::build("page")),
+        [flag] if flag == "--no-page" => Programs::build(""),
+        [flag, file] if flag == "--binary" => Programs::existing(Path::new(file)),
         _ => Err(USAGE.into()),
     }
 }
 
+fn build_wheel(programs: &Programs, stage: &Path, directory: &Path) -> Result<PathBuf> {
+    install_wheel_tools()?;
+    wheel::build(programs, None, &stage.join("wheel"), directory)
+}
+
 /// The archive's layout is that of `/usr/local`.
-fn build_tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
+fn build_tarball(programs: &Programs, stage: &Path, directory: &Path) -> Result<PathBuf> {
     let name = archive_stem();
     let prefix = stage.join(&name);
-    install_common(&prefix, binary)?;
+    install_common(&prefix, programs)?;
     install(&packaging_dir("zoo.cfg"), &prefix.join("share/zablab/zoo.cfg"), PLAIN)?;
 
     let mut tar = Command::new("tar");
@@ -76,9 +81,13 @@ fn build_tarball(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBu
     Ok(tarball)
 }
 
-fn build_debian_package(binary: &Path, stage: &Path, directory: &Path) -> Result<PathBuf> {
+fn build_debian_package(programs: &Programs, stage: &Path, directory: &Path) -> Result<PathBuf> {
+    if !succeeds(Command::new("dpkg-shlibdeps").arg("--version")) {
+        return Err("the Debian package needs dpkg-dev: apt-get install dpkg-dev".into());
+    }
+
     let tree = stage.join("debian/zablab");
-    install_common(&tree.join("usr"), binary)?;
+    install_common(&tree.join("usr"), programs)?;
     install(&packaging_dir("zoo.cfg"), &tree.join("etc/zablab/zoo.cfg"), PLAIN)?;
     install(&root().join("LICENSE"), &tree.join("usr").join(DOC).join("copyright"), PLAIN)?;
     let scripts = ["postinst", "prerm", "postrm"].map(|name| (name, EXECUTABLE));
@@ -94,7 +103,7 @@ fn build_debian_package(binary: &Path, stage: &Path, directory: &Path) -> Result
         .replace("@VERSION@", VERSION)
         .replace("@ARCHITECTURE@", architecture.trim())
         .replace("@SIZE@", size.split('\t').next().unwrap_or_default())
-        .replace("@LIBRARIES@", &shared_library_dependencies(stage, &tree.join("usr/bin/zablab"))?);
+        .replace("@LIBRARIES@", &shared_library_dependencies(stage, &tree.join("usr"))?);
     fs::write(&control, text).map_err(at(&control))?;
 
     let package = directory.join(format!("zablab_{VERSION}_{}.deb", architecture.trim()));
@@ -102,23 +111,23 @@ fn build_debian_package(binary: &Path, stage: &Path, directory: &Path) -> Result
     Ok(package)
 }
 
-/// The `Depends` entries for the binary's shared libraries.
-fn shared_library_dependencies(stage: &Path, binary: &Path) -> Result<String> {
+/// The `Depends` entries for the shared libraries of the programs in `prefix`.
+fn shared_library_dependencies(stage: &Path, prefix: &Path) -> Result<String> {
     // dpkg-shlibdeps requires a control file, even an empty one.
     let control = stage.join("debian/control");
     fs::write(&control, "").map_err(at(&control))?;
-    let printed = output(Command::new("dpkg-shlibdeps").arg("-O").arg(binary).current_dir(stage))?;
+
+    let mut shlibdeps = Command::new("dpkg-shlibdeps");
+    let printed = output(shlibdeps.arg("-O").args(programs::paths(prefix)).current_dir(stage))?;
     let list = printed.trim().strip_prefix("shlibs:Depends=").map(String::from);
     list.ok_or_else(|| {
-        format!("dpkg-shlibdeps found no shared library dependencies for {}", binary.display())
+        format!("dpkg-shlibdeps found no shared library dependencies in {}", prefix.display())
     })
 }
 
-/// Installs the binary, the systemd units and the manual.
-fn install_common(prefix: &Path, binary: &Path) -> Result {
-    let installed = prefix.join("bin/zablab");
-    install(binary, &installed, EXECUTABLE)?;
-    run(Command::new("strip").arg("-S").arg(installed))?;
+/// Installs the programs, the systemd units and the manual.
+fn install_common(prefix: &Path, programs: &Programs) -> Result {
+    programs.install_in(prefix)?;
 
     let units: &[&str] = if OS == "linux" { &["zablab.service", "zablab@.service"] } else { &[] };
     for unit in units {
@@ -131,10 +140,4 @@ fn install_common(prefix: &Path, binary: &Path) -> Result {
     let pages = output(find.current_dir(root()))?;
     let manual = prefix.join(DOC);
     pages.lines().try_for_each(|page| install(&root().join(page), &manual.join(page), PLAIN))
-}
-
-/// Copies a file and creates its directories, with modes that do not depend on the umask.
-fn install(from: &Path, to: &Path, mode: &str) -> Result {
-    run(Command::new("install").arg("-d").args(to.parent()))?;
-    run(Command::new("install").args(["-m", mode]).args([from, to]))
 }

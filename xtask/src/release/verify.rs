@@ -1,6 +1,7 @@
 //! `cargo xtask verify`: installs this platform's archive with the install script, and uses it.
 //!
 //! With `--debian-root`, every command runs in a minimal Debian system without Rust or Node.
+//! With `--wheel`, it installs and tests this platform's wheel instead.
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -10,12 +11,12 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
-use super::{CHECKSUMS, INSTALL_SCRIPT, archive_stem, release_dir};
-use crate::os;
+use super::{CHECKSUMS, INSTALL_SCRIPT, archive_stem, release_dir, wheel};
 use crate::page::SINGLE_FILE;
 use crate::shell::{Result, at, output, run, succeeds};
+use crate::{install, os};
 
-const USAGE: &str = "usage: cargo xtask verify [--debian-root DIRECTORY]";
+const USAGE: &str = "usage: cargo xtask verify [--debian-root DIRECTORY | --wheel]";
 /// The test user's home directory, which holds the binary and all data.
 const HOME: &str = "my home 我的目录";
 const TIMEOUT: Duration = Duration::from_secs(90);
@@ -26,6 +27,7 @@ pub fn verify(arguments: &[String]) -> Result {
     os::require_server_support()?;
     let root = match arguments {
         [] => None,
+        [flag] if flag == "--wheel" => return verify_wheel(),
         [flag, root] if flag == "--debian-root" => Some(debian_root(Path::new(root))?),
         _ => return Err(USAGE.into()),
     };
@@ -37,6 +39,11 @@ pub fn verify(arguments: &[String]) -> Result {
         Ok(()) => fs::remove_dir_all(&work).map_err(at(&work)),
         Err(error) => Err(format!("{error}\nthe logs are in {}", work.display())),
     }
+}
+
+fn verify_wheel() -> Result {
+    install::install_kazoo()?;
+    run(&mut wheel::test_command(&release_dir()))
 }
 
 /// Installs Debian in `root`, unless it is already there. This needs root.

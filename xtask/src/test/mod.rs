@@ -6,6 +6,7 @@
 mod artifacts;
 mod counts;
 mod plan;
+mod python;
 mod readme;
 mod rust;
 mod schedule;

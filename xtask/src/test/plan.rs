@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use super::task::{Context, Task};
-use super::{readme, rust};
+use super::{python, readme, rust};
 use crate::shell::{Result, cargo, root};
 use crate::{install, page, tidy, wasm};
 
@@ -15,8 +15,8 @@ pub const LAYERS: [(&str, &str); 10] = [
     ("process", "real server processes"),
     ("browser", "the built page in Chromium and Firefox"),
     ("format", "rustfmt, Prettier and Ruff"),
-    ("lint", "Clippy, rustdoc, ESLint, TypeScript, Ruff and `cargo xtask tidy`"),
-    ("release", "the published page's size and embedding; `wasm` and `browser` then test it too"),
+    ("lint", "Clippy, rustdoc, ESLint, TypeScript, Ruff, mypy and `cargo xtask tidy`"),
+    ("release", "the wheel, and the published page, which `wasm` and `browser` then test too"),
     ("readme", "`cargo xtask up`, as the README gives it"),
     ("interop", "ZooKeeper, Curator, kazoo and the C and Rust clients"),
 ];
@@ -27,6 +27,10 @@ pub const DEFAULT_LAYERS: usize = 5;
 pub const TASKS: &[Task] = &[
     setup("rust-tools", &[], |_| install::rust_components()),
     setup("ruff", &[], |_| install::install_ruff()),
+    setup("mypy", &[], |_| install::install_mypy()),
+    setup("wheel-tools", &[], |_| {
+        install::install_wheel_tools().and_then(|()| install::install_kazoo())
+    }),
     setup("curl", &[], |_| install::install_curl()),
     setup("strace", &[], |_| {
         install::install_strace();
@@ -67,6 +71,7 @@ pub const TASKS: &[Task] = &[
     },
     task("unit", "examples", &["build"], rust::examples),
     task("release", "embedded", &["build", "bundle"], rust::embedded_page),
+    beside_interop(task("release", "wheel", &["build", "bundle", "wheel-tools"], python::wheel)),
     task("release", "size", &["bundle"], |it| it.run(&mut npm("size"))),
     task("format", "rustfmt", &["rust-tools"], |it| {
         it.run(cargo().args(["fmt", "--all", "--check"]))
@@ -74,6 +79,7 @@ pub const TASKS: &[Task] = &[
     beside_interop(task("format", "prettier", &["npm"], |it| it.run(&mut npm("format:check")))),
     task("format", "ruff-format", &["ruff"], |it| ruff(it, &["format", "--check"])),
     task("lint", "ruff-check", &["ruff"], |it| ruff(it, &["check"])),
+    task("lint", "python-types", &["mypy"], python::types),
     task("lint", "tidy", &[], |_| tidy::tidy()),
     beside_interop(task("lint", "eslint", &["npm"], |it| it.run(&mut npm("lint")))),
     beside_interop(task("lint", "types", &["npm", "module"], |it| it.run(&mut npm("check")))),

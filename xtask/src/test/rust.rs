@@ -68,6 +68,12 @@ pub fn server_binary() -> Result<&'static PathBuf> {
     Ok(&server.ok_or("cargo did not build zablab")?.path)
 }
 
+/// Returns the `zablab-sim` binary.
+pub fn simulator_binary() -> Result<&'static Executable> {
+    let simulator = executables(Kind::Binary).find(|binary| binary.name == "zablab-sim");
+    simulator.ok_or("cargo did not build zablab-sim".into())
+}
+
 fn test_command(tests: &Executable, arguments: &[&str]) -> Command {
     let mut command = tests.command();
     // Process tests call cargo to build the server, and must find it up to date.
@@ -111,8 +117,7 @@ pub fn examples(context: &mut Context) -> Result {
 
 /// Runs the same random schedules every time, with every fault.
 pub fn fuzz(context: &mut Context) -> Result {
-    let simulator = executables(Kind::Binary).find(|binary| binary.name == "zablab-sim");
-    let simulator = simulator.ok_or("cargo did not build zablab-sim")?;
+    let simulator = simulator_binary()?;
     FUZZ_RUNS.into_iter().try_for_each(|(servers, runs, at_least)| {
         let mut fuzz = simulator.command();
         fuzz.args(["fuzz", "--servers", servers, "--runs", runs, "--min-coverage", at_least]);

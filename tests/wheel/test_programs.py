@@ -1,0 +1,41 @@
+"""Tests of the programs in the wheel."""
+
+import json
+import re
+import signal
+from urllib.request import ProxyHandler, build_opener
+
+import pytest
+from user import TIMEOUT_S, User
+
+
+def get(url: str) -> bytes:
+    with build_opener(ProxyHandler({})).open(url, timeout=TIMEOUT_S) as response:
+        return response.read()
+
+
+@pytest.mark.parametrize("program", ["zablab", "zablab-sim"])
+def test_program_has_the_version_of_the_workspace(
+    user: User, cargo_version: str, program: str
+) -> None:
+    assert user.run(program, "--version") == f"{program} {cargo_version}\n"
+
+
+def test_up_serves_the_lab_and_three_servers(user: User) -> None:
+    with user.start("zablab", "up", "--temporary", "--json") as up:
+        try:
+            control = json.loads(next(line for line in up.stdout if line.startswith("{")))
+            lab = control["control"]
+
+            # The service worker lists every file of the lab.
+            module = re.search(r'"([^"]+\.wasm)"', get(f"{lab}sw.js").decode())[1]
+            assert get(lab + module).startswith(b"\0asm")
+            assert b"<script" in get(lab)
+
+            first, _, last = control["servers"].split(",")
+            user.run("zablab", "cli", "--server", first, "create", "/greeting", "hello")
+            assert user.run("zablab", "cli", "--server", last, "get", "/greeting") == "hello\n"
+        finally:
+            up.send_signal(signal.SIGINT)
+            up.communicate(timeout=TIMEOUT_S)
+    assert up.returncode == 0

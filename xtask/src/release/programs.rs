@@ -1,0 +1,62 @@
+//! The two programs that every package contains.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use super::{EXECUTABLE, VERSION, install};
+use crate::binary;
+use crate::shell::{Result, output, run};
+
+const SERVER: &str = "zablab";
+const SIMULATOR: &str = "zablab-sim";
+
+/// The paths of the built programs.
+pub struct Programs {
+    pub server: PathBuf,
+    pub simulator: PathBuf,
+}
+
+impl Programs {
+    /// Builds both programs for release, the server with these features.
+    pub fn build(features: &str) -> Result<Programs> {
+        Ok(Programs { server: binary::release(features)?, simulator: binary::release_simulator()? })
+    }
+
+    /// Takes an existing server, and the simulator in its directory. Builds a missing simulator.
+    pub fn existing(server: &Path) -> Result<Programs> {
+        let beside = server.with_file_name(SIMULATOR);
+        let server = check_version(server, SERVER)?;
+        let simulator = if beside.exists() {
+            check_version(&beside, SIMULATOR)?
+        } else {
+            binary::release_simulator()?
+        };
+        Ok(Programs { server, simulator })
+    }
+
+    /// Installs the programs without their debug information in `prefix/bin`.
+    pub fn install_in(&self, prefix: &Path) -> Result {
+        for (program, installed) in [&self.server, &self.simulator].into_iter().zip(paths(prefix)) {
+            install(program, &installed, EXECUTABLE)?;
+            run(Command::new("strip").arg("-S").arg(installed))?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the paths of the programs that are installed in `prefix`.
+pub fn paths(prefix: &Path) -> [PathBuf; 2] {
+    [SERVER, SIMULATOR].map(|name| prefix.join("bin").join(name))
+}
+
+/// Returns the absolute path of `file`, if it is this version of the program `name`.
+fn check_version(file: &Path, name: &str) -> Result<PathBuf> {
+    let shown = file.display();
+    let program = fs::canonicalize(file).map_err(|error| format!("{shown}: {error}"))?;
+    let printed = output(Command::new(&program).arg("--version"))?;
+    if printed.trim() != format!("{name} {VERSION}") {
+        return Err(format!("{shown} is not {name} {VERSION}"));
+    }
+    Ok(program)
+}
