@@ -1,8 +1,6 @@
-"""Tests that place faults by hand: `zablab up --temporary --fail-on-unfired -- pytest`."""
+"""Tests that place faults by hand, with the fixture `zookeeper` of Zablab's pytest plugin."""
 
-import os
 import queue
-import subprocess
 import uuid
 from collections.abc import Callable, Iterator
 
@@ -10,24 +8,20 @@ import pytest
 from kazoo.client import KazooClient, KazooState
 from kazoo.exceptions import ConnectionLoss
 from kazoo.protocol.states import EventType
+from zablab import Ensemble
 
 # Only a failing test waits this long.
 TIMEOUT = 30
 Connect = Callable[..., KazooClient]
 
 
-def fault(action: str) -> None:
-    """Injects a fault, and returns once it has taken effect."""
-    subprocess.run(["zablab", "fault", action], check=True)
-
-
 @pytest.fixture
-def connect() -> Iterator[Connect]:
+def connect(zookeeper: Ensemble) -> Iterator[Connect]:
     """Provides a function that opens a session, and cleans up after the test."""
     clients = []
 
     def open_session(chroot: str = "") -> KazooClient:
-        client = KazooClient(os.environ["ZABLAB_SERVERS"] + chroot)
+        client = KazooClient(zookeeper.hosts + chroot)
         clients.append(client)
         client.start(TIMEOUT)
         return client
@@ -51,10 +45,10 @@ def path(client: KazooClient) -> str:
 
 @pytest.mark.parametrize(("loss", "children"), [("lose-request", []), ("lose-reply", ["a"])])
 def test_connection_loss_hides_the_outcome(
-    client: KazooClient, path: str, loss: str, children: list[str]
+    zookeeper: Ensemble, client: KazooClient, path: str, loss: str, children: list[str]
 ) -> None:
     session = client.client_id
-    fault(f"{loss} create {path}")
+    zookeeper.fault(f"{loss} create {path}")
     with pytest.raises(ConnectionLoss):
         client.create(f"{path}/a")
     client.sync(path)
@@ -62,9 +56,11 @@ def test_connection_loss_hides_the_outcome(
     assert client.client_id == session
 
 
-def test_rule_names_the_path_with_its_chroot(connect: Connect, path: str) -> None:
+def test_rule_names_the_path_with_its_chroot(
+    zookeeper: Ensemble, connect: Connect, path: str
+) -> None:
     client = connect(chroot=path)
-    fault(f"lose-reply create {path}/b")
+    zookeeper.lose_reply(f"create {path}/b")
     transaction = client.transaction()
     transaction.create("/a")
     transaction.create("/b")
@@ -74,8 +70,10 @@ def test_rule_names_the_path_with_its_chroot(connect: Connect, path: str) -> Non
     assert sorted(client.get_children("/")) == ["a", "b"]
 
 
-def test_kazoo_lock_survives_a_lost_reply(client: KazooClient, path: str) -> None:
-    fault(f"lose-reply create {path}")
+def test_kazoo_lock_survives_a_lost_reply(
+    zookeeper: Ensemble, client: KazooClient, path: str
+) -> None:
+    zookeeper.lose_reply(f"create {path}")
     lock = client.Lock(path)
     assert lock.acquire(timeout=TIMEOUT)
     assert len(client.get_children(path)) == 1
@@ -83,35 +81,37 @@ def test_kazoo_lock_survives_a_lost_reply(client: KazooClient, path: str) -> Non
     assert client.get_children(path) == []
 
 
-def test_session_survives_a_disconnect(client: KazooClient, path: str) -> None:
+def test_session_survives_a_disconnect(zookeeper: Ensemble, client: KazooClient, path: str) -> None:
     client.create(f"{path}/member", ephemeral=True)
     states = queue.Queue()
     client.add_listener(states.put)
-    fault(f"disconnect {client.client_id[0]}")
+    zookeeper.disconnect(client)
     assert states.get(timeout=TIMEOUT) == KazooState.SUSPENDED
     assert states.get(timeout=TIMEOUT) == KazooState.CONNECTED
     assert client.exists(f"{path}/member")
 
 
-def test_expiry_deletes_ephemeral_znodes(client: KazooClient, connect: Connect, path: str) -> None:
+def test_expiry_deletes_ephemeral_znodes(
+    zookeeper: Ensemble, client: KazooClient, connect: Connect, path: str
+) -> None:
     owner = connect()
     master = owner.create(f"{path}/master", ephemeral=True)
     states, events = queue.Queue(), queue.Queue()
     owner.add_listener(states.put)
     client.sync(path)
     assert client.exists(master, watch=events.put)
-    fault(f"expire owner {master}")
+    zookeeper.expire(f"owner {master}")
     assert events.get(timeout=TIMEOUT).type == EventType.DELETED
     while states.get(timeout=TIMEOUT) != KazooState.LOST:
         pass
 
 
-def test_write_survives_a_leader_crash(client: KazooClient, path: str) -> None:
+def test_write_survives_a_leader_crash(zookeeper: Ensemble, client: KazooClient, path: str) -> None:
     client.set(path, b"committed")
     states = queue.Queue()
     client.add_listener(states.put)
-    fault("kill leader")
+    zookeeper.crash_leader()
     assert states.get(timeout=TIMEOUT) == KazooState.SUSPENDED
-    fault("start all")
-    fault("wait")
+    zookeeper.start_servers()
+    zookeeper.wait()
     assert client.get(path)[0] == b"committed"

@@ -1,10 +1,10 @@
-"""pytest fixtures for `zablab explore` and `zablab up --temporary`."""
+"""kazoo sessions for the fixture `zookeeper`, which Zablab's pytest plugin provides."""
 
-import os
 from collections.abc import Callable, Iterator
 
 import pytest
 from kazoo.client import KazooClient
+from zablab import Ensemble
 
 Connect = Callable[[], KazooClient]
 # client.retry(call) repeats a call after a connection loss or a session expiry.
@@ -12,13 +12,12 @@ RETRY = {"max_tries": -1, "delay": 0.05, "max_delay": 0.5}
 
 
 @pytest.fixture
-def connect() -> Iterator[Connect]:
+def connect(zookeeper: Ensemble) -> Iterator[Connect]:
     """Provides a function that opens a session for the code under test."""
     clients = []
 
     def open_session() -> KazooClient:
-        hosts = os.environ["ZABLAB_SERVERS"]
-        client = KazooClient(hosts, connection_retry=RETRY, command_retry=RETRY)
+        client = KazooClient(zookeeper.hosts, connection_retry=RETRY, command_retry=RETRY)
         clients.append(client)
         client.start()
         return client

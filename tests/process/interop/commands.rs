@@ -128,7 +128,7 @@ pub fn kazoo_python() -> Command {
     assert!(
         python.exists(),
         "{} is missing; make it with: python3 -m venv target/venv && \
-         target/venv/bin/pip install kazoo==2.11.0 pure-sasl==0.6.2 pytest==9.2.0",
+         target/venv/bin/pip install kazoo==2.11.0 pure-sasl==0.6.2 pytest==9.2.0 ./native/python",
         python.display()
     );
     Command::new(python)
