@@ -74,7 +74,7 @@ pub(crate) fn severity(kind: &str, topic: &str) -> Severity {
         }
         _ if topic == "standalone.member" => Severity::Problem,
         _ if matches!(topic, "client-log.sasl" | "client-log.late") => Severity::Detail,
-        _ if topic == "client-auth.skipped" => Severity::Event,
+        _ if matches!(topic, "client-auth.skipped" | "server-message.warning") => Severity::Event,
         _ if matches!(topic, "sync.same" | "unrecognized.warning") => Severity::Detail,
         "harmless" | "client-activity" | "setup" | "channel-closed" | "client-closed"
         | "joined" | "clock-skew" | "not-serving" => Severity::Detail,
@@ -109,6 +109,7 @@ pub(crate) fn lesson(kind: &str) -> &'static str {
             "running"
         }
         "standalone" | "status" | "setup" | "bad-config" | "java" | "system-error" => "running",
+        "server-message" => "running",
         _ => "reading-logs",
     }
 }

@@ -36,7 +36,7 @@ pub use event::Vote;
 pub use finding::{Arg, Args, Finding, Message};
 pub use incidents::{Impact, Incident};
 pub use kinds::Severity;
-pub use read::{BYTES_MAX, Error, Reader};
+pub use read::{BYTES_MAX, Error, Reader, Unrecognized};
 pub use replay::Replay;
 pub use report::{Epoch, Report, Summary};
 pub use view::{Moment, Row};

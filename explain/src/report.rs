@@ -8,11 +8,11 @@ use crate::InsertAll;
 use crate::elections::{Election, known_voters};
 use crate::episodes::Episodes;
 use crate::event::{Fact, Sid};
-use crate::finding::{Finding, Findings, Message};
+use crate::finding::{Arg, Finding, Findings, Message};
 use crate::headline;
 use crate::incidents::{self, Impact, Incident};
 use crate::order::{self, Order};
-use crate::read::{Error, Input, Lines, Reader};
+use crate::read::{Error, Input, Lines, Reader, Unrecognized};
 use crate::replay::Replay;
 use crate::rules;
 use crate::terms::History;
@@ -50,6 +50,10 @@ pub struct Summary {
     pub lines: u32,
     /// The number of explained lines. Their positions count from 0.
     pub explained: usize,
+    /// The warnings and errors that were not understood.
+    pub unrecognized: Unrecognized,
+    /// Whether a file listed its newest line first, and was read from its end.
+    pub is_reversed: bool,
 }
 
 /// The explained logs.
@@ -68,7 +72,7 @@ impl Report {
     /// # Errors
     /// Fails if they contain no ZooKeeper line.
     pub fn new(reader: Reader) -> Result<Report, Error> {
-        let Input { lines, events, words } = reader.finish()?;
+        let Input { lines, events, words, unrecognized, is_reversed } = reader.finish()?;
         let mut history = History::new(events, words);
         let order = order::merge(&mut history);
         let voters = known_voters(&history);
@@ -87,8 +91,12 @@ impl Report {
             headline.extend(headline::leaders(&history));
         }
         headline.extend(headline::ending(&history));
-        if findings.is_empty() && incidents.is_empty() {
+        if findings.is_empty() && incidents.is_empty() && unrecognized.lines == 0 {
             headline.push(Message::new("headline.nothing", []));
+        }
+        if unrecognized.lines > 0 {
+            let number = ("number", Arg::Number(unrecognized.lines.into()));
+            headline.push(Message::new("headline.unrecognized", [number]));
         }
         if is_partial || has_overflow {
             headline.push(Message::new("headline.partial", []));
@@ -109,6 +117,8 @@ impl Report {
             versions: versions.take(100).map(str::to_owned).insert_all(),
             lines: lines.count,
             explained: history.events.len(),
+            unrecognized,
+            is_reversed,
         };
         Ok(Report { summary, voters, lines, history, order })
     }

@@ -9,23 +9,40 @@ use super::clients::{self, Clients};
 use super::entry::{ENTRY_LEN_MAX, Entry};
 use super::forms;
 use super::layout;
+use super::notices::{OWN_ERROR, OWN_EXIT, OWN_WARNING};
+use super::senders;
 use super::servers::{DISORDER_MS, MIXED_LOG};
+use super::unrecognized::{Counter, kind_of};
 use crate::client::{ClientLine, Sign};
 use crate::event::{Event, Fact, Sid, Word};
 use crate::time::DAY_MS;
 
 /// The number of lines of each routine form that are recorded per source.
 const ROUTINE_MAX: usize = 10;
+const QUOTE_LEN_MAX: usize = 500;
+/// A connection fails this soon after it was accepted, if it has the wrong protocol.
+const CALLER_MS_MAX: i64 = 50;
 const WRAP_WIDTH_MAX: usize = 132;
 const SOURCES_MAX: usize = 200;
 /// With one of these in the input, a line that other programs also write counts as ZooKeeper's.
-const NAMES: [&str; 9] =
-    ["ookeeper", "Keeper", "/myid", "kazoo", "urator", "ZOO_", "zk: ", "ZK", "Coordination::"];
+const NAMES: [&str; 10] = [
+    "ookeeper",
+    "Keeper",
+    "/myid",
+    "kazoo",
+    "urator",
+    "ZOO_",
+    "zk: ",
+    "ZK",
+    "Coordination::",
+    "zablab",
+];
 
 #[derive(Default)]
 pub(super) struct Entries {
     pub events: Vec<Event>,
     pub words: BTreeMap<String, Word>,
+    pub unrecognized: Counter,
     has_zookeeper_line: bool,
     has_shared_line: bool,
     mentions_zookeeper: bool,
@@ -57,6 +74,10 @@ struct Source {
     first_event: usize,
     /// Whether a server wrote an entry of this section.
     has_server_entry: bool,
+    /// Whether the server has taken a role since it started.
+    is_running: bool,
+    /// The host that last connected to the election port, and the time.
+    caller: Option<(Word, Option<i64>)>,
     clients: Clients,
 }
 
@@ -195,6 +216,9 @@ impl Entries {
         let address = clients::address(&entry.text).map(|it| self.intern(&it));
         let line = source.clients.read(&entry.text, sign, address);
         self.has_shared_line = true;
+        if sign == Sign::Error {
+            self.unrecognized.add(kind_of(entry.message()));
+        }
         if sign.is_routine() && !source.admits_routine(routine_name(sign)) {
             return;
         }
@@ -214,14 +238,25 @@ impl Entries {
         blank: Event,
         mut events: Vec<Event>,
     ) {
+        let is_informational = entry.has_level && !entry.is_warning();
         events.retain(|it| match it.fact {
             Fact::Client(_) => false,
+            // Zablab reports routine refusals in the same words, but not as warnings.
+            Fact::Notice(notice, _) if notice.is_quoted && is_informational => false,
             Fact::Notice(notice, _) if notice.is_shared => {
                 !source.is_foreign && !entry.is_from_client() && !entry.is_from_kafka()
             }
             _ => true,
         });
-        add_fallback(entry, blank, &mut events);
+        if let Some(event) = self.read_wrong_port(source, entry, blank) {
+            // What the line seems to say about a peer or about the data is false.
+            events = vec![event];
+        } else {
+            add_fallback(entry, blank, &mut events);
+        }
+        if events.is_empty() {
+            events.extend(self.read_unmatched(source, entry, blank));
+        }
         source.has_server_entry = source.has_server_entry
             || blank.server.is_some()
             || events.iter().any(is_from_server)
@@ -237,12 +272,78 @@ impl Entries {
             self.push(source, event);
         }
 
-        if self.events.len() == count && entry.has_level {
+        if entry.has_level && self.events[count..].iter().all(|it| it.log == MIXED_LOG) {
             source.last_line = Some(blank).filter(|it| it.time.is_some());
             if blank.server.is_some() && source.recorded_server.is_none() {
                 self.push(source, Event { fact: Fact::OwnId, ..blank });
             }
         }
+    }
+
+    /// Returns the event of an entry that traffic on the wrong port caused.
+    fn read_wrong_port(
+        &mut self,
+        source: &mut Source,
+        entry: &Entry,
+        blank: Event,
+    ) -> Option<Event> {
+        if !entry.is_warning() && entry.text.contains("Received connection request") {
+            source.caller = senders::host(&entry.text).map(|it| (self.intern(it), blank.time));
+        }
+        if entry.has_level && !entry.is_warning() {
+            return None;
+        }
+
+        let notice = senders::identify(entry)?;
+        let is_recent = |(_, time): &(Word, Option<i64>)| {
+            blank.time.zip(*time).is_none_or(|(now, then)| now - then <= CALLER_MS_MAX)
+        };
+        let host = match senders::host(&entry.text) {
+            Some(host) => Some(self.intern(host)),
+            None if entry.text.contains(" id") => {
+                source.caller.take().filter(is_recent).map(|it| it.0)
+            }
+            None => None,
+        };
+
+        let fact = Fact::Notice(notice, [host.map_or(0, |it| u64::from(it) + 1), 0, 0]);
+        let mut event = Event { fact, ..blank };
+        entry.describe(&mut event, 0..0);
+        Some(event)
+    }
+
+    /// Returns the event of a warning or an error that matches no form, if one is to be recorded.
+    fn read_unmatched(&mut self, source: &Source, entry: &Entry, blank: Event) -> Option<Event> {
+        let mut event = blank;
+        if let Some(message) = entry.zablab_message().filter(|_| source.has_server_entry) {
+            let notice = if entry.is_error() { &OWN_ERROR } else { &OWN_WARNING };
+            event.fact = Fact::Notice(notice, self.quote(message));
+        } else {
+            let notice = entry.unrecognized()?;
+            let kind = kind_of(entry.message());
+            let is_first = self.unrecognized.add(kind);
+            // A log may repeat one warning millions of times.
+            if !is_first && !entry.is_error() {
+                return None;
+            }
+
+            event.fact = Fact::Notice(notice, [kind, 0, 0]);
+            // A line without an id may be from another program.
+            if blank.server.is_none() {
+                event.log = MIXED_LOG;
+            }
+        }
+
+        entry.describe(&mut event, 0..0);
+        Some(event)
+    }
+
+    /// Returns the values of a notice that quotes the first line of this text.
+    fn quote(&mut self, text: &str) -> [u64; 3] {
+        let line = text.split('\n').next().unwrap_or_default();
+        let line = line.strip_prefix("zablab:").unwrap_or(line).trim_ascii();
+        let line = &line[..line.floor_char_boundary(QUOTE_LEN_MAX)];
+        [kind_of(line), self.intern(line).into(), 0]
     }
 
     /// Returns the entry's header, the events of its messages, and the text after them.
@@ -261,9 +362,16 @@ impl Entries {
             if let Some((slot, word)) = found.word {
                 found.values[slot] = self.intern(word).into();
             }
-            let fact = form.fact(found.values);
-            self.mentions_zookeeper |= !form.is_shared();
             let start = end + at;
+            let mut fact = form.fact(found.values);
+            if let Some(mut notice) = fact.notice().filter(|it| it.is_quoted) {
+                if notice.topic == "startup-failed.quoted" && source.is_running {
+                    notice = &OWN_EXIT;
+                }
+                let quoted = entry.zablab_message().unwrap_or(&text[start..]);
+                fact = Fact::Notice(notice, self.quote(quoted));
+            }
+            self.mentions_zookeeper |= !form.is_shared();
             let mut event = Event { fact, server: found.own_id.or(blank.server), ..blank };
             end = entry.describe(&mut event, start..text.len() - found.rest.len());
 
@@ -362,7 +470,7 @@ impl Entries {
             event.log = MIXED_LOG;
             event.server = None;
             event.time = None;
-        } else if let Some(last) = source.last_line.take()
+        } else if event.log != MIXED_LOG && let Some(last) = source.last_line.take()
             && event.fact == Fact::Started
             // A line just before the start may be from the new process.
             && event.ms_since(&last).is_some_and(|ms| ms > 1000)
@@ -370,6 +478,11 @@ impl Entries {
             self.events.push(last);
         }
 
+        match event.fact {
+            Fact::Started => source.is_running = false,
+            Fact::Role(..) | Fact::Serving => source.is_running = true,
+            _ => {}
+        }
         source.recorded_server = event.server.or(source.recorded_server);
 
         // A busy server logs millions of commits. The latest one replaces its predecessor.
@@ -436,19 +549,14 @@ fn attribute_to_client(event: &mut Event) {
     event.log = MIXED_LOG;
 }
 
-/// Keeps the best explanation: a specific message, a fallback, a stack frame or the bare error.
+/// Keeps the best explanation: a specific message, a fallback or a stack frame.
 fn add_fallback(entry: &Entry, blank: Event, events: &mut Vec<Event>) {
-    let described = |fact| {
-        let mut event = Event { fact, ..blank };
-        entry.describe(&mut event, 0..0);
-        event
-    };
-
     if let Some((notice, line)) = entry.frame
         // Below an unknown message, a frame does not show what failed.
         && (!notice.is_fallback || !entry.has_level || !events.is_empty())
     {
-        let mut event = described(Fact::Notice(notice, [0; 3]));
+        let mut event = Event { fact: Fact::Notice(notice, [0; 3]), ..blank };
+        entry.describe(&mut event, 0..0);
         event.include_line(line);
         events.push(event);
     }
@@ -464,12 +572,4 @@ fn add_fallback(entry: &Entry, blank: Event, events: &mut Vec<Event>) {
         is_explained = true;
         is_needed
     });
-
-    if events.is_empty()
-        && let Some(fact) = entry.unrecognized()
-    {
-        // A line without an id may be from another program.
-        let log = if blank.server.is_some() { blank.log } else { MIXED_LOG };
-        events.push(Event { log, ..described(fact) });
-    }
 }

@@ -9,6 +9,7 @@ mod connections;
 mod failures;
 mod guarantees;
 mod members;
+mod ports;
 mod sync;
 mod voting;
 
@@ -25,7 +26,8 @@ use crate::time::DAY_MS;
 pub(crate) fn apply(history: &History, order: &Order, findings: &mut Findings) {
     notices(history, findings);
     let slow_syncs = sync::explain(history, findings);
-    let explained = failures::explain(history, &slow_syncs, findings);
+    let mut explained = failures::explain(history, &slow_syncs, findings);
+    explained.extend(ports::explain(history, findings));
     voting::explain(history, findings);
     connections::explain(history, &explained, findings);
     clients::explain(history, findings);
@@ -43,6 +45,9 @@ pub(crate) fn read_notice(
     let mut topic = notice.topic;
     let mut args = Args::new();
     let mut peer = None;
+    if notice.is_quoted {
+        args.insert("message", Arg::text(&history.words[values[1] as usize]));
+    }
 
     for (name, value) in capture_names(notice.pattern).zip(values) {
         match name {
@@ -84,9 +89,13 @@ fn notices(history: &History, findings: &mut Findings) {
     let mut errors = BTreeSet::new();
     for event in &history.events {
         let Fact::Notice(notice, values) = event.fact else { continue };
+        if notice.is_wrong_port {
+            continue;
+        }
         let (topic, args, peer) = read_notice(history, notice, values);
         let (server, distinction) = match topic.split('.').next() {
             Some("harmless" | "client-activity" | "setup") => (None, 0),
+            _ if notice.is_quoted => (event.server, values[0]),
             Some("status" | "unresolved-name") => (None, values[0] ^ values[1].rotate_right(8)),
             // The title names the first value.
             Some("connection-limit" | "tls" | "unreadable-data" | "role" | "exit") => {

@@ -1,10 +1,14 @@
 //! Tests of the log reader.
 
+mod archives;
 mod clients;
 mod excerpts;
 mod incidents;
 mod layouts;
+mod own_messages;
+mod ports;
 mod runs;
+mod unrecognized;
 mod witnesses;
 
 use zablab_explain::{Reader, Report};

@@ -12,6 +12,7 @@ pub(super) fn report(wording: &Wording) -> Value {
     json!({
         "summary": wording.summary(),
         "incidents": summary.incidents.iter().map(|it| incident(wording, it)).collect::<Value>(),
+        "unrecognized": summary.unrecognized,
         "epochs": summary.epochs,
         "findings": summary.findings.iter().map(|it| finding(wording, it)).collect::<Value>(),
     })

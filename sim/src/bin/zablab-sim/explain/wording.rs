@@ -100,7 +100,8 @@ impl Wording {
     pub fn summary(&self) -> String {
         let summary = &self.report.summary;
         let worst = summary.incidents.first().map(|it| self.headline(it)).unwrap_or_default();
-        format!("{worst} {}", self.paragraph(&summary.headline)).trim().to_owned()
+        let order = if summary.is_reversed { " The input is sorted newest first, and was reversed." } else { "" };
+        format!("{worst} {}{order}", self.paragraph(&summary.headline)).trim().to_owned()
     }
 
     pub fn rows(&self, positions: &BTreeSet<u32>) -> Vec<Row> {
@@ -108,7 +109,8 @@ impl Wording {
     }
 
     pub fn file_name(&self, row: &Row) -> String {
-        self.names[row.file].clone()
+        let name = &self.names[row.file];
+        row.member.as_ref().map_or_else(|| name.clone(), |member| format!("{name}/{member}"))
     }
 }
 
