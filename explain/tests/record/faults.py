@@ -1,10 +1,24 @@
-"""The faults. Each states the finding that names its cause, and what else it makes true."""
+"""A run, and the basic faults.
+
+Each fault states the finding that names its cause, what else it makes true, and the kinds that may
+head the report. A symptom is among those kinds only if the fault consists of it.
+"""
 
 import random
 import shutil
 import signal
 
-from ensemble import Client, Ensemble, shell
+from client import Client
+from ensemble import Ensemble, shell
+
+
+class NotStaged(Exception):
+    """The servers did not reach the state that the fault describes."""
+
+
+def require(condition: bool, expectation: str) -> None:
+    if not condition:
+        raise NotStaged(f"expected that {expectation}")
 
 
 class Run:
@@ -14,10 +28,21 @@ class Run:
         self.cause = ""
         # "KIND SERVER", or "KIND" for any server. Ports refuse connections during startup.
         self.true = {"port-refused"}
+        # The worst incident, or its cause, must have one of these kinds.
+        self.trouble: list[str] = []
+        # The guarantee that the fault sets out to break. Clients must confirm it.
+        self.breaks: str | None = None
+        # The seconds by which a server's clock was stepped during the run.
+        self.clock_steps: dict[int, int] = {}
 
     def expect(self, cause: str, *consequences: str) -> None:
         self.cause = cause
         self.true |= {cause, *consequences}
+
+    def expect_broken(self, guarantee: str, *consequences: str) -> None:
+        self.expect(guarantee, *consequences)
+        self.breaks = guarantee
+        self.trouble = [guarantee]
 
     def followers(self) -> list[int]:
         others = [host for host in self.zk.processes if host != self.zk.leader]
@@ -26,15 +51,42 @@ class Run:
     def write(self) -> None:
         self.zk.write(self.random.choice([0, 1, 3, 8]))
 
-    def establish(self) -> None:
-        hosts = self.random.sample(self.zk.hosts, len(self.zk.hosts))
+    def write_some(self, through: int | None = None) -> None:
+        self.zk.write(self.random.choice([3, 8, 20]), through=through)
+
+    def establish(self, members: list[int] | None = None) -> None:
+        members = members or self.zk.hosts
+        hosts = self.random.sample(members, len(members))
         first = self.random.randint(len(hosts) // 2 + 1, len(hosts))
         for group in (hosts[:first], hosts[first:]):
             self.zk.start(*group)
             self.zk.settle()
             self.write()
+
+    def maybe_restart_leader(self) -> None:
         if self.random.random() < 0.25:
             self.restart_leader()
+
+    def lose(self, host: int) -> None:
+        """Notes what the other servers see when this one closes its connections."""
+        if host == self.zk.leader:
+            self.true |= {f"leader-stopped {host}", f"leader-lost {host}"}
+        else:
+            self.true.add(f"learner-lost {host}")
+
+    def lose_quorum(self) -> None:
+        leader = self.zk.leader
+        self.true |= {"no-quorum", f"quorum-lost {leader}", f"leader-lost {leader}"}
+
+    def stop(self, host: int) -> None:
+        self.lose(host)
+        self.zk.stop(host, self.random.choice([signal.SIGKILL, signal.SIGTERM]))
+
+    def stop_all(self) -> None:
+        self.lose_quorum()
+        hosts = self.zk.live()
+        for host in self.random.sample(hosts, len(hosts)):
+            self.stop(host)
 
     def stop_follower(self) -> int:
         host = self.followers()[0]
@@ -43,6 +95,7 @@ class Run:
         return host
 
     def restart_leader(self) -> None:
+        self.trouble = ["leader-stopped", "failover", "restart"]
         host = self.zk.leader
         self.expect(f"leader-stopped {host}", f"leader-lost {host}")
         self.zk.stop(host, self.random.choice([signal.SIGKILL, signal.SIGTERM]))
@@ -58,6 +111,7 @@ class Run:
         return host
 
     def pause_leader(self) -> None:
+        self.trouble = ["pause", "leader-timed-out"]
         host = self.expect_silent_leader()
         self.true.add(f"pause {host}")
         for _ in range(2):
@@ -66,13 +120,15 @@ class Run:
             self.write()
 
     def isolate_leader(self) -> None:
+        self.trouble = ["leader-timed-out", "port-unreachable"]
         client = Client(self.zk.leader)
         self.zk.watch(0.5)
         host = self.expect_silent_leader()
         self.true |= {f"no-quorum {host}", "port-unreachable"}
         self.zk.firewall(host, "ip saddr != 10.0.0.100 ip daddr != 10.0.0.100 drop")
-        client.send_create()
-        self.zk.histories.add((host, max(self.zk.epochs), self.zk.zxids[host] + 1))
+        client.send_create("pending")
+        epoch = self.zk.leaderships[-1].epoch
+        self.zk.histories.add((host, epoch, self.zk.zxids[host] + 1))
         self.zk.settle(without=host)
         self.zk.watch(2)
         self.write()
@@ -80,6 +136,7 @@ class Run:
         self.zk.settle()
 
     def pause_follower(self) -> None:
+        self.trouble = ["pause", "learner-timed-out"]
         host = self.followers()[0]
         self.expect(f"learner-timed-out {host}", f"pause {host}", f"disconnected {host}")
         self.true.add(f"leader-lost {self.zk.leader}")
@@ -90,6 +147,7 @@ class Run:
         self.zk.settle()
 
     def isolate_follower(self) -> None:
+        self.trouble = ["learner-timed-out", "port-unreachable"]
         host = self.followers()[0]
         self.expect(f"learner-timed-out {host}", f"disconnected {host}", f"no-quorum {host}")
         self.true |= {f"leader-lost {self.zk.leader}", "port-unreachable"}
@@ -99,12 +157,14 @@ class Run:
         self.zk.settle()
 
     def stop_majority(self) -> None:
+        self.trouble = ["no-quorum", "quorum-lost", "outage"]
         self.expect("no-quorum", f"quorum-lost {self.zk.leader}", f"leader-lost {self.zk.leader}")
         for _ in range(len(self.zk.hosts) // 2 + 1):
             self.stop_follower()
         self.zk.watch(9)
 
     def lagging_follower(self) -> None:
+        self.trouble = ["restart", "server-out", "sync"]
         host = self.stop_follower()
         self.expect(f"sync {host}")
         self.zk.write(self.random.choice([2, 600]))
@@ -112,6 +172,7 @@ class Run:
         self.zk.settle()
 
     def unlisted_myid(self) -> None:
+        self.trouble = ["wrong-myid"]
         host = self.stop_follower()
         self.expect("wrong-myid", "startup-failed 9")
         self.zk.path(host, "myid").write_text("9")
@@ -119,6 +180,7 @@ class Run:
         self.zk.watch(2)
 
     def repeated_myid(self) -> None:
+        self.trouble = ["wrong-myid"]
         host = self.stop_follower()
         other = self.followers()[0]
         self.expect(f"wrong-myid {other}", f"no-quorum {other}", f"cannot-bind {other}")
@@ -130,6 +192,7 @@ class Run:
         self.zk.watch(6)
 
     def later_epoch(self) -> None:
+        self.trouble = ["epoch-conflict"]
         host = self.stop_follower()
         self.expect(f"epoch-conflict {host}")
         self.zk.path(host, "version-2/acceptedEpoch").write_text(str(self.random.randint(7, 40)))
@@ -137,6 +200,7 @@ class Run:
         self.zk.watch(2)
 
     def slow_sync(self) -> None:
+        self.trouble = ["sync-timed-out"]
         host = self.stop_follower()
         self.expect(f"sync-timed-out {host}", f"learner-timed-out {host}", f"disconnected {host}")
         self.true |= {f"leader-lost {self.zk.leader}"}
@@ -148,6 +212,7 @@ class Run:
         self.zk.watch(20)
 
     def slow_disk(self) -> None:
+        self.trouble = ["slow-fsync"]
         host = self.random.choice(self.zk.hosts)
         self.expect(f"slow-fsync {host}")
         self.zk.path(host, "slow").touch()
@@ -155,31 +220,38 @@ class Run:
         self.zk.watch(3)
 
     def client_ahead(self) -> None:
+        self.trouble = ["client-ahead"]
         host = self.random.choice(self.zk.hosts)
         self.expect(f"client-ahead {host}")
         Client(host, zxid=self.random.randint(5, 30) << 32 | 7)
 
     def silent_client(self) -> None:
+        self.trouble = ["session-expired"]
         self.expect(f"session-expired {self.zk.leader}")
         Client(self.random.choice(self.zk.hosts), timeout_ms=1000)
         self.zk.watch(3)
 
-    def block_port(self, port: int) -> None:
+    def block_port(self, port: int) -> str:
+        """Starts all servers behind a firewall, and returns its verdict."""
         verdict = self.random.choice(["drop", "reject with tcp reset"])
         for host in self.zk.hosts:
             self.zk.firewall(host, f"iifname eth0 tcp dport {port} {verdict}")
         self.zk.start(*self.zk.hosts)
         self.zk.watch(13)
+        return verdict
 
     def block_election_port(self) -> None:
         self.expect("no-quorum", "port-unreachable")
-        self.block_port(3888)
+        verdict = self.block_port(3888)
+        self.trouble = ["port-unreachable" if verdict == "drop" else "port-refused"]
 
     def block_quorum_port(self) -> None:
+        self.trouble = ["quorum-port"]
         self.expect("quorum-port", "not-established", "no-quorum")
         self.block_port(2888)
 
     def unresolved_name(self) -> None:
+        self.trouble = ["unresolved-name"]
         missing = self.random.choice(self.zk.hosts)
         self.expect(f"unresolved-name {missing}")
         others = [host for host in self.zk.hosts if host != missing]

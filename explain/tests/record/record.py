@@ -3,7 +3,19 @@
     record.py SEED DIRECTORY COMMAND...
 
 COMMAND starts a server with the zoo.cfg that is appended to it, and logs to standard output or
-error. DIRECTORY receives the logs and truth.json. Needs root, gcc, iproute2 and nftables.
+error. DIRECTORY receives the logs and truth.json. Needs root, gcc, iproute2, nftables and
+faketime. If the servers do not reach the staged state, nothing is written and the exit code is 1.
+
+The fields of truth.json come from the fault, `srvr`, the data directories and clients:
+
+    cause        The finding that must be reported, as "KIND" or "KIND SERVER".
+    facts        The problems that may be reported, in the same form.
+    trouble      The kinds that name the fault, as the worst incident or as its cause.
+    broken       null, "two-leaders" or "data-lost".
+    epochs       Each epoch and its leader, in the order of observation. An epoch can repeat.
+    histories    The observed combinations of id, currentEpoch and last zxid.
+    skews        The seconds that were added to the times of each log.
+    clock_steps  Each server whose clock was stepped during the run, and the seconds.
 """
 
 import gzip
@@ -12,11 +24,21 @@ import os
 import random
 import re
 import sys
+from collections.abc import Callable
 from datetime import datetime, timedelta
 from pathlib import Path
 
+import mistakes
+import surroundings
 from ensemble import ROOT, Ensemble, shell
-from faults import AT_STARTUP, FAULTS, Run
+from faults import AT_STARTUP, FAULTS, Run, require
+from guarantees import broken_guarantee
+
+Fault = Callable[[Run], None]
+
+# Lower seeds select only among the basic faults, so that published seeds keep their meaning.
+FIRST_SEED_OF_ALL_FAULTS = 1500
+ALL_FAULTS: list[Fault] = [*mistakes.FAULTS, *surroundings.FAULTS, *FAULTS]
 
 # The recorder's own polling, and descriptions of the machine.
 OMITTED = re.compile(r"srvr|no session established|Accepted socket|environment:(?!zookeeper)")
@@ -31,36 +53,62 @@ def skew(text: str, seconds: float) -> str:
     return TIME.sub(shift, text)
 
 
+def stage(seed: int, command: list[str]) -> tuple[Fault, Run]:
+    choices = random.Random(seed)
+    faults = FAULTS if seed < FIRST_SEED_OF_ALL_FAULTS else ALL_FAULTS
+    fault = faults[seed % len(faults)]
+    size = choices.choice([3, 3, 3, 5]) if fault in FAULTS else mistakes.SIZES.get(fault, 3)
+    run = Run(Ensemble(size, command), choices)
+
+    # The other faults start the servers themselves.
+    if fault in FAULTS and fault not in AT_STARTUP:
+        run.establish()
+        # The higher seeds omit this failover, which would outrank a mild fault in the headline.
+        if seed < FIRST_SEED_OF_ALL_FAULTS:
+            run.maybe_restart_leader()
+
+    fault(run)
+    run.zk.watch(0.5)
+    return fault, run
+
+
+def read_log(file: Path) -> str:
+    file.touch()
+    return "".join(line for line in file.read_text().splitlines(True) if not OMITTED.search(line))
+
+
 def record(seed: int, directory: Path, command: list[str]) -> None:
     shell(f"""mount -t tmpfs tmpfs {ROOT}
         gcc -shared -o {ROOT}/slow.so '{Path(__file__).with_name("slow_fsync.c")}'""")
-    choices = random.Random(seed)
-    zk = Ensemble(choices.choice([3, 3, 3, 5]), ["env", f"LD_PRELOAD={ROOT}/slow.so", *command])
-    run, fault = Run(zk, choices), FAULTS[seed % len(FAULTS)]
-    if fault not in AT_STARTUP:
-        run.establish()
-    fault(run)
-    zk.watch(0.5)
-    directory.mkdir(parents=True, exist_ok=True)
-    skews = choices.choices(choices.choice([[0], [0, 0.4, -7, 95, 8 * 3600]]), k=len(zk.hosts))
-    for host, seconds in zip(zk.hosts, skews, strict=True):
-        log = zk.path(host, "server.log")
-        log.touch()
-        lines = [line for line in log.read_text().splitlines(True) if not OMITTED.search(line)]
-        text = skew("".join(lines), seconds).encode()
-        (directory / f"{log.parent.name}.log.gz").write_bytes(gzip.compress(text, mtime=0))
+    fault, run = stage(seed, command)
+    zk = run.zk
+
+    logs = [read_log(zk.path(host, "server.log")) for host in zk.hosts]
+    skews = run.random.choices(run.random.choice([[0], [0, 0.4, -7, 95, 8 * 3600]]), k=len(logs))
     truth = {
         "seed": seed,
         "fault": fault.__name__,
         "cause": run.cause,
         "facts": sorted(run.true),
-        "epochs": sorted(zk.epochs.items()),
+        "trouble": run.trouble,
+        "epochs": [(it.epoch, it.server) for it in zk.leaderships],
         "skews": skews,
+        "clock_steps": sorted(run.clock_steps.items()),
         "histories": sorted(zk.histories),
     }
-    (directory / "truth.json").write_text(json.dumps(truth) + "\n")
+
+    # The check comes after the logs were read, so that its sessions leave no trace in them.
+    broken = broken_guarantee(zk)
+    require(broken == run.breaks, f"the broken guarantee is {run.breaks}, but it is {broken}")
+    truth["broken"] = broken
     for host in list(zk.processes):
         zk.stop(host)
+
+    directory.mkdir(parents=True, exist_ok=True)
+    for host, log, seconds in zip(zk.hosts, logs, skews, strict=True):
+        text = skew(log, seconds).encode()
+        (directory / f"zk{host}.log.gz").write_bytes(gzip.compress(text, mtime=0))
+    (directory / "truth.json").write_text(json.dumps(truth) + "\n")
 
 
 if __name__ == "__main__":
