@@ -100,7 +100,11 @@ impl Wording {
     pub fn summary(&self) -> String {
         let summary = &self.report.summary;
         let worst = summary.incidents.first().map(|it| self.headline(it)).unwrap_or_default();
-        let order = if summary.is_reversed { " The input is sorted newest first, and was reversed." } else { "" };
+        let order = if summary.is_reversed {
+            " The input is sorted newest first, and was reversed."
+        } else {
+            ""
+        };
         format!("{worst} {}{order}", self.paragraph(&summary.headline)).trim().to_owned()
     }
 
