@@ -1,4 +1,4 @@
-// The page that explains server logs.
+// The page that explains logs.
 import { fileURLToPath } from "node:url";
 
 import type { Page } from "playwright-core";
@@ -37,26 +37,31 @@ for (const reader of [
   }) => {
     const { page, close } = await lab.open({ ...reader, route, calm: true });
     await page.getByRole("button", { name: /example|示例/ }).press("Enter");
-    await page.getByRole("heading", { name: /S2 took over from S3|S2接替S3/ }).waitFor();
-    await page.getByRole("button", { name: /S2 won|S2因/ }).press("Enter");
-    await page
-      .locator(".reader-moment")
-      .getByText(/Which vote wins|DEBUG/)
-      .first()
-      .waitFor();
+    const headline =
+      /from S3 to S2\. 29 December 2026 · 856 ms|换成了S2。 2026年12月29日 · 856毫秒/;
+    await page.getByRole("heading", { name: headline }).waitFor();
+    await page.locator(".reader-ends", { hasText: /08:03:12\.766\s*08:03:13\.622/ }).waitFor();
     await picture(page, `explain-${reader.language}`);
     expect(await axeFindings(page)).toEqual([]);
-    expect(
-      await sideways(page, ".reader-roles, .reader-roles *, .reader-lines button code"),
-    ).toEqual([]);
 
-    await page.locator(".reader-findings [aria-current] .reader-link").press("Enter");
+    // The lines take the focus, and give it back.
+    await page.locator(".reader-quote button").press("Enter");
+    await page.locator(".reader-lines [aria-current] :focus").waitFor();
+    await page.getByRole("button", { name: /Close|收起/ }).press("Enter");
+    await page.locator(".reader-quote :focus").waitFor();
+
+    await page.locator(".reader-subject summary").press("Enter");
+    const election = page.locator(".reader-subject li", { hasText: /S2 won|S2因/ });
+    await election.getByRole("button").press("Enter");
+    await page.locator(".reader-moment").getByText("DEBUG").waitFor();
     await page.locator(".reader-lines [aria-current] :focus").waitFor();
     await page.keyboard.press("End");
     await page.locator(".reader-lines li:last-child[aria-current] :focus").waitFor();
-
     await picture(page, `explain-lines-${reader.language}`);
-    await page.getByRole("button", { name: /Replay|重放/ }).press("Enter");
+    expect(await axeFindings(page)).toEqual([]);
+    expect(await sideways(page, ".reader-chart, .reader-lines button code")).toEqual([]);
+
+    await page.getByRole("button", { name: /Replay in|重放$/ }).press("Enter");
     await page.locator('[data-host="s3"]').waitFor();
     await picture(page, `explain-replay-${reader.language}`);
     expect(page.url()).toContain("#/lab/z1.");
@@ -65,6 +70,41 @@ for (const reader of [
     await close();
   });
 }
+
+test("the arrow keys select an incident, and a folded finding explains itself", async ({ lab }) => {
+  const { page, close } = await lab.open({ route });
+  await page.locator("[type=file]").setInputFiles(logsOf("3.9-pause-leader"));
+  const subject = page.getByRole("region", { name: "Explanation" });
+  await subject.getByText("Probable cause. S2 went silent").waitFor();
+
+  await page.locator(".reader-choices [aria-current] button").press("ArrowDown");
+  await subject.getByText("Probable cause. S3 stopped or crashed").waitFor();
+  await page.locator(".reader-choices li:nth-child(2)[aria-current] :focus").waitFor();
+  expect(await page.locator("h1").innerText()).toContain("from S2 to S3");
+
+  await page.getByText("routine events").press("Enter");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await subject.getByText(/What happened\. S\d won the election/).waitFor();
+  expect(await page.locator(".reader-box").count()).toBe(0);
+  await close();
+});
+
+test("a client's log has a lane for its session", async ({ lab }) => {
+  const { page, close } = await lab.open({ route });
+  await page.getByLabel("Paste log lines").waitFor();
+  await send(
+    page,
+    `10:15:00.000 INFO ClientCnxn - Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000aa00bb00007, negotiated timeout = 4000
+10:15:09.000 WARN ClientCnxn - Unable to reconnect to ZooKeeper service, session 0x1000aa00bb00007 has expired`,
+  );
+  await page.getByRole("heading", { name: "session expired. 10:15" }).waitFor();
+  const lane = page.getByRole("group", { name: "Session 0x1000aa00bb00007" });
+  await lane.getByRole("button", { name: "Expired" }).waitFor();
+  await lane.getByRole("button", { name: "Connected · 10:15:00 to 10:15:09" }).press("Enter");
+  await page.locator(".reader-lines [aria-current]", { hasText: "establishment" }).waitFor();
+  await close();
+});
 
 test("the lab passes logs on, and their text stays text", async ({ lab }) => {
   const { page, requests, close } = await lab.open({ greeted: true, calm: true });
@@ -91,6 +131,7 @@ test("other text is refused, and gzip files add up", async ({ lab }) => {
   await page.locator("[type=file]").setInputFiles(files.slice(1));
   await page.getByText("3 files").waitFor();
   await page.getByRole("button", { name: "S2 went silent" }).click();
+  await page.getByRole("button", { name: "more lines" }).click();
   await page.getByRole("button", { name: "All", exact: true }).click();
   await page.getByText("Follower.followLeader").first().waitFor();
   await picture(page, "explain-all");

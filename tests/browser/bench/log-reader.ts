@@ -28,7 +28,7 @@ export async function logReader(): Promise<Row[]> {
     await tab.page.getByLabel("Paste log lines").waitFor();
     const start = performance.now();
     await tab.page.locator("[type=file]").setInputFiles(file);
-    await tab.page.locator(".reader-lines li").first().waitFor();
+    await tab.page.locator(".reader-quote").first().waitFor();
     const seconds = (performance.now() - start) / 1000;
     return [
       { measure: `reading a log of ${SIZE_MB} MB`, figure: seconds, unit: "s" },

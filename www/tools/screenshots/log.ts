@@ -6,12 +6,15 @@ export async function log(open: OpenTab): Promise<void> {
   const { page } = tab;
   await page.setViewportSize({ width: 1280, height: 1000 });
   await tab.choose("header.real", "nav.logs", "reader.example");
-  await tab.message("finding.headline.takeover", { leader: "S2", other: "S3" }).waitFor();
-  await tab.save("log-findings", page.getByRole("region", { name: tab.text("reader.findings") }));
-  await tab.save("log-roles", page.getByRole("region", { name: tab.text("reader.roles") }));
+  await tab.message("finding.incident.takeover", { leader: "S2", other: "S3" }).waitFor();
+  await tab.save("log-incident", page.getByRole("main"));
 
-  await tab.message("reader.evidence", { count: 4 }).click();
-  await tab.message("finding.election.id.title", { server: "S2" }).click();
+  await tab.message("reader.more", { count: 4 }).click();
+  await tab.save("log-lines", page.getByRole("region", { name: tab.text("reader.lines") }));
+
+  await tab.message("reader.related", { count: 2 }).click();
+  const title = tab.text("finding.election.id.title", { server: "S2" });
+  await page.getByRole("listitem").filter({ hasText: title }).getByRole("button").click();
   await tab.save("log-election", page.getByRole("region", { name: tab.text("reader.moment") }));
 
   await tab.choose("reader.replay");

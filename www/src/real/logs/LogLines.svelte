@@ -4,12 +4,13 @@
 
   import { formatZxid, formatZxidHex } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
+  import { moveFocus } from "./arrow-keys";
   import { reveal } from "./reveal";
   import { logs, PAGE_ROWS } from "./state.svelte";
   import type { Row, Summary } from "./types";
-  import { sentence } from "./wording";
+  import { placeOf, sentence } from "./wording";
 
-  let { summary }: { summary: Summary } = $props();
+  let { summary, onclose }: { summary: Summary; onclose: () => void } = $props();
 
   const FILTERS = ["evidence", "explained", "all"] as const;
   const VOTE_FIELD =
@@ -28,23 +29,6 @@
     await tick();
     list?.querySelector<HTMLElement>("button[tabindex='0']")?.focus();
   }
-
-  function onkeydown(event: KeyboardEvent, position: number): void {
-    const index = positions.indexOf(position);
-    const targets: Record<string, number> = {
-      ArrowUp: index - 1,
-      ArrowDown: index + 1,
-      Home: 0,
-      End: positions.length - 1,
-    };
-    const target = positions[targets[event.key] ?? -1];
-    if (target === undefined) return;
-    event.preventDefault();
-    void logs.select(target).then(focus);
-  }
-
-  const placeOf = ({ file, number }: Row): string =>
-    t("reader.place", { name: logs.files[file]?.name || t("reader.pasted"), number });
 </script>
 
 {#snippet details(row: Row)}
@@ -64,7 +48,7 @@
       })}
       <a href="#/learn/glossary/notification">{t("reader.fields.link")}</a> ·
     {/if}
-    {placeOf(row)}
+    {placeOf(row, logs.files)}
   </p>
 {/snippet}
 
@@ -72,12 +56,15 @@
   <div class="reader-bar">
     <h2>{t("reader.lines")}</h2>
     <div class="segment">
-      {#each FILTERS.slice(logs.finding ? 0 : 1) as name (name)}
+      {#each FILTERS.slice(logs.evidence.length > 0 ? 0 : 1) as name (name)}
         <button aria-pressed={name === filter} onclick={() => logs.show(name)}>
           {t(`reader.show.${name}`)}
         </button>
       {/each}
     </div>
+    {#if logs.subject}
+      <button class="button quiet" onclick={onclose}>{t("reader.lines.close")}</button>
+    {/if}
   </div>
   {#key page}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -91,18 +78,18 @@
         {@const isSelected = position === selected}
         <li
           aria-current={isSelected || undefined}
-          class:reader-cited={logs.finding?.evidence.includes(position ?? -1)}
+          class:reader-cited={logs.evidence.includes(position ?? -1)}
           {@attach isSelected && reveal}
         >
           {#if filter === "all" && (row.number === 1 || row === rows[0])}<p>
-              <b>{placeOf(row)}</b>
+              <b>{placeOf(row, logs.files)}</b>
             </p>{/if}
           {#if position !== null && caption}
             <button
               class="plain-button"
               tabindex={position === tabStop ? 0 : -1}
               onclick={() => logs.select(position)}
-              onkeydown={(event) => onkeydown(event, position)}
+              onkeydown={(event) => moveFocus(event, list)?.click()}
             >
               {#if row.time}<small class="muted">{row.time}</small>{/if}
               {sentence(caption)}

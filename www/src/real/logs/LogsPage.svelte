@@ -1,25 +1,15 @@
-<!-- Explains server logs: the findings, the roles over time, one moment, and the lines. -->
+<!-- Takes logs, and shows the report on them. -->
 <script lang="ts">
   import { loadBundles, t } from "../../i18n/t.svelte";
   import { keepOffline } from "../../ui/keep-offline";
   import Lazy from "../../ui/Lazy.svelte";
   import Styled from "../../ui/Styled.svelte";
-  import Findings from "./Findings.svelte";
   import LogInput from "./LogInput.svelte";
-  import LogLines from "./LogLines.svelte";
-  import MomentView from "./MomentView.svelte";
   import sheet from "./reader.css?url";
-  import Roles from "./Roles.svelte";
+  import Report from "./Report.svelte";
   import { logs } from "./state.svelte";
 
-  let isAdding = $state(false);
-  let lines = $state<{ focus: () => Promise<void> }>();
-
   keepOffline("logs");
-
-  $effect(() => {
-    if (logs.summary) isAdding = false;
-  });
 </script>
 
 <Lazy load={() => loadBundles("reader", "findings")}>
@@ -36,30 +26,7 @@
         </p>
       {/if}
       {#if logs.summary}
-        {@const { versions, explained, lines: total } = logs.summary}
-        <div class="reader-bar">
-          <p class="muted">
-            {[
-              t("reader.files", { count: logs.files.length }),
-              ...versions.map((version) => `ZooKeeper ${version}`),
-              t("reader.size", { lines: total, explained }),
-              t("reader.private"),
-            ].join(" · ")}
-          </p>
-          <button class="button" aria-expanded={isAdding} onclick={() => (isAdding = !isAdding)}>
-            {t("reader.add")}
-          </button>
-          <button class="button quiet" onclick={() => logs.clear()}>{t("reader.clear")}</button>
-        </div>
-        {#if isAdding}<LogInput />{/if}
-        <div class="reader-columns">
-          <div class="reader-story">
-            <Findings summary={logs.summary} onevidence={() => void lines?.focus()} />
-            {#if logs.moment?.spans.length}<Roles moment={logs.moment} />{/if}
-            {#if logs.moment?.servers.length}<MomentView moment={logs.moment} />{/if}
-          </div>
-          <LogLines bind:this={lines} summary={logs.summary} />
-        </div>
+        {#key logs.summary}<Report summary={logs.summary} />{/key}
       {:else}
         <h1>{t("reader.title")}</h1>
         <p>{t("reader.intro")}</p>

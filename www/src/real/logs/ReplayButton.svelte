@@ -6,7 +6,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { Replay } from "./types";
 
-  let { replay }: { replay: Replay } = $props();
+  let { replay, isPrimary = false }: { replay: Replay; isPrimary?: boolean } = $props();
 
   const { script, winner, ids, unknown } = $derived(replay);
   const pairs = $derived(
@@ -41,8 +41,13 @@
   }
 </script>
 
-<button class="button primary" aria-disabled={status === "running"} onclick={open}>
-  {t("reader.replay")}
+<button
+  class="button"
+  class:primary={isPrimary}
+  aria-disabled={status === "running"}
+  onclick={open}
+>
+  {t(isPrimary ? "reader.replay.short" : "reader.replay")}
 </button>
 {#if status === "differs"}
   <p role="alert">

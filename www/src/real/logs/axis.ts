@@ -1,43 +1,49 @@
-// The timeline's axis. Elections take milliseconds and terms take days, so durations are compressed.
-import type { Point, Span } from "./types";
+// The chart's axis. Elections take milliseconds and terms take days, so durations are compressed.
+
+/** The position of a line, and its time if it has one. */
+export type Mark = { position: number; ms: number | null };
 
 export type Axis = {
   /** Maps the position of a line to a percentage of the width. */
   x: (position: number) => number;
-  ticks: { x: number; label: string }[];
+  stops: number;
 };
 
-/** A point and its distance from the first one, in the units of `gapWidth`. */
-type Stop = Point & { offset: number };
+/** A mark and its distance from the first one, in the units of `gapWidth`. */
+type Stop = Mark & { offset: number };
 
-const TICK_DISTANCE_PERCENT = 24;
-/** A tick further to the right would leave no room for its label. */
-const TICK_PERCENT_MAX = 82;
 /** Longer gaps are no wider than this one. */
 const GAP_MS_MAX = 30_000;
-/** The width of a gap next to a point without a time. */
+/** The width of a gap next to a mark without a time. */
 const UNKNOWN_GAP_WIDTH = 10;
 
 /** Returns the relative width of a gap. The square root compresses long durations. */
-function gapWidth(from: Point, to: Point): number {
+function gapWidth(from: Mark, to: Mark): number {
   if (from.ms === null || to.ms === null) return UNKNOWN_GAP_WIDTH;
   return 1 + Math.sqrt(Math.min(GAP_MS_MAX, Math.max(0, to.ms - from.ms)));
 }
 
-/** Returns `HH:MM:SS`. */
-const formatTimeOfDay = (ms: number): string => new Date(ms).toISOString().slice(-13, -5);
-
-/** Builds an axis with a stop at each end of a span or failover. It is linear between stops. */
-export function axisOf(spans: readonly Span[]): Axis {
-  const ends = spans.flatMap(({ from, to, failover }) => [from, to, ...(failover ?? [])]);
-  const points = [...new Map(ends.map((point) => [point.position, point])).values()];
+/**
+ * Builds an axis with a stop at each mark. It is linear between stops. The part between the
+ * positions `first` and `last` gets at least half of the width.
+ */
+export function axisOf(marks: readonly Mark[], first: number, last: number): Axis {
+  const points = [...new Map(marks.map((mark) => [mark.position, mark])).values()];
   points.sort((a, b) => a.position - b.position);
+
+  const gaps = points.map((point, index) => {
+    const previous = points[index - 1];
+    const isInside = first < point.position && point.position <= last;
+    return { point, isInside, width: previous ? gapWidth(previous, point) : 0 };
+  });
+  const widthOf = (isInside: boolean): number =>
+    gaps.reduce((sum, gap) => sum + (gap.isInside === isInside ? gap.width : 0), 0);
+  const zoom = Math.max(1, widthOf(false) / (widthOf(true) || 1));
 
   const stops: Stop[] = [];
   let total = 0;
-  for (const point of points) {
-    const previous = stops.at(-1);
-    if (previous) total += gapWidth(previous, point);
+  for (const { point, isInside, width } of gaps) {
+    total += isInside ? zoom * width : width;
     stops.push({ ...point, offset: total });
   }
 
@@ -54,12 +60,5 @@ export function axisOf(spans: readonly Span[]): Axis {
     return (100 * (from.offset + share * (to.offset - from.offset))) / total;
   }
 
-  const ticks: Axis["ticks"] = [];
-  for (const { position, ms } of stops) {
-    const at = x(position);
-    const hasRoom =
-      at - (ticks.at(-1)?.x ?? -Infinity) >= TICK_DISTANCE_PERCENT && at < TICK_PERCENT_MAX;
-    if (ms !== null && hasRoom) ticks.push({ x: at, label: formatTimeOfDay(ms) });
-  }
-  return { x, ticks };
+  return { x, stops: stops.length };
 }

@@ -2,8 +2,10 @@
 import { SECTIONS } from "../../ui/navigation";
 
 const LOG_NAME = /\.(log|out|gz)([.\d-]*)$/i;
+/** Other pages take archives too, so only `isLog` claims them, once nothing else has. */
+const ARCHIVE_NAME = /\.zip$/i;
 const LOG_LINE =
-  /^(?!#).{0,200}(\b(INFO|WARN|ERROR)[\] ] *\S|\bn\.leader|election address|at org\.apache\.zookeeper\.server)|^(Mode: |zk_version)/m;
+  /^(?!#).{0,200}(\b(INFO|WARN(ING)?|ERROR)([\] ] *\S|:kazoo)|ZOO_[A-Z]+@|KeeperException\$|\bn\.leader|election address|at org\.apache\.zookeeper\.)|^(Mode: |zk_version)/m;
 /** A comment, or a command of a script or the console. Its values may look like log lines. */
 const COMMAND = /^[ \t]*(#|\w+\d: |(?!at |zk_)[a-z][\w-]*:? +[^|\s]).*/gm;
 const SAMPLE_LENGTH = 20_000;
@@ -20,8 +22,9 @@ export function isLogNotCommands(text: string): boolean {
 
 export async function isLog(source: File | string): Promise<boolean> {
   if (typeof source === "string") return isLogText(source);
+  if (LOG_NAME.test(source.name) || ARCHIVE_NAME.test(source.name)) return true;
   const sample = source.slice(0, SAMPLE_LENGTH).text();
-  return LOG_NAME.test(source.name) || sample.then(isLogText, () => false);
+  return sample.then(isLogText, () => false);
 }
 
 /** On the reader's page, the logs join those that are open. Elsewhere, they replace them. */

@@ -44,7 +44,7 @@ function answer(request: Request): string {
   if (!report) throw new Error("no logs have been read");
   if (request.do === "explained") return report.explained(Uint32Array.from(request.positions));
   if (request.do === "lines") return report.lines(request.from, request.to);
-  return report.moment(request.position);
+  return report.moment(request.position, request.incident);
 }
 
 self.onmessage = async ({ data }: MessageEvent<Request>) => {

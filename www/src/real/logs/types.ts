@@ -6,26 +6,55 @@ export type Args = Record<string, number | string | string[] | { key: string }>;
 export type Message = { key: string; args: Args };
 
 export type Finding = {
+  kind: string;
   topic: string;
   severity: "problem" | "event" | "detail";
   args: Args;
-  time: string | null;
+  next: Message;
+  start: string | null;
+  end: string | null;
   count: number;
   position: number;
   evidence: number[];
+  lesson: string;
+  incident: number | null;
+  is_healed: boolean;
+};
+
+export type Incident = {
+  kind: string;
+  severity: "violation" | "problem" | "recovered";
+  title: Message;
+  effect: Message[];
+  cause: number | null;
+  advice: Message[];
+  findings: number[];
+  evidence: number[];
+  position: number;
+  from: number;
+  to: number;
+  start: string | null;
+  duration_ms: number | null;
+  is_open: boolean;
   lesson: string;
 };
 
 export type Summary = {
   headline: Message[];
+  incidents: Incident[];
   findings: Finding[];
   versions: string[];
+  from: string | null;
+  to: string | null;
   lines: number;
   explained: number;
+  unrecognized: { lines: number; kinds: number };
+  is_reversed: boolean;
 };
 
 export type Row = {
   file: number;
+  member: string | null;
   number: number;
   text: string;
   message: string;
@@ -36,15 +65,16 @@ export type Row = {
   vote: RankedVote | null;
 };
 
-export type Point = { position: number; ms: number | null };
+export type Point = { position: number; time: string | null };
 export type Span = {
   lane: number;
   server: number | null;
-  role: Role;
+  session: string | null;
+  role: Role | "Connected" | "Disconnected" | "Expired";
   epoch: number | null;
+  leader: number | null;
   from: Point;
   to: Point;
-  failover: [Point, Point] | null;
 };
 
 export type Replay = {
@@ -83,7 +113,7 @@ export type Request =
   | { do: "read"; files: File[] }
   | { do: "explained"; positions: number[] }
   | { do: "lines"; from: number; to: number }
-  | { do: "moment"; position: number };
+  | { do: "moment"; position: number; incident: number | undefined };
 export type Results = { read: Summary; explained: Row[]; lines: Row[]; moment: Moment | null };
 
 export type Failure = { reason: "tooLarge" | "notALog" | "unreadable" | "failed"; name: string };

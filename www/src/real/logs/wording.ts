@@ -1,5 +1,6 @@
 import { isKey, t } from "../../i18n/t.svelte";
-import type { Finding, Message } from "./types";
+import { formatDuration, formatPeriod } from "./time";
+import type { Finding, Incident, Message, Row } from "./types";
 
 /** `finding.KIND.CASE.PART` falls back to `finding.KIND.PART`. A missing part is empty. */
 export function sentence({ key, args }: Message): string {
@@ -14,5 +15,30 @@ export function sentence({ key, args }: Message): string {
   return t(known).startsWith("{") ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
-export const partOf = ({ topic, args }: Finding, part: "title" | "text" | "next"): string =>
+export const partOf = ({ topic, args }: Finding, part: "title" | "text"): string =>
   sentence({ key: `finding.${topic}.${part}`, args });
+
+/** Joins sentences. A Chinese full stop includes its own space. */
+export const paragraph = (sentences: string[]): string =>
+  sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
+
+/** Joins short facts into a line. */
+export const factLine = (facts: string[]): string => facts.filter(Boolean).join(" · ");
+
+/** Returns when a finding was logged, and how often. */
+export function occurrencesOf({ count, start, end }: Finding): string {
+  const period = formatPeriod(start, end);
+  return count > 1 ? factLine([period, t("finding.repeated", { number: count })]) : period;
+}
+
+/** Returns how long an incident lasted, or nothing if the logs do not say. */
+export function durationOf({ duration_ms, is_open }: Incident): string {
+  if (!duration_ms) return "";
+  const duration = formatDuration(duration_ms);
+  return is_open ? t("reader.duration.open", { duration }) : duration;
+}
+
+export function placeOf({ file, member, number }: Row, files: readonly File[]): string {
+  const path = [files[file]?.name, member].filter(Boolean).join(" › ");
+  return t("reader.place", { name: path || t("reader.pasted"), number });
+}
