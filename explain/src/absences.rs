@@ -52,13 +52,21 @@ pub(crate) fn find(history: &History) -> Vec<Absence> {
             continue;
         }
 
-        let mut search = Search { history, absences: &mut absences, open: None, joined: None };
+        let mut search = Search {
+            history,
+            absences: &mut absences,
+            open: None,
+            joined: None,
+            has_failed: false,
+        };
         for term in terms {
             for index in term.events.clone() {
                 search.read(term, index);
             }
         }
-        search.close(search.joined);
+        // After a failed attempt to join, a new role alone shows no recovery.
+        let is_doubtful = search.has_failed && terms.last().is_some_and(|term| !term.served);
+        search.close(if is_doubtful { None } else { search.joined });
     }
     absences
 }
@@ -87,6 +95,8 @@ struct Search<'a> {
     open: Option<Absence>,
     /// The line that ends the open absence, unless the server fails to synchronize.
     joined: Option<usize>,
+    /// Whether the server has taken a role in vain during the open absence.
+    has_failed: bool,
 }
 
 impl Search<'_> {
@@ -105,7 +115,7 @@ impl Search<'_> {
                 if self.joined.is_some_and(|joined| self.has_served(joined, event)) {
                     self.close(self.joined);
                 }
-                self.joined = None;
+                self.has_failed |= self.joined.take().is_some();
                 let first = self.open.map_or(index, |open| open.first);
                 self.open = Some(Absence { first, last: index, is_over: false });
             }
@@ -134,6 +144,7 @@ impl Search<'_> {
 
     fn close(&mut self, end: Option<usize>) {
         self.joined = None;
+        self.has_failed = false;
         let Some(mut absence) = self.open.take() else { return };
         if let Some(end) = end {
             absence.last = end;

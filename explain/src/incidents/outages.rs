@@ -47,13 +47,20 @@ pub(super) fn add(context: &mut Context, episodes: &Episodes, incidents: &mut Ve
         }
     }
 
+    let violations = incidents.iter().filter(|it| it.severity == Impact::Violation);
+    let violations: Vec<u32> = violations.map(|it| it.position).collect();
+
     for (episode, members) in episodes.all.iter().zip(members) {
         let mut case = Case::new(context, episode.absences.clone(), members);
         let stragglers = case.split_off_stragglers(context);
         for case in [Some(case), stragglers].into_iter().flatten() {
-            if let Some((incident, members)) = case.describe(context) {
-                context.push(incidents, incident, &members);
+            let Some((mut incident, members)) = case.describe(context) else { continue };
+            // Servers that serve again with a broken guarantee have not recovered.
+            let later = violations.partition_point(|position| *position < incident.from);
+            if violations.get(later).is_some_and(|position| *position <= incident.to) {
+                incident.severity = incident.severity.min(Impact::Problem);
             }
+            context.push(incidents, incident, &members);
         }
     }
 }
@@ -327,7 +334,9 @@ impl<'a> Case<'a> {
             let leader = ("leader", Arg::leader(term.server));
             incident.effect.push(Message::new("effect.othersServed", [leader]));
         } else if !has_rejoined && context.voters.len() > 1 {
-            incident.rank = Rank::Outage;
+            if incident.from < incident.to {
+                incident.rank = Rank::Outage;
+            }
             incident.effect.push(Message::new("effect.othersUnknown", []));
         }
     }
@@ -370,6 +379,8 @@ impl<'a> Case<'a> {
                 }
                 Part::Exit | Part::Leadership => fits,
                 Part::Connection => !is_brief,
+                // The connections of the previous process say nothing about a failure to rejoin.
+                Part::Link if self.absences.iter().all(|it| it.is_start(context.history)) => false,
                 Part::Link => self.takeover.is_none() || !is_brief,
                 _ => false,
             }

@@ -42,9 +42,10 @@ pub(super) fn add_violations(context: &mut Context, incidents: &mut Vec<Incident
         context.push(incidents, incident, &members);
     }
 
-    // Different member lists are a danger even while the ensemble works.
+    // Different server.N lines are a danger even while the ensemble works.
     let lists = indexes(context, &|it| {
-        let is_list = it.kind == "member-lists" || it.topic == "standalone.member";
+        let is_list = it.kind == "member-lists"
+            || matches!(it.topic, "standalone.member" | "foreign-protocol.swapped");
         is_list && it.incident.is_none()
     });
     for group in groups(context, &lists) {

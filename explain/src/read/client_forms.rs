@@ -105,6 +105,9 @@ pub(super) const MARKS: &[&str] = &[
     "ZOO_ERROR@",
     "ZOO_WARN@",
     "Coordination::Exception",
+    "ConnectionDropped",
+    // The usual client port.
+    ":2181: ",
 ];
 
 /// Phrases in lower case that classify an error of a client. The first that occurs decides, so a
@@ -147,6 +150,7 @@ pub(super) const PHRASES: &[(&str, Sign)] = &[
     ("not authenticated", NoAuth),
     ("connection reset", Closed),
     ("broken pipe", Closed),
+    ("connectiondropped", Closed),
     ("forcibly closed", Closed),
     ("连接被对方重设", Closed),
     ("远程主机强迫关闭", Closed),

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::InsertAll;
-use crate::event::{Event, Fact, Role, Sid, SyncPlan, split_zxid};
+use crate::event::{Cause, Event, Fact, Role, Sid, SyncPlan, Vote, split_zxid};
 use crate::finding::{Arg, Finding, Findings};
 use crate::order::{CLOCK_ERROR_MS, Order};
 use crate::read::MIXED_LOG;
@@ -155,29 +155,81 @@ fn epoch_reached(term: &Term, event: &Event) -> Option<u32> {
     }
 }
 
-/// Finds the restarts after which a server's `currentEpoch` is missing or lower than before.
+/// Finds the restarts after which a server has a lower epoch or zxid than before.
 fn resets(history: &History) -> BTreeMap<(Sid, u32), Reset<'_>> {
-    let mut resets = BTreeMap::new();
-    let mut reached: Option<(u32, &Event)> = None;
-    for term in history.terms.iter().filter(|term| term.log != MIXED_LOG) {
-        for event in history.events_of(term) {
-            let is_empty = event.fact.is_notice("setup.epoch");
-            let shown = if is_empty { Some(0) } else { epoch_reached(term, event) };
-            let (Some(shown), Some(server)) = (shown, event.server) else { continue };
+    // The lines of such an id may come from two machines.
+    let is_misplaced = |event: &&Event| {
+        let has_foreign_address =
+            event.fact == Fact::CannotListen && event.cause == Some(Cause::ForeignAddress);
+        has_foreign_address || event.fact.is_notice("wrong-myid.repeated")
+    };
+    let misplaced: BTreeSet<Option<Sid>> =
+        history.events.iter().filter(is_misplaced).map(|event| event.server).insert_all();
 
-            let Some((epoch, before)) = reached.filter(|it| it.1.log == event.log) else {
-                reached = Some((shown, event));
-                continue;
-            };
-            if shown < epoch && event.fact == Fact::Serving {
-                continue;
-            }
-            if shown < epoch && is_certainly_later(event, before) {
-                let reset = Reset { server, epoch, before, after: event, is_empty: shown == 0 };
-                resets.insert((server, event.position), reset);
+    let mut resets = BTreeMap::new();
+    for terms in history.terms.chunk_by(|a, b| a.log == b.log) {
+        let Some(server) = terms[0].server else { continue };
+        if terms[0].log == MIXED_LOG || misplaced.contains(&Some(server)) {
+            continue;
+        }
+        for reset in lower_zxids(history, terms, server)
+            .into_iter()
+            .chain(lower_epochs(history, terms, server))
+        {
+            resets.insert((server, reset.after.position), reset);
+        }
+    }
+    resets
+}
+
+fn lower_epochs<'a>(history: &'a History, terms: &[Term], server: Sid) -> Vec<Reset<'a>> {
+    let mut resets = Vec::new();
+    let mut reached: Option<(u32, &Event)> = None;
+    for term in terms {
+        for event in history.events_of(term) {
+            let is_missing = event.fact.is_notice("setup.epoch");
+            let shown = if is_missing { Some(0) } else { epoch_reached(term, event) };
+            let Some(shown) = shown else { continue };
+
+            if let Some((epoch, before)) = reached
+                && shown < epoch
+            {
+                if event.fact == Fact::Serving {
+                    continue;
+                }
+                if is_certainly_later(event, before) {
+                    resets.push(Reset {
+                        server,
+                        epoch,
+                        before,
+                        after: event,
+                        is_empty: shown == 0,
+                    });
+                }
             }
             reached = Some((shown, event));
         }
+    }
+    resets
+}
+
+/// Only a leader can shorten a server's log, so two elections in a row never show a shorter one.
+fn lower_zxids<'a>(history: &'a History, terms: &[Term], server: Sid) -> Vec<Reset<'a>> {
+    let mut resets = Vec::new();
+    let mut previous: Option<(Vote, &Event)> = None;
+    for term in terms.iter().filter(|term| term.role.is_some()) {
+        let event = &history.events[term.events.start];
+        if let Some((earlier, before)) = previous
+            && let Some(vote) = term.own_vote
+            && vote.epoch == earlier.epoch
+            && vote.zxid < earlier.zxid
+            // A leader votes with the zxid that begins its epoch, but does not store it.
+            && split_zxid(earlier.zxid).1 > 0
+            && is_certainly_later(event, before)
+        {
+            resets.push(Reset { server, epoch: vote.epoch, before, after: event, is_empty: false });
+        }
+        previous = term.own_vote.map(|vote| (vote, event));
     }
     resets
 }
@@ -219,7 +271,8 @@ impl<'a> Checks<'a> {
     fn add_discarded(&self, leadership: &Leadership, finding: &mut Finding) {
         for (plan, event) in leadership.plans(self.history) {
             let Some(last) = plan.last else { continue };
-            let (own, theirs) = (split_zxid(last), split_zxid(plan.from));
+            let own = split_zxid(last);
+            let theirs = split_zxid(plan.from);
             if own.0 == theirs.0 && own.1 < theirs.1 {
                 finding
                     .arg("learner", Arg::server(plan.learner))
@@ -263,7 +316,8 @@ impl<'a> Checks<'a> {
     ) -> bool {
         let history = self.history;
         let Some((zxid, vote)) = later.own_zxid(history) else { return false };
-        let (since, until) = (earlier.established.position, later.established.position);
+        let since = earlier.established.position;
+        let until = later.established.position;
         let reset = later.quorum.iter().find_map(|id| self.last_reset(*id, since, until));
         let Some(reset) = reset.filter(|it| it.epoch >= earlier.epoch) else { return false };
 
@@ -276,7 +330,8 @@ impl<'a> Checks<'a> {
         let own_lines = history.events[..later.term.events.start].iter().rev();
         let own_commit =
             own_lines.take_while(|it| it.log == later.term.log).find(|it| is_commit(it));
-        if own_commit.is_some_and(|it| it.fact == commit.fact) {
+        let has_forgotten = self.last_reset(later.leader, since, until).is_some();
+        if !has_forgotten && own_commit.is_some_and(|it| it.fact == commit.fact) {
             return false;
         }
 
@@ -349,9 +404,12 @@ impl<'a> Checks<'a> {
 
     /// Returns a commit with which a leader went on after another had established a later epoch.
     fn commit_after(&self, earlier: &Leadership, later: &Leadership) -> Option<&'a Event> {
-        // Clocks alone are too weak a proof if the old leader knew the whole new quorum.
-        let has_stranger = !later.quorum.is_subset(&earlier.members(self.history));
-        if later.epoch <= earlier.epoch || !has_stranger {
+        // Clocks alone are too weak a proof if the new quorum is a majority of the old members.
+        let members = earlier.members(self.history);
+        let is_majority = 2 * later.quorum.len() > members.len();
+        let is_plausible =
+            later.quorum.is_empty() || (is_majority && later.quorum.is_subset(&members));
+        if later.epoch <= earlier.epoch || is_plausible {
             return None;
         }
         let commit = self.last_commit_after(earlier.term, later.established)?;

@@ -23,12 +23,15 @@ pub struct Truth {
     pub trouble: Vec<String>,
     cause: String,
     facts: BTreeSet<String>,
-    epochs: Vec<(u32, u32)>,
+    epochs: BTreeSet<(u32, u32)>,
     /// The observed combinations of id, `currentEpoch` and last zxid.
     histories: BTreeSet<(u32, u32, u64)>,
     /// The seconds that were added to the times of each log.
     #[serde(default)]
     skews: Vec<f64>,
+    /// The servers whose clocks were stepped while they ran, with the seconds.
+    #[serde(default)]
+    clock_steps: Vec<(u32, f64)>,
 }
 
 fn list(directory: &Path) -> BTreeSet<PathBuf> {
@@ -108,6 +111,7 @@ fn is_true(finding: &Finding, truth: &Truth, logs: &[String]) -> bool {
             truth.epochs.is_empty()
                 || truth.epochs.iter().any(|it| Some(it.1.into()) == number("leader"))
         }
+        "clock-skew" if !truth.clock_steps.is_empty() => true,
         "clock-skew" => {
             let skew = |name| truth.skews.get(number(name)? as usize - 1);
             let actual = skew("server").zip(skew("other")).map(|(a, b)| (a - b) as u64);
@@ -122,7 +126,7 @@ fn is_true(finding: &Finding, truth: &Truth, logs: &[String]) -> bool {
     }
 }
 
-fn epochs(report: &Report) -> Vec<(u32, u32)> {
+fn epochs(report: &Report) -> BTreeSet<(u32, u32)> {
     report.summary.epochs.iter().map(|it| (it.epoch, it.leader)).collect()
 }
 

@@ -203,7 +203,7 @@ class Run:
         self.trouble = ["sync-timed-out"]
         host = self.stop_follower()
         self.expect(f"sync-timed-out {host}", f"learner-timed-out {host}", f"disconnected {host}")
-        self.true |= {f"leader-lost {self.zk.leader}"}
+        self.true |= {f"leader-lost {self.zk.leader}", f"data-reset {host}"}
         shutil.rmtree(self.zk.path(host, "version-2"))
         self.zk.write(1, 60_000)
         shell(f"tc qdisc add dev v{host} root tbf rate 56kbit burst 4kb latency 10s")

@@ -127,6 +127,7 @@ def restored_majority(run: Run) -> None:
     for host in restored:
         shutil.rmtree(run.zk.data(host))
         run.zk.path(host, "backup").rename(run.zk.data(host))
+        run.true.add(f"data-reset {host}")
     restart_before(run, complete)
 
 

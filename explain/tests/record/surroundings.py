@@ -45,7 +45,7 @@ def power_failure(run: Run) -> None:
 
 
 def rolling_restart(run: Run) -> None:
-    run.trouble = ["restart"]
+    run.trouble = ["restart", "failover"]
     run.establish()
     run.expect(f"leader-stopped {run.zk.leader}")
 
