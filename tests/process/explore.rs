@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use zablab_sim::recorded::{self, MarkerKind, StopReason};
 
 use super::ensemble::{STARTUP_TIMEOUT, signal};
-use super::tools::{TempDir, wait_for, zablab};
+use super::tools::{TempDir, free_ports, wait_for, zablab};
 
 const PRELUDE: &str = r#"cli() { zablab cli --server "$ZABLAB_SERVERS" "$@"; }"#;
 /// Retries a sequential create, and checks the result without faults.
@@ -100,7 +100,7 @@ fn assert_contains(printed: &str, expected: &[&str]) {
 fn blind_retry_is_found_recorded_and_repeated() {
     let project = Project::new();
     let report = project.report(&["--output", "my failures"], BLIND_RETRY, 1);
-    assert_eq!((&report["planned"], &report["tried"]), (&json!(5), &json!(5)), "{report}");
+    assert_eq!((&report["planned"], &report["tried"]), (&json!(6), &json!(6)), "{report}");
     let [failure] = &report["failures"].as_array().expect("a list")[..] else { panic!("{report}") };
     assert_eq!(failure["kind"], "failure");
     assert_eq!(failure["fault"], "lose-reply A create /job-");
@@ -111,7 +111,8 @@ fn blind_retry_is_found_recorded_and_repeated() {
     let replay = recorded::replay(&fs::read(recording).expect("read failed"), |_| {});
     let replay = replay.expect("a recording");
     let markers: Vec<_> = replay.markers.iter().map(|marker| marker.kind).collect();
-    assert_eq!(markers, [MarkerKind::Mark, MarkerKind::LoseReply]);
+    assert_eq!(markers, [MarkerKind::Mark, MarkerKind::LoseReply, MarkerKind::Mark]);
+    assert_eq!(replay.markers[2].text, "assertion failed: it's 2 jobs");
     assert_eq!(replay.stop.reason, StopReason::End);
 
     let repeat = failure["repeat"].as_str().expect("a command");
@@ -129,16 +130,16 @@ fn correct_command_passes_and_exempt_sessions_get_no_faults() {
     let script = "set -e; cli create /a; printf 'stat /zablab/exempt\\nget /a\\n' | cli
                   until cli get /a; do sleep 0.2; done";
     let report = project.report(&["--exempt", "A"], script, 0);
-    assert_eq!((&report["tried"], &report["failures"]), (&json!(5), &json!([])), "{report}");
+    assert_eq!((&report["tried"], &report["failures"]), (&json!(6), &json!([])), "{report}");
     assert!(!project.path("zablab-failures").exists());
 }
 
 #[test]
 fn propagated_connection_loss_has_its_own_exit_code() {
     let printed = Project::new().explore(&[], "cli create /a", 4);
-    let others = ["The same failure occurred with:", "    expire A at A create /a"];
+    assert!(!printed.contains("Request -> result"), "{printed}");
     assert_contains(&printed, &["UNHANDLED ERROR: ", "found 1 unhandled error"]);
-    assert_contains(&printed, &others);
+    assert_contains(&printed, &["Estimated duration: ", " A create /a, and 4 other faults"]);
 }
 
 #[test]
@@ -154,7 +155,7 @@ fn command_that_fails_without_faults_is_not_blamed_on_one() {
     ] {
         let printed = Project::new().explore(&ONE_JOB, &fails_if(test), 3);
         assert_contains(&printed, &[expected, "Recording: ", "A        getData / ->", " race "]);
-        assert!(printed.contains("Tried 4 of 4") && !printed.contains("no failure"), "{printed}");
+        assert!(printed.contains("Tried 5 of 5") && !printed.contains("no failure"), "{printed}");
         assert!(!printed.contains("FAILURE:") && !printed.contains("UNHANDLED"), "{printed}");
     }
 }
@@ -191,6 +192,49 @@ fn second_fault_reaches_the_next_session_and_ephemeral_znodes_are_listed() {
     let options = ["--only", "expire A at A create /a", "--only", "lose-reply B create /b"];
     let printed = Project::new().explore(&options, script, 4);
     assert_contains(&printed, &["and then B's create /b is executed", "/b, owned by B"]);
+}
+
+#[test]
+fn reconnection_and_close_can_be_lost() {
+    // `cli` reconnects while it waits for its next line.
+    let script = r#"input() { until grep -qs zookeeper out; do echo ls /; sleep 0.2; done; }
+                    input | cli > out; cli create -e /member; ! cli stat /member"#;
+    let rules = [
+        "lose-request ls /",
+        "lose-request A reconnect",
+        "lose-reply A 2nd reconnect",
+        "lose-request B closeSession",
+    ];
+    let options = rules.map(|rule| ["--only", rule]).concat();
+    let project = Project::new();
+    let failure = &project.report(&options, script, 1)["failures"][0];
+    assert_eq!(failure["ephemerals"], json!([{ "path": "/member", "owner": "B" }]));
+
+    let recording = fs::read(project.path(failure["recording"].as_str().expect("a path")));
+    let replay = recorded::replay(&recording.expect("read failed"), |_| {}).expect("a recording");
+    assert_eq!(replay.stop.reason, StopReason::End);
+}
+
+#[test]
+fn empty_container_is_removed_before_the_next_request() {
+    let script = "set -e; cli create -c /a; cli create -e /a/b; cli create /a/c";
+    let printed = Project::new().explore(&["--remove-containers"], script, 1);
+    let expected =
+        ["removed the empty container /a", "create /a/c -> NONODE", "--remove-containers"];
+    assert_contains(&printed, &expected);
+}
+
+#[test]
+fn command_gets_its_own_variable_and_a_fixed_port() {
+    let port = free_ports(1).to_string();
+    let script = format!(r#"[ "$ZK" = zk://127.0.0.1:{port} ] && cli get / && exit 7"#);
+    let connect = ["--env", "ZK=zk://{servers}", "--client-port", &port];
+    // With an order, the router takes the port.
+    for run in [&["--order", "A"][..], &["--remove-containers"]] {
+        let printed = Project::new().explore(&[&connect, run].concat(), &script, 1);
+        let repeat = format!("--env 'ZK=zk://{{servers}}' --client-port {port}");
+        assert_contains(&printed, &["A        getData / ->", &repeat]);
+    }
 }
 
 #[test]
@@ -253,7 +297,7 @@ fn faults_that_are_not_injected_are_reported() {
 
     let printed =
         Project::new().explore(&["--budget", "1s", "--timeout", "1m"], "cli get /; sleep 1", 3);
-    assert_contains(&printed, &["Tried 0 of 4 faults", "needs a larger --budget"]);
+    assert_contains(&printed, &["Tried 0 of 5 faults", "needs a larger --budget"]);
 }
 
 #[test]

@@ -66,6 +66,7 @@ the owner of an ephemeral znode.
 REQUEST is [ID_OR_NAME] [NTH] OPERATION PATH, such as `create /lock` or `B 2nd getData /config`.
 OPERATION is create, delete, setData, getData, exists, getChildren, getACL, setACL, sync, addWatch
 or multi. PATH includes the client's chroot and matches its subtree; `*` matches any one name.
+The operations closeSession, reconnect, auth and setWatches take no PATH.
 
 The command returns when the action has taken effect, so a script needs no sleep:
   zablab fault kill leader && zablab fault wait && zablab fault start all

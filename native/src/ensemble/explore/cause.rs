@@ -1,5 +1,11 @@
 //! Finds the cause of a failed run in the command's output.
 
+mod error;
+mod go;
+mod location;
+mod python;
+mod stack_trace;
+
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
 use std::path::Path;
@@ -7,39 +13,29 @@ use std::process::ExitStatus;
 
 use serde::Serialize;
 
-use super::location;
+use error::Error;
 
 /// How much of the end of the output is searched.
 const TAIL_BYTES: u64 = 1 << 20;
 /// The length from which a message is shortened.
 const MESSAGE_CHARS_MAX: usize = 300;
 /// The errors that client libraries raise for a fault, in lower case and without punctuation.
-const CONNECTION_ERRORS: [&str; 7] = [
+const CONNECTION_ERRORS: [&str; 14] = [
+    "aiozkexcconnecterror",
     "aiozkexctimeouterror",
+    "brokenpipe",
+    "connectionclosed",
+    "connectiondropped",
     "connectionloss",
     "connectionlost",
-    "connectionclosed",
+    "connectionreset",
+    "couldnotconnecttoaserver",
+    "kazootimeouterrorconnectiontimeout",
     "sessionexpired",
     "sessionhasbeenexpired",
+    "sessionlost",
     "sessionmoved",
 ];
-/// What JUnit 5 prints before the error of a test.
-const JUNIT5_PREFIX: &str = "    => ";
-/// What Java prints before an uncaught exception.
-const JAVA_PREFIX: &str = "Exception in thread \"main\" ";
-
-/// The lines that precede a Python traceback which did not end the program.
-const PYTHON_NOISE: [&str; 7] = [
-    "Exception ignored ",
-    "Exception in thread ",
-    "Error in atexit",
-    "Error in sys.exitfunc",
-    "future: <",
-    "handle: <",
-    "task: <",
-];
-/// The lines that join a Python traceback to the previous one.
-const PYTHON_CHAINS: [&str; 2] = ["During handling of the above", "The above exception was"];
 
 /// The way in which a command failed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
@@ -49,7 +45,8 @@ pub enum Kind {
     Failure,
     /// The command did not end in time.
     Hang,
-    /// The command ended with the error that its client library raised for the fault.
+    /// The command ended with the error that its client library raised for the fault, or with one
+    /// that wraps it.
     UnhandledError,
     /// The command failed under conditions in which a correct client may fail too.
     Inconclusive,
@@ -93,25 +90,31 @@ impl Cause {
     fn from_output(output: &str, status: ExitStatus) -> Cause {
         let output = without_colors(output);
         let lines: Vec<&str> = output.lines().filter(|line| !line.trim().is_empty()).collect();
-        let mut line = error_line(&lines);
+        let mut error = find_error(&lines);
         // The last line of a command that was killed says nothing about the cause.
-        if line.is_none() && status.code().is_some() {
-            line = lines.last().copied();
+        if error.is_none() && status.code().is_some() {
+            // `go run` adds the status of its program.
+            let last = lines.iter().rfind(|line| !line.starts_with("exit status "));
+            error = last.map(|line| Error::with_frames(line, vec![line]));
         }
-        let message = line.map_or(status.to_string(), |line| {
-            line.trim().chars().take(MESSAGE_CHARS_MAX).collect()
-        });
+        let Some(error) = error else {
+            return Cause::with_message(Kind::Failure, status.to_string());
+        };
 
-        let letters = message.to_lowercase().replace(|c: char| !c.is_alphabetic(), "");
-        let is_unhandled = CONNECTION_ERRORS.iter().any(|error| letters.contains(error))
-            && !letters.contains("assert");
-        let kind = if is_unhandled { Kind::UnhandledError } else { Kind::Failure };
+        let mut cause = Cause::with_message(Kind::Failure, shorten(&error.message));
+        cause.location = location::describe(&error.frames);
+        let mut chain = [&error.message].into_iter().chain(&error.origins);
+        if chain.any(|message| letters(message).contains("assert")) {
+            return cause;
+        }
 
-        // The same text may occur on several lines, so the line is identified by its address.
-        let end = |text: &str| text.as_bytes().as_ptr_range().end;
-        let index = line.and_then(|line| lines.iter().position(|it| end(it) == end(line)));
-        let location = index.and_then(|index| location::find(&lines, index));
-        Cause { location, ..Cause::with_message(kind, message) }
+        if is_connection_error(&error.message) || is_request_timeout(&error) {
+            cause.kind = Kind::UnhandledError;
+        } else if let Some(origin) = error.origins.iter().find(|it| is_connection_error(it)) {
+            cause.kind = Kind::UnhandledError;
+            cause.notes.push(format!("Caused by: {}", shorten(origin)));
+        }
+        cause
     }
 
     /// Returns whether two runs failed in the same way, apart from numbers and random names.
@@ -147,172 +150,38 @@ fn without_colors(output: &str) -> String {
     first.into_iter().chain(rest).collect()
 }
 
-/// Returns the line in which a common test runner or runtime states the last error.
-fn error_line<'a>(lines: &[&'a str]) -> Option<&'a str> {
-    pytest_error(lines)
-        .or_else(|| line_after(lines, is_junit4_heading))
-        .or_else(|| last_with_prefix(lines, JUNIT5_PREFIX))
-        .or_else(|| line_after(lines, is_maven_heading))
-        .or_else(|| line_after(lines, is_gradle_heading))
-        .or_else(|| go_error(lines))
-        .or_else(|| last_with_prefix(lines, JAVA_PREFIX))
-        .or_else(|| line_after(lines, is_rust_heading))
-        .or_else(|| python_error(lines))
-        .or_else(|| lines.iter().copied().rfind(|line| line.to_lowercase().contains("assert")))
+/// Returns the last error that a common test runner or runtime has printed.
+fn find_error<'a>(lines: &[&'a str]) -> Option<Error<'a>> {
+    python::pytest_error(lines)
+        .or_else(|| stack_trace::runner_error(lines))
+        .or_else(|| go::error(lines))
+        .or_else(|| stack_trace::uncaught_error(lines))
+        .or_else(|| python::error(lines))
+        .or_else(|| stack_trace::last_error(lines))
+        .or_else(|| {
+            let line = lines.iter().rfind(|line| line.to_lowercase().contains("assert"))?;
+            Some(Error::with_frames(line, vec![line]))
+        })
 }
 
-/// Returns the line that follows the last heading.
-fn line_after<'a>(lines: &[&'a str], is_heading: fn(&str) -> bool) -> Option<&'a str> {
-    let heading = lines.iter().rposition(|line| is_heading(line))?;
-    lines.get(heading + 1).copied()
+fn shorten(message: &str) -> String {
+    message.trim().chars().take(MESSAGE_CHARS_MAX).collect()
 }
 
-/// Returns the rest of the last line that starts with `prefix`.
-fn last_with_prefix<'a>(lines: &[&'a str], prefix: &str) -> Option<&'a str> {
-    lines.iter().rev().find_map(|line| line.strip_prefix(prefix))
+fn letters(message: &str) -> String {
+    message.to_lowercase().replace(|c: char| !c.is_alphabetic(), "")
 }
 
-fn is_junit4_heading(line: &str) -> bool {
-    line.starts_with("1) ") && line.ends_with(')')
+fn is_connection_error(message: &str) -> bool {
+    let letters = letters(message);
+    CONNECTION_ERRORS.iter().any(|error| letters.contains(error))
 }
 
-fn is_maven_heading(line: &str) -> bool {
-    line.ends_with("<<< FAILURE!") || line.ends_with("<<< ERROR!")
-}
-
-fn is_gradle_heading(line: &str) -> bool {
-    line.contains(" > ") && line.ends_with(" FAILED")
-}
-
-fn is_rust_heading(line: &str) -> bool {
-    line.contains(" panicked at ")
-}
-
-/// Returns the first line of the last block that pytest marks with `E`.
-fn pytest_error<'a>(lines: &[&'a str]) -> Option<&'a str> {
-    let block = lines.iter().rev().skip_while(|line| !line.starts_with("E  "));
-    block.map_while(|line| line.strip_prefix("E  ")).last()
-}
-
-/// Returns the first message of the last failed test, which Go indents below its name.
-fn go_error<'a>(lines: &[&'a str]) -> Option<&'a str> {
-    let line = line_after(lines, |line| line.trim_start().starts_with("--- FAIL: "));
-    line.filter(|line| line.starts_with(' '))
-}
-
-/// Returns the error of the last traceback. Those of other threads and of the interpreter's
-/// shutdown count only if there is no other.
-fn python_error<'a>(lines: &[&'a str]) -> Option<&'a str> {
-    let mut fatal = None;
-    let mut other = None;
-    let mut is_noise = false;
-    for (index, line) in lines.iter().enumerate() {
-        if line.starts_with("Traceback (most recent call last)") {
-            let follows = |start: &&str| index > 0 && lines[index - 1].starts_with(start);
-            is_noise =
-                PYTHON_NOISE.iter().any(follows) || is_noise && PYTHON_CHAINS.iter().any(follows);
-            let error = lines[index + 1..].iter().copied().find(|line| !line.starts_with(' '));
-            *(if is_noise { &mut other } else { &mut fatal }) = error;
-        }
-    }
-    fatal.or(other)
+/// Returns whether a client library has stopped waiting, and raised its language's plain timeout.
+fn is_request_timeout(error: &Error<'_>) -> bool {
+    let name = error.message.rsplit('.').next();
+    name == Some("TimeoutError") && location::is_in_client(&error.frames)
 }
 
 #[cfg(test)]
-mod tests {
-    use std::os::unix::process::ExitStatusExt;
-
-    use super::*;
-
-    fn cause(output: &str) -> Cause {
-        Cause::from_output(output, ExitStatus::from_raw(1 << 8))
-    }
-
-    #[test]
-    fn finds_the_error_of_common_runners() {
-        use Kind::{Failure, UnhandledError};
-        for (output, message, kind) in [
-            (
-                "E   ConnectionLoss\nx\nE   assert 3 == 2\nE    + x\n1 failed",
-                "assert 3 == 2",
-                Failure,
-            ),
-            ("\x1b[1m\x1b[31mE   ConnectionLoss\x1b[0m\r\nx", "ConnectionLoss", UnhandledError),
-            ("Traceback (most recent call last):\n  f\nOSError: a\nbye", "OSError: a", Failure),
-            (
-                "1) t(T)\nAssertionError: connection lost\n\tat",
-                "AssertionError: connection lost",
-                Failure,
-            ),
-            (
-                "    => SessionExpiredException\n[1 failed]",
-                "SessionExpiredException",
-                UnhandledError,
-            ),
-            (
-                "[ERROR] T <<< FAILURE!\n[ERROR] T.t <<< ERROR!\nConnectionLossException\n[Help 1]",
-                "ConnectionLossException",
-                UnhandledError,
-            ),
-            (
-                "T > t() FAILED\n    Error at T.java:1\n> Task :test FAILED",
-                "Error at T.java:1",
-                Failure,
-            ),
-            (
-                "--- FAIL: T (0s)\n    zk: session has been expired\nFAIL",
-                "zk: session has been expired",
-                UnhandledError,
-            ),
-            ("Exception in thread \"main\" Error: a\n\tat T", "Error: a", Failure),
-            ("thread 'main' panicked at a.rs:1:\ntwo leaders\nnote", "two leaders", Failure),
-            ("a.c:1: Assertion `n' failed.\nZOO_INFO", "a.c:1: Assertion `n' failed.", Failure),
-            ("starting\nzk: connection loss\n\n", "zk: connection loss", UnhandledError),
-            ("", "exit status: 1", Failure),
-        ] {
-            let found = cause(output);
-            assert_eq!((found.message.as_str(), found.kind), (message, kind));
-        }
-    }
-
-    #[test]
-    fn ignores_the_tracebacks_of_a_python_shutdown() {
-        let traceback = |error| format!("Traceback (most recent call last):\n  f\n{error}\n");
-        let output = [
-            &traceback("AssertionError: stuck"),
-            "Exception ignored in: <coroutine>\n",
-            &traceback("GeneratorExit"),
-            "\nDuring handling of the above exception, another exception occurred:\n\n",
-            &traceback("RuntimeError: no running event loop"),
-        ];
-        assert_eq!(cause(&output.concat()).message, "AssertionError: stuck");
-    }
-
-    #[test]
-    fn source_lines_outside_libraries_distinguish_causes() {
-        for (output, location) in [
-            (
-                "Traceback (most recent call last):\n  File \"/x/t.py\", line 7, in f\n    g()\n  \
-                 File \"u.py\", line 2, in g\n  File \"/site-packages/k.py\", line 3, in h\nError",
-                "u.py:2, from t.py:7",
-            ),
-            (
-                "a.py:1: x\n___ t ___\nt.py:7: \n_ _ _\nE   assert 0\nu.py:2: E",
-                "u.py:2, from t.py:7",
-            ),
-            ("1) t(T)\nError\n\tat org.junit.A.f(A.java:1)\n\tat T.t(T.java:7)", "T.java:7"),
-            ("thread 'main' panicked at src/a.rs:7:5:\ntwo leaders", "a.rs:7"),
-            ("--- FAIL: T (0s)\n    a_test.go:7: 127.0.0.1:2181 is down", "a_test.go:7"),
-        ] {
-            assert_eq!(cause(output).location.as_deref(), Some(location));
-            assert!(!cause(output).is_like(&cause(&output.replace('7', "8"))), "{output}");
-        }
-    }
-
-    #[test]
-    fn numbers_and_random_names_do_not_distinguish_causes() {
-        let first = cause("lock-0000000001 waits for /t-3fa9/lock-0000000000");
-        assert!(first.is_like(&cause("lock-0000000002 waits for /t-beef/lock-0000000001")));
-        assert!(!first.is_like(&cause("lock-0000000001 has two holders")));
-    }
-}
+mod tests;

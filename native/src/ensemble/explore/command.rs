@@ -1,6 +1,5 @@
 //! The process of the command under test, with everything that it starts.
 
-use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io;
 use std::os::unix::ffi::OsStrExt;
@@ -12,10 +11,9 @@ use rustix::process::{Pid, Signal, kill_process_group};
 use tokio::process::Child;
 use tokio::time::{Instant, sleep, timeout};
 
-use super::cannot_explore;
+use super::{ExploreArgs, cannot_explore};
 use crate::common::failure::Failure;
 use crate::common::process::Process;
-use crate::ensemble::connect::ConnectArgs;
 use crate::ensemble::fault::CONTROL_VARIABLE;
 use crate::ensemble::live::Live;
 use crate::ensemble::live::client_faults::log::TrafficLog;
@@ -27,6 +25,9 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// Without a time limit, a command hangs if its sessions have been silent for this long.
 const SILENCE_MAX: Duration = Duration::from_secs(60);
+/// The least time that an overdue command gets on top of twice its limit. It exceeds the longest
+/// session timeout of 40 s, and the longest backoff of most clients.
+const GRACE_MIN: Duration = Duration::from_secs(45);
 
 /// A command that runs against an ensemble, in a process group of its own.
 pub struct RunningCommand<'a> {
@@ -43,7 +44,7 @@ impl<'a> RunningCommand<'a> {
     /// # Errors
     /// Fails if the command's files cannot be created, or if it cannot be executed.
     pub fn start(
-        words: &[OsString],
+        args: &ExploreArgs,
         live: &'a Live,
         servers: &str,
         output: &Path,
@@ -54,7 +55,7 @@ impl<'a> RunningCommand<'a> {
         fs::create_dir(&tmp).map_err(cannot_explore)?;
         let (stdout, stderr) = create_shared(output).map_err(cannot_explore)?;
 
-        let mut command = ConnectArgs::default().command(words, servers);
+        let mut command = args.connect.command(&args.command, servers);
         // A command that is killed cannot remove its temporary files.
         command.env("TMPDIR", &tmp).process_group(0);
         command.stdin(Stdio::null()).stdout(stdout).stderr(stderr);
@@ -75,6 +76,14 @@ impl<'a> RunningCommand<'a> {
             () = sleep(limit.unwrap_or(budget)) => None,
             () = wait_for_silence(self.live), if limit.is_none() => None,
         }
+    }
+
+    /// Gives a command that has exceeded `limit` enough time to tell a slow recovery from a hang.
+    /// A busy machine stretches a run, and a client may wait for a session to expire.
+    pub async fn wait_longer(&mut self, limit: Duration) -> Option<ExitStatus> {
+        let session_timeout = self.live.faults().longest_session_timeout;
+        let extension = limit + GRACE_MIN.max(2 * session_timeout);
+        timeout(extension, self.child.wait()).await.ok()?.ok()
     }
 
     /// Ends the command and everything that it has started.

@@ -81,7 +81,7 @@ impl<R> Suspect<R> {
     /// Returns whether this failure can stand for `other` in the report.
     fn covers(&self, other: &Suspect<R>) -> bool {
         self.cause_id == other.cause_id
-            && (self.site() == other.site() || other.trial.scenario.rules.len() > 1)
+            && (self.site() == other.site() || other.trial.scenario.fault_count() > 1)
     }
 
     /// Returns whether no number of further failures could confirm this one.
@@ -235,9 +235,13 @@ impl<R> Evidence<R> {
             && controls.iter().any(|it| suspect.rate.chance_against(*it) <= level)
     }
 
-    /// Returns whether some scenario is known to cause a failure that never occurs by itself.
+    /// Returns whether some scenario is known to cause a failure that never occurs by itself. All
+    /// unhandled errors count as one failure here, wherever they are raised.
     fn is_established(&self, cause: CauseId) -> bool {
-        !self.is_flaky(cause) && self.alike(cause).any(|other| self.is_significant(other))
+        let is_unhandled = |id: CauseId| self.causes[id].kind == Kind::UnhandledError;
+        let is_alike = |id: CauseId| id == cause || is_unhandled(id) && is_unhandled(cause);
+        !self.is_flaky(cause)
+            && self.suspects.iter().any(|it| is_alike(it.cause_id) && self.is_significant(it))
     }
 
     fn is_confirmed(&self, suspect: &Suspect<R>) -> bool {
@@ -255,6 +259,7 @@ impl<R> Evidence<R> {
         self.suspects.iter().any(|suspect| {
             let [known] = &suspect.trial.scenario.rules[..] else { return false };
             known.fault == rule.fault
+                && (trial.scenario.removes_containers || !suspect.trial.scenario.removes_containers)
                 && known.trigger.session == rule.trigger.session
                 && known.trigger.pattern == rule.trigger.pattern
                 && suspect.site() == (false, trial.request.as_ref())

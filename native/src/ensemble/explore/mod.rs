@@ -6,9 +6,9 @@
 
 mod cause;
 mod command;
+mod estimate;
 mod evidence;
 mod history;
-mod location;
 mod outage;
 mod plan;
 mod progress;
@@ -33,6 +33,7 @@ use tokio::runtime::Builder;
 use tokio::sync::{Semaphore, watch};
 use tracing::subscriber::{NoSubscriber, with_default};
 
+use super::connect::ConnectArgs;
 use super::interrupt::Interrupt;
 use super::up::test_command;
 use crate::common::descriptors;
@@ -48,10 +49,12 @@ use scenario::Scenario;
 pub const HELP: &str = "\
 COMMAND is a test that connects to the servers in $ZABLAB_SERVERS, and exits with 0 if it passes:
   zablab explore -- pytest test_lock.py
+  zablab explore --env 'ZK_URL=zookeeper://{servers}' -- go test
 
 Each run gets a new ensemble and one fault at one request: a message is delayed or lost, a follower
 lags, the leader or all servers crash, or a session is disconnected, expires, or is cut off until it
-has expired. Sessions are named A, B, C, ... in the order of their first requests.
+has expired. Further runs remove empty containers. Sessions are named A, B, C, ... in the order of
+their first requests.
 
 To spare its set-up and assertions, a test sends an `exists` request for one of these paths:
   /zablab/exempt      Spare the session that sends this (like --exempt)
@@ -61,7 +64,8 @@ To spare its set-up and assertions, a test sends an `exists` request for one of 
 
 Exit codes: 0 no run failed, 1 a fault or an order of requests makes the command fail or hang,
 2 invalid arguments, 3 the command fails for another or an unknown reason, or cannot be explored,
-4 the command only lets a connection loss or a session expiry propagate.";
+4 the command only lets a connection loss or a session expiry propagate,
+5 the search is incomplete (only with --fail-on-incomplete).";
 
 /// The exit code if the command fails for no known reason, or if there is nothing to explore.
 const CANNOT_EXPLORE: u8 = 3;
@@ -84,25 +88,34 @@ pub struct ExploreArgs {
     /// 3A,B,C,2B. After that, the sessions take turns.
     #[arg(long, value_name = "SESSIONS")]
     order: Option<Order>,
-    /// Faults in a run. With 2, a second fault is injected into the recovery from the first.
-    #[arg(long, value_name = "N", default_value_t = 1, conflicts_with_all = ["only", "order"])]
+    /// Run the command once, and remove each container znode as soon as it has lost its last child.
+    #[arg(long)]
+    remove_containers: bool,
+    /// Faults in a run. With 2, a second fault is injected into the reconnection and the recovery
+    /// after the first.
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    #[arg(conflicts_with_all = ["only", "order", "remove_containers"])]
     #[arg(value_parser = clap::value_parser!(u8).range(1..=2))]
     depth: u8,
     /// How long the other sessions must be idle before a delay ends, such as 2s. Default: 0.4
     /// seconds, or up to 3s if the command pauses for longer.
     #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
     idle_time: Option<Duration>,
-    /// Number of parallel runs. Default: 3 per core, and at most 24.
+    /// Number of parallel runs. Default: 3 per core and at most 24, or 1 with --client-port.
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=64))]
     jobs: Option<u16>,
-    /// The time after which a run counts as hanging, such as 30s. Default: 15s (at least 4 session
-    /// timeouts), plus 4 times the duration without faults.
+    /// The time after which a run counts as hanging, such as 30s. Default: a minute or more,
+    /// depending on the duration without faults and on the session timeouts.
     #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
     timeout: Option<Duration>,
     /// The time after which no further fault is tried, such as 90s or 5m.
     #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = parse_duration)]
     budget: Duration,
-    /// The longest session timeout in the runs that cut off a session or stop all servers.
+    /// Exit with 5 if the search finds nothing, but has not tried all faults.
+    #[arg(long)]
+    fail_on_incomplete: bool,
+    /// The longest session timeout in the runs that cut off a session, lose its closeSession or
+    /// stop all servers.
     #[arg(long, value_name = "DURATION", default_value = DEFAULT_SESSION_TIMEOUT)]
     #[arg(value_parser = parse_duration)]
     session_timeout: Duration,
@@ -117,6 +130,8 @@ pub struct ExploreArgs {
     /// Print the report as one line of JSON.
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    connect: ConnectArgs,
     /// The test to run.
     #[arg(last = true, required = true)]
     command: Vec<OsString>,
@@ -125,8 +140,19 @@ pub struct ExploreArgs {
 impl ExploreArgs {
     /// Runs mostly wait for timers, so there are more of them than cores.
     fn jobs(&self) -> usize {
-        let cores = thread::available_parallelism().map_or(1, usize::from);
-        self.jobs.map_or((3 * cores).min(24), usize::from)
+        if self.connect.client_port.is_some() {
+            return 1;
+        }
+        self.jobs.map_or((3 * cores()).min(24), usize::from)
+    }
+
+    /// Returns the single run that the options ask for. It is plain if they ask for a search.
+    fn scenario(&self) -> Scenario {
+        Scenario {
+            rules: self.only.clone(),
+            order: self.order.clone(),
+            removes_containers: self.remove_containers,
+        }
     }
 
     /// Rejects mistakes that would otherwise show only after the runs.
@@ -135,6 +161,10 @@ impl ExploreArgs {
             let output = self.output.display();
             let file = file.display();
             return Err(format!("invalid --output {output}: {file} is not a directory"));
+        }
+
+        if self.connect.client_port.is_some() && self.jobs.is_some_and(|jobs| jobs > 1) {
+            return Err("parallel runs cannot share --client-port; omit --jobs".into());
         }
 
         let mut lags = 0;
@@ -166,10 +196,11 @@ pub fn explore(args: &ExploreArgs) -> Result<(), Failure> {
 
     // Suppress the message about the raised file limit, which is meant for server logs.
     with_default(NoSubscriber::new(), descriptors::raise_limit);
+    runner::check_ports(args)?;
     let interrupted = watch_signals().map_err(Failure::general)?;
     let runner = Runner { args, interrupted, slots: Semaphore::new(args.jobs()) };
 
-    let scenario = Scenario { rules: args.only.clone(), order: args.order.clone() };
+    let scenario = args.scenario();
     let findings = if scenario.is_plain() {
         search::search(&runner)?
     } else {
@@ -213,6 +244,10 @@ fn parse_duration(text: &str) -> Result<Duration, String> {
     });
     let expected = "expected 1 to 65535 whole seconds, minutes or hours, such as 30s, 5m or 1h";
     seconds.map(Duration::from_secs).ok_or(expected.into())
+}
+
+fn cores() -> usize {
+    thread::available_parallelism().map_or(1, usize::from)
 }
 
 /// Returns a number with its noun, such as "2 runs".

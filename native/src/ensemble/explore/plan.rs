@@ -12,7 +12,7 @@ use super::scenario::Scenario;
 use crate::ensemble::live::client_faults::log::Candidate;
 use crate::ensemble::live::client_faults::rule::{Delayed, Fault, Rule, Trigger};
 use crate::server::attach::pattern::{Pattern, WILDCARD};
-use crate::server::attach::request::{RequestSummary, SEQUENCE_DIGITS};
+use crate::server::attach::request::{Operation, RequestSummary, SEQUENCE_DIGITS};
 use crate::server::attach::session::{SessionName, SessionSelector};
 use faults::{Choice, EARLY, FIRST, LAST, LATE, Site};
 
@@ -36,7 +36,7 @@ pub struct Trial {
     pub request: Option<Pattern>,
     /// Trials with a lower rank run first.
     pub rank: usize,
-    /// Whether the order is new, so that the rule's request may not occur in it.
+    /// Whether the run differs from the observed one, so that the rule's request may not occur.
     pub is_speculative: bool,
 }
 
@@ -92,7 +92,7 @@ impl Planner {
             let mut equivalent = 0;
             for index in triggers.take(REQUESTS_MAX) {
                 let order = if self.is_concurrent { Some(run.order_through(index)) } else { None };
-                let new = self.faults_at(run, index, &Scenario { rules: Vec::new(), order });
+                let new = self.faults_at(run, index, &Scenario { order, ..Scenario::default() });
                 equivalent += new.equivalent;
                 for trial in new.trials {
                     // In an earlier run, the target may not have been waiting for this request yet.
@@ -111,6 +111,7 @@ impl Planner {
                 }
             }
             plan.equivalent = plan.equivalent.max(equivalent);
+            plan.trials.extend(with_removal(&Trial::default(), run));
         }
         plan
     }
@@ -138,6 +139,7 @@ impl Planner {
             let conflicts = |own: &&Candidate| own.request.conflicts_with(&call.candidate.request);
             let rank = match message {
                 _ if call.candidate.sender == held.sender || !is_trigger(call) => return None,
+                _ if call.candidate.request.is_on_session() => return None,
                 Delayed::Request if conflicts(&held) => FIRST,
                 Delayed::Request if later.iter().any(conflicts) => LAST,
                 Delayed::Reply if conflicts(&held) => LATE,
@@ -147,7 +149,7 @@ impl Planner {
             let until = Box::new(self.trigger(meanwhile, index));
             let fault = Fault::Delay(message.clone(), Some(until));
             let rules = [earlier, &[Rule { fault, trigger: trigger.clone() }]].concat();
-            let scenario = Scenario { rules, order: trial.scenario.order.clone() };
+            let scenario = Scenario { rules, ..trial.scenario.clone() };
             Some(Trial { scenario, rank: trial.rank + rank, ..trial.clone() })
         });
 
@@ -160,6 +162,10 @@ impl Planner {
     pub fn second_faults(&mut self, trial: &Trial, run: &History) -> Plan {
         let mut plan = Plan::default();
         let [first] = &trial.scenario.rules[..] else { return plan };
+        // Each pair gets its own run with removal.
+        if trial.scenario.removes_containers {
+            return plan;
+        }
 
         let pattern = |call: &Call| pattern_for(&call.candidate.request, &self.stable);
         let sent: HashSet<Pattern> = run.calls[..run.fault_at].iter().map(pattern).collect();
@@ -169,7 +175,10 @@ impl Planner {
         (&first.trigger, is_executed, first.fault.only_reorders()).hash(&mut fingerprint);
 
         let later = run.calls.iter().enumerate().skip(run.fault_at).filter(|it| is_trigger(it.1));
-        let recovery = later.enumerate().filter_map(|(distance, (index, call))| {
+        let (reconnection, later): (Vec<_>, Vec<_>) =
+            later.partition(|(_, call)| is_reconnection(call));
+        reconnection.len().hash(&mut fingerprint);
+        let recovery = later.into_iter().enumerate().filter_map(|(distance, (index, call))| {
             let pattern = pattern(call);
             let Candidate { sender, is_exempt, targets, .. } = &call.candidate;
             (sender, targets, &pattern, call.is_error).hash(&mut fingerprint);
@@ -184,7 +193,8 @@ impl Planner {
             }
         });
 
-        for (index, rank) in recovery.take(FOLLOW_UPS_MAX) {
+        let reconnection = reconnection.iter().take(RETRIES).map(|(index, _)| (*index, FIRST));
+        for (index, rank) in reconnection.chain(recovery.take(FOLLOW_UPS_MAX)) {
             let new = self.faults_at(run, index, &trial.scenario);
             plan.equivalent += new.equivalent;
             let postpone = |it: Trial| Trial { rank: trial.rank + rank + it.rank, ..it };
@@ -240,6 +250,26 @@ impl Planner {
         let occurrence = matches.count() as u32 + 1;
         Trigger { session: Some(SessionSelector::Name(*sender)), occurrence, pattern }
     }
+}
+
+/// Returns whether a call restores a session, its credentials or its watches.
+fn is_reconnection(call: &Call) -> bool {
+    let operation = call.candidate.request.operation;
+    operation.is_on_session() && operation != Operation::CloseSession
+}
+
+/// Plans a harmless trial again with the removal of empty containers, if that could matter.
+pub fn with_removal(trial: &Trial, run: &History) -> Option<Trial> {
+    if !run.is_removal_visible || trial.scenario.removes_containers {
+        return None;
+    }
+
+    // Most other faults add nothing to the removal alone.
+    let is_promising = trial.scenario.rules.iter().all(Rule::may_end_a_session);
+    let rank = trial.rank + if is_promising { FIRST } else { LAST };
+    let scenario = Scenario { removes_containers: true, ..trial.scenario.clone() };
+    // The removal may keep the rule's request from occurring.
+    Some(Trial { scenario, rank, is_speculative: true, ..trial.clone() })
 }
 
 /// Returns whether a run would have an outage and another fault that lasts a session timeout.

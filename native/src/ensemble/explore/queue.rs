@@ -58,6 +58,11 @@ impl Queue {
         }
     }
 
+    /// Returns the scenarios that have not run yet.
+    pub fn scenarios(&self) -> impl Iterator<Item = &Scenario> {
+        self.trials.values().map(|trial| &trial.scenario)
+    }
+
     /// Removes the next trial, and skips those whose result is known.
     pub fn pop(&mut self, is_known: impl Fn(&Trial) -> bool) -> Option<Trial> {
         loop {

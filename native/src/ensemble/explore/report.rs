@@ -14,6 +14,7 @@ use super::cause::{Cause, Kind};
 use super::evidence::{Group, Rate};
 use super::queue::Coverage;
 use super::run::Run;
+use super::runner::Timing;
 use super::scenario::Scenario;
 use super::search::Findings;
 use super::trace::{self, Ephemeral, Line};
@@ -29,11 +30,12 @@ use crate::server::attach::session::SessionName;
 const VERSION: u32 = 1;
 const FOUND_FAILURE: u8 = 1;
 const FOUND_ONLY_UNHANDLED_ERRORS: u8 = 4;
+const INCOMPLETE: u8 = 5;
 /// The length from which the name of a saved file is shortened.
 const FILE_NAME_CHARS_MAX: usize = 50;
 
 /// The report.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
     v: u32,
@@ -48,6 +50,10 @@ pub struct Report {
     not_reached: Vec<FaultNote>,
     /// Set if the command has failed without faults.
     without_faults: Option<WithoutFaults>,
+    #[serde(skip)]
+    is_search: bool,
+    #[serde(skip)]
+    must_be_complete: bool,
 }
 
 #[derive(Serialize)]
@@ -58,6 +64,8 @@ struct FailureReport {
     fault: String,
     #[serde(skip)]
     is_confirmed: bool,
+    #[serde(skip)]
+    has_hit_exempt: bool,
     #[serde(flatten)]
     rate: Rate,
     without_faults: Rate,
@@ -119,10 +127,10 @@ impl Report {
             reason: reason.clone(),
         };
 
-        let is_search = args.only.is_empty() && args.order.is_none();
+        let is_search = args.scenario().is_plain();
         let mut not_covered = Vec::new();
         if is_search && args.depth == 1 {
-            not_covered.push("two faults in a run (--depth 2)");
+            not_covered.push("two faults in a run, and faults in a reconnection (--depth 2)");
         }
         if is_search && args.servers < SERVERS_FOR_FAILOVER {
             not_covered.push("leader crashes and stale reads (--servers 3)");
@@ -142,6 +150,8 @@ impl Report {
             unconfirmed,
             not_reached: findings.not_reached.iter().map(note).collect(),
             without_faults: builder.without_faults(),
+            is_search,
+            must_be_complete: args.fail_on_incomplete,
         }
     }
 
@@ -150,10 +160,13 @@ impl Report {
         let is_serious = |failure: &FailureReport| failure.kind != Kind::UnhandledError;
         let is_unexplained =
             self.without_faults.is_some() || self.unconfirmed.iter().any(is_serious);
+        let is_incomplete = self.tried < self.planned || self.skipped_requests > 0;
         if self.failures.iter().any(is_serious) {
             FOUND_FAILURE
         } else if is_unexplained || self.not_reached.len() == self.tried {
             CANNOT_EXPLORE
+        } else if is_incomplete && self.must_be_complete {
+            INCOMPLETE
         } else if self.failures.is_empty() && self.unconfirmed.is_empty() {
             0
         } else {
@@ -189,6 +202,7 @@ impl Builder<'_> {
             kind: if group.is_inconclusive { Kind::Inconclusive } else { cause.kind },
             summary: format!("The command {outcome} if {}.", scenario.describe()),
             is_confirmed: group.is_confirmed,
+            has_hit_exempt: run.has_hit_exempt,
             rate: group.rate,
             without_faults: group.without_faults,
             other_faults: others.filter(|other| listed.insert(other.clone())).collect(),
@@ -234,7 +248,12 @@ impl Builder<'_> {
 
     /// Returns the seconds after which a run counted as hanging.
     fn time_limit(&self, run: &Run) -> u64 {
-        self.findings.timing.timeout.unwrap_or(run.duration).min(run.duration).as_secs()
+        match self.findings.timing {
+            Timing { timeout: Some(limit), is_provisional: false, .. } => {
+                limit.min(run.duration).as_secs()
+            }
+            _ => run.duration.as_secs(),
+        }
     }
 
     /// Returns the shell command that runs a scenario once.
@@ -243,6 +262,9 @@ impl Builder<'_> {
         let mut words = vec!["zablab explore".to_owned()];
         words.extend(scenario.rules.iter().map(|it| format!("--only {}", quote(&it.to_string()))));
         words.extend(scenario.order.iter().map(|it| format!("--order {}", quote(&it.to_string()))));
+        if scenario.removes_containers {
+            words.push("--remove-containers".into());
+        }
         words.extend(time_limit.map(|seconds| format!("--timeout {seconds}s")));
 
         if scenario.schedule().is_some() || scenario.lagging_session().is_some() {
@@ -263,6 +285,8 @@ impl Builder<'_> {
         if args.output != Path::new(DEFAULT_OUTPUT) {
             words.push(format!("--output={}", quote(&args.output.to_string_lossy())));
         }
+        words.extend(args.connect.env.iter().map(|it| format!("--env {}", quote(&it.to_string()))));
+        words.extend(args.connect.client_port.map(|port| format!("--client-port {port}")));
 
         words.push("--".into());
         words.extend(args.command.iter().map(|word| quote(&word.to_string_lossy())));
@@ -288,5 +312,26 @@ impl Files {
         let output = copy(&run.output_path(), "log");
         let recording = copy(&run.recording_path(), "zrec");
         Files { output, recording, warning }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn incomplete_search_fails_only_on_request() {
+        for (tried, skipped_requests, must_be_complete, code) in
+            [(1, 0, false, 0), (1, 0, true, 5), (2, 1, true, 5), (2, 0, true, 0)]
+        {
+            let report = Report {
+                planned: 2,
+                tried,
+                skipped_requests,
+                must_be_complete,
+                ..Report::default()
+            };
+            assert_eq!(report.exit_code(), code);
+        }
     }
 }

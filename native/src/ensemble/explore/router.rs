@@ -25,11 +25,16 @@ struct Router {
     sessions: AtomicUsize,
 }
 
-/// Opens a port in place of each server's, and returns their connect string.
+/// Opens a port in place of each server's, and returns their connect string. The ports are free
+/// ones, or consecutive from `first_port`.
 ///
 /// # Errors
 /// Fails if there is no leader or no free port.
-pub async fn start(live: &Arc<Live>, lagging: Option<usize>) -> io::Result<String> {
+pub async fn start(
+    live: &Arc<Live>,
+    lagging: Option<usize>,
+    first_port: Option<u16>,
+) -> io::Result<String> {
     let leader = supervisor::leader(&live.supervisor.observe_all().await).map(|it| it.id);
     let leader = leader.ok_or_else(|| io::Error::other("the ensemble has no leader"))?;
     let follower = if leader == 1 { 2 } else { 1 };
@@ -40,7 +45,8 @@ pub async fn start(live: &Arc<Live>, lagging: Option<usize>) -> io::Result<Strin
 
     let mut addresses = Vec::new();
     for server in live.servers() {
-        let listener = TcpListener::bind((HOST, 0)).await?;
+        let port = first_port.map_or(0, |first| first + (server.id - 1));
+        let listener = TcpListener::bind((HOST, port)).await?;
         addresses.push(listener.local_addr()?.to_string());
         let router = Arc::clone(&router);
         let requested = server.id;

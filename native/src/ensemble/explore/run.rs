@@ -1,5 +1,6 @@
 //! The result of one run of the command: how it ended, and the evidence for the report.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::ExitStatus;
 use std::time::Duration;
@@ -11,11 +12,11 @@ use super::history::History;
 use super::outage::Outage;
 use super::scenario::Scenario;
 use crate::ensemble::live::Live;
-use crate::ensemble::live::client_faults::list_ephemerals;
 use crate::ensemble::live::client_faults::log::TrafficLog;
 use crate::ensemble::live::client_faults::rule::{Fault, Rule};
+use crate::ensemble::live::client_faults::{list_ephemerals, mark};
 use crate::ensemble::temporary::PrivateDir;
-use crate::server::attach::session::SessionName;
+use crate::server::attach::session::{SessionName, SessionSelector};
 
 /// How long the servers may take to list the ephemeral znodes of a failed run.
 const LISTING_TIMEOUT: Duration = Duration::from_secs(2);
@@ -31,9 +32,13 @@ pub struct Run {
     pub unmatched: Vec<Rule>,
     /// Whether the command was stopped at the time limit.
     pub has_timed_out: bool,
+    /// Whether a fault has reached a session despite its exemption.
+    pub has_hit_exempt: bool,
     /// The outage, or the delay that replaced it, if it has begun.
     pub outage: Option<Outage>,
     pub duration: Duration,
+    /// The duration including the start of the ensemble.
+    pub duration_with_start: Duration,
     pub history: History,
     /// The owners and paths of the ephemeral znodes at the end of a failed run.
     pub ephemerals: Vec<(i64, String)>,
@@ -53,7 +58,8 @@ impl Run {
     pub fn collect(live: &Live, scenario: &Scenario, started: Instant, dir: PrivateDir) -> Run {
         let mut faults = live.faults();
         let log = faults.log.take().unwrap_or_default();
-        let history = History::new(&log, &faults.ids, &faults.exempt);
+        let mut history = History::new(&log, &faults.ids, &faults.exempt);
+        history.is_removal_visible = faults.containers.is_removal_visible;
 
         // The command may add rules and inject an outage of its own, which do not count here.
         let unfired = faults.unfired().into_iter().find(|(rule, _)| scenario.rules.contains(rule));
@@ -71,8 +77,10 @@ impl Run {
             not_reached: unfired.map(|(_, reason)| reason),
             unmatched: faults.pending().cloned().collect(),
             has_timed_out: false,
+            has_hit_exempt: scenario.rules.iter().any(|rule| hits(rule, &faults.exempt)),
             outage,
             duration: started.elapsed(),
+            duration_with_start: log.elapsed(),
             history,
             ephemerals: Vec::new(),
             opened: faults.opened.clone(),
@@ -86,7 +94,10 @@ impl Run {
     /// Adds the cause of a failure and its evidence. Without a status, the command has timed out.
     pub async fn record_failure(&mut self, live: &Live, status: Option<ExitStatus>) {
         self.has_timed_out = status.is_none();
-        self.cause = Some(Cause::new(status, &self.output_path()));
+        let cause = Cause::new(status, &self.output_path());
+        // A recording otherwise shows only what the servers saw.
+        mark(live, cause.message.clone());
+        self.cause = Some(cause);
         self.ephemerals = list_ephemerals(live, Instant::now() + LISTING_TIMEOUT).await;
 
         let recording = live.recording();
@@ -127,6 +138,15 @@ impl Run {
     pub fn recording_path(&self) -> PathBuf {
         self.dir.path().join("recording")
     }
+}
+
+/// Returns whether a rule affects one of these sessions. A crash affects all.
+fn hits(rule: &Rule, sessions: &BTreeSet<SessionName>) -> bool {
+    if matches!(rule.fault, Fault::KillLeader | Fault::Outage) {
+        return !sessions.is_empty();
+    }
+    let victim = rule.fault.target().or(rule.trigger.session.as_ref());
+    matches!(victim, Some(SessionSelector::Name(name)) if sessions.contains(name))
 }
 
 /// Returns the file in a run's directory to which the command writes.

@@ -3,6 +3,7 @@
 //! One [`Run`] may take several executions of the command: until a session that must lag is on the
 //! right server, and once more as the control of a failure in an [outage](super::outage).
 
+use std::net::TcpListener;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -19,9 +20,9 @@ use super::scenario::Scenario;
 use super::{CANNOT_EXPLORE, ExploreArgs, cannot_explore, router};
 use crate::common::failure::Failure;
 use crate::ensemble::live::client_faults::log::TrafficLog;
-use crate::ensemble::live::client_faults::rule::Fault;
-use crate::ensemble::live::client_faults::scheduler;
-use crate::ensemble::live::{Live, Options};
+use crate::ensemble::live::client_faults::rule::{Fault, Rule};
+use crate::ensemble::live::client_faults::{containers, scheduler};
+use crate::ensemble::live::{HOST, Live, Options};
 use crate::ensemble::temporary::PrivateDir;
 use crate::ensemble::up::layout::{self, Layout, Member};
 use crate::ensemble::up::{self, test_command};
@@ -45,6 +46,8 @@ const PLACEMENT_ATTEMPTS: usize = 6;
 pub struct Timing {
     /// The time limit of a run.
     pub timeout: Option<Duration>,
+    /// Whether that limit is a guess, so that only a much longer run counts as a hang.
+    pub is_provisional: bool,
     /// The idle time that ends a delay, unless it is the default.
     pub idle_time: Option<Duration>,
 }
@@ -177,10 +180,15 @@ impl Runner<'_> {
 
         let tick_ms = self.tick_ms(scenario, setup);
         let without_ensemble = |failure: Failure| cannot_explore(failure.message);
+        // A fixed port belongs to the router, if there is one.
+        let port = if needs_router(scenario, setup) { None } else { self.args.connect.client_port };
         let mut layout =
-            Layout::temporary(self.args.servers, 0, tick_ms, None).map_err(without_ensemble)?;
+            Layout::temporary(self.args.servers, 0, tick_ms, port).map_err(without_ensemble)?;
         for member in &mut layout.members {
             member.sync_limit = SYNC_LIMIT_MS.div_ceil(tick_ms);
+            if scenario.removes_containers {
+                member.container_check_ms = Some(containers::SCAN_INTERVAL_MS);
+            }
         }
         let live = open(&layout, tick_ms).await.map_err(without_ensemble)?;
 
@@ -200,7 +208,7 @@ impl Runner<'_> {
             Fault::Outage => setup.control_delay.is_none(),
             _ => false,
         });
-        if !awaits_expiry {
+        if !awaits_expiry && !scenario.rules.iter().any(Rule::loses_close) {
             return TICK_MS;
         }
         let short_tick = self.args.session_timeout / SESSION_TICKS_MAX;
@@ -217,12 +225,12 @@ impl Runner<'_> {
     ) -> Result<String, Failure> {
         // The servers receive the rules when they attach, so these come first.
         self.add_faults(live, scenario, setup)?;
-        let schedule = scenario.schedule();
-        scheduler::start(live, schedule.as_ref());
+        scheduler::start(live, scenario.schedule().as_ref());
         self.unless_interrupted(start_servers(live, start_timeout)).await??;
 
-        if schedule.is_some() || setup.lagging.is_some() {
-            return router::start(live, setup.lagging).await.map_err(cannot_explore);
+        if needs_router(scenario, setup) {
+            let port = self.args.connect.client_port;
+            return router::start(live, setup.lagging, port).await.map_err(cannot_explore);
         }
         Ok(live.control_info().servers)
     }
@@ -232,6 +240,7 @@ impl Runner<'_> {
         faults.log = Some(TrafficLog::default());
         faults.exempt.extend(&self.args.exempt);
         faults.outage.control_delay = setup.control_delay;
+        faults.containers.are_removed = scenario.removes_containers;
         faults.activity.idle_time = setup.timing.idle_time;
 
         for rule in &scenario.rules {
@@ -249,8 +258,14 @@ impl Runner<'_> {
     ) -> Result<Run, Failure> {
         let dir = PrivateDir::create().map_err(cannot_explore)?;
         let output = run::output_path(&dir);
-        let mut command = RunningCommand::start(&self.args.command, live, servers, &output)?;
-        let ended = self.unless_interrupted(command.wait(timing.timeout, self.args.budget)).await;
+        let mut command = RunningCommand::start(self.args, live, servers, &output)?;
+        let mut ended =
+            self.unless_interrupted(command.wait(timing.timeout, self.args.budget)).await;
+        if let (Ok(None), Some(limit)) = (&ended, timing.timeout)
+            && timing.is_provisional
+        {
+            ended = self.unless_interrupted(command.wait_longer(limit)).await;
+        }
 
         // Collect the evidence first, because a hanging command may clean up when it is stopped.
         let mut run = Run::collect(live, scenario, command.started, dir);
@@ -276,6 +291,29 @@ impl Runner<'_> {
             result = work => Ok(result),
         }
     }
+}
+
+/// Checks that the ports of `--client-port` exist and are free.
+///
+/// # Errors
+/// Fails if they are not, because the command would then reach another program.
+pub fn check_ports(args: &ExploreArgs) -> Result<(), Failure> {
+    let Some(first) = args.connect.client_port else { return Ok(()) };
+    let Some(last) = first.checked_add(args.servers - 1) else {
+        let message = format!("client port {first} is too high: a port would exceed 65535");
+        return Err(Failure::config(message));
+    };
+
+    for port in first..=last {
+        if let Err(error) = TcpListener::bind((HOST, port)) {
+            return Err(cannot_explore(format!("cannot listen on {HOST}:{port}: {error}")));
+        }
+    }
+    Ok(())
+}
+
+fn needs_router(scenario: &Scenario, setup: Setup) -> bool {
+    scenario.schedule().is_some() || setup.lagging.is_some()
 }
 
 /// Prepares an ensemble, with the control routes so that the command can use `zablab fault`.

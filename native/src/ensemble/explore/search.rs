@@ -8,6 +8,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use super::cause::Kind;
+use super::estimate::{self, Estimate};
 use super::evidence::{Check, Evidence};
 use super::history::History;
 use super::plan::{self, Plan, Planner, Trial};
@@ -16,7 +17,7 @@ use super::queue::Queue;
 use super::run::Run;
 use super::runner::{Runner, Timing};
 use super::scenario::Scenario;
-use super::{CANNOT_EXPLORE, ExploreArgs, SERVERS_FOR_FAILOVER, count};
+use super::{CANNOT_EXPLORE, ExploreArgs, SERVERS_FOR_FAILOVER, cores, count};
 use crate::common::failure::Failure;
 use crate::ensemble::live::client_faults::activity::DEFAULT_IDLE_TIME;
 use crate::ensemble::live::client_faults::order::Order;
@@ -24,7 +25,7 @@ use crate::server::attach::session::SessionName;
 
 /// The undisturbed runs from which the requests are learned.
 const LEARNING_RUNS: usize = 3;
-/// The default time limit of a run is this time, plus a multiple of its duration without faults.
+/// A run is overdue after this time, plus a multiple of its duration without faults.
 const TIMEOUT_BASE: Duration = Duration::from_secs(15);
 const TIMEOUT_FACTOR: u32 = 4;
 /// The base is at least this many session timeouts, which an outage and the recovery may take.
@@ -69,7 +70,7 @@ impl Findings {
 /// Fails after a signal, if the run cannot start, or if a rule does not fire.
 pub fn repeat(runner: &Runner<'_>, scenario: &Scenario) -> Result<Findings, Failure> {
     let ExploreArgs { timeout, budget, idle_time, .. } = *runner.args;
-    let timing = Timing { timeout: timeout.or(Some(budget)), idle_time };
+    let timing = Timing { timeout: timeout.or(Some(budget)), is_provisional: false, idle_time };
     let run = runner.run(scenario, timing)?;
 
     // The report does not depend on standard error.
@@ -169,15 +170,34 @@ fn learn(
     };
     progress.message(&format!(
         "{outcome}, with {} from {}. Trying {}, {} at a time",
-        count(models[0].calls.len(), "request"),
+        count(models[0].znode_calls().count(), "request"),
         count(sessions, "session"),
         count(findings.queue.coverage.total().planned, "fault"),
         args.jobs()
     ));
 
+    if findings.queue.scenarios().next().is_some() {
+        progress.message(&announce_duration(args, &runs, &findings.queue));
+    }
+
     runs.into_iter().for_each(|run| findings.add_run(&Trial::default(), run));
     in_turns.into_iter().for_each(|run| findings.add_run(&in_order_of(&run), run));
     Ok(planner)
+}
+
+/// Returns the sentence that estimates the duration of the search.
+fn announce_duration(args: &ExploreArgs, runs: &[Run], queue: &Queue) -> String {
+    let (start_up, run) = Estimate::measure(runs);
+    let session_timeout = args.session_timeout;
+    let estimate = Estimate { start_up, run, session_timeout, jobs: args.jobs(), cores: cores() };
+    let duration = estimate.duration(queue.scenarios());
+
+    let extra = if args.depth > 1 { "second faults and failures" } else { "failures" };
+    let warning = if duration > args.budget { ". That exceeds --budget" } else { "" };
+    format!(
+        "Estimated duration: {}, plus the runs for {extra}{warning}",
+        estimate::describe(duration)
+    )
 }
 
 fn in_order_of(run: &Run) -> Trial {
@@ -188,7 +208,7 @@ fn run_undisturbed(runner: &Runner<'_>) -> Result<Vec<Run>, Failure> {
     let args = runner.args;
     let plain = Scenario::default();
     // The first run is alone, because it may compile the test or fill a cache.
-    let first = runner.run(&plain, Timing { timeout: args.timeout, idle_time: None })?;
+    let first = runner.run(&plain, Timing { timeout: args.timeout, ..Timing::default() })?;
     if has_hung(&first) && (first.sessions.is_empty() || first.duration >= args.budget) {
         return Ok(vec![first]);
     }
@@ -223,13 +243,17 @@ fn timing(args: &ExploreArgs, runs: &[Run]) -> Timing {
         let seconds = (pause + DEFAULT_IDLE_TIME / 2).as_secs() + 1;
         idle_time = Some(Duration::from_secs(seconds.min(IDLE_SECONDS_MAX)));
     }
-    Timing { timeout: args.timeout.or(Some(timeout)), idle_time }
+    Timing {
+        timeout: args.timeout.or(Some(timeout)),
+        is_provisional: args.timeout.is_none(),
+        idle_time,
+    }
 }
 
 /// Returns whether chance decides in which order the requests of different sessions arrive.
 fn are_sessions_concurrent(runs: &[Run]) -> bool {
     let senders = |run: &Run| {
-        let mut senders: Vec<_> = run.history.calls.iter().map(|it| it.candidate.sender).collect();
+        let mut senders: Vec<_> = run.history.znode_calls().map(|it| it.candidate.sender).collect();
         senders.dedup();
         senders
     };
@@ -348,7 +372,7 @@ impl Search<'_> {
         let State { findings, planner, .. } = &mut *self.state();
         let counted = findings.queue.coverage.of(&trial.scenario);
         match &run.not_reached {
-            // The same rule is also planned in an order that has its request.
+            // The same rule is also planned for a run that has its request.
             Some(_) if trial.is_speculative => counted.planned -= 1,
             Some(reason) => {
                 counted.tried += 1;
@@ -359,6 +383,8 @@ impl Search<'_> {
 
         if run.not_reached.is_none() && !run.has_failed() {
             findings.queue.extend(planner.shorter_delays(trial, &run.history));
+            let trials = Vec::from_iter(plan::with_removal(trial, &run.history));
+            findings.queue.extend(Plan { trials, equivalent: 0 });
             if self.runner.args.depth > 1 {
                 findings.queue.extend(planner.second_faults(trial, &run.history));
             }

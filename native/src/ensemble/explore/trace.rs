@@ -144,6 +144,7 @@ fn lines(run: &Run) -> Vec<Line> {
                     Traffic::Opened => format!("opens a new session on server {}", link.0),
                     Traffic::Resumed => format!("reconnects to server {}", link.0),
                     Traffic::Expired => "reconnects, and learns that its session expired".into(),
+                    Traffic::Setup(text) => text.clone(),
                     Traffic::Closed => "closes its session".into(),
                     Traffic::Notification { text, is_lost: false } => {
                         format!("is notified: {text}{delay}")
@@ -151,7 +152,7 @@ fn lines(run: &Run) -> Vec<Line> {
                     Traffic::Notification { text, is_lost: true } => {
                         format!("misses the notification {text}")
                     }
-                    Traffic::Request { xid, text } => {
+                    Traffic::Request { xid, text, .. } => {
                         unanswered.insert((link, xid), lines.len());
                         text.clone()
                     }

@@ -117,6 +117,8 @@ pub struct Member {
     pub is_recorded: bool,
     /// The server's `syncLimit`, which is half of its `initLimit`.
     pub sync_limit: u32,
+    /// The server's `znode.container.checkIntervalMs`, unless it is the default.
+    pub container_check_ms: Option<u64>,
 }
 
 impl Member {
@@ -204,6 +206,7 @@ fn members(
             tick_ms,
             is_recorded: true,
             sync_limit: SYNC_LIMIT,
+            container_check_ms: None,
         }
     };
     Ok((1..=count).map(member).collect())
@@ -258,6 +261,10 @@ fn zoo_cfg(member: &Member, members: &[Member]) -> String {
     );
     if member.is_recorded {
         writeln!(text, "snapSizeLimitInKb={SNAP_SIZE_LIMIT_KIB}")
+            .expect("writing to a String cannot fail");
+    }
+    if let Some(interval) = member.container_check_ms {
+        writeln!(text, "znode.container.checkIntervalMs={interval}")
             .expect("writing to a String cannot fail");
     }
 

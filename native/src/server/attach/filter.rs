@@ -7,7 +7,7 @@
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use zablab_core::limits::HANDSHAKE_MESSAGE_MAX;
-use zablab_core::types::{SessionId, Xid, Zxid};
+use zablab_core::types::{SessionId, Xid};
 use zablab_core::wire::client::{
     ConnectRequest, ConnectResponse, OpCode, Request, RequestHeader, XID_EVENT, XID_PING,
     encode_request,
@@ -16,13 +16,18 @@ use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::message::Message;
 
 use super::pattern::{Loss, Pattern};
-use super::request::RequestSummary;
+use super::request::{Operation, RequestSummary};
 use super::traffic::{Traffic, TrafficDecoder};
 
 /// The size of a frame's length prefix.
 const PREFIX_LEN: usize = 4;
 /// The most input that is held during a decision, which normally takes under a millisecond.
 const HELD_BYTES_MAX: usize = 64 << 20;
+/// The protocol version in the connect request with which `up` closes a session. Clients send 0,
+/// and servers ignore the field.
+pub const UP_PROTOCOL_VERSION: i32 = i32::from_be_bytes(*b"zlab");
+/// A connect response starts with its protocol version, where a reply has its xid.
+const XID_CONNECT: Xid = Xid(0);
 
 /// The instructions of `up` for all filters.
 #[derive(Clone, Default, Debug, Serialize, Deserialize)]
@@ -40,7 +45,7 @@ pub struct Policy {
 pub struct Arrival {
     /// The sender, unless the request precedes the connect response of a new session.
     pub session: Option<i64>,
-    /// The sender's negotiated session timeout.
+    /// The sender's session timeout: the negotiated one or, until then, the requested one.
     pub timeout_ms: i32,
     pub request: RequestSummary,
     /// Whether the request waits for [`Filter::decide`].
@@ -104,8 +109,8 @@ enum State {
     Lost,
     /// The session is isolated, so all traffic is dropped.
     Silent,
-    /// The input is a four-letter word or has an invalid length, which the core handles.
-    Unframed,
+    /// The input comes from `up`, is a four-letter word, or has an invalid length.
+    Unfiltered,
 }
 
 /// The filter of one client connection.
@@ -117,8 +122,10 @@ pub struct Filter {
     frame_max: usize,
     /// The client's session. The connections with which `up` closes sessions have none.
     session: Option<i64>,
-    /// The negotiated session timeout, once the connect response has been sent.
-    timeout_ms: Option<i32>,
+    /// The requested session timeout, until the connect response replaces it.
+    timeout_ms: i32,
+    /// Whether the core has answered the connect request.
+    is_connected: bool,
     /// Whether the connect request asks for a new session.
     is_new_session: bool,
     /// Whether a request has been reported to `up`, which names the session from it.
@@ -138,7 +145,8 @@ impl Filter {
             state: State::Connecting,
             frame_max,
             session: None,
-            timeout_ms: None,
+            timeout_ms: 0,
+            is_connected: false,
             is_new_session: false,
             has_announced: false,
             decoder: TrafficDecoder::default(),
@@ -192,6 +200,10 @@ impl Filter {
     /// Pings for a client whose request is held, unless it has pinged since the last call. The C
     /// client sends no ping while it waits for a reply.
     pub fn keep_alive(&mut self) -> Vec<FilterStep> {
+        // No ping may precede a connect request that is held.
+        if !self.is_connected {
+            return Vec::new();
+        }
         let State::Asking { has_pinged, .. } = &mut self.state else { return Vec::new() };
         if std::mem::take(has_pinged) { Vec::new() } else { vec![FilterStep::Deliver(ping())] }
     }
@@ -201,6 +213,7 @@ impl Filter {
         let ping = ping();
         let mut steps = Vec::new();
         while let State::Asking { has_pinged, .. } = &mut self.state
+            && self.is_connected
             && self.buffer.peek().starts_with(&ping)
         {
             *has_pinged = true;
@@ -274,32 +287,52 @@ impl Filter {
 
         let is_lost = !matches!(verdict, SendVerdict::Send | SendVerdict::Delay { .. });
         let payload = || message.clone().into_bytes().slice(PREFIX_LEN..);
-        let traffic = match self.timeout_ms {
-            None => self.on_connect_response(payload()),
-            Some(_) if !policy.logs_traffic => None,
-            Some(_) => self.decoder.response(payload(), is_lost),
+        let traffic = if !self.is_connected {
+            self.on_connect_response(payload(), is_lost)
+        } else if policy.logs_traffic {
+            self.decoder.response(payload(), is_lost)
+        } else {
+            None
         };
         (verdict, if policy.logs_traffic { traffic } else { None })
     }
 
-    fn on_connect_response(&mut self, payload: Bytes) -> Option<Traffic> {
+    fn on_connect_response(&mut self, payload: Bytes, is_lost: bool) -> Option<Traffic> {
         let ConnectResponse { session, timeout_ms, .. } = ConnectResponse::decode(payload).ok()?;
-        self.timeout_ms = Some(timeout_ms);
+        self.timeout_ms = timeout_ms;
+        self.is_connected = true;
         if self.is_new_session {
             self.session = Some(session.0);
             return Some(Traffic::Opened);
         }
+        if is_lost {
+            return None;
+        }
         Some(if timeout_ms > 0 { Traffic::Resumed } else { Traffic::Expired })
     }
 
-    fn on_connect_request(&mut self, payload: Bytes, policy: &Policy) {
+    /// Learns the session. Returns the announcement of a reconnection, if `up` must know about it.
+    fn on_connect_request(&mut self, payload: Bytes, policy: &Policy) -> Option<(Xid, Arrival)> {
         self.state = State::Matching;
-        let Ok(request) = ConnectRequest::decode(payload) else { return };
+        let request = ConnectRequest::decode(payload).ok()?;
+        if request.protocol_version == UP_PROTOCOL_VERSION {
+            self.state = State::Unfiltered;
+            return None;
+        }
+
+        self.timeout_ms = request.timeout_ms;
         self.is_new_session = request.session == SessionId(0);
-        let is_from_up = request.read_only.is_none() && request.last_zxid_seen == Zxid::ZERO;
-        self.session =
-            if self.is_new_session || is_from_up { None } else { Some(request.session.0) };
+        if self.is_new_session {
+            return None;
+        }
+
+        self.session = Some(request.session.0);
         self.apply(policy);
+        if self.state == State::Silent {
+            return None;
+        }
+        let request = RequestSummary::on_session(Operation::Reconnect);
+        Some((XID_CONNECT, self.announce(request, None, policy)?))
     }
 
     /// Delivers the complete frames in the buffer, up to a request that must be held.
@@ -321,7 +354,7 @@ impl Filter {
             let Some(prefix) = rest.first_chunk() else { break };
             let len = u32::from_be_bytes(*prefix) as usize;
             if len > frame_max {
-                self.state = State::Unframed;
+                self.state = State::Unfiltered;
                 continue;
             }
 
@@ -329,11 +362,14 @@ impl Filter {
             if policy.logs_traffic && has_opcode(payload, OpCode::CloseSession) {
                 steps.extend(self.session.map(FilterStep::AnnounceClose));
             }
-            if self.state == State::Connecting {
-                self.on_connect_request(Bytes::copy_from_slice(payload), policy);
-            } else if self.must_decode(payload, policy)
-                && let Some((xid, arrival)) = self.inspect(Bytes::copy_from_slice(payload), policy)
-            {
+            let announcement = if self.state == State::Connecting {
+                self.on_connect_request(Bytes::copy_from_slice(payload), policy)
+            } else if self.must_decode(payload, policy) {
+                self.inspect(Bytes::copy_from_slice(payload), policy)
+            } else {
+                None
+            };
+            if let Some((xid, arrival)) = announcement {
                 if arrival.is_held {
                     held = Some((xid, PREFIX_LEN + len));
                 }
@@ -366,18 +402,28 @@ impl Filter {
         let decoded = Request::decode(op, body).ok()?;
         let traffic = if policy.logs_traffic { self.decoder.request(xid, &decoded) } else { None };
         let request = RequestSummary::new(&decoded)?;
+        Some((xid, self.announce(request, traffic, policy)?))
+    }
 
+    fn announce(
+        &mut self,
+        request: RequestSummary,
+        traffic: Option<Traffic>,
+        policy: &Policy,
+    ) -> Option<Arrival> {
         let is_held = policy.logs_traffic
             || request.marker().is_some()
             || policy.patterns.iter().any(|pattern| pattern.matches(&request));
-        let is_first = !self.has_announced;
-        self.has_announced = self.session.is_some();
-        if !is_held && !is_first {
+        let gives_name = !self.has_announced && !request.is_on_session();
+        if gives_name {
+            self.has_announced = self.session.is_some();
+        }
+        if !is_held && !gives_name {
             return None;
         }
 
-        let timeout_ms = self.timeout_ms.unwrap_or_default();
-        Some((xid, Arrival { session: self.session, timeout_ms, request, is_held, traffic }))
+        let Filter { session, timeout_ms, .. } = *self;
+        Some(Arrival { session, timeout_ms, request, is_held, traffic })
     }
 }
 

@@ -38,6 +38,10 @@ impl Pattern {
 
     /// Returns whether the request, or an operation inside it, matches.
     pub fn matches(&self, request: &RequestSummary) -> bool {
+        // The deletions of a `closeSession` are not requests.
+        if request.is_on_session() {
+            return request.operation == self.operation;
+        }
         request.parts.iter().any(|(operation, path)| {
             [*operation, request.operation].contains(&self.operation) && self.covers(path)
         })
@@ -85,6 +89,13 @@ mod tests {
             assert!(matches("create", "/", &request), "{path}");
             assert!(!matches("delete", "/", &request), "{path}");
         }
+    }
+
+    #[test]
+    fn close_does_not_match_as_a_delete() {
+        let close = RequestSummary::parse("closeSession /a");
+        let matches = |operation| Pattern::new(operation, "/").expect("valid").matches(&close);
+        assert_eq!(["closeSession", "delete"].map(matches), [true, false]);
     }
 
     #[test]

@@ -62,6 +62,8 @@ pub enum Command {
     ReleaseOutput { conn: u64 },
     /// Asks for the first ephemeral znodes.
     ListEphemerals,
+    /// Asks for the first containers.
+    ListContainers,
     /// Asks for a [`SessionLookup`].
     FindSession(SessionSelector),
     /// Closes a session's connection.
@@ -79,6 +81,8 @@ pub enum Reply {
     Session(SessionLookup),
     /// The owners and paths of ephemeral znodes.
     Ephemerals(Vec<(i64, String)>),
+    /// The paths of containers, and whether each has lost its last child.
+    Containers(Vec<(String, bool)>),
 }
 
 /// A message from a server.

@@ -22,10 +22,15 @@ pub enum Operation {
     Sync,
     AddWatch,
     Multi,
+    CloseSession,
+    /// The connect request with which a client resumes its session.
+    Reconnect,
+    Auth,
+    SetWatches,
 }
 
-/// The operations' names in the Java API, followed by the zkCli commands that differ from them.
-const NAMES: [(&str, Operation); 15] = [
+/// The operations' names, followed by the zkCli commands that differ from them.
+const NAMES: [(&str, Operation); 19] = [
     ("create", Operation::Create),
     ("delete", Operation::Delete),
     ("setData", Operation::SetData),
@@ -37,6 +42,10 @@ const NAMES: [(&str, Operation); 15] = [
     ("sync", Operation::Sync),
     ("addWatch", Operation::AddWatch),
     ("multi", Operation::Multi),
+    ("closeSession", Operation::CloseSession),
+    ("reconnect", Operation::Reconnect),
+    ("auth", Operation::Auth),
+    ("setWatches", Operation::SetWatches),
     ("set", Operation::SetData),
     ("get", Operation::GetData),
     ("stat", Operation::Exists),
@@ -45,7 +54,7 @@ const NAMES: [(&str, Operation); 15] = [
 
 impl Operation {
     /// Parses the name of an operation, in any letter case.
-    pub(super) fn parse(word: &str) -> Result<Operation, String> {
+    pub fn parse(word: &str) -> Result<Operation, String> {
         let found = NAMES.iter().find(|(name, _)| name.eq_ignore_ascii_case(word));
         found.map(|(_, operation)| *operation).ok_or_else(|| {
             let names = NAMES.map(|(name, _)| name).join(", ");
@@ -53,10 +62,17 @@ impl Operation {
         })
     }
 
-    /// Returns the name in the Java API.
+    /// Returns the name in rules and reports.
     pub fn name(self) -> &'static str {
         let found = NAMES.iter().find(|(_, operation)| *operation == self);
         found.expect("every operation has a name").0
+    }
+
+    /// Returns whether the operation concerns a session instead of a znode. Such a request has no
+    /// path, does not give its session a name, and does not count in an `--order`.
+    pub fn is_on_session(self) -> bool {
+        use Operation::{Auth, CloseSession, Reconnect, SetWatches};
+        matches!(self, CloseSession | Reconnect | Auth | SetWatches)
     }
 
     fn of(code: OpCode) -> Option<Operation> {
@@ -74,6 +90,9 @@ impl Operation {
             OpCode::Sync => Operation::Sync,
             OpCode::AddWatch => Operation::AddWatch,
             OpCode::Multi | OpCode::MultiRead => Operation::Multi,
+            OpCode::CloseSession => Operation::CloseSession,
+            OpCode::Auth => Operation::Auth,
+            OpCode::SetWatches | OpCode::SetWatches2 => Operation::SetWatches,
             _ => return None,
         })
     }
@@ -83,16 +102,22 @@ impl Operation {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct RequestSummary {
     pub operation: Operation,
-    /// Whether the request goes through the leader and is assigned a zxid.
+    /// Whether the request asks to change znodes.
     pub is_write: bool,
     /// The request's operation and path, or those of each part of a multi. Never empty.
     pub parts: Vec<(Operation, String)>,
+    /// The paths of the containers that the request creates.
+    pub containers: Vec<String>,
 }
 
 impl RequestSummary {
     /// Summarizes a request, unless it is one that rules cannot match, such as a ping.
     pub fn new(request: &Request) -> Option<RequestSummary> {
         let operation = Operation::of(request.op())?;
+        if operation.is_on_session() {
+            return Some(RequestSummary::on_session(operation));
+        }
+
         let part = |code, path: &str| (Operation::of(code).unwrap_or(operation), path.to_owned());
         let read = |read: &ReadOp| match read {
             ReadOp::GetData { path, .. } => part(OpCode::GetData, path),
@@ -107,7 +132,25 @@ impl RequestSummary {
         if parts.is_empty() {
             return None;
         }
-        Some(RequestSummary { operation, is_write: request.op().is_write(), parts })
+        let is_write = request.op().is_write();
+        Some(RequestSummary { operation, is_write, parts, containers: containers(request) })
+    }
+
+    /// Summarizes a request that concerns its session. The root stands in for its path.
+    pub fn on_session(operation: Operation) -> RequestSummary {
+        let parts = vec![(operation, "/".to_owned())];
+        RequestSummary { operation, is_write: false, parts, containers: Vec::new() }
+    }
+
+    /// Adds an ephemeral znode that this `closeSession` deletes.
+    pub fn add_deletion(&mut self, path: String) {
+        self.is_write = true;
+        self.parts.push((Operation::Delete, path));
+    }
+
+    /// Returns whether the request concerns its session instead of a znode.
+    pub fn is_on_session(&self) -> bool {
+        self.operation.is_on_session()
     }
 
     /// Returns the path of the request, or of the first part of a multi.
@@ -121,14 +164,23 @@ impl RequestSummary {
             && self.parts.iter().any(|a| other.parts.iter().any(|b| affects(a, b) || affects(b, a)))
     }
 
-    /// Parses a request such as `set /a`.
+    /// Parses a request such as `set /a`, `auth`, or `closeSession /a` for the owner of `/a`.
     #[cfg(test)]
     pub fn parse(text: &str) -> RequestSummary {
-        let (operation, path) = text.split_once(' ').expect("an operation and a path");
+        let (operation, path) = text.split_once(' ').unwrap_or((text, ""));
         let operation = Operation::parse(operation).expect("a valid operation");
+        if operation.is_on_session() {
+            let mut request = RequestSummary::on_session(operation);
+            if !path.is_empty() {
+                request.add_deletion(path.to_owned());
+            }
+            return request;
+        }
+
         let is_write =
             matches!(operation, Operation::Create | Operation::Delete | Operation::SetData);
-        RequestSummary { operation, is_write, parts: vec![(operation, path.to_owned())] }
+        let parts = vec![(operation, path.to_owned())];
+        RequestSummary { operation, is_write, parts, containers: Vec::new() }
     }
 
     /// Returns the marker that this request sends. Any chroot may precede the marker's path.
@@ -152,7 +204,21 @@ impl RequestSummary {
 
 impl fmt::Display for RequestSummary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.is_on_session() {
+            return f.write_str(self.operation.name());
+        }
         write!(f, "{} {}", self.operation.name(), self.path())
+    }
+}
+
+fn containers(request: &Request) -> Vec<String> {
+    match request {
+        Request::CreateContainer(create) => vec![create.path.to_string()],
+        Request::Multi(writes) => {
+            let creates = writes.iter().filter(|it| it.op() == OpCode::CreateContainer);
+            creates.map(|create| create.path().to_string()).collect()
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -200,6 +266,9 @@ mod tests {
             ("create /a/x-", "stat /a/x-0000000003", true),
             ("create /a/b", "delete /a", true),
             ("set /a/b/c", "addWatch /a", true),
+            ("closeSession /a/b", "ls /a", true),
+            ("closeSession /a/b", "ls /", false),
+            ("auth", "create /a", false),
             ("get /a", "get /a", false),
             ("set /a", "sync /a", false),
             ("set /a/b", "ls /a", false),

@@ -1,6 +1,7 @@
 //! Describes the messages of a client connection, for the traffic log of `zablab explore`.
 
 use std::collections::BTreeMap;
+use std::time::SystemTime;
 
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
@@ -10,7 +11,7 @@ use zablab_core::wire::client::{
     ReplyHeader, Request, Response, SetDataRequest, WatcherEvent, XID_EVENT,
 };
 
-use super::request::RequestSummary;
+use super::request::{Operation, RequestSummary};
 
 /// The length from which znode data is shortened.
 const DATA_BYTES_MAX: usize = 60;
@@ -30,9 +31,13 @@ pub enum Traffic {
     Closing(Vec<String>),
     /// The client has closed its session.
     Closed,
+    /// The client sends its credentials or its watches.
+    Setup(String),
     Request {
         xid: i32,
         text: String,
+        /// The time at which the server read the request.
+        at: SystemTime,
     },
     Reply {
         xid: i32,
@@ -42,6 +47,8 @@ pub enum Traffic {
         /// The server's last zxid, and whether the request only read the state after it. Sorting
         /// by this pair gives the order of execution.
         position: (i64, bool),
+        /// The time just before the server sent the reply.
+        at: SystemTime,
     },
     Notification {
         text: String,
@@ -59,11 +66,18 @@ pub struct TrafficDecoder {
 impl TrafficDecoder {
     /// Describes a request, if it is one that rules can match.
     pub fn request(&mut self, Xid(xid): Xid, request: &Request) -> Option<Traffic> {
-        if *request == Request::CloseSession {
-            self.pending.insert(xid, OpCode::CloseSession);
-        }
         let summary = RequestSummary::new(request)?;
+        match summary.operation {
+            Operation::Auth => return Some(Traffic::Setup("sends its credentials".into())),
+            Operation::SetWatches => return Some(Traffic::Setup("restores its watches".into())),
+            _ => {}
+        }
+
         self.pending.insert(xid, request.op());
+        // A `closeSession` appears when it has been executed.
+        if summary.operation == Operation::CloseSession {
+            return None;
+        }
 
         let plain = summary.to_string();
         let text = match request {
@@ -78,7 +92,7 @@ impl TrafficDecoder {
             | Request::GetChildren2 { watch: true, .. } => format!("{plain} (watch)"),
             _ => plain,
         };
-        Some(Traffic::Request { xid, text })
+        Some(Traffic::Request { xid, text, at: SystemTime::now() })
     }
 
     /// Describes a watch notification, or the reply to a request that was described.
@@ -98,7 +112,14 @@ impl TrafficDecoder {
             op => result(&Response::decode(op, body).ok()?),
         };
         let position = (zxid.to_wire(), !op.is_write());
-        Some(Traffic::Reply { xid: xid.0, text, is_lost, is_error, position })
+        Some(Traffic::Reply {
+            xid: xid.0,
+            text,
+            is_lost,
+            is_error,
+            position,
+            at: SystemTime::now(),
+        })
     }
 }
 
@@ -118,6 +139,7 @@ fn create(request: &CreateRequest) -> String {
         Some((true, true)) => " (ephemeral, sequential)",
         Some((true, false)) => " (ephemeral)",
         Some((false, true)) => " (sequential)",
+        Some((false, false)) if mode == Some(CreateMode::Container) => " (container)",
         Some((false, false)) | None => "",
     };
     let data = request.data.as_ref().filter(|data| !data.is_empty());

@@ -1,6 +1,7 @@
 //! The commands that `zablab up` sends to an attached server.
 
 use tracing::warn;
+use zablab_core::tree::Owner;
 use zablab_core::types::{ConnId, SessionId};
 
 use super::Driver;
@@ -62,6 +63,7 @@ impl Driver {
                 let znodes = self.endpoint.database().tree.ephemerals().take(ITEMS_MAX);
                 Reply::Ephemerals(znodes.map(|(owner, path)| (owner.0, path.to_string())).collect())
             }
+            Command::ListContainers => Reply::Containers(self.list_containers()),
             Command::FindSession(selector) => {
                 let server = self.attachment.as_ref().map_or(0, |attachment| attachment.server);
                 Reply::Session(selector.look_up(server, &self.endpoint))
@@ -75,6 +77,17 @@ impl Driver {
         if let Some(attachment) = &self.attachment {
             attachment.send(Notice::Reply { id, reply });
         }
+    }
+
+    fn list_containers(&self) -> Vec<(String, bool)> {
+        let mut containers = Vec::new();
+        for (path, znode) in self.endpoint.database().tree.reapable_after("").take(ITEMS_MAX) {
+            if znode.owner() == Owner::Container {
+                let stat = znode.stat();
+                containers.push((path.to_string(), stat.num_children == 0 && stat.cversion > 0));
+            }
+        }
+        containers
     }
 
     /// Ends all faults and the recording, because `zablab up` has exited.

@@ -8,6 +8,7 @@ use super::{ConnectionSlot, Driver};
 use crate::server::attach::filter::{Filter, FilterStep, Policy, SendVerdict};
 use crate::server::attach::protocol::Notice;
 use crate::server::attach::report::ITEMS_MAX;
+use crate::server::attach::request::Operation;
 use crate::server::attach::traffic::Traffic;
 use crate::server::inbox::Event;
 
@@ -111,6 +112,12 @@ impl Driver {
         }
     }
 
+    /// Returns the first ephemeral znodes of a session.
+    fn ephemerals_of(&self, session: i64) -> Vec<String> {
+        let paths = self.endpoint.database().tree.ephemerals_of(SessionId(session));
+        paths.take(ITEMS_MAX).map(ToString::to_string).collect()
+    }
+
     fn run_filter_steps(&mut self, conn: ConnId, steps: Vec<FilterStep>) {
         for step in steps {
             // The core may close the connection at any step.
@@ -119,13 +126,18 @@ impl Driver {
             }
             match step {
                 FilterStep::Deliver(chunk) => self.handle(Input::Bytes { conn, chunk }),
-                FilterStep::Announce(arrival) => {
+                FilterStep::Announce(mut arrival) => {
+                    if arrival.request.operation == Operation::CloseSession
+                        && let Some(session) = arrival.session
+                    {
+                        for path in self.ephemerals_of(session) {
+                            arrival.request.add_deletion(path);
+                        }
+                    }
                     self.notify(Notice::Request { conn: conn.0, arrival });
                 }
                 FilterStep::AnnounceClose(session) => {
-                    let paths = self.endpoint.database().tree.ephemerals_of(SessionId(session));
-                    let paths = paths.take(ITEMS_MAX).map(ToString::to_string).collect();
-                    let traffic = Traffic::Closing(paths);
+                    let traffic = Traffic::Closing(self.ephemerals_of(session));
                     self.notify(Notice::Traffic { conn: conn.0, session, traffic });
                 }
                 FilterStep::LoseRequest(frame) => self.recorder.lost_request(conn, frame),

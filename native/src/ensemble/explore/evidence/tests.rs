@@ -10,7 +10,7 @@ const LOSS: &str = "lose-reply B create /a";
 fn trial(rule: &str) -> Trial {
     let rules = Vec::from_iter(parse_rule(rule));
     let request = rules.first().map(|rule| rule.trigger.pattern.clone());
-    Trial { scenario: Scenario { rules, order: None }, request, ..Trial::default() }
+    Trial { scenario: Scenario { rules, ..Scenario::default() }, request, ..Trial::default() }
 }
 
 /// Simulates a search. `fails` gets a run's rule, or "", and the number of its earlier runs.

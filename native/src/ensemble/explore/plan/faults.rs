@@ -38,6 +38,11 @@ impl Site<'_> {
         let mut add = |fault, rank| choices.push(Choice { fault, rank });
         let call = &self.run.calls[self.index];
         let Candidate { sender, is_exempt, request, targets } = &call.candidate;
+        match request.operation {
+            Operation::CloseSession => return self.choices_at_close(),
+            operation if operation.is_on_session() => return self.choices_at_reconnection(),
+            _ => {}
+        }
 
         if !is_exempt {
             let has_effect = request.is_write && !call.is_error;
@@ -90,6 +95,53 @@ impl Site<'_> {
         choices
     }
 
+    /// Returns the faults at a `closeSession`. It is a write if its session has ephemeral znodes.
+    fn choices_at_close(&self) -> Vec<Choice> {
+        let mut choices = Vec::new();
+        let mut add = |fault, rank| choices.push(Choice { fault, rank: Some(rank) });
+        let call = &self.run.calls[self.index];
+        let Candidate { sender, is_exempt, request, targets } = &call.candidate;
+
+        // Unless the test goes on, a fault can only disturb the client's own shutdown.
+        let is_observed = request.is_write && self.after().next().is_some();
+        if !is_exempt {
+            add(Fault::LoseRequest, if is_observed { FIRST } else { LAST });
+        }
+        if !is_exempt && is_observed {
+            add(Fault::Delay(Delayed::Request, None), EARLY);
+        }
+        if !request.is_write {
+            return choices;
+        }
+
+        for target in targets.iter().filter(|it| *it != sender && call.notified.contains(it)) {
+            let session = || SessionSelector::Name(*target);
+            add(Fault::Disconnect(session()), EARLY);
+            add(Fault::Delay(Delayed::Notification(session()), None), EARLY);
+        }
+        if self.has_spare_server {
+            for reader in self.stale_readers() {
+                add(Fault::Lag(SessionSelector::Name(reader)), FIRST);
+            }
+        }
+        choices
+    }
+
+    /// Returns the faults at a `reconnect`, `auth` or `setWatches`.
+    fn choices_at_reconnection(&self) -> Vec<Choice> {
+        let Candidate { sender, request, .. } = self.own();
+        // Only `setWatches` has an effect that outlasts its connection: it may fire watches.
+        let reply_rank =
+            if request.operation == Operation::SetWatches { Some(EARLY) } else { None };
+        // An expiry before the client is back is the same as one at its previous request.
+        let expiry_rank = if request.operation == Operation::Reconnect { None } else { Some(LATE) };
+        vec![
+            Choice { fault: Fault::LoseRequest, rank: Some(FIRST) },
+            Choice { fault: Fault::LoseReply, rank: reply_rank },
+            Choice { fault: Fault::Expire(SessionSelector::Name(*sender)), rank: expiry_rank },
+        ]
+    }
+
     /// Counts the sender's recent requests of the same kind.
     pub fn repetitions(&self, is_alike: impl Fn(&RequestSummary) -> bool) -> usize {
         let own = self.own();
@@ -101,13 +153,15 @@ impl Site<'_> {
         &self.run.calls[self.index].candidate
     }
 
-    /// Returns the earlier calls, the most recent first.
+    /// Returns the earlier calls on znodes, the most recent first.
     fn before(&self) -> impl Iterator<Item = &Candidate> {
-        self.run.calls[..self.index].iter().rev().take(WINDOW).map(|call| &call.candidate)
+        let calls = self.run.calls[..self.index].iter().rev().take(WINDOW);
+        calls.map(|call| &call.candidate).filter(|it| !it.request.is_on_session())
     }
 
     fn after(&self) -> impl Iterator<Item = &Candidate> {
-        self.run.calls[self.index + 1..].iter().take(WINDOW).map(|call| &call.candidate)
+        let calls = self.run.calls[self.index + 1..].iter().take(WINDOW);
+        calls.map(|call| &call.candidate).filter(|it| !it.request.is_on_session())
     }
 
     /// Ranks the delays of the request and of its reply.

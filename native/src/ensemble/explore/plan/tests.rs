@@ -110,3 +110,27 @@ fn second_fault_follows_a_client_into_its_new_session_once() {
         (0, second.trials.len() + second.equivalent)
     );
 }
+
+#[test]
+fn close_is_lost_and_is_late_for_those_who_read_its_znodes() {
+    let (_, observed) = plan(&["C get /x, B closeSession /g/b, C ls /g, A closeSession"]);
+    assert_eq!(
+        listed(&observed, "lose-request"),
+        ["B closeSession", "C getData /x", "C getChildren /g"]
+    );
+    assert_eq!(listed(&observed, "delay-request"), ["B closeSession"]);
+    assert_eq!(listed(&observed, "lag"), ["C at B closeSession"]);
+
+    let (_, last) = plan(&["B closeSession /g/b"]);
+    assert_eq!(listed(&last, ""), ["lose-request B closeSession"]);
+}
+
+#[test]
+fn second_fault_hits_each_step_of_a_reconnection_first() {
+    let (mut planner, plan) = plan(&["B get /a"]);
+    let mut run = history("B get /a, B reconnect, B auth, B setWatches, B get /a");
+    run.fault_at = 1;
+    let second = planner.second_faults(trial(&plan, "lose-request B getData /a"), &run);
+    let losses = listed(&second, "lose-request B getData /a; lose-request B");
+    assert_eq!(losses, ["reconnect", "auth", "setWatches", "2nd getData /a"]);
+}

@@ -9,9 +9,12 @@ use crate::ensemble::explore::evidence::Rate;
 use crate::ensemble::explore::queue::{Count, Coverage};
 use crate::ensemble::explore::trace::Line;
 use crate::ensemble::live::client_faults::log::Race;
+use crate::ensemble::web::page::Page;
 
 /// The length from which a list is shortened.
 const LISTED_MAX: usize = 5;
+/// The same for the list of unhandled errors.
+const FOLDED_MAX: usize = 10;
 /// The number of traces that are printed for one error message.
 const TRACES_MAX: usize = 4;
 
@@ -19,12 +22,15 @@ impl Report {
     /// Returns the report as text.
     pub fn text(&self) -> String {
         let mut text = Text::default();
-        let all = || self.failures.iter().chain(&self.unconfirmed);
-        for (index, failure) in all().enumerate() {
-            let alike =
-                all().take(index).filter(|it| it.details.message == failure.details.message);
+        let all = self.failures.iter().chain(&self.unconfirmed);
+        let (folded, detailed): (Vec<_>, Vec<_>) =
+            all.partition(|it| self.is_search && it.kind == Kind::UnhandledError);
+        for (index, failure) in detailed.iter().enumerate() {
+            let message = &failure.details.message;
+            let alike = detailed[..index].iter().filter(|it| it.details.message == *message);
             failure.write(&mut text, alike.count() < TRACES_MAX);
         }
+        write_unhandled_errors(&mut text, &folded);
 
         let note = |FaultNote { fault, reason }: &FaultNote| format!("{fault} ({reason})");
         let heading = "NOT REACHED: these faults could not be tested";
@@ -36,23 +42,28 @@ impl Report {
         if self.planned > 0 {
             self.write_summary(&mut text);
         }
-        if all().any(|failure| failure.details.files.recording.is_some()) {
-            text.line(
-                "To watch a recording, drop it onto the lab. `zablab up --temporary` serves one.",
-            );
+        if detailed.iter().any(|failure| failure.details.files.recording.is_some()) {
+            let has_lab = Page::find(None).is_ok_and(|page| page.is_some());
+            let server = if has_lab { "zablab up --temporary" } else { "cargo xtask up" };
+            text.line(format_args!(
+                "To watch a recording, drop it onto the lab. `{server}` serves one."
+            ));
         }
         text.0
     }
 
     fn describe_findings(&self) -> String {
-        let unhandled = self.failures.iter().filter(|it| it.kind == Kind::UnhandledError).count();
-        let inconclusive =
-            self.unconfirmed.iter().filter(|it| it.kind == Kind::Inconclusive).count();
+        let number = |list: &[FailureReport], kinds: &[Kind]| {
+            list.iter().filter(|it| kinds.contains(&it.kind)).count()
+        };
+        let serious = [Kind::Failure, Kind::Hang];
+        let unhandled = number(&self.failures, &[Kind::UnhandledError])
+            + number(&self.unconfirmed, &[Kind::UnhandledError]);
         let counts = [
-            (self.failures.len() - unhandled, "failure"),
+            (number(&self.failures, &serious), "failure"),
             (unhandled, "unhandled error"),
-            (self.unconfirmed.len() - inconclusive, "unconfirmed failure"),
-            (inconclusive, "inconclusive result"),
+            (number(&self.unconfirmed, &serious), "unconfirmed failure"),
+            (number(&self.unconfirmed, &[Kind::Inconclusive]), "inconclusive result"),
         ];
 
         let mut found: Vec<String> =
@@ -105,7 +116,49 @@ impl Report {
     }
 }
 
+/// Lists the unhandled errors of a search under one heading. They need no traces, because each
+/// simply follows its fault.
+fn write_unhandled_errors(text: &mut Text, errors: &[&FailureReport]) {
+    let Some(first) = errors.first() else { return };
+    text.line("");
+    text.line("UNHANDLED ERROR: The command lets a connection loss or a session expiry propagate.");
+    let mut advice: Vec<&str> = errors.iter().map(|error| error.advice()).collect();
+    advice.sort_unstable();
+    advice.dedup();
+    for sentence in advice {
+        text.line(format_args!("  {sentence}"));
+    }
+
+    text.line("");
+    for FailureReport { fault, other_faults, details, .. } in errors.iter().take(FOLDED_MAX) {
+        match other_faults.len() {
+            0 => text.line(format_args!("  {fault}")),
+            more => text.line(format_args!("  {fault}, and {}", count(more, "other fault"))),
+        }
+        let location = details.location.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
+        text.line(format_args!("    {}{location}", details.message));
+        for note in &details.notes {
+            text.line(format_args!("    {note}"));
+        }
+    }
+    if errors.len() > FOLDED_MAX {
+        text.line(format_args!("  and {} more (see --json)", errors.len() - FOLDED_MAX));
+    }
+
+    text.line("");
+    first.details.write_repeat(text);
+}
+
 impl FailureReport {
+    /// Says what to do about an unhandled error.
+    fn advice(&self) -> &'static str {
+        if self.has_hit_exempt {
+            "Retry the request, even in an exempt session. A server crash disconnects those too."
+        } else {
+            "Retry the request, or exempt its session if that only sets up or checks (see --help)."
+        }
+    }
+
     fn write(&self, text: &mut Text, with_trace: bool) {
         let label = match self.kind {
             Kind::Inconclusive => "INCONCLUSIVE",
@@ -140,7 +193,7 @@ impl FailureReport {
         }
 
         if self.kind == Kind::UnhandledError {
-            text.line("  If this request only sets up or checks the test, exempt it (see --help).");
+            text.line(format_args!("  {}", self.advice()));
         }
 
         if with_trace {
@@ -217,9 +270,13 @@ impl Details {
         if !sessions.is_empty() {
             text.line(format_args!("  Sessions:  {}", sessions.join(", ")));
         }
+        self.write_repeat(text);
+        self.files.write(text);
+    }
+
+    fn write_repeat(&self, text: &mut Text) {
         // The command must stay valid even if an argument has several lines.
         let _ = writeln!(text.0, "  Repeat:    {}", self.repeat);
-        self.files.write(text);
     }
 }
 

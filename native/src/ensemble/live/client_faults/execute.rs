@@ -88,7 +88,7 @@ pub async fn execute(
 }
 
 /// Adds a mark to the recording and to the traffic log.
-pub(super) fn mark(live: &Live, text: String) {
+pub fn mark(live: &Live, text: String) {
     live.faults().log(LogEntry::Note(format!("mark: {text}")));
     live.on_action(&Action::Client(ClientFault::Mark(text)));
 }
@@ -150,7 +150,7 @@ pub(super) fn publish_policy(live: &Live) -> PendingReplies {
     connections.iter().map(|(id, it)| (*id, it.send(Command::SetPolicy(state.policy())))).collect()
 }
 
-async fn ask_running(
+pub(super) async fn ask_running(
     live: &Live,
     command: &Command,
     deadline: Instant,

@@ -16,6 +16,8 @@ use zablab_core::wire::client::{
     session_password,
 };
 
+use crate::server::attach::filter::UP_PROTOCOL_VERSION;
+
 /// Closes `session` through the server at `addr`. Succeeds if the session has already ended.
 ///
 /// # Errors
@@ -23,12 +25,11 @@ use zablab_core::wire::client::{
 pub async fn close_session(addr: &HostPort, session: SessionId, timeout_ms: i32) -> io::Result<()> {
     let (mut stream, _) = crate::server::net::open(addr).await?;
     let connect = ConnectRequest {
-        protocol_version: 0,
+        protocol_version: UP_PROTOCOL_VERSION,
         last_zxid_seen: Zxid::default(),
         timeout_ms,
         session,
         password: Some(Bytes::copy_from_slice(&session_password(session))),
-        // Current clients always send this flag, so filters and replays recognize this connection.
         read_only: None,
     };
 

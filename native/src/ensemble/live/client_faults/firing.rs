@@ -24,7 +24,7 @@ use crate::ensemble::live::{Live, status, wait};
 use crate::server::attach::filter::Arrival;
 use crate::server::attach::pattern::Loss;
 use crate::server::attach::protocol::Command;
-use crate::server::attach::request::Marker;
+use crate::server::attach::request::{Marker, Operation};
 use crate::server::attach::session::{FoundSession, SessionName, SessionSelector};
 
 /// How often to check whether an isolated session has expired.
@@ -42,13 +42,19 @@ pub fn admit(live: &Arc<Live>, link: Link, arrival: Arrival) -> Option<RequestId
     let held = HeldRequest { live: Arc::clone(live), link, arrival };
     let Arrival { session, ref request, is_held, .. } = held.arrival;
     let is_page = session.is_some_and(|id| live.gateway.owns_session(SessionId(id)));
-    if !is_page && let Some(session) = session {
+    if !is_page
+        && !request.is_on_session()
+        && let Some(session) = session
+    {
         name_session(live, &mut live.faults(), session);
     }
     if !is_held {
         return None;
     }
 
+    if held.arrival.request.operation != Operation::Reconnect {
+        live.faults().on_session_timeout(held.session_timeout());
+    }
     let rule = if is_page { None } else { live.faults().on_request(session, request) };
     if let Some(rule) = rule {
         held.announce(&rule);

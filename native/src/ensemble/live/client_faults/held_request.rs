@@ -58,7 +58,10 @@ impl HeldRequest {
     /// report all traffic.
     pub fn log(&self) -> Option<RequestId> {
         let (session, traffic) = self.arrival.session.zip(self.arrival.traffic.clone())?;
-        let Traffic::Request { xid, .. } = traffic else { return None };
+        let Traffic::Request { xid, .. } = traffic else {
+            self.live.faults().log(LogEntry::Traffic { session, link: self.link, traffic });
+            return None;
+        };
         let id = (self.link, xid);
         let label = self.label();
 

@@ -75,6 +75,11 @@ impl TrafficLog {
         }
     }
 
+    /// Returns the time since the log was created.
+    pub fn elapsed(&self) -> Duration {
+        self.started.elapsed()
+    }
+
     /// Returns the time since the last entry, unless the log is empty or full.
     pub fn silence(&self) -> Option<Duration> {
         // A full log no longer shows the traffic.

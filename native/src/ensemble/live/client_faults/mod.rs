@@ -6,6 +6,7 @@
 //! whether a rule fires.
 
 pub mod activity;
+pub mod containers;
 mod delay;
 pub(super) mod execute;
 mod expire;
@@ -19,5 +20,5 @@ pub mod scheduler;
 pub mod state;
 mod syntax;
 
-pub use execute::list_ephemerals;
+pub use execute::{list_ephemerals, mark};
 pub use syntax::ClientFault;

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::server::attach::pattern::Pattern;
+use crate::server::attach::request::Operation;
 use crate::server::attach::session::SessionSelector;
 
 /// The request at which a rule fires.
@@ -37,7 +38,11 @@ impl fmt::Display for Trigger {
             };
             write!(f, "{}{suffix} ", self.occurrence)?;
         }
-        write!(f, "{} {}", self.pattern.operation.name(), self.pattern.path)
+        let Pattern { operation, path } = &self.pattern;
+        if operation.is_on_session() {
+            return f.write_str(operation.name());
+        }
+        write!(f, "{} {path}", operation.name())
     }
 }
 
@@ -116,6 +121,18 @@ pub struct Rule {
 }
 
 impl Rule {
+    /// Returns whether the rule leaves a session to time out, because its `closeSession` is lost.
+    pub fn loses_close(&self) -> bool {
+        self.fault == Fault::LoseRequest
+            && self.trigger.pattern.operation == Operation::CloseSession
+    }
+
+    /// Returns whether a session may end because of the fault. After an outage, a client may
+    /// abandon its session.
+    pub fn may_end_a_session(&self) -> bool {
+        matches!(self.fault, Fault::Expire(_) | Fault::Isolate(_) | Fault::Outage)
+    }
+
     /// Describes what happens when the rule fires, as a clause.
     pub fn describe(&self) -> String {
         let request = self.trigger.describe();

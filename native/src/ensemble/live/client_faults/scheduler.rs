@@ -11,10 +11,10 @@ use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep_until};
 
 use super::activity::{self, SAMPLE_INTERVAL};
-use super::firing;
 use super::log::{Link, LogEntry, RequestId};
 use super::order::Order;
 use super::state::SchedulerEvent;
+use super::{containers, firing};
 use crate::ensemble::live::Live;
 use crate::server::attach::filter::Arrival;
 use crate::server::attach::session::SessionName;
@@ -51,6 +51,24 @@ pub fn start(live: &Arc<Live>, order: Option<&Order>) {
 
 /// Handles a request that a server has announced.
 pub fn on_arrival(live: &Arc<Live>, link: Link, arrival: Arrival) {
+    if !live.faults().containers.are_removed {
+        return schedule(live, link, arrival);
+    }
+
+    // A connection has one held request at a time, so its requests keep their order.
+    let live = Arc::clone(live);
+    tokio::spawn(async move {
+        containers::await_removal(&live).await;
+        schedule(&live, link, arrival);
+    });
+}
+
+fn schedule(live: &Arc<Live>, link: Link, arrival: Arrival) {
+    if arrival.request.is_on_session() {
+        firing::admit(live, link, arrival);
+        return;
+    }
+
     let scheduler = live.faults().scheduler.clone();
     match scheduler.zip(arrival.session) {
         // The scheduler ends only with its run.

@@ -8,6 +8,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
 
 use super::activity::Activity;
+use super::containers::Containers;
 use super::hold::Hold;
 use super::log::{Candidate, Link, LogEntry, RequestId, TrafficLog};
 use super::rule::{Fault, Rule};
@@ -69,6 +70,9 @@ pub struct FaultState {
     /// in `opened` at which it expects that session.
     pub reserved_follower: Option<(u16, usize)>,
     pub outage: OutageState,
+    pub containers: Containers,
+    /// The longest timeout of a session whose request was held.
+    pub longest_session_timeout: Duration,
     pub(super) scheduler: Option<mpsc::UnboundedSender<SchedulerEvent>>,
     pub(super) holds: Vec<Hold>,
     /// The number of delays and lags that have fired and not ended.
@@ -103,6 +107,7 @@ impl FaultState {
     pub fn unfired(&self) -> Vec<(Rule, String)> {
         let pending = self.pending.iter().map(|(rule, matches)| {
             let reason = match matches {
+                0 if rule.trigger.pattern.operation.is_on_session() => "no request matched".into(),
                 0 => format!("no request matched the path '{}'", rule.trigger.pattern.path),
                 1 => "only 1 request matched".to_owned(),
                 _ => format!("only {matches} requests matched"),
@@ -173,6 +178,10 @@ impl FaultState {
         self.holds.iter_mut().filter_map(|hold| hold.on_request(id, sender, request)).collect()
     }
 
+    pub(super) fn on_session_timeout(&mut self, timeout: Duration) {
+        self.longest_session_timeout = self.longest_session_timeout.max(timeout);
+    }
+
     /// Excludes a session from further faults.
     pub(super) fn on_session_end(&mut self, session: i64) {
         if let Some(name) = self.names.get(&session) {
@@ -206,12 +215,20 @@ impl FaultState {
 
     /// Counts a request, or applies its marker. Removes and returns the oldest rule that fires.
     pub fn on_request(&mut self, session: Option<i64>, request: &RequestSummary) -> Option<Rule> {
-        let sender = session.map(|session| self.assign_name(session));
+        let sender = match session {
+            Some(session) if request.is_on_session() => self.name(session),
+            Some(session) => Some(self.assign_name(session)),
+            None => None,
+        };
+        if self.log.is_some() {
+            self.containers.on_request(request);
+        }
+
         match request.marker() {
             Some(Marker::Exempt) => self.exempt.extend(sender),
             Some(Marker::FaultsOff) => self.are_faults_off = true,
             Some(Marker::FaultsOn) => self.are_faults_off = false,
-            None if !self.are_faults_off => return self.match_rules(sender, request),
+            None if !self.are_faults_off => return self.match_rules(session, sender, request),
             Some(Marker::Mark(_)) | None => {}
         }
         None
@@ -231,6 +248,7 @@ impl FaultState {
 
     fn match_rules(
         &mut self,
+        session: Option<i64>,
         sender: Option<SessionName>,
         request: &RequestSummary,
     ) -> Option<Rule> {
@@ -246,7 +264,9 @@ impl FaultState {
         for (index, (Rule { trigger, .. }, matches)) in self.pending.iter_mut().enumerate() {
             let is_sender = match &trigger.session {
                 None => !is_exempt,
-                Some(selector) => sender.is_some_and(|name| selector.is(self.ids[name.0], name)),
+                Some(SessionSelector::Id(id)) => session == Some(*id),
+                Some(SessionSelector::Name(name)) => sender == Some(*name),
+                Some(SessionSelector::Owner(_)) => false,
             };
             if is_sender && trigger.pattern.matches(request) {
                 *matches = matches.saturating_add(1);
@@ -258,6 +278,9 @@ impl FaultState {
 
         let (rule, _) = self.pending.remove(due?);
         self.reordering += usize::from(rule.fault.only_reorders());
+        if rule.may_end_a_session() {
+            self.containers.on_session_loss();
+        }
         self.last_delayed = delayed_session(&rule).or(self.last_delayed);
         Some(rule)
     }
@@ -305,6 +328,14 @@ mod tests {
             let requests = [(9, "/a"), (5, "/a"), (5, "/b"), (9, "/a"), (5, "/a")];
             assert_eq!(fired(&[rule], &requests), ["", "", "", "", rule]);
         }
+    }
+
+    #[test]
+    fn request_on_a_session_gives_it_no_name() {
+        let mut state = FaultState::default();
+        state.on_request(Some(1), &RequestSummary::parse("auth"));
+        state.on_request(Some(2), &RequestSummary::parse("get /a"));
+        assert_eq!([state.name(1), state.name(2)], [None, Some(SessionName(0))]);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::rule::{Delayed, Fault, Rule, Trigger};
 use crate::server::attach::pattern::{Pattern, parse_path};
+use crate::server::attach::request::Operation;
 use crate::server::attach::session::SessionSelector;
 
 /// An action that affects clients.
@@ -36,7 +37,7 @@ impl ClientFault {
         };
 
         let on_session = |now: fn(_) -> ClientFault, later: fn(_) -> Fault| match arguments {
-            ["owner", path, "at", request @ ..] if request.len() > 1 => {
+            ["owner", path, "at", request @ ..] if request.len() > 1 || is_on_session(request) => {
                 rule(later(SessionSelector::Owner(parse_path(path)?)), request)
             }
             ["owner", path @ ..] if !path.is_empty() => {
@@ -52,6 +53,9 @@ impl ClientFault {
             let mut requests = rest.splitn(2, |word| *word == "until");
             let trigger = parse_trigger(&prefix, requests.next().unwrap_or_default())?;
             let until = requests.next().map(|it| parse_trigger("until", it)).transpose()?;
+            if until.as_ref().is_some_and(|it| it.pattern.operation.is_on_session()) {
+                return Err("expected `until OPERATION PATH`, with an operation on a znode".into());
+            }
             Ok(ClientFault::Add(Rule {
                 fault: Fault::Delay(message, until.map(Box::new)),
                 trigger,
@@ -97,14 +101,28 @@ fn parse_target<'a>(
     }
 }
 
+/// Returns whether a request ends with an operation that takes no path.
+fn is_on_session(request: &[&str]) -> bool {
+    let has_path = request.iter().any(|word| word.starts_with('/'));
+    let operation = request.last().and_then(|word| Operation::parse(word).ok());
+    !has_path && operation.is_some_and(Operation::is_on_session)
+}
+
 /// Parses `[SESSION] [NTH] OPERATION PATH`, which follows `prefix`. The path comes last because it
 /// may contain spaces.
 fn parse_trigger(prefix: &str, words: &[&str]) -> Result<Trigger, String> {
     let usage = || format!("expected `{prefix} OPERATION PATH`, such as `{prefix} create /lock`");
     let path_start = words.iter().position(|word| word.starts_with('/'));
-    let (before, path) = words.split_at(path_start.unwrap_or(words.len().saturating_sub(1)));
+    let (before, path) = if is_on_session(words) {
+        (words, &["/"][..])
+    } else {
+        words.split_at(path_start.unwrap_or(words.len().saturating_sub(1)))
+    };
     let (operation, options) = before.split_last().ok_or_else(usage)?;
     let pattern = Pattern::new(operation, &path.join(" "))?;
+    if pattern.operation.is_on_session() && !is_on_session(words) {
+        return Err(format!("`{operation}` takes no path"));
+    }
 
     let (session, occurrence) = match options {
         [] => (None, None),
@@ -196,6 +214,10 @@ mod tests {
             ("delay-reply get /a until C 2nd sync /", "delay-reply getData /a until C 2nd sync /"),
             ("delay-event B at A set /a", "delay-event B at A setData /a"),
             ("lag owner /b at set /a", "lag owner /b at setData /a"),
+            ("lose-request closesession", "lose-request closeSession"),
+            ("lose-reply B 2nd reconnect", "lose-reply B 2nd reconnect"),
+            ("expire owner /a at auth", "expire owner /a at auth"),
+            ("delay-request setWatches until set /a", "delay-request setWatches until setData /a"),
             ("mark test  1", "mark test 1"),
             ("clear", "clear"),
         ] {
@@ -222,6 +244,8 @@ mod tests {
             ("expire A at", "expected `expire A at OPERATION PATH`"),
             ("delay-reply get /a until", "expected `until OPERATION PATH`"),
             ("delay-request until get /a", "expected `delay-request OPERATION PATH`"),
+            ("lose-request auth /a", "`auth` takes no path"),
+            ("delay-reply get /a until B auth", "expected `until OPERATION PATH`"),
             ("lag B", "expected `lag SESSION at OPERATION PATH`"),
             ("outage", "expected `outage at OPERATION PATH`"),
             ("mark", "expected `mark TEXT`"),

@@ -1,18 +1,36 @@
+use zablab_core::types::Zxid;
+
 use super::FilterStep::{Announce, Close, Deliver, LoseReply, LoseRequest};
 use super::*;
 
 const SESSION: i64 = 7;
 
 fn connect() -> Bytes {
+    connect_with_version(0)
+}
+
+/// Like go-zookeeper before its first reply, this request has no zxid and no read-only flag.
+fn connect_with_version(protocol_version: i32) -> Bytes {
     let request = ConnectRequest {
-        protocol_version: 0,
+        protocol_version,
         last_zxid_seen: Zxid::ZERO,
         timeout_ms: 1000,
         session: SessionId(SESSION),
         password: None,
-        read_only: Some(false),
+        read_only: None,
     };
     request.encode()
+}
+
+fn connect_response() -> Message {
+    let response = ConnectResponse {
+        protocol_version: 0,
+        timeout_ms: 1000,
+        session: SessionId(SESSION),
+        password: None,
+        read_only: None,
+    };
+    response.encode().into()
 }
 
 fn policy() -> Policy {
@@ -25,7 +43,7 @@ fn sync(xid: i32, path: &str) -> Bytes {
 
 fn announce(path: &str, is_held: bool) -> FilterStep {
     let request = RequestSummary::new(&Request::Sync { path: path.into() }).expect("it has a path");
-    Announce(Arrival { session: Some(SESSION), timeout_ms: 0, request, is_held, traffic: None })
+    Announce(Arrival { session: Some(SESSION), timeout_ms: 1000, request, is_held, traffic: None })
 }
 
 fn join(frames: &[Bytes]) -> Bytes {
@@ -39,7 +57,35 @@ fn asking() -> Filter {
     let before = Deliver(join(&[connect(), sync(1, "/b")]));
     let expected = [announce("/b", false), announce("/a", true), before];
     assert_eq!(filter.receive(input, &policy()), expected);
+    filter.send(&connect_response(), &policy());
     filter
+}
+
+#[test]
+fn only_the_connections_of_up_escape_the_faults() {
+    let policy = Policy { isolated: vec![SESSION], logs_traffic: true, ..policy() };
+    let close = encode_request(Xid(1), &Request::CloseSession);
+    let own = join(&[connect_with_version(UP_PROTOCOL_VERSION), close.clone()]);
+    assert_eq!(Filter::new(100).receive(own.clone(), &policy), [Deliver(own)]);
+    assert_eq!(Filter::new(100).receive(join(&[connect(), close]), &policy), []);
+}
+
+#[test]
+fn reconnection_can_be_held_and_lost() {
+    let policy = Policy { logs_traffic: true, ..policy() };
+    let holding = || {
+        let mut filter = Filter::new(100);
+        let steps = filter.receive(connect(), &policy);
+        let [Announce(arrival)] = &steps[..] else { panic!("{steps:?}") };
+        assert_eq!((arrival.request.operation, arrival.is_held), (Operation::Reconnect, true));
+        assert_eq!(filter.keep_alive(), []);
+        filter
+    };
+    assert_eq!(holding().decide(Some(Loss::Request), &policy), [LoseRequest(connect()), Close]);
+
+    let mut filter = holding();
+    filter.decide(Some(Loss::Reply), &policy);
+    assert_eq!(filter.send(&connect_response(), &policy), (SendVerdict::DropAndClose, None));
 }
 
 #[test]

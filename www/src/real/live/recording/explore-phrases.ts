@@ -38,8 +38,11 @@ const PHRASES: readonly [Key, RegExp][] = [
   ["recording.phrase.reply", /^the reply to (?<message>.+)$/],
   ["recording.phrase.notificationAfter", /^(?<host>[A-Z]+)'s notification after (?<message>.+)$/],
   ["recording.phrase.notification", /^(?<host>[A-Z]+)'s notification$/],
-  ["recording.phrase.nthRequest", /^(?<host>[A-Z]+)'s (?<n>\d+)(?:st|nd|rd|th) (?<op>\w+ \/.*)$/],
-  ["recording.phrase.request", /^(?<host>[A-Z]+)'s (?<op>\w+ \/.*)$/],
+  [
+    "recording.phrase.nthRequest",
+    /^(?<host>[A-Z]+)'s (?<n>\d+)(?:st|nd|rd|th) (?<op>\w+(?: \/.*)?)$/,
+  ],
+  ["recording.phrase.request", /^(?<host>[A-Z]+)'s (?<op>\w+(?: \/.*)?)$/],
 ];
 /** A fault contains a message, which contains a request. */
 const DEPTH_MAX = 3;
