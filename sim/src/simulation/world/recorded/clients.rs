@@ -74,6 +74,8 @@ pub(crate) struct RealClients {
     keeps_clients: bool,
     /// The session that the latest `expire` fault closes.
     pub(crate) expired_by_fault: Option<SessionId>,
+    /// Whether the recording marks the connections of that fault by their protocol version.
+    marks_injected: bool,
     /// The clients that have sent credentials. `None` stands for those that are not shown, or
     /// whose name now belongs to another session.
     pub(crate) authenticated: Vec<Option<Host>>,
@@ -111,6 +113,20 @@ impl RealClients {
         }
         self.partial_frames.insert(at, frame);
         None
+    }
+
+    /// Returns whether a connect request comes from an `expire` fault. Older recordings do not mark
+    /// it, so there it is any request that lacks a zxid and the read-only flag.
+    fn is_injected(&mut self, request: &ConnectRequest) -> bool {
+        if self.expired_by_fault != Some(request.session) {
+            return false;
+        }
+        let is_marked = request.protocol_version != 0;
+        self.marks_injected |= is_marked;
+        if self.marks_injected {
+            return is_marked;
+        }
+        (request.last_zxid_seen, request.read_only) == (Zxid::ZERO, None)
     }
 
     fn forget_connection(&mut self, at: ServerConn) {
@@ -304,9 +320,7 @@ impl World {
     /// Assigns a connection to the client that its connect request identifies, or to a new one.
     fn connect_real_client(&mut self, at: ServerConn, request: &ConnectRequest) -> Option<()> {
         let (sid, server_conn) = at;
-        let is_injected = self.real_clients()?.expired_by_fault == Some(request.session)
-            && (request.last_zxid_seen, request.read_only) == (Zxid::ZERO, None);
-        if is_injected {
+        if self.recording_mut().clients.is_injected(request) {
             return None;
         }
 
