@@ -29,11 +29,11 @@ test.for(readdirSync(TUTORIALS))("%s uses the labels and pictures of its languag
     },
   }).parse(readFileSync(join(TUTORIALS, name), "utf8"));
 
-  expect(labels).not.toEqual([]);
+  // Only a tutorial that stays in the terminal has neither.
+  expect(labels.length > 0).toBe(pictures.length > 0);
   expect(labels.filter((label) => !messages.includes(withoutNumbers(label)))).toEqual([]);
   // Markdown does not end bold text between a punctuation mark and a Chinese character.
   expect(html).not.toContain("**");
-  expect(pictures).not.toEqual([]);
   expect(pictures.filter((path) => !path.endsWith(`.${language}.webp`))).toEqual([]);
 });
 

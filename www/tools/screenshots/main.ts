@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { preview } from "vite";
 
-import { clientBug } from "./client-bug.ts";
 import { ensemble } from "./ensemble.ts";
 import { ending, lab } from "./lab.ts";
 import { learn } from "./learn.ts";
@@ -16,7 +15,7 @@ import { CHROMIUM, DIST, SCRATCH, WWW } from "./paths.ts";
 import { readme } from "./readme.ts";
 import { type OpenTab, Tab, VIEWPORT } from "./tab.ts";
 
-const SCRIPTS = { readme, lab, ending, lecture, ensemble, "client-bug": clientBug, log, learn };
+const SCRIPTS = { readme, lab, ending, lecture, ensemble, log, learn };
 type Name = keyof typeof SCRIPTS;
 
 const NAMES = Object.keys(SCRIPTS) as Name[];

@@ -11,5 +11,3 @@ export const SCRATCH = join(WWW, "../target/screenshots");
 
 export const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
 export const ZABLAB = process.env["ZABLAB"] ?? join(WWW, "../target/ci/zablab");
-/** A Python with kazoo and pytest, which `cargo xtask test interop` installs. */
-export const PYTHON = process.env["KAZOO_PYTHON"] ?? join(WWW, "../target/venv/bin/python");
