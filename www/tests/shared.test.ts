@@ -35,7 +35,7 @@ test("values are unchanged, even if their hashes collide", () => {
   fc.assert(
     fc.property(fc.array(fc.jsonValue()), (values) => {
       const text = JSON.stringify([alike, values, values]);
-      const read: unknown = JSON.parse(text);
+      const read = JSON.parse(text) as unknown[];
       shareParts(read);
       expect(JSON.stringify(read)).toBe(text);
     }),

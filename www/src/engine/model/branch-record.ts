@@ -30,7 +30,7 @@ import type { Heard } from "./host-knowledge";
 import { type Hold, type Life, MessageIndex } from "./message-index";
 import type { PhaseState } from "./phases-and-outages";
 import { shareOnce } from "./deduplicate-frames";
-import { Story } from "./story";
+import { lastNotAfterBy, Story } from "./story";
 import {
   type ActionAt,
   addState,
@@ -125,9 +125,16 @@ export class BranchRecord {
       merged.count === heartbeats.length &&
       merged.own === own.length;
     if (isCurrent) return merged.lives;
-    const lives = own.concat(heartbeats).sort((a, b) => a.sent - b.sent);
+    const lives = inOrderSent(own, heartbeats);
     this.#merged = { own: own.length, heartbeats, count: heartbeats.length, lives };
     return lives;
+  }
+
+  /** The part of `lives` that was sent between two positions, inclusive. */
+  sentBetween(from: number, to: number): Life[] {
+    const own = sentIn(this.#messages.all, from, to);
+    const heartbeats = sentIn(this.heartbeats?.lives ?? NONE, from, to);
+    return heartbeats.length === 0 ? own : inOrderSent(own, heartbeats);
   }
 
   /** For a step of an idle period that is not loaded, this is an `OmittedFrame`. */
@@ -204,9 +211,7 @@ export class BranchRecord {
 
   /** A host's last contact with a peer, unless the host has stopped since. */
   heard(host: Host, peer: Host, position: number): Heard | undefined {
-    const track = this.#tracks.heard.get(`${host} ${peer}`);
-    const started = this.#tracks.running.get(host)?.changed(position) ?? 0;
-    const heard = track && track.changed(position) >= started ? track.at(position) : undefined;
+    const heard = this.#recordedContact(host, peer, position);
 
     const contacts = this.#periodAt(position)?.contacts ?? NONE;
     if (!contacts.some(({ from, to }) => from === peer && to === host)) return heard;
@@ -488,6 +493,18 @@ export class BranchRecord {
     return routine ? this.#tracks.allMoments : this.#tracks.moments;
   }
 
+  /** Like `heard`, without the heartbeats of an idle period that the position lies in. */
+  #recordedContact(host: Host, peer: Host, position: number): Heard | undefined {
+    const track = this.#tracks.heard.get(`${host} ${peer}`);
+    const contact = track?.at(position);
+    if (!track || !contact) return undefined;
+
+    const changed = track.changed(position);
+    const started = this.#tracks.running.get(host)?.changed(position) ?? 0;
+    if (changed < started) return undefined;
+    return "kind" in contact ? { at_us: this.timeAt(changed), message: contact } : contact;
+  }
+
   #periodAt(position: number): Period | undefined {
     if (this.#frames[position]) return undefined;
     const period = this.#tracks.periods.at(position);
@@ -556,18 +573,19 @@ export class BranchRecord {
       disturbedMessages.set(frame.narration, messages.disturbed);
     }
 
-    const narration = frame.narration;
-    const moment = { position, at_us, narration };
+    const { narration } = frame;
     for (const flight of messages.delivered) {
-      const earlier = flight.quiet ? this.heard(flight.to, flight.from, position) : undefined;
-      const message = flight.quiet ? (earlier?.message ?? null) : flight;
-      tracks.heard.of(`${flight.to} ${flight.from}`).push(position, { at_us, message });
+      const contact = flight.quiet
+        ? { at_us, message: this.heard(flight.to, flight.from, position)?.message ?? null }
+        : flight;
+      tracks.heard.of(`${flight.to} ${flight.from}`).push(position, contact);
       if (flight.kind !== "NOTIFICATION") continue;
-      tracks.notifications.of(flight.to).push(position, { ...moment, flight });
+      tracks.notifications.of(flight.to).push(position, { position, at_us, narration, flight });
     }
 
-    if (narration.length > 0) tracks.allMoments.push(position, moment);
-    if (narration.length > 0 && !noise) tracks.moments.push(position, moment);
+    // A frame has the fields of a moment, and a copy per step would add up in a long run.
+    if (narration.length > 0) tracks.allMoments.push(position, frame);
+    if (narration.length > 0 && !noise) tracks.moments.push(position, frame);
     this.#addKeyMoment(frame);
     if (frame.mark) tracks.marks.push(position, { position, mark: frame.mark });
     if (frame.broken.length > 0) {
@@ -593,6 +611,15 @@ export class BranchRecord {
     );
   }
 }
+
+function sentIn(lives: readonly Life[], from: number, to: number): Life[] {
+  const countUpTo = (position: number): number =>
+    lastNotAfterBy(lives, position, ({ sent }) => sent) + 1;
+  return lives.slice(countUpTo(from - 1), countUpTo(to));
+}
+
+const inOrderSent = (some: readonly Life[], others: readonly Life[]): Life[] =>
+  some.concat(others).sort((a, b) => a.sent - b.sent);
 
 const inOrder = (some: Moment[], others: Moment[]): Moment[] =>
   some.concat(others).sort((a, b) => a.position - b.position);

@@ -31,6 +31,10 @@ export type OpenExercise = Exercise & { guess?: string | null };
 export type Action = { line: string } | { step: string };
 /** The number of steps that a search for causes takes before other requests get their turn. */
 const SEARCH_SLICE_STEPS = 1_500;
+/** With fewer, the simulator would wait whenever the page collects garbage or draws. */
+const REQUESTS_AHEAD_MAX = 8;
+/** About how many steps of a busy run an abridged response covers. */
+const STEPS_PER_RESPONSE = 1_000;
 /** The requests that change the simulator's state. */
 const MUTATING: readonly Request["do"][] = ["open", "advance", "step", "act", "seek", "without"];
 
@@ -368,18 +372,22 @@ export class BranchingRun {
       return;
     }
 
-    // One request is always ahead, so that the simulator works while the page indexes a response.
-    let next = this.#fetchAbridged(branch, from, to, false);
+    // Requests are sent ahead, so that the simulator works while the page indexes a response.
+    const requests = [this.#fetchAbridged(branch, from, to, false)];
     while (record.length <= to) {
-      const current = next;
-      next = this.#fetchAbridged(branch, from, to, true);
-      // If the current request fails, so does the next one, which is then never awaited.
-      next.catch(() => undefined);
-      const steps = await current;
-      if (steps.frames.length === 0) throw new Error(`no frame at ${to} of branch ${branch}`);
+      const ahead = Math.min(REQUESTS_AHEAD_MAX, (to + 1 - record.length) / STEPS_PER_RESPONSE);
+      while (requests.length < 1 + ahead) {
+        const request = this.#fetchAbridged(branch, from, to, true);
+        // If one request fails, so do the later ones, which are then never awaited.
+        request.catch(() => undefined);
+        requests.push(request);
+      }
+
+      const steps = await requests.shift();
+      if (!steps?.frames.length) throw new Error(`no frame at ${to} of branch ${branch}`);
       record.appendSteps(steps);
     }
-    await next;
+    await Promise.all(requests);
   }
 
   /** With `resume`, the steps continue those of the previous request. They may end before `to`. */

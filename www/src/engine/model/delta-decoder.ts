@@ -24,7 +24,7 @@ export class DeltaDecoder {
     this.#serverCount += 1;
 
     const previous = this.#servers.get(server.sid);
-    const up = changes && previous?.up ? { ...previous.up, ...changes } : server.up;
+    const up = changes && previous?.up ? changed(previous.up, changes) : server.up;
     const log = this.#sharedLog(joined(previous?.log, repeated, server.log));
 
     const complete = { ...server, up, log };
@@ -50,6 +50,10 @@ export class DeltaDecoder {
     this.#clients.set(client.host, complete);
     return complete;
   }
+}
+
+function changed<T extends object>(previous: T, changes: Partial<T>): T {
+  return Object.keys(changes).length === 0 ? previous : { ...previous, ...changes };
 }
 
 function joined<T>(

@@ -2,7 +2,6 @@
 import type { MessageFrame, Host, TimelineMark } from "../types";
 import type { Times } from "./comparison";
 import type { BranchRecord } from "./branch-record";
-import { sentBetween } from "./diagram-span";
 
 /** Counts the messages that each host sent in `count` intervals of `step` story ms from `from`. */
 export function densityOf(
@@ -18,7 +17,7 @@ export function densityOf(
   const begin = times.place(Math.max(0, from)).position;
   const sent = new Map<Host, number[]>();
   let interval = 0;
-  for (const life of sentBetween(record, begin, ends.at(-1) ?? begin)) {
+  for (const life of record.sentBetween(begin, ends.at(-1) ?? begin)) {
     while (interval < count && life.sent >= (ends[interval] ?? Infinity)) interval += 1;
     if (interval === count) break;
     if (!shows(life.flight)) continue;

@@ -4,7 +4,7 @@ import type { Times } from "./comparison";
 import { cutPeriods } from "./partition-periods";
 import { serverHost } from "./hosts";
 import type { BranchRecord, Life } from "./branch-record";
-import { gapMs, lastNotAfterBy } from "./story";
+import { gapMs } from "./story";
 
 /** A part of a host's line with one role. */
 export type Band = { role: string; from: number; to: number };
@@ -113,15 +113,8 @@ function writesOf(
 /** The messages in flight at any time between two positions, in the order sent. */
 const inFlightBetween = (record: BranchRecord, from: number, to: number): Life[] => [
   ...record.around(from).filter(({ sent, end }) => sent < from && (end === null || end >= from)),
-  ...sentBetween(record, from, to),
+  ...record.sentBetween(from, to),
 ];
-
-/** The messages sent between two positions, inclusive. */
-export function sentBetween({ lives }: BranchRecord, from: number, to: number): Life[] {
-  const upTo = (position: number): number =>
-    lastNotAfterBy(lives, position, ({ sent }) => sent) + 1;
-  return lives.slice(upTo(from - 1), upTo(to));
-}
 
 /**
  * If no message is in flight during a range, returns the step that sends the next one up to `seen`,

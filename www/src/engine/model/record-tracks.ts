@@ -49,8 +49,8 @@ export const createTracks = () => ({
   deadlines: new TrackMap<Sid, Deadline | null>(),
   /** Each server's last state in which it learned of commits, until it stops. */
   informed: new TrackMap<Sid, ServerFrame | null>(),
-  /** By receiver and sender, such as `s1 s2`. */
-  heard: new TrackMap<string, Heard>(),
+  /** By receiver and sender, such as `s1 s2`. To save memory, a message stands for its delivery. */
+  heard: new TrackMap<string, Heard | MessageFrame>(),
   /** Whether each host that has ever run is running. */
   running: new TrackMap<Host, boolean>(),
   clients: new TrackMap<Host, ClientFrame>(),

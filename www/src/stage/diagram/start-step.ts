@@ -2,7 +2,6 @@
 import type { MessageFrame } from "../../engine/types";
 import { sidOf } from "../../engine/model/hosts";
 import type { BranchRecord } from "../../engine/model/branch-record";
-import { sentBetween } from "../../engine/model/diagram-span";
 
 /** A step at which a diagram can begin: a client's request, or an action such as a crash. */
 export type Start = { position: number } & (
@@ -16,7 +15,8 @@ const isRequest = ({ family, from, quiet }: MessageFrame): boolean =>
 
 /** Returns the starts before a position, in order. */
 export function startsBefore(record: BranchRecord, position: number): Start[] {
-  const requests = sentBetween(record, 0, position)
+  const requests = record
+    .sentBetween(0, position)
     .filter(({ flight }) => isRequest(flight))
     .map(({ flight, sent }) => ({ position: sent, request: flight }));
   const actions = record
