@@ -32,6 +32,9 @@ export type Trial = {
 export const isCause = ({ verdict }: Suspect): boolean =>
   verdict === "needed" || verdict === "alternative";
 
+/** A constant, so that what is derived from it is not computed again at every step. */
+const NO_CAUSES: readonly Suspect[] = [];
+
 export class CauseSearch {
   readonly #lab: LabApi;
   #search = $state.raw<{ question: Question; state: SearchState } | null>(null);
@@ -52,9 +55,9 @@ export class CauseSearch {
   }
 
   /** The causes that have been found, in the order of their numbers. */
-  get causes(): Suspect[] {
+  get causes(): readonly Suspect[] {
     const state = this.current?.state;
-    return state?.is === "done" ? state.explanation.suspects.filter(isCause) : [];
+    return state?.is === "done" ? state.explanation.suspects.filter(isCause) : NO_CAUSES;
   }
 
   get isVisiting(): boolean {

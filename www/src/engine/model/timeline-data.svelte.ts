@@ -65,7 +65,12 @@ export class TimelineData {
     return changes.map(({ position, state }) => ({ at: this.#point(position), state }));
   });
   readonly phases: PhaseSpan[] = $derived(phaseSpans(this.#changes, this.#point(this.#position)));
-  readonly outages: Outage[] = $derived(outageSpans(this.#changes, this.#point(this.#position)));
+  readonly #outagesAtLastPhase = $derived(outageSpans(this.#changes, this.#point(this.#lastPhase)));
+  readonly outages: Outage[] = $derived.by(() => {
+    // Only an open outage grows with every step.
+    if (!this.#outagesAtLastPhase.at(-1)?.open) return this.#outagesAtLastPhase;
+    return outageSpans(this.#changes, this.#point(this.#position));
+  });
 
   constructor(session: SimulatorSession, playback: Playback) {
     this.#session = session;

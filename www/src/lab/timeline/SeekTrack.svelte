@@ -50,7 +50,8 @@
   const position = $derived(lab.position);
 
   const search = $derived(causeSearchOf(lab));
-  const annotations = $derived(annotationsOf(lab, names, violationsFrom, search.causes));
+  const { causes } = $derived(search);
+  const annotations = $derived(annotationsOf(lab, names, violationsFrom, causes));
   const lastKeyMoment = $derived(lab.recording?.record.keyMoment(seen));
   const keyMoments = $derived.by(() => {
     const { record, story } = lab.recording ?? {};
