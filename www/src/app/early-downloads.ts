@@ -10,6 +10,7 @@ import { hasVisited } from "./first-visit";
 
 const lesson = lessonRouteOf(window.location.hash);
 const route = routeOf(window.location.hash);
+const isEmbedded = new URLSearchParams(window.location.search).has("embed");
 
 // Whatever fails here is requested again by the page, which reports the failure.
 const messages = fetchFirst(wantedLanguage()).catch(() => undefined);
@@ -30,13 +31,19 @@ if (lesson) {
   const id = lesson.address.split("/")[2] ?? "";
   const startSimulator = preloadWorker();
   const recorded = fetchFirstStep(id)?.catch(() => []);
-  void Promise.allSettled([fetchLessonFiles(id), fetchMessages(wantedLanguage(), "lesson")]);
-  void messages.then(async () => {
-    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
-    // Downloads share the bandwidth. These wait, so that the main script runs while they arrive.
+  const texts = Promise.allSettled([fetchLessonFiles(id)]);
+  void fetchMessages(wantedLanguage(), "lesson").catch(() => undefined);
+  // Downloads share the bandwidth. These wait, so that the main script runs while they arrive, but
+  // they must be requested before it has arrived, or the connection would be idle.
+  void Promise.race([texts, messages]).then(async () => {
     if (lessonScripts) document.head.append(lessonScripts.content);
     startSimulator();
+    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
   });
+} else if (route.name === "lab" && route.link !== null && !isEmbedded) {
+  // A link has no prerecorded answers, so nothing is shown until the simulator has loaded.
+  const startSimulator = preloadWorker();
+  void messages.then(startSimulator);
 }
 if (courseScripts && route.name === "learn") document.head.append(courseScripts.content);
 
@@ -50,8 +57,7 @@ export const hasLiveEnsemble = navigation?.serverTiming?.some(({ name }) => name
 
 /** True for a first visit to the bare address, and for the front door's own route. */
 export const opensAtDoor =
-  !new URLSearchParams(window.location.search).has("embed") &&
-  (route.name === "start" || (window.location.hash === "" && !hasVisited()));
+  !isEmbedded && (route.name === "start" || (window.location.hash === "" && !hasVisited()));
 
 function recordedRun(): Promise<{ default: readonly Known[] }> | null {
   if (opensAtDoor) return import("virtual:front-door");
