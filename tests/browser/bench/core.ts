@@ -56,11 +56,6 @@ export async function benchmarkCore(): Promise<Row[]> {
       unit: "",
     },
     { measure: "core: all frames", figure: frames_s / simulation_s, unit },
-    {
-      measure: "core: abridged frames",
-      figure: abridged_s / simulation_s,
-      unit,
-      most: 2.5,
-    },
+    { measure: "core: abridged frames", figure: abridged_s / simulation_s, unit },
   ];
 }

@@ -203,7 +203,7 @@ export async function diagram({ tab }: Long): Promise<Row[]> {
   const { page } = tab;
   // Warm-up.
   await draws(tab);
-  const without = await draws(tab);
+  const withStage = await draws(tab);
   const open = await tab.cost(async () => {
     await page.keyboard.press("s");
     await waitFor(page, () => document.querySelector(".diagram .lanes .grid"));
@@ -218,21 +218,24 @@ export async function diagram({ tab }: Long): Promise<Row[]> {
       return enabled;
     }, direction);
   while (await zoom("in")) await tab.painted();
-  const [moving, seeks]: [number[], number[]] = [[], []];
+  const whole: number[] = [];
+  const extra: number[] = [];
+  const seeks: number[] = [];
   do {
-    moving.push(
-      quantile(
-        (await draws(tab)).map((cost, index) => cost - (without[index] ?? NaN)),
-        0.95,
-      ),
-    );
+    const costs = await draws(tab);
+    // Both views show the same steps, so the work of the timeline and the caption cancels out.
+    const differences = costs.map((cost, index) => cost - (withStage[index] ?? NaN));
+    whole.push(quantile(costs, 0.95));
+    extra.push(quantile(differences, 0.95));
     seeks.push(await tab.cost(() => goTo(tab, scattered(seeks.length))));
   } while (await zoom("out"));
   return [
     { measure: "diagram, first open", figure: open, unit: "ms", most: 200 },
+    { measure: "stage, a frame, p95", figure: quantile(withStage, 0.95), unit: "ms" },
+    { measure: "diagram, a frame, p95 at the worst zoom", figure: Math.max(...whole), unit: "ms" },
     {
-      measure: "diagram, a frame, p95 at the worst zoom",
-      figure: Math.max(...moving),
+      measure: "diagram, a frame minus the stage's, p95 at the worst zoom",
+      figure: Math.max(...extra),
       unit: "ms",
       most: 6,
     },
