@@ -13,7 +13,7 @@ import {
   layoutLanes,
 } from "../src/stage/diagram/layout";
 import { messageTitle } from "../src/stage/diagram/names";
-import { distanceTo, type Plot, plotOf, xAt } from "../src/stage/diagram/plot";
+import { distanceTo, type Plot, plotOf, type Segment, xAt } from "../src/stage/diagram/plot";
 import { DEFAULT_SCALES } from "../src/stage/diagram/zoom.svelte";
 import { diagramRanges } from "../src/lab/export/diagram-ranges";
 import { loadBundles } from "../src/i18n/t.svelte";
@@ -116,6 +116,45 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])(
     }
   },
 );
+
+test("labels that scroll into view have no defects, and leave the others in place", async () => {
+  const lab = await labAfter(
+    "given servers 5",
+    "given delay 10ms",
+    "start all",
+    "c1: connect 1",
+    "run for 2s",
+    "c1: create /a sequential times 3",
+    "run for 1s",
+  );
+  const { record, story } = defined(lab.recording);
+  const layout = layoutLanes(hostsOf(record), 580);
+  const scale = DEFAULT_SCALES.normal;
+  const view = { left: -Infinity, right: Infinity };
+  const settled = new WeakMap<Segment, Label | null>();
+  const drawFrom = (from: number, previous?: Plot): Drawn => {
+    const range = { from, to: from + 2_000 / scale, origin: 0, scale };
+    const window = { ...range, heartbeats: false, filter: () => true };
+    const plot = plotOf({ record, times: story }, layout, window, previous);
+    const labels = placeLabels(plot, layout, { bounds: view, rank: () => 2, settled });
+    return { plot, layout, view, labels };
+  };
+
+  let before = drawFrom(0);
+  const seen = new Set(before.labels);
+  for (let left = 400; left < lab.duration * scale; left += 400) {
+    const now = drawFrom(left / scale, before.plot);
+    expect(defectsOf(now)).toEqual([]);
+
+    const staying = before.labels.filter(
+      ({ segment }) => segment.from.x > left && segment.to.x < left + 1_000,
+    );
+    for (const label of staying) expect(now.labels).toContain(label);
+    for (const label of now.labels) seen.add(label);
+    before = now;
+  }
+  expect([...seen].some(({ center }) => center.x > 2_000)).toBe(true);
+});
 
 describe("an image of the diagram", () => {
   function names(lab: Lab): string[] {

@@ -12,12 +12,14 @@
   /** Room for the arrows that end and start at the edges of a box. */
   const PADDING = 2;
 
+  /** Keyed by place, so that scrolling changes only the boxes that come and go. */
+  const boxes = $derived(new Map(plot.disks.map(({ box }) => [JSON.stringify(box), box])));
   const names = $derived(
-    plot.disks
-      .filter(({ box }) => box.right - box.left >= NAME_WIDTH + 2 * PADDING)
-      .map(({ box }) => {
+    [...boxes]
+      .filter(([, box]) => box.right - box.left >= NAME_WIDTH + 2 * PADDING)
+      .map(([key, box]) => {
         const center = { x: (box.left + box.right) / 2, y: box.top + DISK_HEIGHT / 2 };
-        return { ...center, box: boxAround(center, NAME_WIDTH, DISK_HEIGHT) };
+        return { key, ...center, box: boxAround(center, NAME_WIDTH, DISK_HEIGHT) };
       })
       .filter(({ box }) => !plot.milestones.some((milestone) => overlaps(box, milestone.box))),
   );
@@ -27,10 +29,10 @@
   );
 </script>
 
-{#each plot.disks as { box }, index (index)}
+{#each boxes as [key, box] (key)}
   <rect x={box.left} y={box.top} width={box.right - box.left} height={DISK_HEIGHT} rx="3" />
 {/each}
-{#each visible.current as { x, y }, index (index)}
+{#each visible.current as { key, x, y } (key)}
   <text {x} y={y + 4} text-anchor="middle">{NAME}</text>
 {/each}
 

@@ -7,6 +7,7 @@
   import type { Host, MessageFrame, MessageId } from "../../engine/types";
   import type { Fold, LabApi } from "../../engine/model/api";
   import type { Arrow } from "../../engine/model/diagram-span";
+  import { currentLanguage } from "../../i18n/t.svelte";
   import { band } from "../pieces/lane-band";
   import Marks from "../pieces/Marks.svelte";
   import { buffered } from "../../ui/buffered.svelte";
@@ -19,12 +20,12 @@
   import PartitionBands from "./PartitionBands.svelte";
   import Density from "./Density.svelte";
   import FsyncBoxes from "./FsyncBoxes.svelte";
-  import { placeLabels } from "./label-placement";
+  import { type Label, placeLabels } from "./label-placement";
   import { AXIS_HEIGHT, CUT_BAR_HEIGHT, type LaneLayout, type Track } from "./layout";
   import type { MessageOrder } from "./message-selection.svelte";
   import MessageLabels from "./MessageLabels.svelte";
   import Milestones from "./Milestones.svelte";
-  import { OVERVIEW_SCALE, plotOf, type Segment } from "./plot";
+  import { OVERVIEW_SCALE, type Plot, plotOf, type Segment } from "./plot";
 
   type Props = {
     lab: LabApi;
@@ -107,7 +108,11 @@
   const view = $derived({ left: offset + EDGE, right: offset + width - EDGE });
   const seenView = $derived({ left: offset + EDGE, right: offset + seenWidth });
 
-  const plot = $derived(plotOf(track, layout, { from, to, origin, scale, heartbeats, filter }));
+  let lastPlot: Plot | undefined;
+  const plot = $derived.by(() => {
+    lastPlot = plotOf(track, layout, { from, to, origin, scale, heartbeats, filter }, lastPlot);
+    return lastPlot;
+  });
   const isFaint = ({ id }: MessageFrame): boolean =>
     highlighted !== null && id !== selected && !highlighted.has(id);
   // While the window scrolls, the labels are not placed again at every step.
@@ -116,7 +121,14 @@
   const rank = ({ arrow: { flight, from } }: Segment): number =>
     flight.id === selected ? 0 : isFaint(flight) ? 3 : from === markedTime ? 1 : 2;
   const segments = $derived(plot.segments.toSorted((a, b) => rank(b) - rank(a)));
-  const labels = $derived(placeLabels(plot, layout, { bounds: still ? view : UNBOUNDED, rank }));
+  /** While the window scrolls, labels keep their places, until their ranks or texts change. */
+  const settled = $derived.by(() => {
+    void [selected, highlighted, currentLanguage()];
+    return still ? undefined : new WeakMap<Segment, Label | null>();
+  });
+  const labels = $derived(
+    placeLabels(plot, layout, { bounds: still ? view : UNBOUNDED, rank, settled }),
+  );
 
   const seenCount = buffered(() => plot.moments.findLastIndex(({ story }) => story <= seen) + 1);
   const axis = $derived(
@@ -199,24 +211,12 @@
     width = measured.width;
   })}
 >
-  <div class="plot" style:height={rem(height)} aria-hidden="true">
-    <svg {viewBox} style:width={rem(width)}>
-      {#each lanes as [host, y] (host)}<path class="grid" d="M0 {y}H{width}" />{/each}
-    </svg>
-    <svg
-      class="scrolled"
-      {viewBox}
-      style:width={rem(width)}
-      style:transform={translation}
-      {@attach scroll}
-    >
-      {#each axis as { kind, x } (x)}
-        {#if kind !== "fold"}<path class="grid" d="M{x} 0V{height}" />{/if}
-      {/each}
-      {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
-    </svg>
-    <!-- This viewport hides the roles and writes that the user has not seen yet. -->
-    <div class="plot" style:width={rem(seenWidth)} style:height={rem(height)}>
+  <!-- Whatever is drawn before the width is known would have to be drawn again. -->
+  {#if width > 0}
+    <div class="plot" style:height={rem(height)} aria-hidden="true">
+      <svg {viewBox} style:width={rem(width)}>
+        {#each lanes as [host, y] (host)}<path class="grid" d="M0 {y}H{width}" />{/each}
+      </svg>
       <svg
         class="scrolled"
         {viewBox}
@@ -224,60 +224,75 @@
         style:transform={translation}
         {@attach scroll}
       >
-        <PartitionBands {cuts} {layout} />
-        {#each plot.lines as { host, bands } (host)}
-          {#each bands as role, index (index)}
-            {@const line = band(role.role, (role.to - role.from) * scale)}
-            <Marks marks={[{ ...line, dx: xOf(role.from), dy: yOf(host) }]} />
-          {/each}
+        {#each axis as { kind, x } (x)}
+          {#if kind !== "fold"}<path class="grid" d="M{x} 0V{height}" />{/if}
         {/each}
-        <FsyncBoxes {plot} view={seenView} />
-        {#if scale < OVERVIEW_SCALE}
-          <g transform="translate({xOf(from)} 0)">
-            <Density
-              {track}
-              {lanes}
-              {from}
-              {to}
-              {scale}
-              filter={(message) => (heartbeats || !message.quiet) && filter(message)}
-            />
-          </g>
-        {/if}
+        {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
+      </svg>
+      <!-- This viewport hides the roles and writes that the user has not seen yet. -->
+      <div class="plot" style:width={rem(seenWidth)} style:height={rem(height)}>
+        <svg
+          class="scrolled"
+          {viewBox}
+          style:width={rem(width)}
+          style:transform={translation}
+          {@attach scroll}
+        >
+          <PartitionBands {cuts} {layout} />
+          {#each plot.lines as { host, bands } (host)}
+            {#each bands as role, index (index)}
+              {@const line = band(role.role, (role.to - role.from) * scale)}
+              <Marks marks={[{ ...line, dx: xOf(role.from), dy: yOf(host) }]} />
+            {/each}
+          {/each}
+          <FsyncBoxes {plot} view={seenView} />
+          {#if scale < OVERVIEW_SCALE}
+            <g transform="translate({xOf(from)} 0)">
+              <Density
+                {track}
+                {lanes}
+                {from}
+                {to}
+                {scale}
+                filter={(message) => (heartbeats || !message.quiet) && filter(message)}
+              />
+            </g>
+          {/if}
+        </svg>
+      </div>
+      <svg {viewBox} style:width={rem(width)}>
+        <path class="now" d="M{Math.round((now - left) * scale)} {CUT_BAR_HEIGHT}V{height}" />
+        {#each cuts as period, index (index)}
+          {@const label = cutLabel(period.names, period, seenView)}
+          {#if label}<text class="cut" x={label.x} y="13">{label.text}</text>{/if}
+        {/each}
+      </svg>
+      <svg
+        class="scrolled"
+        {viewBox}
+        style:width={rem(width)}
+        style:transform={translation}
+        {@attach scroll}
+      >
+        {#if causalPath?.length}<path class="causal-path" d="M{causalPath.join('L')}" />{/if}
+        <Arrows {segments} {seen} {selected} {isFaint} />
+        <Milestones milestones={plot.milestones} {seen} {seenPosition} />
+        <MessageLabels {labels} {view} {seen} {selected} {isFaint} />
       </svg>
     </div>
-    <svg {viewBox} style:width={rem(width)}>
-      <path class="now" d="M{Math.round((now - left) * scale)} {CUT_BAR_HEIGHT}V{height}" />
-      {#each cuts as period, index (index)}
-        {@const label = cutLabel(period.names, period, seenView)}
-        {#if label}<text class="cut" x={label.x} y="13">{label.text}</text>{/if}
-      {/each}
-    </svg>
-    <svg
-      class="scrolled"
-      {viewBox}
-      style:width={rem(width)}
-      style:transform={translation}
-      {@attach scroll}
-    >
-      {#if causalPath?.length}<path class="causal-path" d="M{causalPath.join('L')}" />{/if}
-      <Arrows {segments} {seen} {selected} {isFaint} />
-      <Milestones milestones={plot.milestones} {seen} {seenPosition} />
-      <MessageLabels {labels} {view} {seen} {selected} {isFaint} />
-    </svg>
-  </div>
-  <div class="plot axis" style:height={rem(AXIS_HEIGHT)} aria-hidden="true">
-    <svg
-      class="scrolled"
-      viewBox="0 0 {width} {AXIS_HEIGHT}"
-      style:width={rem(width)}
-      style:transform={translation}
-      {@attach scroll}
-    >
-      <Axis labels={axis} {view} />
-    </svg>
-  </div>
-  {#if currentCut}<p class="visually-hidden">{currentCut.names[0]}</p>{/if}
+    <div class="plot axis" style:height={rem(AXIS_HEIGHT)} aria-hidden="true">
+      <svg
+        class="scrolled"
+        viewBox="0 0 {width} {AXIS_HEIGHT}"
+        style:width={rem(width)}
+        style:transform={translation}
+        {@attach scroll}
+      >
+        <Axis labels={axis} {view} />
+      </svg>
+    </div>
+    {#if currentCut}<p class="visually-hidden">{currentCut.names[0]}</p>{/if}
+  {/if}
 </div>
 
 <style>

@@ -217,7 +217,7 @@
       </Lazy>
     {:else if shown === "table"}
       <EventTable {lab} {messages} {search} {room} onmessage={selectMessage} />
-    {:else}
+    {:else if room !== UNMEASURED}
       <BranchDiagram
         {lab}
         {messages}

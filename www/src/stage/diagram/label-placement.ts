@@ -24,6 +24,8 @@ const INSET = 10;
 /** Another message's arrow stays this much further from a label's center than its own. */
 const LEAD = 4;
 const CROSS_SIZE = 12;
+/** About how far a wide label can extend beyond its arrow. */
+const LABEL_REACH = 200;
 /** The positions within a gap, as shares of its free height. A wider gap has more of them. */
 const STOPS = [0.5, 0.25, 0.75, 0, 1, 0.125, 0.375, 0.625, 0.875];
 /** What makes a position worse. `crossing` counts for each other arrow under the label. */
@@ -45,6 +47,11 @@ export type LabelOptions = {
   bounds: Extent;
   /** Lower ranks get the first pick. Rank 0 is labeled however many arrows cross it. */
   rank: (segment: Segment) => number;
+  /**
+   * The arrows that earlier calls have labeled or left without a label. They stay as they are, and
+   * this call adds its own, so that scrolling places only the labels that come into view.
+   */
+  settled?: WeakMap<Segment, Label | null> | undefined;
 };
 
 /**
@@ -52,12 +59,20 @@ export type LabelOptions = {
  * that one long label does not displace several others.
  */
 export function placeLabels(plot: Plot, layout: LaneLayout, options: LabelOptions): Label[] {
-  const { bounds, rank } = options;
+  const { bounds, rank, settled } = options;
   const segments = plot.segments.filter(({ from, to }) =>
     isNear({ left: from.x, right: to.x }, bounds),
   );
   const placer = new Placer(plot, segments, layout, bounds);
-  const groups = requestsOf(segments, rank).slice(0, LABELED_MAX);
+  for (const segment of segments) {
+    const label = settled?.get(segment);
+    if (label) placer.labels.set(segment, label);
+  }
+
+  const groups = requestsOf(segments, rank)
+    .slice(0, LABELED_MAX)
+    .filter((copies) => !copies.some(({ segment }) => settled?.get(segment)))
+    .filter((copies) => !copies.every(({ segment }) => settled?.has(segment)));
   const hasPills = layout.spacing >= PILLS.spacing && plot.scale >= PILLS.scale;
   const names: LabelForm[] = hasPills ? ["name", "slim-name"] : ["slim-name"];
   const limit = ({ segment }: Request): number => (rank(segment) === 0 ? Infinity : COST_MAX);
@@ -65,6 +80,12 @@ export function placeLabels(plot: Plot, layout: LaneLayout, options: LabelOption
     copies.find((request) => names.some((form) => placer.place(request, form, limit(request)))),
   );
   for (const request of placed) if (request) placer.extend(request, limit(request));
+
+  // Arrows and obstacles beyond the plot are not known yet, and may displace a label near its end.
+  for (const { segment } of groups.flat()) {
+    if (segment.to.x > plot.right - LABEL_REACH) continue;
+    settled?.set(segment, placer.labels.get(segment) ?? null);
+  }
   return [...placer.labels.values()];
 }
 

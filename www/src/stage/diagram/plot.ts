@@ -4,6 +4,7 @@ import { type Cuts, groupCuts } from "../../engine/model/partition-periods";
 import { type Sign, signsOf } from "../../engine/model/diagram-density";
 import { serverHost } from "../../engine/model/hosts";
 import { type Arrow, type Span, spanOf } from "../../engine/model/diagram-span";
+import { isEqual } from "../ensemble/cache";
 import { type Box, boxAround, type Extent, type Point } from "./box";
 import type { LaneLayout, Track } from "./layout";
 
@@ -20,6 +21,8 @@ export type Segment = { arrow: Arrow; from: Point; to: Point };
 
 export type Plot = {
   scale: number;
+  /** The x coordinate at which the time range ends. */
+  right: number;
   lines: Span["lines"];
   moments: Span["moments"];
   segments: Segment[];
@@ -38,20 +41,29 @@ export type PlotWindow = {
   filter: (message: MessageFrame) => boolean;
 };
 
-export function plotOf({ record, times }: Track, { lanes }: LaneLayout, window: PlotWindow): Plot {
+/** Segments that are the same as in `previous` keep their identity, and so are not drawn again. */
+export function plotOf(
+  { record, times }: Track,
+  { lanes }: LaneLayout,
+  window: PlotWindow,
+  previous?: Plot,
+): Plot {
   const { from, to, origin, scale, heartbeats, filter } = window;
   const isOverview = scale < OVERVIEW_SCALE;
   const span = spanOf(record, times, from, to, heartbeats, isOverview);
   const xOf = (time: number): number => (time - origin) * scale;
   const pointOf = (host: Host, time: number): Point => ({ x: xOf(time), y: lanes.get(host) ?? 0 });
   const lines = span.lines.filter(({ host }) => lanes.has(host));
+  const earlier = new Map(previous?.segments.map((segment) => [segment.arrow.flight, segment]));
   const segments = span.arrows
     .filter(({ flight }) => filter(flight) && lanes.has(flight.from) && lanes.has(flight.to))
     .map((arrow) => {
       const start = pointOf(arrow.flight.from, arrow.from);
       const end = pointOf(arrow.flight.to, arrow.to);
       if (arrow.lost) end.y -= Math.sign(end.y - start.y) * SHORTFALL;
-      return { arrow, from: start, to: end };
+      const segment = { arrow, from: start, to: end };
+      const old = earlier.get(arrow.flight);
+      return old && isEqual(old, segment) ? old : segment;
     });
   const disks = lines.flatMap(({ host, writes }) =>
     writes.map((write) => {
@@ -77,7 +89,7 @@ export function plotOf({ record, times }: Track, { lanes }: LaneLayout, window: 
     left: xOf(period.from),
     right: xOf(period.to),
   }));
-  return { scale, lines, moments: span.moments, segments, disks, milestones, cuts };
+  return { scale, right: xOf(to), lines, moments: span.moments, segments, disks, milestones, cuts };
 }
 
 /** The x coordinate of a segment's line at a height. */
