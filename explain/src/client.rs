@@ -1,7 +1,5 @@
 //! What a line of a client's log states.
 
-use crate::event::Word;
-
 /// The state of a session, as its client sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum SessionState {
@@ -87,8 +85,8 @@ pub(crate) struct ClientLine {
     pub state: Option<SessionState>,
     /// `None` for 0x0, and if the line may belong to several sessions.
     pub session: Option<u64>,
-    /// The server that the client used or tried.
-    pub address: Option<Word>,
+    /// The server that the client used or tried, as an index into the table of words.
+    pub address: Option<u32>,
     /// The milliseconds of a silence or a pause, or the bytes of a reply.
     pub amount: Option<u32>,
     /// The negotiated session timeout.

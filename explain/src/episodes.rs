@@ -120,7 +120,7 @@ impl<'a> Episodes<'a> {
         (overlaps && (is_soon || was_down)) || (is_soon && was_down && has_lost_leader)
     }
 
-    /// Returns the episode in which a line's server was absent, or else the server that it is about.
+    /// Returns the episode in which a line's server was absent, or else the one that it is about.
     pub fn of(&self, event: &Event, subject: Option<Sid>) -> Option<usize> {
         let interruption = match event.fact {
             Fact::Client(_) => self.interruption_of(event),

@@ -25,7 +25,9 @@ const CALLER_MS_MAX: i64 = 50;
 const WRAP_WIDTH_MAX: usize = 132;
 const SOURCES_MAX: usize = 200;
 /// With one of these in the input, a line that other programs also write counts as ZooKeeper's.
-const NAMES: [&str; 10] = [
+const NAMES: [&str; 12] = [
+    ":2181",
+    "ConnectionDropped",
     "ookeeper",
     "Keeper",
     "/myid",

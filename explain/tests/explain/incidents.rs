@@ -183,12 +183,22 @@ fn advice_uses_the_log_that_it_would_ask_for() {
 
 #[test]
 fn a_client_has_one_incident_and_one_lane_for_its_expired_session() {
-    let report = explain(&["\
-2031-03-04 10:00:00,000 INFO Session establishment complete on server zk1:2181, session id = 0x1a, negotiated timeout = 6000
-2031-03-04 10:05:00,000 WARN Client session timed out, have not heard from server in 30000ms for session id 0x1a
-2031-03-04 10:05:02,000 WARN Unable to reconnect to ZooKeeper service, session 0x1a has expired
-2031-03-04 10:05:03,000 INFO Session establishment complete on server zk2:2181, session id = 0x2b, negotiated timeout = 6000
-"]);
+    let connected = |server, session| {
+        format!(
+            "Session establishment complete on server {server}:2181, session id = {session}, \
+             negotiated timeout = 6000"
+        )
+    };
+    let report = explain(&[format!(
+        "2031-03-04 10:00:00,000 INFO {}\n\
+         2031-03-04 10:05:00,000 WARN Client session timed out, have not heard from server in \
+         30000ms for session id 0x1a\n\
+         2031-03-04 10:05:02,000 WARN Unable to reconnect to ZooKeeper service, session 0x1a has \
+         expired\n\
+         2031-03-04 10:05:03,000 INFO {}",
+        connected("zk1", "0x1a"),
+        connected("zk2", "0x2b"),
+    )]);
     let [incident] = &report.summary.incidents[..] else {
         panic!("{:?}", report.summary.incidents)
     };
