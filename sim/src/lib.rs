@@ -35,7 +35,8 @@
 //!
 //! # Running a script
 //!
-//! A scenario [`script`] describes a run as text. `docs/develop/formats.md` defines the language.
+//! A scenario [`script`] describes a run as text. The language is defined in
+//! `docs/learn/script-reference.md`.
 //!
 //! ```
 //! use zablab_sim::script;

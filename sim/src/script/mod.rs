@@ -1,7 +1,8 @@
 //! The scenario script language: parsing, printing and execution.
 //!
-//! `docs/develop/formats.md` specifies the grammar. [`mod@parse`] parses scripts, `Display` prints
-//! them, [`predicate`] evaluates predicates, and [`runner`] runs a script on a [`crate::World`].
+//! `docs/learn/script-reference.md` specifies the grammar. [`mod@parse`] parses scripts, `Display`
+//! prints them, [`predicate`] evaluates predicates, and [`runner`] runs a script on a
+//! [`crate::World`].
 
 pub(crate) mod execution;
 pub(crate) mod parsing;
