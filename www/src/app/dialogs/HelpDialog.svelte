@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { version } from "../../../package.json";
   import { KEY_HELP } from "../../lab/actions/keyboard-shortcuts";
   import { t } from "../../i18n/t.svelte";
   import Dialog from "../../ui/Dialog.svelte";
@@ -52,6 +53,7 @@
         {t(stage === "confirm" ? "help.clearAll" : "help.clear")}
       </button>
     </div>
+    <p class="muted">Zablab {version}</p>
   </div>
 </Dialog>
 
