@@ -73,7 +73,7 @@ impl Report {
     /// Fails if they contain no ZooKeeper line.
     pub fn new(reader: Reader) -> Result<Report, Error> {
         let Input { lines, events, words, unrecognized, is_reversed } = reader.finish()?;
-        let mut history = History::new(events, words);
+        let mut history = History::new(events, words, lines.file_starts());
         let order = order::merge(&mut history);
         let voters = known_voters(&history);
 

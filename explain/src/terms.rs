@@ -40,14 +40,16 @@ pub(crate) struct History {
     pub events: Vec<Event>,
     pub terms: Vec<Term>,
     pub words: Vec<String>,
+    /// The index of each file's first line.
+    pub file_starts: Vec<u32>,
     /// The established epochs and their leaders.
     pub epochs: BTreeSet<(u32, Sid)>,
 }
 
 impl History {
-    pub fn new(events: Vec<Event>, words: Vec<String>) -> History {
+    pub fn new(events: Vec<Event>, words: Vec<String>, file_starts: Vec<u32>) -> History {
         let mut history =
-            History { terms: divide(&events), events, words, epochs: BTreeSet::new() };
+            History { terms: divide(&events), events, words, file_starts, epochs: BTreeSet::new() };
         for index in 0..history.terms.len() {
             history.recount(index);
         }

@@ -62,6 +62,11 @@ impl Lines {
         self.blocks
     }
 
+    /// Returns the index of the first line of each file and of each member of an archive.
+    pub fn file_starts(&self) -> Vec<u32> {
+        self.parts.iter().map(|part| part.start).collect()
+    }
+
     fn part(&self, line: u32) -> &Part {
         &self.parts[self.parts.partition_point(|part| part.start <= line) - 1]
     }

@@ -197,7 +197,7 @@ fn lower_epochs<'a>(history: &'a History, terms: &[Term], server: Sid) -> Vec<Re
                 if event.fact == Fact::Serving {
                     continue;
                 }
-                if is_certainly_later(event, before) {
+                if is_certainly_later(history, event, before) {
                     resets.push(Reset {
                         server,
                         epoch,
@@ -225,7 +225,7 @@ fn lower_zxids<'a>(history: &'a History, terms: &[Term], server: Sid) -> Vec<Res
             && vote.zxid < earlier.zxid
             // A leader votes with the zxid that begins its epoch, but does not store it.
             && split_zxid(earlier.zxid).1 > 0
-            && is_certainly_later(event, before)
+            && is_certainly_later(history, event, before)
         {
             resets.push(Reset { server, epoch: vote.epoch, before, after: event, is_empty: false });
         }
@@ -234,9 +234,14 @@ fn lower_zxids<'a>(history: &'a History, terms: &[Term], server: Sid) -> Vec<Res
     resets
 }
 
-/// The parts of a log are sorted by time, which can reverse them if their lines have no year.
-fn is_certainly_later(event: &Event, earlier: &Event) -> bool {
-    event.line > earlier.line || [event, earlier].iter().all(|it| it.time.is_some_and(has_year))
+/// The parts of a log are sorted by time. That reverses them if the clock was set back, or if their
+/// lines have no year, so the order within a file counts more.
+fn is_certainly_later(history: &History, event: &Event, earlier: &Event) -> bool {
+    let file = |event: &Event| history.file_starts.partition_point(|start| *start <= event.line);
+    if file(event) == file(earlier) {
+        return event.line > earlier.line;
+    }
+    [event, earlier].iter().all(|it| it.time.is_some_and(has_year))
 }
 
 impl<'a> Checks<'a> {

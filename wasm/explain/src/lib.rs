@@ -34,6 +34,15 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("all keys are strings")
 }
 
+/// Grows the memory once for an input of this size. The allocator would grow it in small steps, and
+/// each of them makes the browser collect garbage. Pages that stay unused cost no physical memory.
+fn grow_memory(input_bytes: usize) {
+    let mut block = Vec::<u8>::new();
+    // On failure, the memory grows as it is needed.
+    let _ = block.try_reserve_exact(2 * input_bytes);
+    std::hint::black_box(&block);
+}
+
 /// Collects the files of one ensemble.
 #[wasm_bindgen]
 pub struct LogReader(Reader);
@@ -46,6 +55,7 @@ impl LogReader {
         if bytes > BYTES_MAX as f64 {
             return Err(error_key(Error::TooLarge));
         }
+        grow_memory(bytes as usize);
         Ok(LogReader(Reader::default()))
     }
 
