@@ -29,7 +29,8 @@ use crate::server::net::{AcceptMode, BoundPort, Stream};
 
 /// Each request occupies a thread and takes time on the core thread.
 ///
-/// Runtime limit (monitoring): Concurrent requests on each HTTP port. Further requests wait.
+/// Runtime limit (monitoring): Concurrent requests on the port of the AdminServer, and on that of
+/// the metrics. Further requests wait.
 const MAX_CONCURRENT_REQUESTS: usize = 2;
 /// The size of each per-connection buffer.
 ///
