@@ -52,8 +52,13 @@ const fonts = all.filter((file) => file.endsWith(".woff2"));
 const logReader = all.filter((file) => /zablab_explain.+\.wasm$/.test(file));
 const wasm = all.filter((file) => file.endsWith(".wasm") && !logReader.includes(file));
 
-/** The script tab of the editor contains CodeMirror. */
-const lazyBudget = (file) => (basename(file).startsWith("ScriptTab-") ? 110 : 25) * KB;
+function lazyBudget(file) {
+  // The script tab of the editor contains CodeMirror.
+  if (basename(file).startsWith("ScriptTab-")) return 110 * KB;
+  // The log reader has a few sentences for each of several hundred messages.
+  if (basename(file).startsWith("findings-")) return 32 * KB;
+  return 25 * KB;
+}
 
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 32 * KB],
