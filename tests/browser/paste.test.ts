@@ -67,6 +67,6 @@ test("the console and the editor pass a log on, even above their limit", async (
   await paste(script, `# ${line} kept\n`);
   expect(await script.textContent()).toContain("kept");
   await paste(script, `${line} zk2\n`, 6000);
-  await page.getByText("at least 6,000 times").waitFor();
+  await page.getByText("Logged 6,000 times").first().waitFor();
   await close();
 });
