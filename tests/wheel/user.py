@@ -1,6 +1,7 @@
 """Runs commands as a user who has installed the wheel, and finds what they leave behind."""
 
 import os
+import signal
 import subprocess
 import time
 from collections.abc import Callable
@@ -47,6 +48,8 @@ class User:
             stderr=subprocess.STDOUT,
             text=True,
             start_new_session=True,
+            # A background job ignores SIGINT, and its children would inherit that.
+            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
         )
 
     def run(self, *command: str, exit_code: int = 0) -> str:
