@@ -39,6 +39,8 @@ class User:
 
     def start(self, *command: str) -> subprocess.Popen[str]:
         """Starts a command in a process group of its own, as a shell does."""
+        # A background job ignores SIGINT. Children inherit that, but they do not inherit a handler.
+        signal.signal(signal.SIGINT, signal.default_int_handler)
         return subprocess.Popen(
             command,
             cwd=self.project,
@@ -48,8 +50,6 @@ class User:
             stderr=subprocess.STDOUT,
             text=True,
             start_new_session=True,
-            # A background job ignores SIGINT, and its children would inherit that.
-            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
         )
 
     def run(self, *command: str, exit_code: int = 0) -> str:
