@@ -31,14 +31,13 @@ if (lesson) {
   const id = lesson.address.split("/")[2] ?? "";
   const startSimulator = preloadWorker();
   const recorded = fetchFirstStep(id)?.catch(() => []);
-  const texts = Promise.allSettled([fetchLessonFiles(id)]);
-  void fetchMessages(wantedLanguage(), "lesson").catch(() => undefined);
-  // Downloads share the bandwidth. These wait, so that the main script runs while they arrive, but
-  // they must be requested before it has arrived, or the connection would be idle.
-  void Promise.race([texts, messages]).then(async () => {
+  void Promise.allSettled([fetchLessonFiles(id), fetchMessages(wantedLanguage(), "lesson")]);
+  void messages.then(async () => {
+    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
+    // Downloads share the bandwidth. These wait, so that the main script runs while they arrive.
+    // Requesting them earlier delays the first click, and makes the lesson usable no sooner.
     if (lessonScripts) document.head.append(lessonScripts.content);
     startSimulator();
-    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
   });
 } else if (route.name === "lab" && route.link !== null && !isEmbedded) {
   // A link has no prerecorded answers, so nothing is shown until the simulator has loaded.
