@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use serde::Serialize;
 
-use crate::event::{Event, Fact, Sid};
+use crate::event::{Event, Sid};
 use crate::incidents::Incident;
 use crate::order::Order;
 use crate::read::MIXED_LOG;
@@ -36,15 +36,12 @@ struct Span {
     epoch: Option<u32>,
     from: Point,
     to: Point,
-    /// For a new leader: from the loss of its predecessor until its epoch was established.
-    failover: Option<(Point, Point)>,
 }
 
 #[derive(Debug, Serialize)]
 struct Point {
     position: u32,
     /// On the clock of the chart.
-    ms: Option<i64>,
     time: Option<String>,
 }
 
@@ -108,7 +105,7 @@ impl Plotter<'_> {
     fn point(&self, position: u32) -> Point {
         let shift = self.order.offsets.get(self.clock as usize).copied().unwrap_or(0);
         let ms = self.event(position).and_then(|event| self.order.time(event)).map(|it| it - shift);
-        Point { position, ms, time: ms.map(timestamp) }
+        Point { position, time: ms.map(timestamp) }
     }
 
     fn add_sessions(&self, shown: &Range<u32>, spans: &mut Vec<Span>) {
@@ -125,7 +122,6 @@ impl Plotter<'_> {
                 epoch: None,
                 from: self.point(stretch.positions.start),
                 to: self.point(stretch.positions.end),
-                failover: None,
             }));
         }
     }
@@ -137,15 +133,6 @@ impl Plotter<'_> {
             return None;
         }
 
-        let failover = || {
-            let before = history.previous(history.previous(term)?).filter(|it| it.served)?;
-            let loss = history.find(before, |fact| matches!(fact, Fact::LeaderLost(_)))?;
-            let end = history.find(term, |fact| matches!(fact, Fact::Established { .. }))?;
-            if !shown.contains(&loss.position) || !shown.contains(&end.position) {
-                return None;
-            }
-            Some((self.point(loss.position), self.point(end.position)))
-        };
         Some(Span {
             lane: term.log,
             server: term.server,
@@ -155,7 +142,6 @@ impl Plotter<'_> {
             epoch: term.epoch,
             from: self.point(extent.start.max(shown.start)),
             to: self.point(extent.end.min(shown.end)),
-            failover: failover(),
         })
     }
 }

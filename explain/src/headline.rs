@@ -62,7 +62,7 @@ pub(crate) fn ending(history: &History) -> Option<Message> {
     Some(Message::new("headline.inSync", [number, ("leader", Arg::server(leader))]))
 }
 
-/// Whether a term is an election up to its last line. A log with gaps may go on for days instead.
+/// Whether a term is an election up to its last line. A log with gaps may continue for days.
 pub(crate) fn ends_looking(history: &History, term: &Term) -> bool {
     let events = history.events_of(term);
     let is_sign = |fact| matches!(fact, Fact::Notification(_) | Fact::NotificationTimeout(_));

@@ -108,7 +108,8 @@ fn align_clocks(bounds: &BTreeMap<(usize, usize), i64>, offsets: &[i64]) -> Vec<
 
     let mut clocks: Vec<usize> = (0..offsets.len()).collect();
     for &(a, b) in bounds.keys().filter(|(a, b)| is_tight(*a, *b) && is_tight(*b, *a)) {
-        let (kept, replaced) = (clocks[a].min(clocks[b]), clocks[a].max(clocks[b]));
+        let kept = clocks[a].min(clocks[b]);
+        let replaced = clocks[a].max(clocks[b]);
         for clock in clocks.iter_mut().filter(|clock| **clock == replaced) {
             *clock = kept;
         }

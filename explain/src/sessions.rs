@@ -63,7 +63,10 @@ pub(crate) fn interruptions(history: &History) -> Vec<Interruption> {
             });
             is_open = true;
         }
-        let Some(current) = all.last_mut().filter(|_| is_open) else { continue };
+        if !is_open {
+            continue;
+        }
+        let Some(current) = all.last_mut() else { continue };
 
         match (state, line.session) {
             (SessionState::Disconnected, Some(session)) => waiting.extend([session]),
@@ -112,8 +115,10 @@ pub(crate) fn stretches(history: &History, shown: &Range<u32>) -> Vec<Stretch> {
             continue;
         };
 
-        let has_room = lane.len() < STRETCHES_MAX;
-        let Some(last) = lane.last_mut().filter(|_| has_room) else { continue };
+        if lane.len() >= STRETCHES_MAX {
+            continue;
+        }
+        let Some(last) = lane.last_mut() else { continue };
         last.positions.end = position;
         if last.state != state && last.state != SessionState::Expired {
             lane.push(Stretch { session: line.session, state, positions: position..position });

@@ -96,7 +96,8 @@ fn groups(context: &Context, indexes: &[usize]) -> Vec<Vec<usize>> {
     const RECENT: usize = 20;
 
     let belong_together = |a: usize, b: usize| {
-        let (a, b) = (&context.findings[a], &context.findings[b]);
+        let a = &context.findings[a];
+        let b = &context.findings[b];
         let is_related = a.kind == b.kind || a.part().max(b.part()) < Part::Request;
         let delay = context.time(b.extent.0).zip(context.time(a.extent.0)).map(|(b, a)| b - a);
         is_related && delay.is_none_or(|ms| ms.abs() <= TOGETHER_MS)

@@ -97,7 +97,7 @@ impl Member<'_> {
             Box::new(self.data)
         };
 
-        // The declared size has been checked against the limit, so no more may be unpacked.
+        // The declared size has been checked against the limit, so no more may be extracted.
         let mut content = CrcReader::new(content.take(self.size));
         match read(&mut content) {
             Ok(true) if content.crc().sum() != self.crc => Err(invalid(DAMAGED)),

@@ -317,7 +317,9 @@ impl Entries {
     /// Returns the event of a warning or an error that matches no form, if one is to be recorded.
     fn read_unmatched(&mut self, source: &Source, entry: &Entry, blank: Event) -> Option<Event> {
         let mut event = blank;
-        if let Some(message) = entry.zablab_message().filter(|_| source.has_server_entry) {
+        if source.has_server_entry
+            && let Some(message) = entry.zablab_message()
+        {
             let notice = if entry.is_error() { &OWN_ERROR } else { &OWN_WARNING };
             event.fact = Fact::Notice(notice, self.quote(message));
         } else {

@@ -15,7 +15,7 @@ const NEIGHBOR_MS_MAX: i64 = 5000;
 const JOIN_MS_MAX: i64 = 120_000;
 /// The number of a session's lines in the servers' logs that are kept for each kind.
 const JOINED_MAX: usize = 50;
-/// A shorter delay is no sign of a pause.
+/// A shorter delay does not indicate a pause.
 const PAUSE_MS_MIN: u64 = 1000;
 /// Between two attempts, the Java client sleeps for up to this long.
 const RETRY_DELAY_MS_MAX: u64 = 2000;

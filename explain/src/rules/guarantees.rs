@@ -372,7 +372,8 @@ impl<'a> Checks<'a> {
             (false, true) => "two-leaders.epoch",
             (false, false) => "two-leaders.quorums",
         };
-        let (low, high) = (earlier.leader.min(later.leader), earlier.leader.max(later.leader));
+        let low = earlier.leader.min(later.leader);
+        let high = earlier.leader.max(later.leader);
         let finding = findings.add(topic, Some(later.leader), later.established);
         finding
             .arg("leaders", Arg::servers([low, high]))
@@ -407,7 +408,7 @@ impl<'a> Checks<'a> {
             && earlier.members(self.history).is_disjoint(&later.members(self.history))
     }
 
-    /// Returns a commit with which a leader went on after another had established a later epoch.
+    /// Returns a commit that a leader made after another had established a later epoch.
     fn commit_after(&self, earlier: &Leadership, later: &Leadership) -> Option<&'a Event> {
         // Clocks alone are too weak a proof if the new quorum is a majority of the old members.
         let members = earlier.members(self.history);

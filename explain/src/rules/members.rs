@@ -31,7 +31,7 @@ pub(super) fn check(history: &History, findings: &mut Findings) {
 /// Finds the members that restart as standalone servers, which accept writes on their own.
 fn former_members(history: &History, findings: &mut Findings) {
     for pair in history.terms.windows(2) {
-        let (before, term) = (&pair[0], &pair[1]);
+        let [before, term] = pair else { continue };
         if before.log != term.log || term.log == MIXED_LOG || !before.served {
             continue;
         }

@@ -40,7 +40,8 @@ fn variants(logs: &[String]) -> Vec<(String, Vec<String>)> {
     for (index, log) in logs.iter().enumerate() {
         let lines: Vec<&str> = log.split_inclusive('\n').collect();
         let without_fifth = |fifth: usize| {
-            let (from, to) = (fifth * lines.len() / 5, (fifth + 1) * lines.len() / 5);
+            let from = fifth * lines.len() / 5;
+            let to = (fifth + 1) * lines.len() / 5;
             (format!("without part {fifth}"), lines[..from].concat() + &lines[to..].concat())
         };
         let changes = [

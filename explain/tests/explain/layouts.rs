@@ -15,7 +15,7 @@ fn conclusions(report: &Report) -> Vec<String> {
     let mut all = topics(report);
     all.retain(|it| !it.starts_with("clock-skew"));
     all.sort();
-    // Without times, repetitions are not told apart.
+    // Without times, repetitions cannot be distinguished.
     all.dedup();
     all.push(format!("{:?}", report.summary.epochs));
     all

@@ -78,7 +78,7 @@ impl<'a> RunningCommand<'a> {
         }
     }
 
-    /// Gives a command that has exceeded `limit` enough time to tell a slow recovery from a hang.
+    /// Gives a command that has exceeded `limit` more time, to distinguish slowness from a hang.
     /// A busy machine stretches a run, and a client may wait for a session to expire.
     pub async fn wait_longer(&mut self, limit: Duration) -> Option<ExitStatus> {
         let session_timeout = self.live.faults().longest_session_timeout;

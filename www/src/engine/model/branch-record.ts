@@ -493,7 +493,7 @@ export class BranchRecord {
     return routine ? this.#tracks.allMoments : this.#tracks.moments;
   }
 
-  /** Like `heard`, without the heartbeats of an idle period that the position lies in. */
+  /** Like `heard`, without the heartbeats of an idle period that contains the position. */
   #recordedContact(host: Host, peer: Host, position: number): Heard | undefined {
     const track = this.#tracks.heard.get(`${host} ${peer}`);
     const contact = track?.at(position);

@@ -32,7 +32,10 @@ fn test_error<'a>(lines: &[&'a str]) -> Option<Error<'a>> {
         indentation(line) > 0 && first_word.contains(".go:") && first_word.ends_with(':')
     };
     let Some(index) = output.iter().rposition(is_message) else {
-        let line = lines.get(verdict + 1).filter(|_| indented > 0)?;
+        if indented == 0 {
+            return None;
+        }
+        let line = lines.get(verdict + 1)?;
         return Some(Error::with_frames(line, Vec::new()));
     };
 

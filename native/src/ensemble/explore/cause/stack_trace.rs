@@ -26,7 +26,7 @@ pub fn uncaught_error<'a>(lines: &[&'a str]) -> Option<Error<'a>> {
     with_prefix(lines, JAVA_PREFIX).or_else(|| node_error(lines)).or_else(|| rust_panic(lines))
 }
 
-/// Returns the last error that has a stack trace, whoever printed it.
+/// Returns the last error that has a stack trace, from any runtime.
 pub fn last_error<'a>(lines: &[&'a str]) -> Option<Error<'a>> {
     let mut end = lines.len();
     loop {

@@ -102,7 +102,7 @@ impl Site<'_> {
         let call = &self.run.calls[self.index];
         let Candidate { sender, is_exempt, request, targets } = &call.candidate;
 
-        // Unless the test goes on, a fault can only disturb the client's own shutdown.
+        // Unless the test continues, a fault can only disturb the client's own shutdown.
         let is_observed = request.is_write && self.after().next().is_some();
         if !is_exempt {
             add(Fault::LoseRequest, if is_observed { FIRST } else { LAST });

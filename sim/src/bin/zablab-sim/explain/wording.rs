@@ -135,7 +135,9 @@ pub(super) fn readable(timestamp: &str) -> String {
 }
 
 fn duration(ms: u64) -> String {
-    let (seconds, minutes, hours) = (ms / 1000, ms / 60_000, ms / 3_600_000);
+    let seconds = ms / 1000;
+    let minutes = seconds / 60;
+    let hours = minutes / 60;
     match seconds {
         0 => format!("{ms} ms"),
         1..10 => format!("{seconds}.{} s", ms % 1000 / 100),
