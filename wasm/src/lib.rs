@@ -16,6 +16,11 @@ use zablab_sim::script;
 /// The deepest nesting of a request, as in `serde_json`.
 const DEPTH_MAX: u32 = 128;
 
+/// Smaller and faster than the default allocator, which took a tenth of a long run's loading time.
+#[cfg(target_family = "wasm")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+
 thread_local! {
     /// The message of the last panic. It is the only state that is safe to read after a panic.
     static LAST_PANIC: RefCell<Option<String>> = const { RefCell::new(None) };

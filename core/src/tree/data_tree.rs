@@ -118,10 +118,8 @@ impl DataTree {
         &'a self,
         before: &'a DataTree,
     ) -> impl Iterator<Item = (PathKey<'a>, Option<&'a Znode>)> {
-        self.nodes.unshared_keys(&before.nodes).into_iter().filter_map(move |key| {
-            let [now, old] = [self, before].map(|tree| tree.nodes.get(key).map(|node| &node.znode));
-            if now == old { None } else { Some((key, now)) }
-        })
+        let changes = self.nodes.changes_since(&before.nodes, |now, old| now.znode == old.znode);
+        changes.into_iter().map(|(key, node)| (key, node.map(|node| &node.znode)))
     }
 
     /// Returns the number of znodes, counting the root once.

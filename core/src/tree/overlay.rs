@@ -145,10 +145,14 @@ impl<V: Clone> Overlay<V> {
         })
     }
 
-    /// Returns, in order, a superset of the keys whose entries differ between the two maps.
-    pub(super) fn unshared_keys<'a>(&'a self, other: &'a Self) -> Vec<PathKey<'a>> {
-        assert!(self.changes.len() + other.changes.len() == 0, "overlays cannot be compared");
-        self.base.unshared_keys(&other.base)
+    /// See [`PathMap::changes_since`].
+    pub(super) fn changes_since<'a>(
+        &'a self,
+        before: &'a Self,
+        is_same: fn(&V, &V) -> bool,
+    ) -> Vec<(PathKey<'a>, Option<&'a V>)> {
+        assert!(self.changes.len() + before.changes.len() == 0, "overlays cannot be compared");
+        self.base.changes_since(&before.base, is_same)
     }
 }
 

@@ -109,23 +109,28 @@ impl<V: Clone> PathMap<V> {
         Some(removed)
     }
 
-    /// Returns, in order, a superset of the keys whose entries differ between the two maps.
-    pub(super) fn unshared_keys<'a>(&'a self, other: &'a Self) -> Vec<PathKey<'a>> {
-        let mut keys = Vec::new();
-        self.by_parent.visit_unshared(&other.by_parent, &mut |parent, ours, theirs| {
-            let mut add = |name: &'a Name| keys.push(PathKey { parent, name: name.as_str() });
-            match (ours, theirs) {
-                (Some(ours), Some(theirs)) => {
-                    ours.visit_unshared(theirs, &mut |name, _, _| add(name));
+    /// Returns, in order, the keys whose entries differ between the two maps, each with its value
+    /// in this map.
+    pub(super) fn changes_since<'a>(
+        &'a self,
+        before: &'a Self,
+        is_same: fn(&V, &V) -> bool,
+    ) -> Vec<(PathKey<'a>, Option<&'a V>)> {
+        let mut changes = Vec::new();
+        self.by_parent.visit_unshared(&before.by_parent, &mut |parent, now, old| {
+            let mut compare = |name: &'a Name, now: Option<&'a V>, old: Option<&'a V>| {
+                if !now.zip(old).is_some_and(|(now, old)| is_same(now, old)) {
+                    changes.push((PathKey { parent, name: name.as_str() }, now));
                 }
-                _ => {
-                    for (name, _) in ours.or(theirs).into_iter().flat_map(PageMap::iter) {
-                        add(name);
-                    }
-                }
+            };
+            if let (Some(now), Some(old)) = (now, old) {
+                return now.visit_unshared(old, &mut compare);
+            }
+            for (name, value) in now.or(old).into_iter().flat_map(PageMap::iter) {
+                compare(name, now.and(Some(value)), None);
             }
         });
-        keys
+        changes
     }
 
     /// Returns the entries in order, starting at the first child of `parent`.

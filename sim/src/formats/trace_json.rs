@@ -3,6 +3,7 @@
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 
 mod decimal;
+mod text_buffer;
 mod writer;
 
 use std::hash::Hasher;
@@ -110,6 +111,8 @@ pub fn nullify_unsafe_integers(value: &mut serde_json::Value) {
 ///
 /// # Errors
 /// Fails if the line is too long, malformed, or has an unsupported version.
+// The deserializers would be a sixth of this crate's code. `inline` compiles them only for callers.
+#[inline]
 pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
     if line.len() > LINE_LEN_MAX {
         return Err(JsonError::TooLong { len: line.len() });

@@ -10,22 +10,23 @@ use std::hash::Hasher;
 use serde::ser::{self, Serialize, Serializer};
 
 use super::decimal::Decimal;
+use super::text_buffer::TextBuffer;
 use super::{VERSION, host_name};
 use crate::fingerprint::Fnv;
 use crate::trace::TraceEvent;
 
 /// Serializes a value to a JSON string.
 pub(crate) fn to_text(value: &impl Serialize) -> String {
-    let mut text = Vec::new();
+    let mut text = TextBuffer::default();
     let Ok(()) = value.serialize(&mut Writer::new(Sink::Text(&mut text)));
-    into_string(text)
+    text.into_string()
 }
 
 /// Returns the JSON line of an event, without a newline.
 pub(super) fn event_to_text(event: &TraceEvent) -> String {
-    let mut text = Vec::new();
+    let mut text = TextBuffer::default();
     Writer::new(Sink::Text(&mut text)).write_event(event);
-    into_string(text)
+    text.into_string()
 }
 
 /// Feeds the JSON line of an event into a hash, without a newline.
@@ -33,12 +34,8 @@ pub(super) fn hash_event(event: &TraceEvent, hash: &mut Fnv) {
     Writer::new(Sink::Hash(hash)).write_event(event);
 }
 
-fn into_string(text: Vec<u8>) -> String {
-    String::from_utf8(text).expect("strings are only split at ASCII characters")
-}
-
 enum Sink<'a> {
-    Text(&'a mut Vec<u8>),
+    Text(&'a mut TextBuffer),
     Hash(&'a mut Fnv),
 }
 
@@ -91,7 +88,7 @@ impl Writer<'_> {
     #[inline(always)]
     fn put(&mut self, bytes: &[u8]) {
         match &mut self.sink {
-            Sink::Text(text) => text.extend_from_slice(bytes),
+            Sink::Text(text) => text.extend(bytes),
             Sink::Hash(hash) => Fnv::write(hash, bytes),
         }
     }

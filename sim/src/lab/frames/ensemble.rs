@@ -128,13 +128,16 @@ pub(super) fn supporters(
     sid: ServerId,
     up: &ServerState,
 ) -> Vec<ServerId> {
-    let follows = |follower: &ServerId| {
-        let state = servers.get(follower).and_then(|frame| frame.up.as_ref());
-        state.is_some_and(|state| state.leader == Some(sid))
-            && can_communicate(world, sid, *follower)
-    };
-    let synced = up.learners.iter().filter(|learner| learner.synced).map(|learner| learner.sid);
-    synced.filter(follows).chain([sid]).collect()
+    let mut supporters = Vec::with_capacity(up.learners.len() + 1);
+    for learner in &up.learners {
+        let state = servers.get(&learner.sid).and_then(|frame| frame.up.as_ref());
+        let follows = state.is_some_and(|state| state.leader == Some(sid));
+        if learner.synced && follows && can_communicate(world, sid, learner.sid) {
+            supporters.push(learner.sid);
+        }
+    }
+    supporters.push(sid);
+    supporters
 }
 
 fn paxos_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseSummary {

@@ -178,12 +178,17 @@ pub(super) fn is_running(world: &World, sid: ServerId) -> bool {
 
 /// Returns true if both servers are running, and `other` could follow `one` over the network.
 pub(super) fn can_communicate(world: &World, one: ServerId, other: ServerId) -> bool {
+    if !is_running(world, one) || !is_running(world, other) {
+        return false;
+    }
     let net = world.net();
+    if !net.has_blocks() {
+        return true;
+    }
+
     let a = Host::Server(one);
     let b = Host::Server(other);
-    is_running(world, one)
-        && is_running(world, other)
-        && !net.is_blocked(a, b)
+    !net.is_blocked(a, b)
         && !net.is_blocked(b, a)
         && (one == other || !net.is_port_blocked(one, PeerPort::Quorum))
 }

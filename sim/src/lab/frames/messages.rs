@@ -18,10 +18,16 @@ pub(super) fn half_connections(world: &World) -> impl Iterator<Item = (HalfConne
 
 pub(super) fn held_messages(world: &World) -> Vec<MessageId> {
     let mut ids = Vec::new();
-    for (lane, link) in half_connections(world) {
-        let waiting = link.in_flight(lane.to).filter(|item| link.is_held(lane.to, item.seq));
-        let messages = waiting.filter(|item| matches!(item.cargo, Segment::Message(_)));
-        ids.extend(messages.map(|item| MessageId::new(lane, item.seq)));
+    for (id, link) in world.net().links() {
+        for to in [Side::Opener, Side::Acceptor] {
+            if !link.has_held_messages(to) {
+                continue;
+            }
+            let lane = HalfConnectionId { link: id, to };
+            let waiting = link.in_flight(to).filter(|item| link.is_held(to, item.seq));
+            let messages = waiting.filter(|item| matches!(item.cargo, Segment::Message(_)));
+            ids.extend(messages.map(|item| MessageId::new(lane, item.seq)));
+        }
     }
     ids
 }

@@ -146,8 +146,12 @@ impl StepContext<'_> {
 
     /// Returns the servers that satisfy a condition.
     pub(super) fn group(&self, includes: &dyn Fn(ServerId) -> bool) -> Group {
-        let members = self.servers.keys().filter(|sid| includes(**sid));
-        let servers: Vec<Host> = members.map(|sid| Host::Server(*sid)).collect();
+        let mut servers = Vec::with_capacity(self.servers.len());
+        for &sid in self.servers.keys() {
+            if includes(sid) {
+                servers.push(Host::Server(sid));
+            }
+        }
         Group { count: servers.len() as u32, servers }
     }
 

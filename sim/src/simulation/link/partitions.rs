@@ -24,6 +24,11 @@ impl Net {
         self.blocked_links.contains_key(&(from, to))
     }
 
+    /// Returns true if any link or port is blocked.
+    pub(crate) fn has_blocks(&self) -> bool {
+        !self.blocked_links.is_empty()
+    }
+
     /// Returns true if a firewall blocks the connections to a server's port.
     pub(crate) fn is_port_blocked(&self, server: ServerId, port: PeerPort) -> bool {
         self.is_blocked(port.source(), Host::Server(server))

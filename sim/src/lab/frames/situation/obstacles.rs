@@ -48,12 +48,17 @@ impl<'a> Obstacles<'a> {
         servers: &[ServerId],
         find: &dyn Fn(ServerId, &mut Obstacles<'_>),
     ) -> Vec<ServerId> {
-        let is_unaffected = |sid: &ServerId| {
-            let mut found = Obstacles::new(self.scene, self.ensemble);
-            find(*sid, &mut found);
-            found.is_empty()
-        };
-        servers.iter().copied().filter(is_unaffected).collect()
+        let mut unaffected = Vec::with_capacity(servers.len());
+        let mut obstacles = Obstacles::new(self.scene, self.ensemble);
+        for &sid in servers {
+            find(sid, &mut obstacles);
+            if obstacles.is_empty() {
+                unaffected.push(sid);
+            } else {
+                obstacles.found.clear();
+            }
+        }
+        unaffected
     }
 
     /// Adds a statement, or merges it with an earlier one that says the same of other hosts.
@@ -126,6 +131,9 @@ impl<'a> Obstacles<'a> {
         // A pause ends by itself, so a network fault behind it must be named too.
         if is_blocked && !net.is_paused(peer) {
             return true;
+        }
+        if !net.has_blocks() && !self.scene.has_holds {
+            return is_blocked;
         }
 
         if net.is_blocked(host, peer) && net.is_blocked(peer, host) {
