@@ -3,19 +3,33 @@ import "./ui/styles/fonts.css";
 import { mount } from "svelte";
 
 import App from "./app/App.svelte";
+import { opensAtDoor, opensAtLab } from "./app/early-downloads";
+import { loadFrontDoor, loadLabPage } from "./app/first-pages";
 import { start } from "./i18n/t.svelte";
 import { limitPastes } from "./ui/paste-limit";
 
-const target = document.getElementById("app");
-if (!target) throw new Error("index.html has no #app");
-try {
-  await start();
-} catch (error) {
-  // No messages are available, so index.html holds the text of this error.
-  target.dataset["failed"] = "";
-  throw error;
+/** The skeleton stays until the page has loaded. If that fails, the app offers a retry. */
+async function loadFirstPage(): Promise<void> {
+  if (opensAtDoor) await loadFrontDoor().catch(() => undefined);
+  if (opensAtLab) await loadLabPage().catch(() => undefined);
 }
-target.replaceChildren();
-mount(App, { target });
-// The app's listener comes first, because a pasted log may exceed the limit of any field.
-limitPastes();
+
+async function main(): Promise<void> {
+  const target = document.getElementById("app");
+  if (!target) throw new Error("index.html has no #app");
+  try {
+    await Promise.all([start(), loadFirstPage()]);
+  } catch (error) {
+    // No messages are available, so index.html holds the text of this error.
+    target.dataset["failed"] = "";
+    throw error;
+  }
+
+  target.replaceChildren();
+  mount(App, { target });
+  // The app's listener comes first, because a pasted log may exceed the limit of any field.
+  limitPastes();
+}
+
+// The first pages import this script, so a top-level `await` of them would never end.
+void main();

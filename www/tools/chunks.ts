@@ -21,9 +21,36 @@ const isShared = sourceFiles(
   "ui/old-ids.ts",
 );
 
+const isEntry = sourceFiles("main.ts");
+const isLessonPage = sourceFiles("app/lesson/LessonPage.svelte");
+export const isLabPage = sourceFiles("app/LabPage.svelte");
+export const isFrontDoor = sourceFiles("app/door/FrontDoor.svelte");
+
+type Graph = { getModuleInfo: (id: string) => { importers: string[] } | null };
+
+/** Returns the chunk of a module that the lab or the front door needs at once. */
+function firstViewChunk(id: string, graph: Graph): string | null {
+  const dependents = new Set([id]);
+  for (const one of dependents) {
+    for (const importer of graph.getModuleInfo(one)?.importers ?? []) dependents.add(importer);
+  }
+  const users = [isEntry, isLessonPage, isLabPage, isFrontDoor].filter((isUser) =>
+    [...dependents].some(isUser),
+  );
+
+  if (users.every((isUser) => isUser === isLessonPage)) return null;
+  if (users.length > 1 || users[0] === isEntry || id.includes("node_modules")) return "lab";
+  return users[0] === isLabPage ? "lab-page" : "front-page";
+}
+
+/** A group also takes its modules' imports, so the common chunk must be filled first. */
+const firstViewGroup = (name: string) => ({
+  name: (id: string, graph: Graph) => (firstViewChunk(id, graph) === name ? name : null),
+});
+
 /**
- * The first view is two files: the early script, which runs while the other is loading, and
- * everything else, which compresses better as one file.
+ * The first view is three files: the early script, which runs while the others are loading, what
+ * the first pages have in common, and the lab or the front door.
  */
 export const CHUNKS = [
   {
@@ -42,7 +69,7 @@ export const CHUNKS = [
     ),
     priority: 1,
   },
-  { name: "lab", tags: ["$initial" as const] },
+  ...["lab", "lab-page", "front-page"].map(firstViewGroup),
   // Over HTTP/1.1, a browser requests six files at a time. A lesson needs its page and these five.
   { name: "shared", test: (id: string) => /node_modules[\\/]svelte[\\/]/.test(id) || isShared(id) },
   {

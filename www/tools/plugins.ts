@@ -10,6 +10,7 @@ import { type Plugin, runnerImport } from "vite";
 
 import { readLessonFiles } from "./lesson-files.ts";
 import { SINGLE_FILE } from "./single-file/pack.ts";
+import { isFrontDoor, isLabPage } from "./chunks.ts";
 import { sourceFiles } from "./source-files.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
@@ -107,7 +108,7 @@ const COURSE_MAP = sourceFiles(
 );
 
 /**
- * Lists these scripts in two templates, which the early script activates on the page's address.
+ * Lists these scripts in one template for each page, which the early script activates on the page's address.
  * Otherwise each level of imports would cost a round trip.
  */
 export const lessonPreloads: Plugin = {
@@ -118,7 +119,7 @@ export const lessonPreloads: Plugin = {
     handler(html, { bundle = {} }) {
       const chunks = Object.values(bundle).filter((output) => output.type === "chunk");
       let templates = "";
-      for (const isWanted of [ANY_LESSON, COURSE_MAP]) {
+      for (const isWanted of [ANY_LESSON, COURSE_MAP, isLabPage, isFrontDoor]) {
         const files = new Set(
           chunks
             .filter(({ moduleIds }) => moduleIds.some(isWanted))

@@ -41,8 +41,9 @@ const largest = (pattern) =>
     .sort((a, b) => gzip(b) - gzip(a))
     .slice(0, 1);
 const data = [...largest(/first-view-.+\.js$/), ...largest(/(first-run|front-door)-.+\.js$/)];
+const page = largest(/(lab|front)-page-.+\.js$/);
 const firstView = [
-  ...new Set([...entries, ...workers, ...data].flatMap((file) => [...withImports(file)])),
+  ...new Set([...entries, ...page, ...workers, ...data].flatMap((file) => [...withImports(file)])),
 ];
 const recorded = all.filter((file) => /first-step-.+\.js$/.test(file));
 const lazy = all.filter(

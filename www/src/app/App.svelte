@@ -9,9 +9,8 @@
   import { type LessonRoute, lessonRouteOf, type Route, routeOf } from "../ui/route";
   import { Settings } from "../ui/settings.svelte";
   import SiteHeader from "../ui/SiteHeader.svelte";
-  import FrontDoor from "./door/FrontDoor.svelte";
   import { opensAtDoor } from "./early-downloads";
-  import LabPage from "./LabPage.svelte";
+  import { loadFrontDoor, loadLabPage } from "./first-pages";
   import { enableOffline } from "./offline-service-worker";
 
   const settings = new Settings();
@@ -67,7 +66,7 @@
 <svelte:window {onhashchange} {onclick} />
 
 {#if route.name === "start"}
-  <FrontDoor {settings} />
+  <LazyComponent load={loadFrontDoor} {settings} />
 {:else if route.name === "pieces"}
   <SiteHeader {settings} page="legend" />
   <LazyComponent load={() => import("../manual/Legend.svelte")} />
@@ -111,7 +110,7 @@
     {#if embedded}
       <LazyComponent load={() => import("../teach/embed/EmbedPage.svelte")} {settings} {visit} />
     {:else}
-      <LabPage {settings} {visit} visible={route.name === "lab"} />
+      <LazyComponent load={loadLabPage} {settings} {visit} visible={route.name === "lab"} />
     {/if}
   </div>
 {/if}

@@ -26,7 +26,8 @@ requestAnimationFrame(() =>
 );
 
 // The build lists the scripts of these pages in templates (tools/plugins.ts).
-const [lessonScripts, courseScripts] = document.querySelectorAll("template");
+const [lessonScripts, courseScripts, labScripts, doorScripts] =
+  document.querySelectorAll("template");
 if (lesson) {
   const id = lesson.address.split("/")[2] ?? "";
   const startSimulator = preloadWorker();
@@ -57,6 +58,11 @@ export const hasLiveEnsemble = navigation?.serverTiming?.some(({ name }) => name
 /** True for a first visit to the bare address, and for the front door's own route. */
 export const opensAtDoor =
   !isEmbedded && (route.name === "start" || (window.location.hash === "" && !hasVisited()));
+
+export const opensAtLab = !isEmbedded && !opensAtDoor && !lesson && route.name === "lab";
+
+const firstScripts = opensAtDoor ? doorScripts : opensAtLab ? labScripts : undefined;
+if (firstScripts) document.head.append(firstScripts.content);
 
 function recordedRun(): Promise<{ default: readonly Known[] }> | null {
   if (opensAtDoor) return import("virtual:front-door");
