@@ -92,9 +92,10 @@ mod tests {
     use crate::shell::output;
 
     /// Returns the enabled features of each package that is linked into the selected ones.
-    fn features(selection: &str) -> Result<BTreeMap<String, BTreeSet<String>>> {
+    fn features(selection: &str, edges: &str) -> Result<BTreeMap<String, BTreeSet<String>>> {
         let mut tree = cargo();
-        tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--prefix=none", selection]);
+        tree.args(["tree", "--locked", "--prefix=none", selection]);
+        tree.arg(format!("--edges={edges},no-proc-macro"));
         let printed = output(tree.arg("--format={p}|{f}|"))?;
         let parse = |line: &str| {
             let mut parts = line.split('|');
@@ -110,11 +111,25 @@ mod tests {
     /// enable a feature that the server needs but does not ask for.
     #[test]
     fn the_server_has_the_same_features_alone_and_in_the_workspace() -> Result {
-        let alone = features("--package=zablab")?;
-        let workspace = features("--workspace")?;
+        let alone = features("--package=zablab", "normal")?;
+        let workspace = features("--workspace", "normal")?;
         assert!(alone.keys().any(|package| package.starts_with("zablab-core ")));
         for (package, names) in &alone {
             assert_eq!(Some(names), workspace.get(package), "{package}");
+        }
+        Ok(())
+    }
+
+    /// `cargo xtask up` and the process tests build programs without the development dependencies.
+    /// If those enabled another feature, the programs and all between would be compiled twice.
+    #[test]
+    fn the_programs_have_the_same_features_with_and_without_the_tests() -> Result {
+        let without_tests = features("--workspace", "normal")?;
+        let with_tests = features("--workspace", "normal,dev")?;
+        for program in ["--package=zablab", "--package=zablab-tests"] {
+            for package in features(program, "normal")?.keys() {
+                assert_eq!(without_tests.get(package), with_tests.get(package), "{package}");
+            }
         }
         Ok(())
     }
