@@ -83,6 +83,8 @@ test("the arrow keys select an incident, and a folded finding explains itself", 
   expect(await page.locator("h1").innerText()).toContain("from S2 to S3");
 
   await page.getByText("routine events").press("Enter");
+  // The list is rendered after the `toggle` event, which is asynchronous.
+  await page.locator("details[open] .reader-choices").waitFor();
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await subject.getByText(/What happened\. S\d won the election/).waitFor();
