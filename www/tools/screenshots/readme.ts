@@ -1,10 +1,9 @@
-// Records the README's animation: an election, a crash of the leader and the second election.
+// Records the README's animation: an election, faults that lose a write, and the reasons for the loss.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
 import { decode } from "fast-png";
 import { encode } from "modern-gif";
-import type { Page } from "playwright-core";
 
 import { IMAGES } from "./paths.ts";
 import { type LabWindow, type OpenTab, type Tab, VIEWPORT } from "./tab.ts";
@@ -13,11 +12,30 @@ declare const window: LabWindow;
 
 type Frame = { data: Uint8ClampedArray<ArrayBuffer>; delay: number };
 
+const SCRIPT = `zablab script 1
+given revision 4
+given servers 3
+start all
+advance 1s
+c1: connect 3
+advance 1s
+crash 1
+c1: create /a "x"
+advance 1s
+crash 2,3
+wipe 2
+advance 1s
+start 1,2
+advance 2s
+start 3
+advance 1s
+`;
+
 const STEPS_PER_FRAME = 2;
-const FRAME_MS = 700;
-/** The display time of the frames that show a new leader or the crash. */
-const KEY_FRAME_MS = 2200;
-const MAX_FRAMES_PER_ELECTION = 40;
+const FRAME_MS = 500;
+const KEY_FRAME_MS = 1500;
+const ENDING_MS = 8000;
+const MAX_FRAMES_PER_PART = 40;
 const MAX_GIF_BYTES = 1_500_000;
 
 /** Takes a screenshot as RGBA pixels. Chromium omits the alpha channel of an opaque page. */
@@ -32,27 +50,41 @@ async function captureFrame(tab: Tab, delay: number): Promise<Frame> {
   return { data, delay };
 }
 
-/** Returns the id of the leader that all running servers have synchronized with, if any. */
-function establishedLeader(page: Page): Promise<number | null> {
-  return page.evaluate(() => {
-    const running = window.zablab.lab.picture?.servers.flatMap(({ up }) => up ?? []) ?? [];
-    const leader = running.find(({ role }) => role === "Leading")?.leader ?? null;
-    return running.every(({ phase }) => phase === "Broadcast") ? leader : null;
-  });
+/** Shows the messages of the first election, until all servers have synchronized. */
+async function recordElection(tab: Tab, frames: Frame[]): Promise<void> {
+  for (let count = 0; count < MAX_FRAMES_PER_PART; count += 1) {
+    const isEstablished = await tab.page.evaluate(async (steps) => {
+      const { lab } = window.zablab;
+      for (let step = 0; step < steps; step += 1) await lab.stepForward();
+      return lab.picture?.servers.every(({ up }) => up?.phase === "Broadcast");
+    }, STEPS_PER_FRAME);
+    frames.push(await captureFrame(tab, isEstablished ? KEY_FRAME_MS : FRAME_MS));
+    if (isEstablished) return;
+  }
+  throw new Error(`no leader was elected within ${MAX_FRAMES_PER_PART} frames`);
 }
 
-/** Steps until a leader is established, appends the frames, and returns the leader's id. */
-async function recordElection(tab: Tab, frames: Frame[]): Promise<number> {
+/** Shows the remaining key moments, and then the ending with its causes. */
+async function recordKeyMoments(tab: Tab, frames: Frame[]): Promise<void> {
   const { page } = tab;
-  for (let count = 0; count < MAX_FRAMES_PER_ELECTION; count += 1) {
-    await page.evaluate(async (steps) => {
-      for (let step = 0; step < steps; step += 1) await window.zablab.lab.stepForward();
-    }, STEPS_PER_FRAME);
-    const leader = await establishedLeader(page);
-    frames.push(await captureFrame(tab, leader === null ? FRAME_MS : KEY_FRAME_MS));
-    if (leader !== null) return leader;
+  for (let count = 0; count < MAX_FRAMES_PER_PART; count += 1) {
+    await page.keyboard.press("PageDown");
+    await tab.settle();
+    const isOver = await page.evaluate(() => {
+      const { position, preparedSteps } = window.zablab.lab;
+      return position >= preparedSteps;
+    });
+    if (isOver) {
+      await page.locator("[data-causes=done]").waitFor();
+      await tab.choose("view.servers");
+      await page.mouse.move(0, 0);
+      await tab.settle();
+      frames.push(await captureFrame(tab, ENDING_MS));
+      return;
+    }
+    frames.push(await captureFrame(tab, KEY_FRAME_MS));
   }
-  throw new Error(`no leader was elected within ${MAX_FRAMES_PER_ELECTION} frames`);
+  throw new Error(`the run has more than ${MAX_FRAMES_PER_PART} key moments`);
 }
 
 async function saveAnimation(frames: Frame[], path: string): Promise<void> {
@@ -69,13 +101,10 @@ export async function readme(open: OpenTab): Promise<void> {
   await tab.host("s1").waitFor();
   // The fonts, the timeline and the inspector load after the stage.
   await page.waitForLoadState("networkidle");
-  await page.evaluate(() => window.zablab.lab.toStart());
+  await page.evaluate((script) => window.zablab.lab.openPlayed(script), SCRIPT);
 
   const frames: Frame[] = [];
-  const leader = await recordElection(tab, frames);
-  const crashed = await page.evaluate((id) => window.zablab.lab.act(`crash ${id}`), leader);
-  if (!crashed) throw new Error(`cannot crash server ${leader}`);
-  frames.push(await captureFrame(tab, KEY_FRAME_MS));
   await recordElection(tab, frames);
+  await recordKeyMoments(tab, frames);
   await saveAnimation(frames, join(IMAGES, `lab.${tab.language}.gif`));
 }
