@@ -2,6 +2,7 @@
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 
+import { filesOfPart } from "./tests/support/part.ts";
 import { CHUNKS } from "./tools/chunks.ts";
 import { firstPaint } from "./tools/first-paint.ts";
 import { manual } from "./tools/manual/plugin.ts";
@@ -23,10 +24,27 @@ import { singleFile } from "./tools/single-file/pack.ts";
  * The chunks that a first visit waits for. A hint makes Chromium compile their functions in the
  * background during the download, instead of on the main thread at the first call.
  */
-const EAGER_CHUNKS = /^(lab|LessonPage|lesson-view|lesson-stage|catalogue|shared|DataView)$/;
+const EAGER_CHUNKS =
+  /^(lab|lab-page|front-page|LessonPage|lesson-view|lesson-stage|catalogue|shared|DataView)$/;
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
 const CHECKS = { bundlerTimings: false, pluginTimings: false };
+
+/** Each of these files plays all lessons or challenges, or many random or long runs. */
+const LONG_TESTS = [
+  "challenge",
+  "class-property",
+  "guessing",
+  "link-routes",
+  "long-runs",
+  "phases",
+  "reference",
+  "released",
+  "same-moment",
+  "stage",
+  "truth",
+  "twin",
+].map((name) => `tests/${name}.test.ts`);
 
 // All URLs are relative, so that the output works under any path.
 export default defineConfig({
@@ -76,7 +94,7 @@ export default defineConfig({
     },
   },
   test: {
-    include: ["tests/**/*.test.ts"],
+    ...filesOfPart("tests/**/*.test.ts", LONG_TESTS, "rest", ["tests/sweeps/*.test.ts"]),
     environment: "node",
     // Only a guard against hangs: the other test layers compete for the CPU.
     testTimeout: 120_000,

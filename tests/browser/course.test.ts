@@ -14,7 +14,7 @@ const FILES = readdirSync(new URL("../../lessons/course/", import.meta.url), {
   encoding: "utf8",
 });
 const ALL_LESSONS = FILES.flatMap((path) => /^(.+).en\.md$/.exec(path)?.[1] ?? []);
-/** www/tests/lesson.test.ts plays all lessons. `WHOLE=1` also plays them all in the page. */
+/** www/tests/sweeps plays all lessons. `WHOLE=1` also plays them all in the page. */
 const LESSONS =
   process.env["LESSON"]?.split(" ") ?? (process.env["WHOLE"] ? ALL_LESSONS : ["paxos"]);
 const READERS: Record<string, Reader> = {

@@ -3,6 +3,13 @@ import { createRequire } from "node:module";
 
 import type { ViteUserConfig } from "vitest/config";
 
+import { filesOfPart } from "../../www/tests/support/part.ts";
+
+/** One short file for each main page, and for the real servers. */
+const SAMPLE = ["page", "door", "lab", "console", "lesson", "logs", "live-znodes"].map(
+  (name) => `${name}.test.ts`,
+);
+
 const page = createRequire(new URL("../../www/package.json", import.meta.url));
 const folder = (name: string): string =>
   page.resolve(`${name}/package.json`).replace(/\/package\.json$/, "");
@@ -17,7 +24,7 @@ const config: ViteUserConfig = {
     },
   },
   test: {
-    include: ["*.test.ts"],
+    ...filesOfPart("*.test.ts", SAMPLE, "sample"),
     environment: "node",
     // Each worker keeps one browser for all its files (fixtures.ts).
     isolate: false,

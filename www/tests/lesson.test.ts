@@ -3,7 +3,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vi
 
 import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
 import { openLesson } from "../src/course/lesson/open-lesson";
-import { cardOf, LESSONS, loadLesson } from "../src/course/lesson/catalogue";
+import { LESSONS, loadLesson } from "../src/course/lesson/catalogue";
 import { columnsOf } from "../src/course/lesson/column-width";
 import { cueText } from "../src/course/lesson/caption-cues";
 import { lessonsOf } from "../src/course/lesson/course-paths";
@@ -23,7 +23,6 @@ import { comparisonOf, tallyOf } from "../src/stage/ensemble/dock/content";
 import { inheritedAt } from "../src/stage/quorum/find-overlapping-quorums";
 import { checkAttempts } from "../tools/check-attempts";
 import { missingFeedback, variantDefects } from "../tools/check-feedback";
-import { checkLesson, SEEDS } from "../tools/check-lesson";
 import { uncaptioned, undrawn } from "../tools/check-playback";
 import { structureDefects, textDefects } from "../tools/check-text";
 import { readLessonFiles } from "../tools/lesson-files";
@@ -38,19 +37,6 @@ test("every directory with a lesson text is in the course", () => {
   );
   expect(folders.sort()).toEqual([...LESSONS].sort());
 });
-
-test.each(LESSONS)(
-  "%s plays to its end, explains its wrong attempts, and takes at most 8 minutes",
-  async (id) => {
-    const { defects, card } = await checkLesson(id, SEEDS);
-    expect(defects).toEqual([]);
-    const { minutes, ...summary } = cardOf(id);
-    expect(card, `npm run lesson -- ${id}`).toMatchObject(summary);
-    // A reworded caption may change the rounding.
-    expect(Math.abs(card.minutes - minutes), `npm run lesson -- ${id}`).toBeLessThanOrEqual(1);
-  },
-  120_000,
-);
 
 test.each([
   ["disks", "none narrow none"],

@@ -19,6 +19,7 @@ mod release;
 mod shell;
 mod soak;
 mod spec;
+mod stamp;
 mod test;
 mod tidy;
 mod upgrade;
@@ -54,7 +55,8 @@ usage: cargo xtask <command>
   calibrate  compare simulated outages with those of real servers
   startup    time the start of temporary ensembles, and start 20 at once
   portable   the builds and tests that also run on macOS and Windows
-  test [...] run the tests that need no Java, the named layers or `all`; `--list` names them
+  test [...] run the tests that need no Java, with a sample of the longest; or the named layers,
+             `all` or `rest`, which `--list` describes
   tidy       check the repository rules that no linter covers";
 
 fn main() -> ExitCode {

@@ -6,7 +6,8 @@ use std::process::Command;
 use crate::os;
 use crate::progress::{Progress, Step};
 use crate::shell::{Result, output, root, run, succeeds};
-use crate::wasm::{self, Profile};
+use crate::stamp::{self, Stamp};
+use crate::wasm;
 
 /// The browser that most tests use.
 pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
@@ -16,6 +17,15 @@ pub const FIREFOX: &str = "/usr/bin/firefox-esr";
 pub const SINGLE_FILE: &str = "zablab.html";
 /// The oldest Node version that Vite supports.
 const NODE_MIN: (u32, u32) = (20, 19);
+
+/// A build of the page.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Edition {
+    /// With a compressed copy of each file.
+    Published,
+    /// Without those copies, which take longer than the rest and are of no use over loopback.
+    Local,
+}
 
 /// `cargo xtask page`: builds the page and prints its directory.
 pub fn page() -> Result {
@@ -32,49 +42,60 @@ pub fn check_size() -> Result {
 
 /// Builds the page for publishing, in `www/dist`.
 pub fn build() -> Result<PathBuf> {
-    build_with(&Progress::new(), Profile::Release)
+    build_with(&Progress::new(), Edition::Published)
 }
 
-/// Builds the web UI for local use, with a less optimized WebAssembly module and no precompressed
-/// files.
+/// Builds the page for `cargo xtask lab` and `up`.
 pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
-    build_with(progress, Profile::Lab)
+    build_with(progress, Edition::Local)
 }
 
 /// The lab's build has its own directory, so that it is never embedded or published by mistake.
-pub fn output_dir(profile: Profile) -> PathBuf {
-    match profile {
-        Profile::Release => www_dir().join("dist"),
-        Profile::Lab => root().join("target/lab/page"),
+pub fn output_dir(edition: Edition) -> PathBuf {
+    match edition {
+        Edition::Published => www_dir().join("dist"),
+        Edition::Local => root().join("target/lab/page"),
     }
 }
 
-fn build_with(progress: &Progress, profile: Profile) -> Result<PathBuf> {
+fn build_with(progress: &Progress, edition: Edition) -> Result<PathBuf> {
     // Check that Node.js is installed before compiling anything.
     progress.step(Step::Packages, require_node_and_npm)?;
     progress.with_heartbeat(|| {
         let module = std::thread::scope(|scope| {
             let installing = scope.spawn(|| install_packages(progress, "--omit=dev"));
-            let module = wasm::compile(progress, profile);
+            let module = wasm::compile(progress);
             installing.join().expect("the thread does not panic").and(module)
         })?;
         progress.step(Step::Bundle, || {
             module.generate_bindings(progress)?;
-            progress.run(Step::Bundle, &mut bundler_command(profile))
+            bundle_with(edition, |bundler| progress.run(Step::Bundle, bundler))
         })
     })?;
-    Ok(output_dir(profile))
+    Ok(output_dir(edition))
 }
 
 /// Bundles the web UI with the most recently built WebAssembly module.
-pub fn bundle(profile: Profile) -> Result {
-    run(&mut bundler_command(profile))
+pub fn bundle(edition: Edition) -> Result {
+    bundle_with(edition, run)
 }
 
-fn bundler_command(profile: Profile) -> Command {
+/// Runs the bundler with `run`. The local edition is kept if no source has changed.
+fn bundle_with(edition: Edition, run: impl FnOnce(&mut Command) -> Result) -> Result {
+    let bundle = || run(&mut bundler_command(edition));
+    // The page includes and quotes files from all over the repository.
+    let (Edition::Local, Some(mut files)) = (edition, stamp::repository_files()) else {
+        return bundle();
+    };
+    files.push(wasm::stamp_path());
+    let settings = std::env::var("VITE_SOURCE_URL").unwrap_or_default();
+    Stamp::new(output_dir(edition).join(".stamp"), &files, &settings).run_if_outdated(bundle)
+}
+
+fn bundler_command(edition: Edition) -> Command {
     let mut npm = npm();
     npm.args(["run", "--silent", "build", "--", "--logLevel", "warn"]);
-    if profile == Profile::Lab {
+    if edition == Edition::Local {
         npm.args(["--mode", "lab", "--emptyOutDir", "--outDir", "../target/lab/page"]);
     }
     npm

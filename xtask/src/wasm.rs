@@ -11,9 +11,12 @@ use std::process::Command;
 use crate::apt::apt;
 use crate::progress::{Progress, Step};
 use crate::shell::{Result, at, cargo, output, root, succeeds};
+use crate::stamp::Stamp;
 
 pub const TARGET: &str = "wasm32-unknown-unknown";
 const PACKAGES: [&str; 2] = ["zablab-wasm", "zablab-explain-wasm"];
+/// The profile in the workspace's `Cargo.toml`.
+const PROFILE: &str = "wasm";
 /// The compiler of Debian's package `rustc-web`.
 pub const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
 /// Separate target directories, so that these builds do not wait for each other's locks.
@@ -27,50 +30,36 @@ const BUILD_STD: &str = "-Zbuild-std=std,panic_abort";
 /// Selects SHA-2 without unrolled loops. The lab hashes only passwords with it.
 const COMPACT_SHA2: &str = "--cfg=sha2_backend_soft=\"compact\"";
 
-/// The optimization profile of the WebAssembly module.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Profile {
-    /// For download size.
-    Release,
-    /// For compile time.
-    Lab,
-}
-
-impl Profile {
-    /// Returns the profile's name in the workspace's `Cargo.toml`.
-    fn name(self) -> &'static str {
-        match self {
-            Profile::Release => "wasm",
-            Profile::Lab => "lab",
-        }
-    }
-}
-
 /// The compiled modules.
 pub struct Module([PathBuf; 2]);
 
 /// Builds the modules and their bindings, for the tests.
-pub fn build(profile: Profile) -> Result {
+pub fn build() -> Result {
     let progress = Progress::new();
-    compile(&progress, profile)?.generate_bindings(&progress)
+    compile(&progress)?.generate_bindings(&progress)
+}
+
+/// Returns the path of a file that is rewritten with the bindings.
+pub fn stamp_path() -> PathBuf {
+    root().join(BINDINGS_DIR).join("stamp")
 }
 
 /// Compiles the module and wasm-bindgen in parallel.
-pub fn compile(progress: &Progress, profile: Profile) -> Result<Module> {
+pub fn compile(progress: &Progress) -> Result<Module> {
     std::thread::scope(|scope| {
         let bindgen = scope.spawn(|| progress.step(Step::Bindgen, || compile_bindgen(progress)));
-        let module = progress.step(Step::Module, || compile_module(progress, profile));
+        let module = progress.step(Step::Module, || compile_module(progress));
         bindgen.join().expect("the thread does not panic").and(module)
     })
 }
 
-fn compile_module(progress: &Progress, profile: Profile) -> Result<Module> {
+fn compile_module(progress: &Progress) -> Result<Module> {
     for package in PACKAGES {
-        let mut build = wasm_cargo_command(profile)?;
+        let mut build = wasm_cargo_command()?;
         build.args(["--package", package, "--lib", "--crate-type", "cdylib"]);
         progress.run(Step::Module, &mut build)?;
     }
-    let directory = root().join(MODULE_TARGET_DIR).join(TARGET).join(profile.name());
+    let directory = root().join(MODULE_TARGET_DIR).join(TARGET).join(PROFILE);
     Ok(Module(PACKAGES.map(|name| directory.join(name.replace('-', "_") + ".wasm"))))
 }
 
@@ -85,41 +74,27 @@ impl Module {
     pub fn generate_bindings(&self, progress: &Progress) -> Result {
         let Module(modules) = self;
         let directory = root().join(BINDINGS_DIR);
-        let stamp_path = directory.join("stamp");
-        let mut stamp = String::new();
-        for module in modules {
-            let modified =
-                fs::metadata(module).and_then(|file| file.modified()).map_err(at(module))?;
-            stamp += &format!("{} {modified:?}\n", module.display());
-        }
-        if fs::read_to_string(&stamp_path).is_ok_and(|previous| previous == stamp) {
-            return Ok(());
-        }
-
-        // Remove the stamp file first, so that an interrupted build is not mistaken for an
-        // up-to-date one.
-        if directory.exists() {
-            fs::remove_dir_all(&directory).map_err(at(&directory))?;
-        }
-
-        let bindgen = root().join(BINDGEN_TARGET_DIR).join(format!("debug/bindgen{EXE_SUFFIX}"));
-        for module in modules {
-            progress.run(Step::Bundle, Command::new(&bindgen).args([module, &directory]))?;
-        }
-        fs::write(&stamp_path, stamp).map_err(at(&stamp_path))
+        Stamp::new(stamp_path(), modules, "").run_if_outdated(|| {
+            if directory.exists() {
+                fs::remove_dir_all(&directory).map_err(at(&directory))?;
+            }
+            let bindgen =
+                root().join(BINDGEN_TARGET_DIR).join(format!("debug/bindgen{EXE_SUFFIX}"));
+            for module in modules {
+                progress.run(Step::Bundle, Command::new(&bindgen).args([module, &directory]))?;
+            }
+            Ok(())
+        })
     }
 }
 
 /// `cargo rustc` for the module, with a compiler that has the target's standard library.
-fn wasm_cargo_command(profile: Profile) -> Result<Command> {
+fn wasm_cargo_command() -> Result<Command> {
     let mut cargo = cargo();
-    cargo.args(["rustc", "--locked", "--profile", profile.name()]);
+    cargo.args(["rustc", "--locked", "--profile", PROFILE]);
     cargo.args(["--target", TARGET, "--target-dir", MODULE_TARGET_DIR]);
     // Override any compiler flags that are meant for the host target.
-    cargo.env(
-        "CARGO_ENCODED_RUSTFLAGS",
-        if profile == Profile::Release { COMPACT_SHA2 } else { "" },
-    );
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", COMPACT_SHA2);
 
     if !has_target() {
         if !has_source(DEBIAN_RUSTC) {

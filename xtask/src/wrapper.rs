@@ -19,6 +19,10 @@ const CHECKS: [&str; 4] = [
     "--allow=explicit_builtin_cfgs_in_flags",
 ];
 
+/// Generates the page's types. Only the simulator's unit tests do that, and in its library, which
+/// is optimized, the generators would take a seventh of the compile time.
+const TYPESCRIPT_FEATURE: [&str; 2] = ["--cfg", "feature=\"ts\""];
+
 /// Returns the path of this executable.
 pub fn path() -> PathBuf {
     env::current_exe().expect("the system knows the path of this executable")
@@ -56,6 +60,14 @@ fn compiler(arguments: &[String], has_clippy: fn() -> bool) -> Command {
     let is_test = arguments.iter().any(|argument| argument == "--test");
     // Clippy sees the code of a top-level crate when its unit tests are compiled.
     let is_linted = is_test || src_depth != Some(1);
+
+    let mut arguments = arguments.to_vec();
+    if !is_test
+        && source.is_some_and(|file| Path::new(file) == Path::new("sim/src/lib.rs"))
+        && let Some(at) = arguments.windows(2).position(|pair| pair == TYPESCRIPT_FEATURE)
+    {
+        arguments.drain(at..at + 2);
+    }
 
     let mut command;
     if is_linted && has_clippy() {
@@ -110,6 +122,18 @@ mod tests {
         assert_eq!(treatment("rustc sim/examples/leader_crash.rs"), (true, true));
         assert_eq!(treatment("rustc wasm/explain/src/lib.rs --crate-type lib"), (true, false));
         assert_eq!(compiler(&words("rustc native/build.rs"), || false).get_program(), "rustc");
+    }
+
+    #[test]
+    fn only_the_simulators_library_is_compiled_without_its_typescript_generators() {
+        let has_feature = |target: &str| {
+            let command =
+                compiler(&words(&format!("rustc {target} --cfg feature=\"ts\"")), || true);
+            command.get_args().any(|it| it == TYPESCRIPT_FEATURE[1])
+        };
+        assert!(!has_feature("sim/src/lib.rs"));
+        assert!(has_feature("sim/src/lib.rs --test"));
+        assert!(has_feature("core/src/lib.rs"));
     }
 
     #[test]

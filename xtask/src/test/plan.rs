@@ -2,6 +2,7 @@
 
 use std::process::Command;
 
+use super::part::{self, Part};
 use super::task::{Context, Task};
 use super::{python, readme, rust};
 use crate::shell::{Result, cargo, root};
@@ -41,48 +42,52 @@ pub const TASKS: &[Task] = &[
         Ok(())
     }),
     setup("chromium", &[], |_| install::install_chromium()),
-    setup("firefox", &[], |_| install::install_firefox()),
+    // The sample of the browser tests uses only Chromium.
+    setup("firefox", &[], |it| {
+        if it.part == Part::Sample { Ok(()) } else { install::install_firefox() }
+    }),
     setup("clients", &[], |_| install::interop_clients()),
     task("readme", "up", &["rust-tools", "curl"], readme::up),
     after_up(setup("npm", &[], |_| {
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
     })),
-    after_up(setup("module", &[], |it| wasm::build(it.page))),
+    after_up(setup("module", &[], |_| wasm::build())),
     setup("bundle", &["npm", "module"], |it| page::bundle(it.page)),
     after_up(setup("build", &["rust-tools"], rust::build)),
-    task("browser", "browser", &["build", "bundle", "chromium", "firefox"], |it| {
-        let mut tests = npm("test:browser");
-        tests.env("ZABLAB", rust::server_binary()?).env("ZABLAB_PAGE", page::output_dir(it.page));
-        it.run_tests([tests])
-    }),
-    task("process", "process", &["build", "curl", "strace", "sandbox"], rust::process),
-    task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([npm("test")])),
-    task("sim", "sim", &["build"], rust::simulator),
-    task("unit", "unit", &["build"], rust::unit),
-    task("sim", "fuzz", &["build"], rust::fuzz),
-    // Java servers time out if they are starved.
+    // It fills the time in which the tests of real servers wait for timers.
     Task {
-        after: &["browser", "process", "fuzz"],
+        after: &["build"],
+        ..sampled(task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([vitest("test", it)])))
+    },
+    sampled(task("process", "process", &["build", "curl", "strace", "sandbox"], rust::process)),
+    Task {
+        after: &["process"],
         ..task("interop", "interop", &["build", "clients", "curl"], rust::interop)
     },
-    Task {
-        after: &["interop"],
-        ..task("interop", "manual", &["build", "clients"], printed_commands)
-    },
+    after_interop(sampled(task(
+        "browser",
+        "browser",
+        &["build", "bundle", "chromium", "firefox"],
+        browser,
+    ))),
+    after_interop(task("interop", "manual", &["build", "clients"], printed_commands)),
+    after_interop(sampled(task("sim", "sim", &["build"], rust::simulator))),
+    sampled(task("unit", "unit", &["build"], rust::unit)),
+    task("lint", "eslint", &["npm"], |it| it.run(&mut npm("lint"))),
+    task("format", "prettier", &["npm"], |it| it.run(&mut npm("format:check"))),
+    task("lint", "types", &["npm", "module"], |it| it.run(&mut npm("check"))),
+    task("release", "wheel", &["build", "bundle", "wheel-tools"], python::wheel),
+    after_interop(sampled(task("sim", "fuzz", &["build"], rust::fuzz))),
     task("unit", "examples", &["build"], rust::examples),
     task("release", "embedded", &["build", "bundle"], rust::embedded_page),
-    beside_interop(task("release", "wheel", &["build", "bundle", "wheel-tools"], python::wheel)),
     task("release", "size", &["bundle"], |it| it.run(&mut npm("size"))),
     task("format", "rustfmt", &["rust-tools"], |it| {
         it.run(cargo().args(["fmt", "--all", "--check"]))
     }),
-    beside_interop(task("format", "prettier", &["npm"], |it| it.run(&mut npm("format:check")))),
     task("format", "ruff-format", &["ruff"], |it| ruff(it, &["format", "--check"])),
     task("lint", "ruff-check", &["ruff"], |it| ruff(it, &["check"])),
     task("lint", "python-types", &["mypy"], python::types),
     task("lint", "tidy", &[], |_| tidy::tidy()),
-    beside_interop(task("lint", "eslint", &["npm"], |it| it.run(&mut npm("lint")))),
-    beside_interop(task("lint", "types", &["npm", "module"], |it| it.run(&mut npm("check")))),
     task("lint", "rustdoc", &["build"], rust::rustdoc),
 ];
 
@@ -90,7 +95,7 @@ type Names = &'static [&'static str];
 type Run = fn(&mut Context) -> Result;
 
 const fn setup(name: &'static str, needs: Names, run: Run) -> Task {
-    Task { name, layer: None, needs, after: &[], run }
+    Task { name, layer: None, needs, after: &[], has_sample: false, run }
 }
 
 const fn task(layer: &'static str, name: &'static str, needs: Names, run: Run) -> Task {
@@ -102,9 +107,13 @@ const fn after_up(task: Task) -> Task {
     Task { after: &["up"], ..task }
 }
 
-/// For a task that nothing waits for. `interop` runs last, and leaves the CPU mostly idle.
-const fn beside_interop(task: Task) -> Task {
-    Task { after: &["browser"], ..task }
+/// For a task that uses every core. Java servers time out if they are starved.
+const fn after_interop(task: Task) -> Task {
+    Task { after: &["interop"], ..task }
+}
+
+const fn sampled(task: Task) -> Task {
+    Task { has_sample: true, ..task }
 }
 
 /// Returns the command that runs a script of `www/package.json`.
@@ -112,6 +121,19 @@ fn npm(script: &str) -> Command {
     let mut npm = page::npm();
     npm.args(["run", "--silent", script]);
     npm
+}
+
+/// Like [`npm`], for a script that runs the context's part of its tests.
+fn vitest(script: &str, context: &Context) -> Command {
+    let mut tests = npm(script);
+    tests.env(part::VARIABLE, context.part.name());
+    tests
+}
+
+fn browser(context: &mut Context) -> Result {
+    let mut tests = vitest("test:browser", context);
+    tests.env("ZABLAB", rust::server_binary()?).env("ZABLAB_PAGE", page::output_dir(context.page));
+    context.run_tests([tests])
 }
 
 /// Runs the commands that the README and the manual print.
@@ -123,4 +145,19 @@ fn printed_commands(context: &mut Context) -> Result {
 
 fn ruff(context: &mut Context, arguments: &[&str]) -> Result {
     context.run(install::python_command().args(["-m", "ruff"]).args(arguments).current_dir(root()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// This also rules out dependency cycles.
+    #[test]
+    fn prerequisites_are_listed_before_their_dependents() {
+        for (index, task) in TASKS.iter().enumerate() {
+            for name in task.needs.iter().chain(task.after) {
+                assert!(TASKS[..index].iter().any(|earlier| earlier.name == *name), "{name}");
+            }
+        }
+    }
 }

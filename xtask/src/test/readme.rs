@@ -9,9 +9,9 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Child, Command, Stdio};
 
 use super::task::Context;
+use crate::page::Edition;
 use crate::page::output_dir;
 use crate::shell::{Result, at, cargo, output, root, succeeds};
-use crate::wasm::Profile;
 
 /// The HTTP port, and the client, quorum and election ports of three servers.
 const DEFAULT_PORTS: [u16; 10] = [8080, 2181, 2182, 2183, 3181, 3182, 3183, 4181, 4182, 4183];
@@ -61,7 +61,7 @@ fn start(context: &Context) -> Result<Up> {
 /// If the lab fails to build, `up` still starts, and serves an error page in its place.
 fn check_lab(url: &str) -> Result {
     let page = output(Command::new("curl").args(["-fsS", "--noproxy", "*", "-m", "60", url]))?;
-    let built = output_dir(Profile::Lab).join("index.html");
+    let built = output_dir(Edition::Local).join("index.html");
     if page != fs::read_to_string(&built).map_err(at(&built))? {
         return Err(format!("{url} does not serve {}", built.display()));
     }

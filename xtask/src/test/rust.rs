@@ -8,6 +8,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use super::artifacts::{Executable, Kind};
+use super::part::Part;
 use super::task::Context;
 use crate::shell::{Result, cargo, root, run_merged};
 use crate::wrapper;
@@ -18,9 +19,9 @@ const PROCESS_TESTS: &str = "process";
 const INTEROP_TESTS: &str = "interop::";
 
 /// The fuzzer's runs: ensemble size, number of schedules, and the minimum count for each coverage
-/// target. Larger ensembles take longer per schedule.
+/// target. Larger ensembles take longer per schedule. The first run is the sample.
 const FUZZ_RUNS: [(&str, &str, &str); 3] =
-    [("3", "880", "2"), ("5", "380", "1"), ("7", "180", "1")];
+    [("7", "180", "1"), ("5", "380", "1"), ("3", "880", "2")];
 
 /// The output of [`build`].
 static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
@@ -34,10 +35,13 @@ fn workspace(subcommand: &str) -> Command {
     command
 }
 
-/// Compiles and lints every target.
+/// Compiles and lints every target. The sample leaves out the benchmarks, which no test runs.
 pub fn build(context: &mut Context) -> Result {
     let mut build = workspace("build");
-    build.args(["--all-targets", "--message-format=json-render-diagnostics"]);
+    build.args(["--bins", "--tests", "--examples", "--message-format=json-render-diagnostics"]);
+    if context.part != Part::Sample {
+        build.arg("--all-targets");
+    }
 
     let mut executables = Vec::new();
     // Not `--deny=warnings`: `cargo xtask up` shares these builds, and must work with a newer
@@ -89,8 +93,9 @@ fn is_simulator_test(tests: &Executable) -> bool {
 pub fn unit(context: &mut Context) -> Result {
     let selected = executables(Kind::Tests)
         .filter(|tests| !is_simulator_test(tests) && tests.name != PROCESS_TESTS);
+    let filters = context.part.libtest_filters();
     context.run_tests(selected.map(|tests| {
-        let mut command = test_command(tests, &[]);
+        let mut command = test_command(tests, &filters);
         // The server's ignored tests are those that need root.
         if tests.name == "zablab" && crate::apt::is_root() {
             command.arg("--include-ignored");
@@ -102,7 +107,8 @@ pub fn unit(context: &mut Context) -> Result {
 /// Runs the tests of the simulator, and the scenario scripts.
 pub fn simulator(context: &mut Context) -> Result {
     let selected = executables(Kind::Tests).filter(|tests| is_simulator_test(tests));
-    context.run_tests(selected.map(|tests| test_command(tests, &[])))
+    let filters = context.part.libtest_filters();
+    context.run_tests(selected.map(|tests| test_command(tests, &filters)))
 }
 
 /// Runs the doctests and the examples.
@@ -118,7 +124,7 @@ pub fn examples(context: &mut Context) -> Result {
 /// Runs the same random schedules every time, with every fault.
 pub fn fuzz(context: &mut Context) -> Result {
     let simulator = simulator_binary()?;
-    FUZZ_RUNS.into_iter().try_for_each(|(servers, runs, at_least)| {
+    context.part.of(&FUZZ_RUNS).iter().try_for_each(|(servers, runs, at_least)| {
         let mut fuzz = simulator.command();
         fuzz.args(["fuzz", "--servers", servers, "--runs", runs, "--min-coverage", at_least]);
         context.run(
@@ -130,7 +136,8 @@ pub fn fuzz(context: &mut Context) -> Result {
 
 /// These tests mostly wait for timers, so their number of threads does not depend on the cores.
 pub fn process(context: &mut Context) -> Result {
-    let arguments = ["--skip", INTEROP_TESTS, "--test-threads", "3"];
+    let mut arguments = context.part.libtest_filters();
+    arguments.extend(["--skip", INTEROP_TESTS, "--test-threads", "3"]);
     context.run_tests([process_tests(&arguments)?])
 }
 

@@ -5,8 +5,7 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 use super::counts::Counts;
-use super::task::{Context, Task};
-use crate::wasm::Profile;
+use super::task::{Context, Options, Task};
 
 /// The result of a task.
 pub struct Outcome<'a> {
@@ -46,14 +45,14 @@ impl Outcome<'_> {
     }
 }
 
-/// Returns the tasks of `layers` and their prerequisites, in their original order.
+/// Returns the wanted tasks and their prerequisites, in their original order.
 ///
 /// `tasks` must list every task after its prerequisites.
-pub fn select<'a>(tasks: &'a [Task], layers: &[&str]) -> Vec<&'a Task> {
+pub fn select(tasks: &[Task], is_wanted: impl Fn(&Task) -> bool) -> Vec<&Task> {
     let mut selected: Vec<&Task> = Vec::new();
     for task in tasks.iter().rev() {
         let is_needed = selected.iter().any(|other| other.needs.contains(&task.name));
-        if is_needed || task.layer.is_some_and(|layer| layers.contains(&layer)) {
+        if is_needed || is_wanted(task) {
             selected.push(task);
         }
     }
@@ -63,7 +62,7 @@ pub fn select<'a>(tasks: &'a [Task], layers: &[&str]) -> Vec<&'a Task> {
 
 /// Runs `tasks`, preferring earlier ones. At most `concurrency` run at a time, not counting setup
 /// steps, which start as soon as they can.
-pub fn run<'a>(tasks: &[&'a Task], concurrency: usize, page: Profile) -> Vec<Outcome<'a>> {
+pub fn run<'a>(tasks: &[&'a Task], concurrency: usize, options: Options) -> Vec<Outcome<'a>> {
     let mut waiting = tasks.to_vec();
     let mut running: Vec<&Task> = Vec::new();
     let mut outcomes: Vec<Outcome<'a>> = Vec::new();
@@ -79,8 +78,9 @@ pub fn run<'a>(tasks: &[&'a Task], concurrency: usize, page: Profile) -> Vec<Out
                 let blocker = blocker.map(|outcome| outcome.task.name);
                 let sender = sender.clone();
                 scope.spawn(move || {
-                    sender
-                        .send(blocker.map_or_else(|| execute(task, page), |name| skip(task, name)))
+                    sender.send(
+                        blocker.map_or_else(|| execute(task, options), |name| skip(task, name)),
+                    )
                 });
             }
 
@@ -103,10 +103,10 @@ fn next_ready(waiting: &[&Task], running: &[&Task], concurrency: usize) -> Optio
     })
 }
 
-fn execute(task: &Task, page: Profile) -> Outcome<'_> {
+fn execute(task: &Task, options: Options) -> Outcome<'_> {
     println!("== {}", task.name);
     let start = Instant::now();
-    let mut context = Context::new(task.name, page);
+    let mut context = Context::new(task.name, options);
     let result = catch_unwind(AssertUnwindSafe(|| (task.run)(&mut context)));
 
     let mut counts = context.counts;
@@ -133,8 +133,17 @@ fn skip<'a>(task: &'a Task, prerequisite: &'static str) -> Outcome<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page::Edition;
+    use crate::test::part::Part;
 
-    const TASK: Task = Task { name: "", layer: Some("a"), needs: &[], after: &[], run: |_| Ok(()) };
+    const TASK: Task = Task {
+        name: "",
+        layer: Some("a"),
+        needs: &[],
+        after: &[],
+        has_sample: false,
+        run: |_| Ok(()),
+    };
     const TASKS: &[Task] = &[
         Task { name: "tool", layer: None, ..TASK },
         Task { name: "build", layer: None, needs: &["tool"], run: |_| Err("no".into()), ..TASK },
@@ -143,8 +152,12 @@ mod tests {
         Task { name: "other", layer: Some("b"), ..TASK },
     ];
 
+    fn tasks_of(layers: &[&str]) -> Vec<&'static Task> {
+        select(TASKS, |task| task.layer.is_some_and(|layer| layers.contains(&layer)))
+    }
+
     fn names(layers: &[&str]) -> Vec<&'static str> {
-        select(TASKS, layers).iter().map(|task| task.name).collect()
+        tasks_of(layers).iter().map(|task| task.name).collect()
     }
 
     #[test]
@@ -155,7 +168,8 @@ mod tests {
 
     #[test]
     fn a_failure_skips_only_its_dependents() {
-        let outcomes = run(&select(TASKS, &["a", "b"]), 1, Profile::Lab);
+        let options = Options { page: Edition::Local, part: Part::Whole };
+        let outcomes = run(&tasks_of(&["a", "b"]), 1, options);
         let ordered = outcomes.iter().filter(|outcome| outcome.task.name != "other");
         let verdicts: Vec<String> = ordered.map(Outcome::verdict).collect();
         assert_eq!(verdicts, ["ok", "FAILED", "skipped, needs build", "ok"]);

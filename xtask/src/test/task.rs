@@ -3,8 +3,9 @@
 use std::process::Command;
 
 use super::counts::Counts;
+use super::part::Part;
+use crate::page::Edition;
 use crate::shell::{Result, run_merged};
-use crate::wasm::Profile;
 
 /// A check, a group of tests, or a setup step that other tasks need.
 pub struct Task {
@@ -15,20 +16,30 @@ pub struct Task {
     pub needs: &'static [&'static str],
     /// Tasks that must finish first if they are selected too.
     pub after: &'static [&'static str],
+    /// Whether the task runs only the [`Part`] that its context names.
+    pub has_sample: bool,
     pub run: fn(&mut Context) -> Result,
+}
+
+/// What all tasks of one command test.
+#[derive(Clone, Copy)]
+pub struct Options {
+    pub page: Edition,
+    pub part: Part,
 }
 
 /// Labels the output of a running task and counts its tests.
 pub struct Context {
     name: &'static str,
     /// The build of the page that is tested.
-    pub page: Profile,
+    pub page: Edition,
+    pub part: Part,
     pub counts: Counts,
 }
 
 impl Context {
-    pub fn new(name: &'static str, page: Profile) -> Context {
-        Context { name, page, counts: Counts::default() }
+    pub fn new(name: &'static str, Options { page, part }: Options) -> Context {
+        Context { name, page, part, counts: Counts::default() }
     }
 
     /// Runs a command and counts the tests that it reports.

@@ -2,19 +2,20 @@
 // tests/tests/lessons.rs plays the same scripts natively.
 import { beforeAll, expect, test } from "vitest";
 
-import { WorkerClient } from "../src/engine/worker-client";
-import type { ClientFrame, Frame, MessageFrame, ServerFrame } from "../src/engine/types";
-import { type Scene, sentencesFor } from "../src/i18n/caption";
-import { LANGUAGES } from "../src/i18n/language";
-import { setLanguage } from "../src/i18n/t.svelte";
-import { called, serverHost } from "../src/engine/model/hosts";
-import { styleDefects } from "./support/captions";
-import { loadCore, realPort } from "./support/real";
-import { unmappedEvents } from "./support/rules";
-import { keyMomentDefects } from "./support/stage-defects";
+import { WorkerClient } from "../../src/engine/worker-client";
+import type { ClientFrame, Frame, MessageFrame, ServerFrame } from "../../src/engine/types";
+import { type Scene, sentencesFor } from "../../src/i18n/caption";
+import { LANGUAGES } from "../../src/i18n/language";
+import { setLanguage } from "../../src/i18n/t.svelte";
+import { called, serverHost } from "../../src/engine/model/hosts";
+import { styleDefects } from "../support/captions";
+import { casesOfPart } from "../support/part";
+import { loadCore, realPort } from "../support/real";
+import { unmappedEvents } from "../support/rules";
+import { keyMomentDefects } from "../support/stage-defects";
 
 const scripts = import.meta.glob<string>(["./course/*/script*.txt", "./scenarios/*/*.txt"], {
-  base: "../../lessons",
+  base: "../../../lessons",
   query: "?raw",
   import: "default",
   eager: true,
@@ -82,7 +83,7 @@ beforeAll(async () => {
   });
 });
 
-test.each(Object.entries(scripts))(
+test.each(casesOfPart(Object.entries(scripts)))(
   "%s ends as it expects, with well-formed captions and a legible stage",
   async (name, whole) => {
     const script = shortened(name, whole);

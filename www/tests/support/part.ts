@@ -1,0 +1,29 @@
+// `cargo xtask test` runs a sample of the page's tests, and `cargo xtask test rest` the others.
+// Vitest by itself runs all of them.
+
+type Files = { include: string[]; exclude: string[] };
+
+const { ZABLAB_TEST_PART: PART = "whole" } = process.env;
+/** A sample has every tenth case of a sweep. */
+const STRIDE = 10;
+
+/** Returns this part's cases of a sweep. Only the files in `tests/sweeps` run in both parts. */
+export function casesOfPart<Case>(cases: readonly Case[]): Case[] {
+  const isSampled = (index: number): boolean => index % STRIDE === 0;
+  return cases.filter((_, index) => PART === "whole" || isSampled(index) === (PART === "sample"));
+}
+
+/**
+ * Returns this part's test files, as globs. Those that are `named` belong to `theirPart`, the
+ * `shared` ones to both parts, and the others to the opposite part.
+ */
+export function filesOfPart(
+  all: string,
+  named: string[],
+  theirPart: "sample" | "rest",
+  shared: string[] = [],
+): Files {
+  if (PART === "whole") return { include: [all], exclude: [] };
+  if (PART === theirPart) return { include: [...named, ...shared], exclude: [] };
+  return { include: [all], exclude: named };
+}

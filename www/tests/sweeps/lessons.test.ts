@@ -1,0 +1,21 @@
+// Plays every lesson with the page's model and the real simulator.
+import { beforeAll, expect, test } from "vitest";
+
+import { cardOf, LESSONS } from "../../src/course/lesson/catalogue";
+import { checkLesson, SEEDS } from "../../tools/check-lesson";
+import { casesOfPart } from "../support/part";
+import { loadCore } from "../support/real";
+
+beforeAll(loadCore);
+
+test.each(casesOfPart(LESSONS))(
+  "%s plays to its end, explains its wrong attempts, and takes at most 8 minutes",
+  async (id) => {
+    const { defects, card } = await checkLesson(id, SEEDS);
+    expect(defects).toEqual([]);
+    const { minutes, ...summary } = cardOf(id);
+    expect(card, `npm run lesson -- ${id}`).toMatchObject(summary);
+    // A reworded caption may change the rounding.
+    expect(Math.abs(card.minutes - minutes), `npm run lesson -- ${id}`).toBeLessThanOrEqual(1);
+  },
+);

@@ -1,0 +1,76 @@
+//! Divides the default layers into a quick sample and the rest.
+//!
+//! The two parts are complements by construction: a long test that is renamed joins the sample.
+
+/// The environment variable from which the Vitest configurations read the part.
+pub const VARIABLE: &str = "ZABLAB_TEST_PART";
+
+/// Parts of the names of the Rust tests that the sample leaves out. Each plays all lessons, or
+/// tries a great many cases.
+const LONG_RUST_TESTS: &[&str] = &[
+    "_have_zookeepers_outcomes",
+    "config::table::tests::only_supported_keys",
+    "corrupted_recordings_do_not_panic",
+    "every_scenario_passes",
+    "fuzz::correct_ensemble_survives_incidents",
+    "fuzz::incidents_find_rare_bugs",
+    "lesson_directories_play",
+    "linearizability::rejects_a_lost_write",
+    "long_histories::large_diff",
+    "naming_a_bug_suffices_to_find_it",
+    "storage::recovers_from_crash_before_every_file_operation",
+    "the_core_agrees_with_a_naive_model",
+    "truth::every_",
+];
+
+/// The tests of a task that a command runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Part {
+    Sample,
+    Rest,
+    Whole,
+}
+
+impl Part {
+    /// Returns the value of [`VARIABLE`].
+    pub fn name(self) -> &'static str {
+        match self {
+            Part::Sample => "sample",
+            Part::Rest => "rest",
+            Part::Whole => "whole",
+        }
+    }
+
+    /// Returns the arguments that select this part of a Rust test binary.
+    pub fn libtest_filters(self) -> Vec<&'static str> {
+        match self {
+            Part::Sample => LONG_RUST_TESTS.iter().flat_map(|name| ["--skip", name]).collect(),
+            Part::Rest => LONG_RUST_TESTS.to_vec(),
+            Part::Whole => Vec::new(),
+        }
+    }
+
+    /// Divides `items` after the first one.
+    pub fn of<T>(self, items: &[T]) -> &[T] {
+        match self {
+            Part::Sample => &items[..1],
+            Part::Rest => &items[1..],
+            Part::Whole => items,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_rest_is_what_the_sample_leaves_out() {
+        let items = [3, 5, 7];
+        assert_eq!([Part::Sample.of(&items), Part::Rest.of(&items)].concat(), items);
+
+        let sample = Part::Sample.libtest_filters();
+        let skipped: Vec<&str> = sample.chunks(2).map(|pair| pair[1]).collect();
+        assert_eq!(skipped, Part::Rest.libtest_filters());
+    }
+}
