@@ -30,17 +30,22 @@ const EAGER_CHUNKS =
 /** Compression and the WebAssembly module are expected to dominate the build time. */
 const CHECKS = { bundlerTimings: false, pluginTimings: false };
 
-/** Each of these files plays all lessons or challenges, or many random or long runs. */
+/** The files that the sample leaves out. Most of them play every lesson, or many random runs. */
 const LONG_TESTS = [
+  "actions",
   "challenge",
   "class-property",
+  "diagram-layout",
   "guessing",
   "link-routes",
   "long-runs",
   "phases",
+  "playlist",
+  "recording-window",
   "reference",
   "released",
   "same-moment",
+  "sites",
   "stage",
   "truth",
   "twin",

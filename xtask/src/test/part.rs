@@ -18,9 +18,12 @@ const LONG_RUST_TESTS: &[&str] = &[
     "linearizability::rejects_a_lost_write",
     "long_histories::large_diff",
     "naming_a_bug_suffices_to_find_it",
+    "reconfig_restarts::",
+    "storage::recovers_all_synced_data",
     "storage::recovers_from_crash_before_every_file_operation",
     "the_core_agrees_with_a_naive_model",
     "truth::every_",
+    "why::every_demo",
 ];
 
 /// The tests of a task that a command runs.

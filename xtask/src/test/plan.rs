@@ -72,11 +72,11 @@ pub const TASKS: &[Task] = &[
     ))),
     after_interop(task("interop", "manual", &["build", "clients"], printed_commands)),
     after_interop(sampled(task("sim", "sim", &["build"], rust::simulator))),
-    sampled(task("unit", "unit", &["build"], rust::unit)),
-    task("lint", "eslint", &["npm"], |it| it.run(&mut npm("lint"))),
-    task("format", "prettier", &["npm"], |it| it.run(&mut npm("format:check"))),
-    task("lint", "types", &["npm", "module"], |it| it.run(&mut npm("check"))),
-    task("release", "wheel", &["build", "bundle", "wheel-tools"], python::wheel),
+    beside_interop(sampled(task("unit", "unit", &["build"], rust::unit))),
+    beside_interop(task("lint", "eslint", &["npm"], |it| it.run(&mut npm("lint")))),
+    beside_interop(task("lint", "types", &["npm", "module"], |it| it.run(&mut npm("check")))),
+    beside_interop(task("format", "prettier", &["npm"], |it| it.run(&mut npm("format:check")))),
+    beside_interop(task("release", "wheel", &["build", "bundle", "wheel-tools"], python::wheel)),
     after_interop(sampled(task("sim", "fuzz", &["build"], rust::fuzz))),
     task("unit", "examples", &["build"], rust::examples),
     task("release", "embedded", &["build", "bundle"], rust::embedded_page),
@@ -105,6 +105,11 @@ const fn task(layer: &'static str, name: &'static str, needs: Names, run: Run) -
 /// For a task that writes the same files as `cargo xtask up`, which must work without them.
 const fn after_up(task: Task) -> Task {
     Task { after: &["up"], ..task }
+}
+
+/// For a task that can use the CPU while `interop` waits for timers, and must not delay its setup.
+const fn beside_interop(task: Task) -> Task {
+    Task { after: &["clients"], ..task }
 }
 
 /// For a task that uses every core. Java servers time out if they are starved.
