@@ -16,7 +16,7 @@ use zablab_sim::script;
 /// The deepest nesting of a request, as in `serde_json`.
 const DEPTH_MAX: u32 = 128;
 
-/// Smaller and faster than the default allocator, which took a tenth of a long run's loading time.
+/// Talc is smaller than the default allocator, and builds frames a few percent faster.
 #[cfg(target_family = "wasm")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

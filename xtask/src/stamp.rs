@@ -1,32 +1,34 @@
 //! Skips a build step whose inputs have not changed since it last succeeded.
 
-use std::fmt::Write;
 use std::fs;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use crate::shell::{Result, at, root};
 
-/// A description of a step's inputs, and the file that has those of its last run.
+/// A hash of a step's inputs, and the file that has the hash of its last run. That file can be
+/// served with the page, so it must not reveal any paths.
 pub struct Stamp {
     path: PathBuf,
-    inputs: String,
+    hash: String,
 }
 
 impl Stamp {
-    /// Describes each file by its size and modification time. `settings` are the other inputs.
+    /// Hashes each file's path, size and modification time. `settings` are the other inputs.
     pub fn new(path: PathBuf, files: &[PathBuf], settings: &str) -> Stamp {
-        let mut inputs = format!("{settings}\n");
+        let mut hasher = DefaultHasher::new();
+        settings.hash(&mut hasher);
         for file in files {
             let state = fs::metadata(file).ok().map(|it| (it.len(), it.modified().ok()));
-            _ = writeln!(inputs, "{} {state:?}", file.display());
+            (file, state).hash(&mut hasher);
         }
-        Stamp { path, inputs }
+        Stamp { path, hash: format!("{:016x}", hasher.finish()) }
     }
 
     /// Runs `step`, unless it last succeeded with the same inputs.
     pub fn run_if_outdated(&self, step: impl FnOnce() -> Result) -> Result {
-        if fs::read_to_string(&self.path).is_ok_and(|previous| previous == self.inputs) {
+        if fs::read_to_string(&self.path).is_ok_and(|previous| previous == self.hash) {
             return Ok(());
         }
 
@@ -35,7 +37,7 @@ impl Stamp {
             fs::remove_file(&self.path).map_err(at(&self.path))?;
         }
         step()?;
-        fs::write(&self.path, &self.inputs).map_err(at(&self.path))
+        fs::write(&self.path, &self.hash).map_err(at(&self.path))
     }
 }
 
@@ -75,6 +77,7 @@ mod tests {
 
         assert!(runs("a", Ok(())));
         assert!(!runs("a", Ok(())));
+        assert!(fs::read_to_string(directory.join("stamp")).is_ok_and(|it| !it.contains("input")));
         fs::write(&input, "new").map_err(at(&input))?;
         assert!(runs("a", Ok(())));
         assert!(runs("b", Err("interrupted".into())));
