@@ -75,6 +75,10 @@ function timelineOf(record: BranchRecord, until: number) {
   };
 }
 
+/** The messages and situations of some steps, which a response encodes as deltas. */
+const newsOf = (record: BranchRecord, positions: number[]) =>
+  positions.map((position) => [record.frame(position)?.sent, record.situation(position)]);
+
 const DRAWINGS: Drawn[] = [
   { heartbeats: false, reducedMotion: false, narrates: "phase" },
   { heartbeats: false, reducedMotion: false, narrates: "situation" },
@@ -128,9 +132,14 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
     // The last moments may be superseded by steps that only the labs have simulated.
     const until = reference.story(false).positionAt(reference.timeAt(end) - 1_000_000);
     const positions = Array.from({ length: 12 }, () => UNABRIDGED_STEPS + dice.below(until - 2e3));
+    const kept = (lab: Lab): number[] =>
+      Array.from({ length: until }, (_, position) => position).filter(
+        (position) => position > UNABRIDGED_STEPS && !recordOf(lab).isIdle(position),
+      );
     for (const lab of [played, linked]) {
       expect(recordOf(lab).frameCount).toBeLessThan(recordOf(lab).length - 100);
       expect(timelineOf(recordOf(lab), until)).toEqual(timelineOf(reference, until));
+      expect(newsOf(recordOf(lab), kept(lab))).toEqual(newsOf(reference, kept(lab)));
       for (const position of positions) {
         lab.seekPosition(position);
         const captions = shownAt(recordOf(lab), position).map(({ caption }) => caption);

@@ -1,4 +1,4 @@
-//! Removes from a frame what the previous frame of the same server or client had too.
+//! Removes from a frame what the previous server, client, message or situation had too.
 
 use serde::Serialize;
 use zablab_core::sorted::SortedMap;
@@ -8,8 +8,8 @@ use zablab_core::view::TimerKind;
 use zablab_core::wire::election::Vote;
 
 use super::frames::{
-    CallFrame, Frame, FrameBuilder, LearnerFrame, LogEntry, MembersFrame, QuorumProgress,
-    ServerState, SessionFrame, TallyVote, TimerFrame,
+    CallFrame, Frame, FrameBuilder, LearnerFrame, LogEntry, MembersFrame, MessageFrame,
+    QuorumProgress, ServerState, SessionFrame, SituationFrame, TallyVote, TimerFrame, WaitFrame,
 };
 use crate::ids::Host;
 
@@ -28,6 +28,19 @@ pub(crate) struct Deltas {
     states: Vec<Option<StateChanges>>,
     /// For each client, the range of its previous `done` that precedes this `done`.
     calls: Vec<Repeated>,
+    /// For each sent message, whether it has the `fields` of the one before it, as in a broadcast.
+    has_same_fields: Vec<bool>,
+    /// For each frame, the waits of its situation, if nothing else in the situation has changed.
+    /// The frame then has none. A number is the index of a wait in the previous situation.
+    #[cfg_attr(feature = "ts", ts(type = "Array<Array<WaitFrame | number> | null>"))]
+    waits: Vec<Option<Vec<Wait>>>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(untagged)]
+enum Wait {
+    Previous(usize),
+    New(WaitFrame),
 }
 
 /// Remembers what the earlier frames of a response have said.
@@ -36,6 +49,7 @@ pub(super) struct DeltaEncoder {
     logs: SortedMap<ServerId, Vec<LogEntry>>,
     states: SortedMap<ServerId, ServerState>,
     calls: SortedMap<Host, Vec<CallFrame>>,
+    situation: Option<SituationFrame>,
     pub(super) deltas: Deltas,
 }
 
@@ -58,6 +72,44 @@ impl DeltaEncoder {
             client.done = calls;
             self.deltas.calls.push(repeated);
         }
+
+        self.remove_repeated_fields(&mut frame.sent);
+        let waits = self.take_waits(&mut frame.situation);
+        self.deltas.waits.push(waits);
+    }
+
+    fn remove_repeated_fields(&mut self, messages: &mut [MessageFrame]) {
+        let mut previous = None;
+        for MessageFrame { fields, .. } in messages {
+            let is_same = previous == Some(&*fields);
+            self.deltas.has_same_fields.push(is_same);
+            if is_same {
+                fields.clear();
+            } else {
+                previous = Some(fields);
+            }
+        }
+    }
+
+    /// Replaces `situation` with its waits, if the previous situation differs only in those.
+    fn take_waits(&mut self, situation: &mut Option<SituationFrame>) -> Option<Vec<Wait>> {
+        let now = situation.as_ref()?;
+        // The page shares the situations without waits, because they recur.
+        let Some(known) = self
+            .situation
+            .as_mut()
+            .filter(|known| !now.waits.is_empty() && differs_only_in_waits(known, now))
+        else {
+            self.situation = Some(now.clone());
+            return None;
+        };
+
+        let previous = std::mem::replace(&mut known.waits, situation.take()?.waits);
+        let encode = |wait: &WaitFrame| match previous.iter().position(|it| it == wait) {
+            Some(index) => Wait::Previous(index),
+            None => Wait::New(wait.clone()),
+        };
+        Some(known.waits.iter().map(encode).collect())
     }
 
     /// Replaces `up` with its changes, if the server's previous frame had a state too.
@@ -76,6 +128,13 @@ impl DeltaEncoder {
         };
         Some(StateChanges::update(known, up.take()?))
     }
+}
+
+fn differs_only_in_waits(one: &SituationFrame, other: &SituationFrame) -> bool {
+    // Without `..`, a field that is missing here does not compile.
+    let SituationFrame { service, outcome, waits: _, ending, has_weights } = one;
+    (service, outcome, ending, has_weights)
+        == (&other.service, &other.outcome, &other.ending, &other.has_weights)
 }
 
 /// Makes `known` equal to `now`. Returns the range that it kept, and the items that it gained.

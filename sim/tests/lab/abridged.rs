@@ -28,10 +28,11 @@ fn played() -> (Lab, Vec<Value>) {
 }
 
 /// Removes the parts that are sent as deltas. The page's tests compare those.
-fn without_hosts(frame: &Value) -> Value {
+fn without_deltas(frame: &Value) -> Value {
     let mut frame = frame.clone();
-    frame["servers"] = Value::Null;
-    frame["clients"] = Value::Null;
+    for part in ["servers", "clients", "sent", "situation"] {
+        frame[part] = Value::Null;
+    }
     frame
 }
 
@@ -50,7 +51,7 @@ fn only_heartbeats_are_left_out() {
 
     for frame in &complete {
         if let Some(abridged) = kept.iter().find(|it| it["position"] == frame["position"]) {
-            assert_eq!(without_hosts(abridged), without_hosts(frame));
+            assert_eq!(without_deltas(abridged), without_deltas(frame));
             continue;
         }
         assert!(frame["noise"] == true || frame["narration"] == json!([]), "{frame}");
@@ -69,7 +70,7 @@ fn frames_with_state_begin_with_every_server() {
 
     assert_eq!(state["position"], 100);
     assert_eq!(state["servers"].as_array().map(Vec::len), Some(3));
-    assert!(frames.iter().map(without_hosts).eq(complete[100..120].iter().map(without_hosts)));
+    assert!(frames.iter().map(without_deltas).eq(complete[100..120].iter().map(without_deltas)));
 }
 
 #[test]

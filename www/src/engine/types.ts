@@ -2906,7 +2906,16 @@ states: Array<Partial<ServerState> | null>,
 /**
  * For each client, the range of its previous `done` that precedes this `done`.
  */
-calls: Array<[number, number]>, };
+calls: Array<[number, number]>, 
+/**
+ * For each sent message, whether it has the `fields` of the one before it, as in a broadcast.
+ */
+has_same_fields: Array<boolean>, 
+/**
+ * For each frame, the waits of its situation, if nothing else in the situation has changed.
+ * The frame then has none. A number is the index of a wait in the previous situation.
+ */
+waits: Array<Array<WaitFrame | number> | null>, };
 
 /**
  * Consecutive steps that only exchange heartbeats and renew timers. No message is in flight before

@@ -17,27 +17,34 @@ pub(super) struct TextBuffer {
 
 impl TextBuffer {
     pub(super) fn push(&mut self, byte: u8) {
-        self.append(byte);
-    }
-
-    pub(super) fn extend(&mut self, bytes: &[u8]) {
-        for &byte in bytes {
-            self.append(byte);
-        }
-    }
-
-    #[inline(always)]
-    fn append(&mut self, byte: u8) {
-        if self.len == self.bytes.len() {
-            self.grow();
-        }
-        self.bytes[self.len] = byte;
+        let end = self.len;
+        self.with_room_for(1)[end] = byte;
         self.len += 1;
     }
 
+    pub(super) fn extend(&mut self, bytes: &[u8]) {
+        let mut end = self.len;
+        let buffer = self.with_room_for(bytes.len());
+        for &byte in bytes {
+            buffer[end] = byte;
+            end += 1;
+        }
+        self.len = end;
+    }
+
+    /// Returns a slice, because indexing a `Vec` is a call too.
+    #[inline(always)]
+    fn with_room_for(&mut self, count: usize) -> &mut [u8] {
+        if self.len + count > self.bytes.len() {
+            self.grow(count);
+        }
+        &mut self.bytes
+    }
+
     #[cold]
-    fn grow(&mut self) {
-        self.bytes.resize(self.len + self.len.clamp(CAPACITY_MIN, SPARE_MAX), 0);
+    fn grow(&mut self, count: usize) {
+        let spare = self.len.clamp(CAPACITY_MIN, SPARE_MAX);
+        self.bytes.append(&mut vec![0; spare.max(count)]);
     }
 
     pub(super) fn into_string(mut self) -> String {
@@ -59,5 +66,14 @@ mod tests {
         }
         assert_eq!(buffer.into_string(), "/节点".repeat(SPARE_MAX));
         assert_eq!(TextBuffer::default().into_string(), "");
+    }
+
+    #[test]
+    fn takes_more_than_its_spare_bytes_at_once() {
+        let text = "a".repeat(3 * SPARE_MAX);
+        let mut buffer = TextBuffer::default();
+        buffer.push(b'/');
+        buffer.extend(text.as_bytes());
+        assert_eq!(buffer.into_string(), format!("/{text}"));
     }
 }

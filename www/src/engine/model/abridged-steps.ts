@@ -1,5 +1,5 @@
 // The steps of a long run, as the simulator abridges them: without the frames of idle periods, and
-// without what the previous frame of a server or client had too.
+// without the parts that repeat an earlier frame.
 import type { Abridgement, Done, Frame, IdlePeriod } from "../types";
 import { shareAhead, shareParts } from "./deduplicate-frames";
 import { DeltaDecoder } from "./delta-decoder";
@@ -47,6 +47,7 @@ export function stepsOf({ frames, data }: Done): Steps {
   // Deduplicating is much cheaper before the frames are completed.
   shareAhead(frames);
   shareParts(deltas.states);
+  shareParts(deltas.waits);
 
   const decoder = new DeltaDecoder(deltas);
   for (const frame of frames) decoder.complete(frame);

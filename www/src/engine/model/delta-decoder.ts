@@ -1,12 +1,27 @@
 // Completes the frames of one abridged response with the parts that they repeat.
-import type { ClientFrame, Deltas, Frame, Host, LogEntry, ServerFrame, Sid } from "../types";
+import type {
+  ClientFrame,
+  Deltas,
+  Frame,
+  Host,
+  LogEntry,
+  MessageFrame,
+  ServerFrame,
+  Sid,
+  SituationFrame,
+  WaitFrame,
+} from "../types";
 
 export class DeltaDecoder {
   readonly #deltas: Deltas;
   readonly #servers = new Map<Sid, ServerFrame>();
   readonly #clients = new Map<Host, ClientFrame>();
+  #message: MessageFrame | undefined;
+  #situation: SituationFrame | undefined;
+  #frameCount = 0;
   #serverCount = 0;
   #clientCount = 0;
+  #messageCount = 0;
 
   constructor(deltas: Deltas) {
     this.#deltas = deltas;
@@ -16,6 +31,29 @@ export class DeltaDecoder {
   complete(frame: Frame): void {
     if (frame.servers.length > 0) frame.servers = frame.servers.map((it) => this.#server(it));
     if (frame.clients.length > 0) frame.clients = frame.clients.map((it) => this.#client(it));
+    if (frame.sent.length > 0) frame.sent = frame.sent.map((it) => this.#sent(it));
+
+    const situation = frame.situation ?? this.#situationWithNewWaits();
+    if (situation) this.#situation = frame.situation = situation;
+    this.#frameCount += 1;
+  }
+
+  #situationWithNewWaits(): SituationFrame | undefined {
+    const waits = this.#deltas.waits[this.#frameCount];
+    const previous = this.#situation;
+    if (!waits || !previous) return undefined;
+    const complete = waits.map((wait) =>
+      typeof wait === "number" ? (previous.waits[wait] as WaitFrame) : wait,
+    );
+    return { ...previous, waits: complete };
+  }
+
+  #sent(message: MessageFrame): MessageFrame {
+    const previous = this.#deltas.has_same_fields[this.#messageCount] ? this.#message : undefined;
+    this.#messageCount += 1;
+
+    this.#message = previous ? { ...message, fields: previous.fields } : message;
+    return this.#message;
   }
 
   #server(server: ServerFrame): ServerFrame {
