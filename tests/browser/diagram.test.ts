@@ -47,9 +47,17 @@ test("the diagram fits, traces a message's causes, and compares branches", async
   const size = { width: 1280, height: 720 };
   const { page, close } = await lab.open({ greeted: true, calm: true, size });
   await play(page, 5, ["c: connect 1", 'c: create /a "x"']);
+  const rootChanges = await page.evaluateHandle(() => {
+    const changes: MutationRecord[] = [];
+    const observer = new MutationObserver((more) => changes.push(...more));
+    observer.observe(document.documentElement, { attributes: true });
+    return changes;
+  });
   await page.getByRole("tab", { name: "Space-time" }).click();
   const diagram = page.getByRole("region", { name: "Space-time diagram" });
   await diagram.getByRole("button", { name: "C", exact: true }).waitFor();
+  // Setting `lang` again for the diagram's messages would restyle the whole page.
+  expect(await rootChanges.evaluate(({ length }) => length)).toBe(0);
   const overflow = await diagram
     .locator("[data-scroller]")
     .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);

@@ -13,10 +13,14 @@ export type { Bundle, Key };
 const FALLBACK: Language = "en";
 
 let language = $state.raw<Language>(FALLBACK);
-/** The loaded messages, by key. */
+/** The loaded messages, by key. Further bundles are added in place, so that no text is redrawn. */
 let messages = $state.raw<Catalogue>({});
+/** Counts these additions. Only the readers of a missing key depend on it. */
+let additions = $state(0);
 /** Differs from `language` while a language change is loading. */
 let requestedLanguage: Language = FALLBACK;
+/** Like `language`, but null at first and not reactive, so that an effect can load bundles. */
+let loadedLanguage: Language | null = null;
 /** The bundles that a language change must fetch. `ui` stands for the whole first view. */
 let loadedBundles: readonly string[] = ["ui"];
 /** Counts calls of `setLanguage`, so that the last one wins whichever file arrives first. */
@@ -33,7 +37,9 @@ export function t(key: Key, args: Args = {}): string {
 
 /** Returns true if a loaded bundle has this key. Use it for keys that are computed at run time. */
 export function isKey(key: string): key is Key {
-  return Object.hasOwn(messages, key);
+  if (Object.hasOwn(messages, key)) return true;
+  void additions;
+  return false;
 }
 
 /** Returns the message of a computed key, or undefined if no loaded bundle has it. */
@@ -75,14 +81,32 @@ function withFaults(bundles: readonly Bundle[]): Bundle[] {
 
 async function load(bundles: readonly string[]): Promise<void> {
   const target = requestedLanguage;
-  const before = loadedBundles;
-  const all = [...before, ...bundles.filter((bundle) => !before.includes(bundle))];
-  const catalogues = await Promise.all(all.map((bundle) => fetchWithFallback(target, bundle)));
-  // Another call has changed the language or added bundles in the meantime.
-  if (target !== requestedLanguage || before !== loadedBundles) return load(bundles);
-  if (all.length > before.length) loadedBundles = all;
-  else if (target === language && Object.keys(messages).length > 0) return;
+  const before = { bundles: loadedBundles, language: loadedLanguage };
+  const added = bundles.filter((bundle) => !loadedBundles.includes(bundle));
+  const isAddition = target === loadedLanguage;
+  const needed = isAddition ? added : [...loadedBundles, ...added];
+  const catalogues = await Promise.all(needed.map((bundle) => fetchWithFallback(target, bundle)));
+
+  // Another call may have changed the language or added bundles in the meantime.
+  const isCurrent =
+    target === requestedLanguage &&
+    before.bundles === loadedBundles &&
+    before.language === loadedLanguage;
+  if (!isCurrent) return load(bundles);
+
+  if (added.length > 0) loadedBundles = [...loadedBundles, ...added];
+  if (isAddition) addMessages(catalogues);
+  else replaceMessages(target, catalogues);
+}
+
+function addMessages(catalogues: readonly Catalogue[]): void {
+  Object.assign(messages, ...catalogues);
+  additions += catalogues.length;
+}
+
+function replaceMessages(target: Language, catalogues: readonly Catalogue[]): void {
   language = target;
+  loadedLanguage = target;
   messages = Object.assign({}, ...catalogues) as Catalogue;
   if (typeof document !== "undefined") document.documentElement.lang = target;
 }
