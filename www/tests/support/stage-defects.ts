@@ -1,7 +1,15 @@
 // Finds overlapping, clipped and illegible parts of the stage.
 import type { Frame } from "../../src/engine/types";
-import { isGroup, isText, type Box, type Mark, type Size } from "../../src/stage/pieces/marks";
+import {
+  isGroup,
+  isText,
+  type Box,
+  type Mark,
+  type Point,
+  type Size,
+} from "../../src/stage/pieces/marks";
 import { textWidth } from "../../src/stage/pieces/text";
+import { isEqual } from "../../src/stage/ensemble/cache";
 import { stepPanels, timerPanel } from "../../src/stage/ensemble/dock/arrange";
 import { fitsIn, grown, moved, overlaps } from "../../src/stage/ensemble/geometry";
 import { keyItem } from "../../src/stage/ensemble/legend-strip";
@@ -52,24 +60,26 @@ export type StageSize = Pick<SceneOptions, "width" | "height" | "corners" | "pre
 
 type Text = { text: string; size: number; box: Box };
 
-/** The texts among marks. */
+function addTexts(texts: Text[], marks: readonly Mark[], origin: Point): void {
+  for (const mark of marks) {
+    if (isGroup(mark)) {
+      addTexts(texts, mark.marks, { x: origin.x + (mark.dx ?? 0), y: origin.y + (mark.dy ?? 0) });
+    } else if (isText(mark) && mark.text) {
+      const { text, size, anchor } = mark;
+      const width = textWidth(text, mark);
+      const x = mark.x - width * (anchor === "middle" ? 0.5 : anchor === "end" ? 1 : 0);
+      const box = moved({ x, y: mark.y - 0.75 * size, width, height: 0.85 * size }, origin);
+      const isRepeated = texts.some((other) => other.text === text && isEqual(other.box, box));
+      if (!isRepeated) texts.push({ text, size, box });
+    }
+  }
+}
+
+/** The texts among marks. One that is drawn twice in the same place counts once. */
 export function textsOf(marks: readonly Mark[], origin = { x: 0, y: 0 }): Text[] {
-  const texts = marks.flatMap((mark): Text[] => {
-    if (isGroup(mark))
-      return textsOf(mark.marks, { x: origin.x + (mark.dx ?? 0), y: origin.y + (mark.dy ?? 0) });
-    if (!isText(mark) || !mark.text) return [];
-    const { text, size, anchor } = mark;
-    const width = textWidth(text, mark);
-    const x = mark.x - width * (anchor === "middle" ? 0.5 : anchor === "end" ? 1 : 0);
-    return [
-      {
-        text,
-        size,
-        box: moved({ x, y: mark.y - 0.75 * size, width, height: 0.85 * size }, origin),
-      },
-    ];
-  });
-  return [...new Map(texts.map((text) => [JSON.stringify(text), text])).values()];
+  const texts: Text[] = [];
+  addTexts(texts, marks, origin);
+  return texts;
 }
 
 const contains = (outer: Box, inner: Box): boolean =>

@@ -104,9 +104,14 @@ function assign(
     slots.push(box);
     total += lowest;
     highest = Math.max(highest, lowest);
+    if (slots.length === homes.length) break;
+
     spots = spots
       .filter((spot) => !overlaps(spot.box, box, 4))
-      .map((spot) => ({ ...spot, cost: spot.cost + 2 * lengthInside(pawn, target, spot.box) }));
+      .map((spot) => {
+        const covered = lengthInside(pawn, target, spot.box);
+        return covered > 0 ? { ...spot, cost: spot.cost + 2 * covered } : spot;
+      });
   }
   return { slots, cost: total, highest };
 }

@@ -7,12 +7,32 @@ export type Arrangement = { boxes: Box[]; room: number; regions?: Box[] };
 /** 2 is an ellipse. Higher exponents approach a rectangle. */
 const EXPONENTS = [2, 3, 6, 16];
 const RELAXATION_STEPS = 40;
+/** With this much room, no other shape is tried. */
+const AMPLE_ROOM = 1.6;
 
 function roomBetween(a: Point, b: Point, figure: Size, gap: Size): number {
   return Math.max(
     (Math.abs(a.x - b.x) - figure.width) / gap.width,
     (Math.abs(a.y - b.y) - figure.height) / gap.height,
   );
+}
+
+function leastRoom(points: readonly Point[], figure: Size, gap: Size): number {
+  let least = Infinity;
+  for (const a of points) {
+    for (const b of points) {
+      if (a === b) break;
+      least = Math.min(least, roomBetween(a, b, figure, gap));
+    }
+  }
+  return least;
+}
+
+function pointOnSuperellipse(angle: number, exponent: number): Point {
+  const sine = Math.sin(angle);
+  const cosine = Math.cos(angle);
+  const radius = (Math.abs(sine) ** exponent + Math.abs(cosine) ** exponent) ** (-1 / exponent);
+  return { x: radius * sine, y: -radius * cosine };
 }
 
 /** Scales the points of a superellipse so that the figures fill the area. */
@@ -22,11 +42,9 @@ function stretched(angles: number[], exponent: number, area: Box, figure: Size):
     const range = Math.max(...values) - low;
     return values.map((value) => start + room * (range < 1e-6 ? 0.5 : (value - low) / range));
   };
-  const radius = (angle: number): number =>
-    (Math.abs(Math.sin(angle)) ** exponent + Math.abs(Math.cos(angle)) ** exponent) **
-    (-1 / exponent);
-  const xs = angles.map((angle) => radius(angle) * Math.sin(angle));
-  const ys = angles.map((angle) => -radius(angle) * Math.cos(angle));
+  const points = angles.map((angle) => pointOnSuperellipse(angle, exponent));
+  const xs = points.map(({ x }) => x);
+  const ys = points.map(({ y }) => y);
   const tops = spread(ys, area.y, area.height - figure.height);
   return spread(xs, area.x, area.width - figure.width).map((x, index) => ({
     x: Math.round(x),
@@ -47,19 +65,17 @@ export function arrangeRing(count: number, area: Box, figure: Size, gap: Size): 
       let angles = Array.from({ length: count }, (_, index) => start + index * step);
       for (let pass = 0; pass < (count > 4 ? RELAXATION_STEPS : 1); pass += 1) {
         const boxes = stretched(angles, exponent, area, figure);
-        const rooms = boxes.map((box, index) =>
-          boxes.map((other, at) =>
-            at === index ? Infinity : roomBetween(box, other, figure, gap),
-          ),
-        );
-        const room = Math.min(...rooms.flat());
+        const room = leastRoom(boxes, figure, gap);
         // The regular shape wins unless another one is clearly better.
-        if (best.room < 1 ? room > best.room : room > best.room * 1.2 && best.room < 1.6) {
-          best = { boxes, room };
-        }
+        if (room > (best.room < 1 ? best.room : best.room * 1.2)) best = { boxes, room };
+        if (best.room >= AMPLE_ROOM) return best;
+
+        const roomsAhead = boxes.map((box, index) =>
+          roomBetween(box, boxes[(index + 1) % count] ?? box, figure, gap),
+        );
         angles = angles.map((angle, index) => {
-          const toward = (offset: number): number => rooms[index]?.[(index + offset) % count] ?? 0;
-          return angle + step * 0.03 * Math.tanh(toward(1) - toward(count - 1));
+          const imbalance = (roomsAhead[index] ?? 0) - (roomsAhead.at(index - 1) ?? 0);
+          return angle + step * 0.03 * Math.tanh(imbalance);
         });
       }
     }

@@ -13,6 +13,7 @@ import {
   grown,
   lengthInside,
   linePath,
+  overlaps,
   segmentsOf,
   union,
 } from "./geometry";
@@ -27,6 +28,8 @@ const SAMPLES = 28;
 const BENDS = [0.26, -0.26, 0.4, -0.4, 0.14, -0.14, 0.6, -0.6, 0.85, -0.85, 0];
 const DIRECTIONS = 12;
 const OUTSIDE_COST = 60;
+/** The cost of each place in the order of preference. */
+const RANK_COST = 3;
 /** More than any other cost, so that an arrow never passes through a third server. */
 const SERVER_COST = 1e6;
 
@@ -43,11 +46,13 @@ export function hiddenLength(
     ),
     ...[...layout.clients.values()].map(({ box }) => box),
   ];
-  let length =
-    points.filter((point) => !fitsIn({ ...point, width: 0, height: 0 }, layout, 4)).length *
-    OUTSIDE_COST;
+  const dots = points.map(({ x, y }) => ({ x, y, width: 0, height: 0 }));
+  const bounds = union(dots);
+  const nearby = obstacles.filter((box) => overlaps(box, bounds, 1));
+
+  let length = dots.filter((dot) => !fitsIn(dot, layout, 4)).length * OUTSIDE_COST;
   for (const [a, b] of segmentsOf(points))
-    for (const box of obstacles) length += lengthInside(a, b, box);
+    for (const box of nearby) length += lengthInside(a, b, box);
   return length;
 }
 
@@ -68,14 +73,14 @@ function shaftOf(along: (share: number) => Point, reach: number): Point[] {
 }
 
 /** The last of the curves follows the link, which always leads past the other servers. */
-function curves(track: Track, reach: number): Point[][] {
+function* curves(track: Track, reach: number): Generator<Point[]> {
   const { from, to } = track;
   const middle = between(from, to, 0.5);
-  const bent = BENDS.map((bend) => {
+  for (const bend of BENDS) {
     const via = { x: middle.x + (to.y - from.y) * bend, y: middle.y - (to.x - from.x) * bend };
-    return shaftOf((share) => pointOnCurve({ from, via, to }, share), reach);
-  });
-  return [...bent, shaftOf((share) => pointAt(track, share), reach)];
+    yield shaftOf((share) => pointOnCurve({ from, via, to }, share), reach);
+  }
+  yield shaftOf((share) => pointAt(track, share), reach);
 }
 
 const passesServer = (layout: Layout, points: readonly Point[], ends: readonly Host[]): boolean =>
@@ -101,6 +106,21 @@ function loops(layout: Layout, { anchor }: ServerSlot, reach: number): Point[][]
   });
 }
 
+/** Chooses among lines in order of preference, and stops when no later one can be better. */
+function leastHidden(layout: Layout, lines: Iterable<Point[]>, ends: readonly Host[]): Point[] {
+  let best = { line: [] as Point[], cost: Infinity };
+  let rankCost = 0;
+  for (const line of lines) {
+    const cost = passesServer(layout, line, ends)
+      ? SERVER_COST
+      : 4 * hiddenLength(layout, line, ends) + rankCost;
+    if (cost < best.cost) best = { line, cost };
+    rankCost += RANK_COST;
+    if (best.cost <= rankCost) break;
+  }
+  return best.line;
+}
+
 const routes = cachePer<VoteArrow>(100);
 
 export function voteArrows(layout: Layout, servers: readonly ServerFrame[]): VoteArrow[] {
@@ -114,11 +134,7 @@ export function voteArrows(layout: Layout, servers: readonly ServerFrame[]): Vot
     return routes(layout).get(`${from} ${to}`, () => {
       const track = trackBetween(layout, from, to);
       const options = track ? curves(track, reach) : loops(layout, voter, reach);
-      const costs = options.map((line, index) => {
-        if (passesServer(layout, line, [from, to])) return SERVER_COST;
-        return 4 * hiddenLength(layout, line, [from, to]) + 3 * index;
-      });
-      const points = options[costs.indexOf(Math.min(...costs))] ?? [];
+      const points = leastHidden(layout, options, [from, to]);
       return { from, to, points, marks: arrowMarks(points, layout.metrics.piece / 13) };
     });
   });
