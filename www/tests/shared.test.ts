@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 
-import { shareParts } from "../src/engine/model/deduplicate-frames";
+import { shareParts } from "../src/engine/deduplicate-frames";
 
 test("equal parts of two values become one object", () => {
   const server = (due_us: number) => ({

@@ -1,6 +1,6 @@
 // A small script that starts the first view's downloads while the main script is still loading.
 import { fetchFirstStep, fetchLessonFiles } from "../course/lesson/fetch-lesson";
-import { shareAhead } from "../engine/model/deduplicate-frames";
+import { loadLocaleData } from "../engine/load-locale-data";
 import type { Known } from "../engine/prerecorded-responses";
 import { preloadWorker } from "../engine/spawn-worker";
 import { fetchFirst, fetchMessages } from "../i18n/fetch-messages";
@@ -15,15 +15,8 @@ const isEmbedded = new URLSearchParams(window.location.search).has("embed");
 // Whatever fails here is requested again by the page, which reports the failure.
 const messages = fetchFirst(wantedLanguage()).catch(() => undefined);
 
-// The first instances load locale data, which is best done while waiting for the network.
-requestAnimationFrame(() =>
-  setTimeout(() => [
-    new Intl.PluralRules(),
-    new Intl.ListFormat(),
-    new Intl.NumberFormat(),
-    new Intl.Collator(),
-  ]),
-);
+// This fills the wait for the network. In a lesson, the worker starts early enough to do it.
+if (!lesson) requestAnimationFrame(() => setTimeout(loadLocaleData));
 
 // The build lists the scripts of these pages in templates (tools/plugins.ts).
 const [lessonScripts, courseScripts, labScripts, doorScripts] =
@@ -34,10 +27,9 @@ if (lesson) {
   const recorded = fetchFirstStep(id)?.catch(() => []);
   void Promise.allSettled([fetchLessonFiles(id), fetchMessages(wantedLanguage(), "lesson")]);
   void messages.then(async () => {
-    for (const { answer } of (await recorded) ?? []) if (answer.ok) shareAhead(answer.frames);
-    // Downloads share the bandwidth. These wait, so that the main script runs while they arrive.
-    // Requesting them earlier delays the first click, and makes the lesson usable no sooner.
+    // Downloads share the bandwidth, so they start in the order in which the page needs them.
     if (lessonScripts) document.head.append(lessonScripts.content);
+    await recorded;
     startSimulator();
   });
 } else if (route.name === "lab" && route.link !== null && !isEmbedded) {

@@ -1,6 +1,7 @@
 // Answers the first requests before the simulator has loaded. The responses for the default run are
 // recorded at build time (tools/first-run.ts). The simulator still executes each request silently,
 // so that its state matches the page's.
+import { skipSharing } from "./deduplicate-frames";
 import type { Port, ToWorker } from "./worker-client";
 import type { Answer, Request } from "./types";
 
@@ -21,6 +22,8 @@ export function ahead(core: Port, known: Promise<readonly Known[]>): Port {
           next !== undefined && JSON.stringify(next.request) === JSON.stringify(request);
         core.send(isNext ? { ...message, silent: true } : message);
         if (!isNext) return [];
+        // For these few frames, a quick first picture matters more than memory.
+        if (next.answer.ok) skipSharing(next.answer.frames);
         answer(message, next.answer);
         return others;
       });

@@ -1,5 +1,6 @@
 // The worker: it loads the simulator at its first message, and executes requests in order.
 // A panic ends it.
+import { loadLocaleData } from "./load-locale-data";
 import type { ToWorker, WorkerMessage } from "./worker-client";
 import init, { Core, lastPanic } from "./wasm/zablab_wasm.js";
 import address from "./wasm/zablab_wasm_bg.wasm?url";
@@ -44,6 +45,9 @@ const core = new Promise((start) => self.addEventListener("message", start, { on
     return instance;
   });
 core.catch((error: unknown) => post({ is: "failed", message: messageOf(error) }));
+
+// The page is in the same process, and its own thread is busy.
+loadLocaleData();
 
 let broken = false;
 

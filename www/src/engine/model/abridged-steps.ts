@@ -1,7 +1,7 @@
 // The steps of a long run, as the simulator abridges them: without the frames of idle periods, and
 // without the parts that repeat an earlier frame.
 import type { Abridgement, Done, Frame, IdlePeriod } from "../types";
-import { shareAhead, shareParts } from "./deduplicate-frames";
+import { shareAhead, shareParts } from "../deduplicate-frames";
 import { DeltaDecoder } from "./delta-decoder";
 
 /** Up to this position, every step has a frame. Most runs end earlier. */

@@ -29,7 +29,7 @@ import { isSuperseded, type KeyMoment, keyMomentOf, SETTLED_US } from "./key-mom
 import type { Heard } from "./host-knowledge";
 import { type Hold, type Life, MessageIndex } from "./message-index";
 import type { PhaseState } from "./phases-and-outages";
-import { shareOnce } from "./deduplicate-frames";
+import { shareOnce } from "../deduplicate-frames";
 import { lastNotAfterBy, Story } from "./story";
 import {
   type ActionAt,

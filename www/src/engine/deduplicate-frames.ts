@@ -17,19 +17,22 @@ let lastHash = 0;
 const mix = (hash: number, more: number): number =>
   Math.imul(hash ^ (hash >>> 15) ^ more, 0x9e3779b1);
 
-const sharedAhead = new WeakSet<object>();
+const skipped = new WeakSet<object>();
 
-/** Deduplicates frames before a record needs them, while the page has time. */
-export function shareAhead(frames: readonly object[]): void {
-  for (const frame of frames) {
-    shareParts(frame);
-    sharedAhead.add(frame);
-  }
+/** Makes `shareOnce` leave these frames as they are. */
+export function skipSharing(frames: readonly object[]): void {
+  for (const frame of frames) skipped.add(frame);
 }
 
-/** Deduplicates a frame, unless `shareAhead` has done that. */
+/** Deduplicates frames before a record needs them. */
+export function shareAhead(frames: readonly object[]): void {
+  for (const frame of frames) shareParts(frame);
+  skipSharing(frames);
+}
+
+/** Deduplicates a frame, unless it is to be skipped. */
 export function shareOnce(frame: object): void {
-  if (!sharedAhead.delete(frame)) shareParts(frame);
+  if (!skipped.delete(frame)) shareParts(frame);
 }
 
 /** Replaces the parts of a JSON array or object with equal cached ones. Returns its hash. */
