@@ -21,11 +21,22 @@ import {
 import { singleFile } from "./tools/single-file/pack.ts";
 
 /**
- * The chunks that a first visit waits for. A hint makes Chromium compile their functions in the
- * background during the download, instead of on the main thread at the first call.
+ * The chunks that a first visit waits for, and the diagram's. A hint makes Chromium compile their
+ * functions in the background during the download, instead of on the main thread at the first call.
  */
-const EAGER_CHUNKS =
-  /^(lab|lab-page|front-page|LessonPage|lesson-view|lesson-stage|catalogue|shared|DataView)$/;
+const EAGER_CHUNKS = [
+  "lab",
+  "lab-page",
+  "front-page",
+  "LessonPage",
+  "lesson-view",
+  "lesson-stage",
+  "catalogue",
+  "shared",
+  "DataView",
+  "SpaceTime",
+  "Lanes",
+];
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
 const CHECKS = { bundlerTimings: false, pluginTimings: false };
@@ -50,6 +61,16 @@ const LONG_TESTS = [
   "truth",
   "twin",
 ].map((name) => `tests/${name}.test.ts`);
+
+/** Half of the tests' time is spent in the simulator, which consists of many small functions. */
+const V8_FLAGS = [
+  "--single-threaded-gc",
+  "--min-semi-space-size=64",
+  "--max-semi-space-size=64",
+  "--no-wasm-stack-checks",
+  // Later versions inline by default.
+  ...(process.versions.node.startsWith("20.") ? ["--wasm-inlining"] : []),
+];
 
 // All URLs are relative, so that the output works under any path.
 export default defineConfig({
@@ -87,7 +108,8 @@ export default defineConfig({
         codeSplitting: { groups: CHUNKS },
         chunkFileNames: ({ facadeModuleId: id }) =>
           `assets/${id?.endsWith("?first-step") ? "first-step" : "[name]"}-[hash].js`,
-        postBanner: ({ name }) => (EAGER_CHUNKS.test(name) ? "//# allFunctionsCalledOnLoad" : ""),
+        postBanner: ({ name }) =>
+          EAGER_CHUNKS.includes(name) ? "//# allFunctionsCalledOnLoad" : "",
       },
       // Otherwise Svelte's index pulls everything that any chunk uses into the first script.
       treeshake: {
@@ -106,7 +128,7 @@ export default defineConfig({
     expect: { poll: { timeout: 20_000 } },
     // Files share their modules, so that each is loaded and optimized once.
     isolate: false,
-    execArgv: ["--single-threaded-gc", "--min-semi-space-size=64", "--max-semi-space-size=64"],
+    execArgv: V8_FLAGS,
     setupFiles: ["tests/support/setup.ts"],
     // `vi.resetModules` keeps external modules, and so the compiled simulator.
     server: { deps: { external: [/zablab_wasm\.js$/] } },
