@@ -185,14 +185,23 @@ export const constantExports: Plugin = {
   },
 };
 
+const brotli = (bytes: Buffer, quality: number): Promise<Buffer> =>
+  promisify(brotliCompress)(bytes, {
+    params: {
+      [constants.BROTLI_PARAM_QUALITY]: quality,
+      [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
+    },
+  });
+
+/** The recorded answers shrink this much. The highest quality takes seconds to save them 1 kB. */
+const REPETITIVE_RATIO = 15;
+
 const compressors = {
-  br: (bytes: Buffer) =>
-    promisify(brotliCompress)(bytes, {
-      params: {
-        [constants.BROTLI_PARAM_QUALITY]: 11,
-        [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
-      },
-    }),
+  async br(bytes: Buffer) {
+    const quick = await brotli(bytes, 9);
+    const isRepetitive = quick.length * REPETITIVE_RATIO < bytes.length;
+    return isRepetitive ? quick : brotli(bytes, constants.BROTLI_MAX_QUALITY);
+  },
   gz: (bytes: Buffer) => promisify(gzip)(bytes, { level: 9 }),
 };
 
