@@ -19,3 +19,7 @@ mod scripts;
 mod timeline;
 mod truth;
 mod why;
+
+/// The tests spend a fifth of their time in the system's allocator.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

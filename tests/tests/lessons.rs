@@ -30,6 +30,10 @@ use zablab_sim::formats::zlab;
 use zablab_sim::script::{self, CompletedRun};
 use zablab_sim::trace::EventKind;
 
+/// The tests spend a fifth of their time in the system's allocator.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// The maximum length of a link that chat and email clients pass on intact.
 const LINK_LEN_MAX: usize = 2000;
 /// The distance between two backward seeks. Every position is still visited when replaying forward.

@@ -87,7 +87,8 @@ fn accepts_fuzzed_histories() {
 #[test]
 fn rejects_a_lost_write() {
     let with_bug = |seed| check_schedule(seed, BugSet::default().with(Bug::M32), true).0;
-    let seed = (1..=1000).find(|seed| !with_bug(*seed).rejected.is_empty());
+    // The search begins at a seed that is known to lose a write, because few seeds do.
+    let seed = (342..=1342).find(|seed| !with_bug(*seed).rejected.is_empty());
     let seed = seed.expect("M32 loses a write");
     println!("M32 is rejected at seed {seed}");
     assert_eq!(check_schedule(seed, BugSet::default(), true).0.failures(), [""; 0]);

@@ -7,3 +7,7 @@ mod model;
 mod outcomes;
 mod storage_vectors;
 mod wire_vectors;
+
+/// The tests spend a fifth of their time in the system's allocator.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

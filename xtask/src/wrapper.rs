@@ -79,7 +79,8 @@ fn compiler(arguments: &[String], has_clippy: fn() -> bool) -> Command {
     }
 
     // The work of a test is in the libraries that it links, or takes less time than optimizing.
-    if is_test || src_depth.is_none() {
+    let is_test_driver = source.is_some_and(|file| Path::new(file).starts_with("tests/src/bin"));
+    if is_test || is_test_driver || src_depth.is_none() {
         command.arg("-Copt-level=0");
     }
     command.args(CHECKS);
@@ -119,6 +120,7 @@ mod tests {
         assert_eq!(treatment("rustc core/src/lib.rs --crate-type lib"), (false, false));
         assert_eq!(treatment("rustc core/src/lib.rs --test"), (true, true));
         assert_eq!(treatment("rustc core/tests/main.rs --test"), (true, true));
+        assert_eq!(treatment("rustc tests/src/bin/soak/main.rs"), (false, true));
         assert_eq!(treatment("rustc sim/examples/leader_crash.rs"), (true, true));
         assert_eq!(treatment("rustc wasm/explain/src/lib.rs --crate-type lib"), (true, false));
         assert_eq!(compiler(&words("rustc native/build.rs"), || false).get_program(), "rustc");
