@@ -26,7 +26,7 @@ const zablab = {
 } as unknown as ESLint.Plugin;
 
 const configs = defineConfig([
-  globalIgnores(["www/dist", "www/src/engine/wasm"]),
+  globalIgnores(["www/.svelte-check", "www/dist", "www/src/engine/wasm"]),
   { plugins: { zablab } },
   {
     files: ["**/*.{js,ts,mts,svelte}"],

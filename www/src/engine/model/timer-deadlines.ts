@@ -7,7 +7,13 @@ import { serverHost } from "./hosts";
  * own leadership, a `quorum` of followers, a better vote before it can `decide`, a Paxos `retry`, or the expiry of its `session`.
  */
 export type DeadlineKind =
-  "leader" | "join" | "establish" | "quorum" | "decide" | "retry" | "session";
+  | "leader"
+  | "join"
+  | "establish"
+  | "quorum"
+  | "decide"
+  | "retry"
+  | "session";
 
 export type Deadline = {
   host: Host;

@@ -3,7 +3,15 @@ import type { Sid } from "../../engine/types";
 
 /** The actions that a key can start before their target is selected. */
 export type TargetedAction =
-  "crash" | "start" | "hold" | "release" | "drop" | "deliver" | "duplicate" | "earlier" | "later";
+  | "crash"
+  | "start"
+  | "hold"
+  | "release"
+  | "drop"
+  | "deliver"
+  | "duplicate"
+  | "earlier"
+  | "later";
 
 export type PendingAction =
   | { kind: "server" | "message"; action: TargetedAction }

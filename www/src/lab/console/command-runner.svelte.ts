@@ -26,7 +26,9 @@ export type Command = {
 
 /** The reason why a command was not sent. */
 export type SendError =
-  { kind: "tooLong" } | { kind: "paused"; client: string } | { kind: "refused"; message: string };
+  | { kind: "tooLong" }
+  | { kind: "paused"; client: string }
+  | { kind: "refused"; message: string };
 
 const scriptLine = ({ client, line }: Command): string => `${client}: cli ${quoted(line)}`;
 

@@ -7,7 +7,8 @@ import { issueText } from "./error-messages";
 
 /** `notice` says which legacy encoding was assumed. `error` is ready to show. */
 export type Input =
-  { kind: "link" | "script" | "zoo-cfg"; text: string; notice: string } | { error: string };
+  | { kind: "link" | "script" | "zoo-cfg"; text: string; notice: string }
+  | { error: string };
 
 export async function readInput(lab: LabApi, source: string | Blob): Promise<Input> {
   await loadBundles("editor");

@@ -5,7 +5,8 @@ import type { BranchRecord } from "../../engine/model/branch-record";
 
 /** A step at which a diagram can begin: a client's request, or an action such as a crash. */
 export type Start = { position: number } & (
-  { request: MessageFrame } | { line: string; message: MessageFrame | null }
+  | { request: MessageFrame }
+  | { line: string; message: MessageFrame | null }
 );
 
 const CLIENT_ACTION = /^\S+: (?!pause|resume|crash|disconnect)/;

@@ -10,7 +10,14 @@ export const GROUPS = ["processes", "messages", "links", "ensemble", "disks", "c
 
 /** The state that a server must be in to be the fault's target. */
 export type ServerCondition =
-  "up" | "down" | "running" | "paused" | "writing" | "full" | "backedUp" | "firewalled";
+  | "up"
+  | "down"
+  | "running"
+  | "paused"
+  | "writing"
+  | "full"
+  | "backedUp"
+  | "firewalled";
 
 /** Something that the run must currently have. */
 export type Requirement =

@@ -19,7 +19,8 @@ const NO_BYTES = new Uint8Array();
 
 /** Why a replay has stopped. `failed` is a failure of the simulator itself. */
 export type Stop =
-  ReplayStop | { reason: "failed"; message: string; at_us?: never; server?: never };
+  | ReplayStop
+  | { reason: "failed"; message: string; at_us?: never; server?: never };
 
 export type FollowerHooks = {
   /** Opens the run from the start of the recording, or moves its window. Rejects if that fails. */
