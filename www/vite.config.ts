@@ -68,7 +68,7 @@ const V8_FLAGS = [
   "--min-semi-space-size=64",
   "--max-semi-space-size=64",
   "--no-wasm-stack-checks",
-  // Later versions inline by default.
+  // Node refuses to start with an unknown flag, and this one is experimental in version 20.
   ...(process.versions.node.startsWith("20.") ? ["--wasm-inlining"] : []),
 ];
 

@@ -20,6 +20,6 @@ mod timeline;
 mod truth;
 mod why;
 
-/// The tests spend a fifth of their time in the system's allocator.
+/// The system's allocator would take a fifth of the tests' time.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -30,7 +30,7 @@ use zablab_sim::formats::zlab;
 use zablab_sim::script::{self, CompletedRun};
 use zablab_sim::trace::EventKind;
 
-/// The tests spend a fifth of their time in the system's allocator.
+/// The system's allocator would take a fifth of the tests' time.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -8,6 +8,6 @@ mod outcomes;
 mod storage_vectors;
 mod wire_vectors;
 
-/// The tests spend a fifth of their time in the system's allocator.
+/// The system's allocator would take a fifth of the tests' time.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
