@@ -49,15 +49,17 @@ fn a_winner_without_its_quorum_port_returns_to_looking_and_leads_once_it_is_free
 
 #[test]
 fn a_server_whose_quorum_port_is_in_use_starts_and_follows() {
+    // Server 3 wins every election that it takes part in. The other two must agree between two of
+    // them, and a failed attempt leaves server 2 without a follower for `initLimit`.
+    let short_attempts = "initLimit=5\n";
     let mut trio = ThreeServerEnsemble::new();
     let _other_program = OtherProgram::occupy(trio.ports(3)[1]);
-    trio.spawn(3, "");
+    trio.spawn(3, short_attempts);
     trio.wait_for_line(3, "is in use; this server cannot lead on it");
-    trio.spawn(2, "");
+    trio.spawn(2, short_attempts);
     trio.wait_for_line(3, "no longer Leading: this server could not open its quorum port");
 
-    // Server 3 keeps winning, but the other two form a quorum without it.
-    trio.serve(1, "");
+    trio.serve(1, short_attempts);
     assert_ne!(trio.leader(), 3);
     trio.write(3, 1);
     trio.assert_all_replicated();
