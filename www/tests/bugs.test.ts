@@ -2,7 +2,8 @@
 import { readdir, readFile } from "node:fs/promises";
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
-import { ALL_BUGS, bugSetup } from "../src/engine/model/bugs";
+import { bugSetup } from "../src/engine/model/bug-setups";
+import { ALL_BUGS } from "../src/engine/model/bugs";
 import { openBug, scriptOfBug } from "../src/lab/bugs/scripts";
 import en from "../src/i18n/messages/en/bugs.json";
 import zh from "../src/i18n/messages/zh-CN/bugs.json";

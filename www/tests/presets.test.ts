@@ -4,7 +4,7 @@ import { EXAMPLE_NAMES, EXAMPLES } from "../src/app/example-runs";
 import { Launcher } from "../src/app/launcher.svelte";
 import { REVISION } from "../src/engine/types";
 import { TEMPLATES } from "../src/lab/editor/templates";
-import { bugSetup } from "../src/engine/model/bugs";
+import { bugSetup } from "../src/engine/model/bug-setups";
 import { Lab } from "../src/engine/model/lab.svelte";
 import {
   actionsOf,

@@ -1,6 +1,4 @@
-// The known bugs (sim/src/simulation/bugs.rs) by subject, and the ensemble that each one needs.
-import { paxosSetup } from "./paxos-presets";
-import { type EnsembleOptions, ensembleSetup, type RunSetup } from "./presets";
+// The known bugs (sim/src/simulation/bugs.rs) by subject, and where each one comes from.
 
 export const BUGS = {
   sync: [
@@ -99,7 +97,7 @@ export function originOf(name: string): BugOrigin {
   return { kind: bug && APACHE_BEHAVIOR.includes(bug) ? "apache" : "changed" };
 }
 
-const isPaxosBug = (bug: Bug): boolean => BUGS.paxos.some((one) => one === bug);
+export const isPaxosBug = (bug: Bug): boolean => BUGS.paxos.some((one) => one === bug);
 
 /** The bugs that apply to Paxos, or to Zab. M30, a wrong quorum size, applies to both. */
 export const bugsFor = (paxos: boolean): Bug[] =>
@@ -112,24 +110,3 @@ export const UNDETECTED: { readonly [B in Bug]?: "never" | "afterwards" } = {
   M41: "afterwards",
   M52: "never",
 };
-
-/** Bugs that need more than the default ensemble. */
-const REQUIREMENTS: { readonly [B in Bug]?: Partial<EnsembleOptions> & { given?: string } } = {
-  M09: { servers: 5 },
-  M19: { given: "counter all: 0xfffffffc" },
-  M22: { servers: 5 },
-  M23: { servers: 5 },
-  M24: { servers: 5 },
-  M28: { given: "read-only-mode on" },
-  M29: { servers: 4, observer: true },
-  M30: { servers: 4 },
-  M49: { servers: 4, reconfig: true },
-  M50: { servers: 5 },
-};
-
-/** An ensemble that has the bug, with no scripted faults. */
-export function bugSetup(bug: Bug): RunSetup {
-  const { given, ...options } = REQUIREMENTS[bug] ?? {};
-  const { script, actions } = isPaxosBug(bug) ? paxosSetup() : ensembleSetup(options);
-  return { script: `${script}${given ? `given ${given}\n` : ""}given bug ${bug}\n`, actions };
-}

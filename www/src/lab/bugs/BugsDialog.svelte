@@ -2,7 +2,8 @@
 <script lang="ts">
   import { bugDescription } from "../../i18n/bugs";
   import { t } from "../../i18n/t.svelte";
-  import { type Bug, BUGS, bugSetup, SUBJECTS, UNDETECTED } from "../../engine/model/bugs";
+  import { bugSetup } from "../../engine/model/bug-setups";
+  import { type Bug, BUGS, SUBJECTS, UNDETECTED } from "../../engine/model/bugs";
   import type { RunSetup } from "../../engine/model/presets";
   import Dialog from "../../ui/Dialog.svelte";
   import Icon from "../../ui/Icon.svelte";
