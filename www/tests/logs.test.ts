@@ -8,7 +8,8 @@ import { drawMotion } from "../src/stage/logs/entry-animation";
 import { repairsAt } from "../src/stage/logs/diff-trunc-snap";
 import { drawScene } from "../src/stage/logs/scene";
 import { logsTable, type Table } from "../src/stage/logs/align-by-zxid";
-import type { Picture } from "../src/engine/model/picture";
+import { isGroup } from "../src/stage/pieces/marks";
+import type { FlightNow, Picture } from "../src/engine/model/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
 import { played, type Played, playedFile } from "./support/played";
 
@@ -143,6 +144,24 @@ test("an entry travels along its column with the progress of its message", async
   const path = [layout.yOf(2), ...ys, layout.yOf(1)];
   expect(new Set(path).size).toBe(5);
   expect(path).toEqual([...path].sort((a, b) => b - a));
+});
+
+test("a mode's pill fades only while a message covers it", async () => {
+  const run = await playedFile("scenarios/sync/sync-trunc-diff");
+  const isAck = ({ flight }: FlightNow) => flight.kind === "ACK" && flight.from === "s3";
+  const picture = run.pictures.find(({ flights }) => flights.some(isAck))!;
+  const table = tableAt(run, picture);
+  const pillOpacity = (height: number, flights: FlightNow[]) => {
+    const layout = layoutLogs(table, { ...ROOM, height });
+    const { marks } = drawMotion(table, layout, flights, () => 0);
+    const pills = marks.filter(isGroup).filter(({ spoiler }) => spoiler);
+    return pills.find(({ dy }) => dy === layout.yOf(3))!.alpha ?? 1;
+  };
+
+  const ack = { ...picture.flights.find(isAck)!, progress: 0 };
+  expect(pillOpacity(220, [ack])).toBeLessThan(0.5);
+  expect(pillOpacity(220, [])).toBe(1);
+  expect(pillOpacity(340, [ack])).toBe(1);
 });
 
 test.each([1, 3, 9])(

@@ -3,6 +3,7 @@ import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { sidOf } from "../../engine/model/hosts";
 import type { FlightNow } from "../../engine/model/picture";
+import { isClear } from "../ensemble/geometry";
 import { icon } from "../pieces/icons";
 import { at, type Box, type Ink, type Mark, type Piece } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
@@ -11,11 +12,11 @@ import { drawLanes, type Lane } from "./lanes";
 import type { Layout } from "./layout";
 import { carriesEntry, isModePacket, modeOf, type Repair } from "./diff-trunc-snap";
 import { matchOf, serverName } from "./scene";
-import { bar, carriedTile, entryTile, NOTE, packet, pin } from "./shapes";
+import { bar, carriedTile, entryTile, packet, pin } from "./shapes";
 import type { Row, Table } from "./align-by-zxid";
 
-/** A message's drawing, placed at `y`. */
-export type Carried = { id: string; y: number; marks: Mark[] };
+/** A message's drawing, placed at `y`. `box` is the area that it covers there. */
+export type Carried = { id: string; y: number; marks: Mark[]; box: Box };
 export type Motion = { lanes: Mark[]; marks: Mark[]; carried: Carried[] };
 
 /** The story time since a step, in ms. */
@@ -26,6 +27,8 @@ const FALL_MS = 800;
 const DROP = 0.4;
 /** The part of its travel for which a load waits before it covers the rows that it passes. */
 const DWELL = 0.25;
+/** The opacity of a mode's pill while a message passes over it. */
+const COVERED_ALPHA = 0.15;
 
 type Trip = FlightNow & { from: number; to: number };
 
@@ -65,19 +68,21 @@ export function drawMotion(
     const { piece, ink } = load;
     if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
     const isAddressed = !trip.cut && (load.landsAt !== undefined || trip.flight.kind === "COMMIT");
-    const item = { id: trip.flight.id, y, marks: [...withState(piece, trip)] };
+    const box = lowered(piece.box, y);
+    const item = { id: trip.flight.id, y, marks: [...withState(piece, trip)], box };
     carried.push(item);
     if (isAddressed && passesRows) passing.push({ trip, box: piece.box, item });
   }
+  // Of the loads that pass other rows on their way to one server, the leftmost names it.
   for (const { trip, box, item } of passing) {
     const isFirst = passing.every((other) => other.trip.to !== trip.to || other.box.x >= box.x);
-    if (isFirst) item.marks.push(addressOf(box, trip));
+    if (isFirst) item.marks.push(tagBefore(box, serverName(trip.to)));
   }
-  const marks = table.rows.flatMap((row) =>
-    row.repair
-      ? [...drawRemoved(row, layout, elapsed), ...drawReport(row, row.repair, table, layout, trips)]
-      : [],
-  );
+  const marks = table.rows.flatMap((row) => [
+    ...drawRemoved(row, layout, elapsed),
+    ...drawReport(row, table, layout, trips),
+    ...drawMode(row, table, layout, carried),
+  ]);
   return { lanes: drawLanes(lanes), marks, carried };
 }
 
@@ -123,7 +128,8 @@ function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load 
   if (flight.family === "sync") {
     if (isNarrow) return null;
     const { marks, box } = packet(flight.kind, "sync", 22);
-    const route = label(`${serverName(from)} → ${serverName(to)}`, 0, 22, NOTE, "middle");
+    // Beside the packet, the route fits between the pills of two rows.
+    const route = tagBefore(box, `${serverName(from)} → ${serverName(to)}`);
     return { piece: moved({ marks: [...marks, route], box }, packetsX(layout)) };
   }
   const slot = layout.slotOf(table.columnOf(flight.zxid));
@@ -147,6 +153,8 @@ const moved = ({ marks, box }: Piece, dx: number): Piece => ({
   marks: [at(dx, 0, marks)],
   box: { ...box, x: box.x + dx },
 });
+
+const lowered = (box: Box, dy: number): Box => ({ ...box, y: box.y + dy });
 
 /** The pill of a repair's mode, at its place: beside the row, or in a narrow view beside the pin. */
 function modePill(
@@ -176,12 +184,12 @@ function pinX(column: number, layout: Layout): number {
 }
 
 function drawReport(
-  { server }: Row,
-  repair: Repair,
+  { server, repair }: Row,
   table: Table,
   layout: Layout,
   trips: readonly Trip[],
 ): Mark[] {
+  if (!repair) return [];
   const { sync, last } = repair;
   const column = table.columnOf(last);
   const report = trips.find(
@@ -195,10 +203,21 @@ function drawReport(
   const leader = table.rows.find((row) => row.server.sid === repair.leader);
   const isUnproven = sync?.why === "diff.window" && !leader?.cells.has(column);
   const match = sync && !isUnproven ? matchOf(sync.why) : null;
-  const marks = hasPin ? [at(pinX(column, layout), tip, [pin(match, height)])] : [];
-  if (!repair.isAnnounced || table.columns.length === 0) return marks;
+  return hasPin ? [at(pinX(column, layout), tip, [pin(match, height)])] : [];
+}
+
+/** The pill of a mode that has arrived. It fades under a message, so that this stays legible. */
+function drawMode(
+  { server, repair }: Row,
+  table: Table,
+  layout: Layout,
+  carried: readonly Carried[],
+): Mark[] {
+  if (!repair?.isAnnounced || table.columns.length === 0) return [];
   const { piece, y } = modePill(repair, server.sid, table, layout);
-  return [...marks, at(0, y, piece.marks, { spoiler: true })];
+  const messages = carried.map(({ box }) => box);
+  const isCovered = !isClear(lowered(piece.box, y), messages, 0);
+  return [at(0, y, piece.marks, { spoiler: true, ...(isCovered && { alpha: COVERED_ALPHA }) })];
 }
 
 function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: Elapsed): Mark[] {
@@ -215,13 +234,13 @@ function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: El
   });
 }
 
-/** Of the loads that pass other rows on their way to one server, the leftmost names it. */
-function addressOf({ x }: Box, { to }: Trip): Mark {
+/** A small label to the left of a message. */
+function tagBefore({ x }: Box, text: string): Mark {
   const style = { size: 13, weight: 800, fill: "text" };
-  const width = textWidth(serverName(to), style) + 8;
+  const width = textWidth(text, style) + 8;
   return at(x - width - 2, -8, [
     { d: box(0, 0, width, 16, 8), fill: "surface", stroke: "line", width: 1 },
-    label(serverName(to), width / 2, 8, style, "middle"),
+    label(text, width / 2, 8, style, "middle"),
   ]);
 }
 
