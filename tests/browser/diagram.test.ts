@@ -10,12 +10,13 @@ import { axeFindings, SIZES, waitFor } from "./harness";
 import { opened, state } from "./reader";
 
 /** Plays script lines on a running ensemble, and stops at their end. */
-async function play(page: Page, servers: number, lines: string[]): Promise<void> {
+async function play(page: Page, servers: number, lines: string[], given: string[] = []) {
   await opened(page);
   const script = [
     SCRIPT_HEADER,
     `given servers ${servers}`,
     "given delay 10ms",
+    ...given,
     "start all",
     `run until all(s in 1..${servers}: serving(s)) within 20s`,
     ...lines.flatMap((line) => [line, ...(line.startsWith("run") ? [] : ["run for 200ms"])]),
@@ -42,6 +43,19 @@ async function exportedTexts(page: Page): Promise<string[]> {
     return [...image.querySelectorAll("text")].map(({ textContent }) => textContent);
   }, svg);
 }
+
+test("a lane's head has room for a long epoch and zxid", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true, calm: true });
+  await play(page, 3, [], ["given log all: (120,1)..(120,105)"]);
+  await page.getByRole("tab", { name: "Space-time" }).click();
+  const head = page.getByRole("region", { name: "Space-time diagram" }).locator("[data-host=s1]");
+  const epoch = (await head.getByRole("img", { name: "epoch 121" }).boundingBox())!;
+  const zxid = (await head.getByRole("img", { name: "120:105" }).boundingBox())!;
+  const whole = (await head.boundingBox())!;
+  expect(zxid.x).toBeGreaterThan(epoch.x + epoch.width);
+  expect(zxid.x + zxid.width).toBeLessThanOrEqual(whole.x + whole.width);
+  await close();
+});
 
 test("the diagram fits, traces a message's causes, and compares branches", async ({ lab }) => {
   const size = { width: 1280, height: 720 };

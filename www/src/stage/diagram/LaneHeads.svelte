@@ -1,6 +1,7 @@
 <!-- The hosts at the start of their lanes. A server shows its role, epoch and last zxid. -->
 <script lang="ts">
-  import type { Host, ServerFrame } from "../../engine/types";
+  import type { Host, ServerFrame, Zxid } from "../../engine/types";
+  import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../engine/model/api";
   import { hostName, sidOf } from "../../engine/model/hosts";
@@ -29,14 +30,28 @@
 
   /** The width of the heads, by the most detailed thing that they show. */
   const WIDTHS = { name: 60, zxid: 92, epoch: 164, role: 176 };
+  /** These widths have room for an epoch and a zxid of this many characters, such as 5 and 5:16. */
+  const USUAL_CHARACTERS = 5;
+  const DIGIT_WIDTH = 9;
+
+  const lastZxid = ({ up, log }: ServerFrame): Zxid | undefined =>
+    up?.last_logged ?? log.at(-1)?.zxid;
+
+  function charactersOf(server: ServerFrame): number {
+    const zxid = lastZxid(server);
+    return String(server.current_epoch ?? 0).length + (zxid ? formatZxid(zxid).length : 0);
+  }
 
   const isTall = $derived(layout.spacing >= TALL);
-  const hasEpochs = $derived(lab.picture?.servers.some(({ paxos }) => !paxos) ?? false);
+  // Not the track's servers, because compared runs must have heads of the same width.
+  const servers = $derived(lab.stepPicture?.servers ?? []);
+  const hasEpochs = $derived(servers.some(({ paxos }) => !paxos));
 
   const width = $derived.by(() => {
     if (!hasEpochs) return WIDTHS.name;
-    if (narrow) return WIDTHS.zxid;
-    return isTall ? WIDTHS.role : WIDTHS.epoch;
+    const usual = narrow ? WIDTHS.zxid : isTall ? WIDTHS.role : WIDTHS.epoch;
+    const characters = Math.max(USUAL_CHARACTERS, ...servers.map(charactersOf));
+    return usual + (characters - USUAL_CHARACTERS) * DIGIT_WIDTH;
   });
 
   function roleText({ up, paused }: ServerFrame): string {
@@ -60,7 +75,7 @@
   {#each layout.lanes as [host, y] (host)}
     {@const sid = sidOf(host)}
     {@const server = sid === null ? undefined : track.record.server(sid, position)}
-    {@const name = hostName(host, lab.picture)}
+    {@const name = hostName(host, lab.stepPicture)}
     <button
       data-host={host}
       style:top={rem(y)}
@@ -68,7 +83,7 @@
       onclick={() => onselect?.(sid === null ? { kind: "client", host } : { kind: "server", sid })}
     >
       {#if server && !server.paxos}
-        {@const zxid = server.up?.last_logged ?? server.log.at(-1)?.zxid}
+        {@const zxid = lastZxid(server)}
         <ServerPiece {server} scale={isTall && !narrow ? 0.8 : 0.5} />
         <span class="visually-hidden">{name} {isTall && !narrow ? "" : roleText(server)}</span>
         <span class="state" class:stacked={isTall && !narrow}>
