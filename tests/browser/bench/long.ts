@@ -10,6 +10,8 @@ const SEEKS = 60;
 /** The frames measured per zoom level, and the playback time between them at 4× speed. */
 const DRAWS = 40;
 const DRAW_MS = 4_000 / 60;
+/** A longer frame is dropped at 60 fps. */
+const FRAME_MS = 16.7;
 
 /** Milliseconds from navigation until the linked step is shown, and until all steps have loaded. */
 export type Long = { tab: Tab; link: string; shown: number; whole: number };
@@ -218,26 +220,22 @@ export async function diagram({ tab }: Long): Promise<Row[]> {
       return enabled;
     }, direction);
   while (await zoom("in")) await tab.painted();
+  // The stage has had a warm-up too.
+  await draws(tab);
   const whole: number[] = [];
-  const extra: number[] = [];
   const seeks: number[] = [];
   do {
-    const costs = await draws(tab);
-    // Both views show the same steps, so the work of the timeline and the caption cancels out.
-    const differences = costs.map((cost, index) => cost - (withStage[index] ?? NaN));
-    whole.push(quantile(costs, 0.95));
-    extra.push(quantile(differences, 0.95));
+    whole.push(quantile(await draws(tab), 0.95));
     seeks.push(await tab.cost(() => goTo(tab, scattered(seeks.length))));
   } while (await zoom("out"));
   return [
     { measure: "diagram, first open", figure: open, unit: "ms", most: 200 },
     { measure: "stage, a frame, p95", figure: quantile(withStage, 0.95), unit: "ms" },
-    { measure: "diagram, a frame, p95 at the worst zoom", figure: Math.max(...whole), unit: "ms" },
     {
-      measure: "diagram, a frame minus the stage's, p95 at the worst zoom",
-      figure: Math.max(...extra),
+      measure: "diagram, a frame, p95 at the worst zoom",
+      figure: Math.max(...whole),
       unit: "ms",
-      most: 6,
+      most: FRAME_MS,
     },
     {
       measure: "diagram, seek at the worst zoom",
