@@ -81,13 +81,18 @@ export type Lab = {
   close: () => Promise<void>;
 };
 
+/** Chromium itself occasionally crashes in `getenv` while it starts, before it has opened a page. */
+function launchChromium(args: string[]): Promise<Browser> {
+  const launch = (): Promise<Browser> => chromium.launch({ executablePath: CHROMIUM, args });
+  return launch().catch(launch).catch(launch);
+}
+
 /** A flag in `flags` replaces a default flag of the same name. */
 export const startBrowser = (flags: string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, UNOPTIMIZED, ...flags] });
+  launchChromium([...FLAGS, UNOPTIMIZED, ...flags]);
 
 /** Starts a browser that optimizes WebAssembly, as those of users do. */
-export const startBenchmarkBrowser = (): Promise<Browser> =>
-  chromium.launch({ executablePath: CHROMIUM, args: FLAGS });
+export const startBenchmarkBrowser = (): Promise<Browser> => launchChromium(FLAGS);
 
 /** Serves `folder` under `path`, for visits with `browser`. */
 export const serveLab = async (browser: Browser, path = "/", folder = DIST): Promise<Lab> => {
