@@ -1,7 +1,7 @@
 // The space-time diagram and the data view, and their export as images.
 import { readFile } from "node:fs/promises";
 
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { SCRIPT_HEADER } from "../../www/src/engine/model/presets";
@@ -49,11 +49,15 @@ test("a lane's head has room for a long epoch and zxid", async ({ lab }) => {
   await play(page, 3, [], ["given log all: (120,1)..(120,105)"]);
   await page.getByRole("tab", { name: "Space-time" }).click();
   const head = page.getByRole("region", { name: "Space-time diagram" }).locator("[data-host=s1]");
-  const epoch = (await head.getByRole("img", { name: "epoch 121" }).boundingBox())!;
-  const zxid = (await head.getByRole("img", { name: "120:105" }).boundingBox())!;
-  const whole = (await head.boundingBox())!;
-  expect(zxid.x).toBeGreaterThan(epoch.x + epoch.width);
-  expect(zxid.x + zxid.width).toBeLessThanOrEqual(whole.x + whole.width);
+  const edgesOf = (part: Locator) =>
+    part.evaluate((element) => {
+      const { left, right } = element.getBoundingClientRect();
+      return { left, right };
+    });
+  const epoch = await edgesOf(head.getByRole("img", { name: "epoch 121" }));
+  const zxid = await edgesOf(head.getByRole("img", { name: "120:105" }));
+  expect(zxid.left).toBeGreaterThan(epoch.right);
+  expect(zxid.right).toBeLessThanOrEqual((await edgesOf(head)).right);
   await close();
 });
 

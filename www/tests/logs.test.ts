@@ -149,19 +149,21 @@ test("an entry travels along its column with the progress of its message", async
 test("a mode's pill fades only while a message covers it", async () => {
   const run = await playedFile("scenarios/sync/sync-trunc-diff");
   const isAck = ({ flight }: FlightNow) => flight.kind === "ACK" && flight.from === "s3";
-  const picture = run.pictures.find(({ flights }) => flights.some(isAck))!;
+  const picture = run.pictures.find(({ flights }) => flights.some(isAck));
+  if (!picture) throw new Error("S3 sends no ACK");
   const table = tableAt(run, picture);
   const pillOpacity = (height: number, flights: FlightNow[]) => {
     const layout = layoutLogs(table, { ...ROOM, height });
     const { marks } = drawMotion(table, layout, flights, () => 0);
     const pills = marks.filter(isGroup).filter(({ spoiler }) => spoiler);
-    return pills.find(({ dy }) => dy === layout.yOf(3))!.alpha ?? 1;
+    const pill = pills.find(({ dy }) => dy === layout.yOf(3));
+    return pill && (pill.alpha ?? 1);
   };
 
-  const ack = { ...picture.flights.find(isAck)!, progress: 0 };
-  expect(pillOpacity(220, [ack])).toBeLessThan(0.5);
+  const acks = picture.flights.filter(isAck).map((ack) => ({ ...ack, progress: 0 }));
+  expect(pillOpacity(220, acks)).toBeLessThan(0.5);
   expect(pillOpacity(220, [])).toBe(1);
-  expect(pillOpacity(340, [ack])).toBe(1);
+  expect(pillOpacity(340, acks)).toBe(1);
 });
 
 test.each([1, 3, 9])(
