@@ -49,8 +49,8 @@ fn a_winner_without_its_quorum_port_returns_to_looking_and_leads_once_it_is_free
 
 #[test]
 fn a_server_whose_quorum_port_is_in_use_starts_and_follows() {
-    // Server 3 wins every election that it takes part in. The other two must agree between two of
-    // them, and a failed attempt leaves server 2 without a follower for `initLimit`.
+    // Server 3 wins every election that it takes part in. The other two must agree while it is
+    // LEADING, and a failed attempt leaves server 2 without a follower for `initLimit`.
     let short_attempts = "initLimit=5\n";
     let mut trio = ThreeServerEnsemble::new();
     let _other_program = OtherProgram::occupy(trio.ports(3)[1]);

@@ -3,7 +3,7 @@ import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { sidOf } from "../../engine/model/hosts";
 import type { FlightNow } from "../../engine/model/picture";
-import { isClear } from "../ensemble/geometry";
+import { isClear, moved as movedBox } from "../ensemble/geometry";
 import { icon } from "../pieces/icons";
 import { at, type Box, type Ink, type Mark, type Piece } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
@@ -68,7 +68,7 @@ export function drawMotion(
     const { piece, ink } = load;
     if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
     const isAddressed = !trip.cut && (load.landsAt !== undefined || trip.flight.kind === "COMMIT");
-    const box = lowered(piece.box, y);
+    const box = movedBox(piece.box, { x: 0, y });
     const item = { id: trip.flight.id, y, marks: [...withState(piece, trip)], box };
     carried.push(item);
     if (isAddressed && passesRows) passing.push({ trip, box: piece.box, item });
@@ -154,8 +154,6 @@ const moved = ({ marks, box }: Piece, dx: number): Piece => ({
   box: { ...box, x: box.x + dx },
 });
 
-const lowered = (box: Box, dy: number): Box => ({ ...box, y: box.y + dy });
-
 /** The pill of a repair's mode, at its place: beside the row, or in a narrow view beside the pin. */
 function modePill(
   { sync, last }: Repair,
@@ -206,7 +204,7 @@ function drawReport(
   return hasPin ? [at(pinX(column, layout), tip, [pin(match, height)])] : [];
 }
 
-/** The pill of a mode that has arrived. It fades under a message, so that this stays legible. */
+/** The pill of a mode that has arrived. It fades under a message, so that the message is legible. */
 function drawMode(
   { server, repair }: Row,
   table: Table,
@@ -216,7 +214,7 @@ function drawMode(
   if (!repair?.isAnnounced || table.columns.length === 0) return [];
   const { piece, y } = modePill(repair, server.sid, table, layout);
   const messages = carried.map(({ box }) => box);
-  const isCovered = !isClear(lowered(piece.box, y), messages, 0);
+  const isCovered = !isClear(movedBox(piece.box, { x: 0, y }), messages, 0);
   return [at(0, y, piece.marks, { spoiler: true, ...(isCovered && { alpha: COVERED_ALPHA }) })];
 }
 
