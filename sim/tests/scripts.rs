@@ -25,6 +25,11 @@ fn follower_warns_about_the_member_list_in_newleader() {
 }
 
 #[test]
+fn lone_leader_can_stall_the_election_of_the_majority() {
+    play(include_str!("scripts/lone-leader-livelock.txt"));
+}
+
+#[test]
 fn server_follows_only_a_listed_leader() {
     play(include_str!("scripts/join-needs-own-quorum.txt"));
 }

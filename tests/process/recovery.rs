@@ -166,8 +166,13 @@ fn the_majority_keeps_its_writes_while_one_server_lists_only_itself() {
     ensemble.list_only_itself(1);
     ensemble.serve(1, "standaloneEnabled=false\n");
     ensemble.write(2, 1);
-    ensemble.serve(2, "");
+
+    // Server 1 can stall the election for as long as it runs (decision 10). The test therefore
+    // stops it as soon as server 2 has received its vote.
+    ensemble.spawn(2, "");
+    ensemble.wait_for_line(2, "notification from server 1 (LEADING");
     ensemble.kill(1);
     ensemble.leader();
+    assert!(!ensemble.log(2).contains("the leader is server 1"), "{}", ensemble.log(2));
     ensemble.assert_all_replicated();
 }

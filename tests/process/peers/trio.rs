@@ -176,11 +176,15 @@ impl ThreeServerEnsemble {
         value.unwrap_or_else(|| panic!("{key} not found in\n{text}"))
     }
 
+    /// Returns what server `id` has logged since it last started.
+    pub fn log(&self, id: u16) -> String {
+        fs::read_to_string(self.home(id).join("log")).expect("log exists")
+    }
+
     /// Waits until the log of server `id` contains `part`.
     pub fn wait_for_line(&self, id: u16, part: &str) {
-        let log = || fs::read_to_string(self.home(id).join("log")).expect("log exists");
-        let is_there = wait_for(STARTUP_TIMEOUT, || log().contains(part).then_some(()));
-        assert!(is_there.is_some(), "{part} not found in\n{}", log());
+        let is_there = wait_for(STARTUP_TIMEOUT, || self.log(id).contains(part).then_some(()));
+        assert!(is_there.is_some(), "{part} not found in\n{}", self.log(id));
     }
 
     fn run_cli(&self, id: u16, commands: &str) -> String {
