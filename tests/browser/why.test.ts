@@ -32,6 +32,22 @@ test.for(["desktop", "phone"] as const)(
   },
 );
 
+test("on a phone, the button does not cover the bar below the diagram", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES.phone });
+  await opened(page);
+  await prepare(page, ...SERVING, "isolate 2");
+  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  await page.getByRole("tab", { name: "Space-time" }).click();
+
+  const gap = async () => {
+    const button = await page.getByRole("button", { name: "Why?" }).boundingBox();
+    const bar = await page.locator(".causality").boundingBox();
+    return button && bar ? bar.y - (button.y + button.height) : NaN;
+  };
+  await expect.poll(gap).toBeGreaterThan(0);
+  await close();
+});
+
 const LOST_WRITE = [
   "given established",
   "c1: connect 3,1,2",

@@ -6,8 +6,15 @@
   import { selectedWait, stuckHost } from "../../engine/model/why-waiting";
   import type { Tab } from "../../ui/views";
 
-  /** `openTab` is the inspector's tab, if the inspector is in view. */
-  let { lab, openTab, onopen }: { lab: LabApi; openTab: Tab | null; onopen: () => void } = $props();
+  type Props = {
+    lab: LabApi;
+    /** The height of the view's bottom bar, which the button must not cover, in pixels. */
+    barHeight: number;
+    /** The inspector's tab, if the inspector is in view. */
+    openTab: Tab | null;
+    onopen: () => void;
+  };
+  let { lab, barHeight, openTab, onopen }: Props = $props();
 
   const selected = $derived(selectedWait(lab.stepPicture, lab.selection));
   /** A recording cannot be run again. */
@@ -28,7 +35,9 @@
 </script>
 
 {#if isOffered}
-  <button class="button" data-export="skip" onclick={open}>{t("why.title")}</button>
+  <button class="button" style:margin-bottom="{barHeight}px" data-export="skip" onclick={open}>
+    {t("why.title")}
+  </button>
 {/if}
 
 <style>
@@ -36,7 +45,7 @@
     position: absolute;
     z-index: 2;
     right: 0.75rem;
-    /* Above the stage's status line. */
+    /* Above the stage's status line, or the diagram's time axis. */
     bottom: 1.75rem;
   }
 </style>

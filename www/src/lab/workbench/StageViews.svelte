@@ -69,6 +69,7 @@
   let toolsWidth = $state(0);
   let cornerWidth = $state(0);
   let stageWidth = $state(0);
+  let diagramBarHeight = $state(0);
 
   const truncated = $derived(truncatedAt(lab, lab.position));
   const violated = $derived(lab.stepPicture?.ending?.breaks_guarantee === true);
@@ -259,6 +260,7 @@
               <SpaceTime
                 {lab}
                 bind:mode={workspace.diagramMode}
+                bind:barHeight={diagramBarHeight}
                 branchName={(lane) => branchName(lane, lab.picture)}
                 onselect={select}
               />
@@ -270,6 +272,7 @@
         <Lazy load={() => import("../actions")}>
           {#snippet children({ SelectionActions, WhyButton })}<WhyButton
               {lab}
+              barHeight={workspace.view === "diagram" ? diagramBarHeight : 0}
               openTab={workspace.inspectorOpen ? workspace.tab : null}
               onopen={() => workspace.show("now")}
             /><SelectionActions

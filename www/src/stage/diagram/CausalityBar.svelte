@@ -49,7 +49,6 @@
 <style>
   .causality {
     display: flex;
-    flex: none;
     align-items: center;
     gap: 0.625rem;
     min-height: calc(var(--control) + 1px);

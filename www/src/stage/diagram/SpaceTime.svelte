@@ -36,8 +36,17 @@
     branchName?: (branch: Lane) => string;
     /** Shows only the arrows and the zoom, and leaves the wheel to the surrounding page. */
     embedded?: boolean;
+    /** Receives the height of the bar below the diagram, in pixels. */
+    barHeight?: number;
   };
-  let { lab, mode = $bindable("arrows"), onselect, branchName, embedded = false }: Props = $props();
+  let {
+    lab,
+    mode = $bindable("arrows"),
+    onselect,
+    branchName,
+    embedded = false,
+    barHeight = $bindable(0),
+  }: Props = $props();
 
   /** In a narrower diagram, the modes are a drop-down list. */
   const SEGMENTS_WIDTH = 820;
@@ -231,7 +240,9 @@
       />
     {/if}
   </div>
-  {#if !isComparing && (messages.first || !embedded)}<CausalityBar {lab} {messages} />{/if}
+  <div bind:offsetHeight={barHeight}>
+    {#if !isComparing && (messages.first || !embedded)}<CausalityBar {lab} {messages} />{/if}
+  </div>
 </section>
 
 <style>
