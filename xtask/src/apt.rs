@@ -1,11 +1,12 @@
 //! Installs Debian packages.
 
 use std::process::Command;
+use std::sync::Once;
 
 use crate::shell::{Result, run, succeeds};
 
-/// Installs Debian packages. Without root or apt, or with `ZABLAB_INSTALLS=no`, fails with the
-/// command that installs them.
+/// Installs the newest version of Debian packages. Without root or apt, or with
+/// `ZABLAB_INSTALLS=no`, fails with the command that installs them.
 pub fn apt(packages: &[&str], needed_for: &str) -> Result {
     let list = packages.join(" ");
     let advice = format!(
@@ -17,21 +18,24 @@ pub fn apt(packages: &[&str], needed_for: &str) -> Result {
         return Err(advice);
     }
 
-    let apt_get = || {
-        let mut command = Command::new("apt-get");
-        // Another thread may hold the dpkg lock.
-        command.env("DEBIAN_FRONTEND", "noninteractive").args(["-o", "DPkg::Lock::Timeout=600"]);
-        command
-    };
-    let install =
-        || run(apt_get().args(["install", "-y", "-qq", "--no-install-recommends"]).args(packages));
+    // A new machine may have no package lists, or lists that offer outdated versions.
+    static UPDATE: Once = Once::new();
+    UPDATE.call_once(|| {
+        // One unreachable repository need not prevent the installation.
+        if let Err(error) = run(apt_get().args(["update", "-qq"])) {
+            eprintln!("{error}");
+        }
+    });
 
-    // Run `apt-get update` only if needed, as on a new machine without package lists.
-    if install().is_err() {
-        run(apt_get().args(["update", "-qq"])).map_err(|error| format!("{advice} ({error})"))?;
-        install().map_err(|error| format!("{advice} ({error})"))?;
-    }
-    Ok(())
+    run(apt_get().args(["install", "-y", "-qq", "--no-install-recommends"]).args(packages))
+        .map_err(|error| format!("{advice} ({error})"))
+}
+
+fn apt_get() -> Command {
+    let mut command = Command::new("apt-get");
+    // Another thread may hold the dpkg lock.
+    command.env("DEBIAN_FRONTEND", "noninteractive").args(["-o", "DPkg::Lock::Timeout=600"]);
+    command
 }
 
 /// Returns whether this process runs as root.

@@ -7,7 +7,7 @@ use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
 use crate::page;
-use crate::shell::{Result, cargo, root, run, succeeds};
+use crate::shell::{Result, cargo, output, root, run, succeeds};
 
 const PYTEST: &str = "pytest==9.2.0";
 const KAZOO: [&str; 4] = ["kazoo==2.11.0", "pure-sasl==0.6.2", PYTEST, "pexpect==4.9.0"];
@@ -16,6 +16,8 @@ const AUDITWHEEL: &str = "auditwheel==6.8.2; sys_platform == 'linux'";
 const MYPY: &str = "mypy==2.5.0";
 const RUFF: [&str; 1] = ["ruff==0.17.8"];
 const CJK_FONT: &str = "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc";
+/// The oldest ESR that Playwright can start. ESR 140 lacks a WebDriver BiDi command.
+const FIREFOX_VERSION_MIN: u32 = 153;
 
 /// Installs rustfmt and Clippy.
 pub fn rust_components() -> Result {
@@ -90,12 +92,29 @@ pub fn install_chromium() -> Result {
     apt_install(&["chromium-headless-shell", "fonts-noto-cjk"], "Chromium with a Chinese font")
 }
 
-/// Installs Firefox, unless `FIREFOX` names another binary.
+/// Installs or upgrades Firefox, unless `FIREFOX` names another binary.
 pub fn install_firefox() -> Result {
-    if std::env::var_os("FIREFOX").is_some() || all_exist(&[page::FIREFOX]) {
+    if std::env::var_os("FIREFOX").is_some() || has_recent_firefox() {
         return Ok(());
     }
-    apt_install(&["firefox-esr"], "Firefox")
+
+    let description = format!("Firefox {FIREFOX_VERSION_MIN} or later");
+    apt_install(&["firefox-esr"], &description)?;
+    if !has_recent_firefox() {
+        return Err(format!("apt does not offer {description}; set FIREFOX to the path of one"));
+    }
+    Ok(())
+}
+
+fn has_recent_firefox() -> bool {
+    let printed = output(Command::new(page::FIREFOX).arg("--version")).unwrap_or_default();
+    major_version(&printed).is_some_and(|version| version >= FIREFOX_VERSION_MIN)
+}
+
+/// Returns the major version in a line such as `Mozilla Firefox 153.9.0esr`.
+fn major_version(printed: &str) -> Option<u32> {
+    let (major, _) = printed.split_whitespace().last()?.split_once('.')?;
+    major.parse().ok()
 }
 
 /// Installs ZooKeeper, Curator, kazoo with the pytest plugin, and the C and Rust clients.
@@ -160,4 +179,16 @@ fn apt_install(packages: &[&str], description: &str) -> Result {
 
 fn all_exist(paths: &[&str]) -> bool {
     paths.iter().all(|path| Path::new(path).exists())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reads_the_major_version_of_firefox() {
+        assert_eq!(major_version("Mozilla Firefox 140.10.2esr\n"), Some(140));
+        assert_eq!(major_version("Mozilla Firefox 155.0\n"), Some(155));
+        assert_eq!(major_version(""), None);
+    }
 }
