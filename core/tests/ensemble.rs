@@ -11,6 +11,7 @@ mod member_lists;
 mod protocol_errors;
 mod received_configs;
 mod sockets;
+mod sync_order;
 mod zookeeper_peers;
 mod zxid_overflow;
 

@@ -207,6 +207,11 @@ impl Broadcast {
             && has_quorum(ctx, learners, zxid)
             && self.transfer.is_none()
         {
+            // A learner answers its clients in the order of these packets, so the reply to a sync
+            // must precede the commit of any later proposal.
+            if !old_revisions::answers_syncs_after_last_commit(ctx) {
+                self.answer_learner_syncs(ctx, learners);
+            }
             self.commit(ctx, learners, zxid);
         }
 

@@ -29,6 +29,11 @@ pub(super) fn ignores_observer_epochs(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
 
+/// If one ACK committed several proposals, a learner's sync was answered only after all of them.
+pub(super) fn answers_syncs_after_last_commit(ctx: &Context) -> bool {
+    is_before_revision_4(ctx)
+}
+
 /// No learner was synchronized until the leader's currentEpoch was durable.
 pub(super) fn waits_for_own_epoch_write(ctx: &Context) -> bool {
     is_before_revision_4(ctx)

@@ -97,6 +97,12 @@ impl Broadcast {
 
     /// Answers the sync requests whose preceding proposals are all committed.
     pub(super) fn release_syncs(&mut self, ctx: &mut Context, learners: &Learners) {
+        self.answer_learner_syncs(ctx, learners);
+        ctx.answer_syncs(&mut self.own_syncs);
+    }
+
+    /// Sends SYNC for each forwarded sync request whose preceding proposals are all committed.
+    pub(super) fn answer_learner_syncs(&mut self, ctx: &mut Context, learners: &Learners) {
         let committed = self.last_committed();
         while let Some((_, conn)) =
             self.learner_syncs.pop_front_if(|(after_zxid, _)| *after_zxid <= committed)
@@ -105,7 +111,6 @@ impl Broadcast {
                 ctx.send(conn, handler.sid, &packet::sync());
             }
         }
-        ctx.answer_syncs(&mut self.own_syncs);
     }
 
     /// Returns the number of pending sync requests from learners.
