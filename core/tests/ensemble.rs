@@ -10,6 +10,7 @@ mod long_histories;
 mod member_lists;
 mod protocol_errors;
 mod received_configs;
+mod reconnects;
 mod sockets;
 mod sync_order;
 mod zookeeper_peers;

@@ -3,6 +3,7 @@
 
 mod auth;
 mod pace;
+mod reconnects;
 
 use bytes::Bytes;
 use zablab_core::config::{AuthConfig, Config, FeatureFlags, HostPort, Membership, Password};

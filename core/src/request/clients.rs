@@ -4,9 +4,10 @@
 //! writes, and a watch notification is sent before any reply that could reflect its change. Source:
 //! ZooKeeper's `CommitProcessor`, `FinalRequestProcessor` and `ZooKeeperServer`. The leader
 //! validates writes and expires sessions, except those in `local`. See `handshake` for session
-//! establishment, `intake` and `replies` for the path of a request, and `backpressure` for
-//! throttling.
+//! establishment, `intake` and `replies` for the path of a request, `abandoned` for the requests
+//! that outlive their connection, and `backpressure` for throttling.
 
+mod abandoned;
 mod auth;
 mod backpressure;
 mod bugs;
@@ -14,6 +15,7 @@ mod handshake;
 mod inspect;
 mod intake;
 mod local;
+mod old_revisions;
 mod refusals;
 mod replies;
 mod watches;
@@ -25,11 +27,12 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 use core::iter;
 
+use self::abandoned::AbandonedRequests;
 use self::auth::NonceGenerator;
 use self::backpressure::Backpressure;
 use self::handshake::refuse;
 pub use self::refusals::{Refusal, RefusalCause};
-use crate::config::{AuthConfig, Config, FeatureFlags, Membership, SessionConfig};
+use crate::config::{AuthConfig, Config, FeatureFlags, Membership, Revision, SessionConfig};
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Output};
 use crate::reason::Reason;
@@ -97,6 +100,7 @@ pub enum UpstreamAction {
 #[derive(Clone, Debug, Hash)]
 pub struct Clients {
     me: ServerId,
+    revision: Revision,
     min_timeout_ms: i32,
     max_timeout_ms: i32,
     max_per_address: u32,
@@ -116,10 +120,11 @@ pub struct Clients {
     attaching: PageMap<SessionId, ConnId>,
     /// The number of unanswered REVALIDATE requests per session.
     revalidating: SortedMap<SessionId, u32>,
+    abandoned: AbandonedRequests,
     /// The local sessions, which only this server knows.
     local: SessionTracker,
     watches: WatchTable,
-    /// The count and total size of unanswered requests across all connections.
+    /// The count and total size of unanswered requests, including abandoned ones.
     outstanding: usize,
     outstanding_bytes: u64,
     /// Whether any connection is throttled by the global limits instead of its own queue.
@@ -191,13 +196,20 @@ struct PendingRequest {
     wait_reason: WaitReason,
 }
 
+impl PendingRequest {
+    /// Returns whether this server can answer the request without the leader.
+    fn is_read(&self) -> bool {
+        matches!(self.wait_reason, WaitReason::EarlierRequests(_))
+    }
+}
+
 #[derive(Clone, Debug, Hash)]
 enum WaitReason {
     /// Waiting for the request's transaction to commit.
     Commit,
     /// Waiting for the leader's reply to the sync.
     Sync(Response),
-    /// Waiting only for earlier requests on the same connection.
+    /// Waiting only for the session's earlier requests.
     EarlierRequests(Result<client::Request, ErrorCode>),
 }
 
@@ -206,6 +218,7 @@ impl Clients {
     pub fn new(config: &Config, membership: &Membership) -> Clients {
         Clients {
             me: membership.me,
+            revision: config.revision,
             min_timeout_ms: config.min_session_timeout_ms,
             max_timeout_ms: config.max_session_timeout_ms,
             max_per_address: config.max_client_cnxns,
@@ -224,6 +237,7 @@ impl Clients {
             by_session: PageMap::new(),
             attaching: PageMap::new(),
             revalidating: SortedMap::new(),
+            abandoned: AbandonedRequests::default(),
             local: SessionTracker::new(config.tick_time_ms, iter::empty(), MonoTime(0)),
             watches: WatchTable::default(),
             outstanding: 0,
@@ -256,6 +270,7 @@ impl Clients {
         self.local.clear();
         self.attaching.clear();
         self.revalidating.clear();
+        self.abandoned = AbandonedRequests::default();
         self.watches = WatchTable::default();
         self.outstanding = 0;
         self.outstanding_bytes = 0;
@@ -328,9 +343,8 @@ impl Clients {
             _ => _ = self.by_address.remove(address),
         }
 
-        self.discard_pending(&connection, out);
         let (map, params) = match connection.session_state {
-            SessionState::New => return,
+            SessionState::New => return self.resume_all(out),
             SessionState::Creating(params) | SessionState::Revalidating(params) => {
                 (&mut self.attaching, params)
             }
@@ -340,6 +354,21 @@ impl Clients {
             map.remove(&params.session);
         }
         self.watches.remove_conn(conn);
+
+        self.abandon(params.session, connection.waiting);
+        self.resume_all(out);
+    }
+
+    /// Discards a closed connection's reads, and keeps the requests that the leader will answer.
+    fn abandon(&mut self, session: SessionId, requests: VecDeque<PendingRequest>) {
+        let forgets_all = old_revisions::forgets_abandoned_requests(self.revision);
+        for request in requests {
+            if forgets_all || request.is_read() {
+                self.release(&request);
+            } else {
+                self.abandoned.push(session, request);
+            }
+        }
     }
 
     /// Handles a complete frame from a client.

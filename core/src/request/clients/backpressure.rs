@@ -155,17 +155,15 @@ impl Clients {
     ) -> Option<PendingRequest> {
         let connection = self.connections.get_mut(&conn)?;
         let waiting = connection.waiting.pop_front_if(|waiting| is_match(waiting))?;
-        self.outstanding -= 1;
-        self.outstanding_bytes -= waiting.size;
         connection.backpressure.pending_bytes -= waiting.size;
+        self.release(&waiting);
         Some(waiting)
     }
 
-    /// Subtracts a closed connection's pending requests from the global totals.
-    pub(super) fn discard_pending(&mut self, connection: &Connection, out: &mut Output<Effect>) {
-        self.outstanding -= connection.waiting.len();
-        self.outstanding_bytes -= connection.backpressure.pending_bytes;
-        self.resume_all(out);
+    /// Subtracts a request that is no longer pending from the global totals.
+    pub(super) fn release(&mut self, request: &PendingRequest) {
+        self.outstanding -= 1;
+        self.outstanding_bytes -= request.size;
     }
 
     /// Resumes reading from the connection once its backlog is below half of the limits.

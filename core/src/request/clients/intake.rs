@@ -97,7 +97,7 @@ impl Clients {
         self.disconnect(conn, ctx.out);
     }
 
-    /// Queues a request behind its connection's earlier ones, which keeps the replies in order.
+    /// Queues a request behind its session's earlier ones, which keeps the replies in order.
     /// Returns the request for the leader, if it is a write or a sync.
     fn queue_request(
         &mut self,
@@ -112,7 +112,7 @@ impl Clients {
 
         let mut size = body.len() as u64;
         if let WaitReason::EarlierRequests(Ok(request)) = &wait_reason
-            && !connection.waiting.is_empty()
+            && (!connection.waiting.is_empty() || self.abandoned.blocks(session))
         {
             size += estimate_reply_size(request, ctx.database);
         }
@@ -139,7 +139,7 @@ impl Clients {
             wait_reason,
         };
         self.enqueue(conn, pending);
-        self.answer_reads(ctx, conn);
+        self.answer_reads(ctx, session, conn);
         for_leader
     }
 }

@@ -1,4 +1,4 @@
-//! Answers each connection's requests in the order in which they arrived.
+//! Answers each session's requests in the order in which they arrived.
 //!
 //! A write is answered when its transaction is applied, and a read when no earlier request waits.
 
@@ -37,57 +37,74 @@ impl Clients {
             return;
         }
 
-        let Some(conn) = self.by_session.get(&header.session).copied() else { return };
-        let asked = self.dequeue_write(conn, header);
-        // On SessionMoved, close the old connection without replying.
-        if applied.error == ErrorCode::SessionMoved.to_wire() {
-            if asked.is_some() {
-                self.record_refusal(conn, RefusalCause::SessionMoved);
-                self.disconnect(conn, ctx.out);
-            }
-            return;
-        }
+        let session = header.session;
+        let conn = self.by_session.get(&session).copied();
+        let asked = self.complete(session, conn, |it| is_write_of(it, header, applied));
+        let Some(conn) = conn else { return self.resume_all(ctx.out) };
 
         if let Some(waiting) = asked {
+            // On SessionMoved, close the old connection without replying.
+            if applied.error == ErrorCode::SessionMoved.to_wire() {
+                self.record_refusal(conn, RefusalCause::SessionMoved);
+                self.disconnect(conn, ctx.out);
+                return;
+            }
+            if let Some(connection) = self.connections.get_mut(&conn) {
+                connection.last_zxid = header.zxid;
+            }
             self.reply(ctx, conn, &waiting, write_response(applied));
         }
+
         if applied.op == OpCode::CloseSession {
             self.disconnect(conn, ctx.out);
             return;
         }
-        self.answer_reads(ctx, conn);
-    }
-
-    /// Dequeues the connection's oldest request if it is the write that produced this transaction.
-    fn dequeue_write(&mut self, conn: ConnId, header: &TxnHeader) -> Option<PendingRequest> {
-        let is_match = |it: &PendingRequest| {
-            it.xid == header.cxid && matches!(it.wait_reason, WaitReason::Commit)
-        };
-        let waiting = self.dequeue(conn, is_match)?;
-        self.connections.get_mut(&conn)?.last_zxid = header.zxid;
-        Some(waiting)
+        self.answer_reads(ctx, session, conn);
     }
 
     /// Replies to the session's oldest sync, once all transactions committed before it are applied.
     pub fn on_synced(&mut self, ctx: &mut ClientContext, session: SessionId, cxid: Xid) {
-        let Some(conn) = self.by_session.get(&session).copied() else { return };
         let is_match =
             |it: &PendingRequest| it.xid == cxid && matches!(it.wait_reason, WaitReason::Sync(_));
-        let waiting = self.dequeue(conn, is_match);
-        if let Some(waiting) = waiting
+        let conn = self.by_session.get(&session).copied();
+        let asked = self.complete(session, conn, is_match);
+        let Some(conn) = conn else { return self.resume_all(ctx.out) };
+
+        if let Some(waiting) = asked
             && let WaitReason::Sync(response) = &waiting.wait_reason
         {
             self.reply(ctx, conn, &waiting, Ok(response.clone()));
         }
-        self.answer_reads(ctx, conn);
+        self.answer_reads(ctx, session, conn);
     }
 
-    /// Answers all queued reads that are not blocked by an earlier write.
-    pub(super) fn answer_reads(&mut self, ctx: &mut ClientContext, conn: ConnId) {
-        let is_read = |waiting: &PendingRequest| {
-            matches!(waiting.wait_reason, WaitReason::EarlierRequests(_))
-        };
-        while let Some(waiting) = self.dequeue(conn, is_read) {
+    /// Removes the session's oldest request if it satisfies `is_match`. Returns that request only
+    /// if it came from `conn`, the session's current connection, and so needs a reply.
+    fn complete(
+        &mut self,
+        session: SessionId,
+        conn: Option<ConnId>,
+        is_match: impl FnOnce(&PendingRequest) -> bool,
+    ) -> Option<PendingRequest> {
+        if !self.abandoned.blocks(session) {
+            return self.dequeue(conn?, is_match);
+        }
+        if let Some(request) = self.abandoned.pop_if(session, is_match) {
+            self.release(&request);
+        }
+        None
+    }
+
+    /// Answers all queued reads that are not blocked by an earlier write or sync of the session.
+    pub(super) fn answer_reads(
+        &mut self,
+        ctx: &mut ClientContext,
+        session: SessionId,
+        conn: ConnId,
+    ) {
+        while !self.abandoned.blocks(session)
+            && let Some(waiting) = self.dequeue(conn, PendingRequest::is_read)
+        {
             let WaitReason::EarlierRequests(request) = &waiting.wait_reason else { break };
             if let (Ok(request), Some(connection)) = (request, self.connections.get_mut(&conn)) {
                 connection.backpressure.on_work(read_cost(request, ctx.database));
@@ -164,6 +181,13 @@ impl Clients {
 
         self.send(ctx, conn, reply_message(xid, zxid, error, &body));
     }
+}
+
+/// Returns whether `request` is the write that produced a transaction of the same session.
+fn is_write_of(request: &PendingRequest, header: &TxnHeader, applied: &Applied) -> bool {
+    // The transaction that expires a session has the xid 0, which a client may use too.
+    let is_expiry = applied.op == OpCode::CloseSession && request.op != applied.op.to_wire();
+    request.xid == header.cxid && matches!(request.wait_reason, WaitReason::Commit) && !is_expiry
 }
 
 fn write_response(applied: &Applied) -> Result<Response, i32> {
