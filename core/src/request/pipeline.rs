@@ -16,12 +16,12 @@ use crate::process::{Effect, Output};
 use crate::request::prep::{PrepContext, prep};
 use crate::request::reaper::Reaper;
 use crate::request::reconfig::EnsembleState;
-use crate::request::sessions::SessionTracker;
+use crate::request::sessions::{SessionOwner, SessionTracker};
 use crate::request::{Origin, Request};
 use crate::trace::Event;
 use crate::tree::{Database, QuotaViolation};
 use crate::txn::{LogRecord, Txn, TxnHeader};
-use crate::types::{MonoTime, Now, Path, ServerId, SessionId, Xid, Zxid};
+use crate::types::{ConnId, MonoTime, Now, Path, ServerId, SessionId, Xid, Zxid};
 use crate::wire::client::{self, ErrorCode, OpCode};
 use crate::wire::txn;
 
@@ -124,13 +124,26 @@ impl Pipeline {
         members: Option<EnsembleState<'_>>,
         out: &mut Output<Effect>,
     ) -> LogRecord {
+        self.prepare_via(now, request, None, applied, members, out)
+    }
+
+    /// Like [`Pipeline::prepare`], for a request that a learner may have forwarded on `via`.
+    pub(crate) fn prepare_via(
+        &mut self,
+        now: Now,
+        request: &Request,
+        via: Option<ConnId>,
+        applied: &Database,
+        members: Option<EnsembleState<'_>>,
+        out: &mut Output<Effect>,
+    ) -> LogRecord {
         let zxid = Zxid(self.last_proposed.0 + 1);
         let header =
             TxnHeader { session: request.session, cxid: request.cxid, zxid, time: now.wall };
         self.with_overlay(applied, |pipeline| {
             let mut quota_violations = Vec::new();
             let txn = pipeline
-                .build_txn(now, request, &header, members, &mut quota_violations)
+                .build_txn(now, request, via, &header, members, &mut quota_violations)
                 .unwrap_or_else(|code| Txn::Error(code.to_wire()));
             for exceeded in quota_violations {
                 out.milestone(Event::QuotaExceeded(exceeded));
@@ -181,6 +194,7 @@ impl Pipeline {
         &mut self,
         now: Now,
         request: &Request,
+        via: Option<ConnId>,
         header: &TxnHeader,
         members: Option<EnsembleState<'_>>,
         quota_violations: &mut Vec<QuotaViolation>,
@@ -194,7 +208,9 @@ impl Pipeline {
             Origin::ClientOf(_) if op == OpCode::DeleteContainer => {
                 return Err(ErrorCode::Unimplemented);
             }
-            Origin::ClientOf(server) => is_local = self.is_local(request, server)?,
+            Origin::ClientOf(server) => {
+                is_local = self.is_local(request, SessionOwner { server, via })?
+            }
         }
 
         let mut decoded = client::Request::decode(op.to_wire(), request.body.clone())
@@ -244,14 +260,14 @@ impl Pipeline {
     ///
     /// # Errors
     /// See [`SessionTracker::check`].
-    fn is_local(&mut self, request: &Request, server: ServerId) -> Result<bool, ErrorCode> {
+    fn is_local(&mut self, request: &Request, owner: SessionOwner) -> Result<bool, ErrorCode> {
         let Request { session, op, .. } = request;
         let may_be =
-            self.local_sessions.is_some_and(|me| server == me || !session.is_created_by(me));
+            self.local_sessions.is_some_and(|me| owner.server == me || !session.is_created_by(me));
         if may_be && *op != OpCode::CloseSession && !self.sessions.contains(*session) {
             return Ok(true);
         }
-        self.sessions.check(*session, server).map(|()| false)
+        self.sessions.check_for(*session, owner).map(|()| false)
     }
 }
 

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 
 use crate::sorted::SortedMap;
 use crate::tree::PageMap;
-use crate::types::{MonoTime, ServerId, SessionId};
+use crate::types::{ConnId, MonoTime, ServerId, SessionId};
 use crate::wire::client::ErrorCode;
 use crate::wire::quorum::RevalidateRequest;
 
@@ -27,10 +27,19 @@ pub struct SessionTracker {
 struct TrackedSession {
     timeout_ms: i32,
     bucket: u64,
-    /// The server that the session's client is connected to.
-    owner: Option<ServerId>,
+    owner: Option<SessionOwner>,
     /// Whether a closeSession is pending, in which case further requests are rejected.
     closing: bool,
+}
+
+/// The server that a session's client is connected to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+pub(crate) struct SessionOwner {
+    pub(crate) server: ServerId,
+    /// That server's connection to the leader, if it is a learner. ZooKeeper's owner is likewise a
+    /// `LearnerHandler`, so a request that was delayed on a learner's earlier connection cannot
+    /// follow the client's newer requests.
+    pub(crate) via: Option<ConnId>,
 }
 
 impl SessionTracker {
@@ -129,7 +138,7 @@ impl SessionTracker {
     /// Sets the session's owner. Requests through any other server are then rejected.
     pub fn set_owner(&mut self, session: SessionId, owner: ServerId) {
         if let Some(tracked) = self.sessions.get_mut(&session) {
-            tracked.owner = Some(owner);
+            tracked.owner = Some(SessionOwner { server: owner, via: None });
         }
     }
 
@@ -140,12 +149,21 @@ impl SessionTracker {
         owner: ServerId,
         now: MonoTime,
     ) -> bool {
-        let is_alive = self.is_alive(request.session);
-        if is_alive {
-            self.set_owner(request.session, owner);
-            self.touch(request.session, request.timeout_ms, now);
-        }
-        is_alive
+        self.revalidate_for(request, SessionOwner { server: owner, via: None }, now)
+    }
+
+    /// Like [`SessionTracker::revalidate`], for an owner that may be a learner.
+    pub(crate) fn revalidate_for(
+        &mut self,
+        request: &RevalidateRequest,
+        owner: SessionOwner,
+        now: MonoTime,
+    ) -> bool {
+        let tracked = self.sessions.get_mut(&request.session).filter(|tracked| !tracked.closing);
+        let Some(tracked) = tracked else { return false };
+        tracked.owner = Some(owner);
+        self.touch(request.session, request.timeout_ms, now);
+        true
     }
 
     /// Checks that the session may send requests through `owner`. The first request sets the owner.
@@ -154,6 +172,15 @@ impl SessionTracker {
     /// Returns `SessionExpired` if the session is not alive, or `SessionMoved` if another server
     /// owns it.
     pub fn check(&mut self, session: SessionId, owner: ServerId) -> Result<(), ErrorCode> {
+        self.check_for(session, SessionOwner { server: owner, via: None })
+    }
+
+    /// Like [`SessionTracker::check`], for an owner that may be a learner.
+    pub(crate) fn check_for(
+        &mut self,
+        session: SessionId,
+        owner: SessionOwner,
+    ) -> Result<(), ErrorCode> {
         let tracked = self.sessions.get_mut(&session).filter(|tracked| !tracked.closing);
         let tracked = tracked.ok_or(ErrorCode::SessionExpired)?;
         if *tracked.owner.get_or_insert(owner) == owner {

@@ -1,8 +1,9 @@
 //! Tests clients that resume their session on the same server while requests are pending.
 
+use zablab_core::request::{self, Origin};
 use zablab_core::txn::{Acl, Id};
-use zablab_core::wire::client::{CreateRequest, ErrorCode, ReplyHeader, session_password};
-use zablab_core::wire::quorum::RevalidateReply;
+use zablab_core::wire::client::{CreateRequest, ErrorCode, OpCode, ReplyHeader, session_password};
+use zablab_core::wire::quorum::{RevalidateReply, RevalidateRequest};
 
 use super::*;
 
@@ -148,4 +149,29 @@ fn write_that_commits_during_revalidation_blocks_nothing() {
     let valid = RevalidateReply { session: SESSION, valid: true }.encode();
     server.packet(leader, PacketKind::Revalidate, QuorumPacket::NO_ZXID, Some(valid));
     assert_eq!(replies(&server.bytes(client, exists(1, "/")), client), [(1, 0)]);
+}
+
+/// The follower has rejoined, and its client may already have sent newer writes.
+#[test]
+fn leader_refuses_a_write_from_a_followers_earlier_connection() {
+    let (mut server, old) = Server::established();
+    let forwarded = |op, body| {
+        let origin = Origin::ClientOf(ServerId(2));
+        let request =
+            request::Request { session: SESSION, cxid: Xid(1), op, body, auth: Vec::new(), origin };
+        request.to_packet().encode()
+    };
+    let timeout_ms = 10_000;
+    let new = server.sync_learner(2);
+    server.packet(new, PacketKind::Ack, BEGIN, None);
+    let body = Request::CreateSession { timeout_ms }.encode();
+    server.bytes(old, forwarded(OpCode::CreateSession, body));
+    let asked = RevalidateRequest { session: SESSION, timeout_ms }.encode();
+    server.packet(new, PacketKind::Revalidate, QuorumPacket::NO_ZXID, Some(asked));
+
+    for (conn, is_refused) in [(old, true), (new, false)] {
+        server.bytes(conn, forwarded(OpCode::Create, create(1, "/a").slice(12..)));
+        let proposed = &server.endpoint.history().pending().back().expect("a proposal").txn;
+        assert_eq!(*proposed == Txn::Error(ErrorCode::SessionMoved.to_wire()), is_refused);
+    }
 }

@@ -34,6 +34,11 @@ pub(super) fn answers_syncs_after_last_commit(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
 
+/// A session belonged to a learner, on whichever of its connections a request arrived.
+pub(super) fn owns_sessions_by_server_id(ctx: &Context) -> bool {
+    is_before_revision_4(ctx)
+}
+
 /// No learner was synchronized until the leader's currentEpoch was durable.
 pub(super) fn waits_for_own_epoch_write(ctx: &Context) -> bool {
     is_before_revision_4(ctx)

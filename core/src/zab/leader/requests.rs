@@ -7,9 +7,11 @@ use alloc::vec::Vec;
 use super::PacketError;
 use super::broadcast::Broadcast;
 use super::learners::Learners;
+use super::old_revisions;
 use crate::injected_bugs::Bug;
 use crate::request::Request;
 use crate::request::reconfig::EnsembleState;
+use crate::request::sessions::SessionOwner;
 use crate::server::Context;
 use crate::trace::{Event, LearnerRejection, RoleExitReason};
 use crate::txn::LogRecord;
@@ -39,7 +41,7 @@ impl Broadcast {
         if is_sync {
             self.submit_sync(ctx, learners, request, from);
         } else {
-            let record = self.prepare(ctx, learners, request);
+            let record = self.prepare(ctx, learners, request, from);
             self.propose(ctx, learners, record);
         }
         Ok(())
@@ -78,7 +80,13 @@ impl Broadcast {
     }
 
     /// Turns a write into the transaction with the next zxid.
-    fn prepare(&mut self, ctx: &mut Context, learners: &Learners, request: &Request) -> LogRecord {
+    fn prepare(
+        &mut self,
+        ctx: &mut Context,
+        learners: &Learners,
+        request: &Request,
+        from: Option<ConnId>,
+    ) -> LogRecord {
         let synced: Vec<ServerId> = match request.op {
             OpCode::Reconfig => learners.connected().chain([ctx.members.me()]).collect(),
             _ => Vec::new(),
@@ -86,7 +94,8 @@ impl Broadcast {
         let current = ctx.members.ensemble();
         let members = Some(EnsembleState { current, next: ctx.members.next(), synced: &synced });
         let applied = ctx.store.database();
-        let record = self.pipeline.prepare(ctx.now, request, applied, members, ctx.out);
+        let via = owning_connection(ctx, from);
+        let record = self.pipeline.prepare_via(ctx.now, request, via, applied, members, ctx.out);
 
         let version = Zxid(current.version);
         if request.op == OpCode::Reconfig && ctx.config.rules.reconfig && record.zxid() <= version {
@@ -149,7 +158,8 @@ impl Broadcast {
         let request = request.map_err(|_| LearnerRejection::ProtocolError)?;
         let sid = learners.get(conn)?.sid;
 
-        let valid = self.pipeline.sessions.revalidate(&request, sid, ctx.now.mono);
+        let owner = SessionOwner { server: sid, via: owning_connection(ctx, Some(conn)) };
+        let valid = self.pipeline.sessions.revalidate_for(&request, owner, ctx.now.mono);
         let reply = RevalidateReply { session: request.session, valid };
         ctx.send(conn, sid, &packet::revalidate_reply(&reply));
         Ok(())
@@ -187,4 +197,9 @@ impl Broadcast {
         }
         Ok(())
     }
+}
+
+/// Returns the connection that is part of a session's owner, for a request that arrived on `from`.
+fn owning_connection(ctx: &Context, from: Option<ConnId>) -> Option<ConnId> {
+    if old_revisions::owns_sessions_by_server_id(ctx) { None } else { from }
 }
