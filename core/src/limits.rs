@@ -117,10 +117,10 @@ pub const SESSIONLESS_TIMEOUT_MS: u64 = 10_000;
 /// Runtime limit (clients): Outstanding requests per connection. The connection is throttled until
 /// some complete.
 pub const CLIENT_OUTSTANDING_MAX: usize = 1000;
-/// The total number of outstanding requests at which all clients are throttled.
+/// The total number of outstanding requests at which connections take turns.
 ///
-/// Runtime limit (clients): Outstanding requests per server. All clients are throttled until some
-/// complete.
+/// Runtime limit (clients): Outstanding requests per server. Connections take turns, apart from
+/// those with nothing outstanding.
 pub const OUTSTANDING_MAX: usize = 10_000;
 /// The size at which a connection is throttled, counting its outstanding requests and the replies
 /// to reads that are queued after its writes.
@@ -128,17 +128,21 @@ pub const OUTSTANDING_MAX: usize = 10_000;
 /// Runtime limit (clients, bytes): Size of outstanding requests per connection. The connection is
 /// throttled until some complete.
 pub const CLIENT_WAITING_BYTES_MAX: u64 = 4 << 20;
-/// The total size of outstanding requests at which all clients are throttled. A learner forwards
-/// them to the leader, so this plus the largest request must stay below
-/// [`LEARNER_QUEUE_BYTES_MAX`].
+/// The total size of outstanding requests at which connections take turns. Heartbeats and ACKs
+/// queue behind the writes of all servers, so a link must carry that backlog within syncLimit.
 ///
-/// Runtime limit (clients, bytes): Size of outstanding requests per server. All clients are
-/// throttled until some complete.
-pub const OUTSTANDING_BYTES_MAX: u64 = 128 << 20;
+/// Runtime limit (clients, bytes): Size of outstanding requests per server. Connections take turns,
+/// apart from those with nothing outstanding.
+pub const OUTSTANDING_BYTES_MAX: u64 = 8 << 20;
+/// The size up to which a session's only outstanding write is exempt from the server-wide limits.
+///
+/// Runtime limit (clients, bytes): Size of a write that a server at these limits takes at once from
+/// a connection with nothing outstanding. A larger write waits for its turn.
+pub(crate) const SMALL_REQUEST_BYTES_MAX: usize = 4 << 10;
 /// The size of unread replies and watch events at which a connection is throttled.
 ///
-/// Runtime limit (clients, bytes): Replies and watch events that a client has not read. The
-/// connection is throttled until the client reads them.
+/// Runtime limit (clients, bytes): Replies and watch events that a client has not read. Its
+/// next requests wait until it reads them.
 pub const CLIENT_UNREAD_MAX: u64 = 1 << 20;
 /// The work budget of one client before the server yields to others, measured in reply bytes. It
 /// corresponds to a few milliseconds.
@@ -158,10 +162,12 @@ pub const REPLY_BYTES_MAX: usize = 64 << 20;
 /// Runtime limit (clients, bytes): Watch events queued for a client that never reads. The
 /// connection is closed.
 pub const CLIENT_QUEUE_BYTES_MAX: u64 = 2 * REPLY_BYTES_MAX as u64;
-/// The send queue size at which a slow learner is disconnected, excluding a snapshot.
+/// The send queue size at which a slow learner is disconnected, excluding a snapshot. The leader's
+/// largest backlog of proposals is added, so a follower that the quorum needs never reaches it.
 ///
-/// Runtime limit (servers, bytes): Send queue of a slow learner, excluding its initial
-/// synchronization. The connection is closed and the learner reconnects.
+/// Runtime limit (servers, bytes): Send queue of a slow learner, beyond its initial synchronization
+/// and the leader's largest backlog of proposals. The connection is closed and the learner
+/// reconnects.
 pub const LEARNER_QUEUE_BYTES_MAX: u64 = 256 << 20;
 /// The default maximum number of client connections per address (`maxClientCnxns`).
 ///

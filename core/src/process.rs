@@ -123,7 +123,8 @@ pub enum Input {
         /// The received bytes.
         chunk: Bytes,
     },
-    /// The first `through` bytes sent on a connection were flushed to the operating system.
+    /// The first `through` bytes sent on a connection were flushed to the operating system. A
+    /// driver repeats this input if a paused client still sends data, which keeps its session alive.
     Drained {
         /// The connection id.
         conn: ConnId,

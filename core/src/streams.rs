@@ -150,6 +150,9 @@ impl Streams {
     fn process_buffered(&mut self, peer: &mut Peer, ctx: &mut Context, conn: ConnId) {
         let is_client = matches!(self.connections.get(&conn), Some(Stream::Client { .. }));
         while !(is_client && peer.is_throttled(ctx, conn)) {
+            if is_client && self.waits_for_turn(ctx, conn) {
+                return;
+            }
             if !self.process_next(peer, ctx, conn) {
                 return;
             }
@@ -157,6 +160,12 @@ impl Streams {
         if self.has_buffered(conn) {
             peer.pause(ctx, conn);
         }
+    }
+
+    /// Returns whether a client's next frame is complete, but must wait for other clients.
+    fn waits_for_turn(&self, ctx: &mut Context, conn: ConnId) -> bool {
+        let Some(Stream::Client { buffer, .. }) = self.connections.get(&conn) else { return false };
+        buffer.peek_frame().is_some_and(|frame| ctx.clients.waits_for_turn(conn, frame, ctx.out))
     }
 
     fn has_buffered(&mut self, conn: ConnId) -> bool {
@@ -263,14 +272,20 @@ impl Streams {
         }
     }
 
-    /// Processes the buffered frames of connections that are no longer throttled.
+    /// Processes the buffered frames of connections that are no longer throttled, and then of
+    /// those whose turn has come.
     pub(crate) fn resume_paused(&mut self, peer: &mut Peer, ctx: &mut Context, seen: usize) {
         let mut at = seen;
-        while at < ctx.out.effects.len() {
-            if let Effect::ResumeReads { conn } = ctx.out.effects[at] {
-                self.process_buffered(peer, ctx, conn);
+        loop {
+            while at < ctx.out.effects.len() {
+                if let Effect::ResumeReads { conn } = ctx.out.effects[at] {
+                    self.process_buffered(peer, ctx, conn);
+                }
+                at += 1;
             }
-            at += 1;
+            if !ctx.clients.start_next_turn(ctx.out) {
+                return;
+            }
         }
     }
 }

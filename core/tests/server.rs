@@ -4,6 +4,7 @@
 mod auth;
 mod pace;
 mod reconnects;
+mod turns;
 
 use bytes::Bytes;
 use zablab_core::config::{AuthConfig, Config, FeatureFlags, HostPort, Membership, Password};

@@ -90,7 +90,8 @@ fn parse_rows(text: &str) -> Result<Vec<Row>> {
         let doc = comment.join(" ");
         comment.clear();
 
-        let constant = line.strip_prefix("pub ").unwrap_or(line).strip_prefix("const ");
+        let item = line.trim_start_matches("pub(crate) ").trim_start_matches("pub ");
+        let constant = item.strip_prefix("const ");
         let parts = constant.and_then(|rest| rest.strip_suffix(';')?.split_once(": "));
         let Some((name, (_, expression))) =
             parts.and_then(|(name, rest)| Some((name, rest.split_once(" = ")?)))

@@ -32,6 +32,14 @@ impl Peer {
         }
     }
 
+    /// Keeps the sessions of paused connections alive. Must be called before sessions expire, and
+    /// before a learner reports its sessions to the leader.
+    pub(super) fn touch_paused_sessions(&mut self, ctx: &mut Context) {
+        for touch in ctx.clients.touch_paused(ctx.now.mono) {
+            self.handle_upstream(ctx, touch);
+        }
+    }
+
     /// Expires local sessions. Unlike global ones, they need no leader.
     pub(super) fn expire_local_sessions(&mut self, ctx: &mut Context) {
         for session in ctx.clients.expire_local(ctx.now.mono, ctx.out) {

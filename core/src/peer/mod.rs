@@ -220,6 +220,7 @@ impl Peer {
             messenger.on_timer(ctx.now.mono, self.round, ctx.out);
         }
         self.start_read_only_if_due(ctx);
+        self.touch_paused_sessions(ctx);
         self.expire_local_sessions(ctx);
 
         // The timers above run in every role. Those below belong to a role that may end here.

@@ -8,7 +8,7 @@ use crate::storage::LogChunk;
 use crate::trace::{Event, Phase};
 use crate::tree::Database;
 use crate::types::{ConnId, ServerId};
-use crate::wire::quorum::QuorumPacket;
+use crate::wire::quorum::{PacketKind, QuorumPacket};
 use crate::zab::learner::Learner;
 
 impl Peer {
@@ -40,6 +40,10 @@ impl Peer {
 
     /// Dispatches a quorum packet to the current role.
     pub fn on_quorum_packet(&mut self, ctx: &mut Context, conn: ConnId, packet: &QuorumPacket) {
+        if packet.kind == PacketKind::Ping && self.learner_for_connection(conn).is_some() {
+            self.touch_paused_sessions(ctx);
+        }
+
         let outcome = if let RoleState::Leading(leader) = &mut self.role {
             leader.on_packet(ctx, conn, packet)
         } else if let Some(learner) = self.learner_for_connection(conn) {

@@ -5,7 +5,7 @@
 //! ZooKeeper's `CommitProcessor`, `FinalRequestProcessor` and `ZooKeeperServer`. The leader
 //! validates writes and expires sessions, except those in `local`. See `handshake` for session
 //! establishment, `intake` and `replies` for the path of a request, `abandoned` for the requests
-//! that outlive their connection, and `backpressure` for throttling.
+//! that outlive their connection, and `backpressure` and `turns` for throttling.
 
 mod abandoned;
 mod auth;
@@ -18,6 +18,7 @@ mod local;
 mod old_revisions;
 mod refusals;
 mod replies;
+mod turns;
 mod watches;
 
 use alloc::collections::VecDeque;
@@ -32,6 +33,7 @@ use self::auth::NonceGenerator;
 use self::backpressure::Backpressure;
 use self::handshake::refuse;
 pub use self::refusals::{Refusal, RefusalCause};
+use self::turns::Turns;
 use crate::config::{AuthConfig, Config, FeatureFlags, Membership, Revision, SessionConfig};
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Output};
@@ -124,11 +126,11 @@ pub struct Clients {
     /// The local sessions, which only this server knows.
     local: SessionTracker,
     watches: WatchTable,
-    /// The count and total size of unanswered requests, including abandoned ones.
+    /// The number of unanswered requests, including abandoned ones.
     outstanding: usize,
-    outstanding_bytes: u64,
-    /// Whether any connection is throttled by the global limits instead of its own queue.
-    throttled: bool,
+    turns: Turns,
+    /// Whether any connection is paused until the leader is heard from, as in old revisions.
+    awaits_leader: bool,
     /// The most recently allocated session id, if any.
     last_session: Option<SessionId>,
     /// The refusals that the driver has not taken yet, or `None` if it does not take them.
@@ -157,11 +159,23 @@ struct Connection {
     session_state: SessionState,
     waiting: VecDeque<PendingRequest>,
     backpressure: Backpressure,
+    /// Whether the connection is in the queue of [`Turns`].
+    awaits_turn: bool,
     received: u64,
     sent: u64,
     last_xid: Xid,
     last_zxid: Zxid,
     stats: ConnectionStats,
+}
+
+impl Connection {
+    /// Returns the session, once the handshake is complete.
+    fn open_session(&self) -> Option<SessionParams> {
+        match self.session_state {
+            SessionState::Open(params) => Some(params),
+            SessionState::New | SessionState::Creating(_) | SessionState::Revalidating(_) => None,
+        }
+    }
 }
 
 /// The state of a connection's session handshake.
@@ -191,6 +205,8 @@ struct PendingRequest {
     received_at: MonoTime,
     /// The approximate memory used by the request and its future reply, in bytes.
     size: u64,
+    /// Whether the request counts toward the server-wide limits; see [`turns`].
+    is_load: bool,
     /// The number of identities that the connection had when the request arrived.
     identity_count: usize,
     wait_reason: WaitReason,
@@ -241,8 +257,8 @@ impl Clients {
             local: SessionTracker::new(config.tick_time_ms, iter::empty(), MonoTime(0)),
             watches: WatchTable::default(),
             outstanding: 0,
-            outstanding_bytes: 0,
-            throttled: false,
+            turns: Turns::default(),
+            awaits_leader: false,
             last_session: None,
             refusals: None,
             #[cfg(feature = "audit")]
@@ -273,8 +289,8 @@ impl Clients {
         self.abandoned = AbandonedRequests::default();
         self.watches = WatchTable::default();
         self.outstanding = 0;
-        self.outstanding_bytes = 0;
-        self.throttled = false;
+        self.turns = Turns::default();
+        self.awaits_leader = false;
 
         self.by_address.clear();
         for (&conn, _) in core::mem::take(&mut self.connections).iter() {
@@ -325,6 +341,7 @@ impl Clients {
             session_state: SessionState::New,
             waiting: VecDeque::new(),
             backpressure: Backpressure::default(),
+            awaits_turn: false,
             received: 0,
             sent: 0,
             last_xid: Xid(0),
@@ -420,18 +437,12 @@ impl Clients {
     }
 
     fn session_of(&self, conn: ConnId) -> SessionId {
-        match self.connections.get(&conn).map(|connection| connection.session_state) {
-            Some(SessionState::Open(params)) => params.session,
-            Some(SessionState::New | SessionState::Creating(_) | SessionState::Revalidating(_))
-            | None => SessionId(0),
-        }
+        let params = self.connections.get(&conn).and_then(Connection::open_session);
+        params.map_or(SessionId(0), |params| params.session)
     }
 
     fn connection_view(&self, conn: ConnId, connection: &Connection) -> ClientView {
-        let params = match connection.session_state {
-            SessionState::Open(params) => Some(params),
-            SessionState::New | SessionState::Creating(_) | SessionState::Revalidating(_) => None,
-        };
+        let params = connection.open_session();
         ClientView {
             conn,
             remote: connection.remote.clone(),

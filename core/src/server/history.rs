@@ -17,6 +17,7 @@ use crate::types::Zxid;
 pub struct History {
     applied: CommittedLog,
     pending: VecDeque<LogRecord>,
+    pending_bytes: u64,
     applied_max: usize,
 }
 
@@ -28,7 +29,7 @@ impl History {
         for record in recent {
             applied.push(record);
         }
-        History { applied, pending: VecDeque::new(), applied_max }
+        History { applied, pending: VecDeque::new(), pending_bytes: 0, applied_max }
     }
 
     /// Returns the recently applied transactions, oldest first and without gaps.
@@ -45,6 +46,12 @@ impl History {
     /// Returns the transactions that are logged but not applied, oldest first.
     pub fn pending(&self) -> &VecDeque<LogRecord> {
         &self.pending
+    }
+
+    /// Returns the total size of the pending transactions, in bytes.
+    #[doc(hidden)]
+    pub fn pending_bytes(&self) -> u64 {
+        self.pending_bytes
     }
 
     /// Returns the number of pending transactions up to and including `zxid`.
@@ -70,6 +77,7 @@ impl History {
 
     /// Adds a transaction that was submitted to the log.
     pub fn push(&mut self, record: LogRecord) {
+        self.pending_bytes += record.encoded.len() as u64;
         self.pending.push_back(record);
     }
 
@@ -77,6 +85,7 @@ impl History {
     /// `limit`. If `contiguous` is set, a gap clears `committedLog` first.
     pub fn pop_pending(&mut self, limit: Zxid, contiguous: bool) -> Option<&LogRecord> {
         let record = self.pending.pop_front_if(|record| record.zxid() <= limit)?;
+        self.pending_bytes -= record.encoded.len() as u64;
         if let Some(last) = self.applied.records().back()
             && !record.zxid().follows(last.zxid())
             && contiguous
@@ -93,6 +102,7 @@ impl History {
     /// Discards the transactions that are logged but not applied.
     pub fn clear_pending(&mut self) {
         self.pending.clear();
+        self.pending_bytes = 0;
     }
 
     /// Removes the transactions after `zxid` from `committedLog`.

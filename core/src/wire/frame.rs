@@ -87,6 +87,12 @@ impl FrameBuffer {
         &mut self.chunk
     }
 
+    /// Returns the payload of the next frame without consuming it, if that frame is complete.
+    pub(crate) fn peek_frame(&self) -> Option<&[u8]> {
+        let (prefix, rest) = self.peek().split_first_chunk::<4>()?;
+        rest.get(..usize::try_from(i32::from_be_bytes(*prefix)).ok()?)
+    }
+
     /// Consumes the next frame and returns its payload, or `None` if it is incomplete.
     ///
     /// # Errors

@@ -102,7 +102,7 @@ fn reads_queued_after_write_count_against_buffer_limit() {
     assert!(answered.iter().copied().zip(2..).all(|(xid, expected)| xid == expected));
 }
 
-/// The client's pings are queued after its requests, so its session expires.
+/// The client's pings are queued after its requests, and this driver does not report them.
 #[test]
 fn session_expires_if_client_stops_reading() {
     let (mut server, _) = with_large_znode();

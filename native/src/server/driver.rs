@@ -12,11 +12,12 @@
 mod attached;
 mod client_faults;
 mod connections;
+mod deferred;
 mod inline_commit;
 mod reporting;
 mod standby;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, Write};
 use std::pin::{Pin, pin};
 use std::sync::Arc;
@@ -30,6 +31,7 @@ use tokio::time::{Instant, Sleep, sleep, timeout};
 use tracing::{Level, warn};
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
+use zablab_core::limits::{CLIENT_QUEUE_BYTES_MAX, LEARNER_QUEUE_BYTES_MAX};
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::{FileId, LogRequest, read_log_for_diff};
 use zablab_core::types::{ConnId, MonoTime, Now, WallMs};
@@ -46,7 +48,7 @@ use crate::server::counters::Counters;
 use crate::server::event_logger::EventLogger;
 use crate::server::inbox::{Event, EventReceiver, Inbox};
 use crate::server::logging::{self, AuditLog};
-use crate::server::net::{Connection, FlushResult, Network};
+use crate::server::net::{Connection, FlushResult, Network, ReadAheadTotal};
 use crate::server::status::{Status, StatusQuery};
 use crate::server::storage::{FilesLock, Job, LogThread};
 use crate::server::systemd;
@@ -83,6 +85,14 @@ pub struct Driver {
     connections: FxHashMap<ConnId, ConnectionSlot>,
     /// The connections that have unflushed output.
     dirty: Vec<ConnId>,
+    /// The inputs of busy clients that wait for a time slice; see [`deferred`].
+    deferred: VecDeque<(ConnId, Input)>,
+    slice_ends: Instant,
+    /// The number of effects so far, as a measure of work.
+    effect_count: usize,
+    read_ahead: ReadAheadTotal,
+    /// The largest size that the logged but unapplied transactions have had, in bytes.
+    largest_backlog: u64,
     /// The accept tasks of each port, which are aborted when dropped.
     listeners: BTreeMap<PortKind, JoinSet<()>>,
     /// The number of requested client and election ports that are not open yet.
@@ -122,6 +132,8 @@ enum ConnectionSlot {
         /// The number of chunks received, counted only during the handshake.
         chunks: u8,
         is_secure: bool,
+        /// Whether the client's last chunk held many requests; see [`deferred`].
+        is_busy: bool,
         filter: Option<Box<Filter>>,
     },
 }
@@ -160,6 +172,11 @@ impl Driver {
             input_conn: None,
             connections: FxHashMap::default(),
             dirty: Vec::new(),
+            deferred: VecDeque::new(),
+            slice_ends: Instant::now(),
+            effect_count: 0,
+            read_ahead: ReadAheadTotal::default(),
+            largest_backlog: 0,
             listeners: BTreeMap::new(),
             pending_ports: 0,
             is_ready: false,
@@ -232,12 +249,14 @@ impl Driver {
             self.event_logger.delays.check(self.now.mono);
             self.recorder.set_time(self.now);
 
+            self.start_slice();
             for event in batch.drain(..) {
                 self.handle_event(event);
                 if self.jobs.len() >= JOBS_MAX {
                     self.finish_batch();
                 }
             }
+            self.handle_deferred();
 
             if self.endpoint.deadline().is_some_and(|deadline| deadline <= self.now.mono) {
                 self.handle(Input::Tick);
@@ -250,7 +269,8 @@ impl Driver {
         let check = self.event_logger.delays.next_check();
         let deadline =
             self.clock.instant(self.endpoint.deadline().map_or(check, |it| it.min(check)));
-        if deadline <= Instant::now() || !self.dirty.is_empty() || !self.jobs.is_empty() {
+        let has_work = !self.dirty.is_empty() || !self.jobs.is_empty() || !self.deferred.is_empty();
+        if has_work || deadline <= Instant::now() {
             // Poll the sockets first, so that no connection is starved or times out with data
             // pending.
             yield_now().await;
@@ -270,12 +290,8 @@ impl Driver {
 
     fn handle_event(&mut self, event: Event) {
         match event {
-            Event::Input(input) => {
-                let is_intercepted = self.has_filters && self.intercept(&input);
-                if !is_intercepted && self.should_deliver(&input) {
-                    self.handle(input);
-                }
-            }
+            Event::Input(input) => self.handle_or_defer(input),
+            Event::StillSending(conn) => self.keep_session_alive(conn),
             Event::Connected { conn, port, stream, remote } => {
                 self.open_connection(conn, port, stream, remote)
             }
@@ -290,6 +306,21 @@ impl Driver {
             Event::Detached => self.detach(),
             Event::Fatal(why) => self.request_exit(ExitReason::Failed(why)),
             Event::Stop => self.request_exit(ExitReason::Stopped),
+        }
+    }
+
+    /// Passes an input to the core, unless it is outdated or a client fault consumes it.
+    fn deliver(&mut self, input: Input) {
+        let is_intercepted = self.has_filters && self.intercept(&input);
+        if !is_intercepted && self.should_deliver(&input) {
+            self.handle(input);
+        }
+    }
+
+    /// Tells the core that a paused client is alive, by repeating the last progress report.
+    fn keep_session_alive(&mut self, conn: ConnId) {
+        if let Some(ConnectionSlot::Open { reported, .. }) = self.connections.get(&conn) {
+            self.handle(Input::Drained { conn, through: *reported });
         }
     }
 
@@ -350,6 +381,8 @@ impl Driver {
         self.endpoint.handle(self.now, input, &mut self.out);
         self.recorder.effects(&self.out.effects);
         self.report_events();
+        self.effect_count = self.effect_count.wrapping_add(self.out.effects.len());
+        self.largest_backlog = self.largest_backlog.max(self.endpoint.history().pending_bytes());
 
         let mut effects = std::mem::take(&mut self.out.effects);
         for effect in effects.drain(..) {
@@ -445,7 +478,7 @@ impl Driver {
     }
 
     fn set_reading(&mut self, conn: ConnId, reading: bool) {
-        if let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get(&conn) {
+        if let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get_mut(&conn) {
             connection.set_reading(reading);
         }
     }
@@ -494,7 +527,7 @@ impl Driver {
         let dirty = std::mem::take(&mut self.dirty);
         let inputs: Vec<Input> = dirty.into_iter().filter_map(|conn| self.flush(conn)).collect();
         for input in inputs {
-            self.handle_event(Event::Input(input));
+            self.handle_or_defer(input);
         }
 
         // Connection tasks run, and may send or close, as soon as the core thread waits.
@@ -523,7 +556,16 @@ impl Driver {
             return None;
         };
         *dirty = false;
-        match connection.flush() {
+
+        let limit = match connection.port() {
+            PortKind::Client => CLIENT_QUEUE_BYTES_MAX,
+            // A learner counts as slow only if it falls behind the commits. Uncommitted proposals
+            // are in memory anyway, and the clients' limits bound them while the quorum catches up.
+            // They may all commit at once, so their largest size counts, not the current one.
+            PortKind::Quorum => LEARNER_QUEUE_BYTES_MAX + self.largest_backlog,
+            PortKind::Election => LEARNER_QUEUE_BYTES_MAX,
+        };
+        match connection.flush(limit) {
             FlushResult::Complete(through) => Some(Input::Drained { conn, through }),
             FlushResult::Partial => None,
             FlushResult::Closed => Some(Input::ConnDown { conn }),

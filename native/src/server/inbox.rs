@@ -37,6 +37,8 @@ pub enum Event {
         /// The remote address.
         remote: SocketAddr,
     },
+    /// A paused client has sent more data, which is being held until it reads its replies.
+    StillSending(ConnId),
     /// A requested port has been opened.
     Listening(PortKind),
     /// The quorum port could not be opened in time for the followers.

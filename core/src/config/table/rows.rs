@@ -320,9 +320,9 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "a learner that is only slightly behind gets a DIFF";
         Both Word "globalOutstandingLimit request_throttle_max_requests requestThrottleLimit"
             Ignored("")
-            "reading pauses at 10,000 pending requests in total, or 1,000 per client";
+            "clients take turns at 10,000 pending requests, and each may have 1,000";
         Both Word "largeRequestMaxBytes largeRequestThreshold" Ignored("-1")
-            "reading pauses at 128 MiB of pending requests; none are rejected";
+            "clients take turns at 8 MiB of pending requests; none are rejected";
         Both Word "throttled_op_wait_time throttledOpWaitTime" Ignored("0")
             "requests are never dropped for waiting too long";
         Both Word "request_stale_latency_check requestStaleLatencyCheck \

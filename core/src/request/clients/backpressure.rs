@@ -2,16 +2,19 @@
 //!
 //! A client may pipeline any number of requests, but the server's memory stays bounded. Further
 //! requests are left in the socket while the session is being established, too many requests are
-//! pending, or too many replies are unread. This also ensures fairness: each client gets a limited
-//! amount of work until the OS has accepted its replies. Source: ZooKeeper's
-//! `ZooKeeperServer.shouldThrottle` and `ServerCnxn.disableRecv`.
+//! pending, or too many replies are unread. Each client also gets a limited amount of work until
+//! the OS has accepted its replies. These limits apply to one connection; see [`super::turns`] for
+//! those of the server. Source: ZooKeeper's `ServerCnxn.disableRecv`.
 
+use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-use super::{Clients, Connection, PendingRequest, SessionParams, SessionState, UpstreamAction};
+use super::{
+    Clients, Connection, PendingRequest, SessionParams, SessionState, UpstreamAction, old_revisions,
+};
 use crate::limits::{
     CLIENT_OUTSTANDING_MAX, CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX, CLIENT_WORK_BUDGET,
-    MESSAGE_WORK, OUTSTANDING_BYTES_MAX, OUTSTANDING_MAX,
+    MESSAGE_WORK,
 };
 use crate::process::{Effect, Output};
 use crate::types::{ConnId, MonoTime};
@@ -70,18 +73,14 @@ impl Connection {
 }
 
 impl Clients {
-    /// Returns whether the connection's next frame must wait because of backpressure.
+    /// Returns whether the connection's next frame must wait, whatever request it holds.
     pub fn is_throttled(&self, conn: ConnId) -> bool {
         let Some(connection) = self.connections.get(&conn) else { return false };
         match connection.session_state {
             // The frame may be a four-letter word, which is never throttled.
             SessionState::New => false,
             SessionState::Creating(_) | SessionState::Revalidating(_) => true,
-            SessionState::Open(_) => {
-                connection.backpressure.paused
-                    || connection.exceeds_limits(1)
-                    || self.exceeds_limits(1)
-            }
+            SessionState::Open(_) => connection.backpressure.paused || connection.exceeds_limits(1),
         }
     }
 
@@ -92,9 +91,9 @@ impl Clients {
     }
 
     /// Pauses reading from a connection whose frame must wait. If `global` is set, reading resumes
-    /// together with all other globally throttled connections.
+    /// with [`Clients::resume_all`].
     pub fn pause(&mut self, conn: ConnId, global: bool, out: &mut Output<Effect>) {
-        self.throttled |= global || self.exceeds_limits(1);
+        self.awaits_leader |= global;
         if let Some(connection) = self.connections.get_mut(&conn)
             && !connection.backpressure.paused
         {
@@ -120,12 +119,25 @@ impl Clients {
             return None;
         }
 
-        let attachment = connection.session_state;
+        let params = connection.open_session();
         self.resume(conn, out);
-        match attachment {
-            SessionState::Open(params) => self.touch(now, params),
-            SessionState::New | SessionState::Creating(_) | SessionState::Revalidating(_) => None,
+        self.touch(now, params?)
+    }
+
+    /// Touches the sessions whose pings are not read because this server is behind with its work.
+    pub(crate) fn touch_paused(&mut self, now: MonoTime) -> Vec<UpstreamAction> {
+        if old_revisions::expires_paused_sessions(self.revision) {
+            return Vec::new();
         }
+
+        let mut sessions = Vec::new();
+        for (_, connection) in self.connections.iter() {
+            let waits_for_server = connection.awaits_turn || !connection.waiting.is_empty();
+            if connection.backpressure.paused && waits_for_server {
+                sessions.extend(connection.open_session());
+            }
+        }
+        sessions.into_iter().filter_map(|params| self.touch(now, params)).collect()
     }
 
     /// Touches a local session directly, or returns the action that touches a global session.
@@ -142,7 +154,9 @@ impl Clients {
     pub(super) fn enqueue(&mut self, conn: ConnId, waiting: PendingRequest) {
         let Some(connection) = self.connections.get_mut(&conn) else { return };
         self.outstanding += 1;
-        self.outstanding_bytes += waiting.size;
+        if waiting.is_load {
+            self.turns.add(waiting.size);
+        }
         connection.backpressure.pending_bytes += waiting.size;
         connection.waiting.push_back(waiting);
     }
@@ -163,32 +177,32 @@ impl Clients {
     /// Subtracts a request that is no longer pending from the global totals.
     pub(super) fn release(&mut self, request: &PendingRequest) {
         self.outstanding -= 1;
-        self.outstanding_bytes -= request.size;
+        if request.is_load {
+            self.turns.remove(request.size);
+        }
     }
 
-    /// Resumes reading from the connection once its backlog is below half of the limits.
+    /// Resumes reading from the connection once its backlog is below half of its limits. One that
+    /// waits for its turn resumes only when it has nothing outstanding.
     pub(super) fn resume(&mut self, conn: ConnId, out: &mut Output<Effect>) {
-        if self.throttled {
+        if self.awaits_leader {
             return self.resume_all(out);
+        }
+        if self.connections.get(&conn).is_some_and(|it| it.awaits_turn && !self.is_idle(it)) {
+            return;
         }
         if let Some(connection) = self.connections.get_mut(&conn) {
             resume_one(conn, connection, out);
         }
     }
 
-    /// Resumes the connections that were throttled by the global limits or by an unresponsive
-    /// leader, once the total backlog is below half of the limits.
+    /// Resumes the connections that were paused because the leader was silent.
     pub fn resume_all(&mut self, out: &mut Output<Effect>) {
-        if !self.throttled || self.exceeds_limits(2) {
+        if !self.awaits_leader {
             return;
         }
-        self.throttled = false;
+        self.awaits_leader = false;
         self.connections.for_each_mut(|conn, connection| resume_one(conn, connection, out));
-    }
-
-    fn exceeds_limits(&self, divisor: u64) -> bool {
-        self.outstanding as u64 >= OUTSTANDING_MAX as u64 / divisor
-            || self.outstanding_bytes >= OUTSTANDING_BYTES_MAX / divisor
     }
 }
 

@@ -110,9 +110,10 @@ impl Clients {
         let is_malformed = decoded.is_err();
         let wait_reason = WaitReason::of(decoded, op, is_local);
 
+        let is_load = self.is_load(connection, body.len());
         let mut size = body.len() as u64;
         if let WaitReason::EarlierRequests(Ok(request)) = &wait_reason
-            && (!connection.waiting.is_empty() || self.abandoned.blocks(session))
+            && !self.is_idle(connection)
         {
             size += estimate_reply_size(request, ctx.database);
         }
@@ -135,6 +136,7 @@ impl Clients {
             op,
             received_at: ctx.now.mono,
             size,
+            is_load,
             identity_count: connection.auth.len(),
             wait_reason,
         };

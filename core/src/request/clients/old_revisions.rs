@@ -8,3 +8,8 @@ use crate::config::Revision;
 pub(super) fn forgets_abandoned_requests(revision: Revision) -> bool {
     !revision.matches_zookeeper()
 }
+
+/// A session expired while the server was not reading its pings.
+pub(super) fn expires_paused_sessions(revision: Revision) -> bool {
+    !revision.matches_zookeeper()
+}

@@ -40,7 +40,7 @@ impl Clients {
         let session = header.session;
         let conn = self.by_session.get(&session).copied();
         let asked = self.complete(session, conn, |it| is_write_of(it, header, applied));
-        let Some(conn) = conn else { return self.resume_all(ctx.out) };
+        let Some(conn) = conn else { return };
 
         if let Some(waiting) = asked {
             // On SessionMoved, close the old connection without replying.
@@ -68,7 +68,7 @@ impl Clients {
             |it: &PendingRequest| it.xid == cxid && matches!(it.wait_reason, WaitReason::Sync(_));
         let conn = self.by_session.get(&session).copied();
         let asked = self.complete(session, conn, is_match);
-        let Some(conn) = conn else { return self.resume_all(ctx.out) };
+        let Some(conn) = conn else { return };
 
         if let Some(waiting) = asked
             && let WaitReason::Sync(response) = &waiting.wait_reason

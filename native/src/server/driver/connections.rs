@@ -58,6 +58,7 @@ impl Driver {
             inbox: &self.inbox,
             counters: &self.counters,
             idle_timeout: Duration::from_millis(self.config.silence_max_ms),
+            read_ahead: &self.read_ahead,
         };
         let slot = ConnectionSlot::Open {
             connection: Box::new(Connection::start(context, conn, port, stream, remote)),
@@ -65,6 +66,7 @@ impl Driver {
             reported: 0,
             chunks: 0,
             is_secure,
+            is_busy: false,
             filter: self.new_filter(port),
         };
         self.connections.insert(conn, slot);

@@ -15,12 +15,12 @@ use bytes::Bytes;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, timeout};
-use zablab_core::limits::{CLIENT_QUEUE_BYTES_MAX, LEARNER_QUEUE_BYTES_MAX};
 use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 use zablab_core::wire::message::Message;
 
 use super::outbox::Outbox;
+use super::read_ahead::{ReadAhead, ReadAheadTotal};
 use super::reader::{Reader, permit_expired};
 use super::stream::HandshakeData;
 use super::writer::{Progress, SnapshotEncoder, WriteItem, Writer};
@@ -36,6 +36,10 @@ pub struct Connection {
     remote: SocketAddr,
     stream: Arc<Stream>,
     reading: watch::Sender<bool>,
+    /// Whether the core has paused reading.
+    is_paused: bool,
+    /// The number of inputs that the driver has deferred. Nothing more is read until they are done.
+    deferred_inputs: usize,
     reader: JoinHandle<()>,
     /// The writer task and its queue, started on demand. Most connections never need one.
     writer: Option<(JoinHandle<()>, mpsc::UnboundedSender<WriteItem>)>,
@@ -55,7 +59,7 @@ pub enum FlushResult {
     Complete(u64),
     /// The writer task holds the remaining data and will report its progress.
     Partial,
-    /// The queued data exceeds the connection's limit. Both are in bytes.
+    /// The queued data exceeds the limit. Both are in bytes.
     TooSlow { queued: u64, limit: u64 },
     /// The connection is closed.
     Closed,
@@ -70,6 +74,8 @@ pub struct ConnectionContext<'a> {
     pub counters: &'a Arc<Counters>,
     /// The idle timeout for a client that has not been identified yet.
     pub idle_timeout: Duration,
+    /// The memory that holds the requests of stalled clients.
+    pub read_ahead: &'a ReadAheadTotal,
 }
 
 impl Connection {
@@ -81,7 +87,7 @@ impl Connection {
         mut stream: Stream,
         remote: SocketAddr,
     ) -> Connection {
-        let ConnectionContext { inbox, counters, idle_timeout } = context;
+        let ConnectionContext { inbox, counters, idle_timeout, read_ahead } = context;
         let HandshakeData { received, sent_initial_message } = stream.take_handshake_data();
         let stream = Arc::new(stream);
         let progress = Arc::new(Progress::default());
@@ -95,15 +101,19 @@ impl Connection {
             may_read,
             inbox: inbox.clone(),
             idle_timeout: if is_client { idle_timeout } else { PEER_IDLE_TIMEOUT },
+            progress: Arc::clone(&progress),
+            counters: if is_client { Some(Arc::clone(counters)) } else { None },
+            read_ahead: ReadAhead::new(read_ahead.clone()),
         };
-        let counted = if is_client { Some(Arc::clone(counters)) } else { None };
         Connection {
             conn,
             port,
             remote,
             stream,
             reading,
-            reader: tokio::spawn(reader.run(received, counted)),
+            is_paused: false,
+            deferred_inputs: 0,
+            reader: tokio::spawn(reader.run(received)),
             writer: None,
             inbox: inbox.clone(),
             progress,
@@ -140,8 +150,8 @@ impl Connection {
         self.enqueue_to_writer(WriteItem::Snapshot(SnapshotEncoder(Box::new(make))));
     }
 
-    /// Writes as much queued data as possible without blocking.
-    pub fn flush(&mut self) -> FlushResult {
+    /// Writes as much queued data as possible without blocking. At most `limit` bytes may remain.
+    pub fn flush(&mut self, limit: u64) -> FlushResult {
         if self.progress.items.load(Ordering::Acquire) == 0 {
             while !self.pending.buffers().is_empty() {
                 match self.stream.try_write(self.pending.buffers()) {
@@ -164,10 +174,6 @@ impl Connection {
         }
 
         self.enqueue_pending();
-        let limit = match self.port {
-            PortKind::Client => CLIENT_QUEUE_BYTES_MAX,
-            PortKind::Quorum | PortKind::Election => LEARNER_QUEUE_BYTES_MAX,
-        };
         let queued = self.queued - drained;
         if queued > limit { FlushResult::TooSlow { queued, limit } } else { FlushResult::Partial }
     }
@@ -180,8 +186,31 @@ impl Connection {
     }
 
     /// Pauses or resumes reading.
-    pub fn set_reading(&self, reading: bool) {
-        self.reading.send_replace(reading);
+    pub fn set_reading(&mut self, reading: bool) {
+        self.is_paused = !reading;
+        self.update_reader();
+    }
+
+    /// Returns whether reading is paused.
+    pub fn is_paused(&self) -> bool {
+        self.is_paused
+    }
+
+    /// Records that an input of this connection waits in the driver.
+    pub fn defer_input(&mut self) {
+        self.deferred_inputs += 1;
+        self.update_reader();
+    }
+
+    /// Records that a deferred input no longer waits.
+    pub fn take_deferred_input(&mut self) {
+        self.deferred_inputs -= 1;
+        self.update_reader();
+    }
+
+    /// Returns whether any input of this connection waits in the driver.
+    pub fn has_deferred_input(&self) -> bool {
+        self.deferred_inputs > 0
     }
 
     /// Sends the queued data and then closes the connection, in the background.
@@ -199,6 +228,11 @@ impl Connection {
                 writer.abort();
             });
         }
+    }
+
+    fn update_reader(&self) {
+        let may_read = !self.is_paused && !self.has_deferred_input();
+        self.reading.send_if_modified(|old| std::mem::replace(old, may_read) != may_read);
     }
 
     fn enqueue_pending(&mut self) {
@@ -246,6 +280,7 @@ mod tests {
     use crate::server::net::ConnectionLimiter;
 
     const CONN: ConnId = ConnId(1);
+    const LIMIT: u64 = 32 << 20;
 
     struct Pair {
         ours: Connection,
@@ -267,7 +302,9 @@ mod tests {
         let port = PortKind::Client;
         let place = ConnectionLimiter::new(100, 0).admit(port, remote.ip()).expect("a free slot");
         let stream = Stream::from(stream).with_permit(place);
-        let context = ConnectionContext { inbox: &inbox, counters: &counters, idle_timeout };
+        let read_ahead = &ReadAheadTotal::default();
+        let context =
+            ConnectionContext { inbox: &inbox, counters: &counters, idle_timeout, read_ahead };
         let ours = Connection::start(context, CONN, port, stream, remote);
         Pair { ours, theirs, events }
     }
@@ -321,7 +358,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_paused_connection_is_not_read() {
-        let Pair { ours, mut theirs, events } = pair().await;
+        let Pair { mut ours, mut theirs, events } = pair().await;
         ours.set_reading(false);
         theirs.write_all(b"later").await.expect("write failed");
         // Give the reader task ample opportunity to run.
@@ -335,17 +372,53 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn a_paused_client_that_reads_nothing_can_still_send() {
+        let Pair { mut ours, mut theirs, mut events } = pair().await;
+        ours.set_reading(false);
+        ours.send(Bytes::from(vec![0; 16 << 20]));
+        assert_eq!(ours.flush(LIMIT), FlushResult::Partial);
+        let requests: Vec<u8> = (0..=250).cycle().take(16 << 20).collect();
+        let sending = timeout(Duration::from_secs(60), theirs.write_all(&requests));
+        sending.await.expect("deadlock").expect("write failed");
+        theirs.shutdown().await.expect("shutdown failed");
+
+        let mut is_reported = false;
+        while !events.is_empty() {
+            match events.recv().await {
+                Some(Event::StillSending(CONN)) => is_reported = true,
+                Some(Event::Input(Input::Drained { .. })) => {}
+                other => panic!("delivered while paused: {other:?}"),
+            }
+        }
+        assert!(is_reported);
+
+        ours.set_reading(true);
+        let mut received = Vec::new();
+        let mut batch = Vec::new();
+        while !matches!(batch.last(), Some(Event::Input(Input::ConnDown { .. }))) {
+            batch.clear();
+            events.wait(&mut batch).await;
+            for event in &batch {
+                if let Event::Input(Input::Bytes { chunk, .. }) = event {
+                    received.extend_from_slice(chunk);
+                }
+            }
+        }
+        assert!(received == requests, "received {} bytes", received.len());
+    }
+
+    #[tokio::test]
     async fn sends_backlog_in_order_before_closing() {
         let Pair { mut ours, mut theirs, mut events } = pair().await;
         let large = Bytes::from(vec![b'x'; 8 << 20]);
         ours.send(Bytes::from_static(b"first"));
         ours.send(large.clone());
-        assert_eq!(ours.flush(), FlushResult::Partial);
+        assert_eq!(ours.flush(LIMIT), FlushResult::Partial);
         ours.send_snapshot(|pieces| {
             pieces.blocking_send(Bytes::from_static(b"made")).expect("send failed");
         });
         ours.send(Bytes::from_static(b"last"));
-        assert_eq!(ours.flush(), FlushResult::Partial);
+        assert_eq!(ours.flush(LIMIT), FlushResult::Partial);
         ours.close();
         let mut all = Vec::new();
         theirs.read_to_end(&mut all).await.expect("read failed");
@@ -371,9 +444,9 @@ mod tests {
         let Pair { mut ours, theirs, events: _ } = pair().await;
         let piece = Bytes::from(vec![0; 1 << 20]);
         let mut flushed = FlushResult::Complete(0);
-        for _ in 0..2 * (CLIENT_QUEUE_BYTES_MAX >> 20) {
+        for _ in 0..2 * (LIMIT >> 20) {
             ours.send(piece.clone());
-            flushed = ours.flush();
+            flushed = ours.flush(LIMIT);
             if matches!(flushed, FlushResult::TooSlow { .. }) {
                 break;
             }

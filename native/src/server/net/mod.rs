@@ -14,6 +14,7 @@ mod liveness;
 mod network;
 mod outbox;
 mod port;
+mod read_ahead;
 mod reader;
 mod resolver;
 mod sasl;
@@ -34,6 +35,7 @@ pub(super) use connection::{Connection, ConnectionContext, FlushResult};
 pub(super) use gate::Gate;
 pub(super) use limiter::{ConnectionLimiter, Permit};
 pub(super) use network::Network;
+pub(super) use read_ahead::ReadAheadTotal;
 pub(super) use resolver::Resolver;
 pub(super) use tls::{Acceptor, require_valid_dates, verify_client_chain};
 

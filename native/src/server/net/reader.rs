@@ -9,14 +9,19 @@ use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
 use tokio::sync::watch;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep_until};
 use tracing::{debug, info};
 use zablab_core::process::Input;
 use zablab_core::types::ConnId;
 
+use super::read_ahead::ReadAhead;
+use super::writer::Progress;
 use super::{EVICTED, IDENTIFY_TIMEOUT_FACTOR, READ_CHUNK_MAX, Stream};
 use crate::server::counters::Counters;
 use crate::server::inbox::{Event, Inbox};
+
+/// A paused client has stalled if it accepts none of its pending output for this long.
+const STALL_TIME: Duration = Duration::from_millis(100);
 
 thread_local! {
     /// The read buffer shared by all readers on this thread, so that idle connections hold no
@@ -32,27 +37,42 @@ pub struct Reader {
     pub inbox: Inbox,
     /// The idle timeout until the core has identified the peer.
     pub idle_timeout: Duration,
+    /// The progress of the connection's output.
+    pub progress: Arc<Progress>,
+    /// The counters of received bytes, if this is a client's connection.
+    pub counters: Option<Arc<Counters>>,
+    pub read_ahead: ReadAhead,
 }
 
 impl Reader {
-    pub async fn run(mut self, received: Bytes, counters: Option<Arc<Counters>>) {
+    pub async fn run(mut self, received: Bytes) {
         if !received.is_empty() {
             self.inbox.send_chunk(self.conn, received).await;
         }
-        if let Err(error) = self.read_all(counters).await {
+        if let Err(error) = self.read_all().await {
             debug!("connection {} ended: {error}", self.conn);
         }
         self.inbox.send(Event::Input(Input::ConnDown { conn: self.conn }));
     }
 
-    async fn read_all(&mut self, counters: Option<Arc<Counters>>) -> io::Result<()> {
-        let is_client = counters.is_some();
+    async fn read_all(&mut self) -> io::Result<()> {
+        let is_client = self.counters.is_some();
         let identify_deadline = Instant::now() + self.idle_timeout * IDENTIFY_TIMEOUT_FACTOR;
         let mut idle_deadline = Instant::now() + self.idle_timeout;
         loop {
+            if is_client && !*self.may_read.borrow() {
+                // Boxed, because every idle connection would otherwise hold this future's memory.
+                Box::pin(self.read_ahead_while_paused()).await?;
+            }
             let Ok(_) = self.may_read.wait_for(|may_read| *may_read).await else {
                 return Ok(());
             };
+            if let Some(chunk) = self.read_ahead.pop() {
+                self.inbox.send_chunk(self.conn, chunk).await;
+                tokio::task::yield_now().await;
+                continue;
+            }
+
             tokio::select! {
                 biased;
                 ready = self.stream.readable() => ready?,
@@ -69,15 +89,53 @@ impl Reader {
                 chunk => chunk?,
             };
             idle_deadline = identify_deadline.min(Instant::now() + self.idle_timeout);
-            if let Some(counters) = &counters {
-                counters.record_received(chunk.len());
-            }
 
             let is_full = chunk.len() >= READ_CHUNK_MAX;
             self.inbox.send_chunk(self.conn, chunk).await;
             if is_full && is_client {
                 // Yield so that the core can apply backpressure before the next read.
                 tokio::task::yield_now().await;
+            }
+        }
+    }
+
+    /// Waits until reading resumes. Meanwhile, reads ahead if the client stops reading its replies.
+    async fn read_ahead_while_paused(&mut self) -> io::Result<()> {
+        let mut written = self.progress.pending_from();
+        let mut next_check = Instant::now() + STALL_TIME;
+        // The pause itself was caused by new data.
+        let mut has_sent = true;
+        let mut has_ended = false;
+        loop {
+            tokio::select! {
+                biased;
+                _ = self.may_read.wait_for(|may_read| *may_read) => return Ok(()),
+                () = sleep_until(next_check) => {}
+                ready = self.stream.readable(), if self.read_ahead.has_room() && !has_ended => ready?,
+            }
+
+            if Instant::now() >= next_check {
+                let before = std::mem::replace(&mut written, self.progress.pending_from());
+                if written.is_some() && written == before {
+                    self.read_ahead.on_stall();
+                    if std::mem::take(&mut has_sent) {
+                        self.inbox.send(Event::StillSending(self.conn));
+                    }
+                }
+                next_check = Instant::now() + STALL_TIME;
+                continue;
+            }
+
+            match BUFFER.with_borrow_mut(|buffer| self.read(buffer)) {
+                // The end of the stream is read again after the held data.
+                Ok(chunk) if chunk.is_empty() => has_ended = true,
+                Ok(chunk) => {
+                    self.read_ahead.push(chunk);
+                    has_sent = true;
+                    tokio::task::yield_now().await;
+                }
+                Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
+                Err(error) => return Err(error),
             }
         }
     }
@@ -102,9 +160,13 @@ impl Reader {
         buffer.clear();
         buffer.reserve(READ_CHUNK_MAX);
         let len = self.stream.try_read_buf(buffer)?;
-        if len < buffer.capacity() {
+        if len > 0 && len < buffer.capacity() {
             self.stream.clear_read_readiness();
         }
+        if let Some(counters) = &self.counters {
+            counters.record_received(len);
+        }
+
         let is_little = len < READ_CHUNK_MAX / 2;
         Ok(if is_little { Bytes::copy_from_slice(buffer) } else { std::mem::take(buffer).freeze() })
     }

@@ -50,6 +50,16 @@ pub struct Progress {
     pub items: AtomicUsize,
 }
 
+impl Progress {
+    /// Returns the number of bytes written, if more are waiting for the socket to accept them.
+    pub fn pending_from(&self) -> Option<u64> {
+        if self.items.load(Ordering::Acquire) == 0 {
+            return None;
+        }
+        Some(self.drained.load(Ordering::Relaxed))
+    }
+}
+
 pub struct Writer {
     pub conn: ConnId,
     pub stream: Arc<Stream>,

@@ -14,7 +14,7 @@ use super::fixtures::{Authority, accept_one, join_client, probe_client, tls_clie
 use crate::server::counters::Counters;
 use crate::server::inbox::{Event, EventReceiver, inbox};
 use crate::server::net::tls::{AcceptMode, Acceptor};
-use crate::server::net::{Connection, ConnectionContext};
+use crate::server::net::{Connection, ConnectionContext, ReadAheadTotal};
 
 /// Collects received data until there are `count` bytes.
 async fn received(mut events: EventReceiver, count: usize) -> (Vec<u8>, EventReceiver) {
@@ -58,7 +58,9 @@ async fn transfers_large_payloads_with_both_versions() {
         let counters = Arc::new(Counters::new());
         let remote = "127.0.0.1:1".parse().expect("an address");
         let idle_timeout = Duration::from_secs(10);
-        let context = ConnectionContext { inbox: &inbox, counters: &counters, idle_timeout };
+        let read_ahead = &ReadAheadTotal::default();
+        let context =
+            ConnectionContext { inbox: &inbox, counters: &counters, idle_timeout, read_ahead };
         let mut ours = Connection::start(context, ConnId(1), PortKind::Client, stream, remote);
 
         // The client uploads.
@@ -69,9 +71,9 @@ async fn transfers_large_payloads_with_both_versions() {
         ours.send(Bytes::from_static(b"first"));
         ours.send(Bytes::from(vec![b's'; PAYLOAD_SIZE]));
         // The flush may be complete or partial, depending on the socket buffer.
-        ours.flush();
+        ours.flush(u64::MAX);
         ours.send(Bytes::from_static(b"last"));
-        ours.flush();
+        ours.flush(u64::MAX);
         ours.close();
         let all = join_client(client).await;
         assert_eq!(all.len(), 5 + PAYLOAD_SIZE + 4);
