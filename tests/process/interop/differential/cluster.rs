@@ -14,6 +14,7 @@ use zablab_core::wire::client::{
 };
 use zablab_tests::workload::driver::ServerMessage;
 
+use super::session::Session;
 use super::sockets::{Implementation, REPLY_TIMEOUT, STARTUP_TIMEOUT, read_frame};
 use crate::interop::commands::java_server;
 use crate::tools::{TempDir, free_ports, mode, wait_for, zablab};
@@ -32,7 +33,7 @@ pub struct Cluster {
     program: Implementation,
     /// The base client port. Quorum and election ports are 1000 and 2000 higher.
     port: u16,
-    processes: Vec<Child>,
+    processes: BTreeMap<u16, Child>,
     clients: Vec<Client>,
     folder: TempDir,
 }
@@ -58,7 +59,7 @@ impl Cluster {
     pub fn start(program: Implementation, lines: &str, clients: usize) -> Cluster {
         let (folder, port) = (TempDir::new(), free_ports(IDS_END));
         let mut cluster =
-            Cluster { program, port, processes: Vec::new(), clients: Vec::new(), folder };
+            Cluster { program, port, processes: BTreeMap::new(), clients: Vec::new(), folder };
         let (first, others) = (CLIENT_SERVER, [2, FIRST_LEADER]);
         for id in others {
             cluster.spawn(id, lines);
@@ -76,6 +77,23 @@ impl Cluster {
             cluster.clients.push(client);
         }
         cluster
+    }
+
+    /// Returns the client port of server `id`.
+    pub fn client_port(&self, id: u16) -> u16 {
+        self.port + id
+    }
+
+    /// Creates a session on server `id`.
+    pub fn open_session(&self, id: u16, timeout_ms: i32) -> Session {
+        Session::open(self.program, self.client_port(id), timeout_ms)
+    }
+
+    /// Sends the signal `name`, such as `STOP`, to server `id`.
+    pub fn signal(&self, id: u16, name: &str) {
+        let pid = self.processes[&id].id().to_string();
+        let status = Command::new("kill").args(["-s", name, &pid]).status();
+        assert!(status.expect("kill runs").success());
     }
 
     /// Replaces the port placeholders in `text` with this ensemble's port numbers.
@@ -176,7 +194,8 @@ impl Cluster {
         let members = self.expand_ports(&members);
         let text = format!(
             "tickTime=500\ninitLimit=40\nsyncLimit=20\nmaxSessionTimeout=600000\n\
-             maxClientCnxns=0\nadmin.enableServer=false\ndataDir={}\n{lines}\n{members}",
+             maxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\n\
+             dataDir={}\n{lines}\n{members}",
             data.display()
         );
         fs::write(&config, text).expect("directory is writable");
@@ -197,7 +216,7 @@ impl Cluster {
         };
         command.arg(config).current_dir(folder);
         command.stdin(Stdio::null()).stdout(log).stderr(errors);
-        self.processes.push(command.spawn().expect("the server starts"));
+        self.processes.insert(id, command.spawn().expect("the server starts"));
     }
 }
 
@@ -232,7 +251,7 @@ impl Client {
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        for process in &mut self.processes {
+        for process in self.processes.values_mut() {
             // The process may already have exited, which the test itself detects.
             let _ = process.kill();
             let _ = process.wait();

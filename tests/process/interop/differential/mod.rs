@@ -9,12 +9,15 @@
 
 mod avoided;
 mod cluster;
+mod overload;
 mod pair;
 mod quotas;
 mod reaping;
 mod reconfig;
 mod sasl;
+mod session;
 mod sockets;
+mod stalled_commits;
 
 use std::collections::BTreeMap;
 
