@@ -11,12 +11,14 @@ mod connect_string;
 mod session;
 #[cfg(test)]
 mod tests;
+mod traits;
 mod watches;
 
 pub use acl_text::{acl_text, parse_acl};
 pub use chroot::Chroot;
 pub use connect_string::{CLIENT_PORT, ConnectString, ConnectStringError};
 pub use session::{Session, Settings};
+pub use traits::ReconnectTrait;
 
 use alloc::vec::Vec;
 use bytes::Bytes;

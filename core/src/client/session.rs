@@ -2,10 +2,11 @@
 //!
 //! Unlike in the Java client, an unsent request does not fail when a connection attempt fails; it
 //! waits for the next server. [`CallError::ConnectionLoss`] therefore always means that the outcome
-//! is unknown.
+//! is unknown. A [`ReconnectTrait`] changes this and other rules to those of another library.
 
 mod observe;
 mod receive;
+mod restore;
 mod search;
 
 use alloc::collections::VecDeque;
@@ -15,6 +16,7 @@ use core::hash::{Hash, Hasher};
 
 use self::search::RwServerSearch;
 use super::chroot::Chroot;
+use super::traits::{ReconnectTrait, TraitSet};
 use super::watches::{WatchChange, Watches};
 use super::{CallError, CallId, ClientSessionView, Effect, Input, SessionState};
 use crate::limits::{AUTH_IDS_MAX, CLIENT_CALLS_MAX, CLIENT_PING_MS, CLIENT_RECONNECT_MS};
@@ -42,6 +44,7 @@ pub struct Settings {
 #[derive(Clone, Debug)]
 pub struct Session {
     settings: Settings,
+    traits: TraitSet,
     chroot: Chroot,
     prng: Prng,
     identity: SessionInfo,
@@ -49,7 +52,7 @@ pub struct Session {
     watches: Watches,
     /// The application's credentials, which are sent first on every connection.
     credentials: Vec<Credential>,
-    /// Requests not sent yet; empty while connected.
+    /// Requests not sent yet; empty while connected, unless requests are held for the credentials.
     queued: VecDeque<(CallId, Request)>,
     next_server: usize,
     /// The number of consecutive failed connection attempts.
@@ -110,6 +113,8 @@ struct Connected {
     outstanding: VecDeque<OutstandingRequest>,
     /// The indexes of the credentials that have been sent but not yet acknowledged.
     pending_auth: VecDeque<usize>,
+    /// True while requests wait for the replies to the credentials.
+    holds_requests: bool,
     last_sent: MonoTime,
     last_received: MonoTime,
 }
@@ -119,7 +124,7 @@ struct Connected {
 struct OutstandingRequest {
     xid: Xid,
     op: OpCode,
-    /// `None` for the internal closeSession, which is always the last request.
+    /// `None` for the session's own requests: setWatches, and closeSession, which is always last.
     call: Option<CallId>,
     /// The change to apply to the watches when the reply arrives.
     watch: Option<WatchChange>,
@@ -140,6 +145,7 @@ impl Session {
         let next_server = prng.below(settings.server_count as u64) as usize;
         Session {
             settings,
+            traits: TraitSet::default(),
             chroot: Chroot::default(),
             prng,
             identity: SessionInfo::unassigned(settings),
@@ -171,6 +177,11 @@ impl Session {
     #[must_use]
     pub fn with_chroot(self, chroot: Chroot) -> Session {
         Session { chroot, ..self }
+    }
+
+    /// Makes the session reconnect as another client library does.
+    pub fn add_trait(&mut self, added: ReconnectTrait) {
+        self.traits.insert(added);
     }
 
     /// Returns the session's current state.
@@ -273,6 +284,7 @@ impl Process for Session {
     fn fingerprint(&self, mut hasher: &mut dyn Hasher) {
         let hasher = &mut hasher;
         self.settings.hash(hasher);
+        self.traits.hash(hasher);
         self.chroot.hash(hasher);
         self.prng.hash(hasher);
         self.identity.hash(hasher);
@@ -292,8 +304,9 @@ impl Process for Session {
             | Phase::AuthFailed => {}
             Phase::Connecting { link, .. } => link.hash(hasher),
             Phase::Handshaking { link, frames, .. } => (link, frames).hash(hasher),
-            Phase::Connected(Connected { link, frames, outstanding, pending_auth, .. }) => {
-                (link, frames, outstanding, pending_auth).hash(hasher);
+            Phase::Connected(connected) => {
+                let Connected { link, frames, outstanding, pending_auth, .. } = connected;
+                (link, frames, outstanding, pending_auth, connected.holds_requests).hash(hasher);
             }
         }
     }
@@ -374,6 +387,7 @@ impl Session {
         let phase = core::mem::replace(&mut self.phase, Phase::Waiting { until: now });
         let Phase::Connected(connected) = phase else {
             self.failures += 1;
+            self.fail_unsent_requests(out);
             self.try_next_server(now, out);
             return;
         };
@@ -382,6 +396,10 @@ impl Session {
             search.stop(out);
             // A read-only server's session is local, so no other server can resume it.
             self.identity = SessionInfo::unassigned(self.settings);
+        }
+
+        if self.traits.contains(ReconnectTrait::DropWatches) {
+            self.watches = Watches::default();
         }
 
         // The server may or may not have executed the outstanding requests.
@@ -397,6 +415,19 @@ impl Session {
         } else {
             out.push(Effect::StateChanged { state: SessionState::Connecting });
             self.try_next_server(now, out);
+        }
+    }
+
+    /// Fails the queued calls after a failed connection attempt, if a trait says so.
+    fn fail_unsent_requests(&mut self, out: &mut Output<Effect>) {
+        let ends_round = self.failures >= self.settings.server_count;
+        if self.traits.contains(ReconnectTrait::FailUnsent)
+            || ends_round && self.traits.contains(ReconnectTrait::FailUnsentAfterRound)
+        {
+            for (call, _) in self.queued.drain(..) {
+                let result = Err(CallError::ConnectionLoss);
+                out.push(Effect::Returned { call, zxid: None, result });
+            }
         }
     }
 
@@ -469,13 +500,13 @@ impl Session {
 
         let error = match (self.closed_error(), &mut self.phase) {
             (Some(error), _) => error,
-            (None, Phase::Connected(connected))
-                if connected.outstanding.len() < CLIENT_CALLS_MAX =>
-            {
-                let xid = next_xid(&mut self.last_xid);
-                return connected.request(now, xid, Some(call), &request, out);
+            (None, Phase::Connected(connected)) if !connected.holds_requests => {
+                if connected.outstanding.len() < CLIENT_CALLS_MAX {
+                    let xid = next_xid(&mut self.last_xid);
+                    return connected.request(now, xid, Some(call), &request, out);
+                }
+                CallError::TooManyCalls { max: CLIENT_CALLS_MAX }
             }
-            (None, Phase::Connected(_)) => CallError::TooManyCalls { max: CLIENT_CALLS_MAX },
             _ if self.queued.len() < CLIENT_CALLS_MAX => {
                 return self.queued.push_back((call, request));
             }
@@ -543,7 +574,7 @@ impl Session {
 
 impl Connected {
     fn is_closing(&self) -> bool {
-        self.outstanding.back().is_some_and(|last| last.call.is_none())
+        self.outstanding.back().is_some_and(|last| last.op == OpCode::CloseSession)
     }
 
     fn next_ping_time(&self, timeout_ms: u32) -> MonoTime {

@@ -1,5 +1,7 @@
 //! Black-box tests of the client session, using hand-built server messages.
 
+mod traits;
+
 use alloc::vec;
 use alloc::vec::Vec;
 use bytes::{Buf, Bytes};

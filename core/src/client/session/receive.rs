@@ -4,13 +4,13 @@ use alloc::collections::VecDeque;
 use bytes::Bytes;
 
 use super::search::RwServerSearch;
-use super::{Connected, OutstandingRequest, Phase, ProtocolError, Session, SessionInfo, next_xid};
+use super::{Connected, OutstandingRequest, Phase, ProtocolError, Session, SessionInfo};
 use crate::client::{CallError, Effect};
 use crate::limits::JUTE_MAX_BUFFER_PEER;
 use crate::process::Output;
 use crate::types::{MonoTime, SessionId, Zxid};
 use crate::wire::client::{
-    ConnectResponse, ErrorCode, EventType, ReplyHeader, Response, WatcherEvent, XID_AUTH,
+    ConnectResponse, ErrorCode, EventType, OpCode, ReplyHeader, Response, WatcherEvent, XID_AUTH,
     XID_EVENT, XID_PING, XID_SET_WATCHES,
 };
 use crate::wire::frame::FrameBuffer;
@@ -65,7 +65,7 @@ impl Session {
         match header.xid {
             XID_PING | XID_SET_WATCHES => Ok(()),
             XID_EVENT => self.on_watch_event(header, body, out),
-            XID_AUTH => self.on_auth_reply(header, out),
+            XID_AUTH => self.on_auth_reply(now, header, out),
             _ => self.on_reply(header, body, out),
         }
     }
@@ -98,29 +98,18 @@ impl Session {
             None
         };
 
-        let mut connected = Connected {
+        self.phase = Phase::Connected(Connected {
             link,
             frames,
             outstanding: VecDeque::new(),
             pending_auth: VecDeque::new(),
+            holds_requests: false,
             last_sent: now,
             last_received: now,
-        };
-        // Identities and watches belong to a connection. They are restored before any queued
-        // request, which may depend on them.
-        for (index, credential) in self.credentials.iter().enumerate() {
-            connected.add_auth(now, index, credential, out);
-        }
-        for watches in self.watches.restore_requests(self.last_zxid_seen) {
-            connected.send(now, XID_SET_WATCHES, &watches, out);
-        }
+        });
+        self.restore_connection_state(now, out);
         out.push(Effect::StateChanged { state: self.connected_to(link.server) });
-
-        for (call, request) in core::mem::take(&mut self.queued) {
-            let xid = next_xid(&mut self.last_xid);
-            connected.request(now, xid, Some(call), &request, out);
-        }
-        self.phase = Phase::Connected(connected);
+        self.send_queued_requests(now, out);
     }
 
     fn on_watch_event(
@@ -144,6 +133,7 @@ impl Session {
     /// Handles the reply to the oldest pending auth request.
     fn on_auth_reply(
         &mut self,
+        now: MonoTime,
         header: ReplyHeader,
         out: &mut Output<Effect>,
     ) -> Result<(), ProtocolError> {
@@ -166,6 +156,8 @@ impl Session {
             }
             out.push(Effect::Disconnect { conn });
             self.terminate(Phase::AuthFailed, CallError::AuthFailed, out);
+        } else if connected.holds_requests {
+            self.send_queued_requests(now, out);
         }
         Ok(())
     }
@@ -200,11 +192,12 @@ impl Session {
         let zxid = reply_zxid(header.zxid);
         self.last_zxid_seen = self.last_zxid_seen.max(zxid.unwrap_or(Zxid::ZERO));
 
-        let Some(call) = call else {
+        if op == OpCode::CloseSession {
             out.push(Effect::Disconnect { conn: link.conn });
             self.terminate(Phase::Closed, CallError::Closed, out);
             return Ok(());
-        };
+        }
+        let Some(call) = call else { return Ok(()) };
         if let Some(change) = watch {
             self.watches.on_reply(change, op, header.err, call);
         }
