@@ -94,7 +94,7 @@ pub use simulation::{
     bugs, client, clock, console, disk, event_queue, fault, ids, link, node, op, scheduler,
     sim_config, sites, step, timeline, trace, world,
 };
-pub(crate) use simulation::{datagram, io, old_revisions};
+pub(crate) use simulation::{datagram, io, old_revisions, reconnect_traits};
 #[doc(hidden)]
 pub use simulation::{fingerprint, paxos};
 

@@ -10,6 +10,11 @@ fn play(text: &str) {
 }
 
 #[test]
+fn reused_xid_gets_its_own_result_on_the_same_server() {
+    play(include_str!("scripts/reused-xid.txt"));
+}
+
+#[test]
 fn hierarchical_groups_form_quorums() {
     play(include_str!("scripts/groups.txt"));
 }

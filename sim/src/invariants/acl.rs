@@ -6,7 +6,7 @@
 //! the `auth` scheme. Znodes whose ACL history is uncertain (after a connection loss, a multi or a
 //! session's end) are skipped. See ZOOKEEPER-3306 and ZOOKEEPER-4689.
 
-use zablab_core::client::CallError;
+use zablab_core::client::{CallError, CallId};
 use zablab_core::config::FeatureFlags;
 use zablab_core::request::acl::{authenticate, fix_up_acl};
 use zablab_core::sorted::{SortedMap, SortedSet};
@@ -48,9 +48,10 @@ struct Identities {
     possible: Vec<Id>,
 }
 
-/// Checks K12 at the end of the run.
+/// Checks K12 at the end of the run. The results of the `misanswered` calls are not their own.
 pub(super) fn check_at_end<'a>(
     clients: impl Iterator<Item = (ClientId, &'a [Call])>,
+    misanswered: &SortedSet<CallId>,
     report: &mut ViolationLog,
 ) {
     let clients: Vec<ClientCalls> =
@@ -58,11 +59,15 @@ pub(super) fn check_at_end<'a>(
     let mut acls = AclHistory::default();
     for caller in &clients {
         for call in caller.calls {
-            caller.record_acl_changes(call, &mut acls);
+            if misanswered.contains(&call.id) {
+                caller.record_acl_changes(&Call { returned: None, ..call.clone() }, &mut acls);
+            } else {
+                caller.record_acl_changes(call, &mut acls);
+            }
         }
     }
     for caller in &clients {
-        for call in caller.calls {
+        for call in caller.calls.iter().filter(|call| !misanswered.contains(&call.id)) {
             caller.check_call(call, &acls, report);
         }
     }

@@ -86,7 +86,7 @@ invariants! {
     K4 "The zxids in a session's replies never decrease.",
     K5 "A sync reflects every write acknowledged before it, unless its leader was deposed.",
     K6 "An acknowledged write is committed and is in the history of every later leader.",
-    K7 "No request is executed twice.",
+    K7 "No request is executed twice, and every reply is the result of its own request.",
     K8 "Every ephemeral znode belongs to a live session.",
     K9 "Only the leader, or a local session's server, expires a session, and never early.",
     K10 "The fields of a znode's stat are consistent.",

@@ -2,8 +2,8 @@
 //! clients observe.
 //!
 //! Each reply carries the server's last zxid, so no search for a linearization is needed. Reply
-//! contents are checked in `reads`, watches in `watches`, and the timing part of K9 in `liveness`.
-//! See Hunt et al. 2010, section 4.
+//! contents are checked in `reads`, watches in `watches`, the timing part of K9 in `liveness`, and
+//! the parts of K2 and K7 that span a reconnect in `replies`. See Hunt et al. 2010, section 4.
 
 use std::hash::{Hash, Hasher};
 
@@ -11,10 +11,11 @@ use zablab_core::client::CallId;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::Event;
 use zablab_core::tree::Database;
-use zablab_core::types::{ServerId, SessionId, Xid, Zxid};
+use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::client::{CreateMode, OpCode, Request, Response};
 
 use super::histories::History;
+use super::origins::{OriginTracker, RequestId};
 use super::pending_map::PendingMap;
 use super::shadow::ShadowState;
 use super::{Invariant, ViolationLog};
@@ -37,10 +38,10 @@ pub(super) struct ClientChecker {
     sessions: SortedMap<ClientId, SessionProgress>,
     /// Whether the leader confirms its leadership with a quorum before answering a sync.
     sync_quorum: bool,
-    /// The session and xid of each uncommitted proposal.
-    proposed: PendingMap<Zxid, (SessionId, Xid)>,
+    /// The request behind each uncommitted proposal.
+    proposed: PendingMap<Zxid, RequestId>,
     /// The last committed request of each session.
-    done: SortedMap<SessionId, (Xid, Zxid)>,
+    done: SortedMap<SessionId, (RequestId, Zxid)>,
     /// The local sessions that have ended.
     ended_local: SortedSet<SessionId>,
     /// The zxid of the closeSession transaction of each closed session.
@@ -112,6 +113,12 @@ impl ClientChecker {
         if seen.id != Some(session) {
             *seen = SessionProgress { id: Some(session), ..SessionProgress::default() };
         }
+    }
+
+    /// Returns the session of a pending call, if the call is a write.
+    pub(super) fn session_of_write(&self, call: CallId) -> Option<SessionId> {
+        let open = self.open.get(&call).filter(|open| open.is_write)?;
+        self.sessions.get(&open.client)?.id
     }
 
     /// Checks a completed call.
@@ -286,15 +293,18 @@ impl ClientChecker {
     pub(super) fn before_event(
         &mut self,
         shadow_state: &ShadowState,
+        origins: &OriginTracker,
         id: ServerId,
         event: &Event,
         report: &mut ViolationLog,
     ) {
         let epoch = match event {
             Event::Established { epoch } => epoch,
-            Event::Proposed { zxid, op, session, cxid } => {
-                if *op != OpCode::Error.to_wire() && cxid.0 > 0 {
-                    self.proposed.insert(*zxid, (*session, *cxid));
+            Event::Proposed { zxid, op, session, .. } => {
+                if *op != OpCode::Error.to_wire()
+                    && let Some(request) = origins.origin(*zxid, *session)
+                {
+                    self.proposed.insert(*zxid, request);
                 }
                 return;
             }
@@ -346,16 +356,17 @@ impl ClientChecker {
 impl ClientChecker {
     /// Checks K7: a session's requests are committed in order, each at most once.
     fn check_commit_order(&mut self, id: ServerId, zxid: Zxid, report: &mut ViolationLog) {
-        let Some((session, xid)) = self.proposed.remove(&zxid) else { return };
-        let (last, other) = *self.done.entry(session).or_insert((xid, zxid));
+        let Some(request) = self.proposed.remove(&zxid) else { return };
+        let session = request.session;
+        let (last, other) = *self.done.entry(session).or_insert((request, zxid));
         // A deposed leader may learn late that a quorum has acknowledged its proposal.
         if other < zxid {
-            self.done.insert(session, (xid, zxid));
+            self.done.insert(session, (request, zxid));
         }
 
-        if other != zxid && (last < xid) != (other < zxid) {
-            let xid = xid.0;
-            let last = last.0;
+        if other != zxid && (last < request) != (other < zxid) {
+            let xid = request.xid.0;
+            let last = last.xid.0;
             let why = format!(
                 "leader {id} committed xid {xid} of session {session} as {zxid:?}, but xid \
                  {last} was committed as {other:?}"

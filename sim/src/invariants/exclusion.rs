@@ -82,6 +82,7 @@ impl Checker {
 
     /// Handles an event of an excluded server.
     pub(super) fn on_excluded_event(&mut self, server: ServerId, event: &Event) {
+        self.origins.on_excluded_event(event);
         self.report.lacks_order |= matches!(event, Event::EpochProposed { .. })
             && self.exclusion(server) == Some(Exclusion::Myid);
     }

@@ -8,13 +8,13 @@
 //!
 //! There is one module per family of invariants: `local` (L: each server against its own disk),
 //! `broadcast` and `streams` (Z: all servers together), `election` (E), `liveness` (time-based),
-//! `clients`, `reads` and `acl` (K: client replies), `watches` (W: notifications) and `trees` (Z16:
-//! replica state). They share the state in `shadow`, and keep any extra state themselves. `paxos`
-//! (X) has its own state and hooks. `oracle` has independent implementations of the vote order, the
-//! quorum rule and the ACL check. `applying` and `pauses` limit how long a hung disk or a pause may
-//! leave a server with stale data, and `exclusion` decides which misconfigured servers are not
-//! checked. `copies` lets the lab ask which servers store a transaction. Properties that depend on
-//! wall-clock time are not checked.
+//! `clients`, `replies`, `reads` and `acl` (K: client replies), `watches` (W: notifications) and
+//! `trees` (Z16: replica state). They share the state in `shadow` and `origins`, and keep any extra
+//! state themselves. `paxos` (X) has its own state and hooks. `oracle` has independent
+//! implementations of the vote order, the quorum rule and the ACL check. `applying` and `pauses`
+//! limit how long a hung disk or a pause may leave a server with stale data, and `exclusion`
+//! decides which misconfigured servers are not checked. `copies` lets the lab ask which servers
+//! store a transaction. Properties that depend on wall-clock time are not checked.
 //!
 //! Sources: Junqueira, Reed and Serafini 2011, and Apache ZooKeeper's TLA+ specifications.
 
@@ -32,10 +32,12 @@ mod livelock;
 mod liveness;
 mod local;
 mod oracle;
+mod origins;
 mod pauses;
 mod paxos;
 mod pending_map;
 mod reads;
+mod replies;
 mod shadow;
 mod streams;
 #[cfg(test)]
@@ -46,10 +48,11 @@ mod watches;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use zablab_core::client::CallId;
+use zablab_core::client::{CallError, CallId};
 use zablab_core::config::{ElectionAlg, Membership};
 use zablab_core::paxos::{Ballot, DurableState, Value};
 use zablab_core::quorum::Quorums;
+use zablab_core::sorted::SortedSet;
 use zablab_core::storage::{Recovered, Write};
 use zablab_core::trace::Event;
 use zablab_core::tree::Database;
@@ -66,6 +69,8 @@ use election::ElectionChecker;
 use exclusion::ForeignReplies;
 use histories::History;
 use liveness::LivenessChecker;
+use origins::OriginTracker;
+use replies::ReplyChecker;
 use shadow::ShadowState;
 use streams::StreamChecker;
 use trees::TreeChecker;
@@ -182,6 +187,10 @@ pub struct Checker {
     shadow_state: ShadowState,
     broadcast: BroadcastChecker,
     clients: ClientChecker,
+    origins: OriginTracker,
+    replies: ReplyChecker,
+    /// The writes that were answered with another write's result, within the limit that K7 exempts.
+    misanswered: SortedSet<CallId>,
     elections: ElectionChecker,
     streams: StreamChecker,
     trees: TreeChecker,
@@ -204,6 +213,9 @@ impl Checker {
             shadow_state: ShadowState::new(quorums),
             broadcast: BroadcastChecker::default(),
             clients: ClientChecker::default(),
+            origins: OriginTracker::default(),
+            replies: ReplyChecker::default(),
+            misanswered: SortedSet::new(),
             elections: ElectionChecker::default(),
             streams: StreamChecker::default(),
             trees: TreeChecker::default(),
@@ -240,6 +252,14 @@ impl Checker {
         self
     }
 
+    /// Sets whether a server forgets the pending writes of a closed connection, so that the
+    /// session's next read may overtake them.
+    #[must_use]
+    pub(crate) fn with_forgotten_writes(mut self, forgets_writes: bool) -> Self {
+        self.replies.allows_overtaking = forgets_writes;
+        self
+    }
+
     /// Stops checking the invariants that a recording of real servers cannot decide.
     pub(crate) fn restrict_to_recording(&mut self) {
         self.report.is_recording = true;
@@ -269,7 +289,7 @@ impl Checker {
     }
 
     /// Hashes the checker state that affects future verdicts, excluding the time-based and Paxos
-    /// invariants.
+    /// invariants and the queues in `replies`, which mirror those of the servers.
     pub(crate) fn hash<H: Hasher>(&self, hasher: &mut H) {
         let Checker { shadow_state, broadcast, clients, elections, streams, .. } = self;
         shadow_state.hash(hasher);
@@ -278,6 +298,12 @@ impl Checker {
         elections.hash(hasher);
         streams.hash(hasher);
         (&self.trees, &self.watches).hash(hasher);
+    }
+
+    /// Returns true if a write was answered with the result of an older write that had the same
+    /// xid, as ZooKeeper would answer it too. The write's own outcome is then unknown.
+    pub fn is_misanswered(&self, call: CallId) -> bool {
+        self.misanswered.contains(&call)
     }
 
     /// Returns the number of committed transactions.
@@ -509,7 +535,7 @@ impl Checker {
         // These checks compare the event with the state before it.
         local::on_event(&self.shadow_state, server, event, &mut self.report);
         self.broadcast.before_event(&self.shadow_state, server, event, &mut self.report);
-        self.clients.before_event(&self.shadow_state, server, event, &mut self.report);
+        self.check_requests(server, event);
         self.elections.on_event(&self.shadow_state, server, event, &mut self.report);
         self.streams.on_event(&self.shadow_state, server, event, &mut self.report);
         self.liveness.on_event(&self.shadow_state, server, event, &mut self.report);
@@ -526,6 +552,19 @@ impl Checker {
 
         self.report.lacks_history = false;
         self.report.set_triggering_event(known, server, event);
+    }
+
+    /// Follows the clients' requests, and checks their transactions and replies.
+    fn check_requests(&mut self, server: ServerId, event: &Event) {
+        // A recording has no end, and neither K2 nor K7 is checked in it.
+        if !self.report.is_recording {
+            if let Some(write) = self.origins.on_event(server, event) {
+                self.replies.on_submitted(server, write);
+            }
+            self.replies.on_event(&self.origins, server, event, &mut self.report);
+        }
+        let Checker { clients, shadow_state, origins, report, .. } = self;
+        clients.before_event(shadow_state, origins, server, event, report);
     }
 
     /// Called when a Paxos process starts, with its durable state.
@@ -568,6 +607,11 @@ impl Checker {
         self.watches.on_client_reset(client);
     }
 
+    /// Called when a client may send requests before it restores its watches.
+    pub(crate) fn on_watches_delayed(&mut self, client: ClientId) {
+        self.watches.on_delayed(client);
+    }
+
     /// Called when a client has established or resumed a session.
     pub fn on_client_connected(&mut self, client: ClientId, session: SessionId) {
         self.clients.on_connected(client, session);
@@ -579,6 +623,16 @@ impl Checker {
         if self.foreign.is_receiving {
             self.foreign.calls.insert(call);
             return;
+        }
+
+        // The other invariants must not take another write's result for this one's.
+        let unknown = Outcome { zxid: None, result: Err(CallError::ConnectionLoss) };
+        let mut outcome = outcome;
+        if let (Some(session), Some(zxid)) = (self.clients.session_of_write(call), outcome.zxid)
+            && self.replies.is_misdirected(session, zxid)
+        {
+            self.misanswered.insert(call);
+            outcome = &unknown;
         }
         self.clients.on_return(&self.shadow_state, call, outcome, &mut self.report);
         self.watches.on_return(client, call, outcome, &mut self.report);
@@ -603,12 +657,13 @@ impl Checker {
 
     /// Checks the read invariants over all client calls, at the end of the run.
     pub fn check_reads<'a>(&mut self, calls: impl Iterator<Item = &'a Call>) {
+        let calls = calls.filter(|call| !self.misanswered.contains(&call.id));
         reads::check_at_end(calls, &mut self.report);
     }
 
     /// Checks the ACL invariant over all clients and their calls, at the end of the run.
     pub fn check_acls<'a>(&mut self, clients: impl Iterator<Item = (ClientId, &'a [Call])>) {
-        acl::check_at_end(clients, &mut self.report);
+        acl::check_at_end(clients, &self.misanswered, &mut self.report);
     }
 
     /// Runs the end-of-run checks, which recompute the incrementally checked properties from

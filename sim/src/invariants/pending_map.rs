@@ -20,6 +20,10 @@ impl<K: Ord, V> PendingMap<K, V> {
         }
     }
 
+    pub(super) fn get(&self, key: &K) -> Option<&V> {
+        self.0.get(self.find(key).ok()?).map(|(_, value)| value)
+    }
+
     pub(super) fn remove(&mut self, key: &K) -> Option<V> {
         self.0.remove(self.find(key).ok()?).map(|(_, value)| value)
     }

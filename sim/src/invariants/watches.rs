@@ -134,6 +134,15 @@ impl WatchChecker {
         seen.event = None;
     }
 
+    /// Stops comparing replies with a client's current watches, because it restores them only after
+    /// other requests. Their replies can show a change first. If the connection then breaks, the
+    /// client restores the watches as of a later zxid, and is never notified.
+    pub(super) fn on_delayed(&mut self, client: ClientId) {
+        for watch in self.clients.entry(client).or_default().set.values_mut() {
+            watch.initial_state = None;
+        }
+    }
+
     /// Checks a completed call, and records any watch that it set.
     pub(super) fn on_return(
         &mut self,

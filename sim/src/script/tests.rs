@@ -128,6 +128,7 @@ const ACTIONS: &[&str] = &[
     "c: add-watch \"/a\" recursive",
     "c: add-watch \"/a\"",
     "c: remove-watches \"/a\"",
+    "c: on-reconnect restart-xids",
     "c: cli \"set /a \\\"two words\\\"\"",
     "c: lock \"/l\"",
     "c: lock \"/l\" try",

@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use zablab_core::client::{CallError, CallId, Session, SessionState, Settings};
+use zablab_core::client::{CallError, CallId, ReconnectTrait, Session, SessionState, Settings};
 use zablab_core::process::Process;
 use zablab_core::recipes::{Notice, RecipeCommand, RecipeKey, Recipes, Verb};
 use zablab_core::sorted::SortedMap;
@@ -111,6 +111,8 @@ pub struct Client {
     pub(crate) servers: Vec<ServerId>,
     /// The timeout in ms and the read-only flag with which the session was requested.
     pub(crate) options: (u32, bool),
+    /// The ways in which all of the client's sessions reconnect differently from the default.
+    traits: Vec<ReconnectTrait>,
     /// The recipes in progress in the current session.
     pub(crate) recipes: Option<Recipes>,
     pub(crate) console: Console,
@@ -184,6 +186,11 @@ impl Client {
         &self.history
     }
 
+    /// Iterates over the calls of the latest session, newest first.
+    pub(crate) fn calls_of_session(&self) -> impl Iterator<Item = &Call> {
+        self.history.iter().rev().take_while(|call| call.session == self.session_count)
+    }
+
     /// Iterates over the pending calls, in invocation order.
     pub fn pending_calls(&self) -> impl Iterator<Item = &Call> {
         self.pending_indices.iter().filter_map(|place| self.history.get(*place))
@@ -242,6 +249,18 @@ impl Client {
         }
     }
 
+    /// Adds a trait to the current session and to all later ones.
+    pub(crate) fn add_trait(&mut self, added: ReconnectTrait) {
+        self.traits.push(added);
+        if let Some(session) = &mut self.session {
+            session.add_trait(added);
+        }
+    }
+
+    pub(crate) fn has_trait(&self, wanted: ReconnectTrait) -> bool {
+        self.traits.contains(&wanted)
+    }
+
     /// Returns true if the client has ever had a session.
     pub(crate) fn has_had_session(&self) -> bool {
         !self.servers.is_empty()
@@ -260,10 +279,14 @@ impl Client {
         // The id differs per session, so that recipes do not mistake older znodes for their own.
         self.recipes = Some(Recipes::new(u64::from(id.0) << 32 | u64::from(self.session_count)));
         let settings = Settings { server_count: servers.len(), timeout_ms, read_only };
-        self.session = Some(match resumed {
+        let mut session = match resumed {
             Some(session) => Session::resuming(settings, seed, session),
             None => Session::new(settings, seed),
-        });
+        };
+        for added in &self.traits {
+            session.add_trait(*added);
+        }
+        self.session = Some(session);
         self.servers = servers.to_vec();
         self.options = (timeout_ms, read_only);
         self.first_index = None;

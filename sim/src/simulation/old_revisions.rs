@@ -43,3 +43,9 @@ pub(crate) fn lacks_initial_snapshot(revision: Revision) -> bool {
 pub(crate) fn votes_with_last_logged_zxid(revision: Revision) -> bool {
     !revision.matches_zookeeper()
 }
+
+/// Before revision 4, a server forgot the pending writes of a closed connection, so a read on the
+/// session's next connection could overtake them.
+pub(crate) fn forgets_writes_of_closed_connections(revision: Revision) -> bool {
+    !revision.matches_zookeeper()
+}

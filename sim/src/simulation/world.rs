@@ -45,6 +45,7 @@ use crate::invariants::{Checker, TimeLimits, Violation};
 use crate::io::InitialDiskError;
 use crate::link::{self, Arrival, Net};
 use crate::node::Node;
+use crate::old_revisions;
 use crate::sim_config::SimConfig;
 use crate::step::Step;
 use crate::trace::{EventKind, TraceEvent};
@@ -127,6 +128,9 @@ impl World {
                 .with_election(config.timing.election)
                 .with_sync_quorum(config.timing.sync_quorum)
                 .with_extended_faults(config.timing.has_extended_faults())
+                .with_forgotten_writes(old_revisions::forgets_writes_of_closed_connections(
+                    config.timing.revision,
+                ))
                 .with_acceptors(config.acceptors()),
             committed: CommittedState::new(&config),
             history: History::default(),

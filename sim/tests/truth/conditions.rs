@@ -24,7 +24,7 @@ macro_rules! without_condition {
 
 without_condition! {
     // These repeat the user's command.
-    ClientCommand, Rerun,
+    ClientCommand, ClientTraitAdded, Rerun,
     PaxosPrepare, PaxosAccept, PaxosPropose, PaxosRead, DiskReadsHeld, DiskSlow, DiskFailing,
     EditedConfig, VoteForged, MessageDuplicated, MessageRetimed,
     // The world does not expose the state of a recipe or a poll.

@@ -203,7 +203,7 @@ fn invariants_behind(sentence: &S) -> Option<&'static [Invariant]> {
             &[K9]
         }
         S::UnreliableWatch => &[W1, W2, W3, W4],
-        S::WrongAnswer => &[K3, K10, K12],
+        S::WrongAnswer => &[K3, K7, K10, K12],
         S::WasLeaderless | S::QuorumWasConnected => &[E5],
         S::WasExcluded | S::DidNotJoin => &[E6],
         S::TwoValues | S::SecondValueChosen => &[X3],
@@ -232,12 +232,12 @@ fn invariants_behind(sentence: &S) -> Option<&'static [Invariant]> {
         S::WorseVote => &[E2],
         S::ElectedWithoutQuorum => &[E3],
         S::WriteOrderedEarlier => &[K1],
-        S::NotFifo => &[K2],
+        S::NotFifo | S::OvertookWrite => &[K2],
         S::ReadContradictsZxid => &[K3],
         S::WentBackInTime => &[K4],
         S::SyncMissedWrite => &[K5],
         S::OkOutsideHistory { .. } | S::LeaderLackedAcknowledged { .. } => &[K6],
-        S::ExecutedAgain => &[K7],
+        S::ExecutedAgain | S::AnsweredWithOtherResult => &[K7],
         S::OrphanEphemeral => &[K8],
         S::InconsistentStat => &[K10],
         S::SequenceRepeated => &[K11],

@@ -19,9 +19,9 @@ const LAYERS: [(&str, &str); 3] = [
         "sim/src",
         "simulation::old_revisions \
          simulation::{fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue,disk} \
-         simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} legacy \
-         invariants simulation::{io,node,world,timeline} simulation formats::trace_json script \
-         formats::zlab script::execution::runner \
+         simulation::{reconnect_traits,scheduler,console,client,paxos,sites,sim_config,trace,link} \
+         legacy invariants simulation::{io,node,world,timeline} simulation formats::trace_json \
+         script formats::zlab script::execution::runner \
          legacy::{deleted_rules,joiners,player,retime,rerun} \
          script::execution::saved_run formats recorded lab::frames fuzz check why lab typescript",
     ),

@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 use zablab_core::client::{CallError, CallId, parse_acl};
+use zablab_core::sorted::SortedSet;
 use zablab_core::types::{MonoTime, Zxid};
 use zablab_core::wire::client::{
     AuthRequest, CreateRequest, ErrorCode, Request, Response, SetAclRequest,
@@ -44,7 +45,7 @@ fn get(id: u64, zxid: u64, done: bool) -> Call {
 fn violations(first: &[Call], second: &[Call]) -> Vec<String> {
     let mut report = ViolationLog::default();
     let clients = [(ClientId(0), first), (ClientId(1), second)];
-    acl::check_at_end(clients.into_iter(), &mut report);
+    acl::check_at_end(clients.into_iter(), &SortedSet::new(), &mut report);
     report.found.iter().map(|violation| violation.explanation.clone()).collect()
 }
 

@@ -9,6 +9,7 @@ mod election;
 mod local;
 mod paxos;
 mod reads;
+mod replies;
 mod watches;
 
 use bytes::Bytes;
@@ -28,6 +29,8 @@ use crate::client::Outcome;
 use crate::ids::ClientId;
 
 const CREATE: i32 = 1;
+/// The session of every applied transaction.
+const SESSION: SessionId = SessionId(5);
 const VOTERS: [i64; 3] = [1, 2, 3];
 const LIMITS: TimeLimits = TimeLimits { tick_ms: 2000, init_ticks: 10, sync_ticks: 5 };
 
@@ -172,8 +175,7 @@ impl TestRun {
     }
 
     fn apply(&mut self, id: i64, zxid: Zxid) {
-        let session = SessionId(0);
-        self.event(id, Event::Applied { zxid, op: CREATE, session, error: 0 });
+        self.event(id, Event::Applied { zxid, op: CREATE, session: SESSION, error: 0 });
     }
 
     /// Runs a correct write until it is applied on the leader and one follower.

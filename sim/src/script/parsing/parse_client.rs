@@ -1,12 +1,13 @@
 //! Parses client operations.
 
-use zablab_core::client::parse_acl;
+use zablab_core::client::{ReconnectTrait, parse_acl};
 use zablab_core::recipes::{RecipeCommand, Verb, WaitPolicy};
 use zablab_core::txn::Acl;
 
 use super::error::ParseError;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{optional_string, repeat_count, server_set};
+use crate::reconnect_traits;
 use crate::script::VALUE_LEN_MAX;
 use crate::script::ast::{ClientAction, Data, MultiPart, Read, Write};
 use crate::script::syntax::reconfig;
@@ -27,6 +28,7 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseEr
         "resume" => Ok(ClientAction::Resume),
         "close" => Ok(ClientAction::Close),
         "cli" => Ok(ClientAction::Cli(tokens.string()?)),
+        "on-reconnect" => parse_reconnect_trait(tokens),
         "sync" => Ok(ClientAction::Sync(tokens.path()?)),
         "reconfig" => Ok(ClientAction::Reconfig(reconfig::parse(tokens)?)),
         "auth" => {
@@ -60,8 +62,17 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseEr
         _ => tokens.error_at_previous(
             "a recipe operation or one of connect disconnect crash pause resume close create set \
              delete multi get exists children sync auth get-acl set-acl add-watch remove-watches \
-             reconfig cli",
+             reconfig cli on-reconnect",
         ),
+    }
+}
+
+fn parse_reconnect_trait(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+    let names: Vec<&str> = ReconnectTrait::ALL.iter().map(|it| it.name()).collect();
+    let expected = format!("one of {}", names.join(" "));
+    match ReconnectTrait::from_name(&tokens.word(&expected)?) {
+        Some(added) => Ok(ClientAction::Cli(reconnect_traits::to_line(added))),
+        None => tokens.error_at_previous(expected),
     }
 }
 

@@ -8,6 +8,7 @@ use zablab_core::txn::Acl;
 
 use super::args::{Duration, Quoted, ServerSelector};
 use super::reconfig::Reconfig;
+use crate::reconnect_traits;
 
 /// An operation performed by a simulated client.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -222,7 +223,10 @@ impl Display for ClientAction {
                     ms => write!(f, " for {}", Duration(u64::from(ms) * 1000)),
                 }
             }
-            ClientAction::Cli(line) => write!(f, "cli {}", Quoted(line)),
+            ClientAction::Cli(line) => match reconnect_traits::from_line(line) {
+                Some(added) => write!(f, "on-reconnect {}", added.name()),
+                None => write!(f, "cli {}", Quoted(line)),
+            },
             ClientAction::Reconfig(reconfig) => write!(f, "{reconfig}"),
         }
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use zablab_core::client::{CallId, Effect, Input, SessionState};
+use zablab_core::client::{CallId, Effect, Input, ReconnectTrait, SessionState};
 use zablab_core::process::{Output, PortKind, Process};
 use zablab_core::recipes::{Action, Recipes};
 use zablab_core::types::{Now, ServerId, WallMs};
@@ -14,6 +14,7 @@ use crate::event_queue::QueueEntry;
 use crate::ids::{ClientId, Host};
 use crate::link::Arrival;
 use crate::op::ClientOp;
+use crate::reconnect_traits;
 use crate::trace::EventKind;
 
 impl World {
@@ -38,7 +39,10 @@ impl World {
             }
             ClientOp::Cli(line) => {
                 self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
-                self.enter_console_line(id, line);
+                match reconnect_traits::from_line(line) {
+                    Some(added) => self.clients.entry(id).or_default().add_trait(added),
+                    None => self.enter_console_line(id, line),
+                }
             }
             ClientOp::Disconnect => {
                 self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
@@ -242,29 +246,42 @@ impl World {
                 self.record(Some(host), EventKind::ClientNotified { kind, path, zxid });
                 self.with_recipes(id, |recipes| recipes.on_watches_fired(&watchers));
             }
-            Effect::StateChanged { state } => {
-                client.console.on_state_change(state);
-                let what = match state {
-                    SessionState::Connecting => EventKind::ClientDisconnected,
-                    SessionState::Connected { session, server }
-                    | SessionState::ConnectedReadOnly { session, server } => {
-                        let Some(server) = client.server(server) else { return };
-                        if let Some(real) = &mut client.real {
-                            real.session = session;
-                        }
-                        self.checker.on_client_connected(id, session);
-                        EventKind::ClientConnected { session, server }
-                    }
-                    SessionState::Expired => EventKind::ClientExpired,
-                    SessionState::Closed | SessionState::AuthFailed => EventKind::ClientClosed,
-                };
+            Effect::StateChanged { state } => self.on_session_state(id, state),
+        }
+    }
 
-                let is_over = matches!(what, EventKind::ClientExpired | EventKind::ClientClosed);
-                self.record(Some(host), what);
-                if is_over {
-                    self.with_recipes(id, Recipes::on_session_ended);
+    fn on_session_state(&mut self, id: ClientId, state: SessionState) {
+        let Some(client) = self.clients.get_mut(&id) else { return };
+        client.console.on_state_change(state);
+        let what = match state {
+            SessionState::Connecting => {
+                if client.has_trait(ReconnectTrait::DropWatches) {
+                    self.checker.on_client_reset(id);
                 }
+                EventKind::ClientDisconnected
             }
+            SessionState::Connected { session, server }
+            | SessionState::ConnectedReadOnly { session, server } => {
+                let Some(server) = client.server(server) else { return };
+                if let Some(real) = &mut client.real {
+                    real.session = session;
+                }
+                self.checker.on_client_connected(id, session);
+                // Calls that are made while the credentials are pending also go first.
+                let may_queue = client.pending() > 0 || client.has_trait(ReconnectTrait::AwaitAuth);
+                if may_queue && client.has_trait(ReconnectTrait::LateWatches) {
+                    self.checker.on_watches_delayed(id);
+                }
+                EventKind::ClientConnected { session, server }
+            }
+            SessionState::Expired => EventKind::ClientExpired,
+            SessionState::Closed | SessionState::AuthFailed => EventKind::ClientClosed,
+        };
+
+        let is_over = matches!(what, EventKind::ClientExpired | EventKind::ClientClosed);
+        self.record(Some(Host::Client(id)), what);
+        if is_over {
+            self.with_recipes(id, Recipes::on_session_ended);
         }
     }
 }

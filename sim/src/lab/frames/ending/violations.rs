@@ -100,6 +100,7 @@ fn classify(violation: &Violation, context: ViolationContext, zxid: Zxid) -> (Ha
 
     let has_record = violation.record.is_some();
     let event = violation.shown_by.as_deref().map(|(_, event)| event);
+    let is_reply = matches!(event, Some(Event::Replied { .. }));
     let is_expiry = matches!(event, Some(Event::SessionExpired { .. }));
     let is_local_expiry = matches!(event, Some(Event::LocalSessionEnded { expired: true, .. }));
     match (violation.invariant, other_server(violation)) {
@@ -136,6 +137,7 @@ fn classify(violation: &Violation, context: ViolationContext, zxid: Zxid) -> (Ha
         (E6, _) => (Harm::WasExcluded, S::DidNotJoin),
 
         (K1, _) => (Harm::WrongOrder, S::WriteOrderedEarlier),
+        (K2, _) if is_reply => (Harm::WrongOrder, S::OvertookWrite),
         (K2, _) => (Harm::WrongOrder, S::NotFifo),
         (K3, _) => (Harm::WrongAnswer, S::ReadContradictsZxid),
         (K4, _) => (Harm::StaleData, S::WentBackInTime),
@@ -144,6 +146,7 @@ fn classify(violation: &Violation, context: ViolationContext, zxid: Zxid) -> (Ha
             (Harm::Uncommitted, S::OkOutsideHistory { zxid })
         }
         (K6, _) => (Harm::CommitLost, S::LeaderLackedAcknowledged { zxid }),
+        (K7, _) if is_reply => (Harm::WrongAnswer, S::AnsweredWithOtherResult),
         (K7, _) => (Harm::WrongOrder, S::ExecutedAgain),
         (K8, _) => (Harm::WrongRecovery, S::OrphanEphemeral),
         (K9, _) if is_expiry && !context.is_at_leader => {

@@ -264,6 +264,7 @@ sentences! {
         ClientClosing = "client.closing", Normal, Skipped;
         ClientClosed = "client.closed", Normal, Decisive(Clients);
         ClientCommand { command: String } = "client.command", Normal, Skipped;
+        ClientTraitAdded { value: String } = "client.trait", Normal, Skipped;
         Called { op: Operation } = "client.asks", Normal, Skipped;
         CallQueued { op: Operation } = "client.asks.later", Normal, Skipped;
         CalledForRecipe { recipe as "wish": String, op: Operation } = "client.asks.for", Normal, Skipped;
@@ -552,12 +553,14 @@ sentences! {
         DidNotJoin = "ending.E6", Major, Skipped;
         WriteOrderedEarlier = "ending.K1", Major, Skipped;
         NotFifo = "ending.K2", Major, Skipped;
+        OvertookWrite = "ending.K2.reconnect", Major, Skipped;
         ReadContradictsZxid = "ending.K3", Major, Skipped;
         WentBackInTime = "ending.K4", Major, Skipped;
         SyncMissedWrite = "ending.K5", Major, Skipped;
         OkOutsideHistory { zxid: Zxid } = "ending.K6", Major, Skipped;
         LeaderLackedAcknowledged { zxid: Zxid } = "ending.K6.leader", Major, Skipped;
         ExecutedAgain = "ending.K7", Major, Skipped;
+        AnsweredWithOtherResult = "ending.K7.reply", Major, Skipped;
         OrphanEphemeral = "ending.K8", Major, Skipped;
         ExpiredEarly = "ending.K9", Major, Skipped;
         ExpiredByFollower = "ending.K9.follower", Major, Skipped;

@@ -108,10 +108,17 @@ impl PendingWrites {
         match *event {
             Event::Requested { session, xid, op, ref path } => {
                 let key = (WriteProgress::Called, committed.owner(session), op, path);
-                if let Some(it) =
+                let Some(write) =
                     writes.find(|it| (it.progress, Some(it.client), it.op, &it.path) == key)
-                {
-                    it.progress = WriteProgress::Received(session, xid);
+                else {
+                    return;
+                };
+                let received = WriteProgress::Received(session, xid);
+                write.progress = received;
+
+                // If a client has reused the xid, a proposal could belong to either write.
+                if self.0.iter().filter(|it| it.progress == received).count() > 1 {
+                    self.0.retain(|it| it.progress != received);
                 }
             }
             Event::Proposed { zxid, op, session, cxid } => {

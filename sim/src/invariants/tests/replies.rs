@@ -1,0 +1,177 @@
+//! Tests for the parts of K2 and K7 that span a reconnect.
+
+use expect_test::expect;
+use zablab_core::client::CallId;
+use zablab_core::trace::{Event, Role};
+use zablab_core::types::{ConnId, Xid, Zxid};
+use zablab_core::wire::client::OpCode;
+use zablab_core::wire::quorum::PacketKind;
+
+use super::{CREATE, SESSION, TestRun, after_one_write, z};
+use crate::ids::ClientId;
+
+/// The leader in [`after_one_write`].
+const LEADER: i64 = 3;
+/// The follower in [`after_one_write`].
+const FOLLOWER: i64 = 2;
+
+impl TestRun {
+    fn attach(&mut self, id: i64) {
+        let conn = ConnId(self.step);
+        let timeout_ms = 10_000;
+        self.event(
+            id,
+            Event::SessionAttached { session: SESSION, conn, timeout_ms, renewed: true },
+        );
+        self.checker.on_client_connected(ClientId(1), SESSION);
+    }
+
+    fn request(&mut self, id: i64, xid: i32, op: OpCode) {
+        let op = op.to_wire();
+        self.event(id, Event::Requested { session: SESSION, xid: Xid(xid), op, path: None });
+    }
+
+    /// Lets a server receive a write, and the leader propose it.
+    fn submit(&mut self, id: i64, xid: i32, zxid: Zxid) {
+        self.request(id, xid, OpCode::Create);
+        if id != LEADER {
+            self.sent(id, LEADER, PacketKind::Request, Zxid::ZERO);
+            self.received(LEADER, id, PacketKind::Request, Zxid::ZERO);
+        }
+        self.event(LEADER, Event::Proposed { zxid, op: CREATE, session: SESSION, cxid: Xid(xid) });
+    }
+
+    fn reply(&mut self, id: i64, xid: i32, op: OpCode, zxid: Zxid) {
+        let op = op.to_wire();
+        self.event(id, Event::Replied { session: SESSION, xid: Xid(xid), op, zxid, error: 0 });
+    }
+
+    /// Commits and applies a transaction, and lets a server answer the write `xid` with it.
+    fn answer_write(&mut self, id: i64, xid: i32, zxid: Zxid) {
+        self.write(LEADER, FOLLOWER, zxid);
+        self.reply(id, xid, OpCode::Create, zxid);
+    }
+
+    fn violated(&self) -> Vec<&'static str> {
+        self.checker.violations().iter().map(|violation| violation.invariant.id()).collect()
+    }
+}
+
+/// Returns a run in which (1,2) has gone through `first`, and then (1,3) through `second` with the
+/// same xid. Neither is committed.
+fn after_reused_xid(first: i64, second: i64) -> TestRun {
+    let mut run = after_one_write();
+    run.attach(first);
+    run.submit(first, 1, z(1, 2));
+    run.attach(second);
+    run.submit(second, 1, z(1, 3));
+    run
+}
+
+#[test]
+fn k7_allows_a_reused_xid_that_gets_its_own_result() {
+    for server in [LEADER, FOLLOWER] {
+        let mut run = after_reused_xid(server, server);
+        run.write(LEADER, FOLLOWER, z(1, 2));
+        run.answer_write(server, 1, z(1, 3));
+        run.assert_violations(expect![""]);
+    }
+}
+
+#[test]
+fn k7_detects_the_result_of_a_write_from_an_earlier_connection() {
+    for server in [LEADER, FOLLOWER] {
+        let mut run = after_reused_xid(server, server);
+        run.answer_write(server, 1, z(1, 2));
+        assert_eq!(run.violated(), ["K7"], "server {server}");
+    }
+}
+
+#[test]
+fn k7_exempts_a_write_through_another_server_and_ignores_its_result() {
+    let mut run = after_reused_xid(LEADER, FOLLOWER);
+    run.start_write(1, 7);
+    run.answer_write(FOLLOWER, 1, z(1, 2));
+    run.finish_write(7, z(1, 2));
+    assert!(run.checker.is_misanswered(CallId(7)));
+    run.assert_violations(expect![""]);
+}
+
+#[test]
+fn k7_exempts_a_write_from_an_earlier_role() {
+    let mut run = after_one_write();
+    run.attach(FOLLOWER);
+    run.submit(FOLLOWER, 1, z(1, 2));
+    run.role(FOLLOWER, Role::Following);
+    run.attach(FOLLOWER);
+    run.submit(FOLLOWER, 1, z(1, 3));
+    run.answer_write(FOLLOWER, 1, z(1, 2));
+    assert!(!run.violated().contains(&"K7"));
+}
+
+#[test]
+fn k7_exempts_the_shift_that_follows_an_exempt_reply() {
+    let mut run = after_reused_xid(LEADER, FOLLOWER);
+    run.answer_write(FOLLOWER, 1, z(1, 2));
+    run.attach(FOLLOWER);
+    run.submit(FOLLOWER, 1, z(1, 4));
+    run.answer_write(FOLLOWER, 1, z(1, 3));
+    run.assert_violations(expect![""]);
+}
+
+#[test]
+fn k7_does_not_exempt_another_xid_through_another_server() {
+    let mut run = after_one_write();
+    run.attach(LEADER);
+    run.submit(LEADER, 1, z(1, 2));
+    run.attach(FOLLOWER);
+    run.submit(FOLLOWER, 2, z(1, 3));
+    run.answer_write(FOLLOWER, 2, z(1, 2));
+    assert_eq!(run.violated(), ["K7"]);
+}
+
+#[test]
+fn k7_detects_a_commit_after_that_of_a_later_connection() {
+    let mut run = after_one_write();
+    run.attach(FOLLOWER);
+    run.attach(LEADER);
+    run.submit(LEADER, 1, z(1, 2));
+    run.submit(FOLLOWER, 2, z(1, 3));
+    run.write(LEADER, FOLLOWER, z(1, 2));
+    run.write(LEADER, FOLLOWER, z(1, 3));
+    assert_eq!(run.violated(), ["K7"]);
+}
+
+#[test]
+fn k7_detects_a_sync_that_an_earlier_sync_answers() {
+    let violated_after = |packets| {
+        let mut run = after_one_write();
+        for _ in 0..2 {
+            run.attach(FOLLOWER);
+            run.request(FOLLOWER, 1, OpCode::Sync);
+        }
+        for _ in 0..packets {
+            run.received(FOLLOWER, LEADER, PacketKind::Sync, Zxid::ZERO);
+        }
+        run.reply(FOLLOWER, 1, OpCode::Sync, z(1, 1));
+        run.violated()
+    };
+    assert_eq!(violated_after(1), ["K7"]);
+    assert_eq!(violated_after(2), [""; 0]);
+}
+
+#[test]
+fn k2_detects_a_read_that_overtakes_a_write_on_the_same_server() {
+    let violated = |write_at, read_at| {
+        let mut run = after_one_write();
+        run.attach(write_at);
+        run.submit(write_at, 1, z(1, 2));
+        run.attach(read_at);
+        run.request(read_at, 2, OpCode::Exists);
+        run.reply(read_at, 2, OpCode::Exists, z(1, 1));
+        run.violated()
+    };
+    assert_eq!(violated(LEADER, LEADER), ["K2"]);
+    assert_eq!(violated(FOLLOWER, FOLLOWER), ["K2"]);
+    assert_eq!(violated(LEADER, FOLLOWER), [""; 0]);
+}
