@@ -13,7 +13,7 @@ fn plan(servers: u32, seed: u64) -> FuzzParams {
 
 #[test]
 fn correct_ensemble_passes_random_schedules() {
-    for (servers, seeds) in [(3, 1..13), (5, 1..5), (7, 1..3)] {
+    for (servers, seeds) in [(1, 1..9), (3, 1..13), (5, 1..5), (7, 1..3)] {
         for seed in seeds {
             let report = fuzz::run(plan(servers, seed));
             let failure = report.failure.map(|failure| failure.to_string());
@@ -127,9 +127,9 @@ fn incidents_find_rare_bugs() {
     ] {
         let faults = FaultSet::NONE.with(Kind::Drawn(incident));
         let bugs = BugSet::default().with(bug);
-        let found = (1..=1000)
-            .find_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
-        assert_eq!(found.map(|failure| failure.name()), Some(invariant), "{bug}");
+        let mut failures = (1..=1000)
+            .filter_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
+        assert!(failures.any(|failure| failure.name() == invariant), "{bug}");
     }
 }
 

@@ -13,11 +13,13 @@ mod healing;
 mod incidents;
 mod portable_step;
 mod random;
+mod reconnects;
 mod remedies;
 mod rolling_restart;
 mod schedule;
 mod shrink;
 mod site_faults;
+mod standalone;
 mod swarm;
 mod targets;
 mod workload;
@@ -44,6 +46,7 @@ use crate::trace::TraceEvent;
 use crate::world::World;
 use healing::Healing;
 use incidents::{Demand, Incidents};
+use reconnects::Reconnects;
 use site_faults::SiteFaults;
 use swarm::Swarm;
 use workload::Workload;
@@ -54,7 +57,7 @@ pub use crate::compat::fuzz::*;
 /// The parameters of a fuzzer run. Equal parameters produce identical runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FuzzParams {
-    /// The number of servers, including observers.
+    /// The number of servers, including observers. With an even seed, a single one is standalone.
     pub servers: u32,
     /// The seed for all random choices.
     pub seed: u64,
@@ -138,7 +141,12 @@ impl fmt::Display for Failure {
 
 /// Runs one schedule to completion or to its first failure.
 pub fn run(plan: FuzzParams) -> FuzzReport {
-    let (mut run, given) = FuzzRun::new(&plan, &[]);
+    run_with_settings(plan, &[])
+}
+
+/// Runs one schedule in which `settings` override the generated configuration.
+fn run_with_settings(plan: FuzzParams, settings: &[Given]) -> FuzzReport {
+    let (mut run, given) = FuzzRun::new(&plan, settings);
     let mut failure = run.run_fault_phase().err();
     let mut healing = None;
     if failure.is_none() {
@@ -169,6 +177,7 @@ struct FuzzRun {
     swarm: Swarm,
     site_faults: SiteFaults,
     incidents: Incidents,
+    reconnects: Reconnects,
     load: Workload,
 }
 
@@ -210,10 +219,18 @@ impl Execution {
 impl FuzzRun {
     /// Creates a run, and returns it with its initial configuration.
     fn new(plan: &FuzzParams, settings: &[Given]) -> (FuzzRun, Vec<Given>) {
+        let is_standalone = standalone::is_chosen(plan);
+        let plan = &if is_standalone { standalone::limit_faults(plan) } else { *plan };
+
         let mut prng = Prng::new(plan.seed);
         let mut swarm = Swarm::generate(&mut prng, plan);
         let mut load = Workload::generate(&mut prng, plan);
         let mut given = swarm.initial_config(&mut prng, plan);
+        if is_standalone {
+            standalone::configure(&mut given);
+            load.use_standalone_server();
+        }
+        let reconnects = Reconnects::new(plan, swarm.requires_timely_delivery());
 
         // An incident may change the configuration, and restricts the other generators.
         let mut incidents = Incidents::new(plan, swarm.requires_timely_delivery(), &mut given);
@@ -233,7 +250,9 @@ impl FuzzRun {
         let world = Schedule { given: given.clone(), steps: Vec::new() }.headless_world();
         let coverage = Coverage::new(world.config());
         let execution = Execution::new(world, coverage);
-        (FuzzRun { execution, prng, scheduler, swarm, site_faults, incidents, load }, given)
+        let run =
+            FuzzRun { execution, prng, scheduler, swarm, site_faults, incidents, reconnects, load };
+        (run, given)
     }
 
     /// Runs the fault phase, which mixes client operations with faults.
@@ -244,6 +263,9 @@ impl FuzzRun {
         }
         for server in self.swarm.initial_servers(&mut self.prng, &servers) {
             self.execution.apply(Step::Fault(Fault::Start { server }))?;
+        }
+        for step in self.reconnects.configure_clients(&mut self.load) {
+            self.execution.apply(step)?;
         }
         for step in self.load.connect_all(&mut self.prng, &self.execution.world) {
             self.execution.apply(step)?;
@@ -288,6 +310,10 @@ impl FuzzRun {
             if step.is_some() {
                 return step;
             }
+        }
+
+        if let Some(step) = self.reconnects.next_step(world, &mut self.load, !is_calm) {
+            return Some(step);
         }
 
         let operation = match demand {

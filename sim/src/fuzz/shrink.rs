@@ -293,7 +293,11 @@ impl Shrinker {
         while position < self.given.len() {
             let needed = matches!(
                 self.given[position],
-                Given::Servers(_) | Given::Clients(_) | Given::Seed(_) | Given::Bug(_)
+                Given::Servers(_)
+                    | Given::Standalone
+                    | Given::Clients(_)
+                    | Given::Seed(_)
+                    | Given::Bug(_)
             );
             // These lines select the fault model, and make it safe to wipe a voter.
             let bounds_faults = match &self.given[position] {

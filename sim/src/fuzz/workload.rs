@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use zablab_core::client::parse_acl;
 use zablab_core::prng::Prng;
 use zablab_core::sorted::SortedSet;
 use zablab_core::txn::{Acl, Id};
 use zablab_core::types::{Path, ServerId};
 use zablab_core::wire::client::{
-    CheckVersionRequest, CreateMode, CreateRequest, DeleteRequest, MultiOp, Request, Response,
-    SetDataRequest,
+    AuthRequest, CheckVersionRequest, CreateMode, CreateRequest, DeleteRequest, MultiOp, OpCode,
+    Request, Response, SetDataRequest,
 };
 
 use super::coverage::Kind;
@@ -27,6 +28,11 @@ use crate::world::World;
 const PERMANENT_PREFIX: &str = "/kept-";
 /// The number of znodes that all clients modify.
 const SHARED_ZNODES: u64 = 3;
+
+/// A znode that only authenticated clients may use. Its ACL shows lost credentials to K12.
+const PRIVATE_PATH: &str = "/private";
+/// A request of an authenticated client is for [`PRIVATE_PATH`] with probability 1/N.
+const PRIVATE_ONE_IN: u64 = 5;
 
 /// If reconfiguration is enabled, a request is a reconfig with probability 1/N.
 const RECONFIG_ONE_IN: u64 = 12;
@@ -52,6 +58,10 @@ pub(super) struct Workload {
     pub(super) timeout_ticks: u32,
     /// Whether clients may exit without closing their sessions.
     may_kill_clients: bool,
+    /// The clients that know only one server in each session.
+    single_server_clients: SortedSet<ClientId>,
+    /// The clients that authenticate in each session, and use [`PRIVATE_PATH`].
+    authenticating_clients: SortedSet<ClientId>,
     next_name: u64,
     /// Replaces the usual requests, except for reconfigurations and the final writes.
     requests: Option<RequestSource>,
@@ -66,13 +76,35 @@ impl Workload {
             operation_one_in: [4, 10, 30, 100][prng.below(4) as usize],
             session_one_in: [10, 40, 200][prng.below(3) as usize],
             timeout_ticks: 2 + prng.below(6) as u32,
+            single_server_clients: SortedSet::new(),
+            authenticating_clients: SortedSet::new(),
             next_name: 0,
             requests: None,
         }
     }
 
+    /// Directs all clients to a standalone server, whose id is 0.
+    pub(super) fn use_standalone_server(&mut self) {
+        self.servers = vec![ServerId(0)];
+    }
+
     pub(super) fn replace_requests(&mut self, requests: RequestSource) {
         self.requests = Some(requests);
+    }
+
+    /// Iterates over the clients that run during the fault phase.
+    pub(super) fn regular_clients(&self) -> impl Iterator<Item = ClientId> + use<> {
+        (1..=self.clients).map(ClientId)
+    }
+
+    /// Makes a client reconnect to the same server for as long as its session lasts.
+    pub(super) fn limit_to_one_server(&mut self, client: ClientId) {
+        self.single_server_clients.insert(client);
+    }
+
+    /// Makes a client authenticate in each session.
+    pub(super) fn use_credentials(&mut self, client: ClientId) {
+        self.authenticating_clients.insert(client);
     }
 
     /// Returns the client names: the regular clients, followed by one client per server for the
@@ -91,7 +123,7 @@ impl Workload {
 
     /// Returns the steps that connect every regular client.
     pub(super) fn connect_all(&self, prng: &mut Prng, world: &World) -> Vec<Step> {
-        (1..=self.clients).map(|id| self.connect(prng, world, ClientId(id))).collect()
+        self.regular_clients().map(|client| self.connect(prng, world, client)).collect()
     }
 
     /// Randomly returns the next client operation, or `None` if this step has none.
@@ -202,6 +234,9 @@ impl Workload {
         let mut servers = self.servers.clone();
         let turn = prng.below(servers.len() as u64) as usize;
         servers.rotate_left(turn);
+        if self.single_server_clients.contains(&client) {
+            servers.truncate(1);
+        }
         let timeout_ms = self.timeout_ms(world);
         let read_only = world.config().timing.sessions.read_only_mode && one_in(prng, 2);
         let op = ClientOp::Connect { servers, timeout_ms, read_only };
@@ -214,6 +249,13 @@ impl Workload {
         }
         if let Some(next) = self.requests {
             return next(prng, world.client(client).map_or(&[], Client::history), self.name());
+        }
+        if self.authenticating_clients.contains(&client)
+            && !world.config().timing.skip_acl
+            && one_in(prng, PRIVATE_ONE_IN)
+            && let Some(client) = world.client(client)
+        {
+            return private_request(prng, client);
         }
 
         let shared = path(&format!("/shared-{}", prng.below(SHARED_ZNODES)));
@@ -278,18 +320,42 @@ pub(super) fn disconnect(client: ClientId) -> Step {
     Step::Act { client, op: Arc::new(ClientOp::Disconnect) }
 }
 
+/// Returns a request for [`PRIVATE_PATH`], or the credentials if the session has not sent them.
+fn private_request(prng: &mut Prng, client: &Client) -> Request {
+    if !client.calls_of_session().any(|call| matches!(call.request, Request::Auth(_))) {
+        let auth = Some(Bytes::from_static(b"user:secret"));
+        return Request::Auth(AuthRequest { scheme: "digest".into(), auth });
+    }
+
+    let path = path(PRIVATE_PATH);
+    let data = Some(Bytes::from(prng.below(1000).to_string()));
+    let is_creation = |call: &Call| call.request.op() == OpCode::Create;
+    if !client.history().iter().any(|call| is_creation(call) && call.request.path() == Some(&path))
+    {
+        let acl = parse_acl("auth::cdrwa").expect("the ACL is valid");
+        let flags = CreateMode::Persistent.to_wire();
+        Request::Create(CreateRequest { path, data, acl, flags })
+    } else if one_in(prng, 2) {
+        Request::SetData(SetDataRequest { path, data, version: -1 })
+    } else {
+        Request::GetData { path, watch: false }
+    }
+}
+
 fn has_written(client: &Client) -> bool {
     client.history().iter().any(|call| created_path(call).is_some())
 }
 
 /// Checks that every acknowledged create of a never-deleted znode is visible on every server.
-/// Creates that a server outside the ensemble acknowledged are exempt.
+/// Creates that a server outside the ensemble acknowledged are exempt, and so are those that K7
+/// exempts.
 ///
 /// # Errors
 /// Returns the first missing znode.
 pub(super) fn check_no_lost_writes(world: &World) -> Result<(), Failure> {
     let calls = world.clients().flat_map(|(_, client)| client.history());
     let calls = calls.filter(|call| !world.checker().is_foreign_call(call.id));
+    let calls = calls.filter(|call| !world.checker().is_misanswered(call.id));
     let made: SortedSet<&Path> = calls.filter_map(created_path).collect();
     for path in made.into_iter().filter(|path| path.starts_with(PERMANENT_PREFIX)) {
         for (server, node) in targets::members(world) {
