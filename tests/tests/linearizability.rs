@@ -4,8 +4,11 @@
 use std::sync::Arc;
 
 use zablab_core::client::{CallError, CallId};
-use zablab_core::types::MonoTime;
-use zablab_core::wire::client::{CreateRequest, ErrorCode, Request, Response, SetDataRequest};
+use zablab_core::types::{MonoTime, Path, SessionId};
+use zablab_core::wire::client::{
+    CreateMode, CreateRequest, DeleteRequest, ErrorCode, MultiOp, MultiResult, Request, Response,
+    SetDataRequest,
+};
 use zablab_core::wire::records::Stat;
 use zablab_sim::bugs::{Bug, BugSet};
 use zablab_sim::client::{Call, Outcome};
@@ -17,17 +20,25 @@ use zablab_sim::script::{parse, play};
 use zablab_sim::step::Step;
 use zablab_sim::world::World;
 use zablab_tests::linearizability::{
-    STEPS_MAX, Totals, Verdict, check, next_request, register_path,
+    REGISTER_KINDS, STEPS_MAX, Totals, Verdict, check, next_request, register_path, twin_path,
 };
 
-const REGISTERS: u64 = 2;
+const REGISTERS: u64 = REGISTER_KINDS;
 /// Operator mistakes are omitted, because they can create a second ensemble.
 const FAULTS: &str = "all,sites,durations,damage-voter,hang-disk,interrupt-sync,boundaries";
 /// The number of steps that the final reads may take.
 const FINAL_STEPS: usize = 2000;
 
 fn check_world(world: &World) -> Verdict {
-    check(world.clients().map(|(_, client)| client.history()), STEPS_MAX)
+    let mut histories: Vec<Vec<Call>> =
+        world.clients().map(|(_, client)| client.history().to_vec()).collect();
+    // ZooKeeper also gives these writes another write's result, so their outcome is unknown.
+    for call in histories.iter_mut().flatten() {
+        if world.checker().is_misanswered(call.id) {
+            call.returned = None;
+        }
+    }
+    check(histories.iter().map(Vec::as_slice), STEPS_MAX)
 }
 
 /// Runs a random schedule and reads every register once more. Returns the verdict, and whether the
@@ -37,12 +48,14 @@ fn check_schedule(seed: u64, bugs: BugSet, sync_quorum: bool) -> (Verdict, bool)
     let plan = FuzzParams { servers, seed, bugs, faults: FAULTS.parse().expect("valid names") };
     let settings = [Given::SyncQuorum(sync_quorum)];
     let mut world = fuzz::run_with_requests(plan, &settings, |prng, calls, id| {
-        let path = register_path(prng.below(REGISTERS));
-        next_request(prng, calls, path, id)
+        let register = prng.below(REGISTERS);
+        next_request(prng, calls, register, id)
     });
     // The last client has just written to the healed ensemble.
     let (client, _) = world.clients().last().expect("every run has a client");
-    let reads = (0..REGISTERS).map(|it| Request::GetData { path: register_path(it), watch: false });
+    let paths: Vec<Path> =
+        (0..REGISTERS).map(register_path).chain((0..REGISTERS).filter_map(twin_path)).collect();
+    let reads = paths.iter().map(|path| Request::GetData { path: path.clone(), watch: false });
     for request in [Request::Sync { path: register_path(0) }].into_iter().chain(reads) {
         world.apply(&Step::Act { client, op: Arc::new(ClientOp::Request(request)) });
     }
@@ -56,7 +69,7 @@ fn check_schedule(seed: u64, bugs: BugSet, sync_quorum: bool) -> (Verdict, bool)
         let code = call.returned.as_ref().map(|(_, outcome)| outcome.code());
         [ErrorCode::Ok, ErrorCode::NoNode].iter().any(|it| Some(it.to_wire()) == code)
     };
-    (check_world(&world), history.iter().rev().take(1 + REGISTERS as usize).all(is_answered))
+    (check_world(&world), history.iter().rev().take(1 + paths.len()).all(is_answered))
 }
 
 #[test]
@@ -81,6 +94,7 @@ fn accepts_fuzzed_histories() {
         let Totals { applied_writes, unknown_writes, reads, leader_changes, .. } = totals;
         let numbers = [applied_writes, unknown_writes, reads, leader_changes];
         assert!(numbers.iter().all(|number| *number as u64 > count / 2) && unread < count / 10);
+        assert!(totals.deletes > 0 && totals.multis > 0 && totals.ephemeral_creates > 0);
     }
 }
 
@@ -88,7 +102,7 @@ fn accepts_fuzzed_histories() {
 fn rejects_a_lost_write() {
     let with_bug = |seed| check_schedule(seed, BugSet::default().with(Bug::M32), true).0;
     // The search begins at a seed that is known to lose a write, because few seeds do.
-    let seed = (342..=1342).find(|seed| !with_bug(*seed).rejected.is_empty());
+    let seed = (364..=1364).find(|seed| !with_bug(*seed).rejected.is_empty());
     let seed = seed.expect("M32 loses a write");
     println!("M32 is rejected at seed {seed}");
     assert_eq!(check_schedule(seed, BugSet::default(), true).0.failures(), [""; 0]);
@@ -151,8 +165,11 @@ fn applied(version: i32) -> Reply {
 
 /// Returns the calls of a client that syncs and reads, starting at time `at`.
 fn read(at: u64, version: i32, value: &'static str) -> Vec<Call> {
-    let (path, stat) = (register_path(0), Stat { version, ..Stat::default() });
-    let data = Ok(Response::Data { data: Some(value.into()), stat });
+    let stat = Stat { version, ..Stat::default() };
+    read_path(at, register_path(0), Ok(Response::Data { data: Some(value.into()), stat }))
+}
+
+fn read_path(at: u64, path: Path, data: Reply) -> Vec<Call> {
     vec![
         call(
             (at, at + 1),
@@ -190,8 +207,7 @@ fn unknown_write_happens_at_most_once_and_never_before_its_call() {
 
 #[test]
 fn conflict_needs_an_explanation() {
-    let refused = Err(CallError::Refused { code: ErrorCode::BadVersion.to_wire() });
-    let conflict = vec![set((4, 5), "c", 0, refused)];
+    let conflict = vec![set((4, 5), "c", 0, refused(ErrorCode::BadVersion))];
     assert!(!accepts(std::slice::from_ref(&conflict)));
     assert!(accepts(&[conflict, vec![set((2, 3), "b", -1, LOST)]]));
 }
@@ -226,4 +242,120 @@ fn search_that_exceeds_its_limit_is_a_failure() {
     let verdict = check_calls(&[read(10, 0, "a")], 1);
     assert_eq!((verdict.rejected.len(), verdict.undecided.len()), (0, 1));
     assert!(verdict.failures()[0].contains("exceeds its limit"));
+}
+
+fn refused(code: ErrorCode) -> Reply {
+    Err(CallError::Refused { code: code.to_wire() })
+}
+
+fn read_absent(at: u64) -> Vec<Call> {
+    read_path(at, register_path(0), refused(ErrorCode::NoNode))
+}
+
+fn delete(at: u64, version: i32, result: Reply) -> Vec<Call> {
+    let request = Request::Delete(DeleteRequest { path: register_path(0), version });
+    vec![call((at, at + 1), request, result)]
+}
+
+fn create(at: u64, value: &'static str, mode: CreateMode) -> Call {
+    let path = register_path(0);
+    let data = Some(value.into());
+    let create = CreateRequest { path: path.clone(), data, acl: vec![], flags: mode.to_wire() };
+    call((at, at + 1), Request::Create(create), Ok(Response::Create { path }))
+}
+
+const DELETED: Reply = Ok(Response::Empty);
+
+#[test]
+fn deleted_register_is_absent_until_it_is_created_again() {
+    assert!(accepts(&[delete(2, 0, DELETED), read_absent(10)]));
+    assert!(!accepts(&[read_absent(10)]));
+    assert!(!accepts(&[delete(2, 0, DELETED), read(10, 0, "a")]));
+    assert!(!accepts(&[delete(2, 1, DELETED)]));
+    assert!(!accepts(&[delete(2, -1, DELETED), delete(2, -1, DELETED)]));
+
+    let again = || vec![create(4, "b", CreateMode::Persistent)];
+    assert!(accepts(&[delete(2, 0, DELETED), again(), read(10, 0, "b")]));
+    assert!(!accepts(&[again()]));
+}
+
+#[test]
+fn unknown_delete_happens_at_most_once() {
+    let again = || vec![create(20, "b", CreateMode::Persistent)];
+    assert!(accepts(&[delete(2, -1, LOST), read(10, 0, "a"), again(), read(30, 0, "b")]));
+    assert!(!accepts(&[delete(2, -1, LOST), again(), read_absent(30)]));
+}
+
+#[test]
+fn ephemeral_register_lasts_as_long_as_its_session() {
+    let accepts_owner = |later: Vec<Call>, other: Vec<Call>| {
+        let owner = [vec![create(4, "b", CreateMode::Ephemeral)], later].concat();
+        accepts(&[delete(2, -1, DELETED), owner, other])
+    };
+    assert!(accepts_owner(vec![], read_absent(10)));
+
+    // A later write, to any register, proves that the session was still alive.
+    let write = |session| {
+        let path = register_path(1);
+        let create = CreateRequest { path: path.clone(), data: None, acl: vec![], flags: 0 };
+        let write = call((20, 21), Request::Create(create), Ok(Response::Create { path }));
+        vec![Call { session, ..write }]
+    };
+    assert!(!accepts_owner(write(1), read_absent(10)));
+    assert!(!accepts_owner(write(1), vec![create(10, "c", CreateMode::Ephemeral)]));
+    assert!(accepts_owner(write(1), read_absent(30)));
+    assert!(accepts_owner(write(2), read_absent(10)));
+
+    // The register cannot come back, or become persistent.
+    let stat = Stat { ephemeral_owner: SessionId(7), ..Stat::default() };
+    let data = Ok(Response::Data { data: Some("b".into()), stat });
+    let read_ephemeral = read_path(20, register_path(0), data);
+    assert!(accepts_owner(vec![], read_ephemeral.clone()));
+    assert!(!accepts_owner(vec![], [read_absent(10), read_ephemeral].concat()));
+    assert!(!accepts_owner(vec![], read(20, 0, "b")));
+}
+
+#[test]
+fn multi_changes_both_znodes_or_neither() {
+    let first = register_path(2);
+    let twin = twin_path(2).expect("register 2 has a twin");
+    let read = |at, path: &Path, version, value: &'static str| {
+        let stat = Stat { version, ..Stat::default() };
+        read_path(at, path.clone(), Ok(Response::Data { data: Some(value.into()), stat }))
+    };
+    // Checks a multi that sets both znodes from "a" to "b", if the twin has this version.
+    let accepts_multi = |version, result: Reply, reads: &[Vec<Call>]| {
+        let creates = [&first, &twin].map(|path| {
+            let data = Some("a".into());
+            MultiOp::Create(CreateRequest { path: path.clone(), data, acl: vec![], flags: 0 })
+        });
+        let created = [&first, &twin].map(|path| MultiResult::Create { path: path.clone() });
+        let sets = [(&first, -1), (&twin, version)].map(|(path, version)| {
+            MultiOp::SetData(SetDataRequest { path: path.clone(), data: Some("b".into()), version })
+        });
+        let writer = vec![
+            call((0, 1), Request::Multi(creates.into()), Ok(Response::Multi(created.into()))),
+            call((2, 3), Request::Multi(sets.into()), result),
+        ];
+        accepts(&[writer, reads.concat()])
+    };
+    let applied = |versions: [i32; 2]| {
+        let result = |version| MultiResult::SetData { stat: Stat { version, ..Stat::default() } };
+        Ok(Response::Multi(versions.map(result).into()))
+    };
+
+    assert!(accepts_multi(
+        0,
+        applied([1, 1]),
+        &[read(10, &first, 1, "b"), read(20, &twin, 1, "b")]
+    ));
+    assert!(!accepts_multi(0, applied([1, 1]), &[read(10, &twin, 0, "a")]));
+    assert!(!accepts_multi(0, applied([1, 2]), &[]));
+    assert!(accepts_multi(0, LOST, &[read(10, &first, 0, "a"), read(20, &twin, 1, "b")]));
+    assert!(!accepts_multi(0, LOST, &[read(10, &first, 1, "b"), read(20, &twin, 0, "a")]));
+
+    let errors = [ErrorCode::Ok, ErrorCode::BadVersion].map(|it| MultiResult::Error(it.to_wire()));
+    let failed = || Ok(Response::Multi(errors.to_vec()));
+    assert!(accepts_multi(7, failed(), &[read(10, &first, 0, "a")]));
+    assert!(!accepts_multi(7, failed(), &[read(10, &first, 1, "b")]));
 }

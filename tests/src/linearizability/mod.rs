@@ -5,30 +5,30 @@
 //! writes are checked, and the reads that follow a successful `sync` in their session. Other reads
 //! may be stale. A write without a definite result may take effect at any later time, or never.
 //! A client's other operations on a register must take effect in the order of their calls.
+//!
+//! A register can be deleted, and can be ephemeral. An ephemeral one may disappear once its
+//! session has sent its last successful write. Some registers consist of two znodes, which every
+//! write changes in one `multi`. A read of either counts as a read of the register, so a
+//! `multi` that is not atomic makes the history non-linearizable.
 
+mod calls;
 mod register;
+mod requests;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::ops::AddAssign;
 
-use bytes::Bytes;
-use zablab_core::prng::Prng;
-use zablab_core::tree::acl_cache::{ALL, world_anyone};
-use zablab_core::types::{Epoch, MonoTime, Path, Zxid};
-use zablab_core::wire::client::{
-    CreateMode, CreateRequest, ErrorCode, Request, Response, SetDataRequest,
-};
+use zablab_core::types::{MonoTime, Path, Zxid};
+use zablab_core::wire::client::{Request, Response};
 use zablab_sim::client::Call;
 
-use register::{Contents, Operation, Precondition, TimedOperation, WriteResult};
+use calls::{register_of, response, to_operation};
+use register::{Change, Operation, Session, TimedOperation, WriteResult};
+pub use requests::{REGISTER_KINDS, next_request, register_path, twin_path};
 
 /// The number of steps after which the checker gives up on a register.
 pub const STEPS_MAX: u64 = 10_000_000;
-/// The prefix of every register's path.
-const REGISTER_PREFIX: &str = "/register-";
-/// The version that matches any version in a request.
-const ANY_VERSION: i32 = -1;
 
 /// The result of a check.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -61,6 +61,12 @@ impl Verdict {
 pub struct Totals {
     /// Writes that succeeded.
     pub applied_writes: usize,
+    /// Those of the successful writes that deleted their register.
+    pub deletes: usize,
+    /// Those of the successful writes that were a `multi`.
+    pub multis: usize,
+    /// Those of the successful writes that created an ephemeral register.
+    pub ephemeral_creates: usize,
     /// Writes that failed with NONODE, NODEEXISTS or BADVERSION.
     pub refused_writes: usize,
     /// Writes with an unknown outcome.
@@ -76,6 +82,9 @@ pub struct Totals {
 impl AddAssign for Totals {
     fn add_assign(&mut self, other: Totals) {
         self.applied_writes += other.applied_writes;
+        self.deletes += other.deletes;
+        self.multis += other.multis;
+        self.ephemeral_creates += other.ephemeral_creates;
         self.refused_writes += other.refused_writes;
         self.unknown_writes += other.unknown_writes;
         self.visible_unknown_writes += other.visible_unknown_writes;
@@ -86,7 +95,9 @@ impl AddAssign for Totals {
 
 impl fmt::Display for Totals {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} successful writes, {} refused, ", self.applied_writes, self.refused_writes)?;
+        write!(f, "{} successful writes ({} deletes, ", self.applied_writes, self.deletes)?;
+        write!(f, "{} multis, {} ephemeral creates), ", self.multis, self.ephemeral_creates)?;
+        write!(f, "{} refused, ", self.refused_writes)?;
         write!(
             f,
             "{} unknown ({} of them read), ",
@@ -96,35 +107,31 @@ impl fmt::Display for Totals {
     }
 }
 
-/// Returns the path of a register.
-pub fn register_path(number: u64) -> Path {
-    format!("{REGISTER_PREFIX}{number}").into()
-}
-
-/// Returns a client's next request to the register at `path`: a read after `sync`, a create, or a
-/// plain or conditional write of `value`. Values must be unique.
-pub fn next_request(prng: &mut Prng, history: &[Call], path: Path, value: u64) -> Request {
-    if let Some(Request::Sync { path }) = history.last().map(|call| &call.request) {
-        return Request::GetData { path: path.clone(), watch: false };
-    }
-    let data = Some(Bytes::from(value.to_string()));
-    let recent = history.iter().rev().take(16);
-    let seen = recent.filter(|call| register_of(call) == Some(&path)).find_map(observed_version);
-    match (prng.below(3), seen) {
-        (0, _) => Request::Sync { path },
-        (1, None) => {
-            let flags = CreateMode::Persistent.to_wire();
-            Request::Create(CreateRequest { path, data, acl: vec![world_anyone(ALL)], flags })
+impl Totals {
+    fn count(&mut self, call: &Call, operation: &Operation) {
+        let Operation::Write { change, result, .. } = operation else {
+            self.reads += 1;
+            return;
+        };
+        match result {
+            WriteResult::Applied { .. } | WriteResult::Deleted | WriteResult::Torn => {
+                self.applied_writes += 1;
+                self.deletes += usize::from(*change == Change::Delete);
+                self.multis += usize::from(matches!(call.request, Request::Multi(_)));
+                self.ephemeral_creates += usize::from(operation.new_owner().is_some());
+            }
+            WriteResult::NoNode | WriteResult::Conflict => self.refused_writes += 1,
+            WriteResult::Unknown => self.unknown_writes += 1,
         }
-        (1, Some(version)) => Request::SetData(SetDataRequest { path, data, version }),
-        _ => Request::SetData(SetDataRequest { path, data, version: ANY_VERSION }),
     }
 }
 
 /// Checks the histories of all clients, which must share one clock. Linearizability is a local
 /// property, so each register is checked by itself, in at most `steps_max` steps.
 pub fn check<'a>(histories: impl IntoIterator<Item = &'a [Call]>, steps_max: u64) -> Verdict {
-    let mut registers: BTreeMap<&Path, Vec<TimedOperation>> = BTreeMap::new();
+    let mut verdict = Verdict::default();
+    let mut registers: BTreeMap<&str, Vec<TimedOperation>> = BTreeMap::new();
+    let mut last_writes: BTreeMap<Session, MonoTime> = BTreeMap::new();
     let mut epochs = BTreeSet::new();
     for (client, history) in histories.into_iter().enumerate() {
         let mut last_sync: Option<&Call> = None;
@@ -134,27 +141,24 @@ pub fn check<'a>(histories: impl IntoIterator<Item = &'a [Call]>, steps_max: u64
             }
             let Some(path) = register_of(call) else { continue };
             let synced = last_sync.filter(|sync| sync.session == call.session);
-            let operation = to_operation(client, call, synced.map(|sync| sync.called));
-            registers.entry(path).or_default().extend(operation);
-            epochs.extend(epoch_of_write(call));
+            let Some(timed) = to_operation(client, call, synced.map(|sync| sync.called)) else {
+                continue;
+            };
+
+            if timed.operation.is_successful_write() {
+                last_writes.insert(Session { client, number: call.session }, call.called);
+                let zxid = call.returned.as_ref().and_then(|(_, outcome)| outcome.zxid);
+                epochs.extend(zxid.map(Zxid::epoch));
+            }
+            verdict.totals.count(call, &timed.operation);
+            registers.entry(path).or_default().push(timed);
         }
     }
 
-    let mut verdict = Verdict::default();
     verdict.totals.leader_changes = epochs.len().saturating_sub(1);
     for (path, mut operations) in registers {
+        operations.extend(session_ends(&operations, &last_writes));
         operations.sort_by_key(|timed| timed.called);
-        for timed in &operations {
-            let totals = &mut verdict.totals;
-            *match timed.operation {
-                Operation::Write { result: WriteResult::Applied { .. }, .. } => {
-                    &mut totals.applied_writes
-                }
-                Operation::Write { result: WriteResult::Unknown, .. } => &mut totals.unknown_writes,
-                Operation::Write { .. } => &mut totals.refused_writes,
-                Operation::Read(_) => &mut totals.reads,
-            } += 1;
-        }
         verdict.totals.visible_unknown_writes +=
             register::count_visible_unknown_writes(&operations);
 
@@ -162,86 +166,26 @@ pub fn check<'a>(histories: impl IntoIterator<Item = &'a [Call]>, steps_max: u64
             Some(true) => {}
             Some(false) => {
                 let lines = operations.iter().map(|operation| format!("{operation:?}\n"));
-                verdict.rejected.push((path.clone(), lines.collect()));
+                verdict.rejected.push((path.into(), lines.collect()));
             }
-            None => verdict.undecided.push(path.clone()),
+            None => verdict.undecided.push(path.into()),
         }
     }
     verdict
 }
 
-fn epoch_of_write(call: &Call) -> Option<Epoch> {
-    let is_write = matches!(response(call)?, Response::Create { .. } | Response::Stat(_));
-    if !is_write {
-        return None;
-    }
-    call.returned.as_ref()?.1.zxid.map(Zxid::epoch)
-}
-
-fn register_of(call: &Call) -> Option<&Path> {
-    let path = match &call.request {
-        Request::Create(CreateRequest { path, .. })
-        | Request::SetData(SetDataRequest { path, .. })
-        | Request::GetData { path, .. } => path,
-        _ => return None,
+/// Returns the end of each session that may own a register. A write succeeds only in a live
+/// session, so a session ends after the call of its last successful write, given in `last_writes`.
+fn session_ends(
+    operations: &[TimedOperation],
+    last_writes: &BTreeMap<Session, MonoTime>,
+) -> Vec<TimedOperation> {
+    let owners: BTreeSet<Session> =
+        operations.iter().filter_map(|timed| timed.operation.new_owner()).collect();
+    let end = |session: Session| {
+        let called = last_writes.get(&session).copied().unwrap_or(MonoTime(0));
+        let operation = Operation::end_of(session);
+        TimedOperation { client: session.client, called, began: called, returned: None, operation }
     };
-    if path.starts_with(REGISTER_PREFIX) { Some(path) } else { None }
-}
-
-fn response(call: &Call) -> Option<&Response> {
-    call.returned.as_ref()?.1.result.as_ref().ok()
-}
-
-fn has_error(call: &Call, errors: &[ErrorCode]) -> bool {
-    let code = call.returned.as_ref().map(|(_, outcome)| outcome.code());
-    errors.iter().any(|error| Some(error.to_wire()) == code)
-}
-
-fn observed_version(call: &Call) -> Option<i32> {
-    match response(call)? {
-        Response::Create { .. } => Some(0),
-        Response::Stat(stat) | Response::Data { stat, .. } => Some(stat.version),
-        _ => None,
-    }
-}
-
-/// Converts a call. `synced` is the time of the session's last successful `sync`, which is when a
-/// read begins. Returns `None` for a read that has no guarantee or no result.
-fn to_operation(client: usize, call: &Call, synced: Option<MonoTime>) -> Option<TimedOperation> {
-    let called = call.called;
-    let returned = call.returned.as_ref().map(|(at, _)| *at);
-    let (precondition, data) = match &call.request {
-        Request::Create(create) => (Precondition::Absent, &create.data),
-        Request::SetData(set) if set.version == ANY_VERSION => (Precondition::Exists, &set.data),
-        Request::SetData(set) => (Precondition::Version(set.version), &set.data),
-        _ => {
-            let contents = match response(call) {
-                Some(Response::Data { data, stat }) => Some(Contents {
-                    version: stat.version,
-                    value: data.clone().unwrap_or_default(),
-                }),
-                _ if has_error(call, &[ErrorCode::NoNode]) => None,
-                _ => return None,
-            };
-            if call.read_only {
-                return None;
-            }
-            let began = synced?;
-            let operation = Operation::Read(contents);
-            return Some(TimedOperation { client, called, began, returned, operation });
-        }
-    };
-
-    let result = match observed_version(call) {
-        Some(version) => WriteResult::Applied { version },
-        None if has_error(call, &[ErrorCode::NoNode]) => WriteResult::NoNode,
-        None if has_error(call, &[ErrorCode::NodeExists, ErrorCode::BadVersion]) => {
-            WriteResult::Conflict
-        }
-        None => WriteResult::Unknown,
-    };
-    let returned = if result == WriteResult::Unknown { None } else { returned };
-    let value = data.clone().unwrap_or_default();
-    let operation = Operation::Write { precondition, value, result };
-    Some(TimedOperation { client, called, began: called, returned, operation })
+    owners.into_iter().map(end).collect()
 }

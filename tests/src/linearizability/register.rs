@@ -1,4 +1,4 @@
-//! The sequential specification of a znode that is never deleted, in the checker's terms.
+//! The sequential specification of a znode, in the checker's terms.
 //!
 //! The plain search is exponential in the number of pipelined and unanswered requests. The
 //! specification therefore refuses orders that violate FIFO client order, that contradict a reply,
@@ -6,18 +6,33 @@
 //! correct history, but could not accept an incorrect one.
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 
 use bytes::Bytes;
 use todc_utils::{Action, History, Specification, WGLChecker};
 use zablab_core::types::MonoTime;
 
-/// The data and version of an existing znode.
+/// What a read shows of an existing znode.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub(super) struct Contents {
     pub(super) version: i32,
     pub(super) value: Bytes,
+    pub(super) is_ephemeral: bool,
+}
+
+/// Identifies one session of one client.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
+pub(super) struct Session {
+    pub(super) client: usize,
+    pub(super) number: u32,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Hash)]
+struct Znode {
+    version: i32,
+    value: Bytes,
+    owner: Option<Session>,
 }
 
 /// The state in which a write succeeds.
@@ -26,6 +41,18 @@ pub(super) enum Precondition {
     Absent,
     Exists,
     Version(i32),
+    OwnedBy(Session),
+}
+
+/// What a successful write does.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
+pub(super) enum Change {
+    /// Creates the znode, which is ephemeral if it has an owner.
+    Create {
+        owner: Option<Session>,
+    },
+    Set,
+    Delete,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,15 +60,24 @@ pub(super) enum WriteResult {
     Applied {
         version: i32,
     },
+    Deleted,
     NoNode,
     /// NODEEXISTS or BADVERSION.
     Conflict,
+    /// The results of a multi's parts contradict each other, which no order can explain.
+    Torn,
     Unknown,
 }
 
 #[derive(Clone, Debug)]
 pub(super) enum Operation {
-    Write { precondition: Precondition, value: Bytes, result: WriteResult },
+    /// The value of a delete is empty.
+    Write {
+        precondition: Precondition,
+        change: Change,
+        value: Bytes,
+        result: WriteResult,
+    },
     Read(Option<Contents>),
 }
 
@@ -57,13 +93,46 @@ pub(super) struct TimedOperation {
 }
 
 impl Operation {
-    /// Returns the contents that this operation proves to have existed.
-    fn observed(&self) -> Option<(i32, &Bytes)> {
+    /// Returns the end of a session, which deletes the znode if the session owns it. No client sees
+    /// whether and when that happens.
+    pub(super) fn end_of(session: Session) -> Operation {
+        Operation::Write {
+            precondition: Precondition::OwnedBy(session),
+            change: Change::Delete,
+            value: Bytes::new(),
+            result: WriteResult::Unknown,
+        }
+    }
+
+    /// Returns the session that would own the znode, if this operation is an ephemeral create.
+    pub(super) fn new_owner(&self) -> Option<Session> {
         match self {
-            Operation::Write { value, result: WriteResult::Applied { version }, .. }
-            | Operation::Read(Some(Contents { version, value })) => Some((*version, value)),
+            Operation::Write { change: Change::Create { owner }, .. } => *owner,
             _ => None,
         }
+    }
+
+    pub(super) fn is_successful_write(&self) -> bool {
+        matches!(
+            self,
+            Operation::Write { result: WriteResult::Applied { .. } | WriteResult::Deleted, .. }
+        )
+    }
+
+    /// Returns the value and version that this operation proves to have existed.
+    fn observed(&self) -> Option<(&Bytes, i32)> {
+        match self {
+            Operation::Write { value, result: WriteResult::Applied { version }, .. }
+            | Operation::Read(Some(Contents { version, value, .. })) => Some((value, *version)),
+            _ => None,
+        }
+    }
+}
+
+impl Znode {
+    fn contents(&self) -> Contents {
+        let is_ephemeral = self.owner.is_some();
+        Contents { version: self.version, value: self.value.clone(), is_ephemeral }
     }
 }
 
@@ -72,11 +141,11 @@ impl Operation {
 enum Queue {
     /// A client's operations with a definite result.
     Client(usize),
-    /// The unknown writes with this precondition whose values were never read. They are
-    /// interchangeable, and an earlier one fits wherever a later one does.
-    Unread(Precondition),
-    /// The unknown write whose value was read at this version.
-    Read(i32),
+    /// The unknown writes of this kind whose values were never read. They are interchangeable, and
+    /// an earlier one fits wherever a later one does.
+    Unread(Precondition, Change),
+    /// The unknown write at this index of the history, whose value was read at this version.
+    Read { index: usize, version: i32 },
 }
 
 /// An entry of the checker's history.
@@ -95,8 +164,11 @@ enum Entry<'a> {
 /// The data that all entries of one history share.
 #[derive(Debug)]
 struct Search<'a> {
-    /// The value of each version that a reply shows.
-    observed: BTreeMap<i32, &'a Bytes>,
+    /// The version of each value that a reply shows.
+    observed: BTreeMap<&'a Bytes, i32>,
+    /// The versions that only an observed value can have. Empty if the znode may be deleted,
+    /// because its versions then repeat.
+    taken_versions: BTreeSet<i32>,
     /// The highest version that any reply can need as its explanation.
     last_version: i32,
     /// The number of operations that the checker may still try.
@@ -105,8 +177,18 @@ struct Search<'a> {
 
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 enum State {
-    Open { contents: Option<Contents>, positions: BTreeMap<Queue, usize> },
+    Open { znode: Option<Znode>, positions: BTreeMap<Queue, usize>, guess: Option<Guess> },
     Ended,
+}
+
+/// The unread writes that directly precede a state. They are only guessed to have happened, so the
+/// next operation must need them. Otherwise they could as well come later, or never.
+#[derive(Clone, PartialEq, Eq, Debug, Hash)]
+struct Guess {
+    /// The znode before these writes.
+    before: Option<Znode>,
+    /// True if the znode was absent at some point. A further delete would only return there.
+    was_absent: bool,
 }
 
 struct Register<'a>(PhantomData<Entry<'a>>);
@@ -116,14 +198,14 @@ impl<'a> Specification for Register<'a> {
     type Operation = Entry<'a>;
 
     fn init() -> State {
-        State::Open { contents: None, positions: BTreeMap::new() }
+        State::Open { znode: None, positions: BTreeMap::new(), guess: None }
     }
 
     fn apply(entry: &Entry<'a>, state: &State) -> (bool, State) {
         const REFUSED: (bool, State) = (false, State::Ended);
         let (
             Entry::Operation { operation, queue, position, search },
-            State::Open { contents, positions },
+            State::Open { znode, positions, guess },
         ) = (*entry, state)
         else {
             return (true, State::Ended);
@@ -136,82 +218,133 @@ impl<'a> Specification for Register<'a> {
             return REFUSED;
         }
 
-        let (is_valid, contents) = match operation {
-            Operation::Read(read) => (read == contents, contents.clone()),
-            Operation::Write { precondition, value, result } => {
-                let (expected, after) = write(contents.as_ref(), *precondition, value);
-                let is_valid = match (result, expected) {
-                    (WriteResult::Unknown, WriteResult::Applied { version }) => {
-                        search.may_create(queue, version)
-                    }
-                    _ => expected == *result,
-                };
-                (is_valid, after)
+        let Some(after) = search.execute(operation, queue, znode.as_ref()) else { return REFUSED };
+        let guess = match (queue, guess) {
+            (Queue::Unread(_, Change::Delete), Some(Guess { was_absent: true, .. })) => {
+                return REFUSED;
             }
+            (Queue::Unread(..), Some(Guess { before, was_absent })) => {
+                Some(Guess { before: before.clone(), was_absent: *was_absent || znode.is_none() })
+            }
+            (Queue::Unread(..), None) => {
+                Some(Guess { before: znode.clone(), was_absent: znode.is_none() })
+            }
+            (_, Some(Guess { before, .. })) => {
+                let without_guess = search.execute(operation, queue, before.as_ref());
+                if without_guess.is_some_and(|other| other == after || other == *before) {
+                    return REFUSED;
+                }
+                None
+            }
+            (_, None) => None,
         };
-        if !is_valid {
-            return REFUSED;
-        }
 
         let mut positions = positions.clone();
         positions.insert(queue, position + 1);
-        (true, State::Open { contents, positions })
+        (true, State::Open { znode: after, positions, guess })
     }
 }
 
 impl<'a> Search<'a> {
     fn new(operations: &'a [TimedOperation], steps_max: u64) -> Search<'a> {
-        let observed: BTreeMap<i32, &Bytes> =
+        let observed: BTreeMap<&Bytes, i32> =
             operations.iter().filter_map(|timed| timed.operation.observed()).collect();
         let expected = operations.iter().filter_map(|timed| match timed.operation {
             Operation::Write { precondition: Precondition::Version(version), .. } => Some(version),
             _ => None,
         });
         // A conflict needs at most one version more than any that a client saw or expected.
-        let last_version = expected.chain(observed.keys().copied()).max().map_or(0, |it| it + 1);
-        Search { observed, last_version, steps_left: Cell::new(steps_max) }
+        let last_version = expected.chain(observed.values().copied()).max().map_or(0, |it| it + 1);
+
+        let is_delete = |timed: &TimedOperation| {
+            matches!(timed.operation, Operation::Write { change: Change::Delete, .. })
+        };
+        let mut taken_versions = BTreeSet::new();
+        if !operations.iter().any(is_delete) {
+            taken_versions.extend(observed.values());
+        }
+        Search { observed, taken_versions, last_version, steps_left: Cell::new(steps_max) }
     }
 
-    fn queue_of(&self, timed: &TimedOperation) -> Queue {
-        let Operation::Write { precondition, value, result: WriteResult::Unknown } =
+    /// Returns the queue of the operation at `index` in the history.
+    fn queue_of(&self, index: usize, timed: &TimedOperation) -> Queue {
+        let Operation::Write { precondition, change, value, result: WriteResult::Unknown } =
             &timed.operation
         else {
             return Queue::Client(timed.client);
         };
-        let read = self.observed.iter().find(|(_, seen)| **seen == value);
-        read.map_or(Queue::Unread(*precondition), |(version, _)| Queue::Read(*version))
+        match self.observed.get(value) {
+            Some(&version) => Queue::Read { index, version },
+            None => Queue::Unread(*precondition, *change),
+        }
+    }
+
+    /// Returns the znode after an operation, or `None` if `znode` contradicts its result.
+    fn execute(
+        &self,
+        operation: &Operation,
+        queue: Queue,
+        znode: Option<&Znode>,
+    ) -> Option<Option<Znode>> {
+        let (is_valid, after) = match operation {
+            Operation::Read(read) => (*read == znode.map(Znode::contents), znode.cloned()),
+            Operation::Write { precondition, change, value, result } => {
+                let (expected, after) = write(znode, *precondition, *change, value);
+                let is_valid = match (result, expected) {
+                    (WriteResult::Unknown, WriteResult::Applied { version }) => {
+                        self.may_create(queue, version)
+                    }
+                    (WriteResult::Unknown, WriteResult::Deleted) => true,
+                    _ => expected == *result,
+                };
+                (is_valid, after)
+            }
+        };
+        if is_valid { Some(after) } else { None }
     }
 
     /// Returns true if an unknown write of this queue can have created `version`. Values are
-    /// unique, and versions never repeat.
+    /// unique.
     fn may_create(&self, queue: Queue, version: i32) -> bool {
         match queue {
-            Queue::Read(read) => version == read,
-            _ => version <= self.last_version && !self.observed.contains_key(&version),
+            Queue::Read { version: read, .. } => version == read,
+            _ => version <= self.last_version && !self.taken_versions.contains(&version),
         }
     }
 }
 
-/// Returns the result of a write, and the contents after it.
+/// Returns the result of a write, and the znode after it.
 fn write(
-    before: Option<&Contents>,
+    before: Option<&Znode>,
     precondition: Precondition,
+    change: Change,
     value: &Bytes,
-) -> (WriteResult, Option<Contents>) {
-    let version = match (before.map(|contents| contents.version), precondition) {
-        (None, Precondition::Absent) => 0,
+) -> (WriteResult, Option<Znode>) {
+    let is_met = match (before, precondition) {
+        (None, Precondition::Absent) | (Some(_), Precondition::Exists) => true,
         (None, _) => return (WriteResult::NoNode, None),
-        (Some(current), Precondition::Exists) => current + 1,
-        (Some(current), Precondition::Version(expected)) if current == expected => current + 1,
-        (Some(_), _) => return (WriteResult::Conflict, before.cloned()),
+        (Some(_), Precondition::Absent) => false,
+        (Some(znode), Precondition::Version(version)) => znode.version == version,
+        (Some(znode), Precondition::OwnedBy(session)) => znode.owner == Some(session),
     };
-    (WriteResult::Applied { version }, Some(Contents { version, value: value.clone() }))
+    if !is_met {
+        return (WriteResult::Conflict, before.cloned());
+    }
+
+    let (version, owner) = match (change, before) {
+        (Change::Create { owner }, _) => (0, owner),
+        (Change::Set, Some(znode)) => (znode.version + 1, znode.owner),
+        (Change::Set, None) => unreachable!("only a create requires an absent znode"),
+        (Change::Delete, _) => return (WriteResult::Deleted, None),
+    };
+    (WriteResult::Applied { version }, Some(Znode { version, value: value.clone(), owner }))
 }
 
 /// Returns the number of unknown writes whose value a read returned.
 pub(super) fn count_visible_unknown_writes(operations: &[TimedOperation]) -> usize {
     let search = Search::new(operations, 0);
-    operations.iter().filter(|timed| matches!(search.queue_of(timed), Queue::Read(_))).count()
+    let queues = operations.iter().enumerate().map(|(index, timed)| search.queue_of(index, timed));
+    queues.filter(|queue| matches!(queue, Queue::Read { .. })).count()
 }
 
 /// Returns whether the operations have a sequential order that respects their times and each
@@ -223,9 +356,9 @@ pub(super) fn is_linearizable(operations: &[TimedOperation], steps_max: u64) -> 
 
     let search = Search::new(operations, steps_max);
     let mut lengths: BTreeMap<Queue, usize> = BTreeMap::new();
-    let entries = operations.iter().map(|timed| {
+    let entries = operations.iter().enumerate().map(|(index, timed)| {
         let operation = &timed.operation;
-        let queue = search.queue_of(timed);
+        let queue = search.queue_of(index, timed);
         let position = *lengths.entry(queue).and_modify(|last| *last += 1).or_default();
         let entry = Entry::Operation { operation, queue, position, search: &search };
         (timed.began, timed.returned.unwrap_or(NEVER), entry)

@@ -81,8 +81,8 @@ impl Recorder {
             self.client.idle(common.interval.max(INTERVAL_MIN));
             let number = requests.fetch_add(1, Ordering::Relaxed);
             oldest = number / REQUESTS_PER_REGISTER;
-            let path = register_path(oldest + prng.below(2));
-            let request = linearizability::next_request(&mut prng, &self.history, path, number);
+            let register = oldest + prng.below(2);
+            let request = linearizability::next_request(&mut prng, &self.history, register, number);
             // Without `sync.quorum`, a read may be stale even after a `sync`.
             if common.has_quorum_sync || !matches!(request, Request::Sync { .. }) {
                 common.unless_paused(|| self.send(request));
