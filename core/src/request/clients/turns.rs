@@ -1,6 +1,6 @@
 //! Shares the server-wide limits on outstanding requests among the connections.
 //!
-//! At these limits, connections wait in a FIFO queue. When half of the load has completed, they
+//! At these limits, connections wait in a FIFO queue. When a tenth of the load has completed, they
 //! take turns until it is at a limit again, and each turn gets an equal share.
 //!
 //! As in ZooKeeper's `ZooKeeperServer.shouldThrottle`, a session with nothing outstanding does not
@@ -19,6 +19,8 @@ use crate::wire::client::OpCode;
 
 /// The length of a request's xid and opcode.
 const HEADER_LEN: usize = 8;
+/// The smallest share of requests. Each turn costs system calls, which its requests share.
+const TURN_REQUESTS_MIN: u64 = 100;
 
 /// The server's load, and the connections that wait for it to fall.
 #[derive(Clone, Debug, Default, Hash)]
@@ -39,7 +41,9 @@ struct Load {
 
 impl Load {
     const MAX: Load = Load { requests: OUTSTANDING_MAX as u64, bytes: OUTSTANDING_BYTES_MAX };
-    const HALF: Load = Load { requests: Load::MAX.requests / 2, bytes: Load::MAX.bytes / 2 };
+    /// The load below which turns start. The gap lets many requests share one batch of IO.
+    const REFILL: Load =
+        Load { requests: Load::MAX.requests / 10 * 9, bytes: Load::MAX.bytes / 10 * 9 };
 
     fn is_below(self, limit: Load) -> bool {
         self.requests < limit.requests && self.bytes < limit.bytes
@@ -48,8 +52,9 @@ impl Load {
     /// Returns this load plus one of `count` equal shares of the maximum, up to that maximum.
     fn plus_share(self, count: u64) -> Load {
         let max = Load::MAX;
+        let requests = max.requests.div_ceil(count).max(TURN_REQUESTS_MIN);
         Load {
-            requests: max.requests.min(self.requests + max.requests.div_ceil(count)),
+            requests: max.requests.min(self.requests + requests),
             bytes: max.bytes.min(self.bytes + max.bytes.div_ceil(count)),
         }
     }
@@ -107,8 +112,7 @@ impl Clients {
     /// Ends the current turn, and resumes the next connection if the load allows it. Returns
     /// whether it did so; the caller must then process that connection's frames and call again.
     pub(crate) fn start_next_turn(&mut self, out: &mut Output<Effect>) -> bool {
-        // Waiting for half of the load lets many requests share one batch of IO.
-        let limit = if self.turns.current.take().is_some() { Load::MAX } else { Load::HALF };
+        let limit = if self.turns.current.take().is_some() { Load::MAX } else { Load::REFILL };
         if !self.turns.load.is_below(limit) {
             return false;
         }
