@@ -13,6 +13,7 @@ mod attached;
 mod client_faults;
 mod connections;
 mod deferred;
+mod deferred_commits;
 mod inline_commit;
 mod reporting;
 mod standby;
@@ -34,6 +35,7 @@ use zablab_core::endpoint::Endpoint;
 use zablab_core::limits::{CLIENT_QUEUE_BYTES_MAX, LEARNER_QUEUE_BYTES_MAX};
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::{FileId, LogRequest, read_log_for_diff};
+use zablab_core::trace::Role;
 use zablab_core::types::{ConnId, MonoTime, Now, WallMs};
 use zablab_core::wire::message::Message;
 
@@ -87,11 +89,13 @@ pub struct Driver {
     dirty: Vec<ConnId>,
     /// The inputs of busy clients that wait for a time slice; see [`deferred`].
     deferred: VecDeque<(ConnId, Input)>,
+    /// The inputs from peers and the disk that wait for a time slice; see [`deferred_commits`].
+    deferred_commits: VecDeque<Input>,
     slice_ends: Instant,
     /// The number of effects so far, as a measure of work.
     effect_count: usize,
     read_ahead: ReadAheadTotal,
-    /// The largest size that the logged but unapplied transactions have had, in bytes.
+    /// The largest size of the logged but unapplied transactions since this server began to lead.
     largest_backlog: u64,
     /// The accept tasks of each port, which are aborted when dropped.
     listeners: BTreeMap<PortKind, JoinSet<()>>,
@@ -173,6 +177,7 @@ impl Driver {
             connections: FxHashMap::default(),
             dirty: Vec::new(),
             deferred: VecDeque::new(),
+            deferred_commits: VecDeque::new(),
             slice_ends: Instant::now(),
             effect_count: 0,
             read_ahead: ReadAheadTotal::default(),
@@ -256,6 +261,7 @@ impl Driver {
                     self.finish_batch();
                 }
             }
+            self.handle_deferred_commits();
             self.handle_deferred();
 
             if self.endpoint.deadline().is_some_and(|deadline| deadline <= self.now.mono) {
@@ -269,7 +275,8 @@ impl Driver {
         let check = self.event_logger.delays.next_check();
         let deadline =
             self.clock.instant(self.endpoint.deadline().map_or(check, |it| it.min(check)));
-        let has_work = !self.dirty.is_empty() || !self.jobs.is_empty() || !self.deferred.is_empty();
+        let has_deferred = !self.deferred.is_empty() || !self.deferred_commits.is_empty();
+        let has_work = has_deferred || !self.dirty.is_empty() || !self.jobs.is_empty();
         if has_work || deadline <= Instant::now() {
             // Poll the sockets first, so that no connection is starved or times out with data
             // pending.
@@ -382,13 +389,21 @@ impl Driver {
         self.recorder.effects(&self.out.effects);
         self.report_events();
         self.effect_count = self.effect_count.wrapping_add(self.out.effects.len());
-        self.largest_backlog = self.largest_backlog.max(self.endpoint.history().pending_bytes());
+        self.track_backlog();
 
         let mut effects = std::mem::take(&mut self.out.effects);
         for effect in effects.drain(..) {
             self.run_effect(effect);
         }
         self.out.effects = effects;
+    }
+
+    fn track_backlog(&mut self) {
+        self.largest_backlog = if self.endpoint.role() == Role::Leading {
+            self.largest_backlog.max(self.endpoint.history().pending_bytes())
+        } else {
+            0
+        };
     }
 
     fn run_effect(&mut self, effect: Effect) {
@@ -478,7 +493,7 @@ impl Driver {
     }
 
     fn set_reading(&mut self, conn: ConnId, reading: bool) {
-        if let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get_mut(&conn) {
+        if let Some(connection) = self.connection_mut(conn) {
             connection.set_reading(reading);
         }
     }

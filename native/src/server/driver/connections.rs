@@ -74,6 +74,14 @@ impl Driver {
         self.handle(Input::ConnUp { conn, port, remote: remote.to_string(), subject });
     }
 
+    /// Returns a connection if it is open.
+    pub(super) fn connection_mut(&mut self, conn: ConnId) -> Option<&mut Connection> {
+        match self.connections.get_mut(&conn)? {
+            ConnectionSlot::Open { connection, .. } => Some(connection),
+            ConnectionSlot::Opening(_) => None,
+        }
+    }
+
     /// Records that a connection has completed its handshake.
     pub(super) fn mark_identified(&mut self, conn: ConnId) {
         let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get(&conn) else {

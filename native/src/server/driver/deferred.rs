@@ -28,14 +28,14 @@ impl Driver {
 
     /// Handles an input from a socket or a disk, or defers it if it belongs to a busy client.
     pub(super) fn handle_or_defer(&mut self, input: Input) {
-        let Some(conn) = connection_of(&input) else { return self.deliver(input) };
+        let Some(conn) = connection_of(&input) else { return self.handle_or_defer_commits(input) };
         let Some(ConnectionSlot::Open { connection, is_busy, .. }) =
             self.connections.get_mut(&conn)
         else {
             return self.deliver(input);
         };
         if connection.port() != PortKind::Client {
-            return self.deliver(input);
+            return self.handle_or_defer_commits(input);
         }
 
         let is_expensive = match &input {
@@ -62,7 +62,7 @@ impl Driver {
 
         self.start_slice();
         while let Some((conn, input)) = self.deferred.pop_front() {
-            if let Some(ConnectionSlot::Open { connection, .. }) = self.connections.get_mut(&conn) {
+            if let Some(connection) = self.connection_mut(conn) {
                 connection.take_deferred_input();
             }
             self.deliver_from_client(conn, input);
@@ -88,7 +88,8 @@ impl Driver {
     }
 }
 
-fn connection_of(input: &Input) -> Option<ConnId> {
+/// Returns the connection whose inputs must stay in order with `input`.
+pub(super) fn connection_of(input: &Input) -> Option<ConnId> {
     match input {
         Input::Bytes { conn, .. } | Input::Drained { conn, .. } | Input::ConnDown { conn } => {
             Some(*conn)
