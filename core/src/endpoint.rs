@@ -130,6 +130,12 @@ impl Endpoint {
         self.server.clients.data_watches()
     }
 
+    /// Returns the session of each connection that watches data. As in ZooKeeper, a connection
+    /// whose data watches have all fired still counts.
+    pub fn watching_sessions(&self) -> Vec<SessionId> {
+        self.server.clients.watching_sessions()
+    }
+
     /// Returns every watch with its session, sorted by path.
     pub fn watches(&self) -> impl Iterator<Item = (SessionId, Watch)> {
         self.server.clients.watches()

@@ -87,6 +87,27 @@ fn connected_server(ensemble: &Ensemble) -> u16 {
 }
 
 #[test]
+fn a_connection_is_listed_after_its_watches_have_fired() {
+    let ensemble = Ensemble::start(1);
+    let ask = |word| four_letter(ensemble.port(1), word).expect("server responds");
+    let mut client = Client::start(&ensemble.all_hosts());
+    for command in ["create /a", "get -w /a", "set /a new"] {
+        client.expect(command, &["\"result\""]);
+    }
+    client.await_event(&["NodeDataChanged"]);
+
+    assert_eq!(ask("wchs"), "1 connections watching 0 paths\nTotal watches:0\n");
+    let sessions = ask("wchc");
+    assert!(sessions.starts_with("0x") && !sessions.contains('\t'), "{sessions}");
+    assert_eq!(ask("wchp"), "\n");
+
+    for command in ["get -w /a", "removewatches /a -d"] {
+        client.expect(command, &["\"result\""]);
+    }
+    assert_eq!(ask("wchs"), "0 connections watching 0 paths\nTotal watches:0\n");
+}
+
+#[test]
 fn every_command_works_and_session_survives_failover() {
     let mut ensemble = Ensemble::configured(3, "extendedTypesEnabled=true\nenforceQuota=true\n");
     let mut client = Client::start(&ensemble.all_hosts());

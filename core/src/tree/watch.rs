@@ -6,9 +6,10 @@
 //! `DataTree.setWatches` (3.9).
 
 use alloc::boxed::Box;
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
 use core::num::NonZeroU8;
 
 use super::data_tree::DataTree;
@@ -56,6 +57,26 @@ pub struct WatchTable {
     by_conn: BTreeMap<ConnId, ConnWatches>,
     /// The number of entries with a recursive watch. If it is zero, ancestors are not searched.
     recursive: usize,
+    listed: ListedConns,
+}
+
+/// The connections that monitoring lists as watching data (the keys of Java's `watch2Paths`). A
+/// connection stays after its watches have fired, until it removes its last data watch or closes.
+///
+/// The set has no effect on any client, so it does not count when tables are compared.
+#[derive(Clone, Debug, Default)]
+struct ListedConns(BTreeSet<ConnId>);
+
+impl PartialEq for ListedConns {
+    fn eq(&self, _: &ListedConns) -> bool {
+        true
+    }
+}
+
+impl Eq for ListedConns {}
+
+impl Hash for ListedConns {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -64,6 +85,8 @@ struct ConnWatches {
     paths: PageMap<Path, ()>,
     /// The number of watches on those paths.
     count: u64,
+    /// The number of those paths whose data is watched.
+    data_paths: usize,
 }
 
 /// The watchers of one path, sorted by connection, each with a nonempty set of watch kinds.
@@ -202,6 +225,9 @@ impl WatchTable {
         let path = self.by_path.get_key_value(&path).map_or(path, |(stored, _)| stored.clone());
         let before = self.kinds(&path, conn);
         self.set(&path, conn, before, before.with(kind));
+        if kind.intersects(WatchKinds::DATA_EVENTS) {
+            self.listed.0.insert(conn);
+        }
     }
 
     /// Returns the events that `change` triggers and removes the one-shot watches that fired. The
@@ -327,6 +353,11 @@ impl WatchTable {
         let before = self.kinds(path, conn);
         let after = before.without(WatchKinds::of(kind));
         self.set(path, conn, before, after);
+
+        let watches_data = self.by_conn.get(&conn).is_some_and(|it| it.data_paths > 0);
+        if before.intersects(WatchKinds::DATA_EVENTS) && !watches_data {
+            self.listed.0.remove(&conn);
+        }
         before != after
     }
 
@@ -336,6 +367,7 @@ impl WatchTable {
         for (path, ()) in paths.unwrap_or_default().iter() {
             self.set(path, conn, self.kinds(path, conn), WatchKinds::NONE);
         }
+        self.listed.0.remove(&conn);
     }
 
     /// Returns whether no watch is set.
@@ -364,6 +396,11 @@ impl WatchTable {
             let matched: Vec<ConnId> = matched.map(|(conn, _)| *conn).collect();
             if matched.is_empty() { None } else { Some((path, matched)) }
         })
+    }
+
+    /// Returns the connections that watch data, or whose data watches have all fired.
+    pub(crate) fn listed_conns(&self) -> impl Iterator<Item = ConnId> {
+        self.listed.0.iter().copied()
     }
 
     /// Returns every watch with its connection, sorted by path.
@@ -412,6 +449,8 @@ impl WatchTable {
         self.recursive -= usize::from(before.intersects(WatchKinds::RECURSIVE));
         let Some(of_conn) = self.by_conn.get_mut(&conn) else { return };
         of_conn.count = of_conn.count + after.count() - before.count();
+        of_conn.data_paths += usize::from(after.intersects(WatchKinds::DATA_EVENTS));
+        of_conn.data_paths -= usize::from(before.intersects(WatchKinds::DATA_EVENTS));
         if after == WatchKinds::NONE {
             of_conn.paths.remove(path);
         }
@@ -533,6 +572,31 @@ mod tests {
         table.remove_conn(A);
         assert_eq!((table.count(), table.count_of(A), table.count_of(B)), (1, 0, 1));
         assert_eq!(fire(&mut table, ChangeKind::Deleted, "/a"), notified(&[(2, 2, "/a")]));
+    }
+
+    #[test]
+    fn connection_stays_listed_until_it_removes_its_last_data_watch() {
+        let listed = |table: &WatchTable| table.listed_conns().collect::<Vec<_>>();
+        let mut table = table(&[(data("/a"), A), (child("/a"), A), (child("/a"), B)]);
+        assert_eq!(listed(&table), [A], "child watches do not count");
+
+        fire(&mut table, ChangeKind::DataChanged, "/a");
+        assert!(table.remove(&"/a".into(), WatcherType::Any, A));
+        assert_eq!(listed(&table), [A], "only a child watch was removed");
+
+        for watch in [data("/a"), recursive("/b"), child("/c")] {
+            table.add(watch, A);
+        }
+        assert!(table.remove(&"/a".into(), WatcherType::Data, A));
+        assert_eq!(listed(&table), [A]);
+        assert!(table.remove(&"/b".into(), WatcherType::PersistentRecursive, A));
+        assert_eq!(listed(&table), []);
+
+        table.add(data("/a"), B);
+        fire(&mut table, ChangeKind::Deleted, "/a");
+        assert_eq!(listed(&table), [B]);
+        table.remove_conn(B);
+        assert_eq!(listed(&table), []);
     }
 
     /// Builds a tree in which `/old` has mzxid 5 and pzxid 6, and `/new` has 15 and 16.

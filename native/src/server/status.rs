@@ -76,6 +76,8 @@ pub struct Details {
     /// The sessions that have a data watch on each path. Child watches are omitted, as in
     /// ZooKeeper.
     pub watches: Vec<(Path, Vec<SessionId>)>,
+    /// The session of each connection that has a data watch, or whose data watches have all fired.
+    pub watchers: Vec<SessionId>,
     /// The data tree and the sessions.
     pub database: Option<Database>,
     /// The data tree's digest at selected recent zxids.
@@ -182,18 +184,22 @@ impl Details {
         group_by_key(self.database.iter().flat_map(|database| database.tree.ephemerals()))
     }
 
-    /// Returns the watched paths, grouped by session.
+    /// Returns the watched paths, grouped by session. A session whose watches have fired has none.
     pub fn watches_by_session(&self) -> BTreeMap<SessionId, Vec<&Path>> {
         let watches = self.watches.iter();
-        group_by_key(
+        let mut by_session = group_by_key(
             watches.flat_map(|(path, sessions)| sessions.iter().map(move |id| (*id, path))),
-        )
+        );
+        for session in &self.watchers {
+            by_session.entry(*session).or_default();
+        }
+        by_session
     }
 
     /// Returns the number of watching connections, watched paths and watches.
     pub fn watch_summary(&self) -> (usize, usize, usize) {
         let total = self.watches.iter().map(|(_, sessions)| sessions.len()).sum();
-        (self.watches_by_session().len(), self.watches.len(), total)
+        (self.watchers.len(), self.watches.len(), total)
     }
 }
 

@@ -22,6 +22,11 @@ impl Clients {
         watched.map(|(path, watchers)| (path.clone(), sessions(watchers))).collect()
     }
 
+    /// Returns the session of each connection that watches data, or whose data watches have fired.
+    pub(crate) fn watching_sessions(&self) -> Vec<SessionId> {
+        self.watches.listed_conns().map(|conn| self.session_of(conn)).collect()
+    }
+
     /// Returns every watch with its session, sorted by path.
     pub fn watches(&self) -> impl Iterator<Item = (SessionId, Watch)> {
         self.watches.iter().map(|(conn, watch)| (self.session_of(conn), watch))

@@ -81,7 +81,10 @@ impl Reporter {
                 details.times = endpoint.connection_stats().into_iter().collect();
                 details.database = Some(endpoint.database().clone());
             }
-            StatusQuery::Watches => details.watches = endpoint.data_watches(),
+            StatusQuery::Watches => {
+                details.watches = endpoint.data_watches();
+                details.watchers = endpoint.watching_sessions();
+            }
             StatusQuery::Digests => details.digests = recent_digests(endpoint),
             StatusQuery::ResetClients | StatusQuery::ResetStats if !is_serving(endpoint) => {}
             StatusQuery::ResetClients => endpoint.reset_connection_stats(),

@@ -118,6 +118,7 @@ fn status(zoo_cfg: &str, view: ServerView) -> Status {
         details: Details {
             times: [(ConnId(7), times)].into(),
             watches: vec![watch("/a", &[1, 2]), watch("/b", &[1])],
+            watchers: [1, 2, 3].map(SessionId).into(),
             database: Some(Database::initial()),
             digests: vec![(Zxid(0x80), -5)],
         },
@@ -305,9 +306,9 @@ fn listing_commands_match_zookeeper_output() {
     );
     assert_eq!(
         rendered(FourLetterCommand::Wchs),
-        "2 connections watching 2 paths\nTotal watches:3\n"
+        "3 connections watching 2 paths\nTotal watches:3\n"
     );
-    assert_eq!(rendered(FourLetterCommand::Wchc), "0x1\n\t/a\n\t/b\n0x2\n\t/a\n\n");
+    assert_eq!(rendered(FourLetterCommand::Wchc), "0x1\n\t/a\n\t/b\n0x2\n\t/a\n0x3\n\n");
     assert_eq!(rendered(FourLetterCommand::Wchp), "/a\n\t0x1\n\t0x2\n/b\n\t0x1\n\n");
     assert_eq!(rendered(FourLetterCommand::Gtmk), "306");
     assert_eq!(rendered(FourLetterCommand::Hash), "80: -5\n");
