@@ -3,7 +3,7 @@
 //! Source: RFC 5280, sections 4.2.1.10 and 7.1; the JDK's `NameConstraintsExtension`.
 
 use std::mem::discriminant;
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv6Addr};
 
 use pkcs8::der::asn1::AnyRef;
 use pkcs8::der::{Decode, Reader, SliceReader};
@@ -69,12 +69,8 @@ pub fn check_name_constraints(
         }
 
         let common = if as_java { certificate.common_name() } else { None };
-        let common = common.as_deref();
-        let address = common.and_then(|name| name.parse().ok()).map(address_octets);
-        let host = match &address {
-            Some(octets) => Some(GeneralName::IPAddress(octets)),
-            None => common.filter(|name| is_host_name(name)).map(GeneralName::DNSName),
-        };
+        let common = common.as_deref().and_then(CommonHost::parse);
+        let host = common.as_ref().map(CommonHost::as_general_name);
         let host = host.filter(|host| !names.iter().any(|name| is_same_type(name, host)));
 
         let subject = certificate.subject();
@@ -190,15 +186,63 @@ fn is_within(
     }
 }
 
-fn is_host_name(name: &str) -> bool {
-    !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-.*".contains(c))
+/// The host that a common name stands for.
+enum CommonHost<'a> {
+    Address(Vec<u8>),
+    Name(&'a str),
 }
 
-fn address_octets(address: IpAddr) -> Vec<u8> {
-    match address {
-        IpAddr::V4(address) => address.octets().into(),
-        IpAddr::V6(address) => address.octets().into(),
+impl CommonHost<'_> {
+    /// Returns `None` for a common name that no constraint applies to, such as a person's name.
+    fn parse(name: &str) -> Option<CommonHost<'_>> {
+        if let Some(octets) = parse_java_ipv4(name) {
+            // Java takes a plain number for an address, but cannot convert it to an `iPAddress`.
+            return if name.contains('.') { Some(CommonHost::Address(octets)) } else { None };
+        }
+
+        let without_zone = name.split_once('%').map_or(name, |(address, _)| address);
+        if let Ok(address) = without_zone.parse::<Ipv6Addr>() {
+            return Some(CommonHost::Address(address.octets().into()));
+        }
+        if is_host_name(name) { Some(CommonHost::Name(name)) } else { None }
     }
+
+    fn as_general_name(&self) -> GeneralName<'_> {
+        match self {
+            CommonHost::Address(octets) => GeneralName::IPAddress(octets),
+            CommonHost::Name(name) => GeneralName::DNSName(name),
+        }
+    }
+}
+
+/// Parses an address like Java's `textToNumericFormatV4`. It has one to four decimal numbers, the
+/// last of which fills the remaining bytes: `10.1` is `10.0.0.1`.
+fn parse_java_ipv4(text: &str) -> Option<Vec<u8>> {
+    let is_decimal = text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    if !is_decimal || text.len() > "255.255.255.255".len() {
+        return None;
+    }
+
+    let mut numbers = text.split('.');
+    let last = numbers.next_back()?.parse::<u32>().ok()?.to_be_bytes();
+    let mut octets = numbers.map(|number| number.parse().ok()).collect::<Option<Vec<u8>>>()?;
+    let (overflow, rest) = last.split_at_checked(octets.len())?;
+    if rest.is_empty() || overflow.iter().any(|byte| *byte != 0) {
+        return None;
+    }
+    octets.extend(rest);
+    Some(octets)
+}
+
+/// Returns whether `name` has the syntax of Java's `DNSName`. Unlike there, a wildcard or a
+/// trailing dot is allowed: host name verification accepts both, so they must not evade a
+/// constraint.
+fn is_host_name(name: &str) -> bool {
+    let is_label = |label: &str| {
+        let has_valid_chars = label.chars().all(|c| c.is_ascii_alphanumeric() || "-*".contains(c));
+        has_valid_chars && !label.is_empty() && !label.starts_with('-')
+    };
+    name.trim_end_matches('.').split('.').all(is_label)
 }
 
 /// Parses the address in an `iPAddress` alternative name.

@@ -195,6 +195,40 @@ fn name_constraints_are_enforced() {
     check(vec![constrained(dns(""), vec![]), named("a.example")], None);
 }
 
+/// The expectations are those of `NameConstraintsExtension` in Java 17, except where noted.
+#[test]
+fn a_common_name_is_constrained_only_if_it_names_a_host() {
+    let dns = GeneralSubtree::DnsName("org".into());
+    let network = GeneralSubtree::IpAddress(CidrSubnet::from_v4_prefix([10, 0, 0, 0], 8));
+    let constraints =
+        NameConstraints { permitted_subtrees: vec![dns, network], excluded_subtrees: vec![] };
+    for (common, refusal) in [
+        ("Bob Smith", None),
+        ("2023001", None),
+        ("007", None),
+        ("4294967295", None),
+        ("4294967296", Some("DNS:4294967296")),
+        ("0000000000000001", Some("DNS:0000000000000001")),
+        ("10.1", None),
+        ("010.1.2.3", None),
+        ("11.2.3", Some("IP:11.2.0.3")),
+        ("10.16777216", Some("DNS:10.16777216")),
+        ("10.1.2.256", Some("DNS:10.1.2.256")),
+        ("10.1.2.3.0", Some("DNS:10.1.2.3.0")),
+        ("fe80::1%eth0", Some("IP:fe80::1")),
+        ("1a", Some("DNS:1a")),
+        ("-a", None),
+        ("a..b", None),
+        (".a", None),
+        // Java accepts these two, although they identify hosts outside the constraint.
+        ("*.example", Some("DNS:*.example")),
+        ("a.example.", Some("DNS:a.example.")),
+    ] {
+        let issuer = ca("a", |it| it.name_constraints = Some(constraints.clone()));
+        check(vec![root(), issuer, leaf(|it| it.distinguished_name = name(common))], refusal);
+    }
+}
+
 #[test]
 fn a_required_policy_is_enforced() {
     let requiring = || {
