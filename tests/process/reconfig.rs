@@ -62,7 +62,7 @@ fn a_joiner_does_not_vote_with_its_initial_list_again() {
     let why = ensemble.expect_start_failure(joiner);
     assert!(why.contains("stopped before a reconfig added it"), "{why}");
 
-    // Earlier releases kept the initial file, in which the joiners are two of three voters.
+    // In the initial file, the joiners are two of three voters.
     let initial = read(zoo_cfg.with_extension("cfg.bak"));
     write(&zoo_cfg, &initial);
     let why = ensemble.expect_start_failure(joiner);
@@ -77,6 +77,39 @@ fn a_joiner_does_not_vote_with_its_initial_list_again() {
     write(&zoo_cfg, &corrected);
     ensemble.serve(joiner);
     assert!(finish(cli(&ensemble, joiner, &["ls", "/"]), "", STARTUP_TIMEOUT).contains("kept"));
+}
+
+#[test]
+fn a_server_that_is_restored_with_a_new_id_restarts_before_it_has_a_quorum() {
+    let mut ensemble = single_voter();
+    finish(cli(&ensemble, 1, &["create", "/kept"]), "", STARTUP_TIMEOUT);
+    // A restart takes a snapshot, which has the configuration.
+    ensemble.kill(1);
+    ensemble.serve(1);
+    let former = dynamic_file(&ensemble, 1);
+    ensemble.kill(1);
+
+    let home = ensemble.server_dir(1);
+    let members =
+        format!("{}\n{}\n", ensemble.member(2, "participant"), ensemble.member(3, "participant"));
+    let settings = format!(
+        "initLimit=10\nsyncLimit=5\ndataDir={}\nadmin.enableServer=false\n{LINES}",
+        home.join("data").display()
+    );
+    write(home.join("zoo.cfg"), &format!("{settings}{members}"));
+    write(home.join("data/myid"), "2\n");
+
+    // The former ensemble's dynamic file is there only if the backup is restored in place.
+    for is_in_place in [true, true, false] {
+        if !is_in_place {
+            fs::remove_file(&former).expect("the dynamic file exists");
+        }
+        ensemble.spawn(1);
+        let answers = wait_for(STARTUP_TIMEOUT, || four_letter(ensemble.port(2), "srvr"));
+        let log = ensemble.log(1);
+        assert!(answers.is_some() && log.contains("could elect a second leader"), "{log}");
+        ensemble.kill(1);
+    }
 }
 
 #[test]

@@ -1,14 +1,15 @@
 //! Detects a joining server that starts with its initial member list again, if that list lets the
 //! joiners elect a leader of their own.
 //!
-//! Earlier releases kept a joiner's initial file, and an operator can bring it back from its
-//! backup. Only the server's data then shows that it has seen a committed configuration.
+//! An operator or a deployment tool can bring the initial file back. The data alone does not tell
+//! that case from a backup that was restored on servers with new ids, which must be able to start.
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::SystemTime;
 
 use tracing::warn;
-use zablab_core::config::{Ensemble, Membership, ServerConfig};
+use zablab_core::config::{Ensemble, Membership, ServerConfig, dynamic};
 use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::tree::{Database, path::CONFIG};
 
@@ -19,7 +20,7 @@ use crate::common::failure::Failure;
 /// precede the backup of `zoo.cfg`.
 ///
 /// # Errors
-/// Fails if the server has run with this list before, and joiners are a quorum of it.
+/// Fails if the server has already joined with this list, and joiners are a quorum of it.
 pub fn check(path: &Path, config: &ServerConfig, database: &Database) -> Result<(), Failure> {
     let Some(committed) = stored_config(database) else { return Ok(()) };
     if !config.core.rules.reconfig || !joiners_are_quorum(&config.membership, &committed) {
@@ -32,12 +33,12 @@ pub fn check(path: &Path, config: &ServerConfig, database: &Database) -> Result<
         committed.version, config.membership.me
     );
 
-    // With a new list, the operator may be restoring a backup on other servers.
-    let Some(backup) = identical_backup(path) else {
+    // Otherwise the operator may be restoring a backup on other servers.
+    let Some(stored) = stored_while_joining(path, &committed) else {
         warn!("{}: {problem}", path.display());
         return Ok(());
     };
-    let otherwise = format!("to form a new ensemble, rename {}", backup.display());
+    let otherwise = format!("to form a new ensemble, rename {}", stored.display());
     Err(config_error(path, format!("{problem}; {otherwise}")))
 }
 
@@ -60,10 +61,23 @@ fn joiners_are_quorum(membership: &Membership, committed: &Ensemble) -> bool {
         && membership.quorums().is_quorum(&InjectedBugs::CORRECT, joiners.iter().copied())
 }
 
-/// Returns a backup with the content of `zoo.cfg`, which an earlier start has written.
-fn identical_backup(path: &Path) -> Option<PathBuf> {
+/// Returns the dynamic file with the `committed` configuration, if the server wrote it after its
+/// last start with this `zoo.cfg`. Only another server can have sent that configuration.
+///
+/// A restored server may have such a file from its former ensemble. But every start with a member
+/// list writes the backup of `zoo.cfg`, which is then the newer file.
+fn stored_while_joining(path: &Path, committed: &Ensemble) -> Option<PathBuf> {
     let zoo_cfg = fs::read(path).ok()?;
     let names = links::chain(path).ok()?;
     let mut backups = names.iter().map(|name| with_suffix(name, BACKUP_SUFFIX));
-    backups.find(|backup| fs::read(backup).is_ok_and(|content| content == zoo_cfg))
+    let backup = backups.find(|backup| fs::read(backup).is_ok_and(|content| content == zoo_cfg))?;
+    let started = modified(&backup)?;
+
+    let suffix = dynamic::suffix(committed.version);
+    let mut files = names.iter().map(|name| with_suffix(name, &suffix));
+    files.find(|file| modified(file).is_some_and(|stored| stored >= started))
+}
+
+fn modified(path: &Path) -> Option<SystemTime> {
+    fs::metadata(path).and_then(|metadata| metadata.modified()).ok()
 }
