@@ -35,6 +35,16 @@ fn lone_leader_can_stall_the_election_of_the_majority() {
 }
 
 #[test]
+fn new_voter_in_a_later_round_stalls_the_election() {
+    play(include_str!("scripts/reconfig-new-voter-in-later-round.txt"));
+}
+
+#[test]
+fn joiner_does_not_get_ahead_by_adopting_a_configuration() {
+    play(include_str!("scripts/reconfig-joiner-restarts-rounds.txt"));
+}
+
+#[test]
 fn server_follows_only_a_listed_leader() {
     play(include_str!("scripts/join-needs-own-quorum.txt"));
 }

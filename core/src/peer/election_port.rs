@@ -150,7 +150,22 @@ impl Peer {
         }
         has_changed |= old_revisions::adopt_proposed_config(ctx, parse_config(&notification.next));
         if has_changed {
+            self.restart_rounds_if_ahead(ctx, notification);
             self.start_election(ctx);
+        }
+    }
+
+    /// Makes a non-voter count its rounds from 1 again, if its next round would be ahead of a
+    /// LOOKING sender's. ZooKeeper does so after every change of the configuration, by creating a
+    /// new `FastLeaderElection`.
+    ///
+    /// A vote without a candidate brings nobody into its round. A joining server that is ahead
+    /// would thus ignore the voters forever, although a proposed configuration may need its vote.
+    fn restart_rounds_if_ahead(&mut self, ctx: &Context, notification: &Notification) {
+        let is_ahead = notification.state == PeerState::Looking
+            && self.round >= notification.vote.election_epoch;
+        if is_ahead && !ctx.members.is_voter() && !old_revisions::keeps_round_of_joiner(ctx) {
+            self.round = ElectionEpoch(0);
         }
     }
 

@@ -33,6 +33,11 @@ pub(super) fn queues_votes_while_settling(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
 
+/// A server that adopted a configuration during an election always went on to the next round.
+pub(super) fn keeps_round_of_joiner(ctx: &Context) -> bool {
+    is_before_revision_4(ctx)
+}
+
 /// A pause ended only a role that was serving, and was reported as a timeout of the peers.
 pub(super) fn reports_pause_as_timeout(ctx: &Context) -> bool {
     is_before_revision_4(ctx)

@@ -13,6 +13,7 @@ use zablab_core::quorum::Quorums;
 use zablab_core::sorted::SortedMap;
 use zablab_core::storage::{Recovered, Write};
 use zablab_core::types::{Epoch, Epochs, ServerId, WriteSeq, Zxid};
+use zablab_core::wire::election::Vote;
 
 use super::exclusion::Exclusion;
 use super::histories::{History, HistoryTree, LogConflict, hash_record};
@@ -100,6 +101,8 @@ pub(super) struct ServerShadow {
     config: (u64, Quorums),
     /// The version and quorums of a proposed configuration that the server has seen.
     next: Option<(u64, Quorums)>,
+    /// The server's vote, while it is LOOKING.
+    vote: Option<Vote>,
 }
 
 impl ServerShadow {
@@ -120,6 +123,7 @@ impl ServerShadow {
         self.following = None;
         self.catching_up = false;
         self.serving = false;
+        self.vote = None;
     }
 }
 
@@ -251,7 +255,10 @@ impl ShadowState {
     /// Returns true if the servers in `up` are a quorum of the active configuration and of each of
     /// their own.
     pub(super) fn can_lead(&self, up: impl Iterator<Item = ServerId> + Clone) -> bool {
-        let usable = up.clone().filter(|id| !self.is_ahead_of_candidates(*id, up.clone()));
+        let usable = up.clone().filter(|id| {
+            !self.is_ahead_of_candidates(*id, up.clone())
+                && !self.is_in_later_round(*id, up.clone())
+        });
         self.is_quorum(usable.clone()) && up.clone().all(|id| self.is_quorum_of(id, usable.clone()))
     }
 
@@ -269,6 +276,25 @@ impl ShadowState {
         let others = up.filter_map(|other| Some((other, self.servers.get(&other)?)));
         let mut candidates = others.filter(|(other, it)| it.config.1.is_voter(*other));
         candidates.all(|(_, candidate)| position(candidate) < position(server))
+    }
+
+    /// Returns true if a server votes only in a proposed configuration, has adopted no vote, and is
+    /// in a later round than every candidate in `up`. As in ZooKeeper, it and the candidates then
+    /// ignore each other's votes (decision 11).
+    fn is_in_later_round(&self, id: ServerId, up: impl Iterator<Item = ServerId> + Clone) -> bool {
+        let Some(server) = self.servers.get(&id) else { return false };
+        let Some(vote) = server.vote else { return false };
+        if vote.leader != Vote::NO_CANDIDATE || server.config.1.is_voter(id) {
+            return false;
+        }
+
+        let others = up.filter_map(|other| Some((other, self.servers.get(&other)?)));
+        let candidates = others.filter(|(other, it)| it.config.1.is_voter(*other));
+        let is_new_voter = candidates
+            .clone()
+            .any(|(_, it)| it.next.as_ref().is_some_and(|(_, next)| next.is_voter(id)));
+        let mut rounds = candidates.map(|(_, it)| it.vote.map(|vote| vote.election_epoch));
+        is_new_voter && rounds.all(|round| round.is_some_and(|round| round < vote.election_epoch))
     }
 
     /// Records the configurations that a server starts with. `may_change` is true if

@@ -142,6 +142,23 @@ def test_new_voters_ahead(zk: Servers) -> None:
     assert not happens(lambda: any(map(zk.mode, (1, 2, 4, 5))), STALL)
 
 
+def test_new_voter_in_later_round(zk: Servers) -> None:
+    """A new voter in a later round ignores the only candidate, until it is started again."""
+    client = zk.establish(voters=1, joining=1)
+    zk.network.hold(1, 2, PROPOSAL)
+    client.reconfig_async(None, None, zk.members(1, 2), -1)
+    assert happens(lambda: zk.has_stored(1, b"server.2", "zoo.cfg.dynamic.next"))
+    zk.kill(1)
+    zk.await_not_serving(2)
+    zk.start(1)
+    assert happens(lambda: zk.count_logged(1, "for non-cluster member sid"))
+    assert not happens(lambda: any(map(zk.mode, (1, 2))), STALL)
+    zk.kill(2)
+    zk.configure(2, [zk.line(1), zk.line(2)])
+    zk.start(2)
+    zk.await_serving(1, 2, epoch=2)
+
+
 def test_old_quorum_epoch(zk: Servers) -> None:
     """The old quorum alone raises its currentEpoch, and later overwrites an acknowledged write."""
     client = zk.establish(voters=3, joining=2)

@@ -24,6 +24,9 @@ impl ShadowState {
                 server.tree = server.state_after_issued_writes().history;
             }
 
+            Event::VoteChanged { vote, .. } => self.server_mut(id).vote = Some(*vote),
+            Event::Elected { .. } => self.server_mut(id).vote = None,
+
             Event::ConfigSeen { version } => self.apply_config(id, version.0, false),
             Event::ConfigActivated { version } => self.apply_config(id, version.0, true),
 
