@@ -164,8 +164,8 @@ pub enum TimerKind {
     Resend,
     /// Retry the connection to the leader.
     Redial,
-    /// Abandon a leader that could not be joined within initLimit. A leader steps down if no quorum
-    /// has joined it.
+    /// Abandon a leader that could not be joined within initLimit, or sooner on a retry. A leader
+    /// steps down if no quorum has joined it.
     Join,
     /// Abandon a leader that was silent for syncLimit. A leader steps down if it has lost its
     /// quorum.

@@ -13,6 +13,7 @@ mod received_configs;
 mod reconnects;
 mod sockets;
 mod sync_order;
+mod unreachable_leader;
 mod zookeeper_peers;
 mod zxid_overflow;
 

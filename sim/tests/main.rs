@@ -18,6 +18,7 @@ mod run_command;
 mod scripts;
 mod timeline;
 mod truth;
+mod unreachable_winner;
 mod why;
 
 /// The system's allocator would take a fifth of the tests' time.

@@ -109,6 +109,9 @@ impl Peer {
                 if old_revisions::elects_without_final_wait(ctx) {
                     return self.dropped_votes.on_notification(ctx, election, from, ballot);
                 }
+                if ballot.state == PeerState::Leading {
+                    ctx.handover.leader_retries.record_reply(now, from);
+                }
                 election.on_notification(ctx.bugs(), now, from, ballot, ctx.out)
             }
             RoleState::Looking(Election::Pushing(election)) => {
@@ -215,7 +218,9 @@ impl Peer {
         let me = ctx.members.me();
         let others: Vec<ServerId> = ctx.members.quorums().voters().filter(|it| *it != me).collect();
         for sid in others {
-            self.notify(ctx, sid, vote);
+            if !ctx.handover.leader_retries.delays_vote(ctx.now.mono, sid, vote.leader) {
+                self.notify(ctx, sid, vote);
+            }
         }
 
         if !ctx.members.quorums().is_voter(me) {

@@ -135,6 +135,10 @@ impl Peer {
 
     /// Leaves the current role. If this server's own disk caused the timeout `why`, reports that.
     fn leave_role(&mut self, ctx: &mut Context, why: RoleExitReason) {
+        if let RoleState::Learning(learner) = &self.role {
+            learner.record_unreached_leader(ctx, why);
+        }
+
         let role_left = Event::RoleLeft { role: self.role(), why };
         let reason = self.blame_own_disk(ctx, why).unwrap_or(role_left);
         self.end_role(ctx, reason);

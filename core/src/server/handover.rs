@@ -1,6 +1,7 @@
 //! State that is carried over from one role to the next.
 
 use super::backoff::Backoff;
+use super::leader_retries::LeaderRetries;
 use crate::sorted::SortedMap;
 use crate::tree::PageMap;
 use crate::types::{Epoch, MonoTime, ServerId, SessionId, Zxid};
@@ -52,6 +53,8 @@ pub struct Handover {
     pub(crate) backoff: Backoff,
     /// The recent failures to synchronize with a leader.
     pub(crate) failed_syncs: FailedSyncs,
+    /// The recent failures to reach a leader.
+    pub(crate) leader_retries: LeaderRetries,
     /// Session touches that the previous leader may not have received.
     pub untold: UnsentTouches,
     /// The zxid counter for this server's first epoch as leader. Set only by simulations.

@@ -10,6 +10,7 @@ mod bugs;
 pub mod durability;
 pub mod handover;
 pub mod history;
+pub(crate) mod leader_retries;
 pub mod members;
 mod old_revisions;
 pub mod peer_configs;

@@ -194,6 +194,7 @@ pub(super) const STAGES: &[(&str, Stage)] = &[
     ("did not accept a connection", Stage::Connect),
     ("could not be opened; see", Stage::Connect),
     (".registerWithLeader(", Stage::Discovery),
+    ("again proposed no epoch", Stage::Discovery),
     (".syncWithLeader(", Stage::Sync),
     ("made no progress within", Stage::Sync),
     (".followLeader(", Stage::Broadcast),

@@ -107,7 +107,7 @@ impl EventLogger {
                 }
             }
             Event::RoleLeft { role, why } => {
-                let reason = self.peers.explain_exit(*why, config, &endpoint.view());
+                let reason = self.peers.explain_exit(now, *why, config, &endpoint.view());
                 log_role_exit(*role, *why, self.delays.explain_exit(now, *why, reason));
             }
             Event::DiskTimedOut { role, phase, waited_ms, .. } => {
@@ -132,7 +132,7 @@ impl EventLogger {
             event => log_event(event),
         }
 
-        self.peers.observe(event);
+        self.peers.observe(now, event);
     }
 }
 

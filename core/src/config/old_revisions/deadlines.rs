@@ -20,6 +20,9 @@ pub(crate) struct Deadlines {
     /// Whether a learner's timeout changes to syncLimit when it acknowledges NEWLEADER. Otherwise
     /// it changes at UPTODATE.
     pub(crate) sync_limit_starts_at_ack: bool,
+    /// Whether a follower gives up early on a leader that it has just failed to reach, and then
+    /// sends it votes late. Otherwise every attempt gets a full initLimit.
+    pub(crate) leader_retry_is_short: bool,
     /// Whether a server leaves its role when a commit has waited syncLimit for its disk.
     pub(crate) disk_wait_is_limited: bool,
     /// Whether each completed write restarts that wait.
@@ -44,6 +47,7 @@ impl Config {
             init_limit_is_per_step: revision >= 4,
             ticks_start_at_broadcast: revision >= 4,
             sync_limit_starts_at_ack: revision >= 4,
+            leader_retry_is_short: revision >= 4,
             disk_wait_is_limited: revision >= 3,
             disk_wait_is_per_write: revision >= 4,
         }

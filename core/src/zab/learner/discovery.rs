@@ -9,6 +9,7 @@ use crate::injected_bugs::Bug;
 use crate::limits::{LEARNER_CONNECT_TRIES, LEARNER_RETRY_MS};
 use crate::process::{Effect, PortKind};
 use crate::server::Context;
+use crate::server::leader_retries::LeaderRetries;
 use crate::storage::Write;
 use crate::trace::{Event, RoleExitReason};
 use crate::types::{Epoch, MonoTime, WriteSeq};
@@ -20,8 +21,9 @@ use crate::zab::packet;
 pub(super) enum Discovery {
     /// Connecting to the leader. `retry_at` is set between attempts.
     Connecting { tries: u32, retry_at: Option<MonoTime>, until: MonoTime },
-    /// FOLLOWERINFO or OBSERVERINFO was sent; waiting for LEADERINFO.
-    Registered { tries: u32, until: MonoTime },
+    /// FOLLOWERINFO or OBSERVERINFO was sent; waiting for LEADERINFO. `retry_ends` is set if the
+    /// leader was silent at the last attempt.
+    Registered { tries: u32, until: MonoTime, retry_ends: Option<MonoTime> },
     /// Persisting acceptedEpoch. ACKEPOCH is sent once the new acceptedEpoch is durable.
     PersistingEpoch { epoch: Epoch, ticket: WriteSeq },
 }
@@ -29,12 +31,14 @@ pub(super) enum Discovery {
 impl Discovery {
     /// Connects to the leader, after a delay if it violated the protocol recently.
     pub(super) fn begin(ctx: &mut Context, leader: &mut LeaderConnection) -> Discovery {
+        let timeout_ms = retry_timeout_ms(ctx, *leader, RoleExitReason::LeaderUnreachable)
+            .unwrap_or(ctx.config.init_limit_ms());
         if let Some(retry_at) = ctx.handover.backoff.until(leader.sid, ctx.now.mono) {
-            let until = retry_at.plus_ms(ctx.config.init_limit_ms());
+            let until = retry_at.plus_ms(timeout_ms);
             return Discovery::Connecting { tries: 0, retry_at: Some(retry_at), until };
         }
 
-        let until = ctx.now.mono.plus_ms(ctx.config.init_limit_ms());
+        let until = ctx.now.mono.plus_ms(timeout_ms);
         connect(ctx, leader);
         Discovery::Connecting { tries: 1, retry_at: None, until }
     }
@@ -42,7 +46,9 @@ impl Discovery {
     /// Sends FOLLOWERINFO or OBSERVERINFO with this server's id and acceptedEpoch.
     pub(super) fn register(&mut self, ctx: &mut Context, leader: LeaderConnection, role: PeerRole) {
         if let Discovery::Connecting { tries, until, .. } = *self {
-            *self = Discovery::Registered { tries, until };
+            let timeout_ms = retry_timeout_ms(ctx, leader, RoleExitReason::LeaderSilent);
+            let retry_ends = timeout_ms.map(|ms| ctx.now.mono.plus_ms(ms));
+            *self = Discovery::Registered { tries, until, retry_ends };
         }
 
         let kind = match role {
@@ -63,7 +69,7 @@ impl Discovery {
         let (tries, until) = match *self {
             // A newly elected leader may not be listening yet.
             Discovery::Connecting { tries, until, .. } => (tries, until),
-            Discovery::Registered { tries, until }
+            Discovery::Registered { tries, until, .. }
                 if old_revisions::retries_closed_connection(ctx) =>
             {
                 (tries, old_revisions::retry_deadline(ctx, until))
@@ -82,14 +88,21 @@ impl Discovery {
         Ok(())
     }
 
-    /// Returns the time of the next retry or of the connect timeout.
+    /// Returns the time of the next retry or timeout, or `None` if the leader may stay silent for
+    /// initLimit.
     pub(super) fn deadline(&self) -> Option<MonoTime> {
         match self {
             Discovery::Connecting { retry_at, until, .. } => {
                 Some(retry_at.map_or(*until, |retry_at| retry_at.min(*until)))
             }
-            Discovery::Registered { .. } | Discovery::PersistingEpoch { .. } => None,
+            Discovery::Registered { retry_ends, .. } => *retry_ends,
+            Discovery::PersistingEpoch { .. } => None,
         }
+    }
+
+    /// Returns whether LEADERINFO has not arrived yet.
+    pub(super) fn awaits_leader_info(&self) -> bool {
+        !matches!(self, Discovery::PersistingEpoch { .. })
     }
 
     /// Returns whether the learner is waiting to retry the connection.
@@ -132,6 +145,7 @@ impl Discovery {
             return Err(RoleExitReason::ProtocolError);
         }
 
+        ctx.handover.leader_retries = LeaderRetries::default();
         reject_older_epoch(ctx, epoch)?;
         if epoch <= ctx.store.epochs().accepted {
             // Another leader may have received the promise for this epoch, so it is not repeated.
@@ -171,6 +185,11 @@ fn reject_older_epoch(ctx: &Context, epoch: Epoch) -> Result<(), RoleExitReason>
         return Err(RoleExitReason::OldEpoch);
     }
     Ok(())
+}
+
+/// Returns the shortened timeout in ms if the last attempt to reach `leader` failed with `why`.
+fn retry_timeout_ms(ctx: &Context, leader: LeaderConnection, why: RoleExitReason) -> Option<u64> {
+    ctx.handover.leader_retries.retry_timeout_ms(ctx.config, ctx.now.mono, leader.sid, why)
 }
 
 /// Connects to the leader's configured address. Without one, discovery times out.

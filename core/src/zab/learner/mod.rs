@@ -201,6 +201,21 @@ impl Learner {
         }
     }
 
+    /// Remembers a leader that this follower gives up on before it has answered.
+    pub(crate) fn record_unreached_leader(&self, ctx: &mut Context, why: RoleExitReason) {
+        use RoleExitReason::{LeaderLost, LeaderSilent, LeaderUnreachable};
+
+        let LearnerPhase::Discovery(discovery) = &self.phase else { return };
+        let is_unreached = discovery.awaits_leader_info()
+            && matches!(why, LeaderUnreachable | LeaderLost | LeaderSilent);
+
+        // An observer cannot help to elect another leader.
+        if is_unreached && self.role == PeerRole::Participant {
+            let retries = &mut ctx.handover.leader_retries;
+            retries.record_failure(ctx.config, ctx.now.mono, self.leader.sid, why);
+        }
+    }
+
     /// Records that data arrived from the leader.
     pub fn on_leader_activity(&mut self, now: MonoTime) {
         self.last_heard = now;

@@ -7,7 +7,7 @@ use zablab_core::config::Config;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::process::Process;
 use zablab_core::trace::{Event, LearnerRejection, Phase, RoleExitReason};
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::{MonoTime, ServerId, Zxid};
 use zablab_core::view::{LearnerView, ServerView};
 
 /// The facts about other servers that the explanations need.
@@ -15,6 +15,8 @@ use zablab_core::view::{LearnerView, ServerView};
 pub struct PeerContext {
     leader: Option<ServerId>,
     phase: Option<Phase>,
+    /// When the current role began.
+    role_began: MonoTime,
     /// The leader's learners, if the current input is a tick.
     learners: Option<Vec<LearnerView>>,
     /// The zxid of the last packet in the current input, if that input is traced.
@@ -35,11 +37,12 @@ impl PeerContext {
     }
 
     /// Updates the facts from an event.
-    pub fn observe(&mut self, event: &Event) {
+    pub fn observe(&mut self, now: MonoTime, event: &Event) {
         match event {
             Event::RoleChanged { leader, .. } => {
                 self.leader = *leader;
                 self.phase = None;
+                self.role_began = now;
             }
             Event::PhaseEntered { phase } => self.phase = Some(*phase),
             Event::PacketReceived { zxid, .. } => self.packet_zxid = Some(*zxid),
@@ -53,7 +56,13 @@ impl PeerContext {
     }
 
     /// Returns the reason for leaving a role as a clause.
-    pub fn explain_exit(&self, why: RoleExitReason, config: &Config, own: &ServerView) -> String {
+    pub fn explain_exit(
+        &self,
+        now: MonoTime,
+        why: RoleExitReason,
+        config: &Config,
+        own: &ServerView,
+    ) -> String {
         let leader = match self.leader {
             Some(leader) => format!("the leader, server {leader},"),
             None => "the leader".into(),
@@ -70,6 +79,12 @@ impl PeerContext {
             }
             RoleExitReason::LeaderSilent if self.phase == Some(Phase::Broadcast) => {
                 format!("{leader} sent nothing within {sync_limit}")
+            }
+            // Only a retry times out this early.
+            RoleExitReason::LeaderSilent
+                if now < self.role_began.plus_ms(config.init_limit_ms()) =>
+            {
+                format!("{leader} accepted the connection, but again proposed no epoch")
             }
             RoleExitReason::LeaderSilent => {
                 format!("synchronization with {leader} made no progress within {init_limit}")
