@@ -2,6 +2,7 @@
 
 mod beliefs;
 mod check;
+mod corrected_runs;
 mod electors;
 mod explain;
 mod frames;

@@ -17,7 +17,7 @@ use zablab_sim::recorded::StopReason;
 use zablab_sim::script::ast::{Action, Given};
 use zablab_sim::{rerun, script};
 
-fn repository(path: &str) -> PathBuf {
+pub fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
 }
 
@@ -25,16 +25,16 @@ fn released(name: &str) -> PathBuf {
     repository("tests/released/39e97078").join(name)
 }
 
-fn text(path: PathBuf) -> String {
+pub fn text(path: PathBuf) -> String {
     fs::read_to_string(path).expect("the file exists")
 }
 
-fn schedule(path: PathBuf) -> RecordedRun {
+pub fn schedule(path: PathBuf) -> RecordedRun {
     zlab::decode(&fs::read(path).expect("the file exists")).expect("the file is valid")
 }
 
 /// Returns the runs of a file whose lines have a name and a link.
-fn links(path: PathBuf) -> Vec<(String, RecordedRun)> {
+pub fn links(path: PathBuf) -> Vec<(String, RecordedRun)> {
     let run = |line: &str| {
         let (name, link) = line.split_at(line.find(zlab::LINK_PREFIX)?);
         Some((name.trim().to_owned(), zlab::from_link(link).expect("the link is valid")))
@@ -47,21 +47,21 @@ fn affected(name: &str) -> RecordedRun {
     all.find(|(other, _)| other == name).expect("the run exists").1
 }
 
-fn open(source: Source) -> (Lab, Done) {
+pub fn open(source: Source) -> (Lab, Done) {
     let mut lab = Lab::new();
     let done = lab.handle(Request::Open(source)).expect("the run opens");
     (lab, done)
 }
 
-fn open_link(run: &RecordedRun) -> (Lab, Done) {
+pub fn open_link(run: &RecordedRun) -> (Lab, Done) {
     open(Source::Link(zlab::to_link(run).expect("the run fits in a link")))
 }
 
-fn says_rerun(done: &Done) -> bool {
+pub fn says_rerun(done: &Done) -> bool {
     matches!(done.frames[0].told.first(), Some(Narration::Beat(item)) if item.tells == "rerun")
 }
 
-fn export(lab: &mut Lab) -> RecordedRun {
+pub fn export(lab: &mut Lab) -> RecordedRun {
     let done = lab.handle(Request::Export { r#as: ExportFormat::Zlab }).expect("the run exports");
     let Payload::Data(link) = done.more else { panic!("no link") };
     zlab::from_link(&link).expect("the link is valid")
@@ -76,7 +76,7 @@ fn ends_with(lab: &mut Lab, done: &Done, branch: usize, predicate: &str) -> bool
 }
 
 /// Returns the parent and the actions of each branch, except for waits and faults of one message.
-fn outline(run: &RecordedRun) -> Vec<(Option<usize>, Vec<String>)> {
+pub fn outline(run: &RecordedRun) -> Vec<(Option<usize>, Vec<String>)> {
     let action = |it: &Move| match it {
         Move::Act(Action::Wait(_) | Action::Hold(..) | Action::Lose(..) | Action::Release(_)) => {
             None

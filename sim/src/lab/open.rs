@@ -26,10 +26,13 @@ pub(super) fn open_script(text: &str) -> Result<(InteractiveRun, Output), Proble
 /// Runs a script to its end and opens the result at position 0.
 pub(super) fn script_run_to_end(text: &str) -> Result<(InteractiveRun, Output), Problem> {
     let script = parse_script(text)?;
-    match rerun::convert_script(&script) {
-        Some(converted) => play(&converted.script).map(mark_as_rerun),
-        None => play(&script),
+    if let Some(converted) = rerun::convert_script_with_deleted_rule(&script) {
+        return play(&converted.script).map(mark_as_rerun);
     }
+    play(&script).or_else(|problem| match rerun::convert_script_with_correction(&script) {
+        Some(converted) => play(&converted.script).map(mark_as_rerun),
+        None => Err(problem),
+    })
 }
 
 fn play(script: &Script) -> Result<(InteractiveRun, Output), Problem> {
@@ -63,7 +66,15 @@ pub(super) fn open_share_link(
         true => exercise::open_recording(file),
         false => from_recording(file, whole),
     };
-    let Some(converted) = rerun::convert_run(&file) else { return open(&file) };
+    let stored = open(&file);
+    let is_same = stored.as_ref().is_ok_and(|(_, output)| {
+        matches!(output.more, Payload::Value(true) | Payload::Exercise(_, true))
+    });
+    if is_same && !rerun::may_convert_despite_hash(&file) {
+        return stored;
+    }
+
+    let Some(converted) = rerun::convert_run(&file) else { return stored };
     let (run, mut output) = open(&converted)?;
     if let Payload::Exercise(exercise, _) = &mut output.more {
         // Saved answers and hand-in codes identify an exercise by its link.

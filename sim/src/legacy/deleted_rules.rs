@@ -23,7 +23,7 @@ use crate::world::World;
 
 /// How surely an earlier release applied a deleted rule.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub(super) enum Evidence {
+pub(crate) enum Evidence {
     #[default]
     None,
     /// The rule applied, but may have made no difference.

@@ -2,6 +2,7 @@
 
 use zablab_core::sorted::{SortedMap, SortedSet};
 
+use super::corrections::CorrectionDetector;
 use super::deleted_rules::{Detector, Evidence, has_proposal_in_election};
 use super::joiners::JoinerDetector;
 use crate::formats::trace_json::TraceHash;
@@ -24,8 +25,13 @@ pub(super) struct Replay {
     scheduler: ScriptScheduler,
     detector: Detector,
     joiners: JoinerDetector,
+    corrections: CorrectionDetector,
     /// The strongest evidence of a deleted rule since this field was last reset.
     pub(super) evidence: Evidence,
+    /// The same for behavior that has been corrected.
+    pub(super) corrected: Evidence,
+    /// Whether an action could not be executed as it was stored.
+    pub(super) has_altered_action: bool,
     pub(super) hash: TraceHash,
 }
 
@@ -44,7 +50,10 @@ impl Player {
             hash: TraceHash::new(world.revision()).with(&world.take_events()),
             detector: Detector::new(&world),
             joiners: JoinerDetector::new(&world),
+            corrections: CorrectionDetector::default(),
             evidence: Evidence::None,
+            corrected: Evidence::None,
+            has_altered_action: false,
             scheduler,
         };
         Ok(Player { world, clients: start.clients, rules: MessageRules::default(), observer })
@@ -60,7 +69,10 @@ impl Player {
                     self.apply(&step);
                 }
             }
-            Move::Act(action) => drop(execute_if_possible(self, action)?),
+            Move::Act(action) => {
+                let executed = execute_if_possible(self, action)?;
+                self.observer.has_altered_action |= executed.as_ref() != Some(action);
+            }
             Move::Step(exact) => self.apply(&exact.step()),
         }
         Ok(())
@@ -71,8 +83,11 @@ impl StepObserver for Replay {
     fn on_step(&mut self, _: Step, world: &World, events: &[TraceEvent]) {
         if !world.revision().matches_zookeeper() {
             self.evidence = self.evidence.max(self.detector.observe(world, events));
-        } else if has_proposal_in_election(world) {
-            self.evidence = self.evidence.max(Evidence::Possible);
+        } else {
+            if has_proposal_in_election(world) {
+                self.evidence = self.evidence.max(Evidence::Possible);
+            }
+            self.corrected = self.corrected.max(self.corrections.observe(events));
         }
         self.evidence = self.evidence.max(self.joiners.observe(world, events));
         self.hash = self.hash.with(events);

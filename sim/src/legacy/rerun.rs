@@ -2,23 +2,25 @@
 //!
 //! Revisions 1 to 3 had rules for differing member lists and damaged logs that ZooKeeper lacks, and
 //! revisions 1 to 4 had rules for `reconfig`. A run that used one cannot be replayed, so its
-//! actions are performed again on today's protocol. All other runs keep their revision. See
+//! actions are performed again on today's protocol. So are those of a run that met a fault which
+//! has been corrected in revision 4. All other runs keep their revision. See
 //! `docs/develop/formats.md`.
 
 use zablab_core::config::Revision;
 
+use super::corrections::{CorrectionDetector, is_uncorrected};
 use super::deleted_rules::Evidence;
 use super::player::{Player, Visit, actions, walk};
 use super::retime::retime;
-use crate::formats::zlab::{Branch, BranchPosition, RecordedRun};
+use crate::formats::zlab::{Branch, BranchPosition, Move, RecordedRun};
 use crate::script::Failure;
 use crate::script::ast::{Action, Command, Given, Line, Script};
 use crate::script::runner::{CompletedRun, LenientRun, play_leniently};
+use crate::timeline::{BranchId, Timeline};
 
 /// The message for a run that has been converted.
-pub const NOTICE: &str = "this run depends on rules for member lists or damaged logs that ZooKeeper \
-                          lacks and Zablab has deleted; it was rerun on today's protocol, and may \
-                          end differently";
+pub const NOTICE: &str = "this run meets behavior that has changed since an earlier release; it was \
+                          rerun on today's protocol, and may end differently";
 
 /// A script that has been rerun on the current revision.
 #[derive(Debug)]
@@ -33,14 +35,37 @@ pub struct ConvertedScript {
 }
 
 /// Returns a run with the same settings, actions and branches on the current revision, if `run`
-/// depends on a deleted rule. Returns `None` for any other run, including an invalid one.
+/// depends on a deleted rule or on corrected behavior. Returns `None` for any other run, including
+/// an invalid one.
 pub fn convert_run(run: &RecordedRun) -> Option<RecordedRun> {
-    if !may_depend_on_deleted_rule(&run.given, actions(run)) {
+    let may_use_deleted_rule = may_depend_on_deleted_rule(&run.given, actions(run));
+    if !may_use_deleted_rule && !has_current_rules(&run.given) {
         return None;
     }
 
-    let Findings { is_same, up_to_cursor, elsewhere } = examine(run).ok()?;
-    let is_affected = match (is_same, up_to_cursor) {
+    let found = examine(run).ok()?;
+    let is_affected = may_use_deleted_rule && depends_on_deleted_rule(run, &found)
+        || depends_on_correction(run, &found);
+    if !is_affected {
+        return None;
+    }
+    retime(run, on_latest_revision(&run.given)).ok()
+}
+
+/// Returns whether [`convert_run`] may convert a run although it replays with its stored hash. For
+/// any other run, a caller saves time by trying the replay first.
+pub(crate) fn may_convert_despite_hash(run: &RecordedRun) -> bool {
+    may_depend_on_deleted_rule(&run.given, actions(run))
+        || has_current_rules(&run.given) && is_uncorrected(&run.core) && has_unhashed_moves(run)
+}
+
+fn has_unhashed_moves(run: &RecordedRun) -> bool {
+    !matches!(&run.branches[..], [only] if only.units() == run.cursor.position)
+}
+
+fn depends_on_deleted_rule(run: &RecordedRun, found: &Findings) -> bool {
+    let Places { up_to_cursor, elsewhere } = found.deleted;
+    match (found.is_same, up_to_cursor) {
         // No earlier release can have written this trace.
         (true, Evidence::Certain) => false,
         // Today's runs have this revision too, so a mere difference in timing is tolerated.
@@ -48,23 +73,55 @@ pub fn convert_run(run: &RecordedRun) -> Option<RecordedRun> {
         (true, _) => elsewhere > Evidence::None,
         // The hash alone proves nothing: other corrections have changed traces, too.
         (false, _) => up_to_cursor.max(elsewhere) > Evidence::None,
-    };
-    if !is_affected {
-        return None;
     }
-    retime(run, on_latest_revision(&run.given)).ok()
 }
 
-/// Reruns a script on the current revision, if it depends on a deleted rule. Returns `None` for any
-/// other script, including an invalid one.
+/// Today's runs meet the same situations, so the run must also show that it is an older one.
+fn depends_on_correction(run: &RecordedRun, found: &Findings) -> bool {
+    let Places { up_to_cursor, elsewhere } = found.corrected;
+    if !found.is_same {
+        return up_to_cursor > Evidence::None;
+    }
+    if found.has_altered_action {
+        return up_to_cursor.max(elsewhere) > Evidence::None;
+    }
+    is_uncorrected(&run.core) && elsewhere == Evidence::Certain
+}
+
+/// Reruns a script on the current revision, if it depends on a deleted rule or on corrected
+/// behavior. Returns `None` for any other script, including an invalid one.
 pub fn convert_script(script: &Script) -> Option<ConvertedScript> {
-    let mut given = Vec::new();
+    convert_script_with_deleted_rule(script).or_else(|| convert_script_with_correction(script))
+}
+
+/// Plays a script to its end, if a line fails after the run has met corrected behavior. A script
+/// has neither a hash nor a version, so only such a failure suggests that it is an older one.
+pub(crate) fn convert_script_with_correction(script: &Script) -> Option<ConvertedScript> {
+    if !has_current_rules(&given_lines(script)) {
+        return None;
+    }
+
+    let rerun = play_leniently(script).ok()?;
+    let (first_failure, _) = rerun.failures.first()?;
+    let lines = rerun.script.lines.iter().filter(|line| line.number <= *first_failure);
+    let beginning = Script { lines: lines.cloned().collect() };
+    let moves = play_leniently(&beginning).ok()?.played.moves;
+    if examine_moves(given_lines(script), moves)?.corrected.up_to_cursor != Evidence::Certain {
+        return None;
+    }
+
+    let LenientRun { script, played, failures } = rerun;
+    Some(ConvertedScript { script, played, failures })
+}
+
+/// Reruns a script on the current revision, if it depends on a deleted rule.
+pub(crate) fn convert_script_with_deleted_rule(script: &Script) -> Option<ConvertedScript> {
+    let given = given_lines(script);
     let mut actions = Vec::new();
     let mut has_checks = false;
     for line in &script.lines {
         has_checks |= line.expected.is_some();
         match &line.command {
-            Command::Given(setting) => given.push(setting.clone()),
             Command::Act(action) => actions.push(action),
             Command::Expect(_) | Command::ExpectBroken(_) => has_checks = true,
             _ => {}
@@ -80,21 +137,9 @@ pub fn convert_script(script: &Script) -> Option<ConvertedScript> {
     let may_be_new = has_current_rules(&given);
     let is_confirmed = has_checks && failures.is_empty();
 
-    let branch = Branch { from: None, moves: played.moves };
-    let run = RecordedRun {
-        core: String::new(),
-        given,
-        cursor: BranchPosition { branch: 0, position: branch.units() },
-        branches: vec![branch],
-        select: None,
-        tab: None,
-        lesson: None,
-        hash: 0,
-    };
-
     // A script has no hash, but its own checks show whether a rule made a difference. An edited
     // list nearly always does, also on a server that has no peer to report it.
-    match examine(&run).ok()?.up_to_cursor {
+    match examine_moves(given, played.moves)?.deleted.up_to_cursor {
         Evidence::None => return None,
         Evidence::Possible if may_be_new => return None,
         Evidence::Certain if may_be_new && is_confirmed => return None,
@@ -112,9 +157,28 @@ pub fn convert_script(script: &Script) -> Option<ConvertedScript> {
     Some(ConvertedScript { script, played, failures })
 }
 
-/// Returns whether the simulated branches of a recording may depend on a deleted rule.
-pub(crate) fn has_affected_branches(run: &RecordedRun, revision: Revision) -> bool {
-    may_depend_on_deleted_rule(&[Given::Revision(revision)], actions(run))
+fn given_lines(script: &Script) -> Vec<Given> {
+    let given = script.lines.iter().filter_map(|line| match &line.command {
+        Command::Given(given) => Some(given.clone()),
+        _ => None,
+    });
+    given.collect()
+}
+
+/// Returns whether the simulated branches of a recording may depend on a deleted rule or on
+/// corrected behavior. They have been replayed into `timeline`.
+pub(crate) fn has_affected_branches(run: &RecordedRun, timeline: &Timeline) -> bool {
+    let revision = timeline.origin().revision();
+    if may_depend_on_deleted_rule(&[Given::Revision(revision)], actions(run)) {
+        return true;
+    }
+
+    let meets_correction = |branch: BranchId| {
+        let mut detector = CorrectionDetector::default();
+        timeline.replay(branch, 0, usize::MAX, |_, _, events| _ = detector.observe(events));
+        detector.has_found()
+    };
+    revision.matches_zookeeper() && meets_correction(BranchId(run.cursor.branch))
 }
 
 /// Returns false if no deleted rule can apply, so that most runs are replayed only once.
@@ -160,9 +224,41 @@ fn on_latest_revision(given: &[Given]) -> Vec<Given> {
 struct Findings {
     /// Whether the trace has the stored hash.
     is_same: bool,
+    /// Whether an action could not be executed as it was stored.
+    has_altered_action: bool,
+    deleted: Places,
+    corrected: Places,
+}
+
+/// The strongest evidence in each part of a run.
+#[derive(Clone, Copy, Default)]
+struct Places {
     up_to_cursor: Evidence,
     /// The evidence after the cursor and on other branches.
     elsewhere: Evidence,
+}
+
+impl Places {
+    fn add(&mut self, evidence: Evidence, is_hashed: bool) {
+        let total = if is_hashed { &mut self.up_to_cursor } else { &mut self.elsewhere };
+        *total = evidence.max(*total);
+    }
+}
+
+/// Examines the moves of a script.
+fn examine_moves(given: Vec<Given>, moves: Vec<Move>) -> Option<Findings> {
+    let branch = Branch { from: None, moves };
+    let run = RecordedRun {
+        core: String::new(),
+        given,
+        cursor: BranchPosition { branch: 0, position: branch.units() },
+        branches: vec![branch],
+        select: None,
+        tab: None,
+        lesson: None,
+        hash: 0,
+    };
+    examine(&run).ok()
 }
 
 fn examine(run: &RecordedRun) -> Result<Findings, Failure> {
@@ -182,8 +278,9 @@ fn examine(run: &RecordedRun) -> Result<Findings, Failure> {
             Visit::Branch => left = hashed.next().unwrap_or(0),
             Visit::Unit(unit) => {
                 player.play(unit)?;
-                let total = if left > 0 { &mut found.up_to_cursor } else { &mut found.elsewhere };
-                *total = std::mem::take(&mut player.observer.evidence).max(*total);
+                found.deleted.add(std::mem::take(&mut player.observer.evidence), left > 0);
+                found.corrected.add(std::mem::take(&mut player.observer.corrected), left > 0);
+                found.has_altered_action |= player.observer.has_altered_action;
                 left = left.saturating_sub(1);
             }
             Visit::Place(place) if place == run.cursor => {

@@ -28,6 +28,7 @@ pub(super) fn replay_input(
         && let Some(clients) = follower.world().real_clients()
     {
         let piece = chunk.split_to(clients.frame_remainder((sid, conn), &chunk));
+        follower.head.corrections.on_client_bytes(sid, piece.len());
         run(follower, ClientOperation::Send((sid, conn), piece.clone()))?;
         run(follower, ClientOperation::Input(sid, Input::Bytes { conn, chunk: piece }))?;
     }

@@ -4,6 +4,7 @@ use zablab_core::types::ServerId;
 
 use super::markers::Markers;
 use super::stop::Stop;
+use crate::legacy::corrections::CorrectionDetector;
 use crate::step::Step;
 use crate::timeline::{BranchId, Timeline};
 use crate::trace::TraceEvent;
@@ -30,11 +31,14 @@ pub(super) struct Head {
     pub(super) operations: u64,
     /// The number of operations in the timeline's steps.
     pub(super) stored: usize,
+    /// Explains a divergence of a recording that an earlier release has made.
+    pub(super) corrections: CorrectionDetector,
 }
 
 impl Head {
     pub(super) fn new(world: World) -> Head {
-        Head { world, silent: Vec::new(), operations: 0, stored: 0 }
+        let corrections = CorrectionDetector::default();
+        Head { world, silent: Vec::new(), operations: 0, stored: 0, corrections }
     }
 
     /// Returns true if the timeline must forget steps before another record is replayed.
@@ -61,7 +65,7 @@ impl Follower<'_> {
 
     /// Runs an operation. If it emits trace events, it ends a step.
     pub(super) fn run(&mut self, operation: Operation) -> Result<(), Stop> {
-        let Head { world, silent, operations, stored } = &mut *self.head;
+        let Head { world, silent, operations, stored, corrections } = &mut *self.head;
 
         // The timeline forgets steps only between records, so the last one may overfill it.
         if self.timeline.len(BranchId::ROOT) as u64 >= 2 * STEPS_MAX {
@@ -82,6 +86,7 @@ impl Follower<'_> {
             let events = world.end_recorded_step();
             (self.visit)(world, &step, &events);
             self.markers.on_step(world, &events);
+            corrections.observe(&events);
             *stored += silent.len();
             self.timeline.push_recorded(step, std::mem::take(silent).into(), world);
         }

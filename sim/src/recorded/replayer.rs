@@ -14,6 +14,7 @@ use super::stop::{Stop, StopReason};
 use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
 use crate::fault::Fault;
 use crate::ids::Host;
+use crate::legacy::corrections;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use crate::world::recorded::Operation;
@@ -31,6 +32,8 @@ pub(crate) struct Replayer {
     /// `None` before the first record, and after the replay has stopped.
     head: Option<Head>,
     announcements: Announcements,
+    /// Whether the recording is from a release whose servers have been corrected since.
+    is_uncorrected: bool,
     /// The Unix time in µs at which the recording began.
     started_us: u64,
     /// The time of the last record that was replayed.
@@ -96,9 +99,9 @@ impl Replayer {
         self.replace_ordinary_end(Stop::damaged(why));
     }
 
-    /// Reports that the saved branches have run without a protocol rule that they depended on.
+    /// Reports that the saved branches depended on behavior that has changed.
     pub(crate) fn report_rerun_branches(&mut self) {
-        let message = "the simulated branches were rerun without a deleted protocol rule";
+        let message = "the simulated branches met behavior that has changed since, and were rerun";
         self.replace_ordinary_end(Stop::new(StopReason::Rerun, message));
     }
 
@@ -119,10 +122,11 @@ impl Replayer {
         let opened = match self.read() {
             Ok(Some(Record {
                 time_us,
-                content: Content::Ensemble { revision, configs, .. },
+                content: Content::Ensemble { revision, release, configs },
                 ..
             })) if time_us <= TIME_MAX => {
                 self.started_us = time_us;
+                self.is_uncorrected = corrections::is_uncorrected(&release);
                 ensemble::initial_world(&configs, revision, WallMs((time_us / 1000) as i64))
             }
             Ok(Some(_)) => Err(Stop::damaged("the first record is invalid")),
@@ -183,8 +187,13 @@ impl Replayer {
             Err(stop) => {
                 timeline.discard_recorded(len);
                 self.markers.truncate(steps);
+
+                // The events do not show every case in which an earlier release throttled clients.
+                let has_changed = self.announcements.has_deleted_rule
+                    || head.corrections.has_found()
+                    || self.is_uncorrected;
                 let stop = match stop.reason {
-                    StopReason::Diverged if self.announcements.has_deleted_rule => {
+                    StopReason::Diverged if has_changed => {
                         Stop { server: stop.server, ..Stop::outdated() }
                     }
                     _ => stop,

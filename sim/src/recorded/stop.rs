@@ -38,9 +38,9 @@ pub enum StopReason {
     Limit,
     /// A replayed server behaved differently than the real one.
     Diverged,
-    /// The replay diverged because the real servers applied a protocol rule that has been deleted.
+    /// The replay diverged because the behavior of the recorded release has changed since.
     Outdated,
-    /// The whole recording was replayed, but its saved branches ran without such a rule.
+    /// The whole recording was replayed, but its saved branches met such a change.
     Rerun,
     /// The file is not a recording, or is damaged or truncated.
     Damaged,
@@ -60,11 +60,10 @@ impl Stop {
         Stop { server: Some(server), ..Stop::new(StopReason::Diverged, message) }
     }
 
-    /// Creates the stop for a recording that depends on a deleted protocol rule.
+    /// Creates the stop for a recording that depends on behavior that has changed.
     pub(super) fn outdated() -> Stop {
-        let message = "the rest cannot be replayed: it depends on rules for member lists or damaged \
-                       logs that ZooKeeper lacks and Zablab has deleted; use the release that \
-                       made the recording";
+        let message = "the rest cannot be replayed: it depends on behavior that has changed since \
+                       the release that made the recording; use that release";
         Stop::new(StopReason::Outdated, message)
     }
 

@@ -1,4 +1,4 @@
-// A stored run that depends on a deleted protocol rule is rerun on today's protocol when it opens.
+// A stored run that depends on changed behavior is rerun on today's protocol when it opens.
 import type { Done } from "./types";
 
 /** Removes the item with which the response to `open` reports a rerun. True if there was one. */

@@ -22,7 +22,7 @@ const LAYERS: [(&str, &str); 3] = [
          simulation::{reconnect_traits,scheduler,console,client,paxos,sites,sim_config,trace,link} \
          legacy invariants simulation::{io,node,world,timeline} simulation formats::trace_json \
          script formats::zlab script::execution::runner \
-         legacy::{deleted_rules,joiners,player,retime,rerun} \
+         legacy::{deleted_rules,corrections,joiners,player,retime,rerun} \
          script::execution::saved_run formats recorded lab::frames fuzz check why lab typescript",
     ),
     (
@@ -38,7 +38,8 @@ const LAYERS: [(&str, &str); 3] = [
 /// The simulator's modules that may import `legacy`, because they read stored scripts and runs.
 const READERS_OF_OLD_FORMATS: &str = "legacy formats script::{parsing,execution::{events,runner}} \
     script::{execution::saved_run,syntax::{fault_budget,vocabulary}} fuzz::coverage \
-    recorded::servers lab::{editor::document,legacy_responses,live::saved_branches,open}";
+    recorded::{follower,replayer,servers} \
+    lab::{editor::document,legacy_responses,live::saved_branches,open}";
 
 /// Returns a problem for each import from a higher layer, and for each unlisted module.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {

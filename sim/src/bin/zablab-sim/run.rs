@@ -122,6 +122,9 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
         && let Some(converted) = rerun::convert_script(&script)
     {
         print_warnings(path, &script::play_with_warnings(&converted.script, false).1);
+        if !input::names_latest_revision(&script) {
+            warn_about_old_revision(path, options)?;
+        }
         return report_rerun(path, &converted, options);
     }
     let (result, warnings) = script::play_with_warnings(&script, !options.rewrite);
@@ -141,15 +144,20 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
     Ok(summary(&played))
 }
 
-/// Reports a script that has run on the current revision instead of its own.
-fn report_rerun(path: &Path, rerun: &ConvertedScript, options: &Options) -> Result<String, String> {
+/// Reports that a script has run on the current revision instead of its own.
+fn warn_about_old_revision(path: &Path, options: &Options) -> Result<(), String> {
     let given = format!("`given revision {}`", Revision::LATEST.number());
     if options.rewrite {
         return Err(format!("cannot rewrite a run of deleted protocol rules: use {given}"));
     }
 
-    eprintln!("{}: {}", path.display(), rerun::NOTICE);
     eprintln!("{}: output blocks are not compared unless the script has {given}", path.display());
+    Ok(())
+}
+
+/// Reports a script that has been rerun, and the lines that no longer hold.
+fn report_rerun(path: &Path, rerun: &ConvertedScript, options: &Options) -> Result<String, String> {
+    eprintln!("{}: {}", path.display(), rerun::NOTICE);
     print_trace(&rerun.played.events, options);
     print_link(options, || script::record(&rerun.script, &rerun.played))?;
 

@@ -63,7 +63,7 @@ impl SavedBranches {
     }
 
     /// Adds the branches to a run that has only its recorded steps, and moves to the cursor.
-    /// Returns false if they differ from the saved ones because of a deleted protocol rule.
+    /// Returns false if they differ from the saved ones because the protocol has changed.
     pub(super) fn restore(&self, run: &mut InteractiveRun) -> Result<bool, Problem> {
         let file = &self.file;
         let length = run.timeline.len(BranchId::ROOT);
@@ -78,7 +78,7 @@ impl SavedBranches {
         restore::replay_branches(run, file, vec![(0..=length).collect()])?;
         match run.hash().agrees_with(file.hash) {
             true => Ok(true),
-            false if has_affected_branches(file, run.timeline.origin().revision()) => Ok(false),
+            false if has_affected_branches(file, &run.timeline) => Ok(false),
             false => Err(run_error("they do not replay as they were saved")),
         }
     }

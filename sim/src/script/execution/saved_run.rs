@@ -45,14 +45,20 @@ pub(crate) fn build_recording(script: &Script, moves: Vec<Move>, hash: u64) -> R
 }
 
 /// Replays a recorded run up to its cursor. Steps that are not enabled are skipped. A run that
-/// depends on a deleted protocol rule is [rerun](crate::rerun), and is then not the `same`.
+/// depends on behavior that has changed is [rerun](crate::rerun), and is then not the `same`.
 ///
 /// # Errors
 /// Fails if the initial state is invalid or an action cannot be executed.
 pub fn open(run: &RecordedRun) -> Result<Replay, Failure> {
+    let stored = replay(run);
+    let is_same = stored.as_ref().is_ok_and(|stored| stored.same);
+    if is_same && !rerun::may_convert_despite_hash(run) {
+        return stored;
+    }
+
     match rerun::convert_run(run) {
         Some(converted) => Ok(Replay { same: false, ..replay(&converted)? }),
-        None => replay(run),
+        None => stored,
     }
 }
 

@@ -1,0 +1,98 @@
+//! The runs and recordings of release 1ab33d82. Those that meet a fault which has since been
+//! corrected in revision 4 are rerun, and all others replay step for step.
+
+use std::fs;
+use std::path::PathBuf;
+
+use zablab_core::config::Revision;
+use zablab_sim::formats::trace_json::TraceHash;
+use zablab_sim::formats::zlab::{BranchPosition, RecordedRun};
+use zablab_sim::lab::messages::{Payload, Source};
+use zablab_sim::recorded::{self, StopReason};
+use zablab_sim::{rerun, script};
+
+use crate::rerun::{
+    export, links, open, open_link, outline, repository, says_rerun, schedule, text,
+};
+
+fn released(name: &str) -> PathBuf {
+    repository("tests/released/1ab33d82").join(name)
+}
+
+/// Returns the stored runs, and whether each meets a corrected fault.
+fn runs() -> Vec<(String, RecordedRun, bool)> {
+    let runs = links(released("corrections.txt"));
+    assert_eq!(runs.len(), 7);
+    let classify = |(name, run): (String, _)| {
+        let is_affected = !name.starts_with("unaffected");
+        (name, run, is_affected)
+    };
+    runs.into_iter().map(classify).collect()
+}
+
+/// Moves the cursor to the start, so that the hash covers no step.
+fn rewind(run: RecordedRun, core: &str) -> RecordedRun {
+    let mut start = RecordedRun { cursor: BranchPosition { branch: 0, position: 0 }, ..run };
+    let events = script::open(&start).expect("the run opens").played.events;
+    start.hash = TraceHash::new(Revision::LATEST).with(&events).value();
+    RecordedRun { core: core.to_owned(), ..start }
+}
+
+#[test]
+fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
+    for (name, stored, is_affected) in runs() {
+        assert_eq!(script::open(&stored).expect("the run opens").same, !is_affected, "{name}");
+        let (mut lab, done) = open_link(&stored);
+        assert_eq!(says_rerun(&done), is_affected, "{name}");
+
+        let converted = rerun::convert_run(&stored);
+        assert_eq!(outline(converted.as_ref().unwrap_or(&stored)), outline(&stored), "{name}");
+
+        // Once saved again, it is an ordinary run.
+        let (_, again) = open_link(&export(&mut lab));
+        assert!(!says_rerun(&again) && again.more == Payload::Value(true), "{name}");
+    }
+}
+
+#[test]
+fn after_the_cursor_the_version_tells_an_old_run_from_a_new_one() {
+    for (name, stored, is_affected) in runs() {
+        let today = rerun::convert_run(&stored).unwrap_or(stored);
+        let new = rewind(today.clone(), env!("CARGO_PKG_VERSION"));
+        assert_eq!(rerun::convert_run(&new), None, "{name}");
+        assert_eq!(says_rerun(&open_link(&rewind(today, "0.1.0")).1), is_affected, "{name}");
+    }
+}
+
+#[test]
+fn a_script_is_rerun_only_if_a_line_fails_after_a_corrected_fault() {
+    let is_rerun = |text: &str| {
+        rerun::convert_script(&script::parse(text).expect("the script is valid")).is_some()
+    };
+    let old = text(released("blocked-quorum-port.txt"));
+    assert!(is_rerun(&old));
+
+    let new = text(repository("lessons/scenarios/availability/blocked-quorum-port.txt"));
+    assert!(!is_rerun(&new));
+    assert!(!is_rerun(&new.replace("mark timeout", "expect leads(1)")));
+
+    // The lab checks no expectations, but needs every wait to end.
+    let waits = old.replace("expect leads(3)", "run until leads(3) within 60s");
+    assert!(says_rerun(&open(Source::Played(waits)).1));
+    assert!(!says_rerun(&open(Source::Played(new)).1));
+}
+
+#[test]
+fn a_stall_that_zookeeper_shares_replays_and_violates_nothing() {
+    let replay = script::open(&schedule(released("new-voter-in-later-round.zlab")));
+    let replay = replay.expect("the run opens");
+    assert!(replay.same);
+    assert_eq!(replay.played.timeline.world().clone().finish(), []);
+}
+
+#[test]
+fn a_recording_is_replayed_up_to_a_corrected_fault() {
+    let file = fs::read(released("resumed-session.zrec")).expect("the file exists");
+    let replay = recorded::replay(&file, |_| {}).expect("the recording opens");
+    assert_eq!(replay.stop.reason, StopReason::Outdated);
+}
