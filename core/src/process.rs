@@ -124,7 +124,7 @@ pub enum Input {
         chunk: Bytes,
     },
     /// The first `through` bytes sent on a connection were flushed to the operating system. A
-    /// driver repeats this input if a paused client still sends data, which keeps its session alive.
+    /// driver repeats this input if a paused client still sends, which keeps its session alive.
     Drained {
         /// The connection id.
         conn: ConnId,

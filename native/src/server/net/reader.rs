@@ -107,11 +107,12 @@ impl Reader {
         let mut has_sent = true;
         let mut has_ended = false;
         loop {
+            let has_room = self.read_ahead.has_room() && !has_ended;
             tokio::select! {
                 biased;
                 _ = self.may_read.wait_for(|may_read| *may_read) => return Ok(()),
                 () = sleep_until(next_check) => {}
-                ready = self.stream.readable(), if self.read_ahead.has_room() && !has_ended => ready?,
+                ready = self.stream.readable(), if has_room => ready?,
             }
 
             if Instant::now() >= next_check {
