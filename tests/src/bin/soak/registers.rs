@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use zablab_core::client::{CallError, CallId};
 use zablab_core::prng::Prng;
 use zablab_core::types::MonoTime;
-use zablab_core::wire::client::Request;
+use zablab_core::wire::client::{CreateMode, MultiOp, Request};
 use zablab_sim::client::{Call, Outcome};
 use zablab_tests::linearizability::{self, STEPS_MAX, register_path};
 
@@ -83,6 +83,7 @@ impl Recorder {
             oldest = number / REQUESTS_PER_REGISTER;
             let register = oldest + prng.below(2);
             let request = linearizability::next_request(&mut prng, &self.history, register, number);
+            let request = make_persistent(request);
             // Without `sync.quorum`, a read may be stale even after a `sync`.
             if common.has_quorum_sync || !matches!(request, Request::Sync { .. }) {
                 common.unless_paused(|| self.send(request));
@@ -125,4 +126,22 @@ impl Recorder {
     fn now(&self) -> MonoTime {
         MonoTime(u64::try_from(self.began.elapsed().as_micros()).unwrap_or(u64::MAX))
     }
+}
+
+/// Makes a request's new znodes persistent. A session can expire while the writers are paused, and
+/// its ephemeral znodes would then disappear during the comparison of the trees.
+fn make_persistent(mut request: Request) -> Request {
+    let persistent = CreateMode::Persistent.to_wire();
+    match &mut request {
+        Request::Create(create) => create.flags = persistent,
+        Request::Multi(parts) => {
+            for part in parts {
+                if let MultiOp::Create(create) = part {
+                    create.flags = persistent;
+                }
+            }
+        }
+        _ => {}
+    }
+    request
 }
