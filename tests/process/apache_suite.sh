@@ -12,13 +12,14 @@ usage: apache_suite.sh ZABLAB TESTS JARS RESULTS [PATTERN]
            that its tests use (JUnit 5 with junit-platform-launcher and junit-vintage-engine,
            JUnit 4, Hamcrest, Mockito, Objenesis, Commons Collections 4, Bouncy Castle),
            and Javassist
-  RESULTS  a directory for results and logs; ZooKeeper's results in it are reused
+  RESULTS  a directory for results and logs; earlier ones in it are replaced
   PATTERN  a regular expression that selects test classes, such as 'Watch|Chroot'
 
 Maven Central has all of the jars. The tests are in
 https://repo1.maven.org/maven2/org/apache/zookeeper/zookeeper/3.9.5/
 
-Needs Linux with user namespaces, and JDK 17. JOBS classes run at once (default: 4).
+Needs Linux with user namespaces, and JDK 17. JOBS classes run at once (default: 4),
+and at most two on ZooKeeper.
 Exits with 1 if the results differ from apache/expected.txt, and with 2 if the tests cannot run.
 END
 }
@@ -84,11 +85,12 @@ stores() {
 java="java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx512m -Djdk.net.hosts.file=hosts"
 export CLASSPATH="$jars/*:$tests:$work/adapter"
 
-# run NAME COMMAND...: runs the classes that have no results in RESULTS/NAME. COMMAND starts a server.
+# run NAME COMMAND...: runs the classes, and replaces RESULTS/NAME. COMMAND starts a server.
 run() {
     name=$1
     shift
     mkdir -p "$results/$name" "claims/$name"
+    rm -f "$results/$name"/*.tsv "$results/$name"/*.log
     for _ in $(seq "$jobs"); do
         # shellcheck disable=SC2086 # $java is a command with options.
         echo "$classes" | isolated $java -Dtest.data.dir="$work/data" \
@@ -101,8 +103,9 @@ run() {
     workers=
 }
 
+run zablab "$zablab" serve
+# With more classes at once, ZooKeeper's servers start too slowly, which hides Zablab's failures.
+[ "$jobs" -le 2 ] || jobs=2
 # shellcheck disable=SC2086
 run zookeeper $java Control
-rm -f "$results"/zablab/*.tsv "$results"/zablab/*.log
-run zablab "$zablab" serve
 echo "$classes" | $java Report "$adapter/expected.txt" "$results"

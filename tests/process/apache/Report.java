@@ -3,9 +3,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Compares the results of the classes named on standard input: Report EXPECTED RESULTS */
 public final class Report {
@@ -14,40 +12,50 @@ public final class Report {
     public static void main(String[] arguments) throws IOException {
         List<Expected> differences = Expected.read(Path.of(arguments[0]), "differs");
         Path directory = Path.of(arguments[1]);
+        List<Result> zablab = new ArrayList<>();
         List<Result> control = new ArrayList<>();
-        Map<String, Result> zablab = new HashMap<>();
         for (String name : new BufferedReader(new InputStreamReader(System.in)).lines().toList()) {
+            zablab.addAll(Result.read(Result.file(directory, "zablab", name)));
             control.addAll(Result.read(Result.file(directory, "zookeeper", name)));
-            Result.read(Result.file(directory, "zablab", name)).forEach(result -> zablab.put(result.test(), result));
         }
 
-        List<String> counted = control.stream().filter(Result::passed).map(Result::test).toList();
         int passed = 0;
         int differing = 0;
-        for (String test : counted) {
-            Result result = zablab.getOrDefault(test, new Result(test, Result.Outcome.FAILED, 0, 0, "did not run"));
+        int shared = 0;
+        int inconclusive = 0;
+        int unexpected = 0;
+        for (Result result : zablab) {
+            String test = result.test();
             Expected difference = differences.stream().filter(entry -> entry.covers(test)).findFirst().orElse(null);
-            if (difference == null && result.passed()) {
-                passed++;
-            } else if (difference == null) {
-                System.out.printf("UNEXPECTED %s: %s %s%n", test, result.outcome(), result.detail());
-            } else if (result.passed()) {
+            Result failure = control.stream().filter(c -> c.failed() && c.overlaps(test)).findFirst().orElse(null);
+            if (difference != null && result.passed()) {
+                unexpected++;
                 System.out.printf("UNEXPECTED %s: passed, but expected.txt lists it%n", test);
-            } else {
+            } else if (result.passed()) {
+                passed++;
+            } else if (difference != null && result.failed()) {
                 differing++;
                 System.out.printf("differs %s: %s%n", test, difference.reason());
+            } else if (result.failed() && failure != null && failure.timedOut()) {
+                inconclusive++;
+                System.out.printf("INCONCLUSIVE %s: ZooKeeper timed out, and Zablab: %s%n", test, result.detail());
+            } else if (result.failed() && failure != null) {
+                shared++;
+            } else if (result.failed()) {
+                unexpected++;
+                System.out.printf("UNEXPECTED %s: %s%n", test, result.detail());
             }
         }
 
-        int unexpected = counted.size() - passed - differing;
-        System.out.printf("%nNot counted: %d need server internals, %d fail on ZooKeeper, %d use no server.%n",
-                count(control, Result.Outcome.INTERNAL),
-                count(control, Result.Outcome.FAILED),
-                count(control, Result.Outcome.NO_TRAFFIC));
-        System.out.printf("ZooKeeper passes %d tests. Zablab: %d passed, %d expected differences, %d unexpected.%n",
-                counted.size(), passed, differing, unexpected);
-        if (counted.isEmpty()) {
-            System.err.println("no selected test passes on ZooKeeper: see " + directory.resolve("zookeeper"));
+        System.out.printf("%n%5d pass, and use the server%n", passed);
+        System.out.printf("%5d are expected differences%n", differing);
+        System.out.printf("%5d fail on ZooKeeper too%n", shared);
+        System.out.printf("%5d fail, and time out on ZooKeeper%n", inconclusive);
+        System.out.printf("%5d need server internals%n", count(zablab, Result.Outcome.INTERNAL));
+        System.out.printf("%5d use no server%n", count(zablab, Result.Outcome.NO_TRAFFIC));
+        System.out.printf("%5d are unexpected%n", unexpected);
+        if (passed + differing + unexpected == 0) {
+            System.err.println("no selected test passes on either server: see the logs in " + directory);
             System.exit(2);
         }
         System.exit(unexpected == 0 ? 0 : 1);

@@ -33,6 +33,21 @@ record Result(String test, Outcome outcome, int exchanges, long millis, String d
         return outcome == Outcome.PASSED;
     }
 
+    boolean failed() {
+        return outcome == Outcome.FAILED;
+    }
+
+    /** Whether the failure may only mean that the server was slow. */
+    boolean timedOut() {
+        return detail.matches(
+                "(?i).*(timed out|waiting too long|giving up after|waiting for server.*expected: <true>).*");
+    }
+
+    /** Whether `name` contains this test, or is a part of it. A whole class can fail in its setup. */
+    boolean overlaps(String name) {
+        return within(test, name) || within(name, test);
+    }
+
     /** Whether `name` is this test, or the class or parameterized method that contains it. */
     static boolean within(String test, String name) {
         return test.equals(name) || test.startsWith(name + "/");

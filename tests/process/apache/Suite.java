@@ -47,14 +47,18 @@ public final class Suite implements TestExecutionListener {
 
         for (String name : new BufferedReader(new InputStreamReader(System.in)).lines().toList()) {
             Path file = Result.file(directory, server, name);
-            if (Files.exists(file) || !Path.of("claims", server, name).toFile().createNewFile()) {
+            if (!Path.of("claims", server, name).toFile().createNewFile()) {
                 continue;
             }
-            List<Result> control = Result.read(Result.file(directory, "zookeeper", name));
-            if (ServerProcess.control && Adapter.usesServer(name)) {
-                run(name, file, test -> skipped.stream().noneMatch(entry -> entry.covers(test)));
-            } else if (control.stream().anyMatch(Result::passed)) {
-                run(name, file, test -> control.stream().anyMatch(c -> c.passed() && Result.within(c.test(), test)));
+            Predicate<String> allowed = test -> skipped.stream().noneMatch(entry -> entry.covers(test));
+            if (ServerProcess.control) {
+                List<Result> failures =
+                        Result.read(Result.file(directory, "zablab", name)).stream().filter(Result::failed).toList();
+                if (!failures.isEmpty()) {
+                    run(name, file, allowed.and(test -> failures.stream().anyMatch(failure -> failure.overlaps(test))));
+                }
+            } else if (Adapter.usesServer(name)) {
+                run(name, file, allowed);
             }
         }
         // Tests leave threads behind.
