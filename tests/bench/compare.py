@@ -65,6 +65,7 @@ def start_ensemble(stack: ExitStack, command: list[str]) -> list[str]:
         data.mkdir()
         (data / "myid").write_text(str(myid))
         settings = ["tickTime=2000", "initLimit=10", "syncLimit=5", "admin.enableServer=false"]
+        settings += ["maxClientCnxns=0"]
         settings += [f"dataDir={data}", f"clientPort={port}", "clientPortAddress=127.0.0.1"]
         (data / "zoo.cfg").write_text("\n".join(settings + members))
         log = stack.enter_context((data / "server.log").open("w"))
