@@ -77,7 +77,11 @@ impl OriginTracker {
     /// has passed it on, instead of refusing it.
     pub(super) fn on_event(&mut self, server: ServerId, event: &Event) -> Option<RequestId> {
         match *event {
-            Event::RoleChanged { .. } => self.connections.retain(|(at, _), _| *at != server),
+            Event::RoleChanged { .. } => {
+                self.connections.retain(|(at, _), _| *at != server);
+                // A leader without zxids ends its role instead of proposing the request.
+                self.take_arrival(server);
+            }
             Event::SessionAttached { session, .. } => {
                 self.handshakes += 1;
                 self.connections.insert((server, session), self.handshakes);

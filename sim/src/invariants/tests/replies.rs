@@ -3,7 +3,7 @@
 use expect_test::expect;
 use zablab_core::client::CallId;
 use zablab_core::trace::{Event, Role};
-use zablab_core::types::{ConnId, Xid, Zxid};
+use zablab_core::types::{ConnId, ServerId, Xid, Zxid};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
 
@@ -66,6 +66,26 @@ fn after_reused_xid(first: i64, second: i64) -> TestRun {
     run.attach(second);
     run.submit(second, 1, z(1, 3));
     run
+}
+
+/// The server then forwards a createSession, which has no `Requested` event.
+#[test]
+fn k7_forgets_a_write_that_ended_its_servers_role() {
+    let mut run = after_one_write();
+    run.attach(FOLLOWER);
+    run.request(FOLLOWER, 2, OpCode::Create);
+    run.event(
+        FOLLOWER,
+        Event::RoleChanged { role: Role::Following, leader: Some(ServerId(LEADER)) },
+    );
+    run.sent(FOLLOWER, LEADER, PacketKind::Request, Zxid::ZERO);
+
+    run.attach(FOLLOWER);
+    for (xid, zxid) in [(1, z(1, 2)), (2, z(1, 3))] {
+        run.submit(FOLLOWER, xid, zxid);
+        run.answer_write(FOLLOWER, xid, zxid);
+    }
+    assert!(!run.violated().contains(&"K7"), "{:?}", run.checker.violations());
 }
 
 #[test]
