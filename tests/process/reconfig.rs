@@ -87,9 +87,15 @@ fn a_server_that_is_restored_with_a_new_id_restarts_before_it_has_a_quorum() {
     ensemble.kill(1);
     ensemble.serve(1);
     let former = dynamic_file(&ensemble, 1);
+    let home = ensemble.server_dir(1);
+    let has_snapshot = wait_for(STARTUP_TIMEOUT, || {
+        let files = fs::read_dir(home.join("data/version-2")).ok()?;
+        let mut names = files.flatten().map(|file| file.file_name().display().to_string());
+        names.find(|name| name.starts_with("snapshot.") && name != "snapshot.0")
+    });
+    assert!(has_snapshot.is_some(), "{}", ensemble.log(1));
     ensemble.kill(1);
 
-    let home = ensemble.server_dir(1);
     let members =
         format!("{}\n{}\n", ensemble.member(2, "participant"), ensemble.member(3, "participant"));
     let settings = format!(
