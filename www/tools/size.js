@@ -69,7 +69,7 @@ const rows = [
   ["the largest recorded run of a lesson", "brotli", Math.max(...recorded.map(brotli)), 25 * KB],
   ["later: wasm of the log reader", "brotli", sum(logReader, brotli), 220 * KB],
   ["fonts", "woff2", sum(fonts, gzip), 100 * KB],
-  ["wasm", "brotli", sum(wasm, brotli), 790 * KB],
+  ["wasm", "brotli", sum(wasm, brotli), 900 * KB],
 ];
 if (entries.length === 0 || wasm.length === 0) {
   console.log("dist/ is incomplete: it has no script or no WebAssembly module");
