@@ -159,7 +159,7 @@ impl Peer {
     /// LOOKING sender's. ZooKeeper does so after every change of the configuration, by creating a
     /// new `FastLeaderElection`.
     ///
-    /// A vote without a candidate brings nobody into its round. A joining server that is ahead
+    /// A vote without a candidate moves no server to its round. A joining server that is ahead
     /// would thus ignore the voters forever, although a proposed configuration may need its vote.
     fn restart_rounds_if_ahead(&mut self, ctx: &Context, notification: &Notification) {
         let is_ahead = notification.state == PeerState::Looking

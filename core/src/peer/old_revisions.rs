@@ -33,7 +33,7 @@ pub(super) fn queues_votes_while_settling(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
 
-/// A server that adopted a configuration during an election always went on to the next round.
+/// A server that adopted a configuration during an election always started the next round.
 pub(super) fn keeps_round_of_joiner(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }

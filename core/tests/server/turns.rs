@@ -98,7 +98,7 @@ fn busy_connections_get_equal_shares() {
     (1..=40).for_each(|conn| crowd.send(conn, &write(1), 3000));
     crowd.commit();
 
-    // The first connections filled the server while nobody else was waiting.
+    // The first connections filled the server while no other was waiting.
     crowd.answered.clear();
     for _ in 0..4 {
         crowd.commit();

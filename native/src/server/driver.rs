@@ -324,7 +324,7 @@ impl Driver {
         }
     }
 
-    /// Tells the core that a paused client is alive, by repeating the last progress report.
+    /// Reports to the core that a paused client is alive, by repeating the last progress report.
     fn keep_session_alive(&mut self, conn: ConnId) {
         if let Some(ConnectionSlot::Open { reported, .. }) = self.connections.get(&conn) {
             self.handle(Input::Drained { conn, through: *reported });

@@ -28,7 +28,7 @@ fn replies_after_a_reconnect_match_zookeeper() {
             assert_eq!(replies, (1, 0), "{program:?}: a read on server {server}");
         }
 
-        // The documented limit: another server cannot tell the two writes apart.
+        // The documented limit: another server cannot distinguish the two writes.
         let replies = reconnect(&cluster, create("/a"), FIRST_LEADER, CLIENT_SERVER, create("/a"));
         assert_eq!(replies, (1, 0), "{program:?}: a write after moving");
     }
