@@ -3,6 +3,7 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 
 import { filesOfPart } from "./tests/support/part.ts";
+import { supportedBrowsers } from "./tools/browsers/plugin.ts";
 import { CHUNKS } from "./tools/chunks.ts";
 import { firstPaint } from "./tools/first-paint.ts";
 import { manual } from "./tools/manual/plugin.ts";
@@ -77,6 +78,7 @@ export default defineConfig({
   base: "./",
   plugins: [
     svelte(),
+    supportedBrowsers,
     policy,
     firstRun,
     firstPaint(),
@@ -94,8 +96,6 @@ export default defineConfig({
   // In zablab.html, a worker cannot import other files.
   worker: { format: "es", rolldownOptions: { checks: CHECKS, output: { codeSplitting: false } } },
   build: {
-    // For these browsers, the build also rewrites range media queries.
-    target: ["es2022", "safari16", "chrome111", "firefox115"],
     assetsInlineLimit: 0,
     // With one style sheet for all components, a lazily loaded script needs no further request.
     modulePreload: false,
