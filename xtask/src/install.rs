@@ -154,7 +154,7 @@ fn venv_dir() -> PathBuf {
 }
 
 /// Installs pinned packages into the virtual environment. pip stays offline if they are present.
-fn pip_install(packages: &[&str]) -> Result {
+pub fn pip_install(packages: &[&str]) -> Result {
     static VENV: Mutex<()> = Mutex::new(());
     let _guard = VENV.lock().unwrap_or_else(PoisonError::into_inner);
 
@@ -171,7 +171,7 @@ fn pip_install(packages: &[&str]) -> Result {
 }
 
 /// Installs Debian packages for one task at a time: `apt-get update` does not wait for its lock.
-fn apt_install(packages: &[&str], description: &str) -> Result {
+pub fn apt_install(packages: &[&str], description: &str) -> Result {
     static APT: Mutex<()> = Mutex::new(());
     let _guard = APT.lock().unwrap_or_else(PoisonError::into_inner);
     crate::apt::apt(packages, description)
