@@ -91,10 +91,22 @@ mod tests {
     use super::*;
     use crate::shell::output;
 
-    /// Returns the enabled features of each package that is linked into the selected ones.
-    fn features(selection: &str, edges: &str) -> Result<BTreeMap<String, BTreeSet<String>>> {
+    /// The targets for which the server is released. Dependencies differ between targets, so the
+    /// tests name each, and have the same result on every host.
+    const SERVER_TARGETS: [&str; 4] = [
+        "x86_64-unknown-linux-gnu",
+        "aarch64-unknown-linux-gnu",
+        "x86_64-apple-darwin",
+        "aarch64-apple-darwin",
+    ];
+
+    /// The names of the enabled features, by package.
+    type Features = BTreeMap<String, BTreeSet<String>>;
+
+    /// Returns the features of each package that is linked into the selected ones for `target`.
+    fn features(target: &str, selection: &str, edges: &str) -> Result<Features> {
         let mut tree = cargo();
-        tree.args(["tree", "--locked", "--prefix=none", selection]);
+        tree.args(["tree", "--locked", "--prefix=none", "--target", target, selection]);
         tree.arg(format!("--edges={edges},no-proc-macro"));
         let printed = output(tree.arg("--format={p}|{f}|"))?;
         let parse = |line: &str| {
@@ -111,11 +123,13 @@ mod tests {
     /// enable a feature that the server needs but does not ask for.
     #[test]
     fn the_server_has_the_same_features_alone_and_in_the_workspace() -> Result {
-        let alone = features("--package=zablab", "normal")?;
-        let workspace = features("--workspace", "normal")?;
-        assert!(alone.keys().any(|package| package.starts_with("zablab-core ")));
-        for (package, names) in &alone {
-            assert_eq!(Some(names), workspace.get(package), "{package}");
+        for target in SERVER_TARGETS {
+            let alone = features(target, "--package=zablab", "normal")?;
+            let workspace = features(target, "--workspace", "normal")?;
+            assert!(alone.keys().any(|package| package.starts_with("zablab-core ")));
+            for (package, names) in &alone {
+                assert_eq!(Some(names), workspace.get(package), "{package} for {target}");
+            }
         }
         Ok(())
     }
@@ -124,11 +138,14 @@ mod tests {
     /// If those enabled another feature, the programs and all between would be compiled twice.
     #[test]
     fn the_programs_have_the_same_features_with_and_without_the_tests() -> Result {
-        let without_tests = features("--workspace", "normal")?;
-        let with_tests = features("--workspace", "normal,dev")?;
-        for program in ["--package=zablab", "--package=zablab-tests"] {
-            for package in features(program, "normal")?.keys() {
-                assert_eq!(without_tests.get(package), with_tests.get(package), "{package}");
+        for target in SERVER_TARGETS {
+            let without_tests = features(target, "--workspace", "normal")?;
+            let with_tests = features(target, "--workspace", "normal,dev")?;
+            for program in ["--package=zablab", "--package=zablab-tests"] {
+                for package in features(target, program, "normal")?.keys() {
+                    let expected = without_tests.get(package);
+                    assert_eq!(with_tests.get(package), expected, "{package} for {target}");
+                }
             }
         }
         Ok(())
