@@ -19,6 +19,7 @@ import {
   plainImports,
   policy,
 } from "./tools/plugins.ts";
+import { IS_PREVIEW, preview } from "./tools/preview.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
 
 /**
@@ -89,8 +90,9 @@ export default defineConfig({
     plainImports,
     noHydration,
     constantExports,
-    offline,
-    singleFile,
+    preview,
+    // These two contain the log reader.
+    IS_PREVIEW ? [] : [offline, singleFile],
     compressed,
   ],
   // In zablab.html, a worker cannot import other files.
