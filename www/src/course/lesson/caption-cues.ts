@@ -57,7 +57,9 @@ function eventOf({ narration, noise, position }: Frame, { parts, speed }: Pace):
     topic === "Any" || PARTS[topic].some((part) => parts.has(part));
   // Of equally important items, the first is the cause of the others.
   const find = (is: "Decisive" | "Supporting"): Narration | undefined =>
-    mostImportant(narration.toReversed().filter(({ cue }) => cue.is === is && isShown(cue.topic)));
+    mostImportant(
+      [...narration].reverse().filter(({ cue }) => cue.is === is && isShown(cue.topic)),
+    );
   if (noise) return null;
   const decisive = find("Decisive");
   const item = decisive ?? (speed === "full" ? find("Supporting") : undefined);

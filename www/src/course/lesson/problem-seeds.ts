@@ -24,7 +24,7 @@ const isRelabeling = ({ isRange, picks, size }: Drawn): boolean =>
 export const setupOf = (template: string, seed: number): string =>
   generatePractice(template, seed)
     .drawn.filter((line) => !isRelabeling(line))
-    .map(({ picks }) => picks.toSorted().join())
+    .map(({ picks }) => [...picks].sort().join())
     .join(" ");
 
 /** Returns the answer's key and, if that stands for a drawn server, the server. */

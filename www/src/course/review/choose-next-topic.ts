@@ -85,7 +85,7 @@ export function chooseTopic(
   random = Math.random,
 ): Standing | undefined {
   const lastAsked = ({ topic }: Standing): number => asked.findIndex((one) => one.topic === topic);
-  const queue = topics.toSorted((a, b) => lastAsked(a) - lastAsked(b));
+  const queue = [...topics].sort((a, b) => lastAsked(a) - lastAsked(b));
   const due = queue.filter((one) => lastAsked(one) < Math.max(0, asked.length - SPACING));
   const weak = due.find(({ level }) => level === "weak");
   const others = due.filter(({ level }) => level !== "weak");

@@ -48,7 +48,7 @@ export function keyMomentOf(
 }
 
 const mainItem = (narration: readonly Narration[]): Narration[] =>
-  narration.toSorted((a, b) => a.importance - b.importance).slice(-1);
+  [...narration].sort((a, b) => a.importance - b.importance).slice(-1);
 
 const hostsOf = ({ host, args }: Narration): Set<Host> =>
   new Set(

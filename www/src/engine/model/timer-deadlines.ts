@@ -120,7 +120,7 @@ export function sessionDeadlines(
   sessionOf: (host: Host) => string | undefined,
 ): Deadline[] {
   const rank = (sid: Sid): number => Number(sid === ensemble?.leader);
-  const ordered = servers.toSorted((a, b) => rank(b.sid) - rank(a.sid));
+  const ordered = [...servers].sort((a, b) => rank(b.sid) - rank(a.sid));
   const tracker = ordered.find(({ up }) => up?.sessions.some((one) => one.expires_us !== null));
   return clients.flatMap(({ host }): Deadline[] => {
     const session = tracker?.up?.sessions.find(({ id }) => id === sessionOf(host));

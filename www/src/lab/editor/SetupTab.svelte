@@ -138,7 +138,7 @@
           value={setup.settings["electionAlg"]}
           onchange={({ currentTarget: { value } }) => set("electionAlg", value)}
         >
-          {#each ELECTIONS.toReversed() as value (value)}
+          {#each [...ELECTIONS].reverse() as value (value)}
             <option value={String(value)}>{t(`setup.election.${value}`)}</option>
           {/each}
         </select>

@@ -128,7 +128,7 @@ function placeCauses<T extends Tick>(
   padding: number,
 ): PlacedTick<T>[] {
   const numberWidth = 2.25 * padding;
-  const causes = ticks.filter(({ cause }) => cause !== undefined).toSorted((a, b) => a.x - b.x);
+  const causes = ticks.filter(({ cause }) => cause !== undefined).sort((a, b) => a.x - b.x);
   const labelWidth = ({ label }: T): number => numberWidth + measure(label) + padding;
 
   let end = 0;
@@ -164,7 +164,7 @@ export function placeTicks<T extends Tick>(
     measure(shows === "both" ? `${time}  ${label}` : shows === "label" ? label : time) + padding;
 
   const others = ticks.filter(({ cause }) => cause === undefined);
-  for (const tick of others.toSorted((a, b) => b.priority - a.priority || b.x - a.x)) {
+  for (const tick of [...others].sort((a, b) => b.priority - a.priority || b.x - a.x)) {
     const { x } = tick;
     if (!isFree(Math.max(0, x - TICK_GAP_PX), x)) continue;
     const shows = tick.label === "" ? "time" : "label";

@@ -78,14 +78,35 @@ export function parseQuery(query: string, occurs: (pattern: RegExp) => boolean):
   const split = (text: string): string[] =>
     (text.match(WORD) ?? [])
       .filter((word) => /[\p{L}\p{N}]/u.test(word))
-      .flatMap((word) => (HAN.test(word) && !occurs(patternOf(word)) ? segment(word) : word));
+      .flatMap((word) =>
+        HAN.test(word) && !occurs(patternOf(word)) ? segment(word, occurs) : word,
+      );
   const terms = [...phrases, ...split(rest.replace(STOP_WORDS, " "))];
   return [...new Set(terms.length > 0 ? terms : split(rest))].map(termOf);
 }
 
 /** Single characters are dropped, because they match almost any text. */
-function segment(chinese: string): string[] {
-  const segments = new Intl.Segmenter("zh", { granularity: "word" }).segment(chinese);
-  const words = Array.from(segments, (part) => part.segment).filter((word) => word.length > 1);
+function segment(chinese: string, occurs: (pattern: RegExp) => boolean): string[] {
+  const parts = "Segmenter" in Intl ? dictionaryWords(chinese) : occurringPairs(chinese, occurs);
+  const words = parts.filter((word) => word.length > 1);
   return words.length > 0 ? words : [chinese];
+}
+
+function dictionaryWords(chinese: string): string[] {
+  const segments = new Intl.Segmenter("zh", { granularity: "word" }).segment(chinese);
+  return Array.from(segments, (part) => part.segment);
+}
+
+/** For Firefox before 125, which has no dictionary. Most Chinese words have two characters. */
+function occurringPairs(chinese: string, occurs: (pattern: RegExp) => boolean): string[] {
+  const characters = [...chinese];
+  const pairs: string[] = [];
+  let at = 0;
+  while (at + 1 < characters.length) {
+    const pair = characters.slice(at, at + 2).join("");
+    const isWord = occurs(patternOf(pair));
+    if (isWord) pairs.push(pair);
+    at += isWord ? 2 : 1;
+  }
+  return pairs;
 }

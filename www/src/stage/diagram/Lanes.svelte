@@ -120,7 +120,7 @@
   /** The selected message and its causal past are labeled first, and are drawn on top. */
   const rank = ({ arrow: { flight, from } }: Segment): number =>
     flight.id === selected ? 0 : isFaint(flight) ? 3 : from === markedTime ? 1 : 2;
-  const segments = $derived(plot.segments.toSorted((a, b) => rank(b) - rank(a)));
+  const segments = $derived([...plot.segments].sort((a, b) => rank(b) - rank(a)));
   /** While the window scrolls, labels keep their places, until their ranks or texts change. */
   const settled = $derived.by(() => {
     void [selected, highlighted, currentLanguage()];

@@ -42,7 +42,7 @@ export function stack(rows: readonly Piece[], area: Box, facing: Facing, gap: nu
   let y = area.y + (facing === "down" ? 0 : facing === "up" ? spare : spare / 2);
   const share = facing === "left" ? 1 : facing === "right" ? 0 : 0.5;
   const boxes: Box[] = [];
-  const marks = (facing === "up" ? rows.toReversed() : rows).map((row) => {
+  const marks = (facing === "up" ? [...rows].reverse() : rows).map((row) => {
     const x = area.x + share * (area.width - row.box.width);
     if (row.box.width > 0) boxes.push({ ...row.box, x, y });
     y += row.box.height + gap;

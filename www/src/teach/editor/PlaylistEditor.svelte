@@ -77,10 +77,8 @@
     const { steps } = await loadLesson(id);
     const item = items[index];
     if (!draft || item?.is !== "lesson" || item.id !== id || item.minutes !== undefined) return;
-    saveDraft(name, {
-      ...draft,
-      items: items.with(index, { ...item, minutes: stepMinutes(steps) }),
-    });
+    const timed = { ...item, minutes: stepMinutes(steps) };
+    saveDraft(name, { ...draft, items: items.map((old, at) => (at === index ? timed : old)) });
   }
 
   function remove(index: number, item: Item): void {

@@ -11,7 +11,7 @@
   let { lab, server, up }: { lab: LabApi; server: ServerFrame; up: ServerState } = $props();
 
   const clients = $derived(lab.picture?.clients ?? []);
-  const timers = $derived(up.timers.toSorted(([, a], [, b]) => a - b));
+  const timers = $derived([...up.timers].sort(([, a], [, b]) => a - b));
   const zxids = $derived([
     [t("inspector.server.lastLogged"), up.last_logged],
     [t("inspector.server.lastDurable"), up.last_durable],

@@ -44,7 +44,7 @@ export const ballotsAt = foldFrames<readonly BallotRow[]>([], (before, frame) =>
       ...changes,
     };
     if (host) row.responses = { ...row.responses, [host]: { ...row.responses[host], ...response } };
-    rows = index === -1 ? [...rows, row] : rows.with(index, row);
+    rows = index === -1 ? [...rows, row] : rows.map((old, at) => (at === index ? row : old));
   };
   // A script can start with accepted proposals, which have no event.
   for (const { sid, paxos } of frame.servers) {

@@ -44,11 +44,10 @@ export const firedWatchesAt = foldFrames<readonly FiredWatch[]>([], (before, fra
     const same = fired.find(
       (other) => zxid !== null && other.zxid === zxid && other.path === path && other.type === type,
     );
-    if (same)
-      return fired.with(fired.indexOf(same), {
-        ...same,
-        hosts: [...new Set([...same.hosts, host])],
-      });
+    if (same) {
+      const merged = { ...same, hosts: [...new Set([...same.hosts, host])] };
+      return fired.map((other) => (other === same ? merged : other));
+    }
     return [{ path, type, zxid, position: frame.position, hosts: [host] }, ...fired].slice(
       0,
       MAX_FIRED,

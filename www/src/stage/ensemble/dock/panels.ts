@@ -31,7 +31,7 @@ export function tallyPanel(tally: Tally, servers: readonly ServerFrame[], space:
   const [top, height, gap] = isLarge ? [42, 32, 5] : [20, 22, 2];
   const LINE_ROOM = 7;
   const pitch = Math.min(isLarge ? 52 : 34, (space.width - LINE_ROOM - 4) / slots.length);
-  const ordered = slots.toSorted((a, b) => Number(b.state === "in") - Number(a.state === "in"));
+  const ordered = [...slots].sort((a, b) => Number(b.state === "in") - Number(a.state === "in"));
   const marks = [title(tally.title, space)];
   ordered.forEach(({ sid, state }, index) => {
     const x = index * pitch + (index < need ? 1 : LINE_ROOM + 1);
@@ -148,7 +148,7 @@ export function deadlinePanel(
   const next = nextDeadline(deadlines, at_us);
   const urgency = (one: Deadline): number =>
     Number(one === next) + Number(isRunningOut(one, at_us));
-  const chosen = deadlines.toSorted((a, b) => urgency(b) - urgency(a)).slice(0, capacity);
+  const chosen = [...deadlines].sort((a, b) => urgency(b) - urgency(a)).slice(0, capacity);
   const shown = deadlines.filter((deadline) => chosen.includes(deadline));
   const effects = shown.map(deadlineEffect);
   const effectWidth = Math.min(
