@@ -95,7 +95,7 @@
     height: auto;
     border: 0.1875rem dashed var(--ring);
     border-radius: var(--r-xl);
-    background: color-mix(in srgb, var(--surface) 90%, transparent);
+    background: var(--veil);
     color: var(--text);
     font-size: var(--t-24);
     font-weight: 700;

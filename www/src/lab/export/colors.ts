@@ -17,16 +17,16 @@ export function createPaint(): Paint {
 
 type ResolvedColor = { hex: string; alpha: number };
 
-/** Mixing a color with itself makes every browser report it as `color(srgb r g b / a)`. */
+/** All colors of the page are in sRGB, so browsers report them as `rgb()` or `rgba()`. */
 function resolve(color: string): ResolvedColor {
   const probe = document.createElement("span");
   probe.hidden = true;
   probe.style.forcedColorAdjust = "none";
-  probe.style.color = `color-mix(in srgb, ${color}, ${color})`;
+  probe.style.color = color;
   document.body.append(probe);
   const numbers = getComputedStyle(probe).color.match(/-?[\d.]+(e-?\d+)?/g) ?? [];
   probe.remove();
   const [red = 0, green = 0, blue = 0, alpha = 1] = numbers.map(Number);
-  const bytes = [red, green, blue].map((part) => Math.round(Math.min(1, Math.max(0, part)) * 255));
+  const bytes = [red, green, blue].map(Math.round);
   return { hex: `#${bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("")}`, alpha };
 }

@@ -221,12 +221,11 @@
 </div>
 
 <style>
-  /* Pale tints, so that the dark ink of epoch colors is legible on them in both themes. */
   .labels {
-    --phase-election: color-mix(in oklab, var(--m-election) 55%, var(--i-sync));
-    --phase-sync: color-mix(in oklab, var(--m-sync) 35%, var(--i-sync));
-    --phase-accept: color-mix(in oklab, var(--m-broadcast) 45%, var(--i-sync));
-    --phase-chosen: color-mix(in oklab, var(--ok) 35%, var(--i-sync));
+    --phase-election: var(--pale-election);
+    --phase-sync: var(--pale-sync);
+    --phase-accept: var(--pale-broadcast);
+    --phase-chosen: var(--pale-ok);
   }
 
   .labels.slim {

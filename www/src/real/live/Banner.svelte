@@ -55,8 +55,8 @@
     border-color: var(--m-sync);
     background: repeating-linear-gradient(
       -45deg,
-      color-mix(in oklab, var(--m-sync) 14%, var(--surface)) 0 0.75rem,
-      color-mix(in oklab, var(--m-sync) 20%, var(--surface)) 0.75rem 1.5rem
+      var(--tint-m-sync) 0 0.75rem,
+      var(--stripe-m-sync) 0.75rem 1.5rem
     );
   }
 
@@ -72,7 +72,7 @@
     margin-inline: 0.1875rem;
     border-radius: 50%;
     background: var(--live);
-    box-shadow: 0 0 0 0.25rem color-mix(in srgb, var(--live) 25%, transparent);
+    box-shadow: 0 0 0 0.25rem var(--live-glow);
   }
 
   p {

@@ -202,6 +202,7 @@
 
   .figure > * {
     --fill: var(--m-broadcast);
+    --tint: var(--tint-m-broadcast);
     --ink: var(--i-broadcast);
     --lip: var(--lip-m-broadcast);
     position: absolute;
@@ -210,6 +211,7 @@
 
   .figure > .second {
     --fill: var(--m-election);
+    --tint: var(--tint-m-election);
     --ink: var(--i-election);
     --lip: var(--lip-m-election);
   }
@@ -219,7 +221,7 @@
   }
 
   .fill {
-    background: color-mix(in srgb, var(--fill) 17%, var(--board));
+    background: var(--tint);
   }
 
   .outline {
@@ -227,7 +229,7 @@
   }
 
   .overlap {
-    background: color-mix(in srgb, var(--e1) 35%, var(--spot));
+    background: var(--overlap);
   }
 
   .rightward {

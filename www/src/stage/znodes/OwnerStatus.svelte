@@ -75,7 +75,7 @@
     height: 100%;
     border: 0.125rem dashed var(--danger);
     border-radius: 1rem;
-    background: color-mix(in oklab, var(--danger) 9%, var(--surface));
+    background: var(--danger-bg);
     font-size: 0.8125rem;
     line-height: 1.35;
     white-space: nowrap;

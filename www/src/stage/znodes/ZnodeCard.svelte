@@ -99,7 +99,7 @@
   }
 
   .held {
-    background: color-mix(in oklab, var(--ok) 10%, var(--surface));
+    background: var(--ok-bg);
   }
 
   .missing {

@@ -26,7 +26,10 @@
       <b>{t("lesson.phases.leader", { server: `S${leader}` })}</b>
     </p>
     {#each messagesByPhase(record, lab.position, follower.sid, leader) as [phase, messages] (phase)}
-      <section style:--color="var(--m-{FAMILIES[phase]})">
+      <section
+        style:--color="var(--m-{FAMILIES[phase]})"
+        style:--tint="var(--tint-m-{FAMILIES[phase]})"
+      >
         <div>
           <h3>{t(`lesson.phase.${phase}`)}</h3>
           {t(`lesson.phase.${phase}.result`)}
@@ -69,7 +72,7 @@
     gap: 0.5em;
     padding-inline: 0.75em 4%;
     border-radius: var(--r-s);
-    background: color-mix(in srgb, var(--color) 14%, var(--surface));
+    background: var(--tint);
   }
 
   h3 {
