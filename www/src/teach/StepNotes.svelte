@@ -4,6 +4,7 @@
   import { plainText, replyOf, sectionOf } from "../course/lesson/parse-text";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import Lazy from "../ui/Lazy.svelte";
+  import { markAncestor } from "../ui/mark-ancestor";
   import { stepsOf } from "./playlist/items";
   import type { Item } from "./playlist/playlist-format";
 
@@ -12,7 +13,7 @@
 
 <Lazy load={() => loadLesson(id)}>
   {#snippet children({ steps, texts })}
-    <ol class="sheet-steps">
+    <ol class="sheet-steps" {@attach markAncestor(".sheet section", "steps")}>
       {#each stepsOf(steps, item) as { name } (name)}
         {@const section = sectionOf(texts[currentLanguage()], name)}
         {@const why = replyOf(section, "why")}

@@ -5,6 +5,7 @@
   import { t } from "../../i18n/t.svelte";
   import CodeText from "../../ui/CodeText.svelte";
   import Icon from "../../ui/Icon.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import { getPresentation } from "../lesson/lecture-context";
   import ServerKnowledge from "./ServerKnowledge.svelte";
   import { drillAddress } from "../outline/drills";
@@ -79,7 +80,12 @@
   }
 </script>
 
-<div class="drill" data-drill={drill.name} data-answered={choice !== undefined || undefined}>
+<div
+  class="drill"
+  {@attach markAncestor(".playlist-assignment", "drill")}
+  data-drill={drill.name}
+  data-answered={choice !== undefined || undefined}
+>
   <header>
     <div tabindex="-1" bind:this={heading}>
       <h1>{decision ? t("drill.you", { server: `S${me}` }) : t(`drill.${drill.name}`)}</h1>

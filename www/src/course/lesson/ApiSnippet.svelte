@@ -17,6 +17,7 @@
   import { t } from "../../i18n/t.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import Tabs from "../../ui/Tabs.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import CodeBlock from "./CodeBlock.svelte";
   import { loadSnippet } from "./snippets";
 
@@ -30,7 +31,7 @@
     {#snippet children(snippets)}
       {@const shown = snippets.find((one) => one.language === language) ?? snippets[0]}
       {#if shown}
-        <div class="boxed" data-snippet={name}>
+        <div class="boxed" data-snippet={name} {@attach markAncestor(".aside", "snippet")}>
           <div class="tabs">
             <Tabs
               label={t("lesson.code")}

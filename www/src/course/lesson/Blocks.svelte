@@ -41,7 +41,7 @@
         {#each rows as [first = "", ...cells], row (row)}
           <tr>
             <th scope="row"><RichText text={fill(first)} /></th>
-            {#each cells as cell, index (index)}<td>
+            {#each cells as cell, index (index)}<td class:log={cell.search(LOG_ENTRY) >= 0}>
                 {#each cell.matchAll(LOG_ENTRY) as [entry, value, term] (entry)}
                   <span class="entry" style:background="var(--e{term})">{value} ({term})</span>
                 {:else}<RichText text={fill(cell)} />{/each}
@@ -111,7 +111,7 @@
   }
 
   @media (width >= 45em) {
-    td:has(.entry) {
+    .log {
       white-space: nowrap;
     }
   }

@@ -89,6 +89,7 @@
   class="buttons"
   class:asking={mode === "question"}
   class:task={mode === "task"}
+  class:replayable={hasClip}
   class:pictured={hasPicture && lesson.shown.figure === null}
 >
   <div class="side">
@@ -345,15 +346,15 @@
       flex: none;
     }
 
-    .task:has([data-replay], [data-pause]) .task-help {
+    .task.replayable .task-help {
       flex-basis: 100%;
     }
 
     .side span,
     .replay span,
     .task .main span,
-    .side:not(:has(*)),
-    .asking .replay:not(:has(*)) {
+    .side:empty,
+    .asking:not(.replayable) .replay {
       display: none;
     }
 

@@ -12,6 +12,7 @@
   import Tabs from "../../ui/Tabs.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import { isTab, type Show, STAGE_VIEWS, type StageView } from "../../ui/views";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import type { LessonId } from "./catalogue";
   import { columnsOf, DOCK_PARTS } from "./column-width";
   import { type Part, showsTimers } from "./directives";
@@ -232,8 +233,11 @@
   bind:this={root}
   data-part={step.name}
   data-mode={mode}
+  data-steady={isSteady || undefined}
+  data-shared={hasAside || undefined}
   data-logs={parts.has("logs") || undefined}
   data-seeking={lesson.seeking || undefined}
+  {@attach projection && markAncestor("main", "lesson")}
 >
   <div class="top"><StepText {lesson} {section} {passage} {fill} /></div>
   <div
@@ -490,7 +494,7 @@
   }
 
   /* The width depends on the code, so the column appears only when that has loaded. */
-  .snug:not(:has(:global(*))) {
+  .snug:not(:global([data-has-snippet])) {
     visibility: hidden;
   }
 

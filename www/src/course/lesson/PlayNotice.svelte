@@ -40,7 +40,7 @@
   });
 </script>
 
-<div class="notice" data-notice>
+<div class="notice" class:worded={skipsFrom_us !== null || text || idle} data-notice>
   <div class="action-slot" bind:this={actionSlot}></div>
   {#if skipsFrom_us !== null}
     <p class="pill" data-fast-forward>
@@ -98,7 +98,8 @@
     }
 
     /* The caption stays in view over a picture that has to scroll. */
-    .notice:has(p, .action-slot > :global(*)) {
+    .worded,
+    .notice:global([data-has-actions]) {
       position: sticky;
       bottom: 0;
       background: var(--board);

@@ -7,6 +7,7 @@
   import type { ListingName } from "../../lab/rules/listings";
   import Rule from "../../lab/rules/Rule.svelte";
   import Icon from "../../ui/Icon.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import Paragraphs from "./Paragraphs.svelte";
 
   type Props = {
@@ -60,6 +61,7 @@
       aria-expanded={isOpen}
       data-whole-rule
       onclick={toggle}
+      {@attach isOpen && markAncestor(".lesson", "whole-rule")}
     >
       <Icon name="forward" size={16} />
     </button>

@@ -131,7 +131,7 @@
     </button>
   {:else}
     {#if instruction}<p class="how">{instruction}</p>{/if}
-    <div class="moves">
+    <div class="moves" class:empty={offers.size === 0 && wait_us === 0 && !children}>
       {#each offers.keys() as name (name)}
         <button class="button large" data-offer={name} onclick={() => void press(name)}>
           <span><RichText text={labelOf(section.extras, name)} /></span>
@@ -172,7 +172,8 @@
     line-height: 1.45;
   }
 
-  .task > :not(:has(*), p) {
+  .task > div:empty,
+  .moves.empty {
     margin-top: -0.625rem;
   }
 

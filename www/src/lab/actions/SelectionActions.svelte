@@ -5,6 +5,7 @@
   import type { LabApi } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture";
   import Lazy from "../../ui/Lazy.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import ActionBar from "./ActionBar.svelte";
   import { type ActionId, actionsFor } from "./available-actions";
   import type { ActionController } from "./action-controller.svelte";
@@ -39,7 +40,11 @@
   /** Moves an element into the holder. Its wrapper stays here, so that Svelte can remove it. */
   function docked(element: HTMLElement): () => void {
     holder?.append(element);
-    return () => element.remove();
+    const unmark = markAncestor("[data-notice]", "actions")(element);
+    return () => {
+      unmark?.();
+      element.remove();
+    };
   }
 
   // Playback pauses while the user chooses a message.

@@ -43,6 +43,11 @@
   const shown = $derived(lab.stepPicture);
   const host = $derived(server === undefined ? undefined : serverHost(server));
   const view = $derived(shown && ruleView(lab, shown, lab.bugs, names, host, since));
+  const listings = $derived(view?.listings ?? []);
+  /** The last listing that ran, or else the first. A later one is called by an earlier one. */
+  const innermost = $derived(
+    listings.findLast(({ rows }) => rows.some(({ current }) => current)) ?? listings[0],
+  );
 
   function visible(rows: Row[]): Row[] {
     if (folded) return rows.filter(({ current }) => current);
@@ -51,8 +56,12 @@
   }
 </script>
 
-{#each view?.listings ?? [] as { name, rows, status, bugs } (name)}
-  <div data-listing={name} data-status={status}>
+{#each listings as { name, rows, status, bugs } (name)}
+  <div
+    data-listing={name}
+    data-status={status}
+    data-innermost={name === innermost?.name || undefined}
+  >
     <p>
       <b>{t(`rules.title.${name}`)}</b>
       <span class="muted">{t(`rules.status.${status}`, { server: view?.server ?? "" })}</span>

@@ -11,6 +11,7 @@
   import { keepOffline } from "../../ui/keep-offline";
   import Lazy from "../../ui/Lazy.svelte";
   import Styled from "../../ui/Styled.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import Article from "./Article.svelte";
   import Contents from "./Contents.svelte";
   import styles from "./manual.css?url";
@@ -27,7 +28,7 @@
 </script>
 
 <Styled href={styles}>
-  <div class="manual">
+  <div class="manual" {@attach markAncestor("html", "manual")}>
     <Contents {id} />
     {#key id}
       {#if load}

@@ -4,6 +4,7 @@
   import { MediaQuery } from "svelte/reactivity";
 
   import Icon from "../../ui/Icon.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
 
   type Props = { name: "contents" | "outline"; label: string; children: Snippet };
   let { name, label, children }: Props = $props();
@@ -35,6 +36,7 @@
   class:manual-menu={!isColumn.current}
   aria-label={label}
   bind:this={nav}
+  {@attach !isColumn.current && markAncestor(".manual", "menu")}
 >
   {#if !isColumn.current}
     <button

@@ -11,7 +11,7 @@
 
 {#if source.server?.up}
   {@const { server } = source}
-  <div class="picker muted">
+  <div class="picker muted" class:pickable={source.running.length > 1}>
     <ServerPiece {server} scale={0.55} />
     <span>{t("data.source", { server: `S${server.sid}` })}</span>
     <ZxidChip zxid={source.server.up.last_applied} />
@@ -21,7 +21,6 @@
       </b>
     {/if}
     {#if source.running.length > 1}
-      <span data-export="skip"><Icon name="down" size={14} /></span>
       <select
         class="cover"
         aria-label={t("data.source.pick")}
@@ -30,6 +29,7 @@
       >
         {#each source.running as { sid } (sid)}<option value={sid}>S{sid}</option>{/each}
       </select>
+      <span data-export="skip"><Icon name="down" size={14} /></span>
     {/if}
   </div>
 {/if}
@@ -49,11 +49,17 @@
     white-space: nowrap;
   }
 
-  .picker:has(select:hover) {
+  .pickable:hover {
     background: var(--raised);
   }
 
-  .picker:has(select:focus-visible) {
+  /* The select is transparent, and so is its own focus ring. */
+  select:focus-visible + span::after {
+    content: "";
+    position: absolute;
+    inset: 0;
+    border-radius: 0.625rem;
+    pointer-events: none;
     outline: 0.1875rem solid var(--ring);
   }
 

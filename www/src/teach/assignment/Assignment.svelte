@@ -10,6 +10,7 @@
   import SiteHeader from "../../ui/SiteHeader.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import { NAME_MAX, normalizeId } from "../playlist/hand-in-code";
   import { playlistTitle } from "../playlist/items";
   import { idOf, type Playlist } from "../playlist/playlist-format";
@@ -79,7 +80,11 @@
         <LoadError />
       {/await}
     {:else}
-      <form class="playlist-card playlist-narrow" {onsubmit}>
+      <form
+        class="playlist-card playlist-narrow"
+        {@attach markAncestor(".playlist-assignment", "card")}
+        {onsubmit}
+      >
         <h2>{t("assignment.who")}</h2>
         <p>{t("assignment.about")}</p>
         {#if playlist.withheld}<p>{t("assignment.withheld")}</p>{/if}

@@ -18,6 +18,7 @@
   import { spareCore } from "../../engine/model/spare-simulator";
   import LoadError from "../../ui/LoadError.svelte";
   import Styled from "../../ui/Styled.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import type { Situation } from "../playlist/drill-questions";
 
   type Props = {
@@ -70,7 +71,12 @@
     {@const drill = drills[at]}
     {@const decision = drill?.decisions[situations[at]?.index ?? 0]}
     {#if drill && decision}
-      <div class="drill" data-drill={name} data-answered={isJudged || undefined}>
+      <div
+        class="drill"
+        {@attach markAncestor(".playlist-assignment", "drill")}
+        data-drill={name}
+        data-answered={isJudged || undefined}
+      >
         <header>
           <div tabindex="-1" bind:this={heading}>
             <h2>{t("drill.you", { server: `S${drill.me}` })}</h2>

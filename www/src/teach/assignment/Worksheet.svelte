@@ -8,6 +8,7 @@
   import { download, fileName } from "../../ui/download";
   import Icon from "../../ui/Icon.svelte";
   import type { Settings } from "../../ui/settings.svelte";
+  import { markAncestor } from "../../ui/mark-ancestor";
   import { encodeHandIn, REASON_MAX } from "../playlist/hand-in-code";
   import { itemTitle } from "../playlist/items";
   import KeyForm from "../playlist/KeyForm.svelte";
@@ -161,7 +162,11 @@
   {@const code = encodeHandIn(handIn)}
   {@const of = sumOf(marks.map((mark) => mark !== null))}
   {@const written = sumOf(sheet.variants.map((one) => one?.isOpen === true))}
-  <section class="playlist-card playlist-narrow" tabindex="-1">
+  <section
+    class="playlist-card playlist-narrow"
+    {@attach markAncestor(".playlist-assignment", "card")}
+    tabindex="-1"
+  >
     <h2>{t("assignment.handIn")}</h2>
     {#if of > 0 && !sheet.withholds}
       {@const points = marks.includes("changed") ? "?" : sumOf(marks.map(Number))}

@@ -29,7 +29,7 @@
 </div>
 
 <style>
-  div:has(p) {
+  div:not(:empty) {
     display: grid;
     justify-items: start;
     gap: 0.5rem;

@@ -8,6 +8,7 @@
   import Marks from "../../pieces/Marks.svelte";
   import { deadlineEffect, timeLeftText } from "../../pieces/timer-ring";
   import { remInPixels } from "../../../ui/breakpoints.svelte";
+  import { markAncestor } from "../../../ui/mark-ancestor";
   import type { StagePart } from "../detail-levels";
   import { followSteps } from "../redraw.svelte";
   import { ownPicture } from "../see-as-host";
@@ -62,8 +63,12 @@
 <div class="dock" role="group" aria-label={t("stage.dock")} bind:clientWidth bind:clientHeight>
   {#if size.width > 0}
     <svg class="cover" viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
-      {#each timers ? [...panels, timers] : panels as { key, origin, piece } (key)}
-        <g transform="translate({origin.x} {origin.y})" data-item={key}>
+      {#each timers ? [...panels, timers] : panels as { key, origin, piece }, index (key)}
+        <g
+          transform="translate({origin.x} {origin.y})"
+          data-item={key}
+          {@attach index === 1 && markAncestor(".aside > .dock", "second-panel")}
+        >
           <Marks marks={piece.marks} />
         </g>
       {/each}
