@@ -53,7 +53,7 @@
   /* A line that is too long continues further indented than it began. */
   .line {
     display: block;
-    min-height: 1lh;
+    min-height: 1.55em;
     padding-inline-start: var(--indent);
     text-indent: calc(-1 * var(--indent));
   }

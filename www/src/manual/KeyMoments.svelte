@@ -89,7 +89,7 @@
   /* On a phone, a change of height would move the stage. */
   .explanation {
     flex-basis: 100%;
-    min-height: 3.2lh;
+    min-height: calc(3.2em * var(--line-height));
   }
   h3 {
     font-size: var(--t-16);

@@ -318,7 +318,7 @@
     {#if hasAside}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
       <div
-        class="aside"
+        class="aside safe-center"
         class:snug={!needsColumn}
         class:narrow={column === "narrow"}
         tabindex={isAsking && passage.blocks.length === 0 && !lesson.passage.code ? -1 : 0}
@@ -468,11 +468,11 @@
   }
 
   .aside {
+    --gap: 0.75rem;
     display: flex;
     flex: none;
     flex-direction: column;
-    justify-content: safe center;
-    gap: 0.75rem;
+    gap: var(--gap);
     width: clamp(18rem, 31%, 29rem);
     padding: 0.5rem 1.25rem 0.25rem 0.5rem;
     outline-offset: -0.1875rem;
@@ -480,8 +480,8 @@
   }
 
   /* The task's buttons stay in place while the listing below them changes. */
-  [data-mode="task"] .ruled .aside {
-    justify-content: start;
+  [data-mode="task"] .ruled .aside::before {
+    content: none;
   }
 
   .narrow {

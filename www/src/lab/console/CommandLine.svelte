@@ -240,7 +240,7 @@
 
     .prompt {
       grid-column: 1 / -1;
-      min-height: 1lh;
+      min-height: var(--console-line);
     }
 
     .keys {

@@ -164,7 +164,8 @@
   .screen {
     padding: 0.625rem 3.25rem 0.625rem 1rem;
     border-radius: 0 0.9375rem 0.9375rem 0;
-    font: 500 0.8125rem / 1.1875rem var(--mono);
+    --console-line: 1.1875rem;
+    font: 500 0.8125rem / var(--console-line) var(--mono);
     font-variant-ligatures: none;
     outline-offset: -0.125rem;
     overflow: hidden auto;

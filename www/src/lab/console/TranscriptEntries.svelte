@@ -34,7 +34,7 @@
 
 <style>
   .entry {
-    min-height: 1lh;
+    min-height: var(--console-line);
   }
 
   span,

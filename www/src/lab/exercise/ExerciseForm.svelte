@@ -203,7 +203,7 @@
   }
 
   .answer {
-    min-height: 1lh;
+    min-height: calc(1em * var(--line-height));
     font-weight: 600;
   }
 </style>

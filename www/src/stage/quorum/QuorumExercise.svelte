@@ -57,7 +57,7 @@
   }
 </script>
 
-<div class="exercise">
+<div class="exercise safe-center">
   <div class="picture">
     <div class="client">
       {#if protocol === "zab"}<ClientPiece name="C1" scale={0.85} />{/if}
@@ -130,7 +130,6 @@
   .exercise {
     display: flex;
     flex-direction: column;
-    justify-content: safe center;
     height: 100%;
     overflow: hidden auto;
     container-type: inline-size;

@@ -41,7 +41,7 @@
   }
 </script>
 
-<div class="figure">
+<div class="figure safe-center">
   <div class="holders">
     {#each holders as { client, lost, hasWrite, token, result } (client.host)}
       {@const outcome = outcomeOf(result)}
@@ -78,7 +78,6 @@
   .figure {
     display: flex;
     flex-direction: column;
-    justify-content: safe center;
     max-width: 34rem;
     margin: 0 auto;
     padding: 0.75rem;
