@@ -10,6 +10,7 @@ pub mod explore;
 pub mod fault;
 mod interrupt;
 mod live;
+mod ports;
 mod temporary;
 pub mod up;
 mod web;

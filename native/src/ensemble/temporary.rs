@@ -9,6 +9,7 @@ use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
 use crate::ensemble::live::HOST;
+use crate::ensemble::ports::require_free;
 
 /// The ports to choose from. They are below the default ephemeral range, so outgoing connections
 /// cannot take them.
@@ -85,7 +86,7 @@ impl ReservedPorts {
 
             let ports = (first + 1..first + BLOCK_LEN).take(count - numbers.len());
             let lock = TcpListener::bind((HOST, first)).and_then(|lock| {
-                ports.clone().try_for_each(|port| TcpListener::bind((HOST, port)).map(drop))?;
+                ports.clone().try_for_each(require_free)?;
                 Ok(lock)
             });
             match lock {

@@ -3,7 +3,6 @@
 //! One [`Run`] may take several executions of the command: until a session that must lag is on the
 //! right server, and once more as the control of a failure in an [outage](super::outage).
 
-use std::net::TcpListener;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -26,7 +25,7 @@ use crate::ensemble::live::{HOST, Live, Options};
 use crate::ensemble::temporary::PrivateDir;
 use crate::ensemble::up::layout::{self, Layout, Member};
 use crate::ensemble::up::{self, test_command};
-use crate::ensemble::web;
+use crate::ensemble::{ports, web};
 
 /// ZooKeeper's usual `tickTime`, with which a busy machine causes no timeouts.
 const TICK_MS: u32 = 2000;
@@ -305,7 +304,7 @@ pub fn check_ports(args: &ExploreArgs) -> Result<(), Failure> {
     };
 
     for port in first..=last {
-        if let Err(error) = TcpListener::bind((HOST, port)) {
+        if let Err(error) = ports::require_free(port) {
             return Err(cannot_explore(format!("cannot listen on {HOST}:{port}: {error}")));
         }
     }

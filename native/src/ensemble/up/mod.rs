@@ -24,6 +24,7 @@ use zablab_core::config::{HostPort, LISTEN_BACKLOG};
 pub use self::args::UpArgs;
 use self::layout::{Layout, Member};
 use super::interrupt::Interrupt;
+use super::ports;
 use crate::common::failure::Failure;
 use crate::common::{descriptors, shell_words};
 use crate::ensemble::fault::{CONTROL_VARIABLE, DEFAULT_DATA};
@@ -240,8 +241,9 @@ fn print_line(args: &UpArgs, line: fmt::Arguments<'_>) {
 
 /// Binds a port, with an error that names the port and its purpose.
 pub(super) async fn bind(port: u16, purpose: &str) -> Result<BoundPort, Failure> {
+    let cannot_listen =
+        |error| Failure::general(format!("cannot listen on {HOST}:{port} ({purpose}): {error}"));
+    ports::require_no_listener(port).map_err(cannot_listen)?;
     let bound = net::bind(&HostPort { host: HOST.into(), port }, LISTEN_BACKLOG).await;
-    bound.map_err(|error| {
-        Failure::general(format!("cannot listen on {HOST}:{port} ({purpose}): {error}"))
-    })
+    bound.map_err(cannot_listen)
 }
