@@ -6,15 +6,12 @@ use std::sync::Once;
 use crate::shell::{Result, run, succeeds};
 
 /// Installs the newest version of Debian packages. Without root or apt, or with
-/// `ZABLAB_INSTALLS=no`, fails with the command that installs them.
+/// `ZABLAB_INSTALLS=no`, fails with advice on installing them.
 pub fn apt(packages: &[&str], needed_for: &str) -> Result {
-    let list = packages.join(" ");
-    let advice = format!(
-        "{needed_for} is missing; install it with: \
-         apt-get install -y --no-install-recommends {list}"
-    );
+    let has_apt = is_available();
+    let advice = advice(packages, needed_for, has_apt);
     let allowed = std::env::var_os("ZABLAB_INSTALLS").is_none_or(|value| value != "no");
-    if !allowed || !is_root() || !succeeds(Command::new("apt-get").arg("--version")) {
+    if !allowed || !is_root() || !has_apt {
         return Err(advice);
     }
 
@@ -29,6 +26,21 @@ pub fn apt(packages: &[&str], needed_for: &str) -> Result {
 
     run(apt_get().args(["install", "-y", "-qq", "--no-install-recommends"]).args(packages))
         .map_err(|error| format!("{advice} ({error})"))
+}
+
+/// Returns whether this system has apt.
+pub fn is_available() -> bool {
+    succeeds(Command::new("apt-get").arg("--version"))
+}
+
+fn advice(packages: &[&str], needed_for: &str, has_apt: bool) -> String {
+    let list = packages.join(" ");
+    let how = if has_apt {
+        format!("with: apt-get install -y --no-install-recommends {list}")
+    } else {
+        format!("with your system's package manager (Debian's packages are: {list})")
+    };
+    format!("{needed_for} is missing; install it {how}")
 }
 
 fn apt_get() -> Command {
