@@ -5,10 +5,12 @@
 
 use std::cell::RefCell;
 use std::panic::PanicHookInfo;
+use std::time::Duration;
 
-use js_sys::{Array, JSON, Map, Number, Object};
+use js_sys::{Array, JSON, Map, Object, Reflect};
 use serde_json::Value;
 use wasm_bindgen::prelude::{JsCast, JsError, JsValue, wasm_bindgen};
+use web_sys::Performance;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{MessageError, Response};
 use zablab_sim::script;
@@ -38,26 +40,19 @@ impl Core {
     /// Creates a simulator with no open run, and installs a panic hook that logs to the console.
     #[wasm_bindgen(constructor)]
     pub fn new() -> Core {
-        std::panic::set_hook(Box::new(record_panic));
-        Core::default()
+        Core::start(Lab::new())
     }
 
     /// Creates a simulator whose responses have today's script keywords instead of the legacy ones.
     #[wasm_bindgen(js_name = withCurrentKeywords)]
     pub fn with_current_keywords() -> Core {
-        std::panic::set_hook(Box::new(record_panic));
-        Core {
-            lab: Lab::with_current_keywords(),
-        }
+        Core::start(Lab::with_current_keywords())
     }
 
     /// Like `withCurrentKeywords`, but frames have only their typed narration, and `told` is empty.
     #[wasm_bindgen(js_name = forPage)]
     pub fn for_page() -> Core {
-        std::panic::set_hook(Box::new(record_panic));
-        Core {
-            lab: Lab::for_page(),
-        }
+        Core::start(Lab::for_page())
     }
 
     /// Executes `request` and returns the response as a JavaScript object.
@@ -73,14 +68,18 @@ impl Core {
     /// Executes `request` and returns the response as a JSON string. A string is about three times
     /// faster to build than objects, and cheaper to post to another thread.
     pub fn answer(&mut self, request: JsValue) -> String {
-        let answer = match to_json(&request, DEPTH_MAX) {
+        let answer = match to_json(request) {
             Ok(request) => self.lab.respond_to_json(&request),
-            Err(why) => Response::from_decode_error(&MessageError::Syntax {
-                why: why.to_owned(),
-                id: None,
-            }),
+            Err(why) => Response::from_decode_error(&MessageError::Syntax { why, id: None }),
         };
         answer.encode()
+    }
+
+    fn start(lab: Lab) -> Core {
+        std::panic::set_hook(Box::new(record_panic));
+        Core {
+            lab: lab.with_clock(read_clock),
+        }
     }
 }
 
@@ -102,50 +101,37 @@ pub fn trace_hash(script: &str, seed: u64) -> Result<String, JsError> {
     Ok(format!("{hash:016x}"))
 }
 
-/// Converts a request. A serde deserializer's errors would also link the formatting of floats.
-fn to_json(value: &JsValue, depth: u32) -> Result<Value, &'static str> {
-    let depth = depth
-        .checked_sub(1)
-        .ok_or("the request is nested too deeply")?;
-    Ok(if value.is_null() || value.is_undefined() {
-        Value::Null
-    } else if let Some(flag) = value.as_bool() {
-        flag.into()
-    } else if let Some(text) = value.as_string() {
-        text.into()
-    } else if let Some(number) = value.as_f64() {
-        if Number::is_safe_integer(value) {
-            (number as i64).into()
-        } else {
-            number.into()
-        }
-    } else if value.is_bigint() {
-        i64::try_from(value.clone())
-            .map_err(|_| "an integer is out of range")?
-            .into()
-    } else if let Some(items) = value.dyn_ref::<Array>() {
-        Value::Array(
-            items
-                .iter()
-                .map(|item| to_json(&item, depth))
-                .collect::<Result<_, _>>()?,
-        )
+/// Converts a request to JSON, which the lab decodes in the same way on every platform.
+fn to_json(request: JsValue) -> Result<Value, String> {
+    // serde-wasm-bindgen would overflow the stack on an object that contains itself.
+    if is_nested_deeper(&request, DEPTH_MAX) {
+        return Err("the request is nested too deeply".to_owned());
+    }
+    serde_wasm_bindgen::from_value(request).map_err(|error| error.to_string())
+}
+
+fn is_nested_deeper(value: &JsValue, depth: u32) -> bool {
+    let Some(object) = Object::try_from(value) else {
+        return false;
+    };
+    if depth == 0 {
+        return true;
+    }
+    let children = if object.is_instance_of::<Map>() {
+        Array::from(object).flat(1)
     } else {
-        let entries = match value.is_instance_of::<Map>() {
-            true => Array::from(value),
-            false => Object::entries(Object::try_from(value).ok_or("expected a JSON value")?),
-        };
-        let mut fields = serde_json::Map::new();
-        for entry in entries.iter() {
-            let entry: Array = entry.unchecked_into();
-            let name = entry
-                .get(0)
-                .as_string()
-                .ok_or("expected a string as a field name")?;
-            fields.insert(name, to_json(&entry.get(1), depth)?);
-        }
-        Value::Object(fields)
-    })
+        Object::values(object)
+    };
+    children
+        .iter()
+        .any(|child| is_nested_deeper(&child, depth - 1))
+}
+
+/// Reads the monotonic clock, which a window, a worker and Node all have under the same name.
+fn read_clock() -> Duration {
+    let performance = Reflect::get(&js_sys::global(), &"performance".into());
+    let performance: Performance = performance.expect("reading a global cannot throw").into();
+    Duration::from_secs_f64(performance.now() / 1000.0)
 }
 
 fn record_panic(info: &PanicHookInfo<'_>) {
@@ -156,3 +142,6 @@ fn record_panic(info: &PanicHookInfo<'_>) {
     #[cfg(not(target_arch = "wasm32"))]
     eprintln!("{info}");
 }
+
+#[cfg(test)]
+mod tests;

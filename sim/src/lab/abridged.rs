@@ -7,14 +7,13 @@
 use std::ops::Range;
 
 use serde::Serialize;
-use serde_json::Value;
 use zablab_core::types::MonoTime;
 
 use super::deltas::{DeltaEncoder, Deltas};
 use super::frames::{Frame, FrameBuilder, has_messages_in_flight};
 use super::idle_periods::{Heartbeats, IdlePeriod};
 use super::interactive_run::InteractiveRun;
-use super::messages::{Done, Payload, Problem, Request, RequestEnvelope, Response};
+use super::messages::{Abridge, Done, Payload, Problem, Request};
 use super::{Lab, Output, resolve_position, run_error};
 use crate::formats::trace_json::to_text;
 use crate::timeline::BranchId;
@@ -45,35 +44,32 @@ pub(super) struct Bookmark {
 }
 
 impl Lab {
-    /// Answers an `advance` or `frames` request that has one of the fields that the exhaustive
-    /// [`Request`] cannot gain. Returns `None` for any other request.
-    pub(super) fn respond_abridged(&mut self, request: &Value) -> Option<Response> {
-        let abridge_from = request["abridge_from"].as_u64();
-        if abridge_from.is_none() && request["with_state"] != true {
-            return None;
-        }
-
-        let RequestEnvelope { id, ask } = RequestEnvelope::from_value(request).ok()?;
-        let abridge_from = abridge_from.map(|at| usize::try_from(at).unwrap_or(usize::MAX));
-        let result = match (ask, abridge_from) {
-            (Request::Advance { until_us, max_steps }, Some(abridge_from))
+    /// Executes an `advance` or `frames` request that asks for abridged frames. Returns `None` for
+    /// any other request.
+    pub(super) fn handle_abridged(
+        &mut self,
+        ask: &Request,
+        abridge: &Abridge,
+    ) -> Option<Result<Done, Problem>> {
+        let abridge_from = abridge.abridge_from.map(|at| usize::try_from(at).unwrap_or(usize::MAX));
+        match (ask, abridge_from) {
+            (&Request::Advance { until_us, max_steps }, Some(abridge_from))
                 if self.hidden_exercise.is_none() =>
             {
-                self.advance_abridged(until_us, max_steps, abridge_from)
+                Some(self.advance_abridged(until_us, max_steps, abridge_from))
             }
-            (Request::Frames { branch, from, to }, Some(abridge_from)) => {
+            (&Request::Frames { branch, from, to }, Some(abridge_from)) => {
                 let from = match &self.bookmark {
-                    Some(last) if request["resume"] == true => last.position as u64,
+                    Some(last) if abridge.resume => last.position as u64,
                     _ => from,
                 };
-                self.frames_abridged(branch, from..to, Some(abridge_from))
+                Some(self.frames_abridged(branch, from..to, Some(abridge_from)))
             }
-            (Request::Frames { branch, from, to }, None) => {
-                self.frames_abridged(branch, from..to, None)
+            (&Request::Frames { branch, from, to }, None) if abridge.with_state => {
+                Some(self.frames_abridged(branch, from..to, None))
             }
-            _ => return None,
-        };
-        Some(self.response(id, result, false))
+            _ => None,
+        }
     }
 
     fn advance_abridged(

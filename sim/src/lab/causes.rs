@@ -1,20 +1,24 @@
 //! The requests `why`, which searches for the causes of an ending, and `without`, which repeats the
-//! run without one of them. [`super::messages::Request`] is exhaustive and cannot gain them.
+//! run without one of them.
+
+use std::time::Duration;
 
 use serde::Serialize;
-use serde_json::Value;
 
 use super::interactive_run::InteractiveRun;
-use super::messages::{CauseRequest, Done, Payload, Problem, Response, decode_cause_request};
+use super::messages::{Done, Payload, Problem, WhyRequest, WithoutRequest};
 use super::{Lab, Output, export, resolve_position, restore, run_error};
 use crate::fault::Fault;
 use crate::formats::trace_json::to_text;
 use crate::formats::zlab::Move;
-use crate::script::MessageRules;
 use crate::script::ast::{Action, Command, Given, Line, Script};
+use crate::script::{Failure, MessageRules};
 use crate::step::Step;
 use crate::timeline::BranchId;
 use crate::why::{self, Explanation, Numbered, Search};
+
+/// These take a few milliseconds in a browser.
+const STEPS_PER_CLOCK_READING: u64 = 100;
 
 /// The answer to `why`, as JSON in `data`.
 #[derive(Debug, Serialize)]
@@ -27,48 +31,66 @@ pub(crate) struct CauseSearchProgress {
 }
 
 impl Lab {
-    /// Answers `why` and `without`. Returns `None` for any other request.
-    pub(super) fn respond_about_causes(&mut self, request: &Value) -> Option<Response> {
-        if request["do"] != "why" && request["do"] != "without" {
-            return None;
+    /// Begins or continues a search, and answers with its progress.
+    pub(super) fn search_causes(&mut self, request: &WhyRequest) -> Result<Done, Problem> {
+        let paused = self.search.take();
+        let run = self.repeatable_run()?;
+        let mut search = match paused {
+            Some(search) if request.resume => search,
+            _ => {
+                let (branch, position) = resolve_position(run, request.branch, request.position)?;
+                let moves = moves_up_to(run, branch, position)?;
+                Box::new(Search::new(settings(run), moves, false)?)
+            }
+        };
+
+        let explanation = match (self.clock, request.max_ms) {
+            (Some(clock), Some(max_ms)) => {
+                advance_for(&mut search, request.max_steps, Duration::from_millis(max_ms), clock)?
+            }
+            _ => search.advance(request.max_steps)?,
+        };
+        let progress = CauseSearchProgress { reruns: search.rerun_count() as u32, explanation };
+        if progress.explanation.is_none() {
+            self.search = Some(search);
         }
-        Some(match decode_cause_request(request) {
-            Ok((id, request)) => Response { id: Some(id), result: self.handle_causes(request) },
-            Err(error) => Response::from_decode_error(&error),
-        })
+        Ok(self.finish(Output::without_frames(Payload::Data(to_text(&progress)))))
     }
 
-    fn handle_causes(&mut self, request: CauseRequest) -> Result<Done, Problem> {
+    /// Repeats the run without a suspect.
+    pub(super) fn repeat_without(&mut self, request: &WithoutRequest) -> Result<Done, Problem> {
+        let run = self.repeatable_run()?;
+        let (branch, position) = resolve_position(run, request.branch, request.position)?;
+        let payload = run_without(run, branch, position, &request.omit)?;
+        Ok(self.finish(Output::without_frames(payload)))
+    }
+
+    fn repeatable_run(&mut self) -> Result<&mut InteractiveRun, Problem> {
         let run = self.run.as_mut().ok_or_else(|| run_error("no run is open"))?;
         if self.hidden_exercise.is_some() {
             return Err(run_error("cannot repeat the run before its exercise is answered"));
         }
         export::check_simulated(run)?;
+        Ok(run)
+    }
+}
 
-        let payload = match request {
-            CauseRequest::Why { branch, position, max_steps, resume } => {
-                let mut search = match self.search.take() {
-                    Some(search) if resume => search,
-                    _ => {
-                        let (branch, position) = resolve_position(run, branch, position)?;
-                        let moves = moves_up_to(run, branch, position)?;
-                        Box::new(Search::new(settings(run), moves, false)?)
-                    }
-                };
-                let explanation = search.advance(max_steps)?;
-                let progress =
-                    CauseSearchProgress { reruns: search.rerun_count() as u32, explanation };
-                if progress.explanation.is_none() {
-                    self.search = Some(search);
-                }
-                Payload::Data(to_text(&progress))
-            }
-            CauseRequest::Without { branch, position, omit } => {
-                let (branch, position) = resolve_position(run, branch, position)?;
-                run_without(run, branch, position, &omit)?
-            }
-        };
-        Ok(self.finish(Output::without_frames(payload)))
+/// Advances a search by about `max_steps` steps, or until `max_time` has passed.
+fn advance_for(
+    search: &mut Search,
+    max_steps: u64,
+    max_time: Duration,
+    clock: fn() -> Duration,
+) -> Result<Option<Explanation>, Failure> {
+    let deadline = clock() + max_time;
+    let mut steps_left = max_steps;
+    loop {
+        let steps = steps_left.min(STEPS_PER_CLOCK_READING);
+        steps_left -= steps;
+        let explanation = search.advance(steps)?;
+        if explanation.is_some() || steps_left == 0 || clock() >= deadline {
+            return Ok(explanation);
+        }
     }
 }
 

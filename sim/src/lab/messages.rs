@@ -5,7 +5,7 @@
 
 mod decode;
 mod exercise;
-mod fields;
+mod page_request;
 mod recording;
 mod window;
 
@@ -21,8 +21,9 @@ use crate::lab::editor::messages::{EditorReply, EditorTask};
 use crate::lab::frames::Frame;
 use crate::script::{Allowance, OverBudget, ParseError};
 
-pub(crate) use decode::{CauseRequest, decode_cause_request, decode_window};
+pub(crate) use decode::decode_page_request;
 pub use exercise::Exercise;
+pub(crate) use page_request::{Abridge, PageRequest, WhyRequest, WithoutRequest};
 pub use recording::RecordingView;
 pub(crate) use window::{RecordingOutline, WindowRequest};
 

@@ -22,13 +22,16 @@ pub mod messages;
 mod open;
 mod restore;
 
+use std::time::Duration;
+
 use zablab_core::types::{MonoTime, ServerId};
 
 use crate::formats::zlab::{ExactStep, ZlabError};
 use crate::lab::frames::Frame;
 use crate::lab::messages::{
-    BranchView, Done, ExportFormat, Parent, Payload, Problem, ProblemKind, Request,
+    BranchView, Done, ExportFormat, PageRequest, Parent, Payload, Problem, ProblemKind, Request,
     RequestEnvelope, Response, ServerShort, Short, Source, StepSelection, View, WindowRequest,
+    decode_page_request,
 };
 use crate::script::{ActionTarget, Failure, FaultBudget, parse_action};
 use crate::step::Step;
@@ -60,6 +63,8 @@ pub struct Lab {
     feed: Option<Feed>,
     /// The search for causes that `why` has begun and not finished.
     search: Option<Box<Search>>,
+    /// Reads the real time, by which `why` divides its search.
+    clock: Option<fn() -> Duration>,
     /// Where the last abridged frames ended.
     bookmark: Option<Box<Bookmark>>,
     /// Whether [`Lab::respond`] keeps today's script keywords.
@@ -97,6 +102,13 @@ impl Lab {
         Lab { omits_untyped_narration: true, ..Lab::with_current_keywords() }
     }
 
+    /// Gives the lab a monotonic clock, so that a search for causes can pause after `max_ms`. The
+    /// clock affects no run, and no result of a search.
+    #[must_use]
+    pub fn with_clock(self, clock: fn() -> Duration) -> Lab {
+        Lab { clock: Some(clock), ..self }
+    }
+
     /// Executes a request and returns the response with the request's id.
     pub fn respond(&mut self, request: RequestEnvelope) -> Response {
         let is_schedule = request.ask == Request::Export { r#as: ExportFormat::Schedule };
@@ -119,21 +131,21 @@ impl Lab {
     /// Decodes and executes any request of the page. Unlike [`Lab::respond`], this includes
     /// those that have no variant in the exhaustive [`Request`], such as `window` and `why`.
     pub fn respond_to_json(&mut self, request: &serde_json::Value) -> Response {
-        if let Some(response) = self.respond_abridged(request) {
-            return response;
-        }
-        if let Some(response) = self.respond_with_commands(request) {
-            return response;
-        }
-        if let Some(response) = self.respond_about_causes(request) {
-            return response;
-        }
-        let response = match request["do"] == "window" {
-            true => messages::decode_window(request)
-                .map(|(id, window)| Response { id: Some(id), result: self.move_window(window) }),
-            false => RequestEnvelope::from_value(request).map(|request| self.respond(request)),
+        let (id, request) = match decode_page_request(request) {
+            Ok(decoded) => decoded,
+            Err(error) => return Response::from_decode_error(&error),
         };
-        response.unwrap_or_else(|error| Response::from_decode_error(&error))
+        let result = match request {
+            PageRequest::Run(ask, abridge) => match self.handle_abridged(&ask, &abridge) {
+                Some(result) => return self.response(id, result, false),
+                None => return self.respond(RequestEnvelope { id, ask }),
+            },
+            PageRequest::Window(window) => self.move_window(window),
+            PageRequest::Commands(commands) => self.find_commands(&commands.text),
+            PageRequest::Why(why) => self.search_causes(&why),
+            PageRequest::Without(without) => self.repeat_without(&without),
+        };
+        Response { id: Some(id), result }
     }
 
     fn move_window(&mut self, window: WindowRequest) -> Result<Done, Problem> {

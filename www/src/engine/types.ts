@@ -3043,7 +3043,8 @@ export type Request = RunRequest | ({ do: "window" } & RecordingWindow)
       abridge_from: number, resume: boolean }
   | { do: "frames", branch: number, from: number, to: number, with_state: true }
   | { do: "commands", text: string }
-  | { do: "why", branch: number, position: number, max_steps: number, resume?: boolean }
+  | { do: "why", branch: number, position: number, max_steps: number, max_ms?: number,
+      resume?: boolean }
   | { do: "without", branch: number, position: number, omit: number[] };
 
 /** The response to a request. */

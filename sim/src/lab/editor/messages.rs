@@ -291,19 +291,10 @@ pub enum IssueCode {
     ZooCfgDefaultTick,
 }
 
-/// Like `collect`, which would add a sort and a bulk loader to the WebAssembly module.
-pub(super) fn text_map(
-    entries: impl Iterator<Item = (&'static str, String)>,
-) -> BTreeMap<&'static str, String> {
-    let mut map = BTreeMap::new();
-    map.extend(entries);
-    map
-}
-
 impl IssueCode {
     /// Creates an issue with values for its placeholders.
     pub(super) fn with(self, args: &[(&'static str, &dyn ToString)]) -> Issue {
-        let args = text_map(args.iter().map(|(name, value)| (*name, value.to_string())));
+        let args = args.iter().map(|(name, value)| (*name, value.to_string())).collect();
         Issue { code: self, args, detail: None }
     }
 

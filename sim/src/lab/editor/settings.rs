@@ -6,7 +6,7 @@ use zablab_core::text::pasted::normalize;
 
 use super::diagnostics::{describe_syntax_error, format_ms};
 use super::document::Document;
-use super::messages::{Issue, IssueCode, text_map};
+use super::messages::{Issue, IssueCode};
 use crate::script::DURATION_MAX_US;
 use crate::script::ast::Given;
 use crate::script::parse::parse_line;
@@ -56,7 +56,7 @@ pub(super) fn read(document: &Document, config: &SimConfig) -> BTreeMap<&'static
             givens.iter().rev().find_map(|line| line.strip_prefix(words)?.strip_prefix(' '));
         (key, value.unwrap_or(default).to_owned())
     });
-    text_map(DURATIONS.iter().map(|(key, _)| *key).zip(durations).chain(others))
+    DURATIONS.iter().map(|(key, _)| *key).zip(durations).chain(others).collect()
 }
 
 /// Sets a setting from the text of its field. An empty text removes the line.

@@ -132,23 +132,18 @@ fn invalid_requests_get_error_responses() {
 }
 
 #[test]
-fn editor_tasks_decode_as_with_their_derived_deserializer() {
-    let changes = "servers up observer site epoch last-zxid established clients setting \
-            site-name latency zoo-cfg skip-commands line move-up unknown";
-    let others = ["export", "identify", "words", "unknown"].map(|is| (is, ""));
-    for (is, set) in changes.split(' ').map(|set| ("edit", set)).chain(others) {
-        let change = serde_json::json!({
-            "set": set, "count": 1, "sid": 2, "line": 3, "on": true,
-            "name": "a", "text": "b", "key": "c", "from": "d", "to": "e",
-        });
-        let task = serde_json::json!({
-            "is": is, "change": change, "script": "f", "source": "g", "text": "h",
-            "to_cursor": true,
-        });
-        let expected = EditorTask::deserialize(&task).ok().map(|task| Request::Editor { task });
-        assert_eq!(expected.is_none(), [is, set].contains(&"unknown"));
-        let request = serde_json::json!({ "v": 1, "id": 7, "do": "editor", "task": task });
-        assert_eq!(RequestEnvelope::from_value(&request).ok().map(|it| it.ask), expected);
+fn an_invalid_field_of_any_request_of_the_page_is_named() {
+    for (body, expected) in [
+        (r#""do":"window","from":"0""#, "window.from: invalid type"),
+        (r#""do":"commands""#, "commands: missing field `text`"),
+        (r#""do":"why","branch":0,"position":1,"max_steps":1,"max_ms":-1"#, "why.max_ms: invalid"),
+        (r#""do":"without","branch":0,"position":1,"omit":[0,"1"]"#, "without.omit[1]: invalid"),
+        (r#""do":"frames","branch":0,"from":0,"to":1,"resume":1"#, "frames.resume: invalid type"),
+        (r#""do":"editor","task":{"is":"edit"}"#, "editor.task: missing field `script`"),
+    ] {
+        let request = serde_json::from_str(&format!(r#"{{"v":1,"id":7,{body}}}"#)).expect("JSON");
+        let error = decode_page_request(&request).expect_err("the request is invalid").to_string();
+        assert!(error.starts_with(expected), "{body}: {error}");
     }
 }
 

@@ -1,12 +1,12 @@
 //! The messages about the window: the part of a recording whose steps the simulator keeps.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::recorded::Marker;
 
 /// Moves the window of the open recording forward, discards all simulated branches, and returns the
 /// new frame 0. Positions count from the start of the window.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(feature = "ts", ts(rename = "RecordingWindow"))]
 pub(crate) struct WindowRequest {

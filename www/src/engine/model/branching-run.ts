@@ -29,8 +29,8 @@ export type OpenExercise = Exercise & { guess?: string | null };
 
 /** A script action, or one exact step. */
 export type Action = { line: string } | { step: string };
-/** The number of steps that a search for causes takes before other requests get their turn. */
-const SEARCH_SLICE_STEPS = 1_500;
+/** How long a search for causes runs before other requests get their turn. */
+const SEARCH_SLICE = { max_ms: 50, max_steps: 100_000 };
 /** With fewer, the simulator would wait whenever the page collects garbage or draws. */
 const REQUESTS_AHEAD_MAX = 8;
 /** About how many steps of a busy run an abridged response covers. */
@@ -313,7 +313,7 @@ export class BranchingRun {
   /** Starts or resumes the search for the causes of the ending at a position. */
   findCauses({ branch, position }: Position, resume: boolean): Promise<CauseSearchProgress> {
     return this.serialize(async () => {
-      const request = { branch, position, max_steps: SEARCH_SLICE_STEPS, resume };
+      const request = { branch, position, resume, ...SEARCH_SLICE };
       const { data = "" } = await this.#client.ask({ do: "why", ...request });
       return JSON.parse(data) as CauseSearchProgress;
     });
