@@ -1,13 +1,14 @@
 //! Builds the page: static files that any web server can host under any path.
 
-use std::path::PathBuf;
+use std::hash::{BuildHasher, RandomState};
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::os;
 use crate::progress::{Progress, Step};
 use crate::shell::{Result, output, root, run, succeeds};
 use crate::stamp::{self, Stamp};
-use crate::wasm;
+use crate::wasm::{self, Module};
 
 /// The browser that most tests use.
 pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
@@ -17,6 +18,9 @@ pub const FIREFOX: &str = "/usr/bin/firefox-esr";
 pub const SINGLE_FILE: &str = "zablab.html";
 /// The oldest Node version that Vite supports.
 const NODE_MIN: (u32, u32) = (20, 19);
+/// The environment variables that `www/tools/preview.ts` reads.
+const BUILD_ID: &str = "ZABLAB_BUILD_ID";
+const IS_PREVIEW: &str = "ZABLAB_PREVIEW";
 
 /// A build of the page.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -42,12 +46,41 @@ pub fn check_size() -> Result {
 
 /// Builds the page for publishing, in `www/dist`.
 pub fn build() -> Result<PathBuf> {
-    build_with(&Progress::new(), Edition::Published)
+    build_whole(&Progress::new(), Edition::Published)
 }
 
-/// Builds the page for `cargo xtask lab` and `up`.
+/// Builds the local edition.
 pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
-    build_with(progress, Edition::Local)
+    build_whole(progress, Edition::Local)
+}
+
+/// Like [`build_for_lab`]. If the log reader has never been built, first builds a preview without
+/// it (`www/tools/preview.ts`), and passes that directory to `on_preview`.
+pub fn build_with_preview(progress: &Progress, on_preview: impl FnOnce(&Path)) -> Result<PathBuf> {
+    if Module::LogReader.stamp_path().exists() {
+        return build_for_lab(progress);
+    }
+
+    progress.with_heartbeat(|| {
+        prepare(progress)?;
+        let build_id = new_build_id();
+        let preview = root().join("target/lab/preview");
+        let mut bundler = local_bundler(&preview);
+        bundler.env(BUILD_ID, &build_id).env(IS_PREVIEW, "1");
+        progress.step(Step::Bundle, || progress.run(Step::Bundle, &mut bundler))?;
+        on_preview(&preview);
+
+        wasm::build_log_reader(progress)?;
+        progress.step(Step::Bundle, || {
+            bundle_with(Edition::Local, |it| progress.run(Step::Bundle, it.env(BUILD_ID, build_id)))
+        })
+    })?;
+    Ok(output_dir(Edition::Local))
+}
+
+/// Returns eight characters, as many as the bundler's hashes have, that differ for each build.
+fn new_build_id() -> String {
+    format!("{:08x}", RandomState::new().hash_one(()) as u32)
 }
 
 /// The lab's build has its own directory, so that it is never embedded or published by mistake.
@@ -58,46 +91,57 @@ pub fn output_dir(edition: Edition) -> PathBuf {
     }
 }
 
-fn build_with(progress: &Progress, edition: Edition) -> Result<PathBuf> {
-    // Check that Node.js is installed before compiling anything.
-    progress.step(Step::Packages, require_node_and_npm)?;
+fn build_whole(progress: &Progress, edition: Edition) -> Result<PathBuf> {
     progress.with_heartbeat(|| {
-        let module = std::thread::scope(|scope| {
-            let installing = scope.spawn(|| install_packages(progress, "--omit=dev"));
-            let module = wasm::compile(progress);
-            installing.join().expect("the thread does not panic").and(module)
-        })?;
-        progress.step(Step::Bundle, || {
-            module.generate_bindings(progress)?;
-            bundle_with(edition, |bundler| progress.run(Step::Bundle, bundler))
-        })
+        prepare(progress)?;
+        wasm::build_log_reader(progress)?;
+        progress.step(Step::Bundle, || bundle_with(edition, |it| progress.run(Step::Bundle, it)))
     })?;
     Ok(output_dir(edition))
 }
 
-/// Bundles the web UI with the most recently built WebAssembly module.
+/// Installs the npm packages and builds the simulator, in parallel.
+fn prepare(progress: &Progress) -> Result {
+    // Check that Node.js is installed before compiling anything.
+    progress.step(Step::Packages, require_node_and_npm)?;
+    std::thread::scope(|scope| {
+        let installing = scope.spawn(|| install_packages(progress, "--omit=dev"));
+        let built = wasm::build_simulator(progress);
+        installing.join().expect("the thread does not panic").and(built)
+    })
+}
+
+/// Bundles the web UI with the most recently built WebAssembly modules.
 pub fn bundle(edition: Edition) -> Result {
     bundle_with(edition, run)
 }
 
 /// Runs the bundler with `run`. The local edition is kept if no source has changed.
 fn bundle_with(edition: Edition, run: impl FnOnce(&mut Command) -> Result) -> Result {
-    let bundle = || run(&mut bundler_command(edition));
+    if edition == Edition::Published {
+        return run(&mut bundler());
+    }
+
+    let directory = output_dir(edition);
+    let bundle = || run(&mut local_bundler(&directory));
     // The page includes and quotes files from all over the repository.
-    let (Edition::Local, Some(mut files)) = (edition, stamp::repository_files()) else {
-        return bundle();
-    };
-    files.push(wasm::stamp_path());
+    let Some(mut files) = stamp::repository_files() else { return bundle() };
+    files.extend([Module::Simulator.stamp_path(), Module::LogReader.stamp_path()]);
     let settings = std::env::var("VITE_SOURCE_URL").unwrap_or_default();
-    Stamp::new(output_dir(edition).join(".stamp"), &files, &settings).run_if_outdated(bundle)
+    Stamp::new(directory.join(".stamp"), &files, &settings).run_if_outdated(bundle)
 }
 
-fn bundler_command(edition: Edition) -> Command {
+fn bundler() -> Command {
     let mut npm = npm();
     npm.args(["run", "--silent", "build", "--", "--logLevel", "warn"]);
-    if edition == Edition::Local {
-        npm.args(["--mode", "lab", "--emptyOutDir", "--outDir", "../target/lab/page"]);
-    }
+    npm
+}
+
+fn local_bundler(directory: &Path) -> Command {
+    // npm passes its arguments through a shell, and the workspace's path may contain anything.
+    let relative = directory.strip_prefix(root()).expect("the directory is in the workspace");
+    let mut npm = bundler();
+    npm.args(["--mode", "lab", "--emptyOutDir", "--outDir"]).arg(Path::new("..").join(relative));
     npm
 }
 

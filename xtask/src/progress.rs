@@ -18,18 +18,21 @@ const CARGO_STATUS: [&str; 6] =
 pub enum Step {
     Packages,
     Bindgen,
-    Module,
+    Simulator,
+    LogReader,
     Bundle,
 }
 
 impl Step {
-    pub const ALL: [Step; 4] = [Step::Packages, Step::Bindgen, Step::Module, Step::Bundle];
+    pub const ALL: [Step; 5] =
+        [Step::Packages, Step::Bindgen, Step::Simulator, Step::LogReader, Step::Bundle];
 
     fn name(self) -> &'static str {
         match self {
             Step::Packages => "npm packages",
             Step::Bindgen => "wasm-bindgen",
-            Step::Module => "simulator",
+            Step::Simulator => "simulator",
+            Step::LogReader => "log reader",
             Step::Bundle => "page",
         }
     }

@@ -28,9 +28,7 @@ pub fn lab(arguments: &[String]) -> Result {
         _ => return Err(USAGE.into()),
     }
     let (server, progress) = start(arguments, false)?;
-    if build(&server, &progress).is_some() {
-        println!("ready {}", server.url());
-    }
+    build(&server, &progress, &format!("ready {}", server.url()));
     server.run_forever()
 }
 
@@ -60,11 +58,9 @@ pub fn up(arguments: &[String]) -> Result {
         binary::build_with(background_cargo(), "zablab", print)
     });
 
-    let page = match build(&server, &progress) {
-        Some(page) => {
-            println!("the lab is ready at {}; building the server", server.url());
-            page
-        }
+    let ready = format!("the lab is ready at {}; building the server", server.url());
+    let page = match build(&server, &progress, &ready) {
+        Some(page) => page,
         // Start the servers even if the lab failed to build. `zablab up` then serves the error
         // page.
         None => status::write(&progress, &root().join("target/lab/failed"))?,
@@ -85,16 +81,34 @@ fn start(arguments: &[String], offers_live: bool) -> Result<(Server, Arc<Progres
     Ok((server, progress))
 }
 
-/// Builds the lab and serves it, or reports the failure and leaves the status page in place.
-fn build(server: &Server, progress: &Progress) -> Option<PathBuf> {
-    let built = page::build_for_lab(progress);
-    match &built {
-        Ok(page) => server.publish(page),
+/// Builds the lab, serves it, and returns its directory. Prints `ready` as soon as it can be used.
+/// After a failure, the preview or the status page stays in place.
+fn build(server: &Server, progress: &Progress, ready: &str) -> Option<PathBuf> {
+    let mut preview = None;
+    let built = page::build_with_preview(progress, |directory| {
+        server.publish_preview(directory);
+        println!("{ready}");
+        preview = Some(directory.to_owned());
+    });
+
+    match built {
+        Ok(page) => {
+            server.publish(&page);
+            if preview.is_none() {
+                println!("{ready}");
+            }
+            Some(page)
+        }
         Err(error) => {
-            eprintln!("cannot build the lab: {error}\nfix the error and run this command again");
+            let part = if preview.is_some() { "log reader" } else { "lab" };
+            eprintln!("cannot build the {part}: {error}\nfix the error and run this command again");
+            if let Some(preview) = &preview {
+                // This answers the requests that wait for the missing files.
+                server.publish(preview);
+            }
+            preview
         }
     }
-    built.ok()
 }
 
 fn exec_up(executable: &str, arguments: &[String], page: Option<&Path>) -> Result {

@@ -16,8 +16,10 @@ use crate::shell::Result;
 /// The limit for the request line and headers together, in bytes.
 const MAX_HEAD: u64 = 64 * 1024;
 const IO_TIMEOUT: Duration = Duration::from_secs(30);
+/// Windows takes seconds to refuse a connection to a free port.
+const CONNECT_TIMEOUT: Duration = Duration::from_millis(200);
 
-/// A running server. It serves the status page until [`Server::publish`] is called.
+/// A running server. It serves the status page until it has a preview or the whole page.
 pub struct Server {
     address: SocketAddr,
     site: Arc<Site>,
@@ -25,6 +27,7 @@ pub struct Server {
 
 struct Site {
     progress: Arc<Progress>,
+    preview: OnceLock<PathBuf>,
     page: OnceLock<PathBuf>,
     /// Whether `zablab up` will take over the port, so that the lab should link to live mode.
     offers_live: bool,
@@ -35,10 +38,20 @@ impl Server {
         let failed = |error| {
             format!("cannot listen on 127.0.0.1:{port}: {error}; choose another port with --http")
         };
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(failed)?;
+        // On macOS, binding succeeds beside a listener on all addresses, such as ZooKeeper's.
+        let requested = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
+        if TcpStream::connect_timeout(&requested, CONNECT_TIMEOUT).is_ok() {
+            return Err(failed(io::ErrorKind::AddrInUse.into()));
+        }
+        let listener = TcpListener::bind(requested).map_err(failed)?;
         let address = listener.local_addr().map_err(failed)?;
 
-        let site = Arc::new(Site { progress, page: OnceLock::new(), offers_live });
+        let site = Arc::new(Site {
+            progress,
+            preview: OnceLock::new(),
+            page: OnceLock::new(),
+            offers_live,
+        });
         let server = Server { address, site: Arc::clone(&site) };
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
@@ -52,6 +65,11 @@ impl Server {
 
     pub fn url(&self) -> String {
         format!("http://{}/", self.address)
+    }
+
+    /// Serves the files of `preview`. A request for any other file waits for [`Server::publish`].
+    pub fn publish_preview(&self, preview: &Path) {
+        self.site.preview.get_or_init(|| preview.to_owned());
     }
 
     /// Serves the files of `page` from now on.
@@ -119,13 +137,15 @@ impl Site {
     }
 
     fn read(&self, name: &str) -> Option<Vec<u8>> {
-        match self.page.get() {
-            Some(page) => fs::read(page.join(name)).ok(),
-            None => {
-                let mut files = status::status_page_files(&self.progress).into_iter();
-                files.find(|(file, _)| *file == name).map(|(_, text)| text.into_bytes())
-            }
+        if let Some(page) = self.page.get() {
+            return fs::read(page.join(name)).ok();
         }
+        if let Some(preview) = self.preview.get() {
+            let file = fs::read(preview.join(name));
+            return file.or_else(|_| fs::read(self.page.wait().join(name))).ok();
+        }
+        let mut files = status::status_page_files(&self.progress).into_iter();
+        files.find(|(file, _)| *file == name).map(|(_, text)| text.into_bytes())
     }
 }
 
@@ -192,6 +212,18 @@ mod tests {
         server.publish(&root().join("www"));
         assert!(index().contains("id=\"app\"") && index().contains("Server-Timing: live\r\n"));
         assert!(request(&server, "HEAD /", "[::1]:80").ends_with("close\r\n\r\n"));
+    }
+
+    #[test]
+    fn a_file_that_the_preview_lacks_is_served_once_the_page_is_complete() {
+        let server = Server::start(0, Arc::new(Progress::new()), false).expect("a free port");
+        server.publish_preview(&root().join("www/public"));
+        let mut waiting = TcpStream::connect(server.address).expect("the server listens");
+        write!(waiting, "GET /csp.txt HTTP/1.1\r\n\r\n").expect("the connection is open");
+        assert!(request(&server, "GET /icon.svg", "localhost").contains("<svg"));
+
+        server.publish(&root().join("www"));
+        assert!(io::read_to_string(waiting).expect("a response").contains("default-src"));
     }
 
     #[test]

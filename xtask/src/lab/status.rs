@@ -28,7 +28,9 @@ pub fn write(progress: &Progress, directory: &Path) -> Result<PathBuf> {
 }
 
 fn render(progress: &Progress) -> String {
-    let statuses = progress.statuses();
+    let mut statuses = progress.statuses();
+    // The first build opens the lab without waiting for the log reader.
+    statuses.retain(|(step, status)| *step != Step::LogReader || status.state != State::Waiting);
     let steps: String = statuses.iter().map(|(step, status)| render_step(*step, status)).collect();
     if let Some((_, failed)) = statuses.iter().find(|(_, status)| status.state == State::Failed) {
         let title = bilingual_html("The build failed", "构建失败");
@@ -54,7 +56,8 @@ fn render_step(step: Step, status: &Status) -> String {
     let name = match step {
         Step::Packages => bilingual_html("Install npm packages", "安装 npm 依赖"),
         Step::Bindgen => bilingual_html("Compile wasm-bindgen", "编译 wasm-bindgen"),
-        Step::Module => bilingual_html("Compile the simulator", "编译模拟器"),
+        Step::Simulator => bilingual_html("Compile the simulator", "编译模拟器"),
+        Step::LogReader => bilingual_html("Compile the log reader", "编译日志解读程序"),
         Step::Bundle => bilingual_html("Bundle the page", "打包页面"),
     };
     let (class, detail) = match status.state {

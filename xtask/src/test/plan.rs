@@ -12,7 +12,7 @@ use crate::{install, page, tidy, wasm};
 pub const LAYERS: [(&str, &str); 10] = [
     ("unit", "Rust tests of the core, the server and the tools; doctests and examples"),
     ("sim", "simulator tests, scenario scripts and the fuzzer"),
-    ("wasm", "the WebAssembly module and the page's model, in Node"),
+    ("wasm", "the WebAssembly bindings and the page's model, in Node"),
     ("process", "real server processes"),
     ("browser", "the built page in Chromium and Firefox"),
     ("format", "rustfmt, Oxfmt and Ruff"),
@@ -54,10 +54,17 @@ pub const TASKS: &[Task] = &[
     after_up(setup("module", &[], |_| wasm::build())),
     setup("bundle", &["npm", "module"], |it| page::bundle(it.page)),
     after_up(setup("build", &["rust-tools"], rust::build)),
+    after_up(setup("test-runner", &["module"], |_| wasm::build_test_runner())),
     // It fills the time in which the tests of real servers wait for timers.
     Task {
         after: &["build"],
         ..sampled(task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([vitest("test", it)])))
+    },
+    Task {
+        after: &["build"],
+        ..task("wasm", "bindings", &["npm", "test-runner"], |it| {
+            it.run_tests([wasm::test_command()?])
+        })
     },
     sampled(task("process", "process", &["build", "curl", "strace", "sandbox"], rust::process)),
     Task {
