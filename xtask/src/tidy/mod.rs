@@ -7,6 +7,7 @@ mod cycles;
 mod layers;
 mod module_graph;
 mod no_std;
+mod packages;
 mod platform;
 mod products;
 mod revisions;
@@ -44,6 +45,7 @@ pub fn tidy() -> Result {
     let mut problems = crates::check()?;
     problems.extend(cycles::check(&root())?);
     problems.extend(layers::check(&root())?);
+    problems.extend(packages::check(&root())?);
     problems.extend(products::check(&root())?);
     problems.extend(sources::check(&root())?);
     let page = root().join(limits::PAGE);
