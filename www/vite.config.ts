@@ -15,8 +15,6 @@ import {
   firstRun,
   lessonFiles,
   lessonPreloads,
-  noHydration,
-  plainImports,
   policy,
 } from "./tools/plugins.ts";
 import { IS_PREVIEW, preview } from "./tools/preview.ts";
@@ -87,8 +85,6 @@ export default defineConfig({
     lessonFiles,
     lessonPreloads,
     manual(),
-    plainImports,
-    noHydration,
     constantExports,
     preview,
     // These two contain the log reader.

@@ -140,31 +140,6 @@ export const lessonPreloads: Plugin = {
   },
 };
 
-/** Removes Vite's preload helper. The page has no lazy style sheets and no module preloading. */
-const PRELOADER = "\0vite/preload-helper.js";
-export const plainImports: Plugin = {
-  name: "plain-imports",
-  apply: "build",
-  enforce: "pre",
-  load: (id) => (id === PRELOADER ? "export const __vitePreload = (load) => load();" : undefined),
-};
-
-/**
- * Removes Svelte's hydration code. The page is never server-rendered, but the bundler cannot prove
- * it.
- */
-export const noHydration: Plugin = {
-  name: "no-hydration",
-  apply: "build",
-  transform: {
-    filter: { id: /svelte\/src\/internal\/client\/dom\/hydration\.js$/ },
-    handler: (code) =>
-      code
-        .replace("export let hydrating = false", "export const hydrating = false")
-        .replace("hydrating = value;", ""),
-  },
-};
-
 /**
  * Vitest turns every use of an import into a call of a getter. This replaces the getters of exports
  * that never change with plain properties, once their module has been evaluated.

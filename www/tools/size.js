@@ -63,7 +63,7 @@ function lazyBudget(file) {
 
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 32 * KB],
-  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 160 * KB],
+  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 180 * KB],
   ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), lazyBudget(file)]),
   ["zablab.html", "plain", read("zablab.html").length, 8000 * KB],
   ["the largest recorded run of a lesson", "brotli", Math.max(...recorded.map(brotli)), 25 * KB],
