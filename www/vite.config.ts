@@ -109,12 +109,6 @@ export default defineConfig({
         postBanner: ({ name }) =>
           EAGER_CHUNKS.includes(name) ? "//# allFunctionsCalledOnLoad" : "",
       },
-      // Otherwise Svelte's index pulls everything that any chunk uses into the first script.
-      treeshake: {
-        moduleSideEffects: [
-          { test: /svelte[\\/]src[\\/](internal[\\/]client|reactivity)[\\/]/, sideEffects: false },
-        ],
-      },
       checks: CHECKS,
     },
   },
