@@ -7,6 +7,7 @@ import { supportedBrowsers } from "./tools/browsers/plugin.ts";
 import { CHUNKS } from "./tools/chunks.ts";
 import { firstPaint } from "./tools/first-paint.ts";
 import { manual } from "./tools/manual/plugin.ts";
+import { messages } from "./tools/messages.ts";
 import { offline } from "./tools/offline.ts";
 import {
   asyncEarlyScript,
@@ -85,6 +86,7 @@ export default defineConfig({
     lessonFiles,
     lessonPreloads,
     manual(),
+    messages,
     constantExports,
     preview,
     // These two contain the log reader.

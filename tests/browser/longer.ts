@@ -1,11 +1,5 @@
 // Pseudo-localization with texts 40% longer than English, and a check for clipped text.
-import { readdir, readFile } from "node:fs/promises";
-import { join, parse } from "node:path";
 import type { Page } from "playwright-core";
-
-import { DIST } from "./harness";
-
-const MESSAGES = join(import.meta.dirname, "../../www/src/i18n/messages/en");
 
 /** Runs in the page. Lengthens each word of each message, except placeholders and words in capitals. */
 function lengthen(messages: unknown): unknown {
@@ -16,14 +10,10 @@ function lengthen(messages: unknown): unknown {
   );
 }
 
-/** Replaces each script of messages by one that imports and lengthens them. */
+/** Replaces each script of English messages by one that imports and lengthens them. */
 export async function useLongerTexts(page: Page): Promise<void> {
-  const names = (await readdir(MESSAGES)).map((file) => parse(file).name);
-  await page.route(new RegExp(`/assets/(${names.join("|")})-[^/]+\\.js$`), async (route) => {
+  await page.route(/\/assets\/en-(first-view|remainder|findings)-[^/]+\.js$/, (route) => {
     const url = route.request().url();
-    const script = await readFile(join(DIST, new URL(url).pathname), "utf8");
-    // Scripts with code can have the same names as bundles.
-    if (!/^(?!import).*"\w+\.[\w.]+":.* as default\};$/s.test(script)) return route.continue();
     const body = `import messages from "${url}?original"; export default (${lengthen})(messages);`;
     return route.fulfill({ contentType: "text/javascript; charset=utf-8", body });
   });

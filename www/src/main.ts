@@ -3,9 +3,9 @@ import "./ui/styles/fonts.css";
 import { mount } from "svelte";
 
 import App from "./app/App.svelte";
-import { opensAtDoor, opensAtLab } from "./app/early-downloads";
+import { opensAtDoor, opensAtLab, opensAtLesson } from "./app/early-downloads";
 import { loadFrontDoor, loadLabPage } from "./app/first-pages";
-import { start } from "./i18n/t.svelte";
+import { requestMessages, start } from "./i18n/t.svelte";
 import { limitPastes } from "./ui/paste-limit";
 
 /** The skeleton stays until the page has loaded. If that fails, the app offers a retry. */
@@ -24,6 +24,9 @@ async function main(): Promise<void> {
     target.dataset["failed"] = "";
     throw error;
   }
+
+  // The network is idle while the page is drawn, unless a lesson's scripts are still arriving.
+  if (!opensAtLesson) requestMessages();
 
   target.replaceChildren();
   mount(App, { target });

@@ -10,14 +10,14 @@ import { currentNotice } from "../src/lab/actions/notice.svelte";
 import { goToEnd, stepBack, stepForward } from "../src/lab/actions/playback-commands";
 import { commandLine, EXAMPLES } from "../src/lab/actions/script-lines";
 import { EXAMPLES as RUNS } from "../src/app/example-runs";
-import { isKey, loadBundles } from "../src/i18n/t.svelte";
+import { isKey } from "../src/i18n/t.svelte";
 import type { Lab } from "../src/engine/model/lab.svelte";
 import type { Selection } from "../src/engine/model/picture";
 import { item, frame } from "./support/frames";
 import { loadCore } from "./support/real";
 import { ACKING, labAfter, pictureOf, PROPOSING, SERVING, stepUntil } from "./support/scripted";
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("actions")]));
+beforeAll(loadCore);
 
 const server = (sid: number) => ({ kind: "server", sid }) as const;
 const controllerOf = (lab: Lab) =>

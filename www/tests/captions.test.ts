@@ -13,7 +13,7 @@ import {
 import { captionFor, type Scene, sentencesFor } from "../src/i18n/caption";
 import { LANGUAGES } from "../src/i18n/language";
 import messages from "../src/i18n/messages/en/narration.json";
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { setLanguage } from "../src/i18n/t.svelte";
 import { styleDefects } from "./support/captions";
 import { item } from "./support/frames";
 import { playedFrames } from "./support/real";
@@ -46,7 +46,6 @@ const STATES_A_RULE = /^(ending|quorum)\.|^cause\.(init|sync)Limit$/;
 describe.each(LANGUAGES)("in %s", (language) => {
   test("every sentence is short, begins with the actor, and uses only its arguments", async () => {
     await setLanguage(language);
-    await loadBundles("recording", "lesson", "endings");
     const defects = Object.entries(SENTENCES).flatMap(([key, [, kinds]]) => {
       const entries = Object.entries<keyof typeof EXAMPLES | "number">(kinds);
       // The numbers select each plural form.

@@ -1,8 +1,7 @@
 // Generated classes: each student appears once, and no hand-in lowers a classmate's mark.
 import fc from "fast-check";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { loadBundles } from "../src/i18n/t.svelte";
 import { ledgerOf } from "../src/teach/marking/class-ledger";
 import { type Member, membersOf } from "../src/teach/marking/class-members";
 import { nameOrders, namesMatch } from "../src/teach/marking/names-and-ids";
@@ -23,8 +22,6 @@ const CLASSES = Number(process.env["CLASSES"] ?? 200);
 
 const QUESTION = { isCorrect: (choice: string): boolean => choice === "right" } as Question;
 const VARIANT = { version: "v", questions: Array<Question>(QUESTIONS).fill(QUESTION) };
-
-beforeAll(() => loadBundles("marking"));
 
 const markOf = (codes: readonly HandIn[]) =>
   codes.length > 0 ? markStudent(codes, [VARIANT]).items[0]?.mark : null;

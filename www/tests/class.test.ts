@@ -1,7 +1,6 @@
 // Who is credited with a code: the rows of a class, their disagreements, and the teacher's decisions.
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 
-import { loadBundles } from "../src/i18n/t.svelte";
 import { ledgerOf } from "../src/teach/marking/class-ledger";
 import { type Member, membersOf } from "../src/teach/marking/class-members";
 import { restoreRow, type Row, rowsOf } from "../src/teach/marking/find-codes-in-rows";
@@ -14,7 +13,6 @@ import { xlsxOfTable, zipOf } from "./support/archives";
 import { defined } from "./support/defined";
 import { openTab } from "./support/tabs";
 
-beforeAll(() => loadBundles("marking"));
 beforeEach(() => void openTab());
 afterEach(() => void vi.unstubAllGlobals());
 

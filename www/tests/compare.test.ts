@@ -3,7 +3,6 @@ import { beforeAll, expect, test } from "vitest";
 
 import { choosePair } from "../src/stage/diagram/branch-pair";
 import { outcomeRows } from "../src/stage/diagram/outcome-rows";
-import { loadBundles } from "../src/i18n/t.svelte";
 import type { Lane } from "../src/engine/model/api";
 import { Comparison, onlyIn } from "../src/engine/model/comparison";
 import { Continuation } from "../src/engine/model/continuation";
@@ -16,7 +15,7 @@ import { spareCore } from "../src/engine/model/spare-simulator";
 import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("diagram", "timeline")]));
+beforeAll(loadCore);
 
 const timeOf = (record: BranchRecord, position: number): number =>
   record.frame(position)?.at_us ?? Infinity;

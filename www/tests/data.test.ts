@@ -10,7 +10,6 @@ import type { Box, Scene } from "../src/stage/znodes/scene";
 import { TreeSource } from "../src/stage/znodes/tree-source.svelte";
 import { statFields } from "../src/stage/znodes/stat";
 import { type Write, ZnodeWriter } from "../src/stage/znodes/znode-writer.svelte";
-import { loadBundles } from "../src/i18n/t.svelte";
 import type { Tree } from "../src/engine/model/data-history";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
@@ -22,7 +21,6 @@ const ROOMS = [PHONE, { width: 600, height: 300 }, { width: 900, height: 400 }, 
 
 beforeAll(async () => {
   await loadCore();
-  await loadBundles("data");
 });
 
 /** Plays script lines on a running ensemble of three, and stops at their end. */

@@ -16,14 +16,13 @@ import { messageTitle } from "../src/stage/diagram/names";
 import { distanceTo, type Plot, plotOf, type Segment, xAt } from "../src/stage/diagram/plot";
 import { DEFAULT_SCALES } from "../src/stage/diagram/zoom.svelte";
 import { diagramRanges } from "../src/lab/export/diagram-ranges";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { groupCuts } from "../src/engine/model/partition-periods";
 import type { Lab } from "../src/engine/model/lab.svelte";
 import { defined } from "./support/defined";
 import { loadCore } from "./support/real";
 import { labAfter, SERVING } from "./support/scripted";
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("stage", "diagram", "timeline")]));
+beforeAll(loadCore);
 
 /** The room for the lanes in layout units, at each window size and in the comparison. */
 const ROOMS = [

@@ -4,7 +4,6 @@ import { hostName } from "../src/engine/model/hosts";
 import { AXIS_HEIGHT, layoutLanes } from "../src/stage/diagram/layout";
 import { rowOf } from "../src/stage/diagram/event-rows";
 import { EventSearch } from "../src/stage/diagram/event-search.svelte";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { densityOf, signsOf } from "../src/engine/model/diagram-density";
 import { eventsOf } from "../src/engine/model/diagram-events";
 import { Lab } from "../src/engine/model/lab.svelte";
@@ -15,7 +14,6 @@ import { loadCore, realPort } from "./support/real";
 let lab: Lab;
 beforeAll(async () => {
   await loadCore();
-  await loadBundles("narration", "protocol", "diagram");
   lab = new Lab(realPort());
   await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();

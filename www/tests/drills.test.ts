@@ -6,7 +6,6 @@ import { DRILL_NAMES, type DrillName, parseDrill } from "../src/course/outline/d
 import { CHOICES, EPOCH_CHOICES } from "../src/course/drills/decisions";
 import { type Drill, generateDrill } from "../src/course/drills/generate-drill";
 import { explanationOf } from "../src/course/drills/wording";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { loadCore, realPort } from "./support/real";
 
 const SEEDS = 20;
@@ -18,7 +17,7 @@ const ANSWERS: Record<DrillName, string[]> = {
 
 let client: WorkerClient;
 beforeAll(async () => {
-  await Promise.all([loadCore(), loadBundles("drills")]);
+  await loadCore();
   const ignore = (): void => undefined;
   client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
 });

@@ -11,7 +11,7 @@ import { captionOf } from "../src/i18n/caption";
 import { differenceRoute } from "../src/i18n/differences";
 import { fullCaptionOf } from "../src/i18n/ending";
 import { LANGUAGES } from "../src/i18n/language";
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { setLanguage } from "../src/i18n/t.svelte";
 import { detailsOf, listText, phraseText } from "../src/lab/inspector/causes/wording";
 import { placeTicks } from "../src/lab/timeline/label-layout";
 import { defined } from "./support/defined";
@@ -23,7 +23,7 @@ const LOST_WRITE = await docs("examples/lost-write.txt");
 const scriptOf = (lines: string) => [SCRIPT_HEADER, ...lines.split("; "), ""].join("\n");
 const SERVING = "given established; c1: connect 3; advance 1s";
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("endings", "bugs")]));
+beforeAll(loadCore);
 afterEach(() => setLanguage("en"));
 
 /** Opens a script at its end, and finds the causes of its ending. */

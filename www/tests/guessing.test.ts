@@ -18,7 +18,6 @@ import { isDrill, loadTemplate, type Topic, TOPICS } from "../src/course/problem
 import type { WorkerClient } from "../src/engine/worker-client";
 import { groupBy } from "../src/engine/model/group-by";
 import { spareCore } from "../src/engine/model/spare-simulator";
-import { loadBundles } from "../src/i18n/t.svelte";
 import type { Playlist } from "../src/teach/playlist/playlist-format";
 import { loadReleasedProblems } from "../src/teach/playlist/released/questions";
 import { VariantSolver } from "../src/teach/playlist/variant-solver";
@@ -30,7 +29,7 @@ const ADVANTAGE_MAX = 0.15;
 
 let client: WorkerClient;
 beforeAll(async () => {
-  await Promise.all([loadCore(), loadBundles("drills")]);
+  await loadCore();
   client = spareCore(realPort());
 });
 

@@ -1,4 +1,4 @@
-// The message bundles, message formatting and the choice of language.
+// The message files, message formatting and the choice of language.
 import { readFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
 
@@ -23,7 +23,7 @@ const catalogues = new Map(
   }),
 );
 const catalogue = (name: string): Catalogue => catalogues.get(name) ?? {};
-const bundles = [...new Set([...catalogues.keys()].map((name) => name.split("/")[1] ?? ""))];
+const fileNames = [...new Set([...catalogues.keys()].map((name) => name.split("/")[1] ?? ""))];
 
 /** Messages that end with a space, because other text follows them. */
 const SEPARATORS = ["explain.name", "stage.name.separator"];
@@ -43,16 +43,19 @@ test("each invariant has a text in every language, and the English one is the si
 });
 
 describe("the catalogues", () => {
-  test.each(bundles)("of %s have the same keys and placeholders in both languages", (bundle) => {
-    const en = catalogue(`en/${bundle}`);
-    const zh = catalogue(`zh-CN/${bundle}`);
-    expect(Object.keys(zh).sort()).toEqual(Object.keys(en).sort());
-    for (const [key, message] of Object.entries(en)) {
-      expect([...placeholders(zh[key] ?? "")].sort(), key).toEqual(
-        [...placeholders(message)].sort(),
-      );
-    }
-  });
+  test.each(fileNames)(
+    "of %s have the same keys and placeholders in both languages",
+    (fileName) => {
+      const en = catalogue(`en/${fileName}`);
+      const zh = catalogue(`zh-CN/${fileName}`);
+      expect(Object.keys(zh).sort()).toEqual(Object.keys(en).sort());
+      for (const [key, message] of Object.entries(en)) {
+        expect([...placeholders(zh[key] ?? "")].sort(), key).toEqual(
+          [...placeholders(message)].sort(),
+        );
+      }
+    },
+  );
 
   test("have no empty text, no stray space, and no half-width punctuation in Chinese", () => {
     for (const [name, messages] of catalogues) {
@@ -82,7 +85,7 @@ describe("the catalogues", () => {
   });
 
   test("share no key", () => {
-    const keys = bundles.flatMap((bundle) => Object.keys(catalogue(`en/${bundle}`)));
+    const keys = fileNames.flatMap((fileName) => Object.keys(catalogue(`en/${fileName}`)));
     expect(new Set(keys).size).toBe(keys.length);
   });
 

@@ -11,7 +11,7 @@ import { isTopic } from "../src/course/problem/topics";
 import { checksum } from "../src/engine/model/checksum";
 import { spareCore } from "../src/engine/model/spare-simulator";
 import { LANGUAGES } from "../src/i18n/language";
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { setLanguage } from "../src/i18n/t.svelte";
 import { loadArticles } from "../src/manual/texts";
 import { armor } from "../src/teach/playlist/code-encoding";
 import { itemAddress, stepsOf } from "../src/teach/playlist/items";
@@ -61,8 +61,6 @@ async function readyLessons(): Promise<
   }
   return lessons;
 }
-
-beforeAll(() => loadBundles("playlist"));
 
 describe.each(LANGUAGES)("the ready lectures in %s", (language) => {
   beforeAll(() => setLanguage(language));

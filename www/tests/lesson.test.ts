@@ -1,7 +1,7 @@
 // The lesson files and the lesson player, against the real simulator.
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { setLanguage } from "../src/i18n/t.svelte";
 import { openLesson } from "../src/course/lesson/open-lesson";
 import { LESSONS, loadLesson } from "../src/course/lesson/catalogue";
 import { columnsOf } from "../src/course/lesson/column-width";
@@ -222,7 +222,6 @@ describe("the player", () => {
     vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
     clearProgress();
     await setLanguage("en");
-    await loadBundles("timeline");
   });
   afterEach(() => vi.unstubAllGlobals());
 
@@ -378,7 +377,6 @@ describe("the player", () => {
     ["epochs/promise", null, []],
   ])("keeps what decided %s", async (address, panel, timers) => {
     const { lab, lesson } = await openAt(address);
-    await loadBundles("stage");
     await lesson.restoreAnswer(null);
     const evidence = evidenceOf(lesson, defined(lab.recording).record, lab.position);
     const { decision, expiries = [] } = evidence ?? {};

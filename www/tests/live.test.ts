@@ -1,8 +1,7 @@
 // The live page's parts that need no server: the API client, the token, and the picture of a status.
-import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 
 import { actionsFor } from "../src/lab/actions/available-actions";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { LiveApi } from "../src/real/live/live-api";
 import { keepOpen } from "../src/real/live/reconnect";
 import { nameClients } from "../src/real/live/stage/client-names";
@@ -12,7 +11,6 @@ import { splitToken } from "../src/real/live/access-token";
 import type { Selection } from "../src/engine/model/picture";
 import { hostName } from "../src/stage/ensemble/accessible-names";
 
-beforeAll(() => loadBundles("live"));
 afterEach(() => void vi.unstubAllGlobals());
 
 const server = (id: number, process: ServerStatus["process"]): ServerStatus => ({

@@ -1,8 +1,7 @@
 // The Logs view: what its rows claim, how it follows a repair, and that it fits.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
 import { formatZxid } from "../src/i18n/format";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { endOf, layoutLogs } from "../src/stage/logs/layout";
 import { drawMotion } from "../src/stage/logs/entry-animation";
 import { repairsAt } from "../src/stage/logs/diff-trunc-snap";
@@ -12,8 +11,6 @@ import { isGroup } from "../src/stage/pieces/marks";
 import type { FlightNow, Picture } from "../src/engine/model/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
 import { played, type Played, playedFile } from "./support/played";
-
-beforeAll(() => loadBundles("logs"));
 
 const ROOM = { width: 1000, height: 500 };
 

@@ -5,7 +5,6 @@ import { loadLesson } from "../src/course/lesson/catalogue";
 import { Lesson } from "../src/course/lesson/lesson.svelte";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { spareCore } from "../src/engine/model/spare-simulator";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { commonMistakes } from "../src/teach/marking/common-mistakes";
 import { modelAnswer } from "../src/teach/marking/model-answer";
 import { keepAsDraft, listDrafts } from "../src/teach/playlist/drafts";
@@ -40,7 +39,7 @@ import { openTab } from "./support/tabs";
 
 let solver: VariantSolver;
 beforeAll(async () => {
-  await Promise.all([loadCore(), loadBundles("playlist", "marking", "drills")]);
+  await loadCore();
   solver = new VariantSolver(spareCore(realPort()));
 });
 beforeEach(() => void openTab());

@@ -5,7 +5,6 @@ import fc from "fast-check";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
 import { isCorrect } from "../src/lab/exercise/wording";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { isLesson, loadLesson } from "../src/course/lesson/catalogue";
 import { Lesson } from "../src/course/lesson/lesson.svelte";
 import { readTextFile } from "../src/engine/model/run-file";
@@ -58,9 +57,7 @@ const HAND_IN: HandIn = {
   answers: [{ version: "v", choices: ["first", null, ""], reason: 'zxid "更大"\n😀' }],
 };
 
-beforeAll(() =>
-  Promise.all([loadCore(), loadBundles("playlist", "marking", "drills", "exercise")]),
-);
+beforeAll(loadCore);
 beforeEach(() => void openTab());
 afterEach(() => void vi.unstubAllGlobals());
 

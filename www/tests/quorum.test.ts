@@ -1,7 +1,6 @@
 // The pair of quorums of a run, and the exercise with movable sets.
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { loadBundles } from "../src/i18n/t.svelte";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
 import { canSeparate, MAJORITIES, outcomeOf, resize } from "../src/stage/quorum/exercise";
 import {
@@ -12,8 +11,6 @@ import {
 } from "../src/stage/quorum/find-overlapping-quorums";
 import { runFigure } from "../src/stage/quorum/run-figure";
 import { played, type Played, playedFile } from "./support/played";
-
-beforeAll(() => loadBundles("quorum"));
 
 /** The figure at a step, as text. By default that is the last step. */
 function describe(run: Played, position = run.pictures.length - 1): string[] {

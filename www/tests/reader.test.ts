@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { isLesson } from "../src/course/lesson/catalogue";
 import init, { LogReader, type LogReport } from "../src/engine/wasm/zablab_explain_wasm.js";
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { loadFindings, setLanguage } from "../src/i18n/t.svelte";
 import { chartOf } from "../src/real/logs/chart";
 import { foldsOf } from "../src/real/logs/folds";
 import { isLog, isLogNotCommands } from "../src/real/logs/intake";
@@ -82,7 +82,7 @@ const COMPLETE = /^[^{}]+$/;
 
 async function speak(language: (typeof LANGUAGES)[number]): Promise<void> {
   await setLanguage(language);
-  await loadBundles("reader", "findings");
+  await loadFindings();
 }
 
 test.each(LANGUAGES)("findings and lines have sentences in %s", async (language) => {

@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib";
 
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { setLanguage } from "../src/i18n/t.svelte";
 import { actionLabel } from "../src/lab/timeline/action-label";
 import { RecordedLab } from "../src/real/live/recording/recorded-lab.svelte";
 import { windowAround, WINDOW_STEPS } from "../src/real/live/recording/long-recording-window";
@@ -52,7 +52,7 @@ async function open(file: Blob, destination?: Parameters<RecordedLab["openFile"]
   return lab;
 }
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("recording", "timeline")]));
+beforeAll(loadCore);
 
 test("a race opens at its two requests, with the session names of the report", async () => {
   const file = await readFile(new URL("../../sim/tests/recordings/race.zrec", import.meta.url));

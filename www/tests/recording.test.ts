@@ -7,7 +7,6 @@ import { captionOf } from "../src/i18n/caption";
 import { lastElection, lastWrite } from "../src/real/live/recording/last-write-and-election";
 import { RecordedLab } from "../src/real/live/recording/recorded-lab.svelte";
 import { ageText, stopText } from "../src/real/live/recording/wording";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { loadCore, realPort } from "./support/real";
 
 const fixture = async (name: string): Promise<Uint8Array<ArrayBuffer>> =>
@@ -21,7 +20,7 @@ const half = Math.floor(bytes.length / 2);
 /** Writes, and a killed leader. */
 const failover = await fixture("failover");
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("recording")]));
+beforeAll(loadCore);
 afterEach(() => vi.unstubAllGlobals());
 
 /** Follows the fixture up to `end`, in chunks of `size` bytes, and waits for the last redraw. */

@@ -4,7 +4,6 @@ import { readFileSync } from "node:fs";
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 
 import { currentStep } from "../src/teach/embed/released-runs";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { isLesson, loadLesson } from "../src/course/lesson/catalogue";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { spareCore } from "../src/engine/model/spare-simulator";
@@ -43,7 +42,7 @@ const ASSIGNED = assignedIn("39e97078");
 let solver: VariantSolver;
 
 beforeAll(async () => {
-  await Promise.all([loadCore(), loadBundles("playlist", "drills", "exercise")]);
+  await loadCore();
   solver = new VariantSolver(spareCore(realPort()));
 });
 beforeEach(() => void openTab());

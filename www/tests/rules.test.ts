@@ -1,8 +1,8 @@
 // The listings: their references, the lines that runs highlight, and the lines that bugs change.
 import { readFile } from "node:fs/promises";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 
-import { isKey, loadBundles } from "../src/i18n/t.svelte";
+import { isKey } from "../src/i18n/t.svelte";
 import { ALL_BUGS } from "../src/engine/model/bugs";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
 import { changeOf } from "../src/lab/rules/bug-lines";
@@ -37,8 +37,6 @@ function traces(run: Played, name: ListingName, bugs: string[] = [], host?: stri
     return rows.length > 0 ? [rows.map(describe)] : [];
   });
 }
-
-beforeAll(() => loadBundles("rules"));
 
 test.each(LISTING_NAMES)("%s has at most 14 lines, and its Rust function exists", async (name) => {
   const [file, fn] = LISTINGS[name].rust;

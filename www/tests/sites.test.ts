@@ -2,7 +2,6 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { actionsFor } from "../src/lab/actions/available-actions";
-import { loadBundles } from "../src/i18n/t.svelte";
 import { serverFlags } from "../src/stage/ensemble/flags";
 import { overlaps } from "../src/stage/ensemble/geometry";
 import { buildScene } from "../src/stage/ensemble/scene";
@@ -12,7 +11,7 @@ import { loadCore } from "./support/real";
 import { labAfter, pictureOf, SERVING } from "./support/scripted";
 import { stageDefects, STAGES, textsOf } from "./support/stage-defects";
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("timeline", "stage")]));
+beforeAll(loadCore);
 
 /** Returns the `given` lines for sites of these sizes, followed by servers without a site. */
 function givenSites(sizes: number[], others = 0): string[] {

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { WorkerClient } from "../src/engine/worker-client";
 import { placeTooltip } from "../src/stage/tooltips/place";
 import { explain } from "../src/stage/tooltips/texts";
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { setLanguage } from "../src/i18n/t.svelte";
 import type { FlightNow, Picture } from "../src/engine/model/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
 import { isGroup, type Mark } from "../src/stage/pieces/marks";
@@ -50,7 +50,7 @@ const DESKTOP = STAGES["1920x1080"];
 
 let client: WorkerClient;
 beforeAll(async () => {
-  await Promise.all([loadCore(), loadBundles("explain", "pieces")]);
+  await loadCore();
   const ignore = (): void => undefined;
   client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
 });

@@ -1,7 +1,6 @@
 // Reading what an LMS exports: every row and file gets a status.
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 
-import { loadBundles } from "../src/i18n/t.svelte";
 import { readSubmissions } from "../src/teach/marking/read-submissions";
 import { ledgerOf } from "../src/teach/marking/class-ledger";
 import {
@@ -15,8 +14,6 @@ import { type Row, rowsOf } from "../src/teach/marking/find-codes-in-rows";
 import { encodeHandIn } from "../src/teach/playlist/hand-in-code";
 import { addressOf } from "../src/teach/playlist/playlist-format";
 import { docxOf, xlsxOf, zipOf } from "./support/archives";
-
-beforeAll(() => loadBundles("marking"));
 
 const codeOf = (student: string, name = ""): string =>
   encodeHandIn({

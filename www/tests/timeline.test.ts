@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 
-import { loadBundles } from "../src/i18n/t.svelte";
 import type { Span } from "../src/engine/model/phases-and-outages";
 import { actionLabel } from "../src/lab/timeline/action-label";
 import {
@@ -25,7 +24,7 @@ import { flight } from "./support/frames";
 import { loadCore } from "./support/real";
 import { labAfter, pictureOf, SERVING } from "./support/scripted";
 
-beforeAll(() => Promise.all([loadCore(), loadBundles("timeline")]));
+beforeAll(loadCore);
 
 test.each([
   ["hold 13o.8", "hold PROPOSAL 1:2 S3→S1"],

@@ -73,7 +73,6 @@ const falsehoods: string[] = [];
 
 beforeAll(async () => {
   await loadCore();
-  await i18n.loadBundles("explain", "pieces", "inspector", "timeline", "narration");
   // A spy would be several times slower.
   Object.defineProperty(i18n, "t", {
     value: (...call: Parameters<typeof t>) => (sentences.push(call), t(...call)),

@@ -3,7 +3,7 @@
 import type { MessageFrame } from "../src/engine/types";
 import { type Language, LANGUAGES } from "../src/i18n/language";
 import { readingMs } from "../src/i18n/reading-time";
-import { loadBundles, setLanguage } from "../src/i18n/t.svelte";
+import { loadMessages, setLanguage } from "../src/i18n/t.svelte";
 import { type Card, LESSONS } from "../src/course/lesson/catalogue";
 import { cueText } from "../src/course/lesson/caption-cues";
 import { hostNamed } from "../src/course/lesson/introduced-parts";
@@ -262,7 +262,7 @@ export async function checkLesson(id: string, seeds: number): Promise<Report> {
   const lab = new Lab(realPort());
   const attempt = (task: () => Promise<unknown>): Promise<unknown> =>
     task().catch((error: Error) => defects.push(error.message));
-  await loadBundles("narration", "timeline", "lesson");
+  await loadMessages();
   defects.push(...textDefects(content), ...(await structureDefects(content, id === LESSONS[0])));
   defects.push(...(await checkAttempts(lab, content, files["attempts.md"] ?? "")));
   const walk = new Walk(lab, content);

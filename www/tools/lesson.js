@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 
 import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { createServer } from "vite";
+import { createServer, runnerImport } from "vite";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const refuse = (reason) => {
@@ -25,10 +25,12 @@ for (const id of ids)
   if (!existsSync(here(`../../lessons/course/${id}/run.json`)))
     refuse(`lessons/course/${id}/run.json does not exist`);
 
+// Node cannot import TypeScript by itself.
+const { messages } = (await runnerImport(here("messages.ts"))).module;
 const vite = await createServer({
   configFile: false,
   root: here(".."),
-  plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false })],
+  plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false }), messages],
   logLevel: "error",
   server: { middlewareMode: true, ws: false, watch: null },
   ssr: { external: ["svelte"] },

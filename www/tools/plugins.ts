@@ -9,6 +9,7 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { type Plugin, runnerImport } from "vite";
 
 import { readLessonFiles } from "./lesson-files.ts";
+import { messages } from "./messages.ts";
 import { SINGLE_FILE } from "./single-file/pack.ts";
 import { isFrontDoor, isLabPage } from "./chunks.ts";
 import { sourceFiles } from "./source-files.ts";
@@ -44,7 +45,7 @@ const importRecorder = () =>
   runnerImport<typeof import("./first-run")>(here("tools/first-run.ts"), {
     configFile: false,
     root: here("."),
-    plugins: [svelte()],
+    plugins: [svelte(), messages],
   });
 let recorder: ReturnType<typeof importRecorder> | undefined;
 
@@ -99,13 +100,7 @@ export const lessonFiles: Plugin = {
 /** The chunks that every lesson loads on demand, by a module of each. */
 const ANY_LESSON = sourceFiles("app/lesson/LessonPage.svelte");
 /** The same for the course map. */
-const COURSE_MAP = sourceFiles(
-  "app/LearnPages.svelte",
-  "i18n/messages/en/course.json",
-  "i18n/messages/en/lesson.json",
-  "i18n/messages/zh-CN/course.json",
-  "i18n/messages/zh-CN/lesson.json",
-);
+const COURSE_MAP = sourceFiles("app/LearnPages.svelte");
 
 /**
  * Lists these scripts in one template for each page, which the early script activates on the page's address.

@@ -56,9 +56,7 @@ const wasm = all.filter((file) => file.endsWith(".wasm") && !logReader.includes(
 function lazyBudget(file) {
   // The script tab of the editor contains CodeMirror.
   if (basename(file).startsWith("ScriptTab-")) return 110 * KB;
-  // The log reader has a few sentences for each of several hundred messages.
-  if (basename(file).startsWith("findings-")) return 32 * KB;
-  return 25 * KB;
+  return 70 * KB;
 }
 
 const rows = [

@@ -66,7 +66,7 @@
 <svelte:window {onhashchange} {onclick} />
 
 {#if route.name === "start"}
-  <LazyComponent load={loadFrontDoor} {settings} />
+  <LazyComponent load={loadFrontDoor} isFirstView {settings} />
 {:else if route.name === "pieces"}
   <SiteHeader {settings} page="legend" />
   <LazyComponent load={() => import("../manual/Legend.svelte")} />
@@ -77,7 +77,12 @@
   <LazyComponent load={() => import("./RecordingPage.svelte")} {settings} />
 {:else if route.name === "lesson"}
   {@const lesson = route}
-  <LazyComponent load={() => import("./lesson/LessonPage.svelte")} {settings} visit={lesson} />
+  <LazyComponent
+    load={() => import("./lesson/LessonPage.svelte")}
+    isFirstView
+    {settings}
+    visit={lesson}
+  />
 {:else if route.name === "challenge"}
   {@const { id } = route}
   <LazyComponent load={() => import("../course/challenge/ChallengePage.svelte")} {settings} {id} />
@@ -90,7 +95,7 @@
   </Lazy>
 {:else if route.name === "learn"}
   {@const { path } = route}
-  <LazyComponent load={() => import("./LearnPages.svelte")} {settings} {path} />
+  <LazyComponent load={() => import("./LearnPages.svelte")} isFirstView {settings} {path} />
 {/if}
 {#if term !== null}
   <LazyComponent
@@ -110,7 +115,13 @@
     {#if embedded}
       <LazyComponent load={() => import("../teach/embed/EmbedPage.svelte")} {settings} {visit} />
     {:else}
-      <LazyComponent load={loadLabPage} {settings} {visit} visible={route.name === "lab"} />
+      <LazyComponent
+        load={loadLabPage}
+        isFirstView
+        {settings}
+        {visit}
+        visible={route.name === "lab"}
+      />
     {/if}
   </div>
 {/if}

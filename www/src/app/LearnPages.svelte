@@ -1,10 +1,4 @@
 <!-- The pages under `#/learn`: the course map, Review, Teach, the manual and the reference. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../i18n/t.svelte";
-
-  await loadBundles("lesson", "course");
-</script>
-
 <script lang="ts">
   import { parseDrill } from "../course/outline/drills";
   import ItemHeader from "../course/outline/ItemHeader.svelte";
@@ -13,6 +7,7 @@
   import type { Settings } from "../ui/settings.svelte";
   import "../course/map/course.css";
   import CourseMap from "../course/map/CourseMap.svelte";
+  import { t } from "../i18n/t.svelte";
   import { manualPathOf, pageOf } from "./learn-route";
 
   /** `path` is the part of the route after `#/learn/`. */

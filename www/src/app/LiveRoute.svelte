@@ -1,10 +1,4 @@
 <!-- The page at `#/live`: the live ensemble if this tab has a token, and otherwise instructions. -->
-<script module lang="ts">
-  import { loadBundles } from "../i18n/t.svelte";
-
-  await loadBundles("live", "recording");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 

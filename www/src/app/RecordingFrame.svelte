@@ -2,11 +2,10 @@
 <script lang="ts">
   import { type ComponentProps, type Snippet, tick } from "svelte";
 
-  import { loadBundles, t } from "../i18n/t.svelte";
+  import { t } from "../i18n/t.svelte";
   import { type CustomPanels, setCustomPanels } from "../lab/inspector/custom-panels";
   import type { RecordedLab } from "../real/live/recording/recorded-lab.svelte";
   import RecordingBanner from "../real/live/recording/RecordingBanner.svelte";
-  import Lazy from "../ui/Lazy.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import type { MenuEntry } from "../ui/menu";
   import { pagesOf } from "../ui/navigation";
@@ -38,8 +37,6 @@
     ...pagesOf("real").map(([page, href]) => ({ label: t(`nav.${page}`), href })),
   ]);
 
-  const loadHelp = () =>
-    Promise.all([import("./dialogs/HelpDialog.svelte"), loadBundles("dialogs", "actions")]);
   const onclose = (): void => void (props.workspace.dialog = null);
 
   $effect(() => {
@@ -83,11 +80,12 @@
     {onclose}
   />
 {:else if props.workspace.dialog === "help"}
-  <Lazy load={loadHelp} {onclose}>
-    {#snippet children([{ default: HelpDialog }])}
-      <HelpDialog settings={props.settings} {onclose} />
-    {/snippet}
-  </Lazy>
+  <LazyComponent
+    load={() => import("./dialogs/HelpDialog.svelte")}
+    isDialog
+    settings={props.settings}
+    {onclose}
+  />
 {/if}
 
 <style>

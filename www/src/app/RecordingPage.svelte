@@ -1,10 +1,4 @@
 <!-- The page at `#/recording`: a saved recording on the workbench, or a way to open one. -->
-<script module lang="ts">
-  import { loadBundles } from "../i18n/t.svelte";
-
-  await loadBundles("live", "recording", "dialogs", "editor");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 

@@ -3,7 +3,7 @@ import { fetchFirstStep, fetchLessonFiles } from "../course/lesson/fetch-lesson"
 import { loadLocaleData } from "../engine/load-locale-data";
 import type { Known } from "../engine/prerecorded-responses";
 import { preloadWorker } from "../engine/spawn-worker";
-import { fetchFirst, fetchMessages } from "../i18n/fetch-messages";
+import { fetchMessages } from "../i18n/fetch-messages";
 import { wantedLanguage } from "../i18n/language-preference";
 import { lessonRouteOf, routeOf } from "../ui/route";
 import { hasVisited } from "./first-visit";
@@ -13,7 +13,7 @@ const route = routeOf(window.location.hash);
 const isEmbedded = new URLSearchParams(window.location.search).has("embed");
 
 // Whatever fails here is requested again by the page, which reports the failure.
-const messages = fetchFirst(wantedLanguage()).catch(() => undefined);
+const messages = fetchMessages(wantedLanguage(), "first-view").catch(() => undefined);
 
 // This fills the wait for the network. In a lesson, the worker starts early enough to do it.
 if (!lesson) requestAnimationFrame(() => setTimeout(loadLocaleData));
@@ -25,7 +25,7 @@ if (lesson) {
   const id = lesson.address.split("/")[2] ?? "";
   const startSimulator = preloadWorker();
   const recorded = fetchFirstStep(id)?.catch(() => []);
-  void Promise.allSettled([fetchLessonFiles(id), fetchMessages(wantedLanguage(), "lesson")]);
+  fetchLessonFiles(id)?.catch(() => undefined);
   void messages.then(async () => {
     // Downloads share the bandwidth, so they start in the order in which the page needs them.
     if (lessonScripts) document.head.append(lessonScripts.content);
@@ -50,6 +50,8 @@ export const hasLiveEnsemble = navigation?.serverTiming?.some(({ name }) => name
 /** True for a first visit to the bare address, and for the front door's own route. */
 export const opensAtDoor =
   !isEmbedded && (route.name === "start" || (window.location.hash === "" && !hasVisited()));
+
+export const opensAtLesson = lesson !== null;
 
 export const opensAtLab = !isEmbedded && !opensAtDoor && !lesson && route.name === "lab";
 

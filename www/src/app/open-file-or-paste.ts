@@ -1,7 +1,7 @@
 // Opens pasted text or a file. If that fails, the current run stays open.
 import { readInput, sizeError } from "../lab/editor/detect-format";
 import type { EditorStart } from "../lab/editor/initial-content";
-import { loadBundles, t } from "../i18n/t.svelte";
+import { loadMessages, t } from "../i18n/t.svelte";
 import type { LabApi } from "../engine/model/api";
 import { unwrapSavedPage } from "../engine/model/saved-page";
 import { isLog, openLogs } from "../real/logs/intake";
@@ -26,7 +26,7 @@ export async function openRun(
   others: File[] = [],
 ): Promise<boolean | EditorStart> {
   lab.dismiss();
-  await loadBundles("editor");
+  await loadMessages();
   const refuse = (reason: string): false => {
     const isText = typeof source === "string";
     if (signal.aborted) lab.dismiss();

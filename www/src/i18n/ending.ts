@@ -1,15 +1,15 @@
-// The words of an ending. Most runs have none, so its messages are loaded when the first one occurs.
+// The words of an ending. Most runs have none, so its messages are not part of the first view.
 import type { Picture } from "../engine/model/picture";
 import type { EndingFrame } from "../engine/types";
 import { captionFor, captionOf, joinSentences, type Scene, sentencesFor } from "./caption";
-import { isKey, loadBundles } from "./t.svelte";
+import { isKey, requestMessages } from "./t.svelte";
 
 export type EndingText = { harm: string; mechanism: string; breaksGuarantee: boolean };
 
 /** Returns null until the messages have been loaded. */
 export function endingText(scene: Scene, ending: EndingFrame): EndingText | null {
   if (!isKey("step.ending.noQuorum")) {
-    loadBundles("endings").catch(() => undefined);
+    requestMessages();
     return null;
   }
   return {

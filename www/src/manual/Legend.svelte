@@ -1,8 +1,5 @@
 <!-- The legend: every symbol of the stage with its name and meaning. -->
 <script lang="ts" module>
-  import { loadBundles } from "../i18n/t.svelte";
-
-  await loadBundles("pieces");
 </script>
 
 <script lang="ts">

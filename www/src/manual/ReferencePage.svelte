@@ -1,11 +1,6 @@
 <!-- One of the course's reference pages. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../i18n/t.svelte";
-
-  await loadBundles("reference");
-</script>
-
 <script lang="ts">
+  import { t } from "../i18n/t.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import Examples from "./Examples.svelte";

@@ -1,9 +1,9 @@
 <!-- Links to a few scenarios that follow on from a lesson or from another scenario. -->
 <script module lang="ts">
-  import { currentLanguage, loadBundles, t } from "../i18n/t.svelte";
+  import { currentLanguage, t } from "../i18n/t.svelte";
   import { loadArticles } from "./texts";
 
-  const [articles] = await Promise.all([loadArticles("scenarios"), loadBundles("reference")]);
+  const articles = await loadArticles("scenarios");
 </script>
 
 <script lang="ts">

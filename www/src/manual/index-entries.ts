@@ -237,7 +237,7 @@ export const addressOf = ({ scenario, key }: Entry): string => `#/scenario/${sce
 
 const loadedMessage = (key: string): string | undefined => (isKey(key) ? t(key) : undefined);
 
-/** Returns an entry's name and definition. By default, the bundle `reference` must be loaded. */
+/** Returns an entry's name and definition. */
 export function describeEntry(
   { key, name }: Entry,
   message: (key: string) => string | undefined = loadedMessage,

@@ -1,6 +1,6 @@
 // Opens a scenario (`#/scenario/stale-read`), optionally at a mark (`…/sync`) or an index entry (`…/packet.reply`).
 import type { WorkerClient } from "../engine/worker-client";
-import { currentLanguage, loadBundles, t } from "../i18n/t.svelte";
+import { currentLanguage, loadMessages, t } from "../i18n/t.svelte";
 import type { LabApi } from "../engine/model/api";
 import type { Selection } from "../engine/model/picture";
 import { spareCore } from "../engine/model/spare-simulator";
@@ -37,7 +37,7 @@ async function openAtStart(
   const [texts, momentTexts] = await Promise.all([
     loadArticles("scenarios"),
     loadArticles("moments"),
-    loadBundles("reference"),
+    loadMessages(),
   ]);
   const refuse = (reason: string): null => {
     lab.refuse(reason);

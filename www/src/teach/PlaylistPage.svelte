@@ -1,12 +1,9 @@
 <!-- Opens the playlist of a link, as a lecture or as an assignment. -->
 <script module lang="ts">
-  import { loadBundles, t } from "../i18n/t.svelte";
+  import { t } from "../i18n/t.svelte";
   import { loadArticles } from "../manual/texts";
 
-  const [scenarios] = await Promise.all([
-    loadArticles("scenarios"),
-    loadBundles("playlist", "dialogs", "drills", "exercise"),
-  ]);
+  const scenarios = await loadArticles("scenarios");
 </script>
 
 <script lang="ts">

@@ -1,12 +1,7 @@
 <!-- `#/learn/teach` with its `add/RUN`, `edit/DRAFT[/homework]` and `notes/NAME`, and `#/learn/handout/NAME`. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../i18n/t.svelte";
-
-  await loadBundles("playlist", "dialogs", "drills", "reference");
-</script>
-
 <script lang="ts">
   import { parseLinkQuery } from "../engine/model/share-link-query";
+  import { t } from "../i18n/t.svelte";
   import "../manual/reference.css";
   import { loadArticles } from "../manual/texts";
   import Lazy from "../ui/Lazy.svelte";

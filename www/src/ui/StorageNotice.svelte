@@ -1,11 +1,6 @@
 <!-- Says that the browser refuses storage. Inline styles keep it out of the first view's sheet. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../i18n/t.svelte";
-
-  await loadBundles("dialogs");
-</script>
-
 <script lang="ts">
+  import { t } from "../i18n/t.svelte";
   import Icon from "./Icon.svelte";
 
   const STYLE = `display: flex; align-items: center; justify-content: center; gap: 0.625rem;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 
 import type { LabApi } from "../../src/engine/model/api.ts";
-import type { Key } from "../../src/i18n/bundles.ts";
+import type { Key } from "../../src/i18n/keys.ts";
 import { type Args, format, type Message } from "../../src/i18n/format.ts";
 import { IMAGES, WWW } from "./paths.ts";
 
@@ -23,13 +23,13 @@ const CONTROL_ROLES = ["link", "tab", "menuitem", "menuitemradio", "radio"] as c
 /** Opens a route of the built page, or a whole URL, as a new visitor. Motion is off by default. */
 export type OpenTab = (address: string, options?: { hasMotion: boolean }) => Promise<Tab>;
 
-/** Reads all bundles of a language. */
+/** Reads all messages of a language. */
 export function readMessages(language: string): Record<Key, Message> {
   const directory = join(WWW, "src/i18n/messages", language);
-  const bundles = readdirSync(directory)
+  const catalogues = readdirSync(directory)
     .filter((name) => name.endsWith(".json"))
     .map((name) => JSON.parse(readFileSync(join(directory, name), "utf8")) as object);
-  return Object.assign({}, ...bundles) as Record<Key, Message>;
+  return Object.assign({}, ...catalogues) as Record<Key, Message>;
 }
 
 export class Tab {

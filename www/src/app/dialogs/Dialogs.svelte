@@ -1,10 +1,4 @@
 <!-- Renders the dialog that is open. -->
-<script module lang="ts">
-  import { loadBundles } from "../../i18n/t.svelte";
-
-  await loadBundles("dialogs", "bugs", "actions");
-</script>
-
 <script lang="ts">
   import type { LabApi } from "../../engine/model/api";
   import LazyComponent from "../../ui/LazyComponent.svelte";

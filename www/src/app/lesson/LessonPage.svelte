@@ -1,10 +1,4 @@
 <!-- The page of a lesson. It has its own simulator, so the lab keeps its run. -->
-<script module lang="ts">
-  import { currentLanguage, loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("lesson");
-</script>
-
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
 
@@ -19,6 +13,7 @@
   import { ahead } from "../../engine/prerecorded-responses";
   import { startWorker } from "../../engine/worker-client";
   import { Lab } from "../../engine/model/lab.svelte";
+  import { currentLanguage, t } from "../../i18n/t.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import RequestError from "../../ui/RequestError.svelte";

@@ -1,14 +1,9 @@
 <!-- The page of a challenge. It has its own simulator, so the lab keeps its run. -->
-<script module lang="ts">
-  import { currentLanguage, loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("lesson", "challenge", "actions", "timeline");
-</script>
-
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
 
   import { Lab } from "../../engine/model/lab.svelte";
+  import { currentLanguage, t } from "../../i18n/t.svelte";
   import SiteHeader from "../../ui/SiteHeader.svelte";
   import Icon from "../../ui/Icon.svelte";
   import LoadError from "../../ui/LoadError.svelte";

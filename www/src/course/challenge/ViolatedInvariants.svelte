@@ -1,12 +1,7 @@
 <!-- The statements of the violated invariants. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("broken");
-</script>
-
 <script lang="ts">
   import type { ViolationFrame } from "../../engine/types";
+  import { t } from "../../i18n/t.svelte";
   import { describeInvariant } from "../../lab/inspector/checks/invariants";
 
   let { violations }: { violations: readonly ViolationFrame[] } = $props();

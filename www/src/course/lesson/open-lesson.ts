@@ -1,5 +1,5 @@
 // Opens a lesson in a lab.
-import { loadBundles, t } from "../../i18n/t.svelte";
+import { requestMessages, t } from "../../i18n/t.svelte";
 import type { LabApi } from "../../engine/model/api";
 import { currentId } from "../../ui/old-ids";
 import { isLesson, type LessonId, loadLesson } from "./catalogue";
@@ -28,17 +28,15 @@ export async function openLesson(
   const [requested = "", ...rest] = address.split("/").slice(2);
   const id = currentId(requested);
 
-  const bundle = loadBundles("lesson");
-  // Only later steps name actions. If this fails, `t` requests the bundles again.
-  void bundle.then(() => loadBundles("actions", "timeline")).catch(() => undefined);
+  // Later steps name actions, and show parts that are loaded on demand.
+  requestMessages();
 
   if (!isLesson(id)) {
-    await bundle;
     lab.refuse(t("lesson.unknown", { id }));
     return null;
   }
 
-  const [content] = await Promise.all([loadLesson(id), bundle]);
+  const content = await loadLesson(id);
   if (!isWanted()) return null;
   const lesson = new Lesson(lab, content, ({ is, name }, correct, choice) =>
     recordResult(id, name === PRACTICE ? PRACTICE : is, name, correct, choice),

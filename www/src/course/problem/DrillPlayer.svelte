@@ -1,10 +1,4 @@
 <!-- The drill for a seed, in a simulator of its own. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("drills", "lesson", "rules");
-</script>
-
 <script lang="ts">
   import { onDestroy } from "svelte";
 
@@ -14,6 +8,7 @@
   import DrillView from "../drills/DrillView.svelte";
   import { recordSeed } from "../lesson/problem-seeds";
   import { spareCore } from "../../engine/model/spare-simulator";
+  import { t } from "../../i18n/t.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import Styled from "../../ui/Styled.svelte";
   import type { Asking } from "./props";

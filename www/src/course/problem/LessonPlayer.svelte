@@ -1,10 +1,4 @@
 <!-- Some steps of a lesson, or one of its generated problems, in a simulator of its own. It fills a flex column. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("lesson", "actions", "timeline");
-</script>
-
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
 
@@ -16,6 +10,7 @@
   import { getPresentation } from "../lesson/lecture-context";
   import type { LessonContent, Question } from "../lesson/steps";
   import { Lab } from "../../engine/model/lab.svelte";
+  import { t } from "../../i18n/t.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";

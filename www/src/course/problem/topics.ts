@@ -20,7 +20,6 @@ export const isTopic = (name: string): name is Topic => TOPICS.some((topic) => t
 export const isDrill = (name: string): name is DrillName =>
   DRILL_NAMES.some((drill) => drill === name);
 
-/** A drill's title is in the bundle `lesson`. */
 export const topicTitle = (topic: Topic): string =>
   isDrill(topic) ? t(`drill.${topic}`) : plainText(cardOf(topic).title[currentLanguage()]);
 

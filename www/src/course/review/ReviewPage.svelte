@@ -1,11 +1,6 @@
 <!-- Review with its problems, the drills, and the summaries of the paths. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("practice", "drills");
-</script>
-
 <script lang="ts">
+  import { t } from "../../i18n/t.svelte";
   import { drillAddress, parseDrill } from "../outline/drills";
   import { PATHS } from "../lesson/course-paths";
   import { pickSeed } from "../lesson/problem-seeds";

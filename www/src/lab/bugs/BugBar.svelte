@@ -1,12 +1,7 @@
 <!-- A permanent warning above a run with a known bug, so that its behavior is not mistaken for the protocol's. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("bugs");
-</script>
-
 <script lang="ts">
   import { bugSentence } from "../../i18n/bugs";
+  import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import BugLabel from "./BugLabel.svelte";
 

@@ -1,10 +1,4 @@
 <!-- Labels an injected bug as a reported ZooKeeper bug or as a rule that was changed on purpose. -->
-<script module lang="ts">
-  import { loadBundles } from "../../i18n/t.svelte";
-
-  await loadBundles("bugs");
-</script>
-
 <script lang="ts">
   import { bugOrigin } from "../../i18n/bugs";
   import { originOf } from "../../engine/model/bugs";

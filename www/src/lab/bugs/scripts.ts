@@ -1,5 +1,5 @@
 // The scripts of lessons/ that trigger a known bug.
-import { loadBundles, t } from "../../i18n/t.svelte";
+import { loadMessages, t } from "../../i18n/t.svelte";
 import type { LabApi } from "../../engine/model/api";
 import { type Bug, findBug } from "../../engine/model/bugs";
 
@@ -23,7 +23,7 @@ export async function openBug(lab: LabApi, address: string): Promise<boolean> {
   const bug = findBug(name);
   const script = bug && scriptOfBug(bug);
   if (script) return lab.openPlayed(script);
-  await loadBundles("bugs");
+  await loadMessages();
   lab.refuse(t(bug ? "bugs.noScript" : "bugs.unknown", { bug: bug ?? name }));
   return false;
 }

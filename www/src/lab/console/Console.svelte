@@ -1,14 +1,9 @@
 <!-- The zkCli console: one tab per client, its transcript at the cursor, and the command line. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("console", "actions");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 
   import type { LabApi } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { SCRIPT_LENGTH_MAX } from "../../ui/paste-limit";
   import type { Settings } from "../../ui/settings.svelte";

@@ -1,10 +1,4 @@
 <!-- Edits a scenario as a form and as a script, which are two views of one document. -->
-<script module lang="ts">
-  import { loadBundles } from "../../i18n/t.svelte";
-
-  await loadBundles("editor");
-</script>
-
 <script lang="ts">
   import { onDestroy, onMount, tick, untrack } from "svelte";
 

@@ -1,5 +1,5 @@
 // Recognizes a file or pasted text: a link, a script or a `zoo.cfg`.
-import { loadBundles, t } from "../../i18n/t.svelte";
+import { t } from "../../i18n/t.svelte";
 import type { LabApi } from "../../engine/model/api";
 import { FILE_SIZE_MAX, readTextFile } from "../../engine/model/run-file";
 import { editScript, identify } from "./simulator-requests";
@@ -11,7 +11,6 @@ export type Input =
   | { error: string };
 
 export async function readInput(lab: LabApi, source: string | Blob): Promise<Input> {
-  await loadBundles("editor");
   const isText = typeof source === "string";
   const file = isText ? { text: source, encoding: null } : await readTextFile(source);
   if ("error" in file) return { error: t(`input.${file.error}`, { max: FILE_SIZE_MAX / 2 ** 20 }) };

@@ -1,6 +1,6 @@
 // Translates the simulator's diagnostics.
 import type { Change, Issue } from "../../engine/types";
-import type { Key } from "../../i18n/bundles";
+import type { Key } from "../../i18n/keys";
 import { shorten } from "../../i18n/format-fields";
 import { characterName } from "../../i18n/invisible-characters";
 import { t } from "../../i18n/t.svelte";

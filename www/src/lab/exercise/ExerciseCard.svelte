@@ -1,14 +1,9 @@
 <!-- The student's view of an exercise: the question, and then the answer with its reasons. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("exercise");
-</script>
-
 <script lang="ts">
   import { tick, untrack } from "svelte";
 
   import type { LabApi, OpenExercise } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
   import AnswerForm from "./AnswerForm.svelte";
   import ExerciseResult from "./ExerciseResult.svelte";
   import { currentAnswer, firstAnswer, forgetCurrentAnswer, recordAnswer } from "./saved-answers";

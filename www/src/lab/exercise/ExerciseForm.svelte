@@ -1,16 +1,11 @@
 <!-- The author's form: title, question and answer, with the computed answer and the link. -->
-<script module lang="ts">
-  import { shorten } from "../../engine/model/shorten";
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("exercise", "dialogs");
-</script>
-
 <script lang="ts">
   import type { Snippet } from "svelte";
 
+  import { shorten } from "../../engine/model/shorten";
   import type { Exercise } from "../../engine/types";
   import { addToPlaylistAddress, LINK_TITLE_MAX } from "../../engine/model/share-link-query";
+  import { t } from "../../i18n/t.svelte";
   import LinkField from "../../ui/LinkField.svelte";
   import { isHosted, linkTo } from "../../ui/share-link-and-embed-code";
   import SaveAsHtml from "../../ui/SaveAsHtml.svelte";

@@ -2,12 +2,10 @@
 import { hostName } from "../../engine/model/hosts";
 import { formatTime } from "../../stage/diagram/names";
 import { defaultStart, type Start, startsBefore } from "../../stage/diagram/start-step";
-import { loadBundles, t } from "../../i18n/t.svelte";
+import { t } from "../../i18n/t.svelte";
 import type { LabApi } from "../../engine/model/api";
 import { messageName } from "../../stage/pieces/message";
 import { actionLabel } from "../timeline/action-label";
-
-await loadBundles("diagram", "timeline");
 
 /** The position from which the image runs to the cursor, or the diagram as it is on screen. */
 export type DiagramRange = number | "screen";

@@ -5,7 +5,7 @@ import { bugWarning } from "../../i18n/bugs";
 import { captionOf } from "../../i18n/caption";
 import { fullCaptionOf } from "../../i18n/ending";
 import { formatSeconds } from "../../i18n/format";
-import { currentLanguage, loadBundles } from "../../i18n/t.svelte";
+import { currentLanguage } from "../../i18n/t.svelte";
 import type { LabApi } from "../../engine/model/api";
 import type { Picture } from "../../engine/model/picture";
 import { lookOf } from "../../stage/ensemble/export-appearance";
@@ -17,8 +17,6 @@ import { type Drawing, snapshot } from "./element-to-svg";
 import StageFigure from "./StageFigure.svelte";
 
 export { transcriptText } from "./transcript";
-
-await loadBundles("bugs");
 
 /**
  * Returns an image of a view at the cursor, with its caption. The view is rendered off screen at a
@@ -68,7 +66,7 @@ async function renderOffScreen(
   try {
     component = await mountIn(target);
     flushSync();
-    await Promise.all([loadBundles(), document.fonts.ready]);
+    await document.fonts.ready;
     await tick();
     return snapshot(contentOf(target) ?? target, paint);
   } finally {

@@ -1,8 +1,5 @@
 <!-- The tab bar and the panel of the selected tab. It fills a flex column. -->
 <script lang="ts" module>
-  import { loadBundles } from "../../i18n/t.svelte";
-
-  await loadBundles("inspector", "actions", "timeline");
 </script>
 
 <script lang="ts">

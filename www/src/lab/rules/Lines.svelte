@@ -1,11 +1,6 @@
 <!-- The rows of a listing, with their marks and values. -->
-<script module lang="ts">
-  import { isKey, loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("rules");
-</script>
-
 <script lang="ts">
+  import { isKey, t } from "../../i18n/t.svelte";
   import CodeText from "../../ui/CodeText.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { LineId } from "./listings";

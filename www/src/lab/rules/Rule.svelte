@@ -14,16 +14,11 @@
   The component has no frame, inherits its font size and loads its own messages. Import it lazily.
   It shows what has already happened, so hide it while that would answer a question.
 -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("rules", "bugs");
-</script>
-
 <script lang="ts">
   import { bugSentence } from "../../i18n/bugs";
   import type { LabApi } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
+  import { t } from "../../i18n/t.svelte";
   import Lines from "./Lines.svelte";
   import type { ListingName } from "./listings";
   import type { Row } from "./rows";

@@ -2,13 +2,8 @@
   The wrong lines of an injected bug beside the correct ones. Its only prop is `bug`, an id such as
   `M32`. It shows nothing for a bug without wrong lines: see `wrong` in bug-lines.ts.
 -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("rules");
-</script>
-
 <script lang="ts">
+  import { t } from "../../i18n/t.svelte";
   import { changeOf } from "./bug-lines";
   import Lines from "./Lines.svelte";
   import { listingOf } from "./listings";

@@ -6,7 +6,7 @@
   import type { ActionController } from "../actions/action-controller.svelte";
   import ConsoleDock from "../console/ConsoleDock.svelte";
   import { readingTime } from "../../i18n/caption";
-  import { loadBundles, t } from "../../i18n/t.svelte";
+  import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../engine/model/api";
   import type TimelineComponent from "../timeline/Timeline.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
@@ -90,7 +90,6 @@
       import("../actions"),
       import("./panel-shortcuts"),
       import("../timeline"),
-      loadBundles("actions", "timeline"),
     ]);
     actions = new ActionController(lab, {
       select: (selection) => lab.select(selection),

@@ -1,13 +1,8 @@
 <!-- The manual: its contents, beside the page that the route names. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("reference");
-</script>
-
 <script lang="ts">
   import { PAGES } from "manual:index";
 
+  import { t } from "../../i18n/t.svelte";
   import { keepOffline } from "../../ui/keep-offline";
   import Lazy from "../../ui/Lazy.svelte";
   import Styled from "../../ui/Styled.svelte";

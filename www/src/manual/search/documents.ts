@@ -1,9 +1,9 @@
 // Builds the search's documents from the files that the pages themselves show.
 import { CHALLENGES } from "../../course/outline/challenges";
 import { type Language, LANGUAGES } from "../../i18n/language";
-import englishProtocol from "../../i18n/messages/en/protocol.json?raw";
+import englishProtocol from "../../i18n/messages/en/protocol.json";
 import englishReference from "../../i18n/messages/en/reference.json";
-import chineseProtocol from "../../i18n/messages/zh-CN/protocol.json?raw";
+import chineseProtocol from "../../i18n/messages/zh-CN/protocol.json";
 import chineseReference from "../../i18n/messages/zh-CN/reference.json";
 import { cardOf, type LessonId, LESSONS } from "../../course/lesson/catalogue";
 import { originOf } from "../../engine/model/bugs";
@@ -47,12 +47,9 @@ const LESSON_FILES = import.meta.glob<string>("./*/{en,zh-CN}.md", {
   import: "default",
 });
 
-/** The protocol messages are imported as text. A shared module would split the first view's file. */
-const parse = (json: string): object => JSON.parse(json) as object;
-
 const MESSAGES: Record<Language, Record<string, unknown>> = {
-  en: { ...parse(englishProtocol), ...englishReference },
-  "zh-CN": { ...parse(chineseProtocol), ...chineseReference },
+  en: { ...englishProtocol, ...englishReference },
+  "zh-CN": { ...chineseProtocol, ...chineseReference },
 };
 
 function messageOf(language: Language, key: string): string | undefined {

@@ -1,6 +1,6 @@
 <!-- Takes logs, and shows the report on them. -->
 <script lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
+  import { loadFindings, t } from "../../i18n/t.svelte";
   import { keepOffline } from "../../ui/keep-offline";
   import Lazy from "../../ui/Lazy.svelte";
   import Styled from "../../ui/Styled.svelte";
@@ -12,7 +12,7 @@
   keepOffline("logs");
 </script>
 
-<Lazy load={() => loadBundles("reader", "findings")}>
+<Lazy load={loadFindings}>
   <Styled href={sheet}>
     <main class="reader" class:reader-open={logs.summary}>
       {#if logs.progress !== null}

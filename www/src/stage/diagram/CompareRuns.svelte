@@ -2,12 +2,6 @@
   The current branch and another run at one simulated time: first their outcomes, then their
   messages. The other run is a branch, or a replay of the same actions with other settings.
 -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("bugs", "timeline");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 
@@ -17,6 +11,7 @@
   import type { Selection } from "../../engine/model/picture";
   import { parseSchedule, type Schedule, varied } from "../../engine/model/run-schedule";
   import type { Arrow } from "../../engine/model/diagram-span";
+  import { t } from "../../i18n/t.svelte";
   import { measure, type Size, UNMEASURED } from "../../ui/measure";
   import { type BranchPair, choosePair } from "./branch-pair";
   import type { DiagramMode } from "./mode";

@@ -1,10 +1,4 @@
 <!-- The diagram from a step to the cursor, at the size that this range needs. It is for exports. -->
-<script module lang="ts">
-  import { loadBundles } from "../../i18n/t.svelte";
-
-  await loadBundles("diagram");
-</script>
-
 <script lang="ts">
   import type { LabApi } from "../../engine/model/api";
   import { rem } from "../../ui/measure";

@@ -1,10 +1,4 @@
 <!-- The space-time diagram of one branch, or its comparison with another run. Fills its parent. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("diagram");
-</script>
-
 <script lang="ts">
   import { tick } from "svelte";
 
@@ -12,6 +6,7 @@
   import type { LabApi, Lane } from "../../engine/model/api";
   import { eventAt } from "../../engine/model/diagram-events";
   import type { Selection } from "../../engine/model/picture";
+  import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";

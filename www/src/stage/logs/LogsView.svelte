@@ -1,15 +1,10 @@
 <!-- The logs of all servers, aligned by zxid, with the entries that travel between them. Fills its parent. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("logs");
-</script>
-
 <script lang="ts">
   import { formatZxid } from "../../i18n/format";
   import type { LabApi } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture";
+  import { t } from "../../i18n/t.svelte";
   import Marks from "../pieces/Marks.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
   import { describeCell, describeRepair } from "./labels";

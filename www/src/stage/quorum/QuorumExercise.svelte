@@ -1,13 +1,8 @@
 <!-- Two sets that the user tries to pull apart, for any ensemble size and quorum size. Fills its parent. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("quorum");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 
+  import { t } from "../../i18n/t.svelte";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import ZxidChip from "../pieces/ZxidChip.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";

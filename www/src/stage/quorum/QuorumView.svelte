@@ -1,12 +1,7 @@
 <!-- The quorum that stored the last write, the quorum that then voted, and their overlap. Fills its parent. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("quorum");
-</script>
-
 <script lang="ts">
   import type { LabApi } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
   import { inheritedAt, isPaxosRun, pairAt, paxosAt } from "./find-overlapping-quorums";
   import QuorumFigure from "./QuorumFigure.svelte";

@@ -1,14 +1,9 @@
 <!-- One card per client, with its latest calls, their results and its watch notifications. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("data");
-</script>
-
 <script lang="ts">
   import type { CallFrame, ClientFrame } from "../../engine/types";
   import { formatSeconds } from "../../i18n/format";
   import type { LabApi } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
   import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import { isAbsence } from "../ensemble/client-figure";

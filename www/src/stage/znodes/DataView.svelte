@@ -1,16 +1,11 @@
 <!-- One server's znode tree, with the clients that own and watch its znodes. Fills its parent. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("data");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
   import { SvelteMap } from "svelte/reactivity";
 
   import type { LabApi } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
+  import { t } from "../../i18n/t.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
   import { layoutTree } from "./layout";
   import { isAncestor, searchTree } from "./paths-and-search";

@@ -1,13 +1,8 @@
 <!-- Everything about one znode: its value on each server, its Stat, its ACL and its watches. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("data");
-</script>
-
 <script lang="ts">
   import { formatZxid } from "../../i18n/format";
   import type { LabApi } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
   import { clientName } from "./labels";
   import { isAncestor, nameOf, parentOf, ROOT, shortName } from "./paths-and-search";
   import Replicas from "./Replicas.svelte";

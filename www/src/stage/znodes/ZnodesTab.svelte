@@ -1,15 +1,10 @@
 <!-- The inspector's tab for browsing, searching and editing znodes. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("data");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
   import { SvelteMap } from "svelte/reactivity";
 
   import type { LabApi } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
   import { clientName } from "./labels";
   import { dataPreview, parentOf, ROOT, searchTree } from "./paths-and-search";
   import { replicasOf } from "./replicas";

@@ -1,10 +1,4 @@
 <!-- Asks for a server's decisions in unrelated situations. It shows no verdict while `withholds`. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("drills", "rules");
-</script>
-
 <script lang="ts">
   import { onDestroy, tick, untrack } from "svelte";
 
@@ -16,6 +10,7 @@
   import { choiceName } from "../../course/drills/wording";
   import type { DrillName } from "../../course/outline/drills";
   import { spareCore } from "../../engine/model/spare-simulator";
+  import { t } from "../../i18n/t.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import Styled from "../../ui/Styled.svelte";
   import { markAncestor } from "../../ui/mark-ancestor";

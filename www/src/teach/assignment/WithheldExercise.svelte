@@ -1,9 +1,7 @@
 <!-- An exercise that stays at its question, even if its author has left the later steps visible. -->
 <script module lang="ts">
   import { Lab } from "../../engine/model/lab.svelte";
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("embed", "actions", "timeline", "exercise");
+  import { t } from "../../i18n/t.svelte";
 
   class QuestionLab extends Lab {
     override get futureHidden(): boolean {

@@ -1,14 +1,9 @@
 <!-- The lab inside another page. The simulator loads when it scrolls into view or gets a command. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("embed", "actions", "timeline");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 
   import { Lab } from "../../engine/model/lab.svelte";
+  import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import { ParentChannel } from "./parent-channel";

@@ -1,14 +1,9 @@
 <!-- The narration up to the cursor, as a text alternative to the animation. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("bugs");
-</script>
-
 <script lang="ts">
   import { transcriptLines, transcriptText } from "../../lab/export/transcript";
   import { bugWarning } from "../../i18n/bugs";
   import type { LabApi } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
   import Dialog from "../../ui/Dialog.svelte";
   import { download } from "../../ui/download";
 

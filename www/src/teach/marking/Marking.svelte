@@ -1,14 +1,9 @@
 <!-- Reads a class's hand-in codes, and the answer codes of earlier releases, from text and files. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("playlist", "marking", "drills", "exercise");
-</script>
-
 <script lang="ts">
   import { FILE_SIZE_MAX } from "../../engine/model/run-file";
   import { groupBy } from "../../engine/model/group-by";
   import { readStored, readText, writeStored, writeText } from "../../engine/model/browser-storage";
+  import { t } from "../../i18n/t.svelte";
   import { loadArticles } from "../../manual/texts";
   import Lazy from "../../ui/Lazy.svelte";
   import Styled from "../../ui/Styled.svelte";

@@ -1,10 +1,4 @@
 <!-- A scenario, or an author's run or exercise, in a simulator of its own. A remote moves between its key moments. -->
-<script module lang="ts">
-  import { currentLanguage, loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("embed", "actions", "timeline", "exercise");
-</script>
-
 <script lang="ts">
   import { onMount, untrack } from "svelte";
 
@@ -16,6 +10,7 @@
   import { formatSeconds } from "../../i18n/format";
   import { Lab } from "../../engine/model/lab.svelte";
   import type { Asking } from "../../course/problem/props";
+  import { currentLanguage, t } from "../../i18n/t.svelte";
   import { type OpenScenario, openScenario } from "../../manual/open-scenario";
   import Prose from "../../manual/Prose.svelte";
   import { viewOf } from "../../manual/scenarios";

@@ -1,16 +1,11 @@
 <!-- A copy of the presented run, on which the lecturer can try a student's idea. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../i18n/t.svelte";
-
-  await loadBundles("embed", "actions", "timeline");
-</script>
-
 <script lang="ts">
   import { onMount } from "svelte";
 
   import { ownLab } from "../../course/challenge/page-lab.svelte";
   import { readingTime } from "../../i18n/caption";
   import { Lab } from "../../engine/model/lab.svelte";
+  import { t } from "../../i18n/t.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import RunView from "../playlist/RunView.svelte";

@@ -3,16 +3,11 @@
   scripts, the client `from-NAME` executes NAME's requests, and the znodes /report and /token are
   the service's state.
 -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../../i18n/t.svelte";
-
-  await loadBundles("data");
-</script>
-
 <script lang="ts">
   import { clientName } from "../../../stage/znodes/labels";
   import type { LabApi } from "../../../engine/model/api";
   import { formatZxid } from "../../../i18n/format";
+  import { t } from "../../../i18n/t.svelte";
   import ClientPiece from "../../../stage/pieces/ClientPiece.svelte";
   import Icon from "../../../ui/Icon.svelte";
 

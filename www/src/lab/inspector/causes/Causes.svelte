@@ -1,8 +1,5 @@
 <!-- Answers "why?" for the ending of a run, by having the simulator run again without each action. -->
 <script lang="ts" module>
-  import { loadBundles } from "../../../i18n/t.svelte";
-
-  await loadBundles("endings", "bugs");
 </script>
 
 <script lang="ts">

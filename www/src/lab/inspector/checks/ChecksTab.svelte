@@ -1,8 +1,5 @@
 <!-- The invariants at the cursor, and the evidence of each violation. -->
 <script lang="ts" module>
-  import { loadBundles } from "../../../i18n/t.svelte";
-
-  await loadBundles("broken");
 </script>
 
 <script lang="ts">

@@ -27,7 +27,7 @@ export function invariantGroups(isPaxos: boolean): InvariantGroup[] {
   }));
 }
 
-/** Returns the statement of an invariant. Needs the bundle `broken`. */
+/** Returns the statement of an invariant. */
 export function describeInvariant(id: string): string {
   return tOptional(`broken.${id}`) ?? "";
 }

@@ -1,13 +1,8 @@
 <!-- The zkCli console of the page's session with the real servers. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../../i18n/t.svelte";
-
-  await loadBundles("console", "actions", "gateway");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 
+  import { t } from "../../../i18n/t.svelte";
   import ConsolePanel from "../../../lab/console/ConsolePanel.svelte";
   import TranscriptEntries from "../../../lab/console/TranscriptEntries.svelte";
   import type { Completion } from "../../../lab/console/tab-completion";

@@ -1,12 +1,7 @@
 <!-- Saves the recording, after saying what it reveals. It takes the place of the Share dialog. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../../i18n/t.svelte";
-
-  await loadBundles("recording", "dialogs");
-</script>
-
 <script lang="ts">
   import { formatSeconds } from "../../../i18n/format";
+  import { t } from "../../../i18n/t.svelte";
   import Dialog from "../../../ui/Dialog.svelte";
   import { download } from "../../../ui/download";
   import Icon from "../../../ui/Icon.svelte";

@@ -1,6 +1,6 @@
 // The saved recording that is open. It exists only in memory, never in storage or in a link.
 import type { Host } from "../../../engine/types";
-import { loadBundles, t } from "../../../i18n/t.svelte";
+import { t } from "../../../i18n/t.svelte";
 import { type Destination, RecordedLab } from "./recorded-lab.svelte";
 import { stopText } from "./wording";
 
@@ -39,7 +39,6 @@ export async function openRecording(
   signal?: AbortSignal,
   destination?: Destination,
 ): Promise<string | null> {
-  await loadBundles("recording");
   if (file.size > FILE_SIZE_MAX) {
     return t("recording.open.tooLarge", { max: FILE_SIZE_MAX / 2 ** 20 });
   }

@@ -1,13 +1,8 @@
 <!-- The Znodes tab at the present: browses, searches and edits the real tree. -->
-<script module lang="ts">
-  import { loadBundles, t } from "../../../i18n/t.svelte";
-
-  await loadBundles("data", "gateway");
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
 
+  import { t } from "../../../i18n/t.svelte";
   import { ROOT } from "../../../stage/znodes/paths-and-search";
   import { flatRows, type Row, type RowText } from "../../../stage/znodes/rows";
   import ZnodeList from "../../../stage/znodes/ZnodeList.svelte";

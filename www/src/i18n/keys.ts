@@ -1,4 +1,4 @@
-// The message bundles. The English files define the keys, so an unknown key is a type error.
+// The English files define the keys of the messages, so an unknown key is a type error.
 import type actions from "./messages/en/actions.json";
 import type broken from "./messages/en/broken.json";
 import type bugs from "./messages/en/bugs.json";
@@ -36,46 +36,41 @@ import type stage from "./messages/en/stage.json";
 import type timeline from "./messages/en/timeline.json";
 import type ui from "./messages/en/ui.json";
 
-type Bundles = {
-  actions: typeof actions;
-  broken: typeof broken;
-  bugs: typeof bugs;
-  challenge: typeof challenge;
-  console: typeof console;
-  course: typeof course;
-  data: typeof data;
-  diagram: typeof diagram;
-  dialogs: typeof dialogs;
-  drills: typeof drills;
-  editor: typeof editor;
-  embed: typeof embed;
-  endings: typeof endings;
-  exercise: typeof exercise;
-  explain: typeof explain;
-  faults: typeof faults;
-  findings: typeof findings;
-  gateway: typeof gateway;
-  inspector: typeof inspector;
-  lesson: typeof lesson;
-  live: typeof live;
-  logs: typeof logs;
-  marking: typeof marking;
-  narration: typeof narration;
-  pieces: typeof pieces;
-  playlist: typeof playlist;
-  practice: typeof practice;
-  protocol: typeof protocol;
-  quorum: typeof quorum;
-  reader: typeof reader;
-  recording: typeof recording;
-  reference: typeof reference;
-  rules: typeof rules;
-  stage: typeof stage;
-  timeline: typeof timeline;
-  ui: typeof ui;
-};
-
-/** The name of a file in `messages/<language>/`. */
-export type Bundle = keyof Bundles;
-/** A key of any bundle. No two bundles share a key. */
-export type Key = { [B in Bundle]: keyof Bundles[B] & string }[Bundle];
+/** The key of a message. No two files share a key. */
+export type Key =
+  | keyof typeof actions
+  | keyof typeof broken
+  | keyof typeof bugs
+  | keyof typeof challenge
+  | keyof typeof console
+  | keyof typeof course
+  | keyof typeof data
+  | keyof typeof diagram
+  | keyof typeof dialogs
+  | keyof typeof drills
+  | keyof typeof editor
+  | keyof typeof embed
+  | keyof typeof endings
+  | keyof typeof exercise
+  | keyof typeof explain
+  | keyof typeof faults
+  | keyof typeof findings
+  | keyof typeof gateway
+  | keyof typeof inspector
+  | keyof typeof lesson
+  | keyof typeof live
+  | keyof typeof logs
+  | keyof typeof marking
+  | keyof typeof narration
+  | keyof typeof pieces
+  | keyof typeof playlist
+  | keyof typeof practice
+  | keyof typeof protocol
+  | keyof typeof quorum
+  | keyof typeof reader
+  | keyof typeof recording
+  | keyof typeof reference
+  | keyof typeof rules
+  | keyof typeof stage
+  | keyof typeof timeline
+  | keyof typeof ui;
