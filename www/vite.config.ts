@@ -4,7 +4,7 @@ import { defineConfig } from "vite";
 
 import { filesOfPart } from "./tests/support/part.ts";
 import { supportedBrowsers } from "./tools/browsers/plugin.ts";
-import { CHUNKS } from "./tools/chunks.ts";
+import { CHUNKS, compileHint } from "./tools/chunks.ts";
 import { firstPaint } from "./tools/first-paint.ts";
 import { manual } from "./tools/manual/plugin.ts";
 import { messages } from "./tools/messages.ts";
@@ -14,30 +14,13 @@ import {
   compressed,
   constantExports,
   firstRun,
+  firstViews,
   lessonFiles,
-  lessonPreloads,
+  pagePreloads,
   policy,
 } from "./tools/plugins.ts";
 import { IS_PREVIEW, preview } from "./tools/preview.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
-
-/**
- * The chunks that a first visit waits for, and the diagram's. A hint makes Chromium compile their
- * functions in the background during the download, instead of on the main thread at the first call.
- */
-const EAGER_CHUNKS = [
-  "lab",
-  "lab-page",
-  "front-page",
-  "LessonPage",
-  "lesson-view",
-  "lesson-stage",
-  "catalogue",
-  "shared",
-  "DataView",
-  "SpaceTime",
-  "Lanes",
-];
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
 const CHECKS = { bundlerTimings: false, pluginTimings: false };
@@ -84,7 +67,8 @@ export default defineConfig({
     firstPaint(),
     asyncEarlyScript,
     lessonFiles,
-    lessonPreloads,
+    pagePreloads,
+    firstViews,
     manual(),
     messages,
     constantExports,
@@ -97,20 +81,15 @@ export default defineConfig({
   worker: { format: "es", rolldownOptions: { checks: CHECKS, output: { codeSplitting: false } } },
   build: {
     assetsInlineLimit: 0,
-    // With one style sheet for all components, a lazily loaded script needs no further request.
+    // Vite's lists of dependencies would be cyclic references, which zablab.html cannot contain.
     modulePreload: false,
+    // With one style sheet for all components, a lazily loaded script needs no further request.
     cssCodeSplit: false,
     // tools/size.js checks the sizes.
     reportCompressedSize: false,
     chunkSizeWarningLimit: Infinity,
     rolldownOptions: {
-      output: {
-        codeSplitting: { groups: CHUNKS },
-        chunkFileNames: ({ facadeModuleId: id }) =>
-          `assets/${id?.endsWith("?first-step") ? "first-step" : "[name]"}-[hash].js`,
-        postBanner: ({ name }) =>
-          EAGER_CHUNKS.includes(name) ? "//# allFunctionsCalledOnLoad" : "",
-      },
+      output: { codeSplitting: { groups: CHUNKS }, postBanner: compileHint },
       checks: CHECKS,
     },
   },

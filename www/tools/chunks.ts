@@ -1,128 +1,106 @@
-// Decides which modules share a file, and thus what a first visit and a lesson download.
+// Decides which modules share a file.
+//
+// By default, the bundler makes one file for each set of modules that have the same importers. A
+// lesson would then need over 100 requests, of which a browser sends six at a time over HTTP/1.1.
+// The groups below follow the imports of the pages, so that a page needs only a few scripts.
+import { existsSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+
+import { normalizePath, type Rolldown } from "vite";
+
 import { manualChunk } from "./manual/plugin.ts";
-import { sourceFiles } from "./source-files.ts";
 
-/** Small modules that several pages load on demand. */
-const isShared = sourceFiles(
-  "lab/actions/ConsoleButton.svelte",
-  "lab/actions/action-conditions.ts",
-  "lab/actions/available-actions.ts",
-  "lab/actions/script-lines.ts",
-  "lab/timeline/action-label.ts",
-  "stage/pieces/ClientPiece.svelte",
-  "stage/pieces/Piece.svelte",
-  "stage/pieces/ServerPiece.svelte",
-  "stage/pieces/ZxidChip.svelte",
-  "stage/znodes/labels.ts",
-  "stage/znodes/paths-and-search.ts",
-  "stage/znodes/stat.ts",
-  "stage/znodes/tree-source.svelte.ts",
-  "ui/measure.ts",
-  "ui/old-ids.ts",
-);
-
-const isEntry = sourceFiles("main.ts");
-const isLessonPage = sourceFiles("app/lesson/LessonPage.svelte");
-export const isLabPage = sourceFiles("app/LabPage.svelte");
-export const isFrontDoor = sourceFiles("app/door/FrontDoor.svelte");
-
-type Graph = { getModuleInfo: (id: string) => { importers: string[] } | null };
-
-/** Returns the chunk of a module that the lab or the front door needs at once. */
-function firstViewChunk(id: string, graph: Graph): string | null {
-  const dependents = new Set([id]);
-  for (const one of dependents) {
-    for (const importer of graph.getModuleInfo(one)?.importers ?? []) dependents.add(importer);
+/** Returns the id of a module in `src`. Throws if a rename has removed the file. */
+function moduleId(path: string): string {
+  const file = fileURLToPath(new URL(`../src/${path}`, import.meta.url));
+  if (!existsSync(file)) {
+    throw new Error(
+      `the build names src/${path}, which does not exist: update www/tools/chunks.ts`,
+    );
   }
-  const users = [isEntry, isLessonPage, isLabPage, isFrontDoor].filter((isUser) =>
-    [...dependents].some(isUser),
-  );
-
-  if (users.every((isUser) => isUser === isLessonPage)) return null;
-  if (users.length > 1 || users[0] === isEntry || id.includes("node_modules")) return "lab";
-  return users[0] === isLabPage ? "lab-page" : "front-page";
+  return normalizePath(file);
 }
 
-/** A group also takes its modules' imports, so the common chunk must be filled first. */
-const firstViewGroup = (name: string) => ({
-  name: (id: string, graph: Graph) => (firstViewChunk(id, graph) === name ? name : null),
-});
+const EARLY_SCRIPT = moduleId("app/early-downloads.ts");
+const MAIN_SCRIPT = moduleId("main.ts");
+
+/** The pages that a visit usually begins with, and the modules that the app imports for each. */
+export const PAGES = {
+  door: [moduleId("app/door/FrontDoor.svelte")],
+  lab: [moduleId("app/LabPage.svelte")],
+  lesson: [moduleId("app/lesson/LessonPage.svelte")],
+  learn: [moduleId("app/LearnPages.svelte"), moduleId("manual/ReferencePage.svelte")],
+};
+type Page = keyof typeof PAGES;
+
+/** Returns a module and all modules that import it statically, directly or not. */
+function dependentsOf(id: string, graph: Rolldown.ChunkingContext): Set<string> {
+  const dependents = new Set([id]);
+  for (const dependent of dependents) {
+    for (const importer of graph.getModuleInfo(dependent)?.importers ?? []) {
+      dependents.add(importer);
+    }
+  }
+  return dependents;
+}
+
+/** Returns the chunk of a module that one of the `PAGES` needs at once, and null for any other. */
+function chunkOf(id: string, graph: Rolldown.ChunkingContext): string | null {
+  const dependents = dependentsOf(id, graph);
+  const pages = (Object.keys(PAGES) as Page[]).filter((page) =>
+    PAGES[page].some((root) => dependents.has(root)),
+  );
+
+  const pagesWithStage = pages.filter((page) => page !== "learn");
+  if (dependents.has(MAIN_SCRIPT) || pagesWithStage.length > 1) return "main";
+  // The lab's panels use such modules too, and should not have to load the course for them.
+  const isInCourse = pages.includes("lesson") || pages.includes("learn");
+  if (isInCourse && /\/src\/(engine|i18n|lab|stage|ui)\//.test(id)) return "shared";
+  if (pages.length > 1) return "catalogue";
+  return pages[0] ?? null;
+}
+
+/** A group also takes its modules' imports, so each precedes the groups that depend on it. */
+const PAGE_CHUNKS = ["main", "shared", "catalogue", ...Object.keys(PAGES)];
 
 /**
- * The first view is three files: the early script, which runs while the others are loading, what
- * the first pages have in common, and the lab or the front door.
+ * Makes Chromium compile the functions of the pages' chunks in the background while it downloads
+ * them, instead of on the main thread at their first call. A slow device is ready 0.3 s sooner.
  */
-export const CHUNKS = [
-  {
-    name: "early",
-    test: sourceFiles(
-      "app/early-downloads.ts",
-      "app/first-visit.ts",
-      "course/lesson/fetch-lesson.ts",
-      "engine/load-locale-data.ts",
-      "engine/model/browser-storage.ts",
-      "engine/spawn-worker.ts",
-      "i18n/fetch-messages.ts",
-      "i18n/language-preference.ts",
-      "i18n/language.ts",
-      "ui/route.ts",
-    ),
-    priority: 1,
-  },
-  ...["lab", "lab-page", "front-page"].map(firstViewGroup),
-  // Over HTTP/1.1, a browser requests six files at a time. A lesson needs its page and these five.
-  { name: "shared", test: (id: string) => /node_modules[\\/]svelte[\\/]/.test(id) || isShared(id) },
-  {
-    name: "rule-model",
-    test: sourceFiles(
-      "engine/model/fold-frames.ts",
-      "engine/model/spare-simulator.ts",
-      "engine/sentences.ts",
-      "lab/rules/bug-lines.ts",
-      "lab/rules/executed-lines.ts",
-      "lab/rules/latest-execution.ts",
-      "lab/rules/listings.ts",
-      "lab/rules/rows.ts",
-      "lab/rules/rule-at-step.ts",
-    ),
-  },
-  {
-    name: "catalogue",
-    test: sourceFiles(
-      "course/lesson/Paragraphs.svelte",
-      "course/lesson/RichText.svelte",
-      "course/lesson/catalogue.ts",
-      "course/lesson/course-paths.ts",
-      "course/lesson/first-edition.ts",
-      "course/lesson/saved-progress.ts",
-      "course/lesson/snippets.ts",
-      "course/outline/NextLinks.svelte",
-      "course/outline/challenges.ts",
-      "course/outline/course-order.ts",
-      "course/outline/drills.ts",
-      "course/outline/solved-challenges.ts",
-    ),
-  },
-  {
-    name: "lesson-stage",
-    test: sourceFiles(
-      "course/challenge/page-lab.svelte.ts",
-      "course/lesson/LessonStage.svelte",
-      "course/lesson/PlayNotice.svelte",
-      "course/lesson/TaskPanel.svelte",
-      "course/lesson/clip-player.svelte.ts",
-      "course/lesson/generate-problem.ts",
-      "course/lesson/lecture-context.ts",
-      "course/lesson/problem-seeds.ts",
-      "course/lesson/task-attempt.svelte.ts",
-    ),
-  },
-  { name: "lesson-view", test: sourceFiles("course/lesson/open-lesson.ts") },
+export function compileHint({ name }: Rolldown.RenderedChunk): string {
+  return PAGE_CHUNKS.includes(name) ? "//# allFunctionsCalledOnLoad" : "";
+}
+
+/** One file for the texts and scripts of each challenge. */
+function challengeChunk(id: string): string | null {
+  const challenge = /\/lessons\/challenges\/([\w-]+)\/(?!card)/.exec(id)?.[1];
+  return challenge ? `${challenge}-challenge` : null;
+}
+
+export const CHUNKS: Rolldown.CodeSplittingGroup[] = [
+  // Runs while the other scripts are loading.
+  { name: "early", test: (id) => normalizePath(id) === EARLY_SCRIPT },
+  ...PAGE_CHUNKS.map((name) => ({
+    name: (id: string, graph: Rolldown.ChunkingContext) =>
+      chunkOf(id, graph) === name ? name : null,
+  })),
   { name: manualChunk },
-  // One file per challenge.
-  {
-    name: (id: string) =>
-      /[\\/]lessons[\\/]challenges[\\/]([\w-]+)[\\/](?!card)/.exec(id)?.[1]?.concat("-challenge") ??
-      null,
-  },
+  { name: challengeChunk },
 ];
+
+/** Returns the files that contain these modules, and the files that those import statically. */
+export function filesFor(bundle: Rolldown.OutputBundle, modules: readonly string[]): string[] {
+  const files = new Set<string>();
+  for (const output of Object.values(bundle)) {
+    if (output.type !== "chunk") continue;
+    // A module that is imported on demand but shares its file gets a small file of its own as well.
+    const ids = [...output.moduleIds, output.facadeModuleId];
+    if (modules.some((id) => ids.includes(id))) files.add(output.fileName);
+  }
+  for (const file of files) {
+    const output = bundle[file];
+    if (output?.type !== "chunk") continue;
+    for (const imported of output.imports) files.add(imported);
+  }
+  return [...files];
+}

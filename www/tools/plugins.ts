@@ -8,11 +8,11 @@ import { brotliCompress, constants, gzip } from "node:zlib";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { type Plugin, runnerImport } from "vite";
 
+import { LANGUAGES } from "../src/i18n/language.ts";
+import { filesFor, PAGES } from "./chunks.ts";
 import { readLessonFiles } from "./lesson-files.ts";
-import { messages } from "./messages.ts";
+import { messages, partModule } from "./messages.ts";
 import { SINGLE_FILE } from "./single-file/pack.ts";
-import { isFrontDoor, isLabPage } from "./chunks.ts";
-import { sourceFiles } from "./source-files.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
 
@@ -97,40 +97,46 @@ export const lessonFiles: Plugin = {
   },
 };
 
-/** The chunks that every lesson loads on demand, by a module of each. */
-const ANY_LESSON = sourceFiles("app/lesson/LessonPage.svelte");
-/** The same for the course map. */
-const COURSE_MAP = sourceFiles("app/LearnPages.svelte");
-
 /**
- * Lists these scripts in one template for each page, which the early script activates on the page's address.
- * Otherwise each level of imports would cost a round trip.
+ * Lists the scripts of each page in a template, which the early script activates on the page's
+ * address. Otherwise each level of imports would cost a round trip.
  */
-export const lessonPreloads: Plugin = {
-  name: "lesson-preloads",
+export const pagePreloads: Plugin = {
+  name: "page-preloads",
   apply: "build",
   transformIndexHtml: {
     order: "post",
     handler(html, { bundle = {} }) {
-      const chunks = Object.values(bundle).filter((output) => output.type === "chunk");
       let templates = "";
-      for (const isWanted of [ANY_LESSON, COURSE_MAP, isLabPage, isFrontDoor]) {
-        const files = new Set(
-          chunks
-            .filter(({ moduleIds }) => moduleIds.some(isWanted))
-            .map(({ fileName }) => fileName),
-        );
-        for (const file of files) {
-          for (const next of chunks.find((one) => one.fileName === file)?.imports ?? [])
-            files.add(next);
-        }
-        const links = [...files]
+      for (const [page, modules] of Object.entries(PAGES)) {
+        const links = filesFor(bundle, modules)
           .filter((file) => !html.includes(file))
           .map((file) => `<link rel="modulepreload" href="./${file}">`);
-        templates += `<template>${links.join("")}</template>`;
+        templates += `<template data-page="${page}">${links.join("")}</template>`;
       }
       // The templates must precede the early script, which may run while the page is being parsed.
       return html.replace("</title>", `</title>${templates}`);
+    },
+  },
+};
+
+/** Lists the scripts that the front door and the lab wait for, in each language, for size.js. */
+export const firstViews: Plugin = {
+  name: "first-views",
+  apply: "build",
+  generateBundle: {
+    order: "post",
+    handler(_, bundle) {
+      const pages = [
+        [...PAGES.door, "\0virtual:front-door"],
+        [...PAGES.lab, "\0virtual:first-run"],
+      ];
+      const views = pages.flatMap((modules) =>
+        LANGUAGES.map((language) =>
+          filesFor(bundle, [...modules, `\0${partModule(language, "first-view")}`]),
+        ),
+      );
+      this.emitFile({ type: "asset", fileName: "first-views.json", source: JSON.stringify(views) });
     },
   },
 };

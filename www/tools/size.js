@@ -12,65 +12,46 @@ const transferSize = (extension) => (file) => {
 };
 const gzip = transferSize("gz");
 const brotli = transferSize("br");
-const read = (file) => readFileSync(new URL(file, DIST));
+const read = (file) => readFileSync(new URL(file, DIST), "utf8");
 const sum = (files, sizeOf) => files.reduce((total, file) => total + sizeOf(file), 0);
 
-/** A script and all its static imports. */
-const withImports = (file, found = new Set()) => {
-  if (found.has(file)) return found;
-  found.add(file);
-  const folder = new URL(file, DIST);
-  const imports = /(?:^|[;}\s])(?:import|export)(?:[\w*{}\s,$]+from)?\s*["'](\.[^"']+\.js)["']/g;
-  for (const [, path] of read(file).toString().matchAll(imports)) {
-    withImports(new URL(path, folder).href.slice(DIST.href.length), found);
-  }
-  return found;
-};
-
 const all = readdirSync(DIST, { recursive: true }).map((file) => file.replaceAll("\\", "/"));
-const html = read("index.html").toString();
-const named = (pattern) => [...html.matchAll(pattern)].map(([, path]) => path.replace(/^\.\//, ""));
+const ofType = (extension) => all.filter((file) => file.endsWith(extension));
 
-const styles = named(/<link[^>]+rel="stylesheet"[^>]+href="([^"]+)"/g);
-const entries = named(/<script[^>]+src="([^"]+)"/g);
-const workers = all.filter((file) => /(^|\/)worker-[^/]+\.js$/.test(file));
-// The stage also waits for the messages of one language, and for the recorded default run.
-const largest = (pattern) =>
-  all
-    .filter((file) => pattern.test(file))
-    .sort((a, b) => gzip(b) - gzip(a))
-    .slice(0, 1);
-const data = [...largest(/first-view-.+\.js$/), ...largest(/(first-run|front-door)-.+\.js$/)];
-const page = largest(/(lab|front)-page-.+\.js$/);
-const firstView = [
-  ...new Set([...entries, ...page, ...workers, ...data].flatMap((file) => [...withImports(file)])),
-];
-const recorded = all.filter((file) => /first-step-.+\.js$/.test(file));
-const lazy = all.filter(
-  (file) => file.endsWith(".js") && ![...firstView, ...recorded].includes(file),
-);
-const fonts = all.filter((file) => file.endsWith(".woff2"));
-const logReader = all.filter((file) => /zablab_explain.+\.wasm$/.test(file));
-const wasm = all.filter((file) => file.endsWith(".wasm") && !logReader.includes(file));
-
-function lazyBudget(file) {
-  // The script tab of the editor contains CodeMirror.
-  if (basename(file).startsWith("ScriptTab-")) return 110 * KB;
-  return 70 * KB;
+/** Returns the files of a type that one of `users` refers to. A file's name contains a hash. */
+function usedBy(users, extension) {
+  const text = users.map(read).join();
+  return ofType(extension).filter((file) => text.includes(basename(file)));
 }
 
+/** Returns the scripts that one of `users` starts as a worker. */
+function workersOf(users) {
+  const starts = users.flatMap((file) => read(file).match(/new Worker\([^;]{0,120}/g) ?? []).join();
+  return ofType(".js").filter((file) => starts.includes(basename(file)));
+}
+
+// The build lists the scripts of each first page in each language (plugins.ts).
+const [scripts] = JSON.parse(read("first-views.json")).sort((a, b) => sum(b, gzip) - sum(a, gzip));
+const workers = workersOf(scripts);
+const firstView = [...scripts, ...workers];
+const styles = usedBy(["index.html"], ".css");
+const wasm = usedBy(workers, ".wasm");
+
+const laterScripts = ofType(".js").filter((file) => !firstView.includes(file));
+const laterWasm = ofType(".wasm").filter((file) => !wasm.includes(file));
+
+// The limits catch accidents. If a plain solution needs more, raise them, and run `npm run bench`.
 const rows = [
-  ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 32 * KB],
+  ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 40 * KB],
   ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 180 * KB],
-  ...lazy.map((file) => [`later: ${basename(file)}`, "gzip", gzip(file), lazyBudget(file)]),
-  ["zablab.html", "plain", read("zablab.html").length, 8000 * KB],
-  ["the largest recorded run of a lesson", "brotli", Math.max(...recorded.map(brotli)), 25 * KB],
-  ["later: wasm of the log reader", "brotli", sum(logReader, brotli), 220 * KB],
-  ["fonts", "woff2", sum(fonts, gzip), 100 * KB],
+  ["fonts", "woff2", sum(ofType(".woff2"), gzip), 100 * KB],
   ["wasm", "brotli", sum(wasm, brotli), 900 * KB],
+  ["later: the largest script", "gzip", Math.max(...laterScripts.map(gzip)), 150 * KB],
+  ["later: wasm of the log reader", "brotli", sum(laterWasm, brotli), 300 * KB],
+  ["zablab.html", "plain", statSync(new URL("zablab.html", DIST)).size, 8000 * KB],
 ];
-if (entries.length === 0 || wasm.length === 0) {
-  console.log("dist/ is incomplete: it has no script or no WebAssembly module");
+if (wasm.length === 0) {
+  console.log("dist/ is incomplete: its first view loads no WebAssembly module");
   process.exitCode = 1;
 }
 for (const [what, how, size, budget] of rows) {

@@ -8,6 +8,7 @@
   import "../course/map/course.css";
   import CourseMap from "../course/map/CourseMap.svelte";
   import { t } from "../i18n/t.svelte";
+  import { loadArticles } from "../manual/texts";
   import { manualPathOf, pageOf } from "./learn-route";
 
   /** `path` is the part of the route after `#/learn/`. */
@@ -21,6 +22,11 @@
   const isManual = $derived(page === "manual" || page === "testing");
   /** Changes when the content is replaced, but not with a tab of the map or an anchor. */
   const content = $derived(page === "review" ? path.split("/", 2).join() : page);
+
+  // The gallery would ask for its texts only after the messages have arrived.
+  $effect(() => {
+    if (page === "scenarios") loadArticles("scenarios").catch(() => undefined);
+  });
 
   let main: HTMLElement;
   $effect(() => {

@@ -18,9 +18,12 @@ const messages = fetchMessages(wantedLanguage(), "first-view").catch(() => undef
 // This fills the wait for the network. In a lesson, the worker starts early enough to do it.
 if (!lesson) requestAnimationFrame(() => setTimeout(loadLocaleData));
 
-// The build lists the scripts of these pages in templates (tools/plugins.ts).
-const [lessonScripts, courseScripts, labScripts, doorScripts] =
-  document.querySelectorAll("template");
+/** Requests the scripts of a page, which the build lists in a template (tools/plugins.ts). */
+function preloadScripts(page: "door" | "lab" | "learn" | "lesson"): void {
+  const template = document.head.querySelector<HTMLTemplateElement>(`template[data-page=${page}]`);
+  if (template) document.head.append(template.content);
+}
+
 if (lesson) {
   const id = lesson.address.split("/")[2] ?? "";
   const startSimulator = preloadWorker();
@@ -28,7 +31,7 @@ if (lesson) {
   fetchLessonFiles(id)?.catch(() => undefined);
   void messages.then(async () => {
     // Downloads share the bandwidth, so they start in the order in which the page needs them.
-    if (lessonScripts) document.head.append(lessonScripts.content);
+    preloadScripts("lesson");
     await recorded;
     startSimulator();
   });
@@ -37,7 +40,7 @@ if (lesson) {
   const startSimulator = preloadWorker();
   void messages.then(startSimulator);
 }
-if (courseScripts && route.name === "learn") document.head.append(courseScripts.content);
+if (route.name === "learn") preloadScripts("learn");
 
 const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 
@@ -55,8 +58,8 @@ export const opensAtLesson = lesson !== null;
 
 export const opensAtLab = !isEmbedded && !opensAtDoor && !lesson && route.name === "lab";
 
-const firstScripts = opensAtDoor ? doorScripts : opensAtLab ? labScripts : undefined;
-if (firstScripts) document.head.append(firstScripts.content);
+if (opensAtDoor) preloadScripts("door");
+if (opensAtLab) preloadScripts("lab");
 
 function recordedRun(): Promise<{ default: readonly Known[] }> | null {
   if (opensAtDoor) return import("virtual:front-door");
