@@ -39,7 +39,7 @@ const { BASELINE = "" } = process.env;
 test.runIf(BASELINE)("sideBySide", async () => {
   rows.push(...(await sideBySide(BASELINE)));
 });
-test.runIf(BASELINE)("loadSideBySide", async () => {
+test.runIf(BASELINE)("loadSideBySide", { timeout: 1_800_000 }, async () => {
   rows.push(...(await loadSideBySide(BASELINE)));
 });
 

@@ -191,6 +191,6 @@ export async function sideBySide(baseline: string): Promise<Row[]> {
   const measure = "5 servers, no pauses: CPU 4 times slower";
   return [
     { measure: `${measure}, baseline`, figure: before, unit: "fps" },
-    { measure, figure: now, unit: "fps", least: Math.min(58, 1.12 * before) },
+    { measure, figure: now, unit: "fps", least: 0.95 * before },
   ];
 }

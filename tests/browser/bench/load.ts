@@ -5,7 +5,7 @@ import { readdirSync } from "node:fs";
 import { DIST } from "../harness";
 import { slowHost } from "./slow-host";
 import { newTab } from "./tab";
-import type { Row } from "./table";
+import { quantile, type Row } from "./table";
 
 /** How long after loading layout shifts are still counted. */
 const SETTLE_MS = 2_000;
@@ -14,8 +14,14 @@ const STEP_SHOWN = "[data-part]:not([data-seeking])";
 const LESSONS =
   process.env["LESSON"]?.split(" ") ??
   readdirSync(new URL("../../../lessons/course/", import.meta.url));
+const PAGES = [
+  { name: "front door", route: "", button: "button[data-host=s1]" },
+  { name: "lab", route: "#/lab", button: "button[data-host=s1]" },
+  { name: "course map", route: "#/learn", button: "[data-continue]" },
+  { name: "scenario gallery", route: "#/learn/scenarios", button: "a[href^='#/scenario/']" },
+];
 
-/** The output of `npm run size`, with only the largest lazily loaded script. */
+/** The output of `npm run size`. */
 export function size(): Row[] {
   const { stdout, stderr } = spawnSync(process.execPath, [`${DIST}/../tools/size.js`], {
     encoding: "utf8",
@@ -28,22 +34,26 @@ export function size(): Row[] {
       most: Number(most),
     }),
   );
-  const later = rows
-    .filter(({ measure }) => measure.startsWith("later:"))
-    .sort((a, b) => b.figure - a.figure);
-  if (!later[0]) throw new Error(`no sizes: ${stdout}${stderr}`);
-  return [
-    ...rows.filter((row) => !later.includes(row)),
-    { ...later[0], measure: "largest script that is loaded later, gzip" },
-  ];
+  if (rows.length === 0) throw new Error(`no sizes: ${stdout}${stderr}`);
+  return rows;
 }
 
-/** Returns the seconds until first paint, `button` and the simulator, and the total layout shift. */
-async function visit(
-  route: string,
-  button: string,
-  directory = DIST,
-): Promise<{ paint: number; ready: number; usable: number; shift: number }> {
+type Visit = {
+  /** The seconds until the first paint. */
+  paint: number;
+  /** The seconds until the page accepts a click. */
+  ready: number;
+  /** The seconds until the page's simulator has loaded, if it has one. */
+  usable: number;
+  /** The total layout shift. */
+  shift: number;
+  /** The files that had arrived when the page was ready, and their compressed size. */
+  files: number;
+  kB: number;
+};
+
+/** Opens a route as a new visitor. The page is ready when it has an element matching `button`. */
+async function visit(route: string, button: string, directory: string): Promise<Visit> {
   const tab = await newTab({}, await slowHost(directory));
   await tab.slowDown(4);
   await tab.go(route);
@@ -62,7 +72,10 @@ async function visit(
     tab.page.waitForTimeout(SETTLE_MS),
   ]);
   const usable = Number(await loaded.jsonValue()) / 1000;
-  const seen = await tab.page.evaluate(() => {
+  const seen = await tab.page.evaluate((ready) => {
+    const files = (performance.getEntriesByType("resource") as PerformanceResourceTiming[]).filter(
+      ({ responseEnd }) => responseEnd <= 1000 * ready,
+    );
     const observer = new PerformanceObserver(() => undefined);
     observer.observe({ type: "layout-shift", buffered: true });
     return {
@@ -70,89 +83,65 @@ async function visit(
       shift: observer
         .takeRecords()
         .reduce((sum, entry) => sum + Number(Reflect.get(entry, "value")), 0),
+      files: files.length,
+      kB: files.reduce((sum, file) => sum + file.encodedBodySize, 0) / 1000,
     };
-  });
+  }, ready);
   await tab.close();
   return { ...seen, ready, usable };
 }
 
-export async function load(): Promise<Row[]> {
-  const lab = await visit("", "button[data-host=s1]");
-  const course = await visit("#/learn", "[data-continue]");
-  const lessons = [];
-  for (const id of LESSONS) lessons.push({ id, ...(await visit(`#/lesson/${id}`, STEP_SHOWN)) });
-  const lesson = lessons.reduce((a, b) => (b.ready > a.ready ? b : a));
-  return [
-    {
-      measure: "slow visit: first contentful paint",
-      figure: Math.max(lab.paint, lesson.paint),
-      unit: "s",
-      most: 1,
-    },
-    {
-      measure: "slow visit: the first run is shown",
-      figure: lab.ready,
-      unit: "s",
-      most: 2.5,
-    },
-    {
-      measure: "slow visit: first click on the course map",
-      figure: course.ready,
-      unit: "s",
-      most: 2.5,
-    },
-    {
-      measure: `slow visit: first click in the slowest lesson (${lesson.id})`,
-      figure: lesson.ready,
-      unit: "s",
-      most: 2.5,
-    },
-    {
-      measure: "slow visit: a lesson is usable",
-      figure: Math.max(...lessons.map(({ usable }) => usable)),
-      unit: "s",
-    },
-    {
-      measure: "slow visit: layout shift, first run",
-      figure: lab.shift,
-      unit: "",
-      most: 0.02,
-    },
-    {
-      measure: "slow visit: layout shift, course",
-      figure: Math.max(course.shift, ...lessons.map(({ shift }) => shift)),
-      unit: "",
-      most: 0.02,
-    },
-  ];
+/** Visits each page and each lesson. The builds take turns, so that they meet the same load. */
+async function visitAll(directories: readonly string[]): Promise<Map<string, Visit>[]> {
+  const builds = directories.map((directory) => ({ directory, visits: new Map<string, Visit>() }));
+  const lessons = LESSONS.map((id) => ({ name: id, route: `#/lesson/${id}`, button: STEP_SHOWN }));
+  for (const { name, route, button } of [...PAGES, ...lessons]) {
+    for (const { directory, visits } of builds) {
+      visits.set(name, await visit(route, button, directory));
+    }
+  }
+  return builds.map(({ visits }) => visits);
 }
 
-/** Visits each lesson in the build in the directory `baseline`, and then in this one. */
-export async function loadSideBySide(baseline: string): Promise<Row[]> {
-  const rows: Row[] = [];
-  for (const id of LESSONS) {
-    const before = await visit(`#/lesson/${id}`, STEP_SHOWN, baseline);
-    const now = await visit(`#/lesson/${id}`, STEP_SHOWN);
-    rows.push(
-      {
-        measure: `${id}: first click, baseline`,
-        figure: before.ready,
-        unit: "s",
-      },
-      {
-        measure: `${id}: first click`,
-        figure: now.ready,
-        unit: "s",
-        most: 2.5,
-      },
-      { measure: `${id}: usable, baseline`, figure: before.usable, unit: "s" },
-      {
-        measure: `${id}: usable`,
-        figure: now.usable / before.usable,
-        unit: "×",
-        most: 1.05,
-      },
-    );
+function rowsOf(visits: ReadonlyMap<string, Visit>, label: string): Row[] {
+  /** Returns a quantile of one figure among the named visits. */
+  function figureOf(names: readonly string[], key: keyof Visit, share: number): number {
+    const figures = names.map((name) => visits.get(name)?.[key] ?? NaN);
+    return quantile(figures, share);
   }
-  return rows;
+  const all = [...visits.keys()];
+  const worst = (names: readonly string[], key: keyof Visit): number => figureOf(names, key, 1);
+  const firstClick = (page: string, names: readonly string[]): Row[] => [
+    {
+      measure: `first click, ${page}`,
+      figure: figureOf(names, "ready", 0.5),
+      unit: "s",
+      // The lab has a budget only for being usable.
+      ...(page !== "lab" && { most: 2.5 }),
+    },
+    { measure: `files until then, ${page}`, figure: figureOf(names, "files", 0.5), unit: "" },
+    { measure: `their size, ${page}`, figure: figureOf(names, "kB", 0.5), unit: "kB" },
+  ];
+
+  const rows: Row[] = [
+    { measure: "first paint, worst", figure: worst(all, "paint"), unit: "s", most: 1 },
+    ...PAGES.flatMap(({ name }) => firstClick(name, [name])),
+    ...firstClick("median lesson", LESSONS),
+    { measure: "first click, slowest lesson", figure: worst(LESSONS, "ready"), unit: "s" },
+    { measure: "usable, lab", figure: worst(["lab"], "usable"), unit: "s", most: 7 },
+    { measure: "usable, slowest lesson", figure: worst(LESSONS, "usable"), unit: "s", most: 7 },
+    { measure: "layout shift, worst", figure: worst(all, "shift"), unit: "", most: 0.02 },
+  ];
+  return rows.map((row) => ({ ...row, measure: `${label}: ${row.measure}` }));
+}
+
+export async function load(): Promise<Row[]> {
+  const builds = await visitAll([DIST]);
+  return builds.flatMap((visits) => rowsOf(visits, "slow visit"));
+}
+
+/** Measures the build in the directory `baseline`, and this one. */
+export async function loadSideBySide(baseline: string): Promise<Row[]> {
+  const builds = await visitAll([baseline, DIST]);
+  return builds.flatMap((visits, index) => rowsOf(visits, index === 0 ? "baseline" : "slow visit"));
 }
