@@ -12,7 +12,6 @@ import { offline } from "./tools/offline.ts";
 import {
   asyncEarlyScript,
   compressed,
-  constantExports,
   firstRun,
   firstViews,
   lessonFiles,
@@ -71,7 +70,6 @@ export default defineConfig({
     firstViews,
     manual(),
     messages,
-    constantExports,
     preview,
     // These two contain the log reader.
     IS_PREVIEW ? [] : [offline, singleFile],

@@ -141,26 +141,6 @@ export const firstViews: Plugin = {
   },
 };
 
-/**
- * Vitest turns every use of an import into a call of a getter. This replaces the getters of exports
- * that never change with plain properties, once their module has been evaluated.
- */
-export const constantExports: Plugin = {
-  name: "constant-exports",
-  apply: (_, { mode }) => mode === "test",
-  enforce: "post",
-  transform: {
-    filter: { id: /\.ts$/ },
-    handler(code) {
-      const properties = [...code.matchAll(/^export (?:const|function|class) ([\w$]+)/gm)].map(
-        ([, name]) => `${name}: { value: ${name}, writable: true }`,
-      );
-      const define = `Object.defineProperties(__vite_ssr_exports__, { ${properties.join()} });`;
-      return properties.length > 0 ? { code: `${code}\n${define}`, map: null } : null;
-    },
-  },
-};
-
 const brotli = (bytes: Buffer, quality: number): Promise<Buffer> =>
   promisify(brotliCompress)(bytes, {
     params: {
