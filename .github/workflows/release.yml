@@ -30,7 +30,7 @@ jobs:
   package:
     strategy:
       matrix:
-        # Linux binaries are built on Debian 12, so that they run with its glibc or a newer one.
+        # Linux binaries are linked against glibc 2.28 by Zig, whatever the container's glibc is.
         include:
           - { runner: ubuntu-24.04, container: "rust:1.95-bookworm" }
           - { runner: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }

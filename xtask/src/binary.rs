@@ -52,21 +52,6 @@ pub fn release(features: &str) -> Result<std::path::PathBuf> {
     build_executable(build, "zablab").map(Into::into)
 }
 
-/// Builds `zablab-sim` for release, and returns its path.
-pub fn release_simulator() -> Result<std::path::PathBuf> {
-    let mut build = cargo();
-    build.args([
-        "build",
-        "--locked",
-        "--release",
-        "--package",
-        "zablab-sim",
-        "--bin",
-        "zablab-sim",
-    ]);
-    build_executable(build, "zablab-sim").map(Into::into)
-}
-
 /// Runs a cargo command that builds one executable, and returns the executable's path.
 pub fn build_executable(mut build: Command, name: &str) -> Result<String> {
     let mut executable = None;

@@ -1,6 +1,7 @@
 //! The files of a release, in `target/package`: `package` builds those of one platform, `release`
 //! adds the shared ones, and `verify` checks them as a user would.
 
+mod glibc;
 pub mod package;
 pub mod programs;
 pub mod verify;

@@ -4,9 +4,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{EXECUTABLE, VERSION, install};
+use super::{EXECUTABLE, VERSION, glibc, install};
 use crate::binary;
-use crate::shell::{Result, output, run};
+use crate::shell::{Result, cargo, output, run};
 
 const SERVER: &str = "zablab";
 const SIMULATOR: &str = "zablab-sim";
@@ -20,17 +20,21 @@ pub struct Programs {
 impl Programs {
     /// Builds both programs for release, the server with these features.
     pub fn build(features: &str) -> Result<Programs> {
-        Ok(Programs { server: binary::release(features)?, simulator: binary::release_simulator()? })
+        let server = build_program(SERVER, features)?;
+        let simulator = build_program(SIMULATOR, "")?;
+        Ok(Programs { server, simulator })
     }
 
     /// Takes an existing server, and the simulator in its directory. Builds a missing simulator.
+    ///
+    /// Existing programs may need any glibc, which the wheel and the Debian package then declare.
     pub fn existing(server: &Path) -> Result<Programs> {
         let beside = server.with_file_name(SIMULATOR);
         let server = check_version(server, SERVER)?;
         let simulator = if beside.exists() {
             check_version(&beside, SIMULATOR)?
         } else {
-            binary::release_simulator()?
+            build_program(SIMULATOR, "")?
         };
         Ok(Programs { server, simulator })
     }
@@ -48,6 +52,29 @@ impl Programs {
 /// Returns the paths of the programs that are installed in `prefix`.
 pub fn paths(prefix: &Path) -> [PathBuf; 2] {
     [SERVER, SIMULATOR].map(|name| prefix.join("bin").join(name))
+}
+
+/// Builds the program of the package `name` for release, and returns its path.
+fn build_program(name: &str, features: &str) -> Result<PathBuf> {
+    let mut build = build_command()?;
+    build.args(["--locked", "--release", "--package", name, "--bin", name, "--features", features]);
+    let program = PathBuf::from(binary::build_executable(build, name)?);
+
+    if glibc::IS_USED {
+        glibc::check_program(&program)?;
+    }
+    Ok(program)
+}
+
+/// Returns `cargo build`, or its equivalent that links against an old glibc.
+fn build_command() -> Result<Command> {
+    if glibc::IS_USED {
+        return glibc::build_command();
+    }
+
+    let mut build = cargo();
+    build.arg("build");
+    Ok(build)
 }
 
 /// Returns the absolute path of `file`, if it is this version of the program `name`.
