@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::programs::{self, Programs};
-use super::{EXECUTABLE, PLAIN, VERSION, archive_stem, install, packaging_dir, wheel};
+use super::{EXECUTABLE, PLAIN, VERSION, archive_stem, glibc, install, packaging_dir, wheel};
 use crate::install::install_wheel_tools;
 use crate::shell::{Result, at, output, root, run, succeeds};
 use crate::{os, page};
@@ -107,7 +107,9 @@ fn build_debian_package(programs: &Programs, stage: &Path, directory: &Path) -> 
     fs::write(&control, text).map_err(at(&control))?;
 
     let package = directory.join(format!("zablab_{VERSION}_{}.deb", architecture.trim()));
-    output(Command::new("dpkg-deb").args(["--root-owner-group", "-b"]).args([&tree, &package]))?;
+    // Ubuntu's default compression is zstd, which Debian cannot unpack before version 12.
+    let mut dpkg_deb = Command::new("dpkg-deb");
+    output(dpkg_deb.args(["--root-owner-group", "-Zxz", "-b"]).args([&tree, &package]))?;
     Ok(package)
 }
 
@@ -117,12 +119,30 @@ fn shared_library_dependencies(stage: &Path, prefix: &Path) -> Result<String> {
     let control = stage.join("debian/control");
     fs::write(&control, "").map_err(at(&control))?;
 
+    // Warn only about missing symbols: libpthread looks unused here, but an old glibc needs it.
+    let programs = programs::paths(prefix);
     let mut shlibdeps = Command::new("dpkg-shlibdeps");
-    let printed = output(shlibdeps.arg("-O").args(programs::paths(prefix)).current_dir(stage))?;
-    let list = printed.trim().strip_prefix("shlibs:Depends=").map(String::from);
-    list.ok_or_else(|| {
+    let printed =
+        output(shlibdeps.args(["-O", "--warnings=1"]).args(&programs).current_dir(stage))?;
+    let list = printed.trim().strip_prefix("shlibs:Depends=").ok_or_else(|| {
         format!("dpkg-shlibdeps found no shared library dependencies in {}", prefix.display())
-    })
+    })?;
+
+    if programs.iter().all(|program| glibc::check_program(program).is_ok()) {
+        return Ok(with_oldest_glibc(list));
+    }
+    Ok(list.to_owned())
+}
+
+/// Sets the version of `libc6` in a `Depends` list to the oldest supported one.
+///
+/// dpkg-shlibdeps assumes that a program was linked against this system's libraries. It asks for
+/// glibc 2.34 if the program uses threads, because that version moved them into `libc.so.6`.
+fn with_oldest_glibc(list: &str) -> String {
+    let mut entries = vec![format!("libc6 (>= {})", glibc::VERSION_MIN)];
+    let others = list.split(", ").filter(|entry| !entry.starts_with("libc6 "));
+    entries.extend(others.map(String::from));
+    entries.join(", ")
 }
 
 /// Installs the programs, the systemd units and the manual.
@@ -140,4 +160,15 @@ fn install_common(prefix: &Path, programs: &Programs) -> Result {
     let pages = output(find.current_dir(root()))?;
     let manual = prefix.join(DOC);
     pages.lines().try_for_each(|page| install(&root().join(page), &manual.join(page), PLAIN))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_dependency_on_glibc_is_lowered() {
+        let list = with_oldest_glibc("libc6 (>= 2.34), libgcc-s1 (>= 4.2)");
+        assert_eq!(list, "libc6 (>= 2.28), libgcc-s1 (>= 4.2)");
+    }
 }
