@@ -23,6 +23,13 @@ platform() {
     esac
 }
 
+# Says why the binary may not run.
+requirements() {
+    [ "$(uname -s)" = Linux ] || return 0
+    found=$(getconf GNU_LIBC_VERSION 2>/dev/null) || found="another C library"
+    echo "; it needs glibc @GLIBC@ or newer (found $found), in a directory that allows execution"
+}
+
 sha256() {
     if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi | cut -d ' ' -f 1
 }
@@ -49,7 +56,7 @@ main() {
     # The rename at the end is atomic, and also works while the previous version is running.
     mkdir -p "$bin"
     install -m 755 "$work/$name/bin/zablab" "$staged"
-    version=$("$staged" --version) || fail "the binary does not run on this system"
+    version=$("$staged" --version) || fail "the binary does not run on this system$(requirements)"
     mv -f "$staged" "$bin/zablab"
 
     echo "installed $version in $bin"

@@ -53,7 +53,8 @@ fn install_script(url: &str) -> Result<String> {
     }
     let template = packaging_dir(INSTALL_SCRIPT);
     let template = fs::read_to_string(&template).map_err(at(&template))?;
-    Ok(template.replace("@URL@", url).replace("@VERSION@", VERSION))
+    let script = template.replace("@URL@", url).replace("@VERSION@", VERSION);
+    Ok(script.replace("@GLIBC@", glibc::VERSION_MIN))
 }
 
 /// The names of this version's archives, wheels and Debian packages, sorted.
@@ -111,6 +112,7 @@ mod tests {
         let url = format!("https://example.org/download/v{VERSION}");
         let script = install_script(&url).expect("the URL is valid");
         assert!(script.contains(&url) && script.contains(&format!("zablab-{VERSION}-")));
+        assert!(script.contains(&format!("glibc {} ", glibc::VERSION_MIN)));
         assert!(install_script("https://example.org/download/v0.0.0").is_err());
         assert!(install_script(&format!("https://example.org/$(id)/v{VERSION}")).is_err());
     }
