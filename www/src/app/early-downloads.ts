@@ -60,6 +60,8 @@ export const opensAtLab = !isEmbedded && !opensAtDoor && !lesson && route.name =
 
 if (opensAtDoor) preloadScripts("door");
 if (opensAtLab) preloadScripts("lab");
+// The download of the simulator then begins while the lab is drawn, instead of afterwards.
+if (opensAtLab) preloadWorker();
 
 function recordedRun(): Promise<{ default: readonly Known[] }> | null {
   if (opensAtDoor) return import("virtual:front-door");

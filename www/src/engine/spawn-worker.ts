@@ -10,10 +10,8 @@ const create = (): Worker =>
  * that makes it download its module.
  */
 export function preloadWorker(): () => void {
-  const worker = create();
-  const missed: Event[] = [];
+  const { worker, missed } = (preloaded ??= { worker: create(), missed: [] });
   worker.onmessage = worker.onerror = (event: Event) => void missed.push(event);
-  preloaded = { worker, missed };
   return () => worker.postMessage("load");
 }
 
