@@ -44,7 +44,7 @@ function dependentsOf(id: string, graph: Rolldown.ChunkingContext): Set<string> 
   return dependents;
 }
 
-/** Returns the chunk of a module that one of the `PAGES` needs at once, and null for any other. */
+/** Returns the chunk of a module, or null to leave the choice to the bundler. */
 function chunkOf(id: string, graph: Rolldown.ChunkingContext): string | null {
   const dependents = dependentsOf(id, graph);
   const pages = (Object.keys(PAGES) as Page[]).filter((page) =>
@@ -56,6 +56,8 @@ function chunkOf(id: string, graph: Rolldown.ChunkingContext): string | null {
   // The lab's panels use such modules too, and should not have to load the course for them.
   const isInCourse = pages.includes("lesson") || pages.includes("learn");
   if (isInCourse && /\/src\/(engine|i18n|lab|stage|ui)\//.test(id)) return "shared";
+  // Each of these small components would be a request of its own for the views that use it.
+  if (id.includes("/src/stage/pieces/")) return "shared";
   if (pages.length > 1) return "catalogue";
   return pages[0] ?? null;
 }
