@@ -1,6 +1,7 @@
 <!-- A tooltip next to a box of the viewport. It stays in place until its text or target changes. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
+  import { showInTopLayer } from "../../ui/top-layer";
   import type { Box } from "../pieces/marks";
   import { placeTooltip } from "./place";
   import type { Explanation } from "./texts";
@@ -14,10 +15,8 @@
   const place = $derived(placeTooltip(target, { width, height }, view, obstacles, gap));
 </script>
 
-<!-- As a popover, it is above everything, whatever its parent's stacking context. Safari 16 has none. -->
 <div
-  popover="manual"
-  {@attach (element) => element.showPopover?.()}
+  {@attach showInTopLayer}
   role="tooltip"
   data-export="skip"
   bind:offsetWidth={width}
