@@ -6,6 +6,7 @@ import { type Command, commandFor, type PageCommand } from "./keyboard-shortcuts
 import { showNotice } from "./notice.svelte";
 import type { PendingAction, TargetedAction } from "./choose-target";
 import { changeSpeed, goToEnd, goToKeyMoment, stepBack, stepForward } from "./playback-commands";
+import { isComposing } from "../../ui/input-method";
 
 /** The parts of the page that actions need. */
 export type Page = {
@@ -41,7 +42,7 @@ export function handleKey(
   actions: CommandTarget,
   page: Page,
 ): void {
-  if (event.defaultPrevented || event.isComposing) return;
+  if (event.defaultPrevented || isComposing(event)) return;
   const target = event.target instanceof HTMLElement ? event.target : null;
   // A modal dialog gets all keys, even if its focused element has been removed.
   if (document.querySelector("dialog[open]")) return;

@@ -4,6 +4,7 @@
 
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
+  import { isComposing } from "../../ui/input-method";
   import { HistoryCursor } from "./command-history";
   import { type Completion, extendLine } from "./tab-completion";
 
@@ -78,7 +79,7 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isComposing(event) || event.ctrlKey || event.metaKey || event.altKey) return;
     const { key, shiftKey } = event;
     if (key === "Enter" && shiftKey) send(text, true);
     else if (key === "ArrowUp") browse(1);

@@ -11,6 +11,7 @@
   import Lazy from "../../ui/Lazy.svelte";
   import Menu from "../../ui/Menu.svelte";
   import Tabs from "../../ui/Tabs.svelte";
+  import { isComposing } from "../../ui/input-method";
   import { Draft } from "./draft.svelte";
   import { closeDraft, ownDraft, type SavedDraft, saveDraft } from "./saved-drafts";
   import DraftsMenu from "./DraftsMenu.svelte";
@@ -210,7 +211,7 @@
   function onkeydown(event: KeyboardEvent): void {
     // The lab's shortcuts do not apply here.
     event.stopPropagation();
-    if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && !event.isComposing) {
+    if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && !isComposing(event)) {
       event.preventDefault();
       if (setup) void run();
     }

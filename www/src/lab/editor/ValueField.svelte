@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Issue } from "../../engine/types";
   import { issueText } from "./error-messages";
+  import { isComposing } from "../../ui/input-method";
 
   type Props = {
     value: string;
@@ -29,7 +30,7 @@
   }
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key === "Enter" && !event.isComposing) void commit();
+    if (event.key === "Enter" && !isComposing(event)) void commit();
     if (event.key === "Escape") [typed, issue] = [null, null];
   }
 </script>

@@ -4,6 +4,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
+  import { isComposing } from "../../ui/input-method";
   import { hostsOf } from "./layout";
   import type { EventSearch } from "./event-search.svelte";
 
@@ -46,7 +47,7 @@
     bind:this={input}
     bind:value={search.query}
     onkeydown={(event) => {
-      if (event.key === "Enter" && !event.isComposing) go(event.shiftKey ? -1 : 1);
+      if (event.key === "Enter" && !isComposing(event)) go(event.shiftKey ? -1 : 1);
     }}
   />
   {#if search.query.trim() !== ""}

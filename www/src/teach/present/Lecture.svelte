@@ -14,6 +14,7 @@
   import Menu from "../../ui/Menu.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import SettingsMenu from "../../ui/SettingsMenu.svelte";
+  import { isComposing } from "../../ui/input-method";
   import { createDraft, editorAddress } from "../playlist/drafts";
   import ItemPlayer from "../playlist/ItemPlayer.svelte";
   import { itemAddress, itemTitle, playlistTitle } from "../playlist/items";
@@ -185,10 +186,10 @@
 
   /** The remote's keys work wherever the focus is. Enter activates the focused control. */
   function onkeydowncapture(event: KeyboardEvent): void {
-    const { key, target, altKey, ctrlKey, metaKey, isComposing, repeat } = event;
+    const { key, target, altKey, ctrlKey, metaKey, repeat } = event;
     const isIn = (selector: string): boolean =>
       target instanceof Element && target.closest(selector) !== null;
-    if (altKey || ctrlKey || metaKey || isComposing) return;
+    if (altKey || ctrlKey || metaKey || isComposing(event)) return;
 
     // A selected piece has letter shortcuts of its own.
     const hasLetters = settings.letters && whatIf === null && !lab?.selection;

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
   import { commandLine, EXAMPLES, locateError } from "../script-lines";
+  import { isComposing } from "../../../ui/input-method";
 
   type Props = {
     /** The client whose name is put before the command, or null for a whole script line. */
@@ -52,7 +53,7 @@
 
   function browseHistory(event: KeyboardEvent): void {
     const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-    if (!by || event.isComposing || historyIndex + by < 0 || historyIndex + by > history.length)
+    if (!by || isComposing(event) || historyIndex + by < 0 || historyIndex + by > history.length)
       return;
     event.preventDefault();
     historyIndex += by;

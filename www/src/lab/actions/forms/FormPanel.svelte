@@ -7,6 +7,7 @@
   import { hostName, serverHost } from "../../../engine/model/hosts";
   import type { Picture } from "../../../engine/model/picture";
   import Icon from "../../../ui/Icon.svelte";
+  import { isComposing } from "../../../ui/input-method";
   import type { Form } from "../available-actions";
   import ClientCommandForm from "./ClientCommandForm.svelte";
   import CommandField from "./CommandField.svelte";
@@ -52,7 +53,7 @@
   });
 
   function onkeydown(event: KeyboardEvent): void {
-    if (event.key !== "Escape" || event.isComposing) return;
+    if (event.key !== "Escape" || isComposing(event)) return;
     event.preventDefault();
     onclose();
   }
