@@ -41,13 +41,14 @@
 
   onMount(() => {
     const opener = anchor instanceof HTMLElement ? anchor : document.activeElement;
-    showInTopLayer(panel);
+    const remove = showInTopLayer(panel);
     place();
     (controls()[0] ?? panel).focus({ preventScroll: true });
     const contents = new MutationObserver(place);
     contents.observe(panel, { childList: true, subtree: true });
     return () => {
       contents.disconnect();
+      remove();
       if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus();
     };
   });
@@ -88,8 +89,10 @@
 
 <svelte:window onresize={place} onpointerdowncapture={closeIfOutside} onfocusin={closeIfOutside} />
 
-<div bind:this={panel} class="menu" {role} aria-label={label} tabindex="-1" {onkeydown}>
-  {@render children()}
+<div style:display="contents">
+  <div bind:this={panel} class="menu" {role} aria-label={label} tabindex="-1" {onkeydown}>
+    {@render children()}
+  </div>
 </div>
 
 <style>
@@ -98,6 +101,8 @@
     z-index: 100;
     inset: auto;
     width: max-content;
+    /* Safari would stretch a popover's default, `fit-content`, to the height of the window. */
+    height: auto;
     max-width: calc(100vw - 1rem);
     margin: 0;
     overflow: auto;

@@ -5,7 +5,8 @@ import { showInTopLayer } from "./top-layer";
 /** `tooLong` is about the inserted text alone, and the others are about the field's whole text. */
 export type LengthNotice = { is: "tooLong" | "overflow" | "full"; length: number; max: number };
 
-const STYLE = `position: fixed; inset: 4rem 1rem auto; width: fit-content; margin-inline: auto;
+const STYLE = `position: fixed; z-index: 100;
+  inset: 4rem 1rem auto; width: fit-content; margin-inline: auto;
   padding: 0.75rem 1rem; border: 1px solid var(--danger); border-radius: var(--r-m);
   background: var(--danger-bg); color: var(--text); font-size: var(--t-14)`;
 

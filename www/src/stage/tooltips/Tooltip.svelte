@@ -15,29 +15,33 @@
   const place = $derived(placeTooltip(target, { width, height }, view, obstacles, gap));
 </script>
 
-<div
-  {@attach showInTopLayer}
-  role="tooltip"
-  data-export="skip"
-  bind:offsetWidth={width}
-  bind:offsetHeight={height}
-  style:left="{place.x}px"
-  style:top="{place.y}px"
-  style:visibility={width ? undefined : "hidden"}
->
-  {#each explanations as { name, text } (name)}
-    <p><b>{t("explain.name", { name })}</b>{text}</p>
-  {/each}
+<div style:display="contents">
+  <div
+    {@attach showInTopLayer}
+    role="tooltip"
+    data-export="skip"
+    bind:offsetWidth={width}
+    bind:offsetHeight={height}
+    style:left="{place.x}px"
+    style:top="{place.y}px"
+    style:visibility={width ? undefined : "hidden"}
+  >
+    {#each explanations as { name, text } (name)}
+      <p><b>{t("explain.name", { name })}</b>{text}</p>
+    {/each}
+  </div>
 </div>
 
 <style>
-  div {
+  [role="tooltip"] {
     position: fixed;
     z-index: 25;
     inset: auto;
     display: grid;
     gap: 0.375rem;
     width: max-content;
+    /* Safari would stretch a popover's default, `fit-content`, to the height of the window. */
+    height: auto;
     max-width: min(21rem, calc(100vw - 16px));
     padding: 0.5625rem 0.8125rem;
     border: 1px solid var(--line);
