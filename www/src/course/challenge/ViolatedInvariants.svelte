@@ -21,8 +21,7 @@
   }
 
   summary {
-    align-content: center;
-    min-height: var(--control);
+    padding-block: calc((var(--control) - 1em * var(--line-height)) / 2);
     cursor: pointer;
   }
 

@@ -59,8 +59,7 @@
   }
 
   summary {
-    align-content: center;
-    min-height: var(--control);
+    padding-block: calc((var(--control) - 1em * var(--line-height)) / 2);
     font-weight: 650;
     cursor: pointer;
   }

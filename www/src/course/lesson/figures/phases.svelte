@@ -80,6 +80,7 @@
   }
 
   ol {
+    display: grid;
     align-content: center;
     align-self: stretch;
     padding-block: 0.25em;

@@ -102,6 +102,7 @@
   }
 
   p {
+    display: grid;
     height: 100%;
     align-content: center;
     font-size: var(--t-13);
