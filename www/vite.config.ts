@@ -41,6 +41,7 @@ const LONG_TESTS = [
   "same-moment",
   "sites",
   "stage",
+  "supported-browsers",
   "truth",
   "twin",
 ].map((name) => `tests/${name}.test.ts`);
@@ -60,7 +61,7 @@ export default defineConfig({
   base: "./",
   plugins: [
     svelte(),
-    supportedBrowsers,
+    supportedBrowsers(),
     policy,
     firstRun,
     firstPaint(),

@@ -19,7 +19,6 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
         for (const name of ["showPopover", "hidePopover", "popover"])
           Reflect.deleteProperty(HTMLElement.prototype, name);
         Reflect.deleteProperty(URL, "canParse");
-        Reflect.deleteProperty(window, "DecompressionStream");
       });
     },
   });

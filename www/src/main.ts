@@ -15,6 +15,9 @@ async function loadFirstPage(): Promise<void> {
 }
 
 async function main(): Promise<void> {
+  // tools/browsers/browser-check.ts has replaced the page with its advice.
+  if (document.documentElement.hasAttribute("data-unsupported")) return;
+
   const target = document.getElementById("app");
   if (!target) throw new Error("index.html has no #app");
   try {

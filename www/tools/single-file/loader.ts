@@ -1,4 +1,4 @@
-// The only inline script of zablab.html. It unpacks the archive, and starts the page from blob URLs.
+// An inline script of zablab.html, which unpacks the archive and starts the page from blob URLs.
 import type { SingleFile } from "../../src/ui/single-file";
 import type { Index, PartIndex } from "./archive";
 
@@ -6,6 +6,8 @@ type Asset = { type: string; bytes: Uint8Array<ArrayBuffer>; url?: string };
 
 const NEWLINE = 10;
 const REFERENCE = /zablab-asset:([\w.-]+)/g;
+/** A valid part without files. */
+const EMPTY_PART = "H4sIAAAAAAACA6tWSsvMSS1WsoqOreUCACV61W8NAAAA";
 const assets = new Map<string, Asset>();
 
 /** Adds a part's files to `assets`. Rejects if the part is truncated or fails gzip's checksum. */
@@ -27,6 +29,15 @@ async function unpackPart(base64: string): Promise<PartIndex> {
 async function unpack(archive: string): Promise<Index> {
   const indexes = await Promise.all(archive.split(".").map(unpackPart));
   return indexes.at(-1) as Index;
+}
+
+/** The file is to blame only if memory sufficed, and this browser can unpack a part that is intact. */
+async function isDamage(error: unknown): Promise<boolean> {
+  if (error instanceof RangeError) return false;
+  return unpackPart(EMPTY_PART).then(
+    () => true,
+    () => false,
+  );
 }
 
 function assetOf(name: string): Asset {
@@ -89,11 +100,12 @@ function showFailure(id: "damaged" | "unsupported", error: unknown): void {
 }
 
 async function start(): Promise<void> {
-  if (!("DecompressionStream" in window)) throw new Error("DecompressionStream is not available");
   const element = document.getElementById("archive");
   const archive = element?.textContent ?? "";
   element?.remove();
-  const index = await unpack(archive).catch((error: unknown) => showFailure("damaged", error));
+  const index = await unpack(archive).catch(async (error: unknown) =>
+    showFailure((await isDamage(error)) ? "damaged" : "unsupported", error),
+  );
   if (!index) return;
   openSavedRoute();
   // The DOM is no source for copies: a host or a browser extension may have added to it.
@@ -110,5 +122,7 @@ async function start(): Promise<void> {
 
 // This script precedes the archive, so that it can report a truncated file.
 document.addEventListener("DOMContentLoaded", () => {
+  // tools/browsers/browser-check.ts has replaced the page with its advice.
+  if (document.documentElement.hasAttribute("data-unsupported")) return;
   start().catch((error: unknown) => showFailure("unsupported", error));
 });

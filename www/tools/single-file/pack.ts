@@ -6,6 +6,8 @@ import { gzipSync } from "node:zlib";
 
 import { type Plugin, transformWithOxc } from "vite";
 
+import { compileBrowserCheck } from "../browsers/plugin.ts";
+import { REQUIREMENT } from "../browsers/supported.ts";
 import type { Entry, Index, PartIndex } from "./archive.ts";
 import { link } from "./link.ts";
 
@@ -34,26 +36,30 @@ const hashOf = (text: string): string =>
   `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
 /** The hosted page's policy with blobs in place of the host, which rules out network requests. */
-const policyFor = async (loader: string): Promise<string> =>
+const policyFor = async (scripts: string[]): Promise<string> =>
   (await readSource("../../csp.txt"))
     .trim()
     .replace(/ 'self'(?=[^;]*blob:)/g, "")
     .replaceAll("'self'", "blob:")
-    .replace("script-src", `script-src ${hashOf(loader)}`)
+    .replace("script-src", `script-src ${scripts.map(hashOf).join(" ")}`)
     .replace("style-src", `style-src ${hashOf(STYLE)}`);
 
 async function buildShell(dir: string): Promise<Index["shell"]> {
   const { code } = await transformWithOxc(await readSource("loader.ts"), "loader.ts");
   const loader = `"use strict";{\n${code.replace("export {};", "")}}`;
+  const check = await compileBrowserCheck();
   const values: Record<string, string> = {
-    POLICY: await policyFor(loader),
+    POLICY: await policyFor([check, loader]),
     ICON: `data:image/svg+xml;base64,${await readFile(join(dir, "icon.svg"), "base64")}`,
     STYLE,
+    CHECK: check,
     LOADER: loader,
+    REQUIREMENT_EN: REQUIREMENT.en,
+    REQUIREMENT_ZH: REQUIREMENT["zh-CN"],
     LICENSES: await readFile(join(dir, "font-licenses.txt"), "utf8"),
   };
   const [before = "", after = ""] = (await readSource("shell.html"))
-    .replace(/%([A-Z]+)%/g, (all, name: string) => values[name] ?? all)
+    .replace(/%([A-Z_]+)%/g, (all, name: string) => values[name] ?? all)
     .split("%ARCHIVE%");
   return [before, after];
 }
@@ -61,7 +67,7 @@ async function buildShell(dir: string): Promise<Index["shell"]> {
 function entryPoints(html: string): Pick<Index, "styles" | "scripts"> {
   const page = html.replace(/<template.*?<\/template>/gs, "");
   const styles = page.matchAll(/<link rel="stylesheet"[^>]+"\.\/assets\/([^"]+)"/g);
-  const scripts = page.matchAll(/<script[^>]+src="\.\/assets\/([^"]+)"/g);
+  const scripts = page.matchAll(/<script[^>]+type="module"[^>]+src="\.\/assets\/([^"]+)"/g);
   return {
     styles: Array.from(styles, ({ 1: name = "", index }) => ({
       name,
