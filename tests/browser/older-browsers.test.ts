@@ -1,0 +1,160 @@
+// Imitates older browsers in Chromium: the oldest supported ones work, and earlier ones get advice.
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+
+import type { Page } from "playwright-core";
+import { expect, onTestFinished } from "vitest";
+
+import { zipOf } from "../../www/tests/support/archives";
+import { missingBuiltIns } from "../../www/tests/support/missing-built-ins";
+import { REQUIREMENT } from "../../www/tools/browsers/supported";
+import { prepare, SERVING } from "./core";
+import { test } from "./fixtures";
+import { DIST, type Language } from "./harness";
+import { download, opened } from "./reader";
+
+const SINGLE_FILE = pathToFileURL(join(DIST, "zablab.html")).href;
+
+/** Runs in the page or in a worker. A path is like `Array.prototype.at`. */
+function deleteBuiltIns(paths: string[]): void {
+  for (const path of paths) {
+    const names = path.split(".");
+    const last = names.pop() ?? "";
+    let owner: object | undefined = globalThis;
+    for (const name of names) owner = owner && Reflect.get(owner, name);
+    if (owner) Reflect.deleteProperty(owner, last);
+  }
+}
+
+const scriptWithout = (paths: string[]): string =>
+  `(${String(deleteBuiltIns)})(${JSON.stringify(paths)});\n`;
+
+/** Removes everything that one of the supported browsers lacks, from the page and its workers. */
+async function imitateOldestBrowsers(page: Page): Promise<void> {
+  const script = scriptWithout(missingBuiltIns());
+  await page.addInitScript(script);
+  await page.context().route(/worker-[\w-]+\.js$/, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: script + (await response.text()) });
+  });
+}
+
+const click = (page: Page, name: string): Promise<void> =>
+  page.getByRole("button", { name, exact: true }).click();
+
+test("the lab works with only the built-ins of the oldest supported browsers", async ({ lab }) => {
+  const { page, close } = await lab.open({
+    route: "#/lab",
+    calm: true,
+    prepare: imitateOldestBrowsers,
+  });
+  await opened(page);
+  const hasToSorted = (): boolean => "toSorted" in [];
+  expect(await page.evaluate(hasToSorted)).toBe(false);
+  expect(await page.workers()[0]?.evaluate(hasToSorted)).toBe(false);
+
+  await click(page, "Faults");
+  await page.getByRole("menu").press("Escape");
+  await page.getByRole("menu").waitFor({ state: "detached" });
+
+  await prepare(page, ...SERVING, "c1: create /a", "run for 100ms", "crash 3", "run for 1s");
+  await page.locator("[data-host=s1]").hover();
+  await page.locator("body > [role=tooltip]").waitFor();
+  await page.locator("[data-host=s1]").click();
+  await page.locator("body > [role=tooltip]").waitFor({ state: "detached" });
+  for (const name of ["Details", "Events", "Logs", "Data", "Space-time"])
+    await page.getByRole("tab", { name, exact: true }).click();
+  await page.getByText("Compare", { exact: true }).waitFor();
+
+  await click(page, "Share");
+  await download(page, "Run (.zlab)");
+  await page.getByRole("dialog").press("Escape");
+
+  await click(page, "Edit");
+  await page.getByRole("tab", { name: "Script" }).click();
+  const script = page.getByRole("textbox", { name: "Script" });
+  await script.press("Control+End");
+  await page.keyboard.type("\ncras");
+  await page.locator(".cm-tooltip-autocomplete").getByText("crash").first().waitFor();
+  await close();
+});
+
+test("so do a lesson, the search, a lecture, marking and the log reader", async ({ lab }) => {
+  const { page, close } = await lab.open({
+    route: "#/lesson/leader-election/latecomer",
+    calm: true,
+    prepare: imitateOldestBrowsers,
+  });
+  await page.locator(".lesson:not([data-seeking]) [data-answer=takes-over]").click();
+  await page.getByText("Not quite").waitFor();
+
+  await page.goto(`${lab.url}#/learn/search?q=选举投票比较`);
+  await page.getByRole("list", { name: "Search results" }).getByRole("link").first().waitFor();
+
+  await page.goto(`${lab.url}#/learn/teach/notes/zab`);
+  await page.locator(".sheet-steps").first().waitFor();
+
+  await page.goto(`${lab.url}#/learn/mark`);
+  const zip = await zipOf({ "Eve/code.txt": "I forgot my code. ".repeat(20) });
+  const buffer = Buffer.from(await zip.arrayBuffer());
+  const file = { name: "class.zip", mimeType: "application/zip", buffer };
+  await page.locator("main input[type=file]").setInputFiles(file);
+  await page.getByRole("row", { name: /Eve.*No code/ }).waitFor();
+
+  await page.goto(`${lab.url}#/real/logs`);
+  await click(page, "Try an example");
+  await page.locator(".reader-incidents").waitFor();
+  await close();
+});
+
+type Case = { name: string; script: string; locale: Language; query?: string; expected: Language };
+
+const TOO_OLD: Case[] = [
+  {
+    name: "Chromium 91",
+    script: scriptWithout(["Array.prototype.at", "Object.hasOwn", "structuredClone"]),
+    locale: "zh-CN",
+    expected: "zh-CN",
+  },
+  {
+    name: "Chromium 107",
+    script: "CSS.supports = (_, value) => value !== '1dvh';",
+    locale: "en",
+    query: "?lang=zh",
+    expected: "zh-CN",
+  },
+  {
+    name: "Safari 16.3",
+    script: `${scriptWithout(["DecompressionStream"])} localStorage["zablab.lang"] = "en";`,
+    locale: "zh-CN",
+    expected: "en",
+  },
+  {
+    name: "Firefox 113",
+    script: "Worker = class { terminate() {} };",
+    locale: "en",
+    expected: "en",
+  },
+];
+
+test.for(TOO_OLD)("$name is told which browsers work", async (old, { browser, lab }) => {
+  const context = await browser.newContext({ locale: old.locale, serviceWorkers: "block" });
+  onTestFinished(() => context.close());
+  await context.addInitScript(old.script);
+  const page = await context.newPage();
+  for (const url of [lab.url, SINGLE_FILE]) {
+    await page.goto(`${url}${old.query ?? ""}#/lab`);
+    await page.getByRole("alert").getByText(REQUIREMENT[old.expected]).waitFor();
+    expect(await page.locator("body > *").count()).toBe(1);
+  }
+});
+
+test("an intact file that the browser cannot unpack is not called damaged", async ({ browser }) => {
+  const context = await browser.newContext();
+  onTestFinished(() => context.close());
+  await context.addInitScript(scriptWithout(["Blob.prototype.stream"]));
+  const page = await context.newPage();
+  await page.goto(SINGLE_FILE);
+  await page.getByRole("alert").getByText(REQUIREMENT.en).waitFor();
+  expect(await page.innerText("body")).not.toContain("damaged");
+});
