@@ -32,13 +32,15 @@ import {
 } from "../src/teach/playlist/playlist-format";
 import { withWording } from "../src/teach/playlist/step-wording";
 import { parsePosition } from "../src/teach/present/saved-position";
-import { findReady, readyLectures } from "../src/teach/ready/lectures";
+import { findReady, loadReadyTexts, readyLectures } from "../src/teach/ready/lectures";
 import { PLANS } from "../src/teach/ready/plans";
 import { MARKDOWN_MAX } from "../src/teach/slides/markdown";
 import Markdown from "../src/teach/slides/Markdown.svelte";
 import Slide from "../src/teach/slides/Slide.svelte";
 import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
+
+await loadReadyTexts();
 
 /** The characters that fit on two lines of a projector. */
 const SLIDE_LENGTH = { en: 170, "zh-CN": 90 };

@@ -8,7 +8,7 @@ import { spareCore } from "../src/engine/model/spare-simulator";
 import { commonMistakes } from "../src/teach/marking/common-mistakes";
 import { modelAnswer } from "../src/teach/marking/model-answer";
 import { keepAsDraft, listDrafts } from "../src/teach/playlist/drafts";
-import { findReady } from "../src/teach/ready/lectures";
+import { findReady, loadReadyTexts } from "../src/teach/ready/lectures";
 import { formatCsv } from "../src/teach/marking/csv-encoding";
 import { Gradebook } from "../src/teach/marking/gradebook";
 import { loadSolutions, saveSolutions } from "../src/teach/marking/solution-cache";
@@ -36,6 +36,8 @@ import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
 import { reportOfText } from "./support/report";
 import { openTab } from "./support/tabs";
+
+await loadReadyTexts();
 
 let solver: VariantSolver;
 beforeAll(async () => {

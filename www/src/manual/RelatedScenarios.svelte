@@ -1,15 +1,11 @@
 <!-- Links to a few scenarios that follow on from a lesson or from another scenario. -->
-<script module lang="ts">
-  import { currentLanguage, t } from "../i18n/t.svelte";
-  import { loadArticles } from "./texts";
-
-  const articles = await loadArticles("scenarios");
-</script>
-
 <script lang="ts">
+  import { currentLanguage, t } from "../i18n/t.svelte";
   import BugLabel from "../lab/bugs/BugLabel.svelte";
   import type { LessonId } from "../course/lesson/catalogue";
+  import Lazy from "../ui/Lazy.svelte";
   import { neighborsOf, relatedToLesson, type Scenario } from "./scenarios";
+  import { loadArticles } from "./texts";
 
   /** With `scenario`, the list is collapsed, to leave room for the scenario's own text. */
   let { lesson, scenario }: { lesson: LessonId; scenario?: Scenario } = $props();
@@ -18,17 +14,21 @@
 </script>
 
 {#if related.length > 0}
-  <details open={!scenario}>
-    <summary>{t("scenario.more")}</summary>
-    {#each related as { id, bug } (id)}
-      <p>
-        <a href="#/scenario/{id}">
-          {articles.find(({ key }) => key === id)?.[currentLanguage()].title}
-        </a>
-        {#if bug}<BugLabel {bug} />{/if}
-      </p>
-    {/each}
-  </details>
+  <Lazy load={() => loadArticles("scenarios")}>
+    {#snippet children(articles)}
+      <details open={!scenario}>
+        <summary>{t("scenario.more")}</summary>
+        {#each related as { id, bug } (id)}
+          <p>
+            <a href="#/scenario/{id}">
+              {articles.find(({ key }) => key === id)?.[currentLanguage()].title}
+            </a>
+            {#if bug}<BugLabel {bug} />{/if}
+          </p>
+        {/each}
+      </details>
+    {/snippet}
+  </Lazy>
 {/if}
 
 <style>

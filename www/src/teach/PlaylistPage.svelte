@@ -1,14 +1,9 @@
 <!-- Opens the playlist of a link, as a lecture or as an assignment. -->
-<script module lang="ts">
-  import { t } from "../i18n/t.svelte";
-  import { loadArticles } from "../manual/texts";
-
-  const scenarios = await loadArticles("scenarios");
-</script>
-
 <script lang="ts">
   import { isLesson } from "../course/lesson/catalogue";
   import { FILE_SIZE_MAX } from "../engine/model/run-file";
+  import { t } from "../i18n/t.svelte";
+  import { type Article, loadArticles } from "../manual/texts";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import SiteHeader from "../ui/SiteHeader.svelte";
   import Lazy from "../ui/Lazy.svelte";
@@ -41,6 +36,12 @@
     return found.values[0] ? { playlist: found.values[0] } : playlistError(found);
   }
 
+  async function loadReadyLectures(): Promise<typeof import("./ready/lectures")> {
+    const lectures = await import("./ready/lectures");
+    await lectures.loadReadyTexts();
+    return lectures;
+  }
+
   // The playlist of an open page must not change with the language.
   const opened = open();
   const readyName = $derived(use === "lecture" && /^ready\/(.+)/.exec(path)?.[1]);
@@ -59,35 +60,41 @@
   </div>
 {/snippet}
 
-{#snippet lecture(playlist: Playlist, step?: string)}
+{#snippet lecture(scenarios: Article[], playlist: Playlist, step?: string)}
   <Styled href={lectureStyles}><Lecture {settings} {playlist} {step} {scenarios} /></Styled>
 {/snippet}
 
-<Styled href={styles}>
-  {#if use === "lecture" && isStudentCopy() && !path.startsWith("lesson/")}
-    {@render refusal(t("hub.studentCopy"))}
-  {:else if readyName}
-    <Lazy load={() => import("./ready/lectures")}>
-      {#snippet children({ findReady })}
-        {@const ready = findReady(readyName)}
-        {#if ready}{@render lecture(ready.lecture)}{:else}{@render refusal(t("ready.unknown"))}{/if}
-      {/snippet}
-    </Lazy>
-  {:else if typeof opened === "string"}
-    {@render refusal(opened)}
-  {:else if use === "lecture" && lockedBy}
-    <div class="playlist-page">
-      <SiteHeader {settings} page="teach" />
-      <main><KeyGate digest={lockedBy} /></main>
-    </div>
-  {:else if use === "lecture"}
-    {@render lecture(opened.playlist, opened.step)}
-  {:else}
-    <LazyComponent
-      load={() => import("./assignment/Assignment.svelte")}
-      {settings}
-      playlist={opened.playlist}
-      {scenarios}
-    />
-  {/if}
-</Styled>
+{#snippet page(scenarios: Article[])}
+  <Styled href={styles}>
+    {#if use === "lecture" && isStudentCopy() && !path.startsWith("lesson/")}
+      {@render refusal(t("hub.studentCopy"))}
+    {:else if readyName}
+      <Lazy load={loadReadyLectures}>
+        {#snippet children({ findReady })}
+          {@const ready = findReady(readyName)}
+          {#if ready}{@render lecture(scenarios, ready.lecture)}{:else}{@render refusal(
+              t("ready.unknown"),
+            )}{/if}
+        {/snippet}
+      </Lazy>
+    {:else if typeof opened === "string"}
+      {@render refusal(opened)}
+    {:else if use === "lecture" && lockedBy}
+      <div class="playlist-page">
+        <SiteHeader {settings} page="teach" />
+        <main><KeyGate digest={lockedBy} /></main>
+      </div>
+    {:else if use === "lecture"}
+      {@render lecture(scenarios, opened.playlist, opened.step)}
+    {:else}
+      <LazyComponent
+        load={() => import("./assignment/Assignment.svelte")}
+        {settings}
+        playlist={opened.playlist}
+        {scenarios}
+      />
+    {/if}
+  </Styled>
+{/snippet}
+
+<Lazy load={() => loadArticles("scenarios")} children={page} />

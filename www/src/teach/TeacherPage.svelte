@@ -12,6 +12,7 @@
   import Hub from "./Hub.svelte";
   import { findRunLinks, type Item } from "./playlist/playlist-format";
   import PrintedNotes from "./PrintedNotes.svelte";
+  import { loadReadyTexts } from "./ready/lectures";
   import Resources from "./Resources.svelte";
   import styles from "./teacher.css?url";
 
@@ -35,56 +36,58 @@
   });
 </script>
 
-<Styled href={styles}>
-  {#if isStudentCopy() && page !== "handout"}
-    <h1>{t("ref.teach")}</h1>
-    <p role="alert">{t("hub.studentCopy")}</p>
-  {:else if action === "edit"}
-    <Lazy
-      load={() =>
-        Promise.all([import("./editor/PlaylistEditor.svelte"), loadArticles("scenarios")])}
-    >
-      {#snippet children([{ default: PlaylistEditor }, scenarios])}
-        {#key path}<PlaylistEditor
-            {settings}
-            {name}
-            isHomework={part === "homework"}
-            {scenarios}
-          />{/key}
-      {/snippet}
-    </Lazy>
-  {:else}
-    <div class="ref" data-page={page}>
-      <header>
-        <h1>{t(`ref.${page}`)}</h1>
-        <p class="muted">{t(`ref.${page}.about`)}</p>
-      </header>
-      {#if page === "handout"}
-        <Lazy
-          load={() =>
-            Promise.all([
-              loadArticles("summary"),
-              isStudentCopy() ? [] : loadArticles("exercises"),
-            ])}
-        >
-          {#snippet children([summary, exercises])}<Handout
-              name={action}
-              {summary}
-              {exercises}
-            />{/snippet}
-        </Lazy>
-      {:else if page === "notes"}
-        <Lazy load={() => Promise.all([loadArticles("scenarios"), loadArticles("exercises")])}>
-          {#snippet children([scenarios, exercises])}<PrintedNotes
+<Lazy load={loadReadyTexts}>
+  <Styled href={styles}>
+    {#if isStudentCopy() && page !== "handout"}
+      <h1>{t("ref.teach")}</h1>
+      <p role="alert">{t("hub.studentCopy")}</p>
+    {:else if action === "edit"}
+      <Lazy
+        load={() =>
+          Promise.all([import("./editor/PlaylistEditor.svelte"), loadArticles("scenarios")])}
+      >
+        {#snippet children([{ default: PlaylistEditor }, scenarios])}
+          {#key path}<PlaylistEditor
+              {settings}
               {name}
+              isHomework={part === "homework"}
               {scenarios}
-              {exercises}
-            />{/snippet}
-        </Lazy>
-      {:else}
-        <Hub {adding} />
-        <Resources />
-      {/if}
-    </div>
-  {/if}
-</Styled>
+            />{/key}
+        {/snippet}
+      </Lazy>
+    {:else}
+      <div class="ref" data-page={page}>
+        <header>
+          <h1>{t(`ref.${page}`)}</h1>
+          <p class="muted">{t(`ref.${page}.about`)}</p>
+        </header>
+        {#if page === "handout"}
+          <Lazy
+            load={() =>
+              Promise.all([
+                loadArticles("summary"),
+                isStudentCopy() ? [] : loadArticles("exercises"),
+              ])}
+          >
+            {#snippet children([summary, exercises])}<Handout
+                name={action}
+                {summary}
+                {exercises}
+              />{/snippet}
+          </Lazy>
+        {:else if page === "notes"}
+          <Lazy load={() => Promise.all([loadArticles("scenarios"), loadArticles("exercises")])}>
+            {#snippet children([scenarios, exercises])}<PrintedNotes
+                {name}
+                {scenarios}
+                {exercises}
+              />{/snippet}
+          </Lazy>
+        {:else}
+          <Hub {adding} />
+          <Resources />
+        {/if}
+      </div>
+    {/if}
+  </Styled>
+</Lazy>

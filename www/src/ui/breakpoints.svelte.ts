@@ -1,7 +1,6 @@
 // The layout that fits the window. Style sheets use the same breakpoints.
 import { MediaQuery } from "svelte/reactivity";
 
-// Safari before 16.4 does not parse range syntax, and the build rewrites it only in CSS.
 const atLeastTablet = new MediaQuery("min-width: 45em");
 const atLeastDesktop = new MediaQuery("min-width: 80em");
 

@@ -13,10 +13,6 @@ export const EXCEPTIONS: Exception[] = [
   // The build rewrites these.
   { features: ["nesting"], reason: "The build flattens nested rules." },
   { features: ["user-select"], reason: "The build adds Safari's prefix." },
-  {
-    features: ["top-level-await"],
-    reason: "Safari has it, but mishandles concurrent imports of such a module.",
-  },
 
   // The code tests for these.
   {

@@ -7,5 +7,9 @@ export async function modelAnswer(playlist: Playlist, index: number): Promise<st
   const own = [...storedVersions(idOf(playlist)), playlist]
     .map(({ items }) => items[index]?.notes)
     .find(Boolean);
-  return own ?? (await import("../ready/lectures")).readyAnswer(playlist.items[index]?.text);
+  if (own !== undefined) return own;
+
+  const { loadReadyTexts, readyAnswer } = await import("../ready/lectures");
+  await loadReadyTexts();
+  return readyAnswer(playlist.items[index]?.text);
 }

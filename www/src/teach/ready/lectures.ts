@@ -35,11 +35,17 @@ async function readSections(language: Language): Promise<Map<string, Section>> {
   return new Map([...slides, ...steps.map(([id, section]) => [`steps/${id}`, section] as const)]);
 }
 
-// A students' file does not contain the texts.
-const SECTIONS = isStudentCopy() ? [] : await Promise.all(LANGUAGES.map(readSections));
+let sectionsByLanguage: Map<string, Section>[] = [];
+
+/** Must have finished before the other functions of this module are called. */
+export async function loadReadyTexts(): Promise<void> {
+  // A students' file does not contain the texts.
+  if (isStudentCopy() || sectionsByLanguage.length > 0) return;
+  sectionsByLanguage = await Promise.all(LANGUAGES.map(readSections));
+}
 
 function sectionOf(key: string): Section {
-  const section = SECTIONS[LANGUAGES.indexOf(currentLanguage())]?.get(key);
+  const section = sectionsByLanguage[LANGUAGES.indexOf(currentLanguage())]?.get(key);
   if (!section) throw new Error(`teach/ready/${currentLanguage()}.md has no "## ${key}"`);
   return section;
 }
@@ -87,7 +93,7 @@ export const readyLectures = (): ReadyLecture[] =>
 /** Returns the model answer to a ready homework's question in either language, or "". */
 export const readyAnswer = (question: string | undefined): string =>
   Object.values(PLANS)
-    .flatMap((plan) => SECTIONS.map((sections) => sections.get(plan.question)))
+    .flatMap((plan) => sectionsByLanguage.map((sections) => sections.get(plan.question)))
     .find((section) => section?.text === question)?.notes ?? "";
 
 export const findReady = (name: string): ReadyLecture | undefined =>
