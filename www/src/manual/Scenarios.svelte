@@ -10,6 +10,16 @@
   let { texts, anchor }: { texts: Article[]; anchor: string } = $props();
 
   const contents = $derived(new Map(texts.map((text) => [text.key, text[currentLanguage()]])));
+
+  // Drawing all topics at once blocks a slow device for half a second, so each frame adds one.
+  let drawnCount = $state(1);
+  $effect(() => {
+    if (drawnCount >= TOPIC_NAMES.length) return undefined;
+    const frame = requestAnimationFrame(() => (drawnCount += 1));
+    return () => cancelAnimationFrame(frame);
+  });
+  /** Scrolling to an anchor needs the whole page. */
+  const topics = $derived(anchor ? TOPIC_NAMES : TOPIC_NAMES.slice(0, drawnCount));
 </script>
 
 <nav class="ref-links" aria-label={t("scenario.topics")}>
@@ -18,7 +28,7 @@
     <a href="#/learn/scenarios/{topic}">{t(`topic.${topic}`)}</a>
   {/each}
 </nav>
-{#each TOPIC_NAMES as topic (topic)}
+{#each topics as topic (topic)}
   <section class="ref-card">
     <h2 {@attach revealIf(topic === anchor)}>{t(`topic.${topic}`)}</h2>
     <dl>
