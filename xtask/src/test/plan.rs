@@ -95,7 +95,7 @@ pub const TASKS: &[Task] = &[
     task("lint", "ruff-check", &["ruff"], |it| ruff(it, &["check"])),
     task("lint", "python-types", &["mypy"], python::types),
     task("lint", "tidy", &[], |_| tidy::tidy()),
-    task("lint", "rustdoc", &["build"], rust::rustdoc),
+    beside_interop(task("lint", "rustdoc", &[], rust::rustdoc)),
 ];
 
 type Names = &'static [&'static str];

@@ -160,8 +160,10 @@ pub fn embedded_page(context: &mut Context) -> Result {
 
 /// Checks that the documentation of the two published libraries builds without warnings.
 pub fn rustdoc(context: &mut Context) -> Result {
-    let mut doc = workspace("test");
-    doc.args(["--doc", "--no-fail-fast"]).env("RUSTDOC", wrapper::path());
-    doc.env(wrapper::RUSTDOC_OUTPUT, root().join("target/ci/doc"));
-    context.run(&mut doc)
+    let mut doc = cargo();
+    doc.args(["doc", "--quiet", "--locked", "--profile", "ci", "--no-deps", "--lib"]);
+    doc.args(["--package", "zablab-core", "--package", "zablab-sim"]);
+    // In its own directory, it does not hold the lock that the process tests need.
+    doc.args(["--target-dir", "target/rustdoc"]);
+    context.run(doc.env("RUSTDOCFLAGS", "--deny=warnings"))
 }
