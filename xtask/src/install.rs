@@ -16,6 +16,8 @@ const AUDITWHEEL: &str = "auditwheel==6.8.2; sys_platform == 'linux'";
 const MYPY: &str = "mypy==2.5.0";
 const RUFF: [&str; 1] = ["ruff==0.17.8"];
 const CJK_FONT: &str = "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc";
+const WEBKIT_DRIVER: &str = "/usr/bin/WebKitWebDriver";
+const XVFB: &str = "/usr/bin/Xvfb";
 /// The oldest ESR that Playwright can start. ESR 140 lacks a WebDriver BiDi command.
 const FIREFOX_VERSION_MIN: u32 = 153;
 
@@ -104,6 +106,14 @@ pub fn install_firefox() -> Result {
         return Err(format!("apt does not offer {description}; set FIREFOX to the path of one"));
     }
     Ok(())
+}
+
+/// Installs WebKit's WebDriver and a virtual display, unless `WEBKIT_DRIVER` names another driver.
+pub fn install_webkit() -> Result {
+    if std::env::var_os("WEBKIT_DRIVER").is_some() || all_exist(&[WEBKIT_DRIVER, XVFB]) {
+        return Ok(());
+    }
+    apt_install(&["webkit2gtk-driver", "xvfb"], "WebKitGTK's WebDriver and Xvfb")
 }
 
 fn has_recent_firefox() -> bool {

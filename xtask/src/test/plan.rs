@@ -14,7 +14,7 @@ pub const LAYERS: [(&str, &str); 10] = [
     ("sim", "simulator tests, scenario scripts and the fuzzer"),
     ("wasm", "the WebAssembly bindings and the page's model, in Node"),
     ("process", "real server processes"),
-    ("browser", "the built page in Chromium and Firefox"),
+    ("browser", "the built page in Chromium, Firefox and WebKit"),
     ("format", "rustfmt, Oxfmt and Ruff"),
     ("lint", "Clippy, rustdoc, ESLint, TypeScript, Ruff, mypy and `cargo xtask tidy`"),
     ("release", "the wheel, and the published page, which `wasm` and `browser` then test too"),
@@ -46,6 +46,10 @@ pub const TASKS: &[Task] = &[
     setup("firefox", &[], |it| {
         if it.part == Part::Sample { Ok(()) } else { install::install_firefox() }
     }),
+    setup("webkit", &[], |it| match it.part {
+        Part::Sample => Ok(()),
+        Part::Rest | Part::Whole => install::install_webkit(),
+    }),
     setup("clients", &[], |_| install::interop_clients()),
     task("readme", "up", &["rust-tools", "curl"], readme::up),
     after_up(setup("npm", &[], |_| {
@@ -74,7 +78,7 @@ pub const TASKS: &[Task] = &[
     after_interop(sampled(task(
         "browser",
         "browser",
-        &["build", "bundle", "chromium", "firefox"],
+        &["build", "bundle", "chromium", "firefox", "webkit"],
         browser,
     ))),
     after_interop(task("interop", "manual", &["build", "clients"], printed_commands)),
