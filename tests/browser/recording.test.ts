@@ -43,6 +43,13 @@ const traceAtCursor = (page: Page) =>
     return [lab.cursor, (await lab.exportAs("jsonl"))?.text];
   });
 
+test("the last election plays on the stage", async ({ lab }) => {
+  const { page, close } = await lab.open(ensemble.live);
+  await press(page, "Replay the last election");
+  await page.locator('[aria-label^="Server "][aria-label*="LOOKING"]').first().waitFor();
+  await close();
+});
+
 test("a real write and election are replayed, branched, saved and reopened", async ({ lab }) => {
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
   await waitFor(page, () => window.zablabLive?.lab.current);

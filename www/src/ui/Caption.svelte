@@ -57,10 +57,10 @@
       editCount: untrack(() => lab.editCount),
     };
   });
-  const content: { current: Content } = held(() => latest, {
+  const content = held(() => latest, {
     ms: () => HOLD_MS / Math.max(1, lab.speed),
     // The user's own action is narrated at once.
-    isHolding: () => lab.playing && untrack(() => content.current).editCount === latest.editCount,
+    isHolding: (shown) => lab.playing && shown.editCount === latest.editCount,
     isSame: (a, b) => a.text === b.text,
   });
   const { ending, news, text, difference, at } = $derived(content.current);

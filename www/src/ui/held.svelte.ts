@@ -7,7 +7,7 @@ import { untrack } from "svelte";
  */
 export function held<T>(
   value: () => T,
-  options: { ms: () => number; isHolding: () => boolean; isSame: (a: T, b: T) => boolean },
+  options: { ms: () => number; isHolding: (shown: T) => boolean; isSame: (a: T, b: T) => boolean },
 ): { readonly current: T } {
   let shown = $state.raw(untrack(value));
   let shownAt = -Infinity;
@@ -19,7 +19,7 @@ export function held<T>(
 
   $effect.pre(() => {
     const next = value();
-    const isHolding = options.isHolding();
+    const isHolding = options.isHolding(untrack(() => shown));
     return untrack(() => {
       const wait = shownAt + options.ms() - performance.now();
       if (!isHolding || wait <= 0 || options.isSame(shown, next)) return show(next);
