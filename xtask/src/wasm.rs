@@ -110,7 +110,7 @@ pub fn build_test_runner() -> Result {
 pub fn test_command() -> Result<Command> {
     let mut test = wasm_cargo("test")?;
     test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tool_path(TEST_RUNNER));
-    test.args(["--quiet", "--package", Module::Simulator.package(), "--lib"]);
+    test.args(["--package", Module::Simulator.package(), "--lib"]);
     Ok(test)
 }
 
