@@ -55,3 +55,16 @@ pub fn is_root() -> bool {
     let id = Command::new("id").arg("-u").output();
     id.is_ok_and(|output| output.stdout.trim_ascii() == b"0")
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_system_with_apt_is_advised_to_use_it() {
+        let with_apt = advice(&["a", "b"], "Curl", true);
+        assert!(with_apt.ends_with("apt-get install -y --no-install-recommends a b"), "{with_apt}");
+        let without = advice(&["a", "b"], "Curl", false);
+        assert!(without.contains("a b") && !without.contains("apt"), "{without}");
+    }
+}

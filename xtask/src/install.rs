@@ -25,7 +25,9 @@ const FIREFOX_VERSION_MIN: u32 = 153;
 pub fn rust_components() -> Result {
     for (command, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
         if !succeeds(cargo().args([command, "--version"])) {
-            run(Command::new("rustup").args(["component", "add", component]))?;
+            run(Command::new("rustup").args(["component", "add", component])).map_err(|error| {
+                format!("{component} is missing; install it in the same way as Rust ({error})")
+            })?;
         }
     }
     Ok(())
