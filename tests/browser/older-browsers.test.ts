@@ -137,7 +137,7 @@ const TOO_OLD: Case[] = [
   },
 ];
 
-test.for(TOO_OLD)("$name is told which browsers work", async (old, { browser, lab }) => {
+test.for(TOO_OLD)("$name gets the list of browsers", async (old, { browser, lab }) => {
   const context = await browser.newContext({ locale: old.locale, serviceWorkers: "block" });
   onTestFinished(() => context.close());
   await context.addInitScript(old.script);

@@ -11,7 +11,7 @@ import type { Plugin } from "vite";
 /** Whether this build is the preview. */
 export const IS_PREVIEW: boolean = process.env.ZABLAB_PREVIEW !== undefined;
 
-/** Set for both builds. It changes with the sources, because browsers cache the file for good. */
+/** Set for both builds. Each pair gets a new id, because browsers cache assets indefinitely. */
 const BUILD_ID = process.env.ZABLAB_BUILD_ID;
 const READER = "log-reader";
 const READER_FILE = `assets/${READER}-${BUILD_ID}.js`;

@@ -1,4 +1,4 @@
-// Tells the keys of an input method, such as one for Chinese, from those meant for the page.
+// Detects the key events that belong to an input method, such as one for Chinese.
 
 /** The `keyCode` of a key that an input method has handled. */
 const PROCESS_KEY = 229;

@@ -97,7 +97,7 @@ declare var REQUIREMENT: Record<"en" | "zh-CN", string>;
     return element;
   }
 
-  /** Has the order of src/i18n/language.ts: the URL, the stored choice, the browser's languages. */
+  /** Uses the order of src/i18n/language.ts: the URL, the stored choice, the browser's languages. */
   function wantedLanguage(): "en" | "zh-CN" {
     var inUrl = /[?&]lang=(en|zh)/i.exec(location.search + location.hash);
     var ofBrowser = navigator.languages || [navigator.language];

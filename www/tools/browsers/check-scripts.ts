@@ -1,8 +1,8 @@
 // Finds built-ins, Web APIs and regular expressions that a supported browser lacks.
 //
-// Only types tell `array.map` from `iterator.map`. With types, ESLint's parser for Svelte builds a
-// TypeScript program for each component, which takes minutes. So the components are converted to
-// TypeScript first, and one program serves all files.
+// Distinguishing `array.map` from `iterator.map` needs types. ESLint's parser for Svelte would
+// build a TypeScript program for each component, which takes minutes. So the components are
+// converted to TypeScript first, and one program serves all files.
 import { createRequire, SourceMap, type SourceMapPayload } from "node:module";
 import { fileURLToPath } from "node:url";
 

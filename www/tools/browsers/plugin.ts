@@ -1,4 +1,4 @@
-// Builds the page for the supported browsers, and adds the script that turns away older ones.
+// Builds the page for the supported browsers, and adds the script that detects older ones.
 import { readFile } from "node:fs/promises";
 
 import { type Plugin, transformWithOxc } from "vite";

@@ -31,7 +31,7 @@ async function unpack(archive: string): Promise<Index> {
   return indexes.at(-1) as Index;
 }
 
-/** The file is to blame only if memory sufficed, and this browser can unpack a part that is intact. */
+/** The file is damaged only if memory sufficed, and this browser can unpack an intact part. */
 async function isDamage(error: unknown): Promise<boolean> {
   if (error instanceof RangeError) return false;
   return unpackPart(EMPTY_PART).then(
