@@ -132,8 +132,6 @@ export class Launcher {
   /** Closes the scenario and keeps its run. */
   closeGuide(): void {
     this.#guide = null;
-    this.#lab.setQuestion(() => false);
-    this.#lab.wait("question", false);
     this.clearAddress();
   }
 

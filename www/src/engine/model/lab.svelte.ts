@@ -424,11 +424,6 @@ export class Lab {
     this.#playback.wait(reason, on);
   }
 
-  /** Sets the test for whether a question suspends playback before the step at `next`. */
-  setQuestion(blocks: (next: number) => boolean): void {
-    this.#playback.question = blocks;
-  }
-
   /** Lets a function move the cursor during playback. It gets each frame's time at speed 1. */
   setDriver(driver: ((ms: number) => void) | null): void {
     this.#playback.driver = driver;

@@ -24,8 +24,8 @@ import type { BranchRecord } from "./branch-record";
 import type { SimulatorSession } from "./simulator-session.svelte";
 import type { Story } from "./story";
 
-/** A reason to suspend playback: a selected or held message, a prompt, a question or a dialog. */
-export type Wait = "message" | "held" | "fault" | "question" | "page";
+/** A reason to suspend playback: a selected or held message, a prompt or a dialog. */
+export type Wait = "message" | "held" | "fault" | "page";
 
 /** Playback towards a position. `rate` is in story ms per ms, and `cursor` is its last move. */
 type Target = { position: number; rate: number; cursor: Cursor; done: (reached: boolean) => void };
@@ -39,8 +39,6 @@ export class Playback {
   placeholder = $state.raw<{ preview: BranchRecord | null; previous: Picture | null } | null>(null);
   /** A lesson decides itself where playback stops on its prepared branch. */
   isLesson = false;
-  /** Returns true if a question suspends playback before the step at `next`. */
-  question: (next: number) => boolean = () => false;
   /** The highest speed at which idle time is skipped, in simulated µs per ms. */
   idleRate = Infinity;
   /** If true, playback continues in real time when nothing more happens, instead of resting. */
@@ -348,10 +346,6 @@ export class Playback {
     const { branch, position } = this.#cursor;
     // One frame never passes a stop, because its caption must be shown.
     const next = story.stopAfter(position);
-    if (next !== null && this.question(next)) {
-      this.wait("question", true);
-      return false;
-    }
     const key = this.#hasPhases ? this.record?.keyMomentAfter(position)?.position : undefined;
     const done =
       next === null && (this.#session.run.finished(branch) || this.#endsInSilence(story));

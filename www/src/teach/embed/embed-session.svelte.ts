@@ -120,10 +120,7 @@ export class EmbedSession {
       if (!opened) return null;
     }
 
-    if (!this.#options.rail) {
-      await this.lesson?.lesson.close();
-      lab.setQuestion(() => false);
-    }
+    if (!this.#options.rail) await this.lesson?.lesson.close();
 
     if (step !== null && this.lesson) {
       const { id, lesson } = this.lesson;
