@@ -23,7 +23,7 @@ async function settle(page: Page): Promise<void> {
   await page.locator(".challenge").waitFor();
   await page.evaluate(async () => {
     window.clock.isManual = true;
-    window.zablab.lab.setSpeed(4);
+    window.zablab.lab.player.setSpeed(4);
     for (let idle = 0; idle < 3; idle = document.querySelector("[data-busy]") ? 0 : idle + 1) {
       await window.clock.tick(100);
     }

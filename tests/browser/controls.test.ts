@@ -340,7 +340,7 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   await button(page, "故障：2").tap();
   await acting(page, () => menuItem(page, "S1每次落盘需要500毫秒").tap());
   expect(await lastStep(page)).toBe("slow-disk 1 1ms");
-  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
   expect(await labelDefects(page)).toEqual([]);
   await picture(page, "controls-phone");
   await close();
@@ -354,8 +354,8 @@ test("playback pauses before a held message is lost, and resumes when it is rele
   await page.locator(`[data-message="${proposal}"]`).click();
   await acting(page, () => action(page, "hold").click());
   await page.evaluate(() => {
-    window.zablab.lab.setReading(() => 0);
-    window.zablab.lab.setSpeed(4);
+    window.zablab.lab.player.configure({ readingTime: () => 0 });
+    window.zablab.lab.player.setSpeed(4);
   });
   await button(page, "Play").click();
   await fastForward(page, () => window.zablab.lab.waitsFor("held"));
@@ -369,7 +369,7 @@ test("the focus returns to the server when its selected message arrives", async 
   const { page, close } = await visit(lab, {}, ...ACKING);
   for (const key of ["1", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await action(page, "hold").and(page.locator(":focus")).waitFor();
-  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
   await card(page, 1).and(page.locator(":focus")).waitFor();
   await close();
 });

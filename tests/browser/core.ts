@@ -24,7 +24,7 @@ export const reach = (page: Page, predicate: string): Promise<void> =>
     const { lab } = window.zablab;
     for (let steps = 0; steps < 400; steps += 1) {
       if (await lab.queries.check(predicate, lab.cursor)) return;
-      if (lab.problem || !(await lab.stepForward())) break;
+      if (lab.problem || !(await lab.player.stepForward())) break;
     }
     throw new Error(`not reached: ${predicate} ${lab.problem?.message ?? ""}`);
   }, predicate);
@@ -34,15 +34,16 @@ export const prepare = (page: Page, ...lines: string[]): Promise<void> =>
   page.evaluate(
     async (script) => {
       const { lab } = window.zablab;
-      if (!(await lab.openPlayed(`${script}\nwait 1us\n`))) throw new Error(lab.problem?.message);
+      if (!(await lab.opener.openPlayed(`${script}\nwait 1us\n`)))
+        throw new Error(lab.problem?.message);
       for (let position = 0; lab.frameAt(position)?.step !== "wait 1us";) {
-        if (lab.frameAt(position + 1)) lab.seekPosition((position += 1));
-        else await lab.stepForward();
+        if (lab.frameAt(position + 1)) lab.player.seekPosition((position += 1));
+        else await lab.player.stepForward();
       }
       // A message's position depends on its arrival time, which the simulator finds by running ahead.
       const { position } = lab.cursor;
-      await lab.stepForward();
-      lab.seekPosition(position);
+      await lab.player.stepForward();
+      lab.player.seekPosition(position);
     },
     [SCRIPT_HEADER, ...lines].join("\n"),
   );

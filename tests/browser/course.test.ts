@@ -220,7 +220,7 @@ test("a student resumes a lesson, reviews a wrong prediction, and clears the pro
   await page.locator("[data-part]:not([data-seeking]) [data-answer=takes-over]").click();
   // The student leaves before the run has shown the result.
   await page.locator("[data-pause]").click();
-  await page.evaluate(() => window.zablab.lab.exportAs("zlab"));
+  await page.evaluate(() => window.zablab.lab.queries.exportAs("zlab"));
   await page.getByRole("link", { name: "Course", exact: true }).click();
   expect(await page.locator("a[data-continue]").getAttribute("href")).toBe(
     "#/lesson/leader-election/latecomer",

@@ -23,9 +23,9 @@ async function play(page: Page, servers: number, lines: string[], given: string[
   ];
   await page.evaluate(async (text) => {
     const { lab } = window.zablab;
-    if (!(await lab.openPlayed(text))) throw new Error(lab.problem?.message);
-    await lab.reach(lab.preparedSteps);
-    lab.seekPosition(lab.preparedSteps);
+    if (!(await lab.opener.openPlayed(text))) throw new Error(lab.problem?.message);
+    await lab.player.reach(lab.preparedSteps);
+    lab.player.seekPosition(lab.preparedSteps);
   }, script.join("\n"));
 }
 
@@ -121,9 +121,9 @@ test("the diagram fits, traces a message's causes, and compares branches", async
   await page.evaluate(async () => {
     const { lab } = window.zablab;
     const proposal = lab.recording?.record.lives.find(({ flight }) => flight.kind === "PROPOSAL");
-    lab.seekPosition(proposal?.sent ?? 0);
-    await lab.step(`hold ${proposal?.flight.id}`);
-    lab.pause();
+    lab.player.seekPosition(proposal?.sent ?? 0);
+    await lab.edits.step(`hold ${proposal?.flight.id}`);
+    lab.player.pause();
   });
   await diagram.getByRole("button", { name: "Compare", exact: true }).click();
   const row = (name: string) => diagram.getByRole("row", { name });

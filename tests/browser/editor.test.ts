@@ -13,7 +13,7 @@ async function runAndCheck(page: Page, predicate: string): Promise<boolean> {
   await page.getByRole("dialog").waitFor({ state: "detached" });
   return page.evaluate(async (predicate) => {
     const { lab } = window.zablab;
-    await lab.runUntilQuiet();
+    await lab.player.runUntilQuiet();
     return lab.queries.check(predicate, lab.cursor);
   }, predicate);
 }

@@ -44,7 +44,7 @@ test("the embed code shows the shared step, lets the page scroll, and ignores ot
   await teacher.page.goto(`${host.url}#/lab`);
   await opened(teacher.page);
   await teacher.page.evaluate(async () => {
-    for (let n = 0; n < 12; n += 1) await window.zablab.lab.stepForward();
+    for (let n = 0; n < 12; n += 1) await window.zablab.lab.player.stepForward();
   });
   const shared = await state(teacher.page);
   await teacher.page.getByRole("button", { name: "Share" }).click();

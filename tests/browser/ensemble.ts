@@ -10,13 +10,13 @@ import { promisify } from "node:util";
 
 import type { Page } from "playwright-core";
 
-import type { LiveLab } from "../../www/src/real/live/live-lab.svelte";
+import type { RecordedLab } from "../../www/src/real/live/recording/recorded-lab";
 import type { Status } from "../../www/src/real/live/status-types";
 import { DIST } from "./harness";
 
 declare global {
   interface Window {
-    zablabLive: { lab: LiveLab };
+    zablabLive: { lab: RecordedLab };
   }
 }
 

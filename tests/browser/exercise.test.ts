@@ -10,9 +10,9 @@ test("an exercise hides its outcome until the student answers", async ({ lab }) 
   await opened(author.page);
   await author.page.evaluate(async () => {
     const { lab } = window.zablab;
-    await lab.runUntilQuiet();
-    await lab.act("crash 3");
-    await lab.runUntilQuiet();
+    await lab.player.runUntilQuiet();
+    await lab.edits.act("crash 3");
+    await lab.player.runUntilQuiet();
   });
   await author.page.getByRole("button", { name: "Share" }).click();
   await author.page.getByRole("button", { name: "As an exercise" }).click();
@@ -30,7 +30,7 @@ test("an exercise hides its outcome until the student answers", async ({ lab }) 
   const future = (): Promise<unknown> =>
     page.evaluate(async () => {
       const { lab } = window.zablab;
-      await lab.runUntilQuiet();
+      await lab.player.runUntilQuiet();
       return lab.frameAt((lab.exercise?.position ?? 0) + 1) ?? null;
     });
   expect(await future()).toBeNull();

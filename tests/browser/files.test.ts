@@ -17,7 +17,7 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await opened(page);
   await page.evaluate(async () => {
     const { lab } = window.zablab;
-    while (lab.picture?.broken.length === 0) await lab.stepForward();
+    while (lab.picture?.broken.length === 0) await lab.player.stepForward();
   });
   const { position } = await state(page);
 
@@ -63,11 +63,11 @@ test("an image shows a truncated entry, as the stage does", async ({ lab }) => {
     const { lab } = window.zablab;
     const given = "given log all: (1,1)\ngiven log 1: (1,2)\n";
     const steps = "start 2,3\nrun for 1s\nstart 1\nrun for 1s\n";
-    await lab.openPlayed(
+    await lab.opener.openPlayed(
       `zablab script 1\ngiven revision 4\ngiven servers 3\n${given}${steps}`,
       Infinity,
     );
-    lab.seekPosition(lab.marks.find(({ mark }) => mark === "truncated")?.position ?? 0);
+    lab.player.seekPosition(lab.marks.find(({ mark }) => mark === "truncated")?.position ?? 0);
   });
   await page
     .locator("[data-stage]")
@@ -83,9 +83,9 @@ test("after the simulator crashes, the run can be saved and continued", async ({
   await opened(page);
   await page.evaluate(async () => {
     const { lab } = window.zablab;
-    for (let count = 0; count < 6; count += 1) await lab.stepForward();
-    lab.stepBack();
-    await lab.act("crash 1");
+    for (let count = 0; count < 6; count += 1) await lab.player.stepForward();
+    lab.player.stepBack();
+    await lab.edits.act("crash 1");
   });
   const before = await state(page);
   // The worker sends this message after a panic.

@@ -33,12 +33,14 @@ const stepTo = (page: Page, pattern: string): Promise<void> =>
     const { lab } = window.zablab;
     for (let steps = 0; !new RegExp(pattern).test(JSON.stringify(lab.picture?.frame)); steps += 1) {
       if (steps === 400) throw new Error(`no step matches ${pattern}`);
-      await lab.stepForward();
+      await lab.player.stepForward();
     }
   }, pattern);
 
 async function play(page: Page, script: string, pattern: string): Promise<void> {
-  expect(await page.evaluate((script) => window.zablab.lab.openPlayed(script), script)).toBe(true);
+  expect(await page.evaluate((script) => window.zablab.lab.opener.openPlayed(script), script)).toBe(
+    true,
+  );
   await stepTo(page, pattern);
 }
 
@@ -166,14 +168,14 @@ test("details mark the beliefs of an expired client and a deposed leader", async
   await stepTo(page, '"expired_unaware":true');
   expect(await session.textContent()).toMatch(/Actual state\s*expired.*Connected to S3\s*Unaware/s);
   await stepTo(page, '"kind":"NodeDeleted"');
-  await page.evaluate(() => window.zablab.lab.stepForward());
+  await page.evaluate(() => window.zablab.lab.player.stepForward());
   await shows(page, "Notified 2 clients");
   await session.getByRole("button", { name: "ANN" }).click();
   await shows(page, /Session expired at \d/);
 
   await page.locator("button[data-host=s3]").click();
   await shows(page, "Session and znode expiry");
-  await page.evaluate(() => window.zablab.lab.act("pause 3"));
+  await page.evaluate(() => window.zablab.lab.edits.act("pause 3"));
   await stepTo(page, '"deposed":');
   await shows(page, "thinks it is still leader");
   await shows(page, "Voter · leader · paused");

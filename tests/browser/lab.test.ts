@@ -52,8 +52,8 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   // A write adds Undo and its phases, and a failover the overlap of quorums.
   for (const line of ["c1: create /a", "crash 3", "start 3"]) {
     await page.evaluate(async (line) => {
-      await window.zablab.lab.act(line);
-      await window.zablab.lab.runUntilQuiet();
+      await window.zablab.lab.edits.act(line);
+      await window.zablab.lab.player.runUntilQuiet();
     }, line);
     const atRest = await controls(page);
     expect(atRest.length, atRest.join(", ")).toBeLessThanOrEqual(28);
@@ -61,18 +61,18 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   // The most controls appear when a write is stuck on a branch, after an Undo.
   await page.evaluate(async () => {
     const { lab } = window.zablab;
-    lab.stepBack();
-    for (const line of ["slow-disk 1,2,3 60s", "c1: create /b"]) await lab.act(line);
-    await lab.advanceBy(2000);
-    await lab.act("crash 1");
-    await lab.undo();
-    await lab.advanceBy(100);
+    lab.player.stepBack();
+    for (const line of ["slow-disk 1,2,3 60s", "c1: create /b"]) await lab.edits.act(line);
+    await lab.player.advanceBy(2000);
+    await lab.edits.act("crash 1");
+    await lab.edits.undo();
+    await lab.player.advanceBy(100);
   });
   await button(page, "Why?").waitFor();
   const stuck = await controls(page);
   expect(stuck.join()).toMatch(/Undo.*Last write.*Branch|Undo.*Branch.*Last write/s);
   expect(stuck.length, stuck.join(", ")).toBeLessThanOrEqual(28);
-  await page.evaluate(() => window.zablab.lab.stepBack());
+  await page.evaluate(() => window.zablab.lab.player.stepBack());
 
   await page.locator("[data-host=s2]").click();
   expect(await tab(page, "Now").getAttribute("aria-selected")).toBe("true");

@@ -60,7 +60,7 @@ test("the opening lesson plays without the simulator, and a lesson works by keyb
   const caption = await page.locator("[data-caption]").innerText();
   expect(await page.locator("[data-scrubber]").getAttribute("aria-valuetext")).toBe(caption);
   expect(await axeFindings(page)).toEqual([]);
-  await page.evaluate(() => window.zablab.lab.setSpeed(4));
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
   await press(page, "[data-continue]");
   await page.getByText("A latecomer joins the current leader").waitFor();
   await press(page, "[data-continue]");
@@ -83,7 +83,7 @@ test("on a phone, a failed attempt is explained and can be undone", async ({ lab
     await playTo(page, result);
   };
   await page.locator(".lesson").waitFor();
-  await page.evaluate(() => window.zablab.lab.setSpeed(4));
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
   await offer("cancel", "[data-outcome=holder-remains]");
   await page.locator("[data-scrubber]").tap({ position: { x: 4, y: 22 } });
   expect(await page.locator("[data-scrubber]").inputValue()).toBe("0");

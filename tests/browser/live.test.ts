@@ -75,7 +75,7 @@ test("the page shows the real servers, and its faults reach their processes", as
     await page.keyboard.press(key);
     await page.getByText("This fault is available only in the simulator").waitFor();
   }
-  expect(await page.evaluate(() => window.zablabLive.lab.act("wipe 1"))).toBe(false);
+  expect(await page.evaluate(() => window.zablabLive.lab.edits.act("wipe 1"))).toBe(false);
   await page.getByRole("alert").getByText("This action is available only").waitFor();
   await close();
 });
@@ -86,7 +86,7 @@ test("the token stays in the tab, and the simulated run survives a visit to the 
   const { url, route } = ensemble.live;
   const { page, requests, faults, close } = await lab.open({ url, calm: true, route: "#/lab" });
   await opened(page);
-  await page.evaluate(() => window.zablab.lab.act("crash 2"));
+  await page.evaluate(() => window.zablab.lab.edits.act("crash 2"));
   const before = await state(page);
   await saved(page);
 

@@ -18,8 +18,8 @@ test("on a phone, the keyboard reaches folded entries, and a row explains its re
   );
   await page.evaluate(async (script) => {
     const { lab } = window.zablab;
-    await lab.openPlayed(script);
-    while (lab.picture?.frame.syncs?.[0]?.why !== "snap.old" && (await lab.stepForward()));
+    await lab.opener.openPlayed(script);
+    while (lab.picture?.frame.syncs?.[0]?.why !== "snap.old" && (await lab.player.stepForward()));
   }, script);
   await page.getByRole("tab", { name: "Logs" }).click();
   const view = page.getByRole("region", { name: "The logs of all servers" });

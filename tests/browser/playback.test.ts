@@ -32,8 +32,8 @@ function recordCaptions(): void {
 test("captions stay for their reading time, and an action resumes an idle run", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
   await waitFor(page, () => window.zablab?.lab.playing);
-  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
-  await page.evaluate(() => window.zablab.lab.setSpeed(4));
+  await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
   const untilIdle = (): Promise<void> => fastForward(page, () => window.zablab.lab.idle);
 
   // Space controls playback even on a selected server. It must not trigger one of its actions.
@@ -72,16 +72,17 @@ test("messages and the handle follow the cursor between two steps", async ({ lab
   await page.getByRole("slider").waitFor();
   const [start, later, back] = await page.evaluate(async () => {
     const { lab } = window.zablab;
-    await lab.open("zablab script 1\ngiven revision 4\ngiven servers 3\ngiven delay 150ms\n", [
-      "start all",
-    ]);
-    while (!lab.picture?.flights.length) await lab.stepForward();
+    await lab.opener.open(
+      "zablab script 1\ngiven revision 4\ngiven servers 3\ngiven delay 150ms\n",
+      ["start all"],
+    );
+    while (!lab.picture?.flights.length) await lab.player.stepForward();
     const { position } = lab;
-    await lab.stepForward();
+    await lab.player.stepForward();
     const places = [];
     // No timer runs in between, so the messages are not placed again.
     for (const fraction of [0.01, 0.6, 0.01]) {
-      lab.seekPosition(position, fraction);
+      lab.player.seekPosition(position, fraction);
       await new Promise<void>(queueMicrotask);
       const [message, handle] = ["[data-message]", "[role=slider] .handle"].map((selector) =>
         document.querySelector(selector)?.getBoundingClientRect(),
@@ -105,11 +106,11 @@ test("the stage shows the same after moving through steps as after a seek", asyn
       [...document.querySelectorAll("[data-stage] :is([data-item] text, [data-message])")]
         .map((element) => element.getAttribute("data-message") ?? element.textContent)
         .sort();
-    await lab.open("zablab script 1\ngiven revision 4\ngiven servers 3\n", [
+    await lab.opener.open("zablab script 1\ngiven revision 4\ngiven servers 3\n", [
       "start all",
       "c1: connect 1",
     ]);
-    await lab.runUntilQuiet();
+    await lab.player.runUntilQuiet();
     const positions = Array.from({ length: Math.min(lab.position, 120) }, (_, index) => index);
     // Steps in quick succession are drawn together, so each gets a second.
     let now = performance.now();
@@ -120,7 +121,7 @@ test("the stage shows the same after moving through steps as after a seek", asyn
       const drawings = [];
       for (const position of positions) {
         now += 1000;
-        lab.seekPosition(position, fraction(position));
+        lab.player.seekPosition(position, fraction(position));
         await new Promise<void>(queueMicrotask);
         drawings.push(drawing());
       }
@@ -144,10 +145,10 @@ test("the timeline shows no phase beyond what has been played", async ({ lab }) 
   await page.getByRole("slider").waitFor();
   const edges = await page.evaluate(async () => {
     const { lab } = window.zablab;
-    await lab.open("zablab script 1\ngiven revision 4\ngiven servers 3\n", ["start all"]);
+    await lab.opener.open("zablab script 1\ngiven revision 4\ngiven servers 3\n", ["start all"]);
     const edges = [];
     for (let step = 0; step < 16; step += 1) {
-      await lab.stepForward();
+      await lab.player.stepForward();
       await new Promise<void>(queueMicrotask);
       const handle = document.querySelector("[role=slider] .handle")?.getBoundingClientRect();
       if (!handle || lab.storyNow < 500) continue;

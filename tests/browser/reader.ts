@@ -77,7 +77,7 @@ export const pictureText = (page: Page): Promise<string> =>
 
 /** Removes the pauses for reading captions. */
 export const skim = (page: Page): Promise<void> =>
-  page.evaluate(() => window.zablab.lab.setReading(() => 0));
+  page.evaluate(() => window.zablab.lab.player.configure({ readingTime: () => 0 }));
 
 /** Chooses an item of the scenario menu. */
 export async function chooseScenario(page: Page, name: string | RegExp): Promise<void> {
@@ -101,7 +101,7 @@ export const until = async (
 export const saved = async (page: Page): Promise<void> => {
   await runFor(page, 1_600);
   // The core answers in order, so the page's own export finishes first.
-  await page.evaluate(() => window.zablab.lab.exportAs("zlab"));
+  await page.evaluate(() => window.zablab.lab.queries.exportAs("zlab"));
 };
 
 /** Clicks a button, and returns the file that it offers. */

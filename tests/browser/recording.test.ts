@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect } from "vitest";
 
-import type { RecordedLab } from "../../www/src/real/live/recording/recorded-lab.svelte";
+import type { RecordedLab } from "../../www/src/real/live/recording/recorded-lab";
 import { card, type Ensemble, startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
 import { axeFindings, picture, waitFor } from "./harness";
@@ -31,7 +31,7 @@ const shows = (page: Page, id: number, text: string) =>
 /** Steps forward until the caption matches. */
 async function stepTo(page: Page, text: RegExp): Promise<void> {
   for (let steps = 0; steps < 60 && !text.test(await caption(page)); steps += 1) {
-    await page.evaluate(() => window.zablabLive.lab.stepForward());
+    await page.evaluate(() => window.zablabLive.lab.player.stepForward());
   }
   expect(await caption(page)).toMatch(text);
 }
@@ -40,7 +40,7 @@ async function stepTo(page: Page, text: RegExp): Promise<void> {
 const traceAtCursor = (page: Page) =>
   page.evaluate(async () => {
     const { lab } = window.zablabLive;
-    return [lab.cursor, (await lab.exportAs("jsonl"))?.text];
+    return [lab.cursor, (await lab.queries.exportAs("jsonl"))?.text];
   });
 
 test("the last election plays on the stage", async ({ lab }) => {
@@ -52,7 +52,7 @@ test("the last election plays on the stage", async ({ lab }) => {
 
 test("a real write and election are replayed, branched, saved and reopened", async ({ lab }) => {
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
-  await waitFor(page, () => window.zablabLive?.lab.current);
+  await waitFor(page, () => window.zablabLive?.lab.backend.current);
   await ensemble.cli("create", "/secret-path", "v1");
   await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("tabpanel", { name: "Events" }).getByText("/secret-path").first().waitFor();
@@ -92,7 +92,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   await card(page, killed).click();
   await press(page, "Start");
   await shows(page, killed, "LOOKING");
-  await page.evaluate(() => window.zablabLive.lab.advanceBy(3_000));
+  await page.evaluate(() => window.zablabLive.lab.player.advanceBy(3_000));
   await shows(page, killed, "LEADING");
   expect((await ensemble.status()).leader).toBe(winner);
 
@@ -126,7 +126,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   expect(await page.title()).toContain("failover.zrec");
   await press(page, "Back to the recording");
   await banner(page, "Recording");
-  await page.evaluate(() => window.zablabRecording.lab.toEnd());
+  await page.evaluate(() => window.zablabRecording.lab.player.toEnd());
   await shows(page, winner, "LEADING");
   await page.getByRole("tab", { name: "Checks" }).click();
   await page.getByText("not checked").first().waitFor();
@@ -160,7 +160,7 @@ test("a replay that stops leaves the status, the past, and a new recording", asy
   await page.getByRole("dialog").getByText("all servers will restart").waitFor();
   await press(page, "Restart the servers");
   await page.getByRole("dialog").waitFor({ state: "detached" });
-  await waitFor(page, () => window.zablabLive.lab.current);
+  await waitFor(page, () => window.zablabLive.lab.backend.current);
   await banner(page, "Real servers");
   await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("tabpanel", { name: "Events" }).getByText("Broadcast").first().waitFor();

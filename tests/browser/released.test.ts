@@ -45,7 +45,7 @@ test("the stored runs and settings of 3e6f5fc are restored", async ({ lab }) => 
   });
   expect(settings).toEqual(["dark", true, true]);
 
-  expect(await page.evaluate(() => window.zablab.lab.openPreviousRun())).toBe(true);
+  expect(await page.evaluate(() => window.zablab.lab.opener.openPreviousRun())).toBe(true);
   await waitFor(page, () => window.zablab.lab.picture?.servers.length === 3);
   await close();
 });

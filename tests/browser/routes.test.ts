@@ -34,7 +34,7 @@ async function openViolation(page: Page): Promise<void> {
   await page.getByRole("note").waitFor();
   await page.evaluate(async () => {
     const { lab } = window.zablab;
-    while (lab.picture?.broken.length === 0) await lab.stepForward();
+    while (lab.picture?.broken.length === 0) await lab.player.stepForward();
   });
 }
 

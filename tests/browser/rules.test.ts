@@ -20,9 +20,9 @@ test("Details loads the rule on request, and stepping back restores its highligh
   await opened(page);
   await page.evaluate(async (script) => {
     const { lab } = window.zablab;
-    await lab.openPlayed(script);
+    await lab.opener.openPlayed(script);
     for (let steps = 0; steps < 50 && !lab.picture?.frame.compared?.[0]?.switched; steps += 1)
-      await lab.stepForward();
+      await lab.player.stepForward();
   }, SCRIPT);
   await page.getByRole("tab", { name: "Details" }).click();
   const section = page.getByRole("button", { name: "Rule", exact: true });
@@ -33,9 +33,9 @@ test("Details loads the rule on request, and stepping back restores its highligh
   const adopted = line.filter({ hasText: "1:4 > 1:3" });
   await adopted.waitFor();
   expect(await axeFindings(page, { within: "[data-section=rule]" })).toEqual([]);
-  await page.evaluate(() => window.zablab.lab.stepForward());
+  await page.evaluate(() => window.zablab.lab.player.stepForward());
   await adopted.waitFor({ state: "detached" });
-  await page.evaluate(() => window.zablab.lab.stepBack());
+  await page.evaluate(() => window.zablab.lab.player.stepBack());
   await adopted.waitFor();
   await close();
 });

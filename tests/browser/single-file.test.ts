@@ -34,9 +34,9 @@ test("a saved run opens at its step without storage, and saves other files", asy
   const served = await lab.open({ calm: true, route: "#/lab" });
   await opened(served.page);
   await served.page.evaluate(async () => {
-    await window.zablab.lab.runUntilQuiet();
-    await window.zablab.lab.act("crash 3");
-    await window.zablab.lab.runUntilQuiet();
+    await window.zablab.lab.player.runUntilQuiet();
+    await window.zablab.lab.edits.act("crash 3");
+    await window.zablab.lab.player.runUntilQuiet();
   });
   await click(served.page, "Share");
   await served.page.getByLabel("Title").fill("</script> & 选举");

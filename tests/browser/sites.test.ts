@@ -38,8 +38,8 @@ test("an operator loses a site, restores it, and pauses the leader for 8 s", asy
   await stage.getByText("paused · 8.0 s left").waitFor();
 
   await skim(page);
-  await page.evaluate(() => window.zablab.lab.setSpeed(4));
-  await page.evaluate(() => window.zablab.lab.play());
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
+  await page.evaluate(() => window.zablab.lab.player.play());
   await fastForward(page, () => window.zablab.lab.outages.some(({ open }) => !open));
   await page
     .locator("[data-outage]")

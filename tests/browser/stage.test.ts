@@ -43,8 +43,8 @@ async function show(page: Page, script: string, step = Number.MAX_SAFE_INTEGER):
   await page.evaluate(
     async ({ script, step }) => {
       const { lab } = window.zablab;
-      await lab.openPlayed(script, step);
-      lab.pause();
+      await lab.opener.openPlayed(script, step);
+      lab.player.pause();
       await document.fonts.ready;
     },
     { script, step },

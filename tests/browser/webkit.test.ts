@@ -46,7 +46,7 @@ async function open(page: Session, url: string): Promise<() => Promise<string[]>
 const settledRoles = (page: Session): Promise<string[]> =>
   page.evaluate(async () => {
     const { lab } = window.zablab;
-    await lab.runUntilQuiet();
+    await lab.player.runUntilQuiet();
     return lab.picture?.servers.map(({ up }) => up?.role ?? "Down") ?? [];
   });
 

@@ -14,9 +14,9 @@ test.for(["desktop", "phone"] as const)(
     await prepare(page, ...SERVING);
     const position = await page.evaluate(async () => {
       const { lab } = window.zablab;
-      await lab.act("isolate 2");
+      await lab.edits.act("isolate 2");
       const { position } = lab;
-      await lab.runUntilQuiet();
+      await lab.player.runUntilQuiet();
       return position;
     });
     const situation = "S1 and S3 serve writes. S2 has 1 of the 2 votes it needs.";
@@ -36,7 +36,7 @@ test("on a phone, the button does not cover the bar below the diagram", async ({
   const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES.phone });
   await opened(page);
   await prepare(page, ...SERVING, "isolate 2");
-  await page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
   await page.getByRole("tab", { name: "Space-time" }).click();
 
   const gap = async () => {

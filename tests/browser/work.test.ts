@@ -80,7 +80,7 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
   const verdict = card.getByText("The answer is S2. You answered S1.");
   await button(student, "S1").click();
   await verdict.waitFor();
-  await student.evaluate(() => window.zablab.lab.act("crash 1"));
+  await student.evaluate(() => window.zablab.lab.edits.act("crash 1"));
   await waitFor(student, () => window.sessionStorage.getItem("zablab.view")?.includes("crash 1"));
   await reload(student);
   await verdict.waitFor();

@@ -131,7 +131,7 @@ test.each(Object.entries(SEQUENCES))(
       expect(missingFor(fault, pictureOf(lab)), fault).toBeNull();
       const fields = fill(fieldsOf(fault, pictureOf(lab), null), input);
       expect(validate(fields), fault).toBeNull();
-      expect(await lab.act(faultLine(fault, fields)), fault).toBe(true);
+      expect(await lab.edits.act(faultLine(fault, fields)), fault).toBe(true);
       expect(pictureOf(lab).frame.step, fault).toMatch(step);
       if (outcome) await stepUntil(lab, outcome);
     }

@@ -72,7 +72,7 @@ describe("the primary actions", () => {
     expect(primary(lab, clientOf(lab))).toEqual(["resume", "crash"]);
     await run(lab, "resume", clientOf(lab));
     await run(lab, "close", clientOf(lab));
-    await lab.runUntilQuiet();
+    await lab.player.runUntilQuiet();
     expect(primary(lab, clientOf(lab))).toEqual(["write", "readValue", "connect"]);
   });
 
@@ -104,11 +104,11 @@ describe("the primary actions", () => {
   test("of a proposer take Paxos through both phases", async () => {
     const lab = await labAfter("given paxos peers 3");
     expect(primary(lab, server(1))).toEqual(["propose", "prepare", "crash"]);
-    await lab.act('A1: prepare "x"');
-    await lab.runUntilQuiet();
+    await lab.edits.act('A1: prepare "x"');
+    await lab.player.runUntilQuiet();
     expect(primary(lab, server(1))[0]).toBe("accept");
     await run(lab, "accept", server(1));
-    await lab.runUntilQuiet();
+    await lab.player.runUntilQuiet();
     expect(pictureOf(lab).servers.map(({ paxos }) => paxos?.up?.learned)).toEqual(["x", "x", "x"]);
   });
 });
@@ -137,7 +137,7 @@ test.each([
     for (const { id, effect } of [...primary, ...more]) {
       await controllerOf(lab).run(effect);
       expect(lab.problem, `${id} on ${JSON.stringify(selection)}`).toBeNull();
-      while (lab.canUndo) await lab.undo();
+      while (lab.canUndo) await lab.edits.undo();
     }
   }
 });
@@ -146,7 +146,7 @@ test("the simulator accepts every example command", async () => {
   const lab = await labAfter(...SERVING);
   for (const [group, examples] of Object.entries(EXAMPLES)) {
     for (const example of examples) {
-      await lab.act(commandLine(group === "script" ? null : "c1", example).line);
+      await lab.edits.act(commandLine(group === "script" ? null : "c1", example).line);
       expect(lab.problem, example).toBeNull();
     }
   }
@@ -236,7 +236,7 @@ test("End and the step commands either move or say why not", async () => {
   expect(pictureOf(lab).clients[0]?.done.at(-1)?.result).toBe("OK");
   await goToEnd(lab);
   expect(currentNotice()).toBe("actions.notice.quiet");
-  lab.toStart();
+  lab.player.toStart();
   stepBack(lab);
   expect(currentNotice()).toBe("actions.notice.atStart");
   await stepForward(lab, { chapter: true });
@@ -298,18 +298,18 @@ describe("End", () => {
   test("waits for the actions of an example that is still opening", async () => {
     const lab = await labAfter(...SERVING);
     const { script, actions, prepare, play } = RUNS.lock;
-    const opening = lab.open(script, actions).then(() => lab.prepare(prepare, play));
+    const opening = lab.opener.open(script, actions).then(() => lab.edits.prepare(prepare, play));
     await Promise.all([opening, goToEnd(lab)]);
     expect(currentNotice()).toBeNull();
     expect(await lab.queries.check("exists(1,/lock)", lab.cursor)).toBe(true);
     expect(lab.actions.at(-1)?.line).toMatch(/^c2: lock/);
     expect(lab.actions.at(-1)?.position).toBeLessThan(lab.cursor.position);
-    expect(await lab.runUntilQuiet()).toBe(false);
+    expect(await lab.player.runUntilQuiet()).toBe(false);
   });
 
   test("continues after an action that is still running", async () => {
     const lab = await labAfter(...SERVING);
-    await Promise.all([lab.act("crash 3"), goToEnd(lab), goToEnd(lab)]);
+    await Promise.all([lab.edits.act("crash 3"), goToEnd(lab), goToEnd(lab)]);
     expect(currentNotice()).toBeNull();
     expect(await lab.queries.check("epoch(1) == 2", lab.cursor)).toBe(true);
   });
@@ -317,11 +317,11 @@ describe("End", () => {
 
 test("a branch has the time of its action, and loses its Undo label at the next one", async () => {
   const lab = await labAfter(...SERVING);
-  await lab.advanceBy(1_234);
+  await lab.player.advanceBy(1_234);
   const { at_us } = pictureOf(lab);
-  await lab.act("crash 1");
-  await lab.undo();
+  await lab.edits.act("crash 1");
+  await lab.edits.undo();
   expect(lab.lanes.at(-1)).toMatchObject({ undone: "crash 1", parent: { at_us } });
-  await lab.act("crash 2");
+  await lab.edits.act("crash 2");
   expect(lab.lanes.at(-1)).toMatchObject({ undone: null, step: "crash 2", parent: { at_us } });
 });

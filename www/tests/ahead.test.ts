@@ -47,7 +47,8 @@ const comeCore = (): Port => {
   return port;
 };
 
-const begin = (lab: Lab): Promise<boolean> => lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+const begin = (lab: Lab): Promise<boolean> =>
+  lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
 const state = (lab: Lab): string =>
   JSON.stringify([
     lab.cursor,
@@ -72,10 +73,10 @@ test("the first run plays before the simulator loads, and continues with it", as
   const { port, come, answered } = lateCore();
   const lab = new Lab(ahead(port, Promise.resolve(known)));
   expect(await begin(lab)).toBe(true);
-  for (let n = 0; n < 10; n += 1) await lab.stepForward();
+  for (let n = 0; n < 10; n += 1) await lab.player.stepForward();
   expect(answered).toEqual([]);
   // An action now waits for the simulator.
-  const act = lab.act("crash 3");
+  const act = lab.edits.act("crash 3");
   come();
   expect(await act).toBe(true);
   expect(answered.length).toBeGreaterThan(0);
@@ -84,12 +85,12 @@ test("the first run plays before the simulator loads, and continues with it", as
   usual.come();
   const other = new Lab(usual.port);
   await begin(other);
-  for (let n = 0; n < 10; n += 1) await other.stepForward();
-  await other.act("crash 3");
+  for (let n = 0; n < 10; n += 1) await other.player.stepForward();
+  await other.edits.act("crash 3");
   for (let n = 0; n < 30; n += 1) {
     expect(state(lab)).toBe(state(other));
-    await lab.stepForward();
-    await other.stepForward();
+    await lab.player.stepForward();
+    await other.player.stepForward();
   }
   expect(lab.problem).toBeNull();
 });
@@ -99,7 +100,7 @@ test("another run, or a missing recording, waits for the simulator", async () =>
     const { port, come, answered } = lateCore();
     come();
     const lab = new Lab(ahead(port, recording));
-    expect(await lab.open(scriptOf({ ...DEFAULT, seed: 2 }), actionsOf(DEFAULT))).toBe(true);
+    expect(await lab.opener.open(scriptOf({ ...DEFAULT, seed: 2 }), actionsOf(DEFAULT))).toBe(true);
     expect(await begin(lab)).toBe(true);
     expect(answered.length).toBeGreaterThan(known.length);
   }
@@ -107,10 +108,10 @@ test("another run, or a missing recording, waits for the simulator", async () =>
 
 test("a link to a long run shows its final state before loading its steps", async () => {
   const maker = new Lab(comeCore());
-  await maker.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
-  while (maker.cursor.position < 5_000) await maker.stepForward();
-  await maker.loadHeartbeats();
-  const link = (await maker.exportAs("zlab"))?.text ?? "";
+  await maker.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  while (maker.cursor.position < 5_000) await maker.player.stepForward();
+  await maker.player.loadHeartbeats();
+  const link = (await maker.queries.exportAs("zlab"))?.text ?? "";
 
   // The steps are withheld for now.
   const core = comeCore();
@@ -122,7 +123,7 @@ test("a link to a long run shows its final state before loading its steps", asyn
       else core.send(request);
     },
   });
-  const opening = lab.openLink(link);
+  const opening = lab.opener.openLink(link);
   await vi.waitFor(() => expect(asked).not.toEqual([]));
   const first = JSON.stringify(lab.picture?.servers);
   expect(first).toBe(JSON.stringify(maker.picture?.servers));
@@ -133,6 +134,6 @@ test("a link to a long run shows its final state before loading its steps", asyn
   expect(await opening).toBe(true);
   expect(lab.cursor).toEqual(maker.cursor);
   expect(JSON.stringify(lab.picture?.servers)).toBe(first);
-  expect(lab.stepBack()).toBe(true);
+  expect(lab.player.stepBack()).toBe(true);
   clearInterval(rest);
 });

@@ -67,10 +67,10 @@ test("playback stops at each violation, and can continue", async () => {
   });
   const lab = new Lab(realPort());
   await openBug(lab, "#/bug/M02");
-  lab.setSpeed(4);
+  lab.player.setSpeed(4);
   let now = 0;
   for (const invariant of ["L2", "Z10", "Z11"]) {
-    lab.play();
+    lab.player.play();
     while (lab.playing) {
       now += 100;
       for (const frame of frames.splice(0)) frame(now);

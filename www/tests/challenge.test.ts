@@ -116,7 +116,7 @@ describe.each(idsOf("break"))("%s", (id) => {
         if (attempt?.isOver) break;
         const offer = /^offer (\S+)$/.exec(move)?.[1];
         await finish(
-          offer ? attempt?.offer(offer) : move === "wait" ? attempt?.wait() : lab.act(move),
+          offer ? attempt?.offer(offer) : move === "wait" ? attempt?.wait() : lab.edits.act(move),
         );
         expect(lab.problem, move).toBeNull();
       }
@@ -172,7 +172,9 @@ test.each(process.env["WHOLE"] ? idsOf("break") : ["half-quorum"])(
       const attempt = defined(challenge.attempt);
       if (attempt.isOver) break;
       const offer = /^offer (\S+)$/.exec(move)?.[1];
-      await finish(offer ? attempt.offer(offer) : move === "wait" ? attempt.wait() : lab.act(move));
+      await finish(
+        offer ? attempt.offer(offer) : move === "wait" ? attempt.wait() : lab.edits.act(move),
+      );
       const before = state();
       saved = JSON.parse(JSON.stringify(await attempt.save())) as SavedAttempt;
       await finish(challenge.restore({ attempt: saved, rejected: [], accepted: null }));
@@ -219,18 +221,21 @@ test("the harm omits the violations of the setup, and is not shown before it occ
   expect(lab.picture?.broken).not.toHaveLength(0);
   await finish(challenge.playScript(challenge.step as Task));
   expect(challenge.violations.map(({ invariant }) => invariant)).toEqual(["Z11", "K6"]);
-  lab.seekPosition(lab.cursor.position - 1);
+  lab.player.seekPosition(lab.cursor.position - 1);
   expect(challenge.showsHarm).toBe(false);
 });
 
 test("the budget refuses other and excess actions, and going back refunds it", async () => {
   const { challenge, finish } = await open("leader-counts-itself");
   const crashes = (): number | undefined => challenge.budget[0]?.used;
-  for (const line of ["crash 1", "crash 3", "start 3"]) await finish(lab.act(line));
+  for (const line of ["crash 1", "crash 3", "start 3"]) await finish(lab.edits.act(line));
   expect(crashes()).toBe(2);
-  expect([await lab.act("crash 3"), lab.problem?.kind]).toEqual([false, "spent"]);
-  expect([await lab.act("c1: delete /order"), lab.problem?.kind]).toEqual([false, "forbidden"]);
-  await finish(lab.undo().then(() => lab.undo()));
+  expect([await lab.edits.act("crash 3"), lab.problem?.kind]).toEqual([false, "spent"]);
+  expect([await lab.edits.act("c1: delete /order"), lab.problem?.kind]).toEqual([
+    false,
+    "forbidden",
+  ]);
+  await finish(lab.edits.undo().then(() => lab.edits.undo()));
   expect(crashes()).toBe(1);
 });
 

@@ -23,20 +23,20 @@ const timeOf = (record: BranchRecord, position: number): number =>
 /** C1 creates /a on the first branch. On the second, the leader fails while it proposes the write. */
 async function forked(fault: string): Promise<{ lab: Lab; other: Continuation; fork: number }> {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
-  await lab.runUntilQuiet();
-  await lab.act('c1: create /a "x"');
-  await lab.advanceBy(100);
+  await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  await lab.player.runUntilQuiet();
+  await lab.edits.act('c1: create /a "x"');
+  await lab.player.advanceBy(100);
   const request = defined(
     defined(lab.recording).record.lives.findLast(({ flight }) => flight.kind === "REQUEST"),
   );
-  lab.seekPosition(request.sent);
-  await lab.act(fault);
-  await lab.advanceBy(30_000);
-  const { record, fork } = defined(await lab.loadBranch(0));
+  lab.player.seekPosition(request.sent);
+  await lab.edits.act(fault);
+  await lab.player.advanceBy(30_000);
+  const { record, fork } = defined(await lab.queries.loadBranch(0));
   const other = new Continuation(0, record, async () => {
     const core = spareCore(realPort());
-    await core.ask({ do: "open", link: defined(await lab.exportAs("zlab")).text });
+    await core.ask({ do: "open", link: defined(await lab.queries.exportAs("zlab")).text });
     return core;
   });
   return { lab, other, fork };
@@ -47,8 +47,8 @@ test("a branch is continued exactly as the lab would continue it", async () => {
   const until_us = defined(lab.picture).at_us;
   expect(other.until_us).toBeLessThan(until_us);
   await other.reach(until_us);
-  await lab.switchBranch(0);
-  await lab.reach(other.record.length);
+  await lab.edits.switchBranch(0);
+  await lab.player.reach(other.record.length);
   const { record } = defined(lab.recording);
   const frames = (of: BranchRecord) =>
     Array.from({ length: other.record.length }, (_, position) => of.frame(position));

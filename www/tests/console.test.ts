@@ -68,7 +68,7 @@ test("commands run in order before there is a client or a leader, and rewind", a
   expect(pictureOf(lab).clients.map(({ server }) => server)).toEqual([1, 3]);
   expect([lab.playing, lab.shownPath]).toEqual([false, "/a"]);
 
-  await lab.undo();
+  await lab.edits.undo();
   expect(printed(lab, "c1").at(-1)).toBe("one");
 });
 
@@ -78,7 +78,7 @@ test("pausing keeps the remaining commands until the user sends or discards them
   const { runner } = state;
   await state.enter("create /a\nls /");
   await drawUntil(() => lab.playing);
-  lab.pause();
+  lab.player.pause();
   await drawUntil(() => !runner.running);
   expect(runner.queue.map(({ line }) => line)).toEqual(["ls /"]);
 
@@ -89,7 +89,7 @@ test("pausing keeps the remaining commands until the user sends or discards them
   const tooLong = `set /a ${"x".repeat(1_000)}`;
   await state.enter(tooLong);
   expect([runner.error?.kind, state.draft]).toEqual(["tooLong", tooLong]);
-  await lab.act("c1: pause");
+  await lab.edits.act("c1: pause");
   await state.enter("ls /");
   await drawUntil(() => !runner.running);
   expect([runner.error?.kind, runner.queue.length]).toEqual(["paused", 1]);
@@ -97,12 +97,12 @@ test("pausing keeps the remaining commands until the user sends or discards them
 
 test("playback that stops at a command's result does not report an idle ensemble", async () => {
   const lab = await labAfter(...SERVING, "partition 3 from 1,2", "c1: create /a");
-  await lab.reach(lab.position + 5);
-  void lab.playTo(lab.position + 2, 100);
+  await lab.player.reach(lab.position + 5);
+  void lab.player.playTo(lab.position + 2, 100);
   await drawUntil(() => !lab.playing);
   expect([lab.resting, lab.idle]).toEqual([true, false]);
-  lab.setSpeed(4);
-  lab.play();
+  lab.player.setSpeed(4);
+  lab.player.play();
   await drawUntil(() => !lab.playing);
   expect([lab.resting, lab.idle]).toEqual([true, true]);
 });

@@ -28,9 +28,11 @@ async function play(...lines: string[]): Promise<Lab> {
   const lab = new Lab(realPort());
   onTestFinished(() => lab.dispose());
   const start = ["given servers 3", "start all", "run until all(s in 1..3: serving(s)) within 20s"];
-  expect(await lab.openPlayed([SCRIPT_HEADER, ...start, ...lines, ""].join("\n"))).toBe(true);
-  await lab.reach(lab.preparedSteps);
-  lab.seekPosition(lab.preparedSteps);
+  expect(await lab.opener.openPlayed([SCRIPT_HEADER, ...start, ...lines, ""].join("\n"))).toBe(
+    true,
+  );
+  await lab.player.reach(lab.preparedSteps);
+  lab.player.seekPosition(lab.preparedSteps);
   return lab;
 }
 
@@ -99,7 +101,7 @@ test("writes through a client, reports errors, and compares the replicas", async
   const writer = new ZnodeWriter(lab);
   const send = async (client: string | null, write: Write) => {
     await writer.send(client, write);
-    lab.pause();
+    lab.player.pause();
     await writer.awaitReply();
     return writer.request?.call.result;
   };
@@ -126,13 +128,13 @@ test("writes through a client, reports errors, and compares the replicas", async
   );
 
   await writer.send("c1", { op: "set", path: "/a b", data: "new" });
-  lab.pause();
+  lab.player.pause();
   const updated = (): number[] =>
     replicasOf(new TreeSource(lab).trees, "/a b").find(({ znode }) => znode?.data === "new")
       ?.sids ?? [];
-  while (updated().length === 0) await lab.stepForward();
+  while (updated().length === 0) await lab.player.stepForward();
   expect(updated()).toEqual([3]);
-  while (updated().length < 3) await lab.stepForward();
+  while (updated().length < 3) await lab.player.stepForward();
 });
 
 describe("a tree with 10,000 znodes", () => {

@@ -15,8 +15,8 @@ let lab: Lab;
 beforeAll(async () => {
   await loadCore();
   lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
-  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
+  await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();
 });
 afterAll(() => lab.dispose());
 

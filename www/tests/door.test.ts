@@ -12,10 +12,10 @@ beforeAll(loadCore);
 /** Returns the distinct captions of the opening write. truth.test.ts checks the other captions. */
 async function openingCaptions(): Promise<string[]> {
   const lab = new Lab(realPort());
-  await lab.openPlayed(DOOR_SCRIPT, Infinity);
+  await lab.opener.openPlayed(DOOR_SCRIPT, Infinity);
   const captions = [doorCaption(pictureOf(lab), null)];
   const end_us = pictureOf(lab).at_us + 16e6;
-  while (pictureOf(lab).at_us < end_us && (await lab.stepForward()))
+  while (pictureOf(lab).at_us < end_us && (await lab.player.stepForward()))
     captions.push(doorCaption(pictureOf(lab), null));
   return [...new Set(captions)];
 }

@@ -29,9 +29,9 @@ afterEach(() => setLanguage("en"));
 /** Opens a script at its end, and finds the causes of its ending. */
 async function explain(script: string) {
   const lab = new Lab(realPort());
-  expect(await lab.openPlayed(script), lab.problem?.message).toBe(true);
-  await lab.reach(lab.preparedSteps);
-  lab.seekPosition(lab.preparedSteps);
+  expect(await lab.opener.openPlayed(script), lab.problem?.message).toBe(true);
+  await lab.player.reach(lab.preparedSteps);
+  lab.player.seekPosition(lab.preparedSteps);
   const search = new CauseSearch(lab);
   await search.ask(defined(search.questionAtCursor()));
   const scene = defined(lab.stepPicture);
@@ -104,7 +104,7 @@ test("a cancelled search has no result, and an action outdates a result", async 
   await search.ask(question);
   expect(search.causes).toHaveLength(3);
   expect(search.hasAsked(question)).toBe(true);
-  await lab.act("crash 1");
+  await lab.edits.act("crash 1");
   expect(search.current).toBeNull();
 });
 

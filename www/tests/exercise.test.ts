@@ -50,12 +50,12 @@ test("the question's mark goes after a command and its output", () => {
 test("a script opens at its question, even with the longest text, and continues after the answer", async () => {
   const question = '"'.repeat(QUESTION_MAX);
   const lab = new Lab(realPort());
-  await lab.openPlayed(askAfter(writeSettings(SCRIPT, { ...DEFAULTS, question }), 2));
+  await lab.opener.openPlayed(askAfter(writeSettings(SCRIPT, { ...DEFAULTS, question }), 2));
   expect(lab.exercise).toMatchObject({ question, answer: "2", position: lab.cursor.position });
-  expect([lab.futureHidden, await lab.stepForward()]).toEqual([true, false]);
-  await lab.answerExercise("1");
+  expect([lab.futureHidden, await lab.player.stepForward()]).toEqual([true, false]);
+  await lab.opener.answerExercise("1");
   expect([lab.futureHidden, lab.cursor.position]).toEqual([false, lab.exercise?.position]);
-  expect(await lab.stepForward()).toBe(true);
+  expect(await lab.player.stepForward()).toBe(true);
 });
 
 test("typed answers ignore quotes, spaces and full-width digits", () => {

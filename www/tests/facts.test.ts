@@ -16,8 +16,8 @@ const SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\n`;
 /** Opens three servers led by S3, with client `cN` connected to server `N`. */
 async function running(): Promise<Lab> {
   const lab = new Lab(realPort());
-  await lab.open(SCRIPT, ["start 1..3"]);
-  await lab.runUntilQuiet();
+  await lab.opener.open(SCRIPT, ["start 1..3"]);
+  await lab.player.runUntilQuiet();
   await perform(lab, "c1: connect 1", "c2: connect 2");
   return lab;
 }
@@ -25,8 +25,8 @@ async function running(): Promise<Lab> {
 /** Performs each action, followed by 200 ms of simulated time. */
 async function perform(lab: Lab, ...lines: string[]): Promise<void> {
   for (const line of lines) {
-    expect(await lab.act(line), lab.problem?.message).toBe(true);
-    await lab.advanceBy(200);
+    expect(await lab.edits.act(line), lab.problem?.message).toBe(true);
+    await lab.player.advanceBy(200);
   }
 }
 
@@ -55,7 +55,7 @@ describe("reads", () => {
     await perform(lab, "crash 3");
     expect(reads(lab)).toEqual(["down", "not-serving", "down"]);
     expect(pictureOf(lab).data.committed.get("/a")?.data).toBe("new");
-    lab.seekPosition(position);
+    lab.player.seekPosition(position);
     expect(reads(lab)).toEqual(["new", "old (stale)", "new"]);
     await perform(lab, "c1: delete /a");
     expect([lab.cursor.branch, reads(lab)]).toEqual([1, ["none", "old (stale)", "none"]]);
@@ -63,7 +63,7 @@ describe("reads", () => {
 
   test("the shown znode is the selected one, else the scenario's", async () => {
     const lab = await running();
-    lab.setScenarioPath("/config");
+    lab.opener.setScenarioPath("/config");
     await perform(lab, "c1: get /a");
     expect(lab.shownPath).toBe("/config");
     lab.select({ kind: "znode", path: "/b" });
@@ -79,7 +79,7 @@ test("lock znodes are listed in queue order, and an expiry has its time", async 
       .data.committed.children("/l")
       .map(({ owner }) => owner);
   expect(owners()).toEqual(["c2", "c1"]);
-  await lab.runUntilQuiet();
+  await lab.player.runUntilQuiet();
   expect(owners()).toEqual(["c1"]);
   const expiry = lab.marks.find(({ mark }) => mark === "expired")?.frame?.at_us ?? NaN;
   expect([...pictureOf(lab).expiredAt.keys()]).toEqual(["c2"]);
@@ -88,11 +88,11 @@ test("lock znodes are listed in queue order, and an expiry has its time", async 
 
 test("a vote switch is shown until the election ends", async () => {
   const lab = new Lab(realPort());
-  await lab.open(SCRIPT, ["start 1..2"]);
-  while (pictureOf(lab).voteSwitches.size === 0) expect(await lab.stepForward()).toBe(true);
+  await lab.opener.open(SCRIPT, ["start 1..2"]);
+  while (pictureOf(lab).voteSwitches.size === 0) expect(await lab.player.stepForward()).toBe(true);
   const expected = { field: "id", winner: { leader: 2 }, loser: { leader: 1 } };
   expect(pictureOf(lab).voteSwitches.get(1)).toMatchObject(expected);
-  await lab.runUntilQuiet();
+  await lab.player.runUntilQuiet();
   expect(pictureOf(lab).voteSwitches.size).toBe(0);
 });
 
@@ -102,11 +102,11 @@ describe("time", () => {
     expect(lab.outages).toEqual([]);
     expect(lab.phases[0]).toMatchObject({ phase: "election", from: { position: 0 } });
     const { at_us } = pictureOf(lab);
-    await lab.act("pause 3");
-    await lab.advanceBy(3000);
+    await lab.edits.act("pause 3");
+    await lab.player.advanceBy(3000);
     expect(lab.phases.at(-1)).toMatchObject({ phase: "leader-silent", leader: 3, open: true });
     expect(lab.outages).toMatchObject([{ from: { at_us }, open: true }]);
-    await lab.runUntilQuiet();
+    await lab.player.runUntilQuiet();
     const last = lab.phases.slice(-3).map(({ phase, epoch }) => [phase, epoch]);
     expect(last).toEqual([
       ["election", null],
@@ -119,27 +119,27 @@ describe("time", () => {
       ["c1", 1],
       ["c2", 2],
     ]);
-    expect(await lab.runUntilQuiet()).toBe(false);
+    expect(await lab.player.runUntilQuiet()).toBe(false);
   });
 
   test("advancing is exact, and an action then happens at that time", async () => {
     const lab = await running();
     let { at_us } = pictureOf(lab);
     for (const ms of [0.001, 1, 8000, 25_000]) {
-      expect(await lab.advanceBy(ms)).toBe(true);
+      expect(await lab.player.advanceBy(ms)).toBe(true);
       at_us += ms * 1000;
       expect(pictureOf(lab).at_us).toBe(at_us);
     }
-    await lab.act("crash 1");
+    await lab.edits.act("crash 1");
     expect(pictureOf(lab).frame.at_us).toBe(at_us);
-    await lab.undo();
+    await lab.edits.undo();
     expect(pictureOf(lab).at_us).toBe(at_us);
   });
 
   test("the clock advances even if nothing is scheduled", async () => {
     const lab = new Lab(realPort());
-    await lab.open(SCRIPT);
-    expect(await lab.advanceBy(1500)).toBe(true);
+    await lab.opener.open(SCRIPT);
+    expect(await lab.player.advanceBy(1500)).toBe(true);
     expect(pictureOf(lab).at_us).toBe(1_500_000);
   });
 });
@@ -147,9 +147,13 @@ describe("time", () => {
 test("actions, undo and redo that are requested at once run in order", async () => {
   const lab = await running();
   const down = (): number[] => pictureOf(lab).servers.flatMap(({ sid, up }) => (up ? [] : [sid]));
-  const results = await Promise.all([lab.act("crash 1"), lab.act("nonsense"), lab.act("crash 2")]);
+  const results = await Promise.all([
+    lab.edits.act("crash 1"),
+    lab.edits.act("nonsense"),
+    lab.edits.act("crash 2"),
+  ]);
   expect([results, down(), lab.lanes.length]).toEqual([[true, false, true], [1, 2], 1]);
-  await Promise.all([lab.undo(), lab.undo(), lab.redo()]);
+  await Promise.all([lab.edits.undo(), lab.edits.undo(), lab.edits.redo()]);
   expect(down()).toEqual([1]);
 });
 
@@ -163,14 +167,14 @@ describe("reopening", () => {
     vi.stubGlobal("window", { sessionStorage });
     const lab = await running();
     await perform(lab, "crash 1");
-    await lab.undo();
+    await lab.edits.undo();
     await perform(lab, "pause 3");
-    await lab.undo();
-    await lab.switchBranch(1);
-    lab.nameBranch(1, "middle");
-    const link = (await lab.exportAs("zlab"))?.text ?? "";
-    await lab.advanceBy(12_345);
-    storeRun(link, lab.viewState());
+    await lab.edits.undo();
+    await lab.edits.switchBranch(1);
+    lab.edits.nameBranch(1, "middle");
+    const link = (await lab.queries.exportAs("zlab"))?.text ?? "";
+    await lab.player.advanceBy(12_345);
+    storeRun(link, lab.queries.viewState());
 
     const reloaded = new Lab(realPort());
     expect(await restoreRun(reloaded)).toBe(true);
@@ -182,7 +186,10 @@ describe("reopening", () => {
       ["middle", null],
       [null, "pause 3"],
     ]);
-    expect([await reloaded.redo(), pictureOf(reloaded).frame.step]).toEqual([true, "pause 3"]);
+    expect([await reloaded.edits.redo(), pictureOf(reloaded).frame.step]).toEqual([
+      true,
+      "pause 3",
+    ]);
 
     // Earlier versions stored only the link.
     stored.delete("zablab.view");
@@ -192,19 +199,19 @@ describe("reopening", () => {
   test("an action during the opening of another run does not use the old branch", async () => {
     const lab = await running();
     await perform(lab, "crash 1");
-    await lab.undo();
+    await lab.edits.undo();
     const results = await Promise.all([
-      lab.open(SCRIPT, ["start 1"]),
-      lab.act("start 2"),
-      lab.undo(),
+      lab.opener.open(SCRIPT, ["start 1"]),
+      lab.edits.act("start 2"),
+      lab.edits.undo(),
     ]);
     expect([results, lab.problem]).toEqual([[true, true, true], null]);
   });
 
   test("a link opens despite trailing punctuation, and as a file", async () => {
-    const link = (await (await running()).exportAs("zlab"))?.text ?? "";
+    const link = (await (await running()).queries.exportAs("zlab"))?.text ?? "";
     for (const suffix of [".", ").", "%E3%80%82"]) {
-      expect(await new Lab(realPort()).openLink(link + suffix)).toBe(true);
+      expect(await new Lab(realPort()).opener.openLink(link + suffix)).toBe(true);
     }
     expect(await readTextFile(linkToFile(link))).toEqual({ text: link, encoding: null });
   });

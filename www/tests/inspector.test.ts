@@ -36,14 +36,14 @@ const sessionsOf = (lab: Lab): SessionRow[] =>
 /** Opens a script and steps forward until the condition holds. */
 async function play(script: string, condition: (lab: Lab) => unknown): Promise<Lab> {
   const lab = new Lab(realPort());
-  lab.setReducedMotion(true);
-  expect(await lab.openPlayed(script), lab.problem?.message).toBe(true);
+  lab.player.configure({ reducedMotion: true });
+  expect(await lab.opener.openPlayed(script), lab.problem?.message).toBe(true);
   await stepUntil(lab, condition);
   return lab;
 }
 
 async function stepUntil(lab: Lab, condition: (lab: Lab) => unknown): Promise<void> {
-  for (let steps = 0; steps < 600 && !condition(lab); steps += 1) await lab.stepForward();
+  for (let steps = 0; steps < 600 && !condition(lab); steps += 1) await lab.player.stepForward();
   expect(condition(lab)).toBeTruthy();
 }
 
@@ -82,7 +82,7 @@ test.each([
       expected,
     );
     for (const { position, message } of violation.messages) {
-      lab.seekPosition(position);
+      lab.player.seekPosition(position);
       expect(pictureOf(lab).flights.map(({ flight }) => flight)).toContainEqual(message);
       expect(violationsOf(lab)[0]).toBe(violation);
     }
@@ -117,7 +117,7 @@ test.each([0, 1, 2])(
     const { action } = cell();
     assert("line" in action);
     for (const line of [action.line, "crash 1"]) {
-      expect(await lab.act(line)).toBe(true);
+      expect(await lab.edits.act(line)).toBe(true);
       const { server, entries, action } = cell();
       expect(entries.findIndex((entry) => isDamaged(server, entry))).toBe(column);
       expect(entries.map((entry) => entry.state)).not.toContain("torn");
@@ -171,7 +171,7 @@ test("a session outlives its client, its expiry fires watches, and another sessi
   expect(sessionsOf(lab)[0]).toMatchObject({ state: "expired", deadlines: [], ephemerals: [] });
 
   const server = sessionsOf(lab)[1]?.client?.server;
-  await lab.act(`crash ${server}`);
+  await lab.edits.act(`crash ${server}`);
   await stepUntil(lab, () => sessionsOf(lab)[1]?.previousServer);
   expect(sessionsOf(lab)[1]).toMatchObject({ state: "active", previousServer: server });
 });
@@ -183,7 +183,7 @@ test("a paused client believes that it is connected after its session has expire
     unaware: true,
     client: { state: "Connected", paused: true },
   });
-  await lab.act("ann: resume");
+  await lab.edits.act("ann: resume");
   await stepUntil(lab, () => !sessionsOf(lab)[0]?.unaware);
   expect(sessionsOf(lab)[0]?.state).toBe("expired");
 });

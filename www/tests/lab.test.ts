@@ -34,7 +34,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 async function opened(core = new TinyCore()): Promise<Lab> {
   const lab = new Lab(portOf(core));
-  expect(await lab.open("zablab script 1\n")).toBe(true);
+  expect(await lab.opener.open("zablab script 1\n")).toBe(true);
   await settle();
   return lab;
 }
@@ -58,25 +58,25 @@ describe("the lab", () => {
 
   test("animates only while playing, and marks played steps as seen", async () => {
     const lab = await opened();
-    lab.play();
+    lab.player.play();
     await draw(1_000);
     expect(lab.storyNow).toBeGreaterThan(900);
     expect(lab.duration).toBe(lab.storyNow);
-    lab.pause();
+    lab.player.pause();
     expect(frames).toEqual([]);
     const at = state(lab);
     await draw(500);
     expect(state(lab)).toBe(at);
-    lab.setSpeed(4);
-    lab.toggle();
+    lab.player.setSpeed(4);
+    lab.player.toggle();
     await draw(500);
     expect(lab.storyNow).toBeGreaterThan(2_700);
-    lab.pause();
+    lab.player.pause();
   });
 
   test("selecting a message suspends playback until it is deselected or acted on", async () => {
     const lab = await opened();
-    lab.play();
+    lab.player.play();
     while (!lab.picture?.flights.some(({ lost }) => !lost)) await draw(16);
     const id = lab.picture.flights[0]?.flight.id ?? "";
     lab.select({ kind: "flight", id });
@@ -88,51 +88,51 @@ describe("the lab", () => {
     expect([lab.waiting, lab.playing]).toEqual([false, true]);
 
     lab.select({ kind: "flight", id });
-    expect(await lab.act("crash 1")).toBe(true);
+    expect(await lab.edits.act("crash 1")).toBe(true);
     expect([lab.waiting, lab.playing]).toEqual([false, true]);
 
     // An explicit pause cancels the wait.
-    lab.wait("message", true);
-    lab.pause();
-    lab.wait("message", false);
+    lab.player.wait("message", true);
+    lab.player.pause();
+    lab.player.wait("message", false);
     expect(lab.playing).toBe(false);
   });
 
   test("playback resumes only when both reasons to wait have ended", async () => {
     const lab = await opened();
-    lab.wait("page", true);
+    lab.player.wait("page", true);
     expect(lab.waiting).toBe(false);
-    lab.play();
-    lab.wait("question", true);
-    lab.wait("page", true);
-    lab.wait("question", false);
-    expect([lab.waitsFor("question"), lab.waitsFor("page"), lab.playing]).toEqual([
+    lab.player.play();
+    lab.player.wait("fault", true);
+    lab.player.wait("page", true);
+    lab.player.wait("fault", false);
+    expect([lab.waitsFor("fault"), lab.waitsFor("page"), lab.playing]).toEqual([
       false,
       true,
       false,
     ]);
-    lab.wait("page", false);
+    lab.player.wait("page", false);
     expect([lab.waiting, lab.playing]).toEqual([false, true]);
-    lab.pause();
+    lab.player.pause();
   });
 
   test("playback stops when nothing is scheduled", async () => {
     const lab = await opened(new TinyCore({ ends: 12 }));
-    lab.play();
+    lab.player.play();
     await draw(6_000);
     expect(lab.playing).toBe(false);
     expect(lab.atEnd).toBe(true);
     expect(frames).toEqual([]);
-    expect(await lab.stepForward()).toBe(false);
+    expect(await lab.player.stepForward()).toBe(false);
     expect(lab.problem).toBeNull();
   });
 
   test("reaches the last step even if it has no narration", async () => {
     for (let ends = 1; ends < 12; ends += 1) {
       const stepping = await opened(new TinyCore({ ends }));
-      while (await stepping.stepForward());
+      while (await stepping.player.stepForward());
       const playing = await opened(new TinyCore({ ends }));
-      playing.play();
+      playing.player.play();
       await draw(9_000);
       for (const lab of [stepping, playing])
         expect([lab.cursor.position, lab.atEnd]).toEqual([ends, true]);
@@ -143,22 +143,22 @@ describe("the lab", () => {
     const lab = await opened();
     const seen = [state(lab)];
     for (let n = 0; n < 20; n += 1) {
-      expect(await lab.stepForward()).toBe(true);
+      expect(await lab.player.stepForward()).toBe(true);
       seen.push(state(lab));
     }
     for (let n = 19; n >= 0; n -= 1) {
-      expect(lab.stepBack()).toBe(true);
+      expect(lab.player.stepBack()).toBe(true);
       expect(state(lab)).toBe(seen[n]);
     }
-    expect(lab.stepBack()).toBe(false);
-    lab.toEnd();
+    expect(lab.player.stepBack()).toBe(false);
+    lab.player.toEnd();
     expect(state(lab)).toBe(seen[20]);
   });
 
   test("steps by server and by marker", async () => {
     const lab = await opened();
     for (let n = 0; n < 5; n += 1) {
-      await lab.stepForward({ server: 2 });
+      await lab.player.stepForward({ server: 2 });
       const { frame } = lab.picture ?? {};
       expect(
         frame?.narration.some(({ host }) => host === "s2") ||
@@ -166,27 +166,27 @@ describe("the lab", () => {
       ).toBe(true);
     }
     const position = lab.cursor.position;
-    expect(await lab.stepForward({ chapter: true })).toBe(true);
+    expect(await lab.player.stepForward({ chapter: true })).toBe(true);
     expect(lab.picture?.frame.mark).not.toBeNull();
     expect(lab.marks.at(-1)?.position).toBe(lab.cursor.position);
-    lab.stepBack({ server: 2 });
+    lab.player.stepBack({ server: 2 });
     expect(lab.cursor.position).toBeGreaterThanOrEqual(position);
   });
 
   test("a step back cancels a step forward that is still being searched for", async () => {
     const lab = await opened();
-    await lab.reach(1);
-    lab.seekPosition(Infinity);
-    const stepping = lab.stepForward({ chapter: true });
-    lab.toStart();
+    await lab.player.reach(1);
+    lab.player.seekPosition(Infinity);
+    const stepping = lab.player.stepForward({ chapter: true });
+    lab.player.toStart();
     expect([await stepping, lab.position]).toEqual([false, 0]);
   });
 
   test("an action discards unseen steps instead of forking", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
-    await lab.stepForward();
-    expect(await lab.act("crash 3")).toBe(true);
+    await lab.player.stepForward();
+    expect(await lab.edits.act("crash 3")).toBe(true);
     await settle();
     expect(lab.lanes).toHaveLength(1);
     expect(lab.picture?.frame.step).toBe("crash 3");
@@ -196,12 +196,12 @@ describe("the lab", () => {
 
   test("an action in the past forks, and both branches remain reachable", async () => {
     const lab = await opened();
-    for (let n = 0; n < 6; n += 1) await lab.stepForward();
+    for (let n = 0; n < 6; n += 1) await lab.player.stepForward();
     const end = state(lab);
-    lab.stepBack();
-    lab.stepBack();
+    lab.player.stepBack();
+    lab.player.stepBack();
     const fork = lab.cursor.position;
-    await lab.act("crash 3");
+    await lab.edits.act("crash 3");
     await settle();
     expect(lab.cursor.branch).toBe(1);
     expect(
@@ -210,71 +210,71 @@ describe("the lab", () => {
       [0, undefined, null, false],
       [1, fork, "crash 3", true],
     ]);
-    expect(await lab.switchBranch(0)).toBe(true);
+    expect(await lab.edits.switchBranch(0)).toBe(true);
     expect(state(lab)).toBe(end);
     // Each branch remembers its cursor.
-    await lab.switchBranch(1);
-    await lab.stepForward();
+    await lab.edits.switchBranch(1);
+    await lab.player.stepForward();
     const there = state(lab);
-    await lab.switchBranch(0);
+    await lab.edits.switchBranch(0);
     expect(state(lab)).toBe(end);
-    await lab.switchBranch(1);
+    await lab.edits.switchBranch(1);
     expect(state(lab)).toBe(there);
-    await lab.switchBranch(0, { atFork: true });
+    await lab.edits.switchBranch(0, { atFork: true });
     expect(lab.cursor).toMatchObject({ branch: 0, position: fork });
-    await lab.switchBranch(1);
-    lab.seekPosition(fork - 1);
-    await lab.switchBranch(0, { atFork: true });
+    await lab.edits.switchBranch(1);
+    lab.player.seekPosition(fork - 1);
+    await lab.edits.switchBranch(0, { atFork: true });
     expect(lab.cursor).toMatchObject({ branch: 0, position: fork - 1 });
-    lab.nameBranch(1, " trial ");
+    lab.edits.nameBranch(1, " trial ");
     expect(lab.lanes[1]?.name).toBe("trial");
   });
 
   test("an action between two stops does not move the cursor's time", async () => {
     const lab = await opened();
-    for (let n = 0; n < 4; n += 1) await lab.stepForward();
-    lab.play();
+    for (let n = 0; n < 4; n += 1) await lab.player.stepForward();
+    lab.player.play();
     await draw(200);
-    lab.pause();
+    lab.player.pause();
     const before = lab.storyNow;
     expect(lab.cursor.fraction).toBeGreaterThan(0);
-    await lab.step("hold 1a.1");
+    await lab.edits.step("hold 1a.1");
     expect(lab.storyNow).toBeGreaterThanOrEqual(before - 1e-6);
     expect(lab.storyNow).toBeLessThan(before + 61);
   });
 
   test("undoes and redoes, with and without a branch", async () => {
     const lab = await opened();
-    await lab.stepForward();
+    await lab.player.stepForward();
     const before = lab.cursor.position;
-    await lab.act("crash 3");
+    await lab.edits.act("crash 3");
     const acted = state(lab);
     expect([lab.canUndo, lab.canRedo]).toEqual([true, false]);
-    await lab.undo();
+    await lab.edits.undo();
     expect(lab.cursor.position).toBe(before);
-    await lab.stepForward();
+    await lab.player.stepForward();
     expect(lab.picture?.frame.step).not.toBe("crash 3");
     expect([lab.canUndo, lab.canRedo]).toEqual([false, true]);
-    await lab.redo();
+    await lab.edits.redo();
     expect(state(lab)).toBe(acted);
-    await lab.undo();
-    await lab.redo();
+    await lab.edits.undo();
+    await lab.edits.redo();
     expect(state(lab)).toBe(acted);
     expect(lab.lanes).toHaveLength(2);
-    await lab.undo();
-    await lab.act("start 3");
+    await lab.edits.undo();
+    await lab.edits.act("start 3");
     expect(lab.canRedo).toBe(false);
   });
 
   test("reports a refused action until the next success", async () => {
     const lab = await opened();
-    expect(await lab.act("bad")).toBe(false);
+    expect(await lab.edits.act("bad")).toBe(false);
     expect(lab.problem?.message).toBe("no such act");
-    await lab.stepForward();
+    await lab.player.stepForward();
     expect(lab.problem).not.toBeNull();
-    expect(await lab.act("crash 1")).toBe(true);
+    expect(await lab.edits.act("crash 1")).toBe(true);
     expect(lab.problem).toBeNull();
-    expect(await lab.open("bad")).toBe(false);
+    expect(await lab.opener.open("bad")).toBe(false);
     expect(lab.picture).not.toBeNull();
     lab.dismiss();
     expect(lab.problem).toBeNull();
@@ -283,11 +283,11 @@ describe("the lab", () => {
   test("reports a failed worker", async () => {
     const port = portOf(new TinyCore());
     const lab = new Lab(port);
-    await lab.open("");
+    await lab.opener.open("");
     port.crash();
     expect(lab.status).toBe("failed");
     expect(lab.failure).toBe("it crashed");
-    expect(await lab.act("crash 1")).toBe(false);
+    expect(await lab.edits.act("crash 1")).toBe(false);
     expect(lab.picture).not.toBeNull();
   });
 
@@ -299,7 +299,7 @@ describe("the lab", () => {
         answer = resolve;
       });
       const lab = new Lab(portOf(new TinyCore(), () => first));
-      const open = lab.open("");
+      const open = lab.opener.open("");
       await vi.advanceTimersByTimeAsync(149);
       expect(lab.working).toBe(false);
       await vi.advanceTimersByTimeAsync(2);
@@ -316,60 +316,60 @@ describe("the lab", () => {
 
   test("keeps its time when heartbeats are toggled", async () => {
     const lab = await opened();
-    lab.play();
+    lab.player.play();
     await draw(700);
-    lab.pause();
+    lab.player.pause();
     const at = lab.picture?.at_us ?? 0;
-    lab.showHeartbeats = true;
+    lab.player.configure({ heartbeats: true });
     expect(Math.abs((lab.picture?.at_us ?? 0) - at)).toBeLessThan(2);
-    lab.showHeartbeats = false;
+    lab.player.configure({ heartbeats: false });
     expect(Math.abs((lab.picture?.at_us ?? 0) - at)).toBeLessThan(2);
   });
 
   test("exports up to the cursor", async () => {
     const lab = await opened();
-    await lab.stepForward();
-    await lab.act("crash 3");
-    const file = await lab.exportAs("script");
+    await lab.player.stepForward();
+    await lab.edits.act("crash 3");
+    const file = await lab.queries.exportAs("script");
     expect(file?.text.split("\n")).toHaveLength(lab.cursor.position);
     expect(file?.text.endsWith("!crash 3")).toBe(true);
   });
 
   test("can step during an export", async () => {
     const lab = await opened();
-    const exported = lab.exportAs("zlab");
-    for (let n = 0; n < 4; n += 1) expect(await lab.stepForward()).toBe(true);
+    const exported = lab.queries.exportAs("zlab");
+    for (let n = 0; n < 4; n += 1) expect(await lab.player.stepForward()).toBe(true);
     expect(await exported).not.toBeNull();
     for (let n = 0; n < 40; n += 1)
-      expect(await lab.stepForward(), String(lab.problem?.message)).toBe(true);
-    expect(await lab.act("x")).toBe(true);
+      expect(await lab.player.stepForward(), String(lab.problem?.message)).toBe(true);
+    expect(await lab.edits.act("x")).toBe(true);
     lab.dispose();
   });
 
   test("a link contains only the seen steps, and exporting changes nothing", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
-    for (let n = 0; n < 5; n += 1) await lab.stepForward();
-    lab.stepBack();
-    await lab.act("crash 3");
+    for (let n = 0; n < 5; n += 1) await lab.player.stepForward();
+    lab.player.stepBack();
+    await lab.edits.act("crash 3");
     await settle();
     const lengths = [core.length(0), core.length(1)];
     const seen = lab.lanes.map((lane) => lane.seen);
     const at = state(lab);
-    expect(JSON.parse((await lab.exportAs("zlab"))?.text ?? "")).toEqual(seen);
+    expect(JSON.parse((await lab.queries.exportAs("zlab"))?.text ?? "")).toEqual(seen);
     await settle();
     expect([core.length(0), core.length(1)]).toEqual(lengths);
     expect(state(lab)).toBe(at);
-    expect(await lab.stepForward()).toBe(true);
+    expect(await lab.player.stepForward()).toBe(true);
     expect(lab.problem).toBeNull();
   });
 
   test("keeps an action that is performed during an export", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
-    for (let n = 0; n < 3; n += 1) await lab.stepForward();
+    for (let n = 0; n < 3; n += 1) await lab.player.stepForward();
     const { position } = lab.cursor;
-    await Promise.all([lab.act("crash 3"), lab.exportAs("zlab")]);
+    await Promise.all([lab.edits.act("crash 3"), lab.queries.exportAs("zlab")]);
     await settle();
     expect(core.steps(0)[position]).toBe("!crash 3");
     expect(lab.picture?.frame).toEqual(core.frames(0)[position + 1]);
@@ -379,55 +379,55 @@ describe("the lab", () => {
     const core = new TinyCore();
     const lab = await opened(core);
     expect(lab.previousRun).toBeNull();
-    expect(await lab.openPreviousRun()).toBe(false);
-    await lab.stepForward();
-    await lab.act("crash 3");
-    const work = (await lab.exportAs("zlab"))?.text;
-    await lab.open("");
+    expect(await lab.opener.openPreviousRun()).toBe(false);
+    await lab.player.stepForward();
+    await lab.edits.act("crash 3");
+    const work = (await lab.queries.exportAs("zlab"))?.text;
+    await lab.opener.open("");
     expect(lab.previousRun).toBe(work);
     // A second unmodified run does not replace it, but a modified one does.
-    await lab.open("");
+    await lab.opener.open("");
     expect(lab.previousRun).toBe(work);
-    for (let n = 0; n < 5; n += 1) await lab.stepForward();
-    await lab.act("crash 1");
-    const more = (await lab.exportAs("zlab"))?.text;
-    expect(await lab.openPreviousRun()).toBe(true);
+    for (let n = 0; n < 5; n += 1) await lab.player.stepForward();
+    await lab.edits.act("crash 1");
+    const more = (await lab.queries.exportAs("zlab"))?.text;
+    expect(await lab.opener.openPreviousRun()).toBe(true);
     expect(core.asked).toContainEqual({ do: "open", link: work });
     expect(lab.previousRun).toBe(more);
     // A run from an earlier visit replaces neither.
-    lab.setPreviousRun("another");
+    lab.opener.setPreviousRun("another");
     expect(lab.previousRun).toBe(more);
   });
 
   test("keeps an invalid link's error when the fallback run opens", async () => {
     const core = new TinyCore();
     const lab = new Lab(portOf(core));
-    expect(await lab.openLink("bad")).toBe(false);
+    expect(await lab.opener.openLink("bad")).toBe(false);
     expect([lab.problem?.kind, lab.picture]).toEqual(["link", null]);
-    expect(await lab.open("")).toBe(true);
+    expect(await lab.opener.open("")).toBe(true);
     expect(lab.problem?.kind).toBe("link");
-    await lab.act("crash 1");
+    await lab.edits.act("crash 1");
     expect(lab.problem).toBeNull();
   });
 
   test("opens with actions that cannot be undone", async () => {
     const lab = new Lab(portOf(new TinyCore()));
-    expect(await lab.open("", ["start 1", "start 2"])).toBe(true);
+    expect(await lab.opener.open("", ["start 1", "start 2"])).toBe(true);
     expect([lab.cursor.position, lab.canUndo, lab.lanes.length]).toEqual([2, false, 1]);
-    expect(await lab.open("", ["start 1", "bad"])).toBe(false);
+    expect(await lab.opener.open("", ["start 1", "bad"])).toBe(false);
     expect(lab.problem?.message).toBe("no such act");
   });
 
   test("shows the old run until the new one is ready, and opens runs in order", async () => {
     const core = new TinyCore();
     const lab = await opened(core);
-    lab.play();
+    lab.player.play();
     await draw(1_000);
     const before = lab.picture?.at_us;
     expect(before).toBeGreaterThan(0);
     let isOpen = false;
-    void lab.open("", ["start 1", "start 2"]);
-    void lab.open("", ["start 3"]).then(() => {
+    void lab.opener.open("", ["start 1", "start 2"]);
+    void lab.opener.open("", ["start 3"]).then(() => {
       isOpen = true;
     });
     const shown = new Set<number | undefined>();
@@ -468,55 +468,55 @@ describe("the lab", () => {
           const [what, n] = command.split(" ");
           switch (what) {
             case "play":
-              lab.play();
+              lab.player.play();
               await draw(160);
-              lab.pause();
+              lab.player.pause();
               break;
             case "step":
-              await lab.stepForward();
+              await lab.player.stepForward();
               break;
             case "chapter":
-              await lab.stepForward({ chapter: true });
+              await lab.player.stepForward({ chapter: true });
               break;
             case "back":
-              lab.stepBack();
+              lab.player.stepBack();
               break;
             case "undo":
-              await lab.undo();
+              await lab.edits.undo();
               break;
             case "redo":
-              await lab.redo();
+              await lab.edits.redo();
               break;
             case "act":
-              await lab.act(`crash ${n}`);
+              await lab.edits.act(`crash ${n}`);
               break;
             case "two":
-              await lab.act(`crash ${n};start ${n}`);
+              await lab.edits.act(`crash ${n};start ${n}`);
               break;
             case "branch":
-              await lab.switchBranch(Number(n));
+              await lab.edits.switchBranch(Number(n));
               break;
             case "seek":
-              lab.seekStory((lab.duration * Number(n)) / 100);
+              lab.player.seekStory((lab.duration * Number(n)) / 100);
               break;
             case "export":
-              await lab.exportAs("zlab");
+              await lab.queries.exportAs("zlab");
               break;
             // The page exports in the background, concurrently with other commands.
             case "beside": {
-              const before = lab.exportAs("zlab");
-              await lab.stepForward();
-              await lab.stepForward();
+              const before = lab.queries.exportAs("zlab");
+              await lab.player.stepForward();
+              await lab.player.stepForward();
               await before;
-              const acted = lab.act(`crash ${n}`);
-              await Promise.all([lab.exportAs("zlab"), acted]);
+              const acted = lab.edits.act(`crash ${n}`);
+              await Promise.all([lab.queries.exportAs("zlab"), acted]);
               break;
             }
             case "end":
-              lab.toEnd();
+              lab.player.toEnd();
               break;
             default:
-              lab.toStart();
+              lab.player.toStart();
           }
           expect(lab.problem).toBeNull();
           expect(lab.status).toBe("ready");
@@ -527,10 +527,10 @@ describe("the lab", () => {
         await settle();
         for (const { id, seen, parent } of lab.lanes) {
           expect(seen).toBeLessThanOrEqual(core.length(id));
-          await lab.switchBranch(id);
+          await lab.edits.switchBranch(id);
           expect(lab.duration).toBeGreaterThanOrEqual(parent?.story ?? 0);
           for (const position of [0, seen >> 1, seen]) {
-            lab.seekPosition(position);
+            lab.player.seekPosition(position);
             expect(lab.picture?.frame).toEqual(core.frames(id)[position]);
           }
         }

@@ -265,7 +265,7 @@ describe("the player", () => {
 
   test("captions the election after the user's crash, and folds what repeats", async () => {
     const { lab, lesson } = await openAt("leader-election/elect-s3");
-    await lab.act("crash 2");
+    await lab.edits.act("crash 2");
     await watch(lesson, lesson.attempt?.sync());
     expect(captions(lab, lesson)).toEqual(
       expect.arrayContaining([
@@ -418,7 +418,7 @@ describe("the player", () => {
     const { lab, lesson } = await openAt("uncommitted/second-view");
     const crash = lab.position + 1;
     await watch(lesson, lesson.next());
-    lab.seekPosition(crash);
+    lab.player.seekPosition(crash);
     const lines = (since?: number) =>
       ruleView(lab, defined(lab.stepPicture), [], ["vote"], undefined, since).listings.flatMap(
         ({ rows }) => rows.filter(({ current }) => current).map(({ id }) => id),
@@ -442,7 +442,7 @@ describe("the player", () => {
 
   test("returns to the same step after the user has changed the run", async () => {
     const { lab, lesson } = await openAt("why-zookeeper/race");
-    await lab.act("c1: crash");
+    await lab.edits.act("c1: crash");
     expect(lesson.mode).toBe("diverged");
     await lesson.next();
     expect([lesson.mode, lab.lanes.length]).toEqual(["question", 1]);
@@ -452,7 +452,7 @@ describe("the player", () => {
     const { lab, lesson } = await openAt("uncommitted/rescue");
     const { attempt } = lesson;
     const act = async (line: string): Promise<unknown[]> => {
-      await lab.act(line);
+      await lab.edits.act(line);
       await watch(lesson, attempt?.sync());
       return [attempt?.outcome?.is, lab.playing];
     };
@@ -472,7 +472,7 @@ describe("the player", () => {
     const { attempt } = lesson;
     for (const reply of lesson.section.replies) reply.back = "start";
     for (const line of ["start 2", "start 3"]) {
-      await lab.act(line);
+      await lab.edits.act(line);
       await watch(lesson, attempt?.sync());
     }
     expect(attempt?.mistake?.line).toBe("start 3");

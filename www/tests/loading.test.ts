@@ -33,7 +33,7 @@ async function expectOnlyStart(open: (lab: Lab) => Promise<unknown>): Promise<vo
       port.send(request);
     },
   });
-  lab.setReducedMotion(true);
+  lab.player.configure({ reducedMotion: true });
 
   await open(lab);
   const start = defined(lab.picture).cursor.position;
@@ -61,9 +61,9 @@ test.each(["election", "lock"] as const)("the lab's example %s", (name) =>
 
 test("a run that is restored after a reload, and an embed at a step", async () => {
   const original = await labAfter("given servers 3", "start all", "run for 1s", "crash 3");
-  const link = defined(await original.exportAs("zlab")).text;
-  original.seekPosition(20);
-  await expectOnlyStart((lab) => lab.openLink(link, original.viewState()));
+  const link = defined(await original.queries.exportAs("zlab")).text;
+  original.player.seekPosition(20);
+  await expectOnlyStart((lab) => lab.opener.openLink(link, original.queries.viewState()));
 
   const parent = { notify: ignore } as unknown as ParentChannel;
   const { options } = parseOptions("");

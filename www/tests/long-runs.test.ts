@@ -24,13 +24,13 @@ afterEach(() => vi.unstubAllGlobals());
 /** Opens an established ensemble that has been idle for long enough to have abridged steps. */
 async function idleLab(servers: number, given = "", port = realPort()): Promise<Lab> {
   const lab = new Lab(port);
-  lab.setByPhase(true);
-  lab.setReading(readingTime);
-  await lab.open(`${SCRIPT_HEADER}\ngiven servers ${servers}\ngiven established\n${given}`, [
+  lab.player.configure({ byPhase: true });
+  lab.player.configure({ readingTime });
+  await lab.opener.open(`${SCRIPT_HEADER}\ngiven servers ${servers}\ngiven established\n${given}`, [
     "c1: connect 1,2,3",
     "c2: connect 2,3",
   ]);
-  while (lab.position < UNABRIDGED_STEPS + 200) await lab.advanceBy(60_000);
+  while (lab.position < UNABRIDGED_STEPS + 200) await lab.player.advanceBy(60_000);
   return lab;
 }
 
@@ -43,7 +43,7 @@ function virtualClock(): (lab: Lab, ms: number) => Promise<void> {
   vi.stubGlobal("requestAnimationFrame", (frame: (now: number) => void) => frames.push(frame));
   vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
   return async (lab, ms) => {
-    lab.play();
+    lab.player.play();
     for (const end = now + ms; lab.playing && now < end; now += 100) {
       for (const frame of frames.splice(0)) frame(now);
       await new Promise((resolve) => setImmediate(resolve));
@@ -116,17 +116,17 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
     const names = Array.from({ length: servers }, (_, index) => String(index + 1));
     for (let action = 0; action < 6; action += 1) {
       // An action in the past forks the run, usually within an idle period.
-      if (dice.below(3) === 0) played.seekPosition(played.position - dice.below(60));
-      await played.act(randomAction(dice, names, ["c1", "c2"]));
+      if (dice.below(3) === 0) played.player.seekPosition(played.position - dice.below(60));
+      await played.edits.act(randomAction(dice, names, ["c1", "c2"]));
       await play(played, dice.below(8_000));
-      await played.advanceBy(dice.one([300, 5_000, 40_000]));
+      await played.player.advanceBy(dice.one([300, 5_000, 40_000]));
     }
 
     const end = played.position;
-    const { text: link } = defined(await played.exportAs("zlab"));
+    const { text: link } = defined(await played.queries.exportAs("zlab"));
     const { record: reference, isSameTrace } = unabridged(link);
     const linked = new Lab(realPort());
-    await linked.openLink(link);
+    await linked.opener.openLink(link);
     expect([isSameTrace, linked.problem, linked.position]).toEqual([true, null, end]);
 
     // The last moments may be superseded by steps that only the labs have simulated.
@@ -141,14 +141,14 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
       expect(timelineOf(recordOf(lab), until)).toEqual(timelineOf(reference, until));
       expect(newsOf(recordOf(lab), kept(lab))).toEqual(newsOf(reference, kept(lab)));
       for (const position of positions) {
-        lab.seekPosition(position);
+        lab.player.seekPosition(position);
         const captions = shownAt(recordOf(lab), position).map(({ caption }) => caption);
         const expected = shownAt(reference, position);
         // Only the caption of a heartbeat has to wait for its frame.
         expect(captions.slice(0, 3)).toEqual(expected.slice(0, 3).map(({ caption }) => caption));
 
-        lab.showHeartbeats = position % 4 === 0;
-        await lab.loadHeartbeats();
+        lab.player.configure({ heartbeats: position % 4 === 0 });
+        await lab.player.loadHeartbeats();
         const shown = shownAt(recordOf(lab), position);
         const compared = lab.showHeartbeats ? DRAWINGS.length : DRAWINGS.length - 1;
         expect(shown.slice(0, compared), `at ${position}`).toEqual(expected.slice(0, compared));
@@ -157,8 +157,8 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
 
     // A link contains the trace hash at its cursor.
     for (const lab of [played, linked]) {
-      lab.seekPosition(defined(positions[0]));
-      expect(unabridged(defined(await lab.exportAs("zlab")).text).isSameTrace).toBe(true);
+      lab.player.seekPosition(defined(positions[0]));
+      expect(unabridged(defined(await lab.queries.exportAs("zlab")).text).isSameTrace).toBe(true);
     }
     played.dispose();
     linked.dispose();
@@ -168,8 +168,8 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
 test("a lab that keeps running plays an idle hour in real time, and keeps few frames", async () => {
   const play = virtualClock();
   const lab = await idleLab(3);
-  lab.keepRunning();
-  lab.setSpeed(4);
+  lab.player.configure({ keepsRunning: true });
+  lab.player.setSpeed(4);
   await play(lab, 10_000);
   expect([lab.playing, lab.idle]).toEqual([true, true]);
   const { at_us } = defined(lab.picture);
@@ -182,20 +182,20 @@ test("a lab that keeps running plays an idle hour in real time, and keeps few fr
   expect(recordOf(lab).frameCount - frameCount).toBeLessThan(500);
   expect(lab.duration - duration).toBeLessThan(5_000);
 
-  await lab.act("crash 3");
+  await lab.edits.act("crash 3");
   expect([lab.playing, lab.idle]).toEqual([true, false]);
   expect(captionOf(defined(lab.picture)).text).toMatch(/S3.* crash/);
 });
 
 test("a step that is not loaded shows no timer as running out", async () => {
   const lab = await idleLab(3);
-  await lab.advanceBy(600_000);
-  lab.seekPosition(lab.position - 1_700);
-  if (!isOmitted(defined(lab.picture).frame)) lab.seekPosition(lab.position - 5);
+  await lab.player.advanceBy(600_000);
+  lab.player.seekPosition(lab.position - 1_700);
+  if (!isOmitted(defined(lab.picture).frame)) lab.player.seekPosition(lab.position - 5);
   const { frame, deadlines } = defined(lab.picture);
   expect([isOmitted(frame), deadlines]).toEqual([true, []]);
 
-  await lab.loadHeartbeats();
+  await lab.player.loadHeartbeats();
   expect(defined(lab.picture).deadlines).not.toEqual([]);
 });
 
@@ -204,12 +204,12 @@ test("messages are not called concurrent if unloaded heartbeats lie between them
   const lastRequest = (): string =>
     defined(recordOf(lab).lives.findLast(({ flight }) => flight.kind === "exists")).flight.id;
   const orderAfter = async (ms: number) => {
-    await lab.act("c1: exists /a");
+    await lab.edits.act("c1: exists /a");
     const first = lastRequest();
-    await lab.advanceBy(ms);
-    await lab.act("c2: exists /a");
+    await lab.player.advanceBy(ms);
+    await lab.edits.act("c2: exists /a");
     lab.select({ kind: "flight", id: first });
-    await lab.loadHeartbeats();
+    await lab.player.loadHeartbeats();
     const messages = new MessageSelection(lab);
     messages.compareWith(lastRequest(), true);
     return messages.order?.order;
@@ -243,7 +243,7 @@ describe("the cost of opening a link", () => {
         }, failed),
     };
     const lab = new Lab(counting);
-    await lab.openLink(link);
+    await lab.opener.openLink(link);
     lab.dispose();
     const steps = length - UNABRIDGED_STEPS;
     return { bytes: bytes / steps, frames: frames / steps };

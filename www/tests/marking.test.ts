@@ -212,7 +212,7 @@ describe("withheld results", () => {
     for (const choice of ["kept", "dropped"]) await lesson.choose(choice);
     await lesson.restoreAnswer("kept");
     await lesson.next();
-    lab.seekPosition(lesson.step.position + 1);
+    lab.player.seekPosition(lesson.step.position + 1);
     lesson.sync();
     expect([lesson.choice, lesson.answer, lesson.mode]).toEqual(["kept", null, "question"]);
     expect(lab.cursor.position).toBe(lesson.step.position);

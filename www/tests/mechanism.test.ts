@@ -172,7 +172,7 @@ describe("deadlines", () => {
 test("no ring runs out during a new leader's first writes", async () => {
   const lab = await labAfter(...STARTED, 'c1: create /a "x"', "run for 3s");
   for (let position = lab.position; position > 0; position -= 1) {
-    lab.seekPosition(position);
+    lab.player.seekPosition(position);
     const { deadlines, at_us, ensemble } = pictureOf(lab);
     if (ensemble?.available) expect(nextDeadline(deadlines, at_us), `${position}`).toBeUndefined();
   }
@@ -183,7 +183,7 @@ test("a write keeps its value on its way through a follower", async () => {
   const values = [];
   for (const phase of ["create", "REQUEST", "PROPOSAL", "COMMIT"]) {
     const flying = () => pictureOf(lab).flights.find(({ flight }) => flight.kind === phase)?.flight;
-    while (!flying()) await lab.stepForward();
+    while (!flying()) await lab.player.stepForward();
     const flight = flying();
     values.push(flight && writtenValue(flight, pictureOf(lab).servers));
   }
@@ -195,13 +195,13 @@ test("a write creates its znode, changes its color, and has five phases in order
   const values = [];
   for (let count = 0; count < 2; count += 1) {
     // The reply to this read is not the write's.
-    await lab.act("c1: exists /");
+    await lab.edits.act("c1: exists /");
     const picture = pictureOf(lab);
     for (const line of picture.clients.flatMap((client) => writeLines(client, "/a b", picture)))
-      expect(await lab.act(line), line).toBe(true);
+      expect(await lab.edits.act(line), line).toBe(true);
     const phases = phasesOf(lab, lab.position);
     expect([...phases.keys()]).toEqual(["request", "proposal", "ack", "commit", "reply"]);
-    lab.seekPosition(phases.get("reply") ?? 0);
+    lab.player.seekPosition(phases.get("reply") ?? 0);
     values.push(pictureOf(lab).data.committed.get("/a b")?.data);
   }
   expect(values).toEqual(["cyan", "pink"]);

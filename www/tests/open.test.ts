@@ -13,7 +13,7 @@ let lab: Lab;
 beforeAll(loadCore);
 beforeEach(() => {
   lab = new Lab(realPort());
-  lab.setReducedMotion(true);
+  lab.player.configure({ reducedMotion: true });
 });
 
 const open = (source: string | File): ReturnType<typeof openRun> =>
@@ -22,8 +22,8 @@ const file = (content: BlobPart): File => new File([content], "run");
 
 async function exampleLink(): Promise<string> {
   const { script, actions } = ensembleSetup();
-  await lab.open(script, actions);
-  return (await lab.exportAs("zlab"))?.text ?? "";
+  await lab.opener.open(script, actions);
+  return (await lab.queries.exportAs("zlab"))?.text ?? "";
 }
 
 test("a script opens at its start, and its steps remain after an action", async () => {
@@ -36,12 +36,12 @@ test("a script opens at its start, and its steps remain after an action", async 
     ),
   ).toBe(true);
   expect([lab.cursor.position, lab.duration, lab.marks]).toEqual([0, 0, []]);
-  for (let count = 0; count < 5; count += 1) await lab.stepForward();
-  expect(await lab.act("crash 3")).toBe(true);
+  for (let count = 0; count < 5; count += 1) await lab.player.stepForward();
+  expect(await lab.edits.act("crash 3")).toBe(true);
   expect(lab.cursor.branch).toBe(1);
-  await lab.switchBranch(0);
+  await lab.edits.switchBranch(0);
   for (let count = 0; count < 400 && !lab.picture?.broken.length; count += 1)
-    await lab.stepForward();
+    await lab.player.stepForward();
   expect(lab.picture?.broken.map(({ invariant }) => invariant)).toEqual(["L3"]);
 });
 
@@ -79,10 +79,10 @@ function savedForms(text: string): BlobPart[] {
 
 async function traceOf(content: BlobPart): Promise<string | undefined> {
   expect(await open(file(content))).toBe(true);
-  lab.seekPosition(0);
-  await lab.reach(lab.preparedSteps);
-  lab.seekPosition(lab.preparedSteps);
-  return (await lab.exportAs("zlab"))?.text;
+  lab.player.seekPosition(0);
+  await lab.player.reach(lab.preparedSteps);
+  lab.player.seekPosition(lab.preparedSteps);
+  return (await lab.queries.exportAs("zlab"))?.text;
 }
 
 const scriptWith = (value: string): string =>
@@ -122,13 +122,13 @@ test("a zoo.cfg gives the same scenario however it was saved", async () => {
 test("the comments of a script survive an action, a reload and another run", async () => {
   const script = "# Fail-over\ngiven established\ncrash 3 # the leader\n";
   await open(script);
-  await lab.stepForward();
-  await lab.act("start 3");
-  const [link, view] = [(await lab.exportAs("zlab"))?.text ?? "", lab.viewState()];
+  await lab.player.stepForward();
+  await lab.edits.act("start 3");
+  const [link, view] = [(await lab.queries.exportAs("zlab"))?.text ?? "", lab.queries.viewState()];
   lab = new Lab(realPort());
-  await lab.openLink(link, view);
+  await lab.opener.openLink(link, view);
   await exampleLink();
-  await lab.openPreviousRun();
+  await lab.opener.openPreviousRun();
   expect(await runScript(lab, false)).toMatchObject({ script: `${script}start 3\n`, exact: true });
 });
 

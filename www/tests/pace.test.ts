@@ -15,9 +15,9 @@ test.each(LANGUAGES)(
   async (language) => {
     await setLanguage(language);
     const lab = new Lab(realPort());
-    await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+    await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
     let pausesMs = 0;
-    while (lab.picture?.frame.mark !== "established" && (await lab.stepForward())) {
+    while (lab.picture?.frame.mark !== "established" && (await lab.player.stepForward())) {
       const { picture } = lab;
       if (picture?.moment?.position === lab.cursor.position) pausesMs += readingTime(picture);
     }

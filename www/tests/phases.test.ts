@@ -25,11 +25,15 @@ afterEach(async () => {
 /** Opens an ensemble with a client at S1 and performs actions. A number advances by that many ms. */
 async function prepare(servers: number, steps: (string | number)[]): Promise<Lab> {
   const lab = new Lab(realPort());
-  lab.setByPhase(true);
-  lab.setReading(readingTime);
-  await lab.open(`${SCRIPT_HEADER}\ngiven servers ${servers}\ngiven established\ngiven delay 10ms`);
+  lab.player.configure({ byPhase: true });
+  lab.player.configure({ readingTime });
+  await lab.opener.open(
+    `${SCRIPT_HEADER}\ngiven servers ${servers}\ngiven established\ngiven delay 10ms`,
+  );
   for (const step of ["c1: connect 1 timeout 40s", 500, ...steps]) {
-    const done = await (typeof step === "number" ? lab.advanceBy(step) : lab.act(step));
+    const done = await (typeof step === "number"
+      ? lab.player.advanceBy(step)
+      : lab.edits.act(step));
     expect(done, `${step}: ${lab.problem?.message}`).toBe(true);
   }
   return lab;
@@ -40,7 +44,7 @@ const caption = (lab: Lab) => captionOf(defined(lab.picture)).text;
 /** Plays on a virtual clock until playback rests. Returns each caption and when it appeared. */
 async function play(lab: Lab) {
   const captions: { text: string; ms: number }[] = [];
-  lab.play();
+  lab.player.play();
   for (let ms = 0; lab.playing && ms < 120_000; ms += FRAME_MS) {
     for (const frame of frames.splice(0)) frame(ms);
     await new Promise((resolve) => setImmediate(resolve));
@@ -96,12 +100,12 @@ test.each([
 test("a long step goes by phases, and Step and the setting give every message", async () => {
   const lab = await prepare(3, ["crash 3"]);
   const { position } = lab;
-  for (let count = 0; count < 2; count += 1) await lab.stepForward({ chapter: true });
+  for (let count = 0; count < 2; count += 1) await lab.player.stepForward({ chapter: true });
   expect(caption(lab)).toMatch(/^S2 wins the election/);
-  lab.stepBack();
+  lab.player.stepBack();
   expect(lab.picture?.summary).toBeUndefined();
-  lab.seekPosition(position);
-  lab.setByPhase(false);
+  lab.player.seekPosition(position);
+  lab.player.configure({ byPhase: false });
   expect((await play(lab)).length).toBeGreaterThan(15);
 });
 

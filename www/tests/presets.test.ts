@@ -21,7 +21,7 @@ beforeAll(loadCore);
 
 function newLab(): { lab: Lab; launcher: Launcher } {
   const lab = new Lab(realPort());
-  lab.setReducedMotion(true);
+  lab.player.configure({ reducedMotion: true });
   return { lab, launcher: new Launcher(lab, false) };
 }
 
@@ -39,10 +39,12 @@ test("every new run uses the revision of the server, and its link records it", a
   const { lab } = newLab();
   const setups = [ensembleSetup(), bugSetup("M01"), ...Object.values(EXAMPLES), ...TEMPLATES];
   for (const { script } of setups) {
-    expect(await lab.openPlayed(script)).toBe(true);
-    const link = await lab.exportAs("zlab");
-    expect(await lab.openLink(link?.text ?? "")).toBe(true);
-    expect((await lab.exportAs("script"))?.text).toContain(`\ngiven revision ${REVISION}\n`);
+    expect(await lab.opener.openPlayed(script)).toBe(true);
+    const link = await lab.queries.exportAs("zlab");
+    expect(await lab.opener.openLink(link?.text ?? "")).toBe(true);
+    expect((await lab.queries.exportAs("script"))?.text).toContain(
+      `\ngiven revision ${REVISION}\n`,
+    );
   }
 });
 
@@ -68,7 +70,7 @@ test.each([
 test.each(EXAMPLE_NAMES)("the example %s runs without an error", async (name) => {
   const { lab, launcher } = newLab();
   await launcher.startExample(name);
-  await lab.runUntilQuiet();
+  await lab.player.runUntilQuiet();
   expect(lab.problem).toBeNull();
   const clients = lab.picture?.clients ?? [];
   if (name === "write") expect(clients[0]?.done).toMatchObject([{ op: "create", result: "OK" }]);

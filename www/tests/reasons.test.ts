@@ -78,7 +78,7 @@ test("an ephemeral znode hangs on its session until the deletion commits", async
 test("only the votes of a finished election have an age", async () => {
   const lab = await labAfter(...STARTED, "crash 3", "advance 2s", "start 3");
   const [drawn, compared] = [new Set<string>(), new Set<string>()];
-  while (!pictureOf(lab).servers[2]?.up?.leader && (await lab.stepForward())) {
+  while (!pictureOf(lab).servers[2]?.up?.leader && (await lab.player.stepForward())) {
     const picture = pictureOf(lab);
     for (const { message, piece } of placeMessages(sceneOf(picture), picture.flights, {
       selected: null,

@@ -6,7 +6,7 @@ import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
 import { setLanguage } from "../src/i18n/t.svelte";
 import { actionLabel } from "../src/lab/timeline/action-label";
-import { RecordedLab } from "../src/real/live/recording/recorded-lab.svelte";
+import { createRecordedLab, type RecordedLab } from "../src/real/live/recording/recorded-lab";
 import { windowAround, WINDOW_STEPS } from "../src/real/live/recording/long-recording-window";
 import { markerText } from "../src/real/live/recording/wording";
 import { loadCore, realPort } from "./support/real";
@@ -42,13 +42,13 @@ const head = standalone.subarray(
 const long = Buffer.concat([head, steps(101_000), mark("<b>end</b>")]);
 
 const follow = (lab: RecordedLab, bytes: Buffer): Promise<void> =>
-  lab.follow("a", async function* (from) {
+  lab.backend.follow("a", async function* (from) {
     yield new Uint8Array(bytes.subarray(from));
   });
 
-async function open(file: Blob, destination?: Parameters<RecordedLab["openFile"]>[2]) {
-  const lab = new RecordedLab(realPort());
-  expect(await lab.openFile(file, undefined, destination)).toBe(true);
+async function open(file: Blob, destination?: Parameters<RecordedLab["backend"]["openFile"]>[2]) {
+  const lab = createRecordedLab(realPort());
+  expect(await lab.backend.openFile(file, undefined, destination)).toBe(true);
   return lab;
 }
 
@@ -57,7 +57,7 @@ beforeAll(loadCore);
 test("a race opens at its two requests, with the session names of the report", async () => {
   const file = await readFile(new URL("../../sim/tests/recordings/race.zrec", import.meta.url));
   const lab = await open(new Blob([file]));
-  const here = lab.markers.filter(({ step }) => step === lab.position);
+  const here = lab.backend.markers.filter(({ step }) => step === lab.position);
   expect(here.map(({ kind, name, text }) => [kind, name, text])).toEqual([
     ["race", "C", "C's setData /flag → B's setData /flag"],
   ]);
@@ -69,14 +69,14 @@ test("a race opens at its two requests, with the session names of the report", a
     "block B–S1",
   ]);
 
-  expect(await lab.simulateFromHere()).toBe(true);
-  const saved = await open((await lab.save()).file);
-  expect([saved.mode, names(saved)]).toEqual(["simulated", ["a", "b", "c"]]);
+  expect(await lab.backend.simulateFromHere()).toBe(true);
+  const saved = await open((await lab.backend.save()).file);
+  expect([saved.backend.mode, names(saved)]).toEqual(["simulated", ["a", "b", "c"]]);
 });
 
 test("the messages of a race are named in the reader's language", async () => {
   const file = await readFile(new URL("../../sim/tests/recordings/race.zrec", import.meta.url));
-  const { markers } = await open(new Blob([file]));
+  const { markers } = (await open(new Blob([file]))).backend;
   await setLanguage("zh-CN");
   onTestFinished(() => setLanguage("en"));
   expect(markers.map((marker) => markerText(marker))).toEqual([
@@ -112,13 +112,17 @@ test("a window contains its step, and is as long as the recording allows", () =>
 });
 
 test("a long live recording shows its newest steps", { timeout: TIMEOUT_MS }, async () => {
-  const lab = new RecordedLab(realPort());
+  const lab = createRecordedLab(realPort());
   await follow(lab, long);
-  lab.backToNow();
-  expect([lab.stop, lab.steps, lab.position]).toEqual([null, WINDOW_STEPS, WINDOW_STEPS]);
+  lab.backend.backToNow();
+  expect([lab.backend.stop, lab.backend.steps, lab.position]).toEqual([
+    null,
+    WINDOW_STEPS,
+    WINDOW_STEPS,
+  ]);
   await vi.waitFor(
     () =>
-      expect(lab.replay.ticks).toEqual([
+      expect(lab.backend.ticks).toEqual([
         { position: WINDOW_STEPS, label: "<b>end</b>", isFault: false },
       ]),
     TIMEOUT_MS,
@@ -128,29 +132,40 @@ test("a long live recording shows its newest steps", { timeout: TIMEOUT_MS }, as
 test.runIf(SLOW)("a long file opens at any of its parts", { timeout: TIMEOUT_MS }, async () => {
   const file = new Blob([long]);
   const first = await open(file);
-  const { summary } = first;
-  expect([first.firstStep, first.position, first.stop?.reason]).toEqual([
+  const { summary } = first.backend;
+  expect([first.backend.firstStep, first.position, first.backend.stop?.reason]).toEqual([
     0,
-    first.markers[0]?.step,
+    first.backend.markers[0]?.step,
     "end",
   ]);
   if (!summary) return expect.unreachable();
   const middle = await open(file, { summary, step: 50_000, host: null });
-  expect(middle.firstStep + middle.position).toBe(50_000);
-  await middle.act("crash all");
-  const saved = await open((await middle.save()).file);
-  expect([saved.firstStep, saved.cursor]).toEqual([middle.firstStep, middle.cursor]);
+  expect(middle.backend.firstStep + middle.position).toBe(50_000);
+  await middle.edits.act("crash all");
+  const saved = await open((await middle.backend.save()).file);
+  expect([saved.backend.firstStep, saved.cursor]).toEqual([
+    middle.backend.firstStep,
+    middle.cursor,
+  ]);
 });
 
 test.runIf(SLOW)("a full window waits for its branches", { timeout: TIMEOUT_MS }, async () => {
-  const lab = new RecordedLab(realPort());
+  const lab = createRecordedLab(realPort());
   await follow(lab, Buffer.concat([head, steps(100)]));
-  await lab.showStep(50);
-  await lab.simulateFromHere();
+  await lab.backend.showStep(50);
+  await lab.backend.simulateFromHere();
   const reading = follow(lab, long);
-  await vi.waitUntil(() => lab.waitsWith === "window", TIMEOUT_MS);
-  expect([lab.mode, lab.firstStep, lab.stop]).toEqual(["simulated", 0, null]);
-  lab.backToNow();
+  await vi.waitUntil(() => lab.backend.waitsWith === "window", TIMEOUT_MS);
+  expect([lab.backend.mode, lab.backend.firstStep, lab.backend.stop]).toEqual([
+    "simulated",
+    0,
+    null,
+  ]);
+  lab.backend.backToNow();
   await reading;
-  expect([lab.mode, lab.hasBranches, lab.steps]).toEqual(["present", false, WINDOW_STEPS]);
+  expect([lab.backend.mode, lab.backend.hasBranches, lab.backend.steps]).toEqual([
+    "present",
+    false,
+    WINDOW_STEPS,
+  ]);
 });

@@ -69,20 +69,20 @@ async function narrationUntilNotified(address: string): Promise<string[][]> {
   await open(address);
   const steps: string[][] = [];
   while (!steps.at(-1)?.includes("notified.data") && lab.cursor.position < lab.preparedSteps) {
-    if (!(await lab.stepForward())) break;
+    if (!(await lab.player.stepForward())) break;
     steps.push(lab.picture?.frame.narration.map(({ key }) => key) ?? []);
   }
   return steps;
 }
 
 test("a scenario about clients skips replication, unless heartbeats are shown", async () => {
-  lab.showHeartbeats = false;
+  lab.player.configure({ heartbeats: false });
   const steps = await narrationUntilNotified("#/scenario/one-time-watch");
   expect(steps.flat()).toContain("notified.data");
   expect(steps.flat().filter((kind) => /^(proposed|acked|committed)/.test(kind))).toEqual([]);
-  lab.showHeartbeats = true;
+  lab.player.configure({ heartbeats: true });
   expect((await narrationUntilNotified("#/scenario/one-time-watch")).flat()).toContain("proposed");
-  lab.showHeartbeats = false;
+  lab.player.configure({ heartbeats: false });
   expect((await narrationUntilNotified("#/scenario/stale-read")).flat()).toContain("proposed");
 });
 
@@ -172,7 +172,7 @@ test.each([
 test.each(ENTRIES)("the index finds $key in $scenario", async (entry) => {
   const opened = await open(addressOf(entry));
   expect(opened?.entry, lab.problem?.message).toBe(entry);
-  lab.showHeartbeats = opened?.quiet === true;
+  lab.player.configure({ heartbeats: opened?.quiet === true });
   expect(Object.values(describeEntry(entry))).not.toContain("");
   const { picture, selection } = lab;
   expect([picture?.broken, lab.bugs]).toEqual([[], []]);

@@ -139,12 +139,12 @@ test("a student can finish a begun item whose questions have not changed", () =>
 
 test("the lab says that a link or script was rerun, but not for its new link", async () => {
   const lab = new Lab(realPort());
-  expect(await lab.openPlayed(read("withheld-vote.txt"))).toBe(true);
+  expect(await lab.opener.openPlayed(read("withheld-vote.txt"))).toBe(true);
   expect(lab.problem?.kind).toBe("rerun");
-  expect(await lab.openLink(defined(findRunLinks(read("deleted-rules.txt"))[0]))).toBe(true);
+  expect(await lab.opener.openLink(defined(findRunLinks(read("deleted-rules.txt"))[0]))).toBe(true);
   expect([lab.problem?.kind, lab.cursor.branch]).toEqual(["rerun", 2]);
   expect(JSON.stringify(lab.frameAt(0)?.narration)).not.toContain("rerun");
-  expect(await lab.openLink(defined(await lab.exportAs("zlab")).text)).toBe(true);
+  expect(await lab.opener.openLink(defined(await lab.queries.exportAs("zlab")).text)).toBe(true);
   expect(lab.problem).toBeNull();
   lab.dispose();
 });

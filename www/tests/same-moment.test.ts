@@ -35,7 +35,7 @@ class Page {
   readonly lab = new Lab(realPort(this.core));
 
   constructor(heartbeats: boolean) {
-    this.lab.showHeartbeats = heartbeats;
+    this.lab.player.configure({ heartbeats });
   }
 
   /** The picture, and a hash of the simulator's server states at the cursor. */
@@ -98,16 +98,16 @@ const untimed = ({ hash, picture }: Sight) => ({
 
 const WAYS: Record<string, (lab: Lab, to: Cursor, dice: Dice) => Promise<void> | void> = {
   "step back"(lab, { position }) {
-    lab.toEnd();
-    while (lab.cursor.position > position || lab.cursor.fraction > 0) lab.stepBack();
+    lab.player.toEnd();
+    while (lab.cursor.position > position || lab.cursor.fraction > 0) lab.player.stepBack();
   },
   scrub(lab, to, dice) {
-    lab.seekStory(dice.share() * lab.duration);
-    lab.seekStory(lab.recording?.story.of(to) ?? 0);
+    lab.player.seekStory(dice.share() * lab.duration);
+    lab.player.seekStory(lab.recording?.story.of(to) ?? 0);
   },
   async replay(lab, { position }) {
-    lab.toStart();
-    while (lab.cursor.position < position) expect(await lab.stepForward()).toBe(true);
+    lab.player.toStart();
+    while (lab.cursor.position < position) expect(await lab.player.stepForward()).toBe(true);
   },
 };
 
@@ -121,7 +121,7 @@ test.each(SEEDS)(
     expect(await begin(lab, dice)).toBe(true);
     const seen: Sight[] = [];
     while (seen.length < MOMENTS) {
-      for (let steps = 1 + dice.below(16); steps > 0; steps -= 1) await lab.stepForward();
+      for (let steps = 1 + dice.below(16); steps > 0; steps -= 1) await lab.player.stepForward();
       seen.push(await page.look());
       await wander(lab, dice);
     }
@@ -132,10 +132,10 @@ test.each(SEEDS)(
       let again: Sight | undefined;
       for (const [way, go] of Object.entries(WAYS)) {
         // Start from another position, in the simulator too.
-        await lab.switchBranch(dice.one(lab.lanes).id);
-        lab.seekStory(dice.share() * lab.duration);
+        await lab.edits.switchBranch(dice.one(lab.lanes).id);
+        lab.player.seekStory(dice.share() * lab.duration);
         await page.look();
-        await lab.switchBranch(cursor.branch);
+        await lab.edits.switchBranch(cursor.branch);
         await go(lab, cursor, dice);
         const now = await page.look();
         if (again) expect(now, `${way} to ${where}`).toEqual(again);
@@ -145,7 +145,7 @@ test.each(SEEDS)(
 
       const other = new Page(heartbeats);
       expect(
-        await other.lab.openLink((await lab.exportAs("zlab"))?.text ?? ""),
+        await other.lab.opener.openLink((await lab.queries.exportAs("zlab"))?.text ?? ""),
         `link to ${where}`,
       ).toBe(true);
       // A different trace hash would be reported as a problem.
@@ -161,12 +161,12 @@ test.each(SEEDS)(
 test("an export during an open returns the new run", async () => {
   const page = new Page(false);
   const { lab } = page;
-  await lab.open(`${SCRIPT_HEADER}\ngiven servers 3\n`, ["start 1", "start 2"]);
-  for (let steps = 0; steps < 10; steps += 1) await lab.stepForward();
-  const opening = lab.open(`${SCRIPT_HEADER}\ngiven servers 5\n`);
-  const early = await lab.exportAs("zlab");
+  await lab.opener.open(`${SCRIPT_HEADER}\ngiven servers 3\n`, ["start 1", "start 2"]);
+  for (let steps = 0; steps < 10; steps += 1) await lab.player.stepForward();
+  const opening = lab.opener.open(`${SCRIPT_HEADER}\ngiven servers 5\n`);
+  const early = await lab.queries.exportAs("zlab");
   expect([await opening, lab.problem]).toEqual([true, null]);
   expect(early?.text).toMatch(/z1\./);
-  expect(early).toEqual(await lab.exportAs("zlab"));
+  expect(early).toEqual(await lab.queries.exportAs("zlab"));
   await page.close();
 });

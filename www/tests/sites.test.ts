@@ -78,7 +78,7 @@ test("a site is lost, partitioned and restored with one line each", async () => 
     const effect = offered().find((action) => action.id === id)?.effect;
     const lines = effect && "lines" in effect ? effect.lines : [];
     expect(lines).toHaveLength(1);
-    expect(await lab.act(lines.join())).toBe(true);
+    expect(await lab.edits.act(lines.join())).toBe(true);
     return offered().map((action) => action.id);
   };
   expect(await perform("loseSite")).toEqual(["restoreSite", "partitionSite"]);
@@ -97,8 +97,8 @@ test.each([
   ["pause 1 for 8s", /^$/],
 ])("the outage after `%s`", async (line, label) => {
   const lab = await labAfter(...SERVING);
-  await lab.act(line);
-  await lab.runUntilQuiet();
+  await lab.edits.act(line);
+  await lab.player.runUntilQuiet();
   expect(pictureOf(lab).faults?.ends).toBeUndefined();
   expect(lab.outages.map((outage) => outageLabels(outage)[0]).join("|")).toMatch(label);
 });

@@ -13,8 +13,8 @@ beforeAll(loadCore);
 
 async function elected(): Promise<{ lab: Lab; all: Span }> {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
-  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
+  await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();
   if (!lab.recording) throw new Error("it is open");
   const { record, story } = lab.recording;
   return { lab, all: spanOf(record, story, 0, lab.duration, false) };
@@ -86,8 +86,8 @@ test("labels keep a minimum distance, and later labels do not affect earlier one
 
 test.each([["", false], ["given bug M32\n", true]])("an ACK is sent before the disk write ends only with a bug: %j", async (bug, isEarly) => {
   const lab = new Lab(realPort());
-  await lab.open(scriptOf(DEFAULT) + bug, actionsOf(DEFAULT));
-  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
+  await lab.opener.open(scriptOf(DEFAULT) + bug, actionsOf(DEFAULT));
+  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();
   const { lines, arrows } = spanOf(lab.recording!.record, lab.recording!.story, 0, lab.duration, false);
   const ack = arrows.findLast(({ flight }) => flight.kind === "ACK" && flight.from === "s1");
   const write = lines[0]?.writes.at(-1);

@@ -61,14 +61,14 @@ test("durations keep two significant digits", () => {
 test("a failover shows its phases, outage and cause, but only once they have been played", async () => {
   const lab = await labAfter(...SERVING);
   const labels = () => annotationsOf(lab, pictureOf(lab)).flatMap(({ label }) => label || []);
-  await lab.act("pause 3");
+  await lab.edits.act("pause 3");
   expect(labels().at(-1)).toBe("Pause S3");
   expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-2)).toEqual([
     "Broadcast · epoch 1",
     "Leader silent",
   ]);
   expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual(["Outage"]);
-  await lab.runUntilQuiet();
+  await lab.player.runUntilQuiet();
   expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-3)).toEqual([
     "Election",
     "Sync",
@@ -101,28 +101,30 @@ test("an outage and “No quorum” cover exactly the steps for which the simula
 test("a branch is named after the action that created it, or the first one after Undo", async () => {
   const lab = await labAfter(...SERVING);
   const names = () => lab.lanes.map((branch) => branchName(branch, lab.picture));
-  await lab.act("c1: pause");
-  await lab.undo();
+  await lab.edits.act("c1: pause");
+  await lab.edits.undo();
   expect(names()).toEqual(["Original run", "Undo: pause C1"]);
-  await lab.act("crash 1");
-  await lab.runUntilQuiet();
+  await lab.edits.act("crash 1");
+  await lab.player.runUntilQuiet();
   expect(names()).toEqual(["Original run", "Crash S1"]);
-  lab.stepBack();
-  await lab.act("partition 2 from 1,3");
+  lab.player.stepBack();
+  await lab.edits.act("partition 2 from 1,3");
   expect(names()[2]).toBe("Partition S2");
-  lab.nameBranch(1, "mine");
+  lab.edits.nameBranch(1, "mine");
   expect(names()[1]).toBe("mine");
 });
 
 test("a branch of a link is not named after one link of its partition", async () => {
   const lab = await labAfter(...SERVING);
-  lab.stepBack();
-  await lab.act("partition 2 from 1,3");
-  await lab.switchBranch(0);
-  expect(await lab.openLink((await lab.exportAs("zlab"))?.text.trim() ?? "")).toBe(true);
+  lab.player.stepBack();
+  await lab.edits.act("partition 2 from 1,3");
+  await lab.edits.switchBranch(0);
+  expect(await lab.opener.openLink((await lab.queries.exportAs("zlab"))?.text.trim() ?? "")).toBe(
+    true,
+  );
   const names = () => lab.lanes.map((branch) => branchName(branch, lab.picture));
   expect(names()).toEqual(["Original run", "Partition"]);
-  await lab.switchBranch(1);
+  await lab.edits.switchBranch(1);
   expect(names()).toEqual(["Original run", "Partition S2"]);
 });
 

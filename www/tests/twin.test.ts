@@ -16,7 +16,7 @@ import { loadCore, realPort } from "./support/real";
 beforeAll(loadCore);
 
 const twinOf = async (lab: Lab, variant?: Variant): Promise<TwinRun> => {
-  const { given, chosen } = parseSchedule(defined(await lab.exportAs("schedule")).text);
+  const { given, chosen } = parseSchedule(defined(await lab.queries.exportAs("schedule")).text);
   const twin = await TwinRun.open(spareCore(realPort()), {
     given: variant ? varied(given, variant) : given,
     chosen,
@@ -34,46 +34,46 @@ const brokenIn = (record: BranchRecord): string[] =>
 
 const watched = async (bug: Bug): Promise<Lab> => {
   const lab = new Lab(realPort());
-  expect(await lab.openPlayed(defined(scriptOfBug(bug)))).toBe(true);
-  await lab.loadBranch(0);
-  await lab.reach(defined(lab.recording).record.length);
+  expect(await lab.opener.openPlayed(defined(scriptOfBug(bug)))).toBe(true);
+  await lab.queries.loadBranch(0);
+  await lab.player.reach(defined(lab.recording).record.length);
   return lab;
 };
 
 /** A branch on which votes are reordered and held, and the leader crashes between two steps. */
 const handled = async (port = realPort()): Promise<Lab> => {
   const lab = new Lab(port);
-  await lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   const votes = () =>
     defined(lab.picture)
       .flights.map(({ flight }) => flight)
       .filter(({ kind }) => kind === "NOTIFICATION");
-  while (votes().length < 3) await lab.stepForward();
-  await lab.stepForward();
-  lab.stepBack();
+  while (votes().length < 3) await lab.player.stepForward();
+  await lab.player.stepForward();
+  lab.player.stepBack();
   const [first, ...others] = votes();
   for (const step of [`hold ${defined(first).id}`, `deliver ${defined(others.at(-1)).id}`])
-    expect(await lab.step(step)).toBe(true);
-  await lab.stepForward();
-  expect(await lab.step(`release ${defined(first).lane}`)).toBe(true);
-  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.stepForward();
-  lab.seekStory(lab.storyNow - 100);
-  expect(await lab.act("crash 3")).toBe(true);
+    expect(await lab.edits.step(step)).toBe(true);
+  await lab.player.stepForward();
+  expect(await lab.edits.step(`release ${defined(first).lane}`)).toBe(true);
+  while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();
+  lab.player.seekStory(lab.storyNow - 100);
+  expect(await lab.edits.act("crash 3")).toBe(true);
   return lab;
 };
 
 test("equal settings give an equal run, also as it grows", async () => {
   const lab = await handled();
-  while (defined(lab.picture).flights.every(({ lost }) => lost)) await lab.stepForward();
+  while (defined(lab.picture).flights.every(({ lost }) => lost)) await lab.player.stepForward();
   expect(
-    await lab.step(
+    await lab.edits.step(
       `retime ${defined(lab.picture?.flights.find(({ lost }) => !lost)).flight.id} 70000`,
     ),
   ).toBe(true);
-  expect(await lab.act("chaos seed 1 every 1s times 3")).toBe(true);
+  expect(await lab.edits.act("chaos seed 1 every 1s times 3")).toBe(true);
   const twin = await twinOf(lab);
   const { record } = defined(lab.recording);
-  expect(await lab.reach(record.length + 50)).toBe(true);
+  expect(await lab.player.reach(record.length + 50)).toBe(true);
   await twin.follow(record);
   expect(stepsOf(twin.record)).toEqual(stepsOf(record));
   expect([lab.cursor.branch, twin.missed]).toEqual([2, []]);
@@ -123,7 +123,9 @@ test("a run is rebuilt with its branches and cursor after the simulator fails", 
   fail("unreachable");
   const again = new Lab(realPort());
   expect(
-    await again.openLink(await rescue(defined(lab.journal), lab.cursor, spareCore(realPort()))),
+    await again.opener.openLink(
+      await rescue(defined(lab.journal), lab.cursor, spareCore(realPort())),
+    ),
   ).toBe(true);
   expect([again.problem, again.cursor, again.lanes.length, again.picture?.servers]).toEqual([
     null,
@@ -139,7 +141,7 @@ const FOUND =
 
 test("a counterexample differs from the correct protocol only at its violation", async () => {
   const lab = new Lab(realPort());
-  await lab.openLink(FOUND);
+  await lab.opener.openLink(FOUND);
   const { record } = defined(lab.recording);
   const same = await twinOf(lab);
   expect(stepsOf(same.record)).toEqual(stepsOf(record));

@@ -58,7 +58,7 @@ async function playAttempt(
     if (offer ? !offers.has(offer) : move === "wait" && wait_us === 0) {
       throw new Error(`"${move}": the task has no such button`);
     }
-    if (!offer && move !== "wait") await lab.act(move);
+    if (!offer && move !== "wait") await lab.edits.act(move);
     const turn = offer ? attempt.offer(offer) : move === "wait" ? attempt.wait() : attempt.sync();
     await withoutPlayback(player, turn);
     if (lab.problem) throw new Error(`"${move}": ${lab.problem.message}`);
@@ -74,7 +74,7 @@ async function playAttempt(
 /** The script's solution must reach the goal without meeting any of the task's conditions. */
 async function solutionDefects(lab: LabApi, lesson: LessonContent, task: Task): Promise<string[]> {
   const { link = "", steps = 0 } = lesson.runs.get(task.run) ?? {};
-  await lab.openPrepared(link, task.position);
+  await lab.opener.openPrepared(link, task.position);
   const changes = await lab.queries.judge({
     task: task.name,
     start: task.position,

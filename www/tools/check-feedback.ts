@@ -35,7 +35,7 @@ export async function variantDefects(
     for (const reply of sectionOf(texts.en, question.name)?.replies ?? []) {
       if (reply.kind !== "show") continue;
       const { setup } = variantOf(runs.get(question.run)?.script ?? "", question, reply);
-      const answer = (await lab.openPlayed(setup, Infinity))
+      const answer = (await lab.opener.openPlayed(setup, Infinity))
         ? await lab.queries.predict(question.line, {
             branch: LESSON_BRANCH,
             position: lab.preparedSteps,

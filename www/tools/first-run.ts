@@ -42,13 +42,13 @@ async function record(core: string, open: (lab: Lab) => Promise<boolean>): Promi
 }
 
 export const firstRun = (core: string): Promise<Known[]> =>
-  record(core, (lab) => lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT)));
+  record(core, (lab) => lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT)));
 
 export const frontDoor = (core: string): Promise<Known[]> =>
-  record(core, (lab) => lab.openPlayed(DOOR_SCRIPT, Infinity));
+  record(core, (lab) => lab.opener.openPlayed(DOOR_SCRIPT, Infinity));
 
 export async function firstStep(core: string, lesson: string): Promise<Known[]> {
   const { steps, runs } = lessonOf(await readLessonFiles(lesson));
   const { run = "", position = 0 } = steps[0] ?? {};
-  return record(core, (lab) => lab.openPrepared(runs.get(run)?.link ?? "", position));
+  return record(core, (lab) => lab.opener.openPrepared(runs.get(run)?.link ?? "", position));
 }

@@ -16,10 +16,10 @@ const crowd = (tab: Tab, servers: number, messages: number): Promise<number> =>
       const clients = ["c1", "c2", "c3"];
       const until = async (holds: () => boolean | undefined): Promise<void> => {
         while (!holds())
-          if (!(await lab.stepForward()) || lab.cursor.position > 20_000)
+          if (!(await lab.player.stepForward()) || lab.cursor.position > 20_000)
             throw new Error("the stage does not fill");
       };
-      await lab.open(
+      await lab.opener.open(
         `zablab script 1\ngiven revision 4\ngiven servers ${servers}\ngiven delay 150ms\ngiven jitter 40ms\n`,
         [
           "start all",
@@ -29,7 +29,7 @@ const crowd = (tab: Tab, servers: number, messages: number): Promise<number> =>
       await until(() => lab.picture?.clients.every(({ state }) => state === "Connected"));
       const writes = Math.ceil((1.1 * messages) / (servers - 1) / clients.length);
       for (const client of clients)
-        await lab.act(`${client}: create /${client} sequential times ${writes}`);
+        await lab.edits.act(`${client}: create /${client} sequential times ${writes}`);
       await until(() => (lab.picture?.flights.length ?? 0) >= messages);
       return lab.cursor.position;
     },
@@ -41,10 +41,10 @@ const election = (tab: Tab, servers: number, revision = 4): Promise<number> =>
   tab.page.evaluate(
     async ({ servers, revision }) => {
       const { lab } = window.zablab;
-      await lab.open(`zablab script 1\ngiven revision ${revision}\ngiven servers ${servers}\n`, [
-        "start all",
-        "c1: connect 1",
-      ]);
+      await lab.opener.open(
+        `zablab script 1\ngiven revision ${revision}\ngiven servers ${servers}\n`,
+        ["start all", "c1: connect 1"],
+      );
       return lab.cursor.position;
     },
     { servers, revision },
@@ -62,15 +62,15 @@ async function watch(
     count = await tab.page.evaluate(
       async ({ from, messages, ms }) => {
         const { lab } = window.zablab;
-        lab.seekPosition(from);
-        lab.play();
+        lab.player.seekPosition(from);
+        lab.player.play();
         let count = 0;
         for (const end = performance.now() + ms; performance.now() < end; count += 1) {
           await new Promise(requestAnimationFrame);
           if (!lab.playing) throw new Error("it does not play");
-          if ((lab.picture?.flights.length ?? 0) < messages) lab.seekPosition(from);
+          if ((lab.picture?.flights.length ?? 0) < messages) lab.player.seekPosition(from);
         }
-        lab.pause();
+        lab.player.pause();
         return count;
       },
       { from, messages, ms },
@@ -89,13 +89,17 @@ async function playing(servers: number, slower: number): Promise<number> {
   return fps;
 }
 
+/** How 0.2.0 configures playback. */
+type ReleasedSetters = { setReading(time: () => number): void; setByPhase(on: boolean): void };
+
 /** Skips the pauses for captions, during which frames cost almost nothing. */
 const playEveryMessage = (tab: Tab): Promise<void> =>
   tab.page.evaluate(() => {
     const { lab } = window.zablab;
-    lab.setReading(() => 0);
-    // Earlier builds cannot play by phase.
-    (lab as { setByPhase?: (on: boolean) => void }).setByPhase?.(false);
+    const released = lab as Partial<ReleasedSetters>;
+    if (!released.setReading) return lab.player.configure({ readingTime: () => 0, byPhase: false });
+    released.setReading(() => 0);
+    released.setByPhase?.(false);
   });
 
 async function measure(

@@ -78,7 +78,7 @@ export async function idle(): Promise<Row[]> {
 /** Plays an hour of simulated time, on a clock that gives each animation frame a tenth of a second. */
 export async function idleHour(): Promise<Row[]> {
   const tab = await pausedTab();
-  await tab.page.evaluate(() => window.zablab.lab.runUntilQuiet());
+  await tab.page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
   const before = await memoryOf(tab);
   await tab.page.evaluate(async () => {
     const { lab } = window.zablab;
@@ -98,13 +98,13 @@ export async function idleHour(): Promise<Row[]> {
     };
     window.cancelAnimationFrame = (id) => cancelled.add(id);
 
-    lab.setSpeed(4);
-    lab.play();
+    lab.player.setSpeed(4);
+    lab.player.play();
     while ((lab.picture?.at_us ?? 0) < 3_600e6) {
       if (!lab.playing) throw new Error("it has paused");
       await new Promise((resolve) => setTimeout(resolve, 200));
     }
-    lab.pause();
+    lab.player.pause();
   });
   const after = await memoryOf(tab);
   await tab.close();

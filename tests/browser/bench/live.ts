@@ -22,7 +22,7 @@ async function withLivePage(measure: (tab: Tab, up: Ensemble) => Promise<Row[]>)
   const [tab, ensemble] = await Promise.all([newTab(), startEnsemble()]);
   try {
     await tab.page.goto(ensemble.live.url + ensemble.live.route);
-    await tab.page.waitForFunction(() => window.zablabLive?.lab.current);
+    await tab.page.waitForFunction(() => window.zablabLive?.lab.backend.current);
     await tab.page.getByRole("slider").waitFor();
     return await measure(tab, ensemble);
   } finally {
@@ -130,7 +130,7 @@ async function measureLoad(tab: Tab, ensemble: Ensemble): Promise<Row[]> {
   await openLargeParent(tab);
   const [start, firstZxid] = [Date.now(), BigInt((await leader())?.lastCommitted ?? 0)];
   const elapsed_s = (): number => (Date.now() - start) / 1000;
-  while (!(await tab.page.evaluate(() => window.zablabLive.lab.stop))) {
+  while (!(await tab.page.evaluate(() => window.zablabLive.lab.backend.stop))) {
     replaying.push(...(await sample(1)));
   }
   const [replay_s, afterReplay] = [elapsed_s(), await memory()];

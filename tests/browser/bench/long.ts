@@ -143,20 +143,20 @@ export async function besideBaseline(run: Run, baseline: string): Promise<Row[]>
 /** Positions spread over the run, each far from the previous one. */
 const scattered = (index: number): number => Math.floor((((index + 1) * 0.618034) % 1) * STEPS);
 const goTo = (tab: Tab, position: number): Promise<void> =>
-  tab.page.evaluate((to) => window.zablab.lab.seekPosition(to), position);
+  tab.page.evaluate((to) => window.zablab.lab.player.seekPosition(to), position);
 
 export async function seek({ tab }: Long): Promise<Row[]> {
   const costs = [];
   const heartbeats = [];
   for (let index = 0; index < SEEKS; index += 1) {
     costs.push(await tab.cost(() => goTo(tab, scattered(index))));
-    await tab.page.evaluate(() => window.zablab.lab.loadHeartbeats());
+    await tab.page.evaluate(() => window.zablab.lab.player.loadHeartbeats());
   }
   for (let index = SEEKS; index < 2 * SEEKS; index += 1) {
     const ms = await tab.page.evaluate(async (position) => {
       const since = performance.now();
-      window.zablab.lab.seekPosition(position);
-      await window.zablab.lab.loadHeartbeats();
+      window.zablab.lab.player.seekPosition(position);
+      await window.zablab.lab.player.loadHeartbeats();
       return performance.now() - since;
     }, scattered(index));
     heartbeats.push(ms);
@@ -192,7 +192,7 @@ async function draws(tab: Tab): Promise<number[]> {
     costs.push(
       await tab.cost(() =>
         tab.page.evaluate(
-          (ms) => window.zablab.lab.seekStory(window.zablab.lab.storyNow + ms),
+          (ms) => window.zablab.lab.player.seekStory(window.zablab.lab.storyNow + ms),
           DRAW_MS,
         ),
       ),

@@ -91,6 +91,11 @@ export async function pausedTab(
   await tab.page.waitForFunction(
     () => window.zablab.lab.status === "ready" && window.zablab.lab.playing,
   );
-  await tab.page.evaluate(() => window.zablab.lab.pause());
+  await tab.page.evaluate(() => {
+    const { lab } = window.zablab;
+    // In 0.2.0, which is measured for comparison, the lab itself has all commands.
+    if (!("player" in lab)) Object.assign(lab, { player: lab, edits: lab, opener: lab });
+    lab.player.pause();
+  });
   return tab;
 }

@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { EditorStart } from "../lab/editor/initial-content";
   import { t } from "../i18n/t.svelte";
-  import type { LabApi } from "../engine/model/api";
+  import type { LabWith } from "../engine/model/api";
   import { showInTopLayer } from "../ui/top-layer";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "opener" | "queries" | "refuse" | "dismiss">;
     /** Called before the dropped run is opened. */
     ondrop: () => void;
     onopened?: () => void;

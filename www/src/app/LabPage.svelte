@@ -17,6 +17,7 @@
   import HeaderButton from "../lab/workbench/HeaderButton.svelte";
   import { Launcher } from "./launcher.svelte";
   import { scenarioMenu } from "./scenario-menu";
+  import { WORKBENCH_PLAYBACK } from "../lab/workbench/playback-options";
   import Workbench from "../lab/workbench/Workbench.svelte";
   import { Workspace } from "../lab/workbench/workspace.svelte";
 
@@ -30,7 +31,7 @@
   let { settings, visit, visible }: Props = $props();
 
   const core = startWorker();
-  const lab = new Lab(firstRun && !opensAtDoor ? ahead(core, firstRun) : core);
+  const lab = new Lab(firstRun && !opensAtDoor ? ahead(core, firstRun) : core, WORKBENCH_PLAYBACK);
   // For the browser tests and the developer console.
   Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
   keepRun(lab);
@@ -66,7 +67,7 @@
 
   function openPrevious(): void {
     leaveRun();
-    void lab.openPreviousRun();
+    void lab.opener.openPreviousRun();
   }
 
   function startExample(name: ExampleName): Promise<void> {

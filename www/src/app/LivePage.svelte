@@ -76,7 +76,7 @@
 {#if live.status}
   <RecordingFrame
     bind:this={frame}
-    customTimeline={lab.hasSteps ? undefined : noTimeline}
+    customTimeline={lab.backend.hasSteps ? undefined : noTimeline}
     {lab}
     {settings}
     {workspace}
@@ -89,7 +89,7 @@
     panels={{
       ...(live.atPresent && { details, znodes }),
       ...(!live.replaying && { checks: null }),
-      ...(!lab.hasSteps && { events: null }),
+      ...(!lab.backend.hasSteps && { events: null }),
     }}
   >
     {#snippet banner()}<LiveBanner {live} compact={workspace.presenting} />{/snippet}

@@ -4,7 +4,7 @@
 
   import { t } from "../i18n/t.svelte";
   import { type CustomPanels, setCustomPanels } from "../lab/inspector/custom-panels";
-  import type { RecordedLab } from "../real/live/recording/recorded-lab.svelte";
+  import type { RecordedLab } from "../real/live/recording/recorded-lab";
   import RecordingBanner from "../real/live/recording/RecordingBanner.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import type { MenuEntry } from "../ui/menu";
@@ -46,7 +46,7 @@
 
 <Workbench bind:this={workbench} {...props} {lab} page="live" heading={props.title} items={menu}>
   {#snippet afterPresent()}
-    {#if lab.hasRecording}
+    {#if lab.backend.hasRecording}
       <HeaderButton
         icon="download"
         label={t("recording.save")}
@@ -55,7 +55,7 @@
     {/if}
   {/snippet}
   {#snippet banner()}
-    {#if lab.mode === "present"}
+    {#if lab.backend.atPresent}
       {@render presentBanner?.()}
     {:else}
       <RecordingBanner
@@ -70,7 +70,7 @@
 
 {#if props.visible}<DropZone {lab} ondrop={onclose} />{/if}
 
-{#if props.workspace.dialog === "share" && lab.hasRecording}
+{#if props.workspace.dialog === "share" && lab.backend.hasRecording}
   <LazyComponent
     load={() => import("../real/live/recording/SaveDialog.svelte")}
     isDialog

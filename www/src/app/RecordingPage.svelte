@@ -26,7 +26,7 @@
     const { lab } = opened;
     // For the browser tests and the developer console.
     Object.defineProperty(window, "zablabRecording", { value: { lab }, configurable: true });
-    return () => lab.pause();
+    return () => lab.player.pause();
   });
 </script>
 

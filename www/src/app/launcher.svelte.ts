@@ -1,7 +1,7 @@
 // Opens runs: from the URL, from the tab's saved session, or from a menu.
 import { isolate } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
-import type { LabApi } from "../engine/model/api";
+import type { LabWith } from "../engine/model/api";
 import { restoreRun, storedRun, storedView } from "../engine/model/restore-after-reload.svelte";
 import { type Guide, openAddress } from "../manual/open-address";
 import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
@@ -10,7 +10,7 @@ import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
 const OPENED = "opened";
 
 export class Launcher {
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">;
   #guide = $state.raw<Guide | null>(null);
   #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
   #failedAddress = $state<string | null>(null);
@@ -27,7 +27,10 @@ export class Launcher {
   readonly #isPaxos = $derived.by(() => this.#lab.stepPicture?.servers.some(({ paxos }) => paxos));
 
   /** With `restore`, the first visit reopens the run that this tab had before a reload. */
-  constructor(lab: LabApi, restore: boolean) {
+  constructor(
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">,
+    restore: boolean,
+  ) {
     this.#lab = lab;
     this.#restore = restore;
   }
@@ -92,7 +95,12 @@ export class Launcher {
     if (visit !== this.#visits) return;
     const { guide } = this;
     // A scenario that the user has not changed stays a prepared run.
-    if (guide && stored && view?.history.done.length && (await this.#lab.openLink(stored, view)))
+    if (
+      guide &&
+      stored &&
+      view?.history.done.length &&
+      (await this.#lab.opener.openLink(stored, view))
+    )
       this.#guide = { ...guide, run: this.#lab.runs };
     this.#loadingGuide = false;
     if (!this.#lab.picture) await this.startExample("election");
@@ -118,12 +126,15 @@ export class Launcher {
     name?: ExampleName,
   ): Promise<void> {
     const lab = this.#lab;
-    const run = await lab.whileOpening(async () => {
-      if (!(await lab.open(script, actions))) return null;
+    const run = await lab.opener.whileOpening(async () => {
+      if (!(await lab.opener.open(script, actions))) return null;
       const run = lab.runs;
-      if (name) [this.#example, lab.title] = [{ name, run }, t(`example.${name}`)];
-      if (path) lab.setScenarioPath(path);
-      if (prepare) await lab.prepare(prepare, play);
+      if (name) {
+        this.#example = { name, run };
+        lab.opener.setTitle(t(`example.${name}`));
+      }
+      if (path) lab.opener.setScenarioPath(path);
+      if (prepare) await lab.edits.prepare(prepare, play);
       return run;
     });
     if (lab.runs === run && (!prepare || play.length > 0)) this.#autoplay();
@@ -143,6 +154,6 @@ export class Launcher {
   }
 
   #autoplay(): void {
-    if (!this.#lab.reducedMotion) this.#lab.play();
+    if (!this.#lab.reducedMotion) this.#lab.player.play();
   }
 }

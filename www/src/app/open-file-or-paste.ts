@@ -2,7 +2,7 @@
 import { readInput, sizeError } from "../lab/editor/detect-format";
 import type { EditorStart } from "../lab/editor/initial-content";
 import { loadMessages, t } from "../i18n/t.svelte";
-import type { LabApi } from "../engine/model/api";
+import type { LabWith } from "../engine/model/api";
 import { unwrapSavedPage } from "../engine/model/saved-page";
 import { isLog, openLogs } from "../real/logs/intake";
 import { findAddress } from "../teach/playlist/read-paste-or-file";
@@ -20,7 +20,7 @@ const isRecording = async (file: File): Promise<boolean> =>
  * a playlist or a server log, which open on pages of their own. Only a log brings `others` along.
  */
 export async function openRun(
-  lab: LabApi,
+  lab: LabWith<"player" | "opener" | "queries" | "refuse" | "dismiss">,
   source: string | File,
   signal: AbortSignal,
   others: File[] = [],
@@ -55,10 +55,10 @@ export async function openRun(
   if ("error" in input) return refuse(input.error);
   const { kind, text, notice } = input;
   if (kind === "zoo-cfg") return { zooCfg: text };
-  if (kind === "link") return (await lab.openLink(text)) || refuse(t("input.damaged"));
-  if (await lab.openPlayed(text)) {
+  if (kind === "link") return (await lab.opener.openLink(text)) || refuse(t("input.damaged"));
+  if (await lab.opener.openPlayed(text)) {
     if (notice) lab.refuse(notice);
-    if (!lab.reducedMotion && !lab.exercise) lab.play();
+    if (!lab.reducedMotion && !lab.exercise) lab.player.play();
     return true;
   }
   const tooLarge = await sizeError(lab, text);

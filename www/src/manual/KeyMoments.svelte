@@ -5,13 +5,13 @@
 
 <script lang="ts">
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import type { LabApi } from "../engine/model/api";
+  import type { LabWith } from "../engine/model/api";
   import Icon from "../ui/Icon.svelte";
   import Prose from "./Prose.svelte";
   import type { Article } from "./texts";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player">;
     moments: readonly KeyMoment[];
     /** Jumps to a step of the script. */
     seek: (position: number) => Promise<void>;
@@ -34,7 +34,7 @@
     if (!next) return seek(moments[0]?.position ?? 0);
     const { position } = next;
     if (lab.playing || position <= lab.position) return seek(position);
-    if (await lab.reach(position)) await lab.playTo(position, PLAY_MS);
+    if (await lab.player.reach(position)) await lab.player.playTo(position, PLAY_MS);
   }
 
   function buttonIcon(): "restart" | "end" | "play" {

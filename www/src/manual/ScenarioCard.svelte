@@ -22,7 +22,7 @@
   import { currentLanguage, t } from "../i18n/t.svelte";
   import { openTarget } from "../lab/inspector/targets";
   import type { Arrangement } from "../course/lesson/layout";
-  import type { LabApi } from "../engine/model/api";
+  import type { LabWith } from "../engine/model/api";
   import Icon from "../ui/Icon.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import type { Show } from "../ui/views";
@@ -35,7 +35,7 @@
   import type { Article } from "./texts";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "select">;
     open: ScenarioState;
     onclose: () => void;
     onarrange?: (arrangement: Arrangement) => void;
@@ -62,9 +62,9 @@
     if (!quiet && !skipsReplication) return undefined;
     return untrack(() => {
       const previous = lab.showHeartbeats;
-      lab.showHeartbeats = quiet;
+      lab.player.configure({ heartbeats: quiet });
       return () => {
-        lab.showHeartbeats = previous;
+        lab.player.configure({ heartbeats: previous });
       };
     });
   });
@@ -73,9 +73,9 @@
 
   /** Goes to a step of the script, even if the user has since started another branch. */
   async function seek(position: number): Promise<void> {
-    lab.pause();
-    if (lab.cursor.branch !== 0) await lab.switchBranch(0);
-    if (await lab.reach(position)) lab.seekPosition(position);
+    lab.player.pause();
+    if (lab.cursor.branch !== 0) await lab.edits.switchBranch(0);
+    if (await lab.player.reach(position)) lab.player.seekPosition(position);
   }
 </script>
 
@@ -115,7 +115,8 @@
         <input
           type="checkbox"
           checked={lab.showHeartbeats}
-          onchange={({ currentTarget }) => (lab.showHeartbeats = currentTarget.checked)}
+          onchange={({ currentTarget }) =>
+            lab.player.configure({ heartbeats: currentTarget.checked })}
         />
         {t("scenario.traffic")}
       </label>

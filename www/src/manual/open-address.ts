@@ -1,5 +1,5 @@
 // Opens the run, scenario or known bug that a URL fragment names. Used by the lab and by embeds.
-import type { LabApi } from "../engine/model/api";
+import type { LabWith } from "../engine/model/api";
 import type { OpenScenario } from "./open-scenario";
 
 /** A run with a text that leads through it. */
@@ -9,7 +9,10 @@ export type Guide = OpenScenario;
  * Returns the guide if there is one, or else whether a run was opened. On failure, `lab.problem` has the reason.
  * Rejects if the code or the text cannot be downloaded.
  */
-export async function openAddress(lab: LabApi, address: string): Promise<Guide | boolean> {
+export async function openAddress(
+  lab: LabWith<"player" | "opener" | "select" | "refuse">,
+  address: string,
+): Promise<Guide | boolean> {
   if (address.startsWith("#/scenario/")) {
     const { openScenario } = await import("./open-scenario");
     return (await openScenario(lab, address)) ?? false;
@@ -18,5 +21,5 @@ export async function openAddress(lab: LabApi, address: string): Promise<Guide |
     const { openBug } = await import("../lab/bugs/scripts");
     return openBug(lab, address);
   }
-  return lab.openLink(address);
+  return lab.opener.openLink(address);
 }

@@ -1,7 +1,7 @@
 // Opens a scenario (`#/scenario/stale-read`), optionally at a mark (`…/sync`) or an index entry (`…/packet.reply`).
 import type { WorkerClient } from "../engine/worker-client";
 import { currentLanguage, loadMessages, t } from "../i18n/t.svelte";
-import type { LabApi } from "../engine/model/api";
+import type { LabWith } from "../engine/model/api";
 import type { Selection } from "../engine/model/picture";
 import { spareCore } from "../engine/model/spare-simulator";
 import { currentId } from "../ui/old-ids";
@@ -21,13 +21,13 @@ export type OpenScenario = ScenarioState & {
 
 /** On failure it returns null, and `lab.problem` has the reason. */
 export const openScenario = (
-  lab: LabApi,
+  lab: LabWith<"player" | "opener" | "select" | "refuse">,
   address: string,
   spare: () => WorkerClient = spareCore,
-): Promise<OpenScenario | null> => lab.whileOpening(() => openAtStart(lab, address, spare));
+): Promise<OpenScenario | null> => lab.opener.whileOpening(() => openAtStart(lab, address, spare));
 
 async function openAtStart(
-  lab: LabApi,
+  lab: LabWith<"player" | "opener" | "select" | "refuse">,
   address: string,
   spare: () => WorkerClient,
 ): Promise<OpenScenario | null> {
@@ -63,7 +63,7 @@ async function openAtStart(
     spare,
   );
   const skipsReplication = isAboutClients(scenario) && !entry;
-  if (!(await lab.openPlayed(script, 0, skipsReplication ? isReplicationStep : undefined)))
+  if (!(await lab.opener.openPlayed(script, 0, skipsReplication ? isReplicationStep : undefined)))
     return null;
   const run = lab.runs;
   const [from = 0, ...positions] = await counting;
@@ -71,7 +71,7 @@ async function openAtStart(
   if (lab.runs !== run) return null;
   if (!start) return unknownMark();
   const { at, selection } = start;
-  lab.seekPosition(at);
+  lab.player.seekPosition(at);
   lab.select(selection);
   const quiet =
     selection?.kind === "flight" &&
@@ -106,12 +106,12 @@ async function countSteps(
 }
 
 async function findStart(
-  lab: LabApi,
+  lab: LabWith<"player" | "opener" | "select" | "refuse">,
   from: number,
   entry: Entry | undefined,
 ): Promise<{ at: number; selection: Selection } | null> {
-  if (!entry) return (await lab.reach(from)) ? { at: from, selection: null } : null;
-  for (let at = from + 1; at <= lab.preparedSteps && (await lab.reach(at)); at += 1) {
+  if (!entry) return (await lab.player.reach(from)) ? { at: from, selection: null } : null;
+  for (let at = from + 1; at <= lab.preparedSteps && (await lab.player.reach(at)); at += 1) {
     const frame = lab.frameAt(at);
     const selection = frame && entry.find(frame);
     if (selection !== undefined) return { at, selection };

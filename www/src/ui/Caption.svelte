@@ -7,14 +7,14 @@
   import { differenceRoute } from "../i18n/differences";
   import { type EndingText, statedEnding } from "../i18n/ending";
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import type { LabApi } from "../engine/model/api";
+  import type { LabWith } from "../engine/model/api";
   import { buffered } from "./buffered.svelte";
   import DifferenceLink from "./DifferenceLink.svelte";
   import { held } from "./held.svelte";
   import { createSkipNotice } from "./idle-skip-notice";
 
   /** `hints` shows what the user can do while playback is stopped. A lesson gives its own. */
-  let { lab, hints = true }: { lab: LabApi; hints?: boolean } = $props();
+  let { lab, hints = true }: { lab: LabWith<"player">; hints?: boolean } = $props();
 
   /** The minimum interval between two announcements to a screen reader. */
   const ANNOUNCE_MS = 1500;
@@ -102,8 +102,8 @@
   /** A swipe to the left steps forward, and one to the right steps back. */
   function endSwipe({ clientX, pointerType }: PointerEvent): void {
     if (pointerType !== "touch" || Math.abs(clientX - swipeStart) <= SWIPE_PX) return;
-    if (clientX < swipeStart) void lab.stepForward();
-    else lab.stepBack();
+    if (clientX < swipeStart) void lab.player.stepForward();
+    else lab.player.stepBack();
   }
 </script>
 

@@ -1,10 +1,10 @@
 <!-- Shows why the last request failed, until the user dismisses it. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
-  import type { LabApi, Refusal } from "../engine/model/api";
+  import type { LabWith, Refusal } from "../engine/model/api";
   import Icon from "./Icon.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"dismiss"> } = $props();
 
   function describe({ kind, message }: Refusal): string {
     if (kind === "translated") return message;

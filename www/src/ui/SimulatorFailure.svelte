@@ -3,13 +3,13 @@
   import { untrack } from "svelte";
 
   import { t } from "../i18n/t.svelte";
-  import type { LabApi } from "../engine/model/api";
+  import type { LabView } from "../engine/model/api";
   import { rescue } from "../engine/model/spare-simulator";
   import { storeRun } from "../engine/model/restore-after-reload.svelte";
   import { linkToFile } from "../engine/model/run-file";
   import { download } from "./download";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabView } = $props();
 
   const recovery = untrack(() => lab.journal && rescue(lab.journal, lab.cursor));
 

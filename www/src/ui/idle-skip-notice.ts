@@ -1,7 +1,7 @@
 // Detects idle time that playback has just skipped, so that the caption can explain the clock's jump.
-import type { LabApi } from "../engine/model/api";
+import type { LabView } from "../engine/model/api";
 
-type Playback = Pick<LabApi, "folds" | "storyNow" | "picture">;
+type Playback = Pick<LabView, "folds" | "storyNow" | "picture">;
 
 const SECOND_US = 1_000_000;
 
@@ -14,7 +14,7 @@ export function skippedSeconds({ folds, storyNow, picture }: Playback): number |
 }
 
 /** Like `skippedSeconds`, but stops reporting an idle period once the user has acted in it. */
-export function createSkipNotice(): (lab: Playback & Pick<LabApi, "editCount">) => number | null {
+export function createSkipNotice(): (lab: Playback & Pick<LabView, "editCount">) => number | null {
   let reported: { from_us: number; actions: number } | null = null;
   return (lab) => {
     // Without folds, the caller need not depend on the cursor.

@@ -24,7 +24,7 @@ export const ACKING = [...PROPOSING, "run until last_durable(2) == (1,2) within 
 export async function labAfter(...lines: string[]): Promise<Lab> {
   const lab = new Lab(realPort());
   const script = [SCRIPT_HEADER, ...lines, "wait 1us", ""].join("\n");
-  if (!(await lab.openPlayed(script, Infinity))) throw new Error(lab.problem?.message);
+  if (!(await lab.opener.openPlayed(script, Infinity))) throw new Error(lab.problem?.message);
   return lab;
 }
 
@@ -37,7 +37,7 @@ export function pictureOf({ picture }: Lab): Picture {
 export async function stepUntil(lab: Lab, predicate: string): Promise<void> {
   for (let steps = 0; steps < 400; steps += 1) {
     if (await lab.queries.check(predicate, lab.cursor)) return;
-    if (lab.problem || !(await lab.stepForward())) break;
+    if (lab.problem || !(await lab.player.stepForward())) break;
   }
   throw new Error(`not reached: ${predicate} ${lab.problem?.message ?? ""}`);
 }

@@ -38,7 +38,7 @@ export function begin(lab: Lab, dice: Dice): Promise<boolean> {
   const timing = dice.one(["", "", "given jitter 8ms\n", "given scheduler random\n"]);
   if (dice.below(8) === 0) {
     const choice = { ...PAXOS_DEFAULT, seed, preset: dice.one(PAXOS_PRESETS) };
-    return lab.open(paxosScript(choice) + timing, paxosActions(choice));
+    return lab.opener.open(paxosScript(choice) + timing, paxosActions(choice));
   }
   const choice = {
     ...DEFAULT,
@@ -48,13 +48,13 @@ export function begin(lab: Lab, dice: Dice): Promise<boolean> {
     clients: 2,
     election: dice.one([0, 1, 2, 3, 3, 3, 3, 3] as const),
   };
-  return lab.open(scriptOf(choice) + timing, actionsOf(choice));
+  return lab.opener.open(scriptOf(choice) + timing, actionsOf(choice));
 }
 
 /** Performs one random command, which the simulator may refuse. */
 export async function wander(lab: Lab, dice: Dice): Promise<void> {
   const inThePast = (): Promise<boolean> => {
-    lab.seekStory(lab.duration * (1 - dice.share() ** 3));
+    lab.player.seekStory(lab.duration * (1 - dice.share() ** 3));
     return act(lab, dice);
   };
   const here = (): Promise<boolean> => act(lab, dice);
@@ -64,8 +64,8 @@ export async function wander(lab: Lab, dice: Dice): Promise<void> {
     here,
     inThePast,
     inThePast,
-    () => lab.undo(),
-    () => lab.switchBranch(dice.one(lab.lanes).id),
+    () => lab.edits.undo(),
+    () => lab.edits.switchBranch(dice.one(lab.lanes).id),
   ])();
 }
 
@@ -73,12 +73,12 @@ function act(lab: Lab, dice: Dice): Promise<boolean> {
   const { servers = [], clients = [], flights = [] } = lab.picture ?? {};
   if (flights.length > 0 && dice.below(3) === 0) {
     const { flight, held } = dice.one(flights);
-    return lab.step(
+    return lab.edits.step(
       held ? `release ${flight.lane}` : `${dice.one(["hold", "drop", "deliver"])} ${flight.id}`,
     );
   }
   const names = servers.map(({ sid, paxos }) => paxos?.name ?? String(sid));
-  return lab.act(
+  return lab.edits.act(
     randomAction(
       dice,
       names,

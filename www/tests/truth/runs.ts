@@ -62,10 +62,10 @@ export async function playAtDoor(
 ): Promise<Lab> {
   const dice = new Dice(seed);
   const lab = new Lab(realPort());
-  await lab.openPlayed(DOOR_SCRIPT, Infinity);
+  await lab.opener.openPlayed(DOOR_SCRIPT, Infinity);
   visit(lab.position, null);
   for (let turn = 0; turn < 8; turn += 1) {
-    await lab.advanceBy(dice.one([50, 300, 1000, 4000, 4000, 14_000]));
+    await lab.player.advanceBy(dice.one([50, 300, 1000, 4000, 4000, 14_000]));
     const picture = pictureOf(lab);
     const { sid, up } = dice.one(picture.servers);
     const write = writeLines(dice.one(picture.clients), COLOR_PATH, picture, dice.one(COLORS));
@@ -78,9 +78,10 @@ export async function playAtDoor(
         ? [["heal all from all"], picture.faults?.away[0] ?? sid]
         : [[`isolate ${sid}`]],
     ]);
-    for (const line of lines) if (!(await lab.act(line))) throw new Error(lab.problem?.message);
+    for (const line of lines)
+      if (!(await lab.edits.act(line))) throw new Error(lab.problem?.message);
     visit(lab.position, returned ?? null);
   }
-  await lab.advanceBy(15_000);
+  await lab.player.advanceBy(15_000);
   return lab;
 }

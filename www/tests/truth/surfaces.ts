@@ -172,7 +172,7 @@ export function showSidePanel(
     selection: null,
   } as unknown as LabApi;
   const details = (selection: Selection) => () =>
-    render(Panel, { props: { lab: { ...lab, selection } } }).body;
+    render(Panel, { props: { lab: { ...lab, selection } as LabApi } }).body;
 
   for (const server of frame.servers) {
     const selection = { kind: "server", sid: server.sid } as const;

@@ -11,10 +11,10 @@ declare const window: LabWindow;
 
 /** Lets the playing run reach a caption and stop, at the highest speed. */
 async function watchUntil({ page }: Tab, caption: Locator): Promise<void> {
-  await page.evaluate(() => window.zablab.lab.setSpeed(4));
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
   await caption.waitFor();
   await page.waitForFunction(() => !window.zablab.lab.playing);
-  await page.evaluate(() => window.zablab.lab.setSpeed(1));
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(1));
 }
 
 async function write(tab: Tab, command: string, zxid: string): Promise<void> {
@@ -80,9 +80,9 @@ export async function ending(open: OpenTab): Promise<void> {
   await tab.host("s1").waitFor();
   await tab.page.evaluate(async (script) => {
     const { lab } = window.zablab;
-    await lab.openPlayed(script);
-    await lab.reach(lab.preparedSteps);
-    lab.seekPosition(lab.preparedSteps);
+    await lab.opener.openPlayed(script);
+    await lab.player.reach(lab.preparedSteps);
+    lab.player.seekPosition(lab.preparedSteps);
   }, script);
   await tab.page.locator("[data-causes=done]").waitFor();
   await tab.choose("view.servers");

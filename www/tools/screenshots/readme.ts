@@ -55,7 +55,7 @@ async function recordElection(tab: Tab, frames: Frame[]): Promise<void> {
   for (let count = 0; count < MAX_FRAMES_PER_PART; count += 1) {
     const isEstablished = await tab.page.evaluate(async (steps) => {
       const { lab } = window.zablab;
-      for (let step = 0; step < steps; step += 1) await lab.stepForward();
+      for (let step = 0; step < steps; step += 1) await lab.player.stepForward();
       return lab.picture?.servers.every(({ up }) => up?.phase === "Broadcast");
     }, STEPS_PER_FRAME);
     frames.push(await captureFrame(tab, isEstablished ? KEY_FRAME_MS : FRAME_MS));
@@ -101,7 +101,7 @@ export async function readme(open: OpenTab): Promise<void> {
   await tab.host("s1").waitFor();
   // The fonts, the timeline and the inspector load after the stage.
   await page.waitForLoadState("networkidle");
-  await page.evaluate((script) => window.zablab.lab.openPlayed(script), SCRIPT);
+  await page.evaluate((script) => window.zablab.lab.opener.openPlayed(script), SCRIPT);
 
   const frames: Frame[] = [];
   await recordElection(tab, frames);

@@ -1,6 +1,6 @@
 <!-- Renders the dialog that is open. -->
 <script lang="ts">
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import type { Example } from "../example-runs";
@@ -10,7 +10,7 @@
   import ShareDialog from "./ShareDialog.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "opener" | "queries" | "refuse" | "dismiss">;
     settings: Settings;
     workspace: Workspace;
     /** The name of the run, if it has one. */

@@ -3,14 +3,14 @@
 
   import type { EditorStart } from "../../lab/editor/initial-content";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { FILE_SIZE_MAX } from "../../engine/model/run-file";
   import Dialog from "../../ui/Dialog.svelte";
   import OpenFileButton from "../../ui/OpenFileButton.svelte";
   import { openRun } from "../open-file-or-paste";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "opener" | "queries" | "refuse" | "dismiss">;
     onopened: () => void;
     /** Called with a file that belongs in the editor. */
     onedit: (start: EditorStart) => void;

@@ -5,7 +5,7 @@
   import { runScript } from "../../lab/editor/simulator-requests";
   import type { DiagramRange } from "../../lab/export/diagram-ranges";
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import type { Export, LabApi } from "../../engine/model/api";
+  import type { Export, LabWith } from "../../engine/model/api";
   import { linkToFile } from "../../engine/model/run-file";
   import {
     addToPlaylistAddress,
@@ -30,7 +30,7 @@
   import type { Workspace } from "../../lab/workbench/workspace.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "queries" | "dismiss">;
     workspace: Workspace;
     /** The name of the run, or an empty string. */
     name: string;
@@ -62,15 +62,15 @@
     download(fileName(title, file), content, type);
 
   async function exportRun(format: "zlab" | "jsonl"): Promise<Export | null> {
-    const file = await lab.exportAs(format);
+    const file = await lab.queries.exportAs(format);
     error = file ? "" : t("problem.refused", { message: lab.problem?.message ?? "" });
     return file;
   }
 
   onMount(async () => {
     // A link opens at a step, so the clock must not show a time between two steps.
-    if (lab.playing) lab.pause();
-    if (lab.cursor.fraction > 0) lab.seekPosition(lab.cursor.position);
+    if (lab.playing) lab.player.pause();
+    if (lab.cursor.fraction > 0) lab.player.seekPosition(lab.cursor.position);
     fragment = (await exportRun("zlab"))?.text ?? "";
   });
 

@@ -23,8 +23,7 @@
   let { settings, visit }: { settings: Settings; visit: { address: string } } = $props();
 
   const recorded = fetchFirstStep(untrack(() => visit.address).split("/")[2] ?? "");
-  const lab = new Lab(recorded ? ahead(startWorker(), recorded) : startWorker());
-  lab.setReading(readingTime);
+  const lab = new Lab(recorded ? ahead(startWorker(), recorded) : startWorker(), { readingTime });
 
   let open = $state.raw<OpenLesson | null>(null);
   let isRestored = $state(false);

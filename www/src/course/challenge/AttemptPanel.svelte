@@ -4,12 +4,12 @@
   import type { TaskAttempt } from "../lesson/task-attempt.svelte";
   import TaskPanel from "../lesson/TaskPanel.svelte";
   import type { Section } from "../lesson/parse-text";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import FaultBudget from "./FaultBudget.svelte";
   import type { Challenge } from "./challenge.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "refuse">;
     challenge: Challenge;
     attempt: TaskAttempt;
     /** The task's section in the user's language. */
@@ -30,14 +30,14 @@
 
 <FaultBudget
   budget={challenge.budget}
-  onundo={lab.canUndo && !attempt.isOver ? () => void lab.undo() : undefined}
+  onundo={lab.canUndo && !attempt.isOver ? () => void lab.edits.undo() : undefined}
 />
 {#if isBeforeStart}
   <p class="muted">{t("challenge.beforeStart")}</p>
   <button
     class="button large"
     data-to-start
-    onclick={() => lab.seekPosition(attempt.task.position)}
+    onclick={() => lab.player.seekPosition(attempt.task.position)}
   >
     {t("challenge.toStart")}
   </button>

@@ -7,7 +7,7 @@
   import Paragraphs from "../lesson/Paragraphs.svelte";
   import RichText from "../lesson/RichText.svelte";
   import { labelOf, replyOf, type Section, sectionOf } from "../lesson/parse-text";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { viewport } from "../../ui/breakpoints.svelte";
   import Answers from "./Answers.svelte";
   import AttemptPanel from "./AttemptPanel.svelte";
@@ -19,7 +19,11 @@
   import ViolatedInvariants from "./ViolatedInvariants.svelte";
   import WrongLines from "./WrongLines.svelte";
 
-  type Props = { lab: LabApi; entry: ChallengeEntry; challenge: Challenge };
+  type Props = {
+    lab: LabWith<"player" | "edits" | "refuse">;
+    entry: ChallengeEntry;
+    challenge: Challenge;
+  };
   let { lab, entry, challenge }: Props = $props();
 
   const { phase, step, attempt, content, solved } = $derived(challenge);

@@ -9,7 +9,7 @@ import { type Pace, type Setting, settingAt } from "../lesson/layout";
 import { ClipPlayer } from "../lesson/clip-player.svelte";
 import type { LessonContent, LessonRun, Step, Task } from "../lesson/steps";
 import { replyOf, type Section, sectionOf } from "../lesson/parse-text";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { spareCore } from "../../engine/model/spare-simulator";
 import { repeatCorrectly } from "./replay-without-bug";
 
@@ -41,7 +41,7 @@ export class Challenge {
   /** True if the repeated actions reach the goal even on correct servers. */
   harmedAnyway = $state(false);
 
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
   readonly #onsolved: () => void;
   readonly #startCore: () => WorkerClient;
   #phase = $state.raw<Phase>("attempt");
@@ -52,7 +52,12 @@ export class Challenge {
   /** Counts changes of phase, so that a new one cancels what remains of the one before. */
   #navigation = 0;
 
-  constructor(lab: LabApi, content: LessonContent, onsolved: () => void, startCore = spareCore) {
+  constructor(
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">,
+    content: LessonContent,
+    onsolved: () => void,
+    startCore = spareCore,
+  ) {
     this.content = content;
     this.question = content.steps.find(({ is }) => is === "mark");
     this.player = new ClipPlayer(lab, () => this.#onplay());
@@ -147,7 +152,7 @@ export class Challenge {
     if (!question) return;
     this.#enter("question", question);
     if (question !== this.#firstStep) return;
-    await this.#load(() => this.#lab.openPrepared(this.#run.link, question.position));
+    await this.#load(() => this.#lab.opener.openPrepared(this.#run.link, question.position));
   }
 
   async choose(key: string): Promise<void> {
@@ -161,7 +166,7 @@ export class Challenge {
     this.accepted = key;
     this.#solve();
     if (this.step !== this.#firstStep) return;
-    await this.#load(() => this.#lab.openPrepared(this.#run.link, this.step.position));
+    await this.#load(() => this.#lab.opener.openPrepared(this.#run.link, this.step.position));
     if (isCurrent()) await this.#play(this.#run.steps);
   }
 
@@ -169,7 +174,7 @@ export class Challenge {
   async playScript(task: Task): Promise<void> {
     const isCurrent = this.#enter("script", task);
     const verdict = await this.#load(async () => {
-      if (!(await this.#lab.openPrepared(this.#run.link, task.position))) return null;
+      if (!(await this.#lab.opener.openPrepared(this.#run.link, task.position))) return null;
       return isCurrent() ? judge(this.#lab, task, this.#run.steps) : null;
     });
     if (verdict && isCurrent()) await this.#play(verdict.position);
@@ -187,7 +192,7 @@ export class Challenge {
     const end = await this.#load(async () => {
       const core = this.#startCore();
       const run = await repeatCorrectly(lab, core, task.position).finally(() => core.close());
-      if (!run || !isCurrent() || !(await lab.openPrepared(run.link, run.from))) return null;
+      if (!run || !isCurrent() || !(await lab.opener.openPrepared(run.link, run.from))) return null;
       const verdict = await judge(lab, { ...task, position: run.from, conditions: [] }, run.to);
       if (isCurrent()) this.harmedAnyway = verdict?.outcome?.is === "solved";
       return run.to;

@@ -1,8 +1,8 @@
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { endingText } from "../../i18n/ending";
 
 /** A challenge has its own heading for the harm only where its story says more than the ending. */
-export function harmHeading(lab: LabApi, own: string): string {
+export function harmHeading(lab: LabView, own: string): string {
   const picture = lab.stepPicture;
   if (own !== "" || !picture?.ending) return own;
   return endingText(picture, picture.ending)?.harm ?? "";

@@ -1,5 +1,5 @@
 // The simulator of a lesson's or a challenge's page. It is separate, so that the lab keeps its run.
-import { onDestroy, untrack } from "svelte";
+import { onDestroy } from "svelte";
 
 import { t } from "../../i18n/t.svelte";
 import type { Lab } from "../../engine/model/lab.svelte";
@@ -11,10 +11,7 @@ export function ownLab(lab: Lab, isReduced: () => boolean): void {
   const outer = Object.getOwnPropertyDescriptor(window, "zablab");
   Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
 
-  $effect(() => {
-    const reduced = isReduced();
-    untrack(() => lab.setReducedMotion(reduced));
-  });
+  $effect(() => lab.player.configure({ reducedMotion: isReduced() }));
 
   onDestroy(() => {
     lab.dispose();
@@ -24,6 +21,6 @@ export function ownLab(lab: Lab, isReduced: () => boolean): void {
 }
 
 export async function openInLab(lab: Lab, title: string): Promise<void> {
-  const link = await lab.exportAs("zlab");
+  const link = await lab.queries.exportAs("zlab");
   if (link) window.location.hash = link.text + linkQuery(title, { view: "servers", detail: "" });
 }

@@ -1,6 +1,6 @@
 // Repeats the actions of a run, at the same simulated times, on servers without bugs.
 import type { WorkerClient } from "../../engine/worker-client";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { parseSchedule, varied } from "../../engine/model/run-schedule";
 import { TwinRun } from "../../engine/model/twin-run";
 
@@ -12,11 +12,11 @@ export type CorrectRun = { link: string; from: number; to: number };
 
 /** Repeats the lab's current branch in `core`. The user's actions are those after `start`. */
 export async function repeatCorrectly(
-  lab: LabApi,
+  lab: LabWith<"queries">,
   core: WorkerClient,
   start: number,
 ): Promise<CorrectRun | null> {
-  const exported = await lab.exportAs("schedule");
+  const exported = await lab.queries.exportAs("schedule");
   const record = lab.recording?.record;
   if (!exported || !record) return null;
   const { given, chosen } = parseSchedule(exported.text);

@@ -3,7 +3,7 @@
   import type { Snippet } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import type { Lesson } from "./lesson.svelte";
@@ -13,7 +13,7 @@
   import { parseAnswer } from "./parse-text";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player">;
     lesson: Lesson;
     /** The answers of the question, as `key: label`. */
     answers: readonly string[];
@@ -112,7 +112,7 @@
         data-replay={!isPlaying || undefined}
         data-pause={isPlaying || undefined}
         aria-label={name}
-        onclick={() => (isPlaying ? lab.toggle() : player.replay())}
+        onclick={() => (isPlaying ? lab.player.toggle() : player.replay())}
       >
         <Icon name={icon} size={16} /><span>{name}</span>
       </button>

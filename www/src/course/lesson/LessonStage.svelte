@@ -7,7 +7,7 @@
   import type { Host, ViolationFrame } from "../../engine/types";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { sidOf } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture";
   import type { StagePart } from "../../stage/ensemble/detail-levels";
@@ -49,7 +49,7 @@
   };
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     view: StageView;
     /** The name of a component in `figures/` that replaces the view. */
     figure?: string | null;
@@ -148,7 +148,7 @@
   // The data view opens the branch that leads to this znode.
   $effect(() => {
     void lab.runs;
-    lab.setScenarioPath(path);
+    lab.opener.setScenarioPath(path);
   });
 </script>
 

@@ -3,14 +3,14 @@
   import { captionOf } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import { cueText } from "./caption-cues";
   import type { ClipPlayer } from "./clip-player.svelte";
   import RichText from "./RichText.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     player: ClipPlayer;
     /** Whether the last event of the run has a caption while nothing plays. */
     captioned: boolean;

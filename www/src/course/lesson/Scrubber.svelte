@@ -1,13 +1,13 @@
 <!-- A slider over the captions of the player's clip. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { cueText } from "./caption-cues";
   import type { Clip } from "./playback-pace";
   import type { ClipPlayer } from "./clip-player.svelte";
 
   // The clip becomes null just before this component is removed.
-  let { lab, player, clip }: { lab: LabApi; player: ClipPlayer; clip: Clip | null } = $props();
+  let { lab, player, clip }: { lab: LabView; player: ClipPlayer; clip: Clip | null } = $props();
 
   const record = $derived(lab.recording?.record);
   const positions = $derived(

@@ -4,11 +4,19 @@
 
   import Inspector from "../../lab/inspector/Inspector.svelte";
   import { openTarget } from "../../lab/inspector/targets";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { isTab, type Show, type Tab } from "../../ui/views";
   import type { Panel } from "./directives";
 
-  let { lab, panel, onshow }: { lab: LabApi; panel: Panel; onshow: Show } = $props();
+  let {
+    lab,
+    panel,
+    onshow,
+  }: {
+    lab: LabWith<"player" | "edits" | "queries" | "select" | "dismiss">;
+    panel: Panel;
+    onshow: Show;
+  } = $props();
 
   let tab = $state<Tab>("details");
 

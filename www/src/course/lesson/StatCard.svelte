@@ -4,10 +4,10 @@
   import { statFields, statName } from "../../stage/znodes/stat";
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { viewport } from "../../ui/breakpoints.svelte";
 
-  let { lab, path, fields }: { lab: LabApi; path: string; fields: readonly string[] } = $props();
+  let { lab, path, fields }: { lab: LabView; path: string; fields: readonly string[] } = $props();
 
   const source = $derived(new TreeSource(lab));
   const znode = $derived(source.tree.get(path));

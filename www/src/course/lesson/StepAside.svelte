@@ -3,7 +3,7 @@
   import type { Snippet as SvelteSnippet } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Blocks from "./Blocks.svelte";
   import type { Lesson } from "./lesson.svelte";
   import Paragraphs from "./Paragraphs.svelte";
@@ -14,7 +14,7 @@
   import { type Passage, replyOf, type Section } from "./parse-text";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"refuse">;
     lesson: Lesson;
     /** The step's section and the passage to show, in the user's language. */
     section: Section;

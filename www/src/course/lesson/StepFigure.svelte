@@ -2,12 +2,12 @@
 <script lang="ts">
   import type { Component } from "svelte";
 
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import Lazy from "../../ui/Lazy.svelte";
 
-  let { lab, name }: { lab: LabApi; name: string } = $props();
+  let { lab, name }: { lab: LabView; name: string } = $props();
 
-  const FIGURES = import.meta.glob<Component<{ lab: LabApi }>>("./figures/*.svelte", {
+  const FIGURES = import.meta.glob<Component<{ lab: LabView }>>("./figures/*.svelte", {
     import: "default",
   });
 </script>

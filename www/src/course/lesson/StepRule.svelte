@@ -3,7 +3,7 @@
   import { tick, untrack } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import type { ListingName } from "../../lab/rules/listings";
   import Rule from "../../lab/rules/Rule.svelte";
   import Icon from "../../ui/Icon.svelte";
@@ -11,7 +11,7 @@
   import Paragraphs from "./Paragraphs.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     names: readonly ListingName[];
     since: number | undefined;
     /** Explains the names in the listings. */

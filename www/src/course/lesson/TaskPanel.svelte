@@ -4,7 +4,7 @@
 
   import { formatDuration } from "../../stage/ensemble/flags";
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { actionLabel, capitalize } from "../../lab/timeline/action-label";
   import Icon from "../../ui/Icon.svelte";
   import type { TaskAttempt } from "./task-attempt.svelte";
@@ -14,7 +14,7 @@
   import { labelOf, plainText, replyOf, type Section } from "./parse-text";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"refuse">;
     attempt: TaskAttempt;
     /** The task's section in the user's language. */
     section: Section;

@@ -1,9 +1,9 @@
 <!-- What has gone wrong in the run: first the harm, then the mechanism. -->
 <script lang="ts">
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { endingText } from "../../i18n/ending";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabView } = $props();
 
   const picture = $derived(lab.stepPicture);
   const ending = $derived(picture?.ending && endingText(picture, picture.ending));

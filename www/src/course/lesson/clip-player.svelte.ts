@@ -1,18 +1,18 @@
 // Plays a part of a run at a lesson's pace, and keeps it for review. It replaces the lab's playback.
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith, LabView } from "../../engine/model/api";
 import type { Cursor } from "../../engine/model/cursor";
 import type { BranchRecord } from "../../engine/model/branch-record";
 import type { Cue } from "./caption-cues";
 import type { Pace } from "./layout";
 import { type Clip, planClip, type Segment } from "./playback-pace";
 
-type Story = NonNullable<LabApi["recording"]>["story"];
+type Story = NonNullable<LabView["recording"]>["story"];
 
 /** The current segment, the position and story time at which it began, and the time spent on it. */
 type Progress = { index: number; reached: number; origin: number; elapsed: number };
 
 export class ClipPlayer {
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "select">;
   readonly #onplay: () => void;
   /** The clip, and the lab's record and edit count when it was planned. */
   #loaded = $state.raw<{ clip: Clip; record: BranchRecord; edits: number } | null>(null);
@@ -25,7 +25,7 @@ export class ClipPlayer {
   #cursor: Cursor | null = null;
 
   /** `onplay` is called if the user presses Play while there is nothing to play. */
-  constructor(lab: LabApi, onplay: () => void) {
+  constructor(lab: LabWith<"player" | "select">, onplay: () => void) {
     this.#lab = lab;
     this.#onplay = onplay;
   }
@@ -63,12 +63,12 @@ export class ClipPlayer {
 
   /** Takes over the lab's playback. */
   attach(): void {
-    this.#lab.setDriver((ms) => this.#advance(ms));
+    this.#lab.player.setDriver((ms) => this.#advance(ms));
   }
 
   detach(): void {
     this.cancel();
-    this.#lab.setDriver(null);
+    this.#lab.player.setDriver(null);
   }
 
   /** Prepares a recorded part of the current branch for review, without playing it. */
@@ -91,7 +91,7 @@ export class ClipPlayer {
     return new Promise((resolve) => {
       this.#resolve = resolve;
       this.#startAt(0);
-      this.#lab.play();
+      this.#lab.player.play();
     });
   }
 
@@ -100,7 +100,7 @@ export class ClipPlayer {
     if (!this.clip) return;
     this.seek(this.clip.from);
     this.#startAt(0);
-    this.#lab.play();
+    this.#lab.player.play();
   }
 
   /** Pauses at a position of the clip. Its end finishes it. */
@@ -109,14 +109,14 @@ export class ClipPlayer {
     if (position >= this.clip.to) return this.finish();
     this.#isReviewing = !this.busy;
     this.#skipsFrom_us = null;
-    this.#lab.pause();
+    this.#lab.player.pause();
     this.#lab.select(null);
-    this.#lab.seekPosition(position);
+    this.#lab.player.seekPosition(position);
   }
 
   /** Jumps to the end of what is playing or being reviewed. */
   finish(): void {
-    if (this.clip && (this.busy || this.#isReviewing)) this.#lab.seekPosition(this.clip.to);
+    if (this.clip && (this.busy || this.#isReviewing)) this.#lab.player.seekPosition(this.clip.to);
     this.#end(true);
   }
 
@@ -129,7 +129,7 @@ export class ClipPlayer {
     this.#resolve = null;
     this.#isReviewing = false;
     this.#skipsFrom_us = null;
-    this.#lab.pause();
+    this.#lab.player.pause();
     resolve?.(hasArrived);
   }
 
@@ -144,7 +144,7 @@ export class ClipPlayer {
     const lab = this.#lab;
     const { clip } = this;
     if (!this.busy && !this.#isReviewing) {
-      lab.pause();
+      lab.player.pause();
       return this.#onplay();
     }
     if (!clip || !lab.recording) return this.cancel();
@@ -185,7 +185,7 @@ export class ClipPlayer {
     const isTravelling = share < 1;
     this.#skipsFrom_us = isTravelling ? segment.skipsFrom_us : null;
     if (!isTravelling) {
-      if (lab.cursor.position !== segment.position) lab.seekPosition(segment.position);
+      if (lab.cursor.position !== segment.position) lab.player.seekPosition(segment.position);
       return;
     }
 
@@ -194,10 +194,10 @@ export class ClipPlayer {
       const place = story.place(origin + span * share);
       // Steps at the same instant have the same story time.
       const isWithin = place.position >= reached && place.position < segment.position;
-      lab.seekPosition(isWithin ? place.position : reached, isWithin ? place.fraction : 0);
+      lab.player.seekPosition(isWithin ? place.position : reached, isWithin ? place.fraction : 0);
     } else {
       // So do all steps after the last stop.
-      lab.seekPosition(Math.floor(reached + (segment.position - reached) * share));
+      lab.player.seekPosition(Math.floor(reached + (segment.position - reached) * share));
     }
   }
 }

@@ -1,6 +1,6 @@
 // Generates practice questions from a script template and a seed. The simulator computes the answer.
 import type { WorkerClient } from "../../engine/worker-client";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { LESSON_BRANCH, type LessonTexts, PRACTICE, type Question } from "./steps";
 import { type Reply, type Section, sectionOf } from "./parse-text";
 
@@ -171,20 +171,20 @@ const COMPUTED = /\{([?=])([^{}]+)\}/g;
 
 /** Opens a script at the end of its `prefix`, and returns that position. Null if it is rejected. */
 export async function openAfter(
-  lab: LabApi,
+  lab: LabWith<"opener" | "queries">,
   prefix: string,
   script: string,
 ): Promise<number | null> {
-  if (!(await lab.openPlayed(prefix, Infinity))) return null;
+  if (!(await lab.opener.openPlayed(prefix, Infinity))) return null;
   const position = lab.preparedSteps;
-  if (!(await lab.openPlayed(script, position))) return null;
-  await lab.loadBranch(LESSON_BRANCH);
+  if (!(await lab.opener.openPlayed(script, position))) return null;
+  await lab.queries.loadBranch(LESSON_BRANCH);
   return position;
 }
 
 /** Opens a practice run at its question. Returns null if the simulator rejects the script. */
 export async function openPractice(
-  lab: LabApi,
+  lab: LabWith<"opener" | "queries">,
   file: string,
   seed: number,
   texts: LessonTexts,

@@ -1,7 +1,7 @@
 // Finds the hosts that a lesson names, such as `S2`, `A1` or `C1`, in the open run.
 import { untrack } from "svelte";
 
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import type { Host } from "../../engine/types";
 import { hostNamed } from "./introduced-parts";
 
@@ -9,7 +9,7 @@ import { hostNamed } from "./introduced-parts";
 export type HostLookup = (name: string) => Host[];
 
 /** The lookup reacts to a new run or client, but not to every frame of an animation. */
-export function hostLookup(lab: () => LabApi): HostLookup {
+export function hostLookup(lab: () => LabView): HostLookup {
   const clients = $derived(lab().stepPicture?.clients);
   const clientNames = $derived(clients?.map(({ name }) => name).join());
   const picture = $derived.by(() => {

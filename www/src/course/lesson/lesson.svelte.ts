@@ -1,7 +1,7 @@
 // The state of an open lesson: the current step, the user's answer or attempt, and the result.
 //
 // The lesson's files contain no answers. The simulator answers a question by running a copy ahead.
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { TaskAttempt, judge, type SavedAttempt } from "./task-attempt.svelte";
 import { showsTimers } from "./directives";
 import { type Setting, settingAt } from "./layout";
@@ -18,7 +18,7 @@ export type OnResult = (step: Question | Task, correct: boolean, choice: string 
 export class Lesson {
   readonly content: LessonContent;
   readonly player: ClipPlayer;
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
   readonly #onresult: OnResult;
   #at = $state(0);
   #isExplained = $state(false);
@@ -41,7 +41,11 @@ export class Lesson {
   /** Counts navigations, so that a new one cancels what remains of the one before. */
   #navigation = 0;
 
-  constructor(lab: LabApi, content: LessonContent, onresult: OnResult) {
+  constructor(
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">,
+    content: LessonContent,
+    onresult: OnResult,
+  ) {
     this.content = content;
     this.player = new ClipPlayer(lab, () => void (this.#openAttempt?.wait() ?? this.next()));
     this.#lab = lab;
@@ -208,7 +212,7 @@ export class Lesson {
     if (attempt) return void attempt.sync();
     if (this.#hasDiverged) {
       if (this.player.busy) this.player.cancel();
-      return this.#lab.setDriver(null);
+      return this.#lab.player.setDriver(null);
     }
     const target = this.#target;
     const { position } = this.#lab.cursor;
@@ -227,7 +231,7 @@ export class Lesson {
 
     this.player.finish();
     const isQuestion = this.mode === "question";
-    if (isQuestion && this.#withheld) return this.#lab.seekPosition(this.step.position);
+    if (isQuestion && this.#withheld) return this.#lab.player.seekPosition(this.step.position);
 
     const isCurrent = this.#navigate();
     this.#isAdvancing = true;
@@ -430,10 +434,10 @@ export class Lesson {
 
   #play(target: number): Promise<boolean> {
     const lab = this.#lab;
-    if (lab.cursor.position < this.#position) lab.seekPosition(this.#position);
-    if (lab.cursor.position > target) lab.seekPosition(target);
+    if (lab.cursor.position < this.#position) lab.player.seekPosition(this.#position);
+    if (lab.cursor.position > target) lab.player.seekPosition(target);
     const { view, figure, pace } = this.setting;
-    if (view === "none" && figure === null) lab.seekPosition(target);
+    if (view === "none" && figure === null) lab.player.seekPosition(target);
     if (lab.cursor.position < target) this.#clipSetting = this.setting;
     return this.player.play(target, pace);
   }
@@ -461,10 +465,11 @@ export class Lesson {
     const { run } = this.step;
     if (this.#opened?.run !== run || this.#opened.edits !== lab.editCount) {
       this.#opened = null;
-      if (!(await lab.openPrepared(this.content.runs.get(run)?.link ?? "", this.#position))) return;
+      if (!(await lab.opener.openPrepared(this.content.runs.get(run)?.link ?? "", this.#position)))
+        return;
       this.#opened = { run, edits: lab.editCount };
     }
-    lab.seekPosition(this.#position);
+    lab.player.seekPosition(this.#position);
     lab.select(null);
   }
 

@@ -1,6 +1,6 @@
 // Opens a lesson in a lab.
 import { requestMessages, t } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { currentId } from "../../ui/old-ids";
 import { isLesson, type LessonId, loadLesson } from "./catalogue";
 import { loadFirstEdition } from "./first-edition";
@@ -20,7 +20,7 @@ export type OpenLesson = { View: typeof LessonView; id: LessonId; lesson: Lesson
  * `recall` returns the answer or the attempt to continue with.
  */
 export async function openLesson(
-  lab: LabApi,
+  lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">,
   address: string,
   isWanted: () => boolean = () => true,
   recall?: (id: LessonId) => SavedStep | undefined,
@@ -44,7 +44,10 @@ export async function openLesson(
 
   const saved = recall?.(id);
   // The picture of the previous lesson would be false under this one's text.
-  const opening = lab.whileOpening(() => openStep(lab, id, lesson, rest.join("/"), saved), null);
+  const opening = lab.opener.whileOpening(
+    () => openStep(lab, id, lesson, rest.join("/"), saved),
+    null,
+  );
   const ready = opening.then(async () => {
     if (saved?.path !== stepPath(lesson) || !saved.choice || !isWanted()) return;
     if (saved.explained) await lesson.restoreAnswer(saved.choice);
@@ -54,7 +57,7 @@ export async function openLesson(
 }
 
 async function openStep(
-  lab: LabApi,
+  lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">,
   id: LessonId,
   lesson: Lesson,
   name: string,

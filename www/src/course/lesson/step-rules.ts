@@ -1,5 +1,5 @@
 // Chooses the listings behind "Show the rule", and remembers whether the user wants to see them.
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { readText, writeText } from "../../engine/model/browser-storage";
 import { latestExecution } from "../../lab/rules/latest-execution";
 import { isListingName, listingOf, type ListingName } from "../../lab/rules/listings";
@@ -15,14 +15,14 @@ export function rememberRules(isWanted: boolean): void {
 }
 
 /** True for an ensemble that runs Zab. The listings say nothing useful about a single server. */
-export const hasRules = ({ stepPicture }: LabApi): boolean =>
+export const hasRules = ({ stepPicture }: LabView): boolean =>
   !!stepPicture && stepPicture.servers.length > 1 && listingsIn(stepPicture).length > 0;
 
 /**
  * Returns the listings that a step names with `@rule`, unless others are being played. A step that
  * names none follows its clip. The result is empty if no listing runs in that clip.
  */
-export function rulesOf(lab: LabApi, { shown, player }: Lesson): ListingName[] {
+export function rulesOf(lab: LabView, { shown, player }: Lesson): ListingName[] {
   const named = shown.rules.filter(isListingName);
   const { clip } = player;
   const picture = lab.stepPicture;
@@ -41,6 +41,6 @@ export function rulesOf(lab: LabApi, { shown, player }: Lesson): ListingName[] {
 
 /** During a clip, the lines that ran before it do not explain what is on the screen. */
 export const staleUntil = (
-  { position }: LabApi,
+  { position }: LabView,
   { player: { clip } }: Lesson,
 ): number | undefined => (clip && position < clip.to ? clip.from : undefined);

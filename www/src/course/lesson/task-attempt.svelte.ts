@@ -1,7 +1,7 @@
 // The user's attempt at a task. It proceeds in turns: an action, some simulated time, and a pause.
 // The simulator judges every step against the goal and the task's `fail` and `advise` lines.
 import type { ActionId } from "../../lab/actions/available-actions";
-import type { HistoryEntry, LabApi, ViewState } from "../../engine/model/api";
+import type { HistoryEntry, LabWith, ViewState } from "../../engine/model/api";
 import { digest } from "../../engine/model/student-work";
 import { keywordOf } from "./caption-cues";
 import type { Pace } from "./layout";
@@ -27,7 +27,11 @@ export type SavedAttempt = { setup: string; link: string; view: ViewState; offer
 const DEFAULT_ACTIONS: readonly ActionId[] = ["crash", "start", "partition", "heal"];
 
 /** Judges the current branch from the start of a task to a position. Null if that fails. */
-export async function judge(lab: LabApi, task: Task, to: number): Promise<Verdict | null> {
+export async function judge(
+  lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">,
+  task: Task,
+  to: number,
+): Promise<Verdict | null> {
   const outcomes: Outcome[] = [{ is: "solved" }, ...task.conditions];
   const changes = await lab.queries.judge({
     task: task.name,
@@ -55,7 +59,7 @@ export class TaskAttempt {
   readonly section: Section;
   /** The number of hints that the user has asked for. */
   hints = $state(0);
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
   readonly #player: ClipPlayer;
   readonly #pace: Pace;
   #outcome = $state.raw<Outcome | null>(null);
@@ -76,7 +80,13 @@ export class TaskAttempt {
   /** The run's link, as of an edit count. The scheduler repeats the steps after its end. */
   #exported = { edits: -1, link: "" };
 
-  constructor(lab: LabApi, player: ClipPlayer, task: Task, section: Section, pace: Pace) {
+  constructor(
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">,
+    player: ClipPlayer,
+    task: Task,
+    section: Section,
+    pace: Pace,
+  ) {
     this.#lab = lab;
     this.#player = player;
     this.task = task;
@@ -122,7 +132,7 @@ export class TaskAttempt {
   }
 
   get #history(): readonly HistoryEntry[] {
-    return this.#lab.viewState().history.done;
+    return this.#lab.queries.viewState().history.done;
   }
 
   get #mistakeIndex(): number {
@@ -140,7 +150,7 @@ export class TaskAttempt {
     return this.#rewind(async () => {
       if (saved && (await this.#restore(saved).catch(() => false))) return;
       this.#offered = [];
-      await this.#lab.openPlayed(this.task.setup, Infinity);
+      await this.#lab.opener.openPlayed(this.task.setup, Infinity);
     });
   }
 
@@ -151,11 +161,11 @@ export class TaskAttempt {
     if (this.#isEditing || this.#revision === 0) return undefined;
     if (!this.hasBegun) return null;
     if (this.#exported.edits !== edits) {
-      const file = await lab.exportAs("zlab");
+      const file = await lab.queries.exportAs("zlab");
       if (!file || lab.editCount !== edits) return undefined;
       this.#exported = { edits, link: file.text };
     }
-    const view = { ...lab.viewState(), source: null };
+    const view = { ...lab.queries.viewState(), source: null };
     const offered = [...this.#offered];
     return { setup: digest(this.task.setup), link: this.#exported.link, view, offered };
   }
@@ -165,7 +175,11 @@ export class TaskAttempt {
     const lab = this.#lab;
     if (setup !== digest(this.task.setup)) return false;
     this.#offered = [...offered];
-    return (await lab.openPrepared(link, Infinity)) && !lab.problem && lab.restoreView(view);
+    return (
+      (await lab.opener.openPrepared(link, Infinity)) &&
+      !lab.problem &&
+      lab.opener.restoreView(view)
+    );
   }
 
   /** Presses one of the task's buttons. */
@@ -176,7 +190,7 @@ export class TaskAttempt {
     return this.#edit(async () => {
       const first = this.#history.length;
       for (const line of this.section.offers.get(offer) ?? []) {
-        if (!(await this.#lab.act(line))) break;
+        if (!(await this.#lab.edits.act(line))) break;
         this.#offered[this.#history.length - 1] = { offer, first };
       }
     }, true);
@@ -203,7 +217,7 @@ export class TaskAttempt {
     const index = this.#mistakeIndex;
     if (index < 0) return this.start();
     return this.#rewind(async () => {
-      while (this.#history.length > index) if (!(await this.#lab.undo())) break;
+      while (this.#history.length > index) if (!(await this.#lab.edits.undo())) break;
       this.#offered.length = index;
       this.#lab.select(null);
     });
@@ -282,7 +296,7 @@ export class TaskAttempt {
     if (!recording || duration_us === 0) return cursor.position;
     const { record, story } = recording;
     const until = story.time(cursor) + duration_us;
-    while (story.lastTime <= until) if (!(await this.#lab.reach(record.length))) break;
+    while (story.lastTime <= until) if (!(await this.#lab.player.reach(record.length))) break;
     const least = Math.min(cursor.position + Number(mustMove), record.length - 1);
     return Math.max(least, story.positionAt(until));
   }

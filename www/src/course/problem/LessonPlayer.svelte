@@ -10,6 +10,7 @@
   import { getPresentation } from "../lesson/lecture-context";
   import type { LessonContent, Question } from "../lesson/steps";
   import { Lab } from "../../engine/model/lab.svelte";
+  import { startWorker } from "../../engine/worker-client";
   import { t } from "../../i18n/t.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import RequestError from "../../ui/RequestError.svelte";
@@ -31,8 +32,7 @@
     $props();
 
   const presentation = getPresentation();
-  const lab = new Lab();
-  lab.setReading(readingTime);
+  const lab = new Lab(startWorker(), { readingTime });
 
   let lesson = $state.raw<Lesson | null>(null);
   let hasFailed = $state(false);

@@ -1,6 +1,6 @@
 <!-- The generated problem or drill for a seed. It fills a flex column, and records no result. -->
 <script lang="ts">
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Lazy from "../../ui/Lazy.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import type { Asking, Remote } from "./props";
@@ -17,11 +17,11 @@
 
   let lazy = $state<{ isLoading(): boolean }>();
   let drill = $state<Remote>();
-  let lesson = $state<Remote & { currentLab(): LabApi }>();
+  let lesson = $state<Remote & { currentLab(): LabWith<"player" | "queries"> }>();
 
   export const next: Remote["next"] = () => (drill ?? lesson)?.next() ?? lazy?.isLoading() ?? false;
   export const back: Remote["back"] = () => (drill ?? lesson)?.back() ?? lazy?.isLoading() ?? false;
-  export const currentLab = (): LabApi | undefined => lesson?.currentLab();
+  export const currentLab = (): LabWith<"player" | "queries"> | undefined => lesson?.currentLab();
 </script>
 
 {#if isDrill(topic)}

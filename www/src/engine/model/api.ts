@@ -1,28 +1,23 @@
 // The types through which components use the lab's model. They never depend on the worker.
 import type { Lab } from "./lab.svelte";
+import type { LabView } from "./lab-view";
 
 export type { Lane } from "./branches";
 export type { OpenExercise } from "./branching-run";
-export type { Export } from "./lab.svelte";
 export type { Outage, PhaseSpan } from "./phases-and-outages";
 export type { Fold } from "./story";
 export type { ActionAt } from "./branch-record";
 export type { ViewState } from "./run-commands.svelte";
+export type { LabView } from "./lab-view";
+export type { Export } from "./simulator-queries";
 export type { Refusal } from "./simulator-session.svelte";
 export type { StepBy } from "./step-targets";
 export type { HistoryEntry } from "./undo-stack.svelte";
 
-/** What differs if the first branch replays a recording of real servers. */
-export interface ReplayApi {
-  /** True while the cursor follows the real servers. */
-  readonly atPresent: boolean;
-  /** The ids of the invariants that cannot be checked on the current branch. */
-  readonly unchecked: readonly string[];
-  /** The labels that the recording adds to the timeline of the current branch. */
-  readonly ticks: readonly { position: number; label: string; isFault: boolean }[];
-  /** Plays with captions from a step of the current branch. */
-  playFrom(position: number): void;
-}
+type Commands = Exclude<keyof Lab, keyof LabView | "backend" | "dispose">;
 
-/** The public members of `Lab`. */
-export type LabApi = Pick<Lab, keyof Lab> & { readonly replay?: ReplayApi };
+/** The view of a run, with only the named commands. A component that just reads takes `LabView`. */
+export type LabWith<Chosen extends Commands> = LabView & Pick<Lab, Chosen>;
+
+/** For the components that make up a whole page of tools. */
+export type LabApi = LabWith<Commands>;

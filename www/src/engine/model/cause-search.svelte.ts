@@ -2,7 +2,7 @@
 //
 // The simulator searches in slices, so that playback gets its steps in between.
 import type { EndingFrame, Explanation, Suspect } from "../types";
-import type { LabApi } from "./api";
+import type { LabWith, LabView } from "./api";
 import type { Position } from "./cursor";
 
 /** What a search is about. Its result holds until the run is changed. */
@@ -36,13 +36,13 @@ export const isCause = ({ verdict }: Suspect): boolean =>
 const NO_CAUSES: readonly Suspect[] = [];
 
 export class CauseSearch {
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "opener" | "queries">;
   #search = $state.raw<{ question: Question; state: SearchState } | null>(null);
   #trial = $state.raw<Trial | null>(null);
   /** Keeps the causes in view while the user visits them, before the ending. */
   #isVisiting = $state(false);
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabWith<"player" | "edits" | "opener" | "queries">) {
     this.#lab = lab;
   }
 
@@ -110,15 +110,15 @@ export class CauseSearch {
   /** Moves the cursor to a cause, or back to the ending. */
   visit(position: number): void {
     this.#isVisiting = position !== this.current?.question.position;
-    this.#lab.pause();
-    this.#lab.seekKeyMoment(position);
+    this.#lab.player.pause();
+    this.#lab.player.seekKeyMoment(position);
   }
 
   /** Shows the run without a cause, under the given name. */
   async runWithout(cause: Suspect, name: string): Promise<void> {
     const question = this.current?.question;
     const runs = this.#lab.runs;
-    if (!question || !(await this.#lab.runWithout(question, cause.omit, name))) return;
+    if (!question || !(await this.#lab.edits.runWithout(question, cause.omit, name))) return;
     const original = this.#lab.runs === runs ? question.branch : null;
     this.#trial = { cause, run: this.#lab.runs, branch: this.#lab.cursor.branch, original };
   }
@@ -126,8 +126,8 @@ export class CauseSearch {
   /** Returns from the run without a cause. */
   async leaveTrial(): Promise<void> {
     const original = this.trial?.original;
-    if (original === null) await this.#lab.openPreviousRun();
-    else if (original !== undefined) await this.#lab.switchBranch(original);
+    if (original === null) await this.#lab.opener.openPreviousRun();
+    else if (original !== undefined) await this.#lab.edits.switchBranch(original);
   }
 
   async #continue(question: Question, resume: boolean): Promise<SearchState> {
@@ -140,10 +140,12 @@ export class CauseSearch {
   }
 }
 
-const searches = new WeakMap<LabApi, CauseSearch>();
+const searches = new WeakMap<LabView, CauseSearch>();
 
 /** Returns a lab's search, which its inspector and its timeline share. */
-export function causeSearchOf(lab: LabApi): CauseSearch {
+export function causeSearchOf(
+  lab: LabWith<"player" | "edits" | "opener" | "queries">,
+): CauseSearch {
   const search = searches.get(lab) ?? new CauseSearch(lab);
   searches.set(lab, search);
   return search;

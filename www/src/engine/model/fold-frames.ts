@@ -1,9 +1,9 @@
 // Accumulates state over the frames of a branch on demand, so that a closed section costs nothing.
 import type { Frame, TraceLine } from "../types";
 import { isOmitted } from "./abridged-steps";
-import type { LabApi } from "./api";
+import type { LabView } from "./api";
 
-export type Frames = Pick<LabApi, "frameAt">;
+export type Frames = Pick<LabView, "frameAt">;
 
 /** The number of frames between cached results, which bounds the work after a seek. */
 const CHECKPOINT_INTERVAL = 256;

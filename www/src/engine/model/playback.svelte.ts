@@ -27,22 +27,35 @@ import type { Story } from "./story";
 /** A reason to suspend playback: a selected or held message, a prompt or a dialog. */
 export type Wait = "message" | "held" | "fault" | "page";
 
+export type PlaybackOptions = {
+  /** The time for which playback lingers on a caption, in ms at speed 1. */
+  readingTime: (picture: Picture) => number;
+  /** The highest speed at which idle time is skipped, in simulated µs per ms. */
+  idleRate: number;
+  /** If true, playback continues in real time when nothing more happens, instead of resting. */
+  keepsRunning: boolean;
+  /** If true, nothing is animated, and messages are drawn at three fixed points. */
+  reducedMotion: boolean;
+  /**
+   * Makes Play and the long steps go by key moments, with one caption per phase. This has no effect
+   * on a Paxos run, or while heartbeats are shown.
+   */
+  byPhase: boolean;
+  /** Whether heartbeats are shown as steps. */
+  heartbeats: boolean;
+};
+
 /** Playback towards a position. `rate` is in story ms per ms, and `cursor` is its last move. */
 type Target = { position: number; rate: number; cursor: Cursor; done: (reached: boolean) => void };
 
 export class Playback {
   speed = $state(1);
-  reducedMotion = $state(false);
-  /** Whether Play narrates phases instead of messages. */
-  byPhase = $state(false);
+  /** What the view shows instead of the run during `RunOpener.whileOpening`. */
+  standIn = $state.raw<{ picture: Picture | null } | null>(null);
   /** Replaces the picture while another run is loading: its preview, or the old picture. */
   placeholder = $state.raw<{ preview: BranchRecord | null; previous: Picture | null } | null>(null);
   /** A lesson decides itself where playback stops on its prepared branch. */
   isLesson = false;
-  /** The highest speed at which idle time is skipped, in simulated µs per ms. */
-  idleRate = Infinity;
-  /** If true, playback continues in real time when nothing more happens, instead of resting. */
-  keepsRunning = false;
   /** If set, it moves the cursor during playback. */
   driver: ((ms: number) => void) | null = null;
 
@@ -61,6 +74,10 @@ export class Playback {
   #followsMessages = false;
   #waits = $state.raw<readonly Wait[]>([]);
   #heartbeats = $state(false);
+  #reducedMotion = $state(false);
+  #byPhase = $state(false);
+  #idleRate = Infinity;
+  #keepsRunning = false;
   /** What the last command has asked the caption to describe. */
   #narrates = $state<Required<Drawn>["narrates"]>("step");
   /** The remaining reading time of the current caption, in ms at speed 1. */
@@ -155,8 +172,21 @@ export class Playback {
     return this.#heartbeats;
   }
 
+  get reducedMotion(): boolean {
+    return this.#reducedMotion;
+  }
+
+  configure(options: Partial<PlaybackOptions>): void {
+    this.#readingTime = options.readingTime ?? this.#readingTime;
+    this.#idleRate = options.idleRate ?? this.#idleRate;
+    this.#keepsRunning = options.keepsRunning ?? this.#keepsRunning;
+    this.#reducedMotion = options.reducedMotion ?? this.#reducedMotion;
+    this.#byPhase = options.byPhase ?? this.#byPhase;
+    if (options.heartbeats !== undefined) this.#showHeartbeats(options.heartbeats);
+  }
+
   /** Heartbeats add stops, so the cursor's fraction changes to keep its simulated time. */
-  set heartbeats(on: boolean) {
+  #showHeartbeats(on: boolean): void {
     const at_us = this.story?.time(this.#cursor);
     this.#heartbeats = on;
     if (at_us !== undefined) this.moveWithin(this.#cursor, at_us);
@@ -173,14 +203,8 @@ export class Playback {
     return untrack(() => this.#loader.update());
   }
 
-  setReadingTime(readingTime: (picture: Picture) => number): void {
-    this.#readingTime = readingTime;
-    // The translations may load after the first picture.
-    this.linger(true);
-  }
-
   get #hasPhases(): boolean {
-    return this.byPhase && !this.#heartbeats && !!this.record?.situation(0);
+    return this.#byPhase && !this.#heartbeats && !!this.record?.situation(0);
   }
 
   /** Switches the caption between phases and steps. Returns true if it describes phases now. */
@@ -306,7 +330,7 @@ export class Playback {
     const options: Drawn = {
       narrates: this.#hasPhases ? this.#narrates : "step",
       heartbeats: this.#heartbeats,
-      reducedMotion: this.reducedMotion,
+      reducedMotion: this.#reducedMotion,
       isRealTime: this.#idlingSince !== null,
     };
     void this.#loader.revision;
@@ -336,7 +360,7 @@ export class Playback {
       this.narrateSituation();
       this.linger(true);
     }
-    if (this.keepsRunning) this.#updateIdling(story);
+    if (this.#keepsRunning) this.#updateIdling(story);
     const rate = this.#rate(story);
     this.#reading -= Math.min(dt_ms, LEAP_MS) * this.speed;
     if (rate === 0) {
@@ -407,7 +431,7 @@ export class Playback {
 
   /** Whether playback should rest although further steps follow. */
   #givesUp(story: Story): boolean {
-    if (!this.keepsRunning) return this.#hasPhases && this.#isUneventful(story);
+    if (!this.#keepsRunning) return this.#hasPhases && this.#isUneventful(story);
     if (this.#idlingSince === null) return false;
     return (this.record?.frameCount ?? 0) - this.#idlingSince > IDLE_FRAMES_MAX;
   }
@@ -417,7 +441,7 @@ export class Playback {
     const picture = this.#picture;
     const next = story.stopAfter(this.#position);
     if (!picture || next === null) return 1;
-    const idleRate = this.#idlingSince === null ? this.idleRate : REAL_TIME_RATE;
+    const idleRate = this.#idlingSince === null ? this.#idleRate : REAL_TIME_RATE;
     const limit = Math.min(idleRate, drainRate(picture.deadlines, picture.at_us));
     const left_us = story.time({ position: next, fraction: 0 }) - picture.at_us;
     return (left_us > 0 && (limit * (story.at(next) - this.now)) / left_us) || Infinity;
@@ -427,7 +451,7 @@ export class Playback {
   #approach(target: Target, story: Story, dt_ms: number): boolean {
     const { branch, position } = this.#cursor;
     const next = this.now + dt_ms * target.rate;
-    const hasArrived = this.reducedMotion || next >= story.at(target.position);
+    const hasArrived = this.#reducedMotion || next >= story.at(target.position);
     const place = hasArrived ? { position: target.position, fraction: 0 } : story.place(next);
     const violation = this.violationBetween(position, place.position);
     if (violation !== null) this.move({ branch, position: violation, fraction: 0 });
@@ -437,7 +461,7 @@ export class Playback {
     this.#endTarget(violation === null);
     this.pause();
     // A resting run plays again at the next action, which reduced motion rules out.
-    this.#rest = violation === null && !this.reducedMotion ? "target" : null;
+    this.#rest = violation === null && !this.#reducedMotion ? "target" : null;
     return false;
   }
 
@@ -448,7 +472,7 @@ export class Playback {
 
   /** Whether playback ends because nothing is narrated any more, and no random fault is scheduled. */
   #endsInSilence(story: Story): boolean {
-    if (this.keepsRunning) return false;
+    if (this.#keepsRunning) return false;
     const hasFaults = this.record?.faults(story.end.position)?.trouble === true;
     return allSilent(story, this.#stopsAtStart) && !hasFaults;
   }

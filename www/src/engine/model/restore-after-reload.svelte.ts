@@ -1,7 +1,7 @@
 // Stores the run in `sessionStorage`, so that a reload continues where the user was.
 import { untrack } from "svelte";
 
-import type { LabApi, ViewState } from "./api";
+import type { LabWith, ViewState } from "./api";
 import { readText, writeText } from "./browser-storage";
 
 const RUN_KEY = "zablab.run";
@@ -36,9 +36,9 @@ export function storedView(): ViewState | undefined {
 }
 
 /** Reopens the stored run with its branch, position, branch names and undo stack. */
-export async function restoreRun(lab: LabApi): Promise<boolean> {
+export async function restoreRun(lab: LabWith<"opener" | "queries">): Promise<boolean> {
   const link = storedRun();
-  return link !== null && lab.openLink(link, storedView());
+  return link !== null && lab.opener.openLink(link, storedView());
 }
 
 /** After a navigation, as opposed to a reload, the stored run becomes the previous one. */
@@ -49,9 +49,9 @@ function storedPreviousRun(): string | null {
 }
 
 /** Keeps the lab's run stored. Call it once, while a component initializes. */
-export function keepRun(lab: LabApi): void {
+export function keepRun(lab: LabWith<"opener" | "queries">): void {
   const previous = storedPreviousRun();
-  if (previous !== null) untrack(() => lab.setPreviousRun(previous));
+  if (previous !== null) untrack(() => lab.opener.setPreviousRun(previous));
 
   const edits = $derived(lab.editCount);
   const branch = $derived(lab.stepPicture?.cursor.branch);
@@ -60,12 +60,12 @@ export function keepRun(lab: LabApi): void {
 
   const save = async (): Promise<void> => {
     const before = lab.editCount;
-    const file = await lab.exportAs("zlab");
-    if (file && lab.editCount === before && storeRun(file.text, lab.viewState()))
+    const file = await lab.queries.exportAs("zlab");
+    if (file && lab.editCount === before && storeRun(file.text, lab.queries.viewState()))
       storedEdits = before;
   };
   const saveView = (): void => {
-    if (lab.editCount === storedEdits) write(VIEW_KEY, JSON.stringify(lab.viewState()));
+    if (lab.editCount === storedEdits) write(VIEW_KEY, JSON.stringify(lab.queries.viewState()));
   };
 
   $effect(() => {

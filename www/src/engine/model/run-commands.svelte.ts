@@ -9,6 +9,7 @@ import type { Playback } from "./playback.svelte";
 import { AHEAD_US, CHUNK_STEPS } from "./playback-speed";
 import type { Action, OpenExercise, BranchingRun, RunSource } from "./branching-run";
 import type { SelectionState } from "./selection-state.svelte";
+import type { LinkView } from "./share-link-query";
 import type { Refusal, SimulatorSession } from "./simulator-session.svelte";
 
 /** The state of a run that its link does not contain. It can be stored as JSON. */
@@ -32,6 +33,8 @@ export class RunCommands {
   /** The script that the run was opened from. */
   source = $state.raw<string | null>(null);
   title = $state.raw<string | null>(null);
+  /** The view that the last opened link asks for. */
+  linkView = $state.raw<LinkView | null>(null);
   /** The cursor just after the last action. */
   afterAction = $state.raw<Cursor | null>(null);
 
@@ -94,6 +97,18 @@ export class RunCommands {
   setSource(script: string | null): void {
     this.source = script;
     this.#isModified = true;
+  }
+
+  viewState(): ViewState {
+    const { branches, exercise } = this.#session.run;
+    return {
+      cursor: this.#playback.cursor,
+      labels: branches.labels(),
+      history: this.history.state,
+      source: this.source,
+      title: this.title,
+      ...(exercise?.guess !== undefined && { answered: exercise }),
+    };
   }
 
   /** Restores the state that the open link does not contain. */

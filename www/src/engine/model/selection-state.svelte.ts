@@ -44,6 +44,7 @@ export class SelectionState {
         ({ flight, held, lost }) => flight.id === selection.id && !held && !lost,
       );
     this.#playback.wait("message", isMoving === true);
+    this.#playback.followsMessages = selection?.kind === "flight";
   }
 
   /** Forgets the state of the previous run. */

@@ -6,19 +6,62 @@ import type {
   EditorReply,
   EditorTask,
   Exercise,
+  ExportFormat as AnyExportFormat,
   TaskRange,
 } from "../types";
+import type { BranchRecord } from "./branch-record";
 import type { Position } from "./cursor";
 import type { Playback } from "./playback.svelte";
+import type { LabState } from "./run-backend";
+import type { RunCommands, ViewState } from "./run-commands.svelte";
 import type { SimulatorSession } from "./simulator-session.svelte";
+
+/** The formats that are text. */
+export type ExportFormat = Exclude<AnyExportFormat, "recording">;
+
+/** An exported file. */
+export type Export = { name: string; type: string; text: string };
+
+const FILES: Record<ExportFormat, Omit<Export, "text">> = {
+  zlab: { name: "run.txt", type: "text/plain" },
+  script: { name: "script.txt", type: "text/plain" },
+  jsonl: { name: "trace.jsonl", type: "application/x-ndjson" },
+  schedule: { name: "schedule.json", type: "application/json" },
+};
 
 export class SimulatorQueries {
   readonly #session: SimulatorSession;
   readonly #playback: Playback;
+  readonly #commands: RunCommands;
 
-  constructor(session: SimulatorSession, playback: Playback) {
-    this.#session = session;
-    this.#playback = playback;
+  constructor(state: LabState) {
+    this.#session = state.session;
+    this.#playback = state.playback;
+    this.#commands = state.commands;
+  }
+
+  exportAs(format: ExportFormat): Promise<Export | null> {
+    return this.#playback.during(async () => {
+      await this.#commands.idle();
+      const text = await this.#session.query<string | null>(
+        (run) => run.exportAs(this.#playback.cursor, format),
+        null,
+      );
+      return text === null ? null : { ...FILES[format], text };
+    });
+  }
+
+  /** The state of the run that an exported link does not contain. */
+  viewState(): ViewState {
+    return this.#commands.viewState();
+  }
+
+  /** Loads another branch, and returns the last position that it shares with the current one. */
+  async loadBranch(id: number): Promise<{ record: BranchRecord; fork: number } | null> {
+    const { branches } = this.#session.run;
+    await this.#session.request((run) => run.load(id));
+    const record = branches.record(id);
+    return record ? { record, fork: branches.shared(this.#playback.branch, id) } : null;
   }
 
   /** Evaluates a `predict` line from a position, on a copy of the run. Null if it has no answer. */

@@ -1,7 +1,7 @@
 <!-- The menu that lists the active faults, and offers those that need no selection. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { hasStarted, serverHost } from "../../engine/model/hosts";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
@@ -11,7 +11,7 @@
   import type { ActionController } from "./action-controller.svelte";
   import { canHeal } from "./action-conditions";
 
-  let { lab, actions }: { lab: LabApi; actions: ActionController } = $props();
+  let { lab, actions }: { lab: LabView; actions: ActionController } = $props();
 
   let open = $state(false);
 

@@ -1,7 +1,7 @@
 <!-- The controls beside the caption, which need no selection. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import ActiveFaults from "./ActiveFaults.svelte";
@@ -10,7 +10,7 @@
   import { isPaxos } from "./action-conditions";
   import UndoRedo from "./UndoRedo.svelte";
 
-  let { lab, actions }: { lab: LabApi; actions: ActionController } = $props();
+  let { lab, actions }: { lab: LabWith<"edits">; actions: ActionController } = $props();
 </script>
 
 <div class="controls">

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture";
   import Lazy from "../../ui/Lazy.svelte";
   import { markAncestor } from "../../ui/mark-ancestor";
@@ -13,7 +13,7 @@
   import StageHint from "./StageHint.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "dismiss">;
     actions: ActionController;
     /** The reserved element that holds the actions. Unless it is `roomy`, they cover a caption. */
     holder: HTMLElement | undefined;
@@ -53,7 +53,7 @@
   );
   $effect(() => {
     const choosing = choosingMessage;
-    untrack(() => lab.wait("message", choosing));
+    untrack(() => lab.player.wait("message", choosing));
   });
 
   // Where the bar covers the caption, an action, a step or the start of playback

@@ -3,11 +3,11 @@
   import { untrack } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { idleSecondsAhead } from "./held-message-warning";
   import { currentNotice } from "./notice.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player"> } = $props();
 
   /** Identifies the connections on which messages are held. */
   const held = $derived(
@@ -28,12 +28,12 @@
   $effect(() => {
     if (idleSeconds === null || held === warning?.held) return;
     warning = { held, seconds: idleSeconds };
-    untrack(() => lab.wait("held", true));
+    untrack(() => lab.player.wait("held", true));
   });
   $effect(() => {
     if (!warning || held === warning.held) return;
     warning = null;
-    untrack(() => lab.wait("held", false));
+    untrack(() => lab.player.wait("held", false));
   });
 
   const status = $derived.by(() => {

@@ -1,10 +1,10 @@
 <!-- Undo and Redo. Each appears only when it applies. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"edits"> } = $props();
 
   const commands = $derived([
     ...(lab.canUndo ? ["undo" as const] : []),
@@ -17,7 +17,7 @@
   <button
     class="button quiet"
     aria-label={t(`actions.${command}`)}
-    onclick={() => void lab[command]()}
+    onclick={() => void lab.edits[command]()}
   >
     <Icon name={command} size={16} /><span>{t(`actions.${command}`)}</span>
   </button>

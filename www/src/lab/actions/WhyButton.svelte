@@ -1,13 +1,13 @@
 <!-- Opens the causes of the ending, or the explanation of a host that is waiting. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { sidOf } from "../../engine/model/hosts";
   import { selectedWait, stuckHost } from "../../engine/model/why-waiting";
   import type { Tab } from "../../ui/views";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"select">;
     /** The height of the view's bottom bar, which the button must not cover, in pixels. */
     barHeight: number;
     /** The inspector's tab, if the inspector is in view. */

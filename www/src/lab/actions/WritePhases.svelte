@@ -1,11 +1,11 @@
 <!-- The phases of the last write. One button pauses the run in a phase, and one crashes the leader there. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import { isWriteLine, phasesOf, WRITE_PHASES } from "./quick-write";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player" | "edits"> } = $props();
 
   let open = $state(false);
 
@@ -17,14 +17,14 @@
   );
 
   function pauseAt(position: number): void {
-    lab.pause();
-    lab.seekPosition(position);
+    lab.player.pause();
+    lab.player.seekPosition(position);
   }
 
   async function crashAt(position: number): Promise<void> {
     pauseAt(position);
     const leader = lab.picture?.ensemble?.leader;
-    if (leader && (await lab.act(`crash ${leader}`)) && !lab.reducedMotion) lab.play();
+    if (leader && (await lab.edits.act(`crash ${leader}`)) && !lab.reducedMotion) lab.player.play();
   }
 </script>
 

@@ -1,6 +1,6 @@
 // Executes actions, and holds the state of those that need more input: a target, a form or a dialog.
 import type { Host, Sid } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { COLOR_PATH } from "../../engine/model/value-colors";
 import { isUp, scriptHost, serverHost } from "../../engine/model/hosts";
 import type { Picture, Selection } from "../../engine/model/picture";
@@ -19,7 +19,7 @@ import { linkLines, withDuration } from "./script-lines";
 const hostsOf = (sids: readonly Sid[]): ReadonlySet<Host> => new Set(sids.map(serverHost));
 
 export class ActionController implements CommandTarget {
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits">;
   readonly #page: Page;
   #pending = $state.raw<PendingAction | null>(null);
   #form = $state.raw<Form | null>(null);
@@ -27,7 +27,7 @@ export class ActionController implements CommandTarget {
   #focusRequested = $state(false);
   #picks = $state(0);
 
-  constructor(lab: LabApi, page: Page) {
+  constructor(lab: LabWith<"player" | "edits">, page: Page) {
     this.#lab = lab;
     this.#page = page;
   }
@@ -78,7 +78,7 @@ export class ActionController implements CommandTarget {
     if ("dialog" in effect && this.#lab.picture?.real) showNotice("actions.notice.simulatorOnly");
     else if ("lines" in effect) await this.#runLines(effect.lines);
     else if ("access" in effect) await this.#access(effect.client, effect.access);
-    else if ("step" in effect) await this.#lab.step(effect.step);
+    else if ("step" in effect) await this.#lab.edits.step(effect.step);
     else if ("retime" in effect) await this.#retime(effect.message, effect.retime);
     else if ("form" in effect) this.#form = effect.form;
     else if ("console" in effect) openConsole(effect.console);
@@ -262,7 +262,7 @@ export class ActionController implements CommandTarget {
     const isReal = this.#lab.replay?.atPresent;
     for (const line of lines) {
       // The user may switch between real and simulated servers while a line runs.
-      if (this.#lab.replay?.atPresent !== isReal || !(await this.#lab.act(line))) return;
+      if (this.#lab.replay?.atPresent !== isReal || !(await this.#lab.edits.act(line))) return;
     }
   }
 
@@ -279,7 +279,7 @@ export class ActionController implements CommandTarget {
   async #retime(message: string, retiming: Retiming): Promise<void> {
     const { picture, recording } = this.#lab;
     const step = picture && recording && retimeStep(message, retiming, picture, recording.record);
-    if (step) await this.#lab.step(step);
+    if (step) await this.#lab.edits.step(step);
     else showNotice(`actions.notice.${typeof retiming === "number" ? "delay" : retiming}`);
   }
 }

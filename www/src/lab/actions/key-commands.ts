@@ -1,5 +1,5 @@
 // Handles the lab's keyboard shortcuts. keyboard-shortcuts.ts defines which key means which command.
-import type { LabApi, StepBy } from "../../engine/model/api";
+import type { LabWith, StepBy } from "../../engine/model/api";
 import type { Selection } from "../../engine/model/picture";
 import { type ActionId, findAction } from "./available-actions";
 import { type Command, commandFor, type PageCommand } from "./keyboard-shortcuts";
@@ -38,7 +38,7 @@ const TEXT_FIELD = "input:not([type=range], [type=checkbox], [type=radio]), text
 export function handleKey(
   event: KeyboardEvent,
   letters: boolean,
-  lab: LabApi,
+  lab: LabWith<"player" | "edits">,
   actions: CommandTarget,
   page: Page,
 ): void {
@@ -86,7 +86,7 @@ function belongsToElement(key: string, target: HTMLElement): boolean {
 function execute(
   command: Command,
   event: KeyboardEvent,
-  lab: LabApi,
+  lab: LabWith<"player" | "edits">,
   actions: CommandTarget,
   page: Page,
 ): void {
@@ -102,7 +102,7 @@ function execute(
 
   switch (command) {
     case "togglePlay":
-      return lab.toggle();
+      return lab.player.toggle();
     case "stepForward":
       return void stepForward(lab);
     case "stepBack":
@@ -116,7 +116,7 @@ function execute(
     case "previousServerStep":
       return stepBack(lab, ownSteps);
     case "start":
-      return lab.toStart();
+      return lab.player.toStart();
     case "end":
       return void goToEnd(lab);
     case "pageForward":
@@ -133,9 +133,9 @@ function execute(
       return switchBranch(lab, 1);
     case "undo":
       if (lab.picture?.real) return showNotice("actions.notice.realUndo");
-      return lab.canUndo ? void lab.undo() : showNotice("actions.notice.noUndo");
+      return lab.canUndo ? void lab.edits.undo() : showNotice("actions.notice.noUndo");
     case "redo":
-      return lab.canRedo ? void lab.redo() : showNotice("actions.notice.noRedo");
+      return lab.canRedo ? void lab.edits.redo() : showNotice("actions.notice.noRedo");
     case "selectServer":
       return selectServer(Number(event.key), lab, actions, page);
     case "focusActions":
@@ -171,16 +171,21 @@ function execute(
   }
 }
 
-function selectServer(sid: number, lab: LabApi, actions: CommandTarget, page: Page): void {
+function selectServer(
+  sid: number,
+  lab: LabWith<"player" | "edits">,
+  actions: CommandTarget,
+  page: Page,
+): void {
   if (!lab.picture?.servers.some((server) => server.sid === sid)) return;
   const selection = { kind: "server", sid } as const;
   if (!actions.pick(selection)) page.select(selection);
   page.focusServer?.(sid);
 }
 
-function switchBranch(lab: LabApi, by: 1 | -1): void {
+function switchBranch(lab: LabWith<"player" | "edits">, by: 1 | -1): void {
   const { lanes } = lab;
   const next = lanes.at((lanes.findIndex(({ current }) => current) + by) % lanes.length);
-  if (next && !next.current) void lab.switchBranch(next.id);
+  if (next && !next.current) void lab.edits.switchBranch(next.id);
   else showNotice("actions.notice.oneBranch");
 }

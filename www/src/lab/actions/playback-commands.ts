@@ -1,34 +1,34 @@
 // Playback commands shared by the keyboard and the timeline. Each either moves or shows a notice.
 import { SPEEDS } from "../../engine/model/playback-speed";
-import type { LabApi, StepBy } from "../../engine/model/api";
+import type { LabWith, StepBy } from "../../engine/model/api";
 import { clearNotice, showNotice } from "./notice.svelte";
 
-export function changeSpeed(lab: LabApi, by: 1 | -1): void {
-  lab.setSpeed(SPEEDS[SPEEDS.indexOf(lab.speed) + by] ?? lab.speed);
+export function changeSpeed(lab: LabWith<"player">, by: 1 | -1): void {
+  lab.player.setSpeed(SPEEDS[SPEEDS.indexOf(lab.speed) + by] ?? lab.speed);
 }
 
 /** A command also fails if another one moves the cursor first. The run is not idle then. */
-async function moves(lab: LabApi, command: () => Promise<boolean>): Promise<boolean> {
+async function moves(lab: LabWith<"player">, command: () => Promise<boolean>): Promise<boolean> {
   const { cursor } = lab;
   return (await command()) || lab.cursor !== cursor;
 }
 
-export async function stepForward(lab: LabApi, by: StepBy = {}): Promise<void> {
+export async function stepForward(lab: LabWith<"player">, by: StepBy = {}): Promise<void> {
   clearNotice();
-  if (await moves(lab, () => lab.stepForward(by))) return;
+  if (await moves(lab, () => lab.player.stepForward(by))) return;
   // Messages may still be in flight after the last milestone.
   if (by.chapter) await runUntilQuiet(lab);
   else showNotice(by.server === undefined ? "actions.notice.quiet" : "actions.notice.noServerStep");
 }
 
-export function stepBack(lab: LabApi, by: StepBy = {}): void {
+export function stepBack(lab: LabWith<"player">, by: StepBy = {}): void {
   clearNotice();
-  if (!lab.stepBack(by)) showNotice("actions.notice.atStart");
+  if (!lab.player.stepBack(by)) showNotice("actions.notice.atStart");
 }
 
 /** Goes to a scenario's next or previous key moment, or without one to a timeline marker. */
 export async function goToKeyMoment(
-  lab: LabApi,
+  lab: LabWith<"player">,
   moments: readonly number[],
   by: 1 | -1,
 ): Promise<void> {
@@ -37,23 +37,23 @@ export async function goToKeyMoment(
   if (to === undefined)
     return by > 0 ? stepForward(lab, { chapter: true }) : stepBack(lab, { chapter: true });
   clearNotice();
-  lab.pause();
-  if (await lab.reach(to)) lab.seekPosition(to);
+  lab.player.pause();
+  if (await lab.player.reach(to)) lab.player.seekPosition(to);
 }
 
-export async function runUntilQuiet(lab: LabApi): Promise<void> {
+export async function runUntilQuiet(lab: LabWith<"player">): Promise<void> {
   clearNotice();
-  if (!(await moves(lab, () => lab.runUntilQuiet()))) showNotice("actions.notice.quiet");
+  if (!(await moves(lab, () => lab.player.runUntilQuiet()))) showNotice("actions.notice.quiet");
 }
 
-export async function advanceBy(lab: LabApi, ms: number): Promise<void> {
+export async function advanceBy(lab: LabWith<"player">, ms: number): Promise<void> {
   clearNotice();
-  if (!(await lab.advanceBy(ms))) showNotice("actions.notice.cannotAdvance");
+  if (!(await lab.player.advanceBy(ms))) showNotice("actions.notice.cannotAdvance");
 }
 
 /** Goes to the end of what has been played. From there, it runs until the ensemble is quiet. */
-export async function goToEnd(lab: LabApi): Promise<void> {
+export async function goToEnd(lab: LabWith<"player">): Promise<void> {
   if (lab.storyNow >= lab.duration) return runUntilQuiet(lab);
   clearNotice();
-  lab.toEnd();
+  lab.player.toEnd();
 }

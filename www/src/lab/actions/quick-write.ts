@@ -1,7 +1,7 @@
 // One-click writes and reads, and the phases at which a write can be interrupted.
 import { quoted } from "../../engine/model/script-text";
 import type { ClientFrame, MessageFrame } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { type Color, colorAfter } from "../../engine/model/value-colors";
 import type { Picture } from "../../engine/model/picture";
 import { needsConnect } from "./action-conditions";
@@ -56,7 +56,7 @@ export const isWriteLine = (line: string): boolean => /^\S+: (set|create) /.test
 
 /** Returns the step that begins each phase of the write at `position`, as far as it is recorded. */
 export function phasesOf(
-  lab: Pick<LabApi, "frameAt" | "stepPicture">,
+  lab: Pick<LabView, "frameAt" | "stepPicture">,
   position: number,
 ): Map<WritePhase, number> {
   const found = new Map<WritePhase, number>();

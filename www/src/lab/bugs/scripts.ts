@@ -1,6 +1,6 @@
 // The scripts of lessons/ that trigger a known bug.
 import { loadMessages, t } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { type Bug, findBug } from "../../engine/model/bugs";
 
 const SCRIPTS = Object.values(
@@ -18,11 +18,14 @@ export const scriptOfBug = (bug: Bug): string | undefined =>
   SCRIPTS.find((script) => new RegExp(`^given bug ${bug}\\b`, "m").test(script));
 
 /** Opens the script of an address such as `#/bug/M02`, at its start. On failure, `lab.problem` has the reason. */
-export async function openBug(lab: LabApi, address: string): Promise<boolean> {
+export async function openBug(
+  lab: LabWith<"opener" | "refuse">,
+  address: string,
+): Promise<boolean> {
   const name = address.replace(/^#\/bug\//, "");
   const bug = findBug(name);
   const script = bug && scriptOfBug(bug);
-  if (script) return lab.openPlayed(script);
+  if (script) return lab.opener.openPlayed(script);
   await loadMessages();
   lab.refuse(t(bug ? "bugs.noScript" : "bugs.unknown", { bug: bug ?? name }));
   return false;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { SCRIPT_LENGTH_MAX } from "../../ui/paste-limit";
@@ -16,7 +16,11 @@
   import { consoleStateOf } from "./console-state.svelte";
   import { transcriptAt } from "./transcript";
 
-  type Props = { lab: LabApi; settings: Settings | undefined; plays: boolean };
+  type Props = {
+    lab: LabWith<"player" | "edits" | "queries" | "dismiss">;
+    settings: Settings | undefined;
+    plays: boolean;
+  };
   let { lab, settings, plays }: Props = $props();
 
   const panelId = $props.id();

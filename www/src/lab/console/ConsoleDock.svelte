@@ -4,11 +4,11 @@
 
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import { closeConsole, consolePanel } from "../actions/open-console.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import type { Settings } from "../../ui/settings.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "queries" | "dismiss">;
     /** Stores the console's height. */
     settings?: Settings | undefined;
     /** Hides an open console without closing it. */

@@ -2,7 +2,7 @@
 import { quoted } from "../../engine/model/script-text";
 import { isTooLong } from "../actions/script-lines";
 import type { Frame, Host } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { transcriptAt } from "./transcript";
 
 /** The longest animation of a command at speed 1, and of one that others are waiting for. */
@@ -39,9 +39,9 @@ export class CommandRunner {
   /** False while the queue is empty, or waits for the user after an error or an interruption. */
   running = $state(false);
 
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "dismiss">;
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabWith<"player" | "edits" | "dismiss">) {
     this.#lab = lab;
   }
 
@@ -80,9 +80,9 @@ export class CommandRunner {
       this.error = { kind: "paused", client: command.client };
       return false;
     }
-    lab.pause();
+    lab.player.pause();
     for (const line of [command.before ?? [], scriptLine(command)].flat()) {
-      if (await lab.act(line)) continue;
+      if (await lab.edits.act(line)) continue;
       this.error = { kind: "refused", message: lab.problem?.message ?? "" };
       lab.dismiss();
       return false;
@@ -94,8 +94,9 @@ export class CommandRunner {
     const { cursor } = lab;
     const end = await findEnd(lab, host);
     if (lab.cursor !== cursor) return false;
-    if (end !== null) return lab.playTo(end, this.queue.length > 0 ? HURRIED_MS : ANIMATION_MS);
-    lab.play();
+    if (end !== null)
+      return lab.player.playTo(end, this.queue.length > 0 ? HURRIED_MS : ANIMATION_MS);
+    lab.player.play();
     return true;
   }
 }
@@ -104,14 +105,17 @@ export class CommandRunner {
  * Returns the position at which a client's commands have finished. Returns null if they do not
  * finish soon, or wait for a held message that the user may want to release.
  */
-async function findEnd(lab: LabApi, host: Host): Promise<number | null> {
+async function findEnd(
+  lab: LabWith<"player" | "edits" | "dismiss">,
+  host: Host,
+): Promise<number | null> {
   const { cursor, picture, recording } = lab;
   const start_us = lab.frameAt(cursor.position)?.at_us ?? 0;
   let isHeld = picture?.flights.some(({ held }) => held) === true;
   let end = transcriptAt(recording?.record, host, cursor.position).busy ? null : cursor.position;
   let limit_us = start_us + (end === null ? SEARCH_US : AFTERMATH_US);
   for (let position = cursor.position + 1; ; position += 1) {
-    if (!lab.frameAt(position)) await lab.reach(position);
+    if (!lab.frameAt(position)) await lab.player.reach(position);
     const frame = lab.frameAt(position);
     if (!frame || frame.at_us > limit_us) return end;
     if (end !== null) {

@@ -2,7 +2,7 @@
 import type { ConsoleRequest } from "../actions/open-console.svelte";
 import { connectLine, newClientName, startingAt } from "../actions/script-lines";
 import type { ClientFrame, CommandLine, Sid } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { oncePer } from "../../ui/once-per";
 import { type Command, CommandRunner } from "./command-runner.svelte";
 
@@ -15,13 +15,13 @@ export class ConsoleState {
   /** The commands of the last entered text. */
   entered = $state.raw<readonly CommandLine[]>([]);
 
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "queries" | "dismiss">;
   #selected = $state<string | null>(null);
   /** The tabs that the user has added. Their clients are created by their first command. */
   #added = $state.raw<readonly { name: string; server?: Sid | undefined }[]>([]);
   #runs: number;
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabWith<"player" | "edits" | "queries" | "dismiss">) {
     this.#lab = lab;
     this.#runs = lab.runs;
     this.runner = new CommandRunner(lab);
@@ -120,4 +120,6 @@ export class ConsoleState {
   }
 }
 
-export const consoleStateOf = oncePer((lab: LabApi) => new ConsoleState(lab));
+export const consoleStateOf = oncePer(
+  (lab: LabWith<"player" | "edits" | "queries" | "dismiss">) => new ConsoleState(lab),
+);

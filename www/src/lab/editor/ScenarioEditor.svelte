@@ -5,7 +5,7 @@
   import ExerciseFields from "../exercise/ExerciseFields.svelte";
   import { readSettings, writeSettings } from "../exercise/script-lines";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Header from "../../ui/Header.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
@@ -24,7 +24,7 @@
   import { ESTABLISHED_SCRIPT, NEW_SCRIPT, TEMPLATES } from "./templates";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "opener" | "queries" | "dismiss">;
     start: EditorStart;
     /** Replaces the label of the Run button. */
     action?: string;
@@ -163,14 +163,14 @@
   async function openScript(): Promise<void> {
     const { script } = draft;
     // The author of an exercise watches the whole run. Only its link asks the question.
-    if (await lab.openPlayed(readSettings(script) ? writeSettings(script, null) : script)) {
-      lab.source = script;
+    if (await lab.opener.openPlayed(readSettings(script) ? writeSettings(script, null) : script)) {
+      lab.opener.setSource(script);
       // Like the examples, the run opens with its servers started.
       const position = setup?.startup_steps ?? 0;
-      if (await lab.reach(position)) lab.seekPosition(position);
+      if (await lab.player.reach(position)) lab.player.seekPosition(position);
       close();
       onopened();
-      if (!lab.reducedMotion) lab.play();
+      if (!lab.reducedMotion) lab.player.play();
       return;
     }
     // The check while typing covers only the start of a long run.

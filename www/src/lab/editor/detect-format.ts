@@ -1,6 +1,6 @@
 // Recognizes a file or pasted text: a link, a script or a `zoo.cfg`.
 import { t } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { FILE_SIZE_MAX, readTextFile } from "../../engine/model/run-file";
 import { editScript, identify } from "./simulator-requests";
 import { issueText } from "./error-messages";
@@ -10,7 +10,7 @@ export type Input =
   | { kind: "link" | "script" | "zoo-cfg"; text: string; notice: string }
   | { error: string };
 
-export async function readInput(lab: LabApi, source: string | Blob): Promise<Input> {
+export async function readInput(lab: LabWith<"queries">, source: string | Blob): Promise<Input> {
   const isText = typeof source === "string";
   const file = isText ? { text: source, encoding: null } : await readTextFile(source);
   if ("error" in file) return { error: t(`input.${file.error}`, { max: FILE_SIZE_MAX / 2 ** 20 }) };
@@ -22,7 +22,7 @@ export async function readInput(lab: LabApi, source: string | Blob): Promise<Inp
 }
 
 /** Returns the error message if a script is too large even for the editor. */
-export async function sizeError(lab: LabApi, script: string): Promise<string | null> {
+export async function sizeError(lab: LabWith<"queries">, script: string): Promise<string | null> {
   const issue = (await editScript(lab, script))?.diagnostics[0]?.issue;
   return issue?.code === "too-large" || issue?.code === "too-many-lines" ? issueText(issue) : null;
 }

@@ -1,6 +1,6 @@
 // The script that is being edited, and the simulator's analysis of it.
 import type { Change, Diagnostic, Issue, Scenario, ZooCfgReport } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { editScript } from "./simulator-requests";
 
 /** Typed text is checked after a pause of this length. */
@@ -14,12 +14,12 @@ export class Draft {
   zooCfg = $state("");
   zooCfgResult = $state.raw<ZooCfgReport | Issue | null>(null);
 
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"queries">;
   #queue: Promise<unknown> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #appliedZooCfg = "";
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabWith<"queries">) {
     this.#lab = lab;
   }
 

@@ -1,9 +1,9 @@
 // The editor's requests to the simulator. Each returns null if the simulator has failed.
 import type { Change, Scenario, ScriptWord, TextKind } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 
 export async function editScript(
-  lab: LabApi,
+  lab: LabWith<"queries">,
   script: string,
   change: Change | null = null,
 ): Promise<Scenario | null> {
@@ -16,7 +16,7 @@ export async function editScript(
  * With `toCursor`, the script also runs the steps between the last action and the cursor.
  */
 export async function runScript(
-  lab: LabApi,
+  lab: LabWith<"queries">,
   toCursor: boolean,
 ): Promise<{ script: string; exact: boolean } | null> {
   const source = lab.futureHidden ? null : lab.source;
@@ -24,12 +24,12 @@ export async function runScript(
   return reply?.is === "export" ? reply : null;
 }
 
-export async function identify(lab: LabApi, text: string): Promise<TextKind | null> {
+export async function identify(lab: LabWith<"queries">, text: string): Promise<TextKind | null> {
   const reply = await lab.queries.editorTask({ is: "identify", text });
   return reply?.is === "identify" ? reply.kind : null;
 }
 
-export async function scriptWords(lab: LabApi): Promise<ScriptWord[]> {
+export async function scriptWords(lab: LabWith<"queries">): Promise<ScriptWord[]> {
   const reply = await lab.queries.editorTask({ is: "words" });
   return reply?.is === "words" ? reply.words : [];
 }

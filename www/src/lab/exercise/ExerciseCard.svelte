@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick, untrack } from "svelte";
 
-  import type { LabApi, OpenExercise } from "../../engine/model/api";
+  import type { LabWith, OpenExercise } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import AnswerForm from "./AnswerForm.svelte";
   import ExerciseResult from "./ExerciseResult.svelte";
@@ -10,7 +10,7 @@
   import { labelOf, promptOf } from "./wording";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "refuse">;
     exercise: OpenExercise;
     /** Returns to a stored answer, and offers the first answer and the link for handing in. */
     restores?: boolean;
@@ -46,12 +46,12 @@
   $effect(() => {
     if (!restores || guess !== undefined) return;
     const stored = currentAnswer(link);
-    if (stored !== undefined) untrack(() => void lab.answerExercise(stored));
+    if (stored !== undefined) untrack(() => void lab.opener.answerExercise(stored));
   });
 
   function startOver(): void {
     if (records) forgetCurrentAnswer(link);
-    void lab.openLink(link);
+    void lab.opener.openLink(link);
   }
 
   async function submit(choice: string | null): Promise<void> {
@@ -63,8 +63,8 @@
     }
 
     if (records) recordAnswer(link, choice);
-    if (!(await lab.answerExercise(choice))) return;
-    if (!lab.reducedMotion) lab.play();
+    if (!(await lab.opener.answerExercise(choice))) return;
+    if (!lab.reducedMotion) lab.player.play();
     await tick();
     result?.focus();
   }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { type Snippet, untrack } from "svelte";
 
-  import type { LabApi, OpenExercise } from "../../engine/model/api";
+  import type { LabWith, OpenExercise } from "../../engine/model/api";
   import type { Frame } from "../../engine/types";
   import { captionFor } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
@@ -11,7 +11,7 @@
   import { isCorrect, labelOf } from "./wording";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "queries">;
     exercise: OpenExercise;
     /** The student's first answer, if one is stored. */
     first: string | null;
@@ -39,7 +39,7 @@
     const positions = reasons;
     reasonFrames = [];
     if (positions.length === 0) return;
-    void untrack(() => lab.loadBranch(0)).then((loaded) => {
+    void untrack(() => lab.queries.loadBranch(0)).then((loaded) => {
       reasonFrames = positions.flatMap((position) => loaded?.record.frame(position) ?? []);
     });
   });
@@ -49,9 +49,9 @@
   }
 
   async function showStep(position: number): Promise<void> {
-    lab.pause();
-    await lab.switchBranch(0);
-    lab.seekPosition(position);
+    lab.player.pause();
+    await lab.edits.switchBranch(0);
+    lab.player.seekPosition(position);
   }
 </script>
 

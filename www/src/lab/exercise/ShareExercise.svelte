@@ -4,7 +4,7 @@
 
   import { formatSeconds } from "../../i18n/format";
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { readStored, writeStored } from "../../engine/model/browser-storage";
   import { actionLabel } from "../timeline/action-label";
   import LinkField from "../../ui/LinkField.svelte";
@@ -13,7 +13,7 @@
   import { createPreview } from "./preview.svelte";
   import { DEFAULTS, parseQuery, settingLines, type Settings } from "./script-lines";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"queries" | "dismiss"> } = $props();
 
   /** A run can have thousands of actions, so only the latest are offered as starting points. */
   const ACTIONS_MAX = 30;

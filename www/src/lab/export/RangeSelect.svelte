@@ -1,11 +1,11 @@
 <!-- Chooses the part of the run that an image of the diagram shows. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { type DiagramRange, diagramRanges } from "./diagram-ranges";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     /** The diagram, if it is on screen. */
     onScreen: Element | undefined;
     /** Undefined for the default. */

@@ -2,14 +2,14 @@
 <script lang="ts">
   import type { Host } from "../../engine/types";
   import { truncatedAt } from "../inspector/details/truncated";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture";
   import DockedStage from "../../stage/ensemble/DockedStage.svelte";
   import type { Look } from "../../stage/ensemble/export-appearance";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
 
-  type Props = { lab: LabApi; picture: Picture; focus: ReadonlySet<Host>; look: Look };
+  type Props = { lab: LabView; picture: Picture; focus: ReadonlySet<Host>; look: Look };
   let { lab, picture, focus, look }: Props = $props();
 </script>
 

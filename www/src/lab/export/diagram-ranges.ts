@@ -3,7 +3,7 @@ import { hostName } from "../../engine/model/hosts";
 import { formatTime } from "../../stage/diagram/names";
 import { defaultStart, type Start, startsBefore } from "../../stage/diagram/start-step";
 import { t } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { messageName } from "../../stage/pieces/message";
 import { actionLabel } from "../timeline/action-label";
 
@@ -14,7 +14,7 @@ export type DiagramRange = number | "screen";
 const STARTS_MAX = 20;
 
 export function diagramRanges(
-  lab: LabApi,
+  lab: LabView,
   onScreen?: Element,
 ): { options: { value: DiagramRange; label: string }[]; preferred: DiagramRange } {
   const record = lab.recording?.record;

@@ -6,7 +6,7 @@ import { captionOf } from "../../i18n/caption";
 import { fullCaptionOf } from "../../i18n/ending";
 import { formatSeconds } from "../../i18n/format";
 import { currentLanguage } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import type { Picture } from "../../engine/model/picture";
 import { lookOf } from "../../stage/ensemble/export-appearance";
 import type { StageView } from "../../ui/views";
@@ -23,7 +23,7 @@ export { transcriptText } from "./transcript";
  * size that does not depend on the window. Only a diagram can be copied from `onScreen`.
  */
 export async function exportImage(
-  lab: LabApi,
+  lab: LabView,
   view: StageView,
   format: "png" | "svg",
   onScreen?: Element,
@@ -76,7 +76,7 @@ async function renderOffScreen(
 }
 
 async function mountView(
-  lab: LabApi,
+  lab: LabView,
   picture: Picture,
   view: StageView,
   from: number,

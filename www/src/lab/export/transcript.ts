@@ -3,16 +3,16 @@ import { narrationText } from "../../stage/diagram/event-rows";
 import { bugWarning } from "../../i18n/bugs";
 import { formatSeconds } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 
 /** Returns the last `limit` narrated steps, oldest first. */
-export const transcriptLines = (lab: LabApi, limit: number): { time: string; text: string }[] =>
+export const transcriptLines = (lab: LabView, limit: number): { time: string; text: string }[] =>
   lab.moments(limit).map(({ at_us, narration }) => ({
     time: formatSeconds(at_us, 3),
     text: narrationText(lab, narration),
   }));
 
-export function transcriptText(lab: LabApi, title = lab.exercise?.title): string {
+export function transcriptText(lab: LabView, title = lab.exercise?.title): string {
   const lines = transcriptLines(lab, Infinity);
   const width = lines.at(-1)?.time.length ?? 0;
   const question = lab.exercise?.question;

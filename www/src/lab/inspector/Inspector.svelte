@@ -6,7 +6,7 @@
   import type { Snippet } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import Tabs from "../../ui/Tabs.svelte";
   import { type Show, type Tab, TABS } from "../../ui/views";
@@ -17,7 +17,7 @@
   import WhyWaiting from "./WhyWaiting.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "queries" | "select" | "dismiss">;
     tab: Tab;
     onshow: Show;
     /** Renders only the tab bar. */

@@ -4,12 +4,12 @@
   import { captionFor } from "../../i18n/caption";
   import { differenceRoute, routeToDifferences } from "../../i18n/differences";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { selectedWait } from "../../engine/model/why-waiting";
   import DifferenceLink from "../../ui/DifferenceLink.svelte";
   import TimeLink from "./details/TimeLink.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player" | "select"> } = $props();
 
   const wait = $derived(selectedWait(lab.stepPicture, lab.selection));
   const client = $derived(lab.stepPicture?.clients.find(({ host }) => host === wait?.host));

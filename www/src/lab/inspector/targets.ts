@@ -1,5 +1,5 @@
 // The places in the inspector that lessons, scenarios and keyboard shortcuts can open.
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import type { Selection } from "../../engine/model/picture";
 import type { Tab } from "../../ui/views";
 import { sections } from "./sections.svelte";
@@ -18,7 +18,7 @@ export const TARGETS = [
 ] as const;
 export type Target = (typeof TARGETS)[number];
 
-type Lab = Pick<LabApi, "picture" | "selection" | "select">;
+type Lab = Pick<LabView, "picture" | "selection"> & { select(selection: Selection): void };
 
 /** A section about the whole ensemble. */
 export type SharedSection = "votes" | "ballots" | "sessions" | "watches" | "messages";

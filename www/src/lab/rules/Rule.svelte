@@ -16,7 +16,7 @@
 -->
 <script lang="ts">
   import { bugSentence } from "../../i18n/bugs";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
   import { t } from "../../i18n/t.svelte";
   import Lines from "./Lines.svelte";
@@ -26,7 +26,7 @@
   import { ruleView } from "./rule-at-step";
 
   type Props = {
-    lab: Pick<LabApi, "frameAt" | "stepPicture" | "bugs">;
+    lab: Pick<LabView, "frameAt" | "stepPicture" | "bugs">;
     names?: readonly ListingName[] | undefined;
     server?: number | undefined;
     since?: number | undefined;

@@ -2,14 +2,14 @@
 <script lang="ts">
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi, Lane } from "../../engine/model/api";
+  import type { LabWith, Lane } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";
   import { branchName } from "./branch-name";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"edits">;
     comparing: boolean;
     oncompare: (() => void) | undefined;
     onrename: () => void;
@@ -40,7 +40,7 @@
       label: nameOf(branch),
       ...origin(branch),
       checked: branch.current,
-      onselect: () => void lab.switchBranch(branch.id),
+      onselect: () => void lab.edits.switchBranch(branch.id),
     }));
     items.push("separator", {
       label: t("timeline.branch.rename"),

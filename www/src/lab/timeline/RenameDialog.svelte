@@ -2,17 +2,18 @@
   import { untrack } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi, Lane } from "../../engine/model/api";
+  import type { LabWith, Lane } from "../../engine/model/api";
   import Dialog from "../../ui/Dialog.svelte";
   import { branchName } from "./branch-name";
 
-  let { lab, branch, onclose }: { lab: LabApi; branch: Lane; onclose: () => void } = $props();
+  let { lab, branch, onclose }: { lab: LabWith<"edits">; branch: Lane; onclose: () => void } =
+    $props();
 
   let name = $state(untrack(() => branch.name ?? ""));
 </script>
 
 <Dialog title={t("timeline.rename")} {onclose}>
-  <form method="dialog" onsubmit={() => lab.nameBranch(branch.id, name)}>
+  <form method="dialog" onsubmit={() => lab.edits.nameBranch(branch.id, name)}>
     <label class="field">
       {t("timeline.rename.name")}
       <!-- svelte-ignore a11y_autofocus (this is the dialog's only field) -->

@@ -3,7 +3,7 @@
   import { stepBack, stepForward } from "../actions/playback-commands";
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { causeSearchOf } from "../../engine/model/cause-search.svelte";
   import { buffered } from "../../ui/buffered.svelte";
   import { glide } from "../../ui/glide";
@@ -18,8 +18,15 @@
   import TrackLabels from "./TrackLabels.svelte";
 
   /** `slim` draws only the phases' colors. */
-  let { lab, slim, violationsFrom }: { lab: LabApi; slim: boolean; violationsFrom: number } =
-    $props();
+  let {
+    lab,
+    slim,
+    violationsFrom,
+  }: {
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
+    slim: boolean;
+    violationsFrom: number;
+  } = $props();
 
   /** A drag snaps to a key moment, a phase boundary or an action within this distance. */
   const SNAP_PX = 5;
@@ -99,15 +106,15 @@
     const [nearest] = [...keyMoments, ...annotations, ...lab.phases.map(({ from }) => from)]
       .filter((point) => distance(point) <= SNAP_PX)
       .sort((a, b) => distance(a) - distance(b));
-    if (nearest) lab.seekKeyMoment(nearest.position);
-    else lab.seekStory(x / scale);
+    if (nearest) lab.player.seekKeyMoment(nearest.position);
+    else lab.player.seekStory(x / scale);
     return cursorPoint();
   }
 
   function onpointerdown(event: PointerEvent): void {
     if (event.button !== 0 || !lab.picture) return;
     track.setPointerCapture(event.pointerId);
-    lab.pause();
+    lab.player.pause();
     const x = offsetOf(event);
     const byHandle = Math.abs(x - lab.storyNow * scale) <= HANDLE_REACH_PX;
     range = null;

@@ -3,11 +3,11 @@
   import { SPEEDS } from "../../engine/model/playback-speed";
   import { advanceBy, runUntilQuiet } from "../actions/playback-commands";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import Menu from "../../ui/Menu.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player"> } = $props();
 
   const PRESET_SECONDS = [0.1, 1, 3, 10];
   const SECONDS_MAX = 600;
@@ -31,7 +31,7 @@
         {#each SPEEDS as speed (speed)}
           <button
             aria-pressed={speed === lab.speed}
-            onclick={() => closeAnd(() => lab.setSpeed(speed))}
+            onclick={() => closeAnd(() => lab.player.setSpeed(speed))}
           >
             {speedText(speed)}
           </button>
@@ -72,7 +72,10 @@
       >
         <Icon name="end" size={16} />{t("timeline.runUntilQuiet")}
       </button>
-      <button class="button quiet strong command" onclick={() => closeAnd(() => lab.toStart())}>
+      <button
+        class="button quiet strong command"
+        onclick={() => closeAnd(() => lab.player.toStart())}
+      >
         <Icon name="start" size={16} />{t("timeline.toStart")}
       </button>
     </div>

@@ -4,7 +4,7 @@
   import { stepBack, stepForward } from "../actions/playback-commands";
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi, Lane } from "../../engine/model/api";
+  import type { LabWith, Lane } from "../../engine/model/api";
   import { buffered } from "../../ui/buffered.svelte";
   import Icon from "../../ui/Icon.svelte";
   import BranchMenu from "./BranchMenu.svelte";
@@ -14,7 +14,7 @@
   import SeekTrack from "./SeekTrack.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
     /** Shows only the transport buttons and a slim track, for presentations. */
     compact?: boolean;
     /** Violations before this position are not marked. */
@@ -57,7 +57,7 @@
     <button
       class="button icon play {compact ? 'quiet strong' : 'primary'}"
       aria-label={t(lab.playing ? "timeline.pause" : "timeline.play")}
-      onclick={() => lab.toggle()}
+      onclick={() => lab.player.toggle()}
     >
       <Icon name={lab.playing ? "pause" : "play"} size={20} />
     </button>

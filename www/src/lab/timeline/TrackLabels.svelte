@@ -1,7 +1,7 @@
 <!-- The track's phases, with outages above them and actions below. Zigzags mark compressed time. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import type { Outage, Span } from "../../engine/model/phases-and-outages";
   import { textWidth } from "../../stage/pieces/text";
   import CauseNumber from "../../ui/CauseNumber.svelte";
@@ -24,7 +24,7 @@
   } from "./label-layout";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     annotations: readonly Annotation[];
     /** Pixels per millisecond of playback. */
     scale: number;

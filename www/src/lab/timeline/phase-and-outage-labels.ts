@@ -1,7 +1,7 @@
 // The texts and colors of the track: phases, outages, and the ticks under them.
 import { formatSeconds } from "../../i18n/format";
 import { isKey, t } from "../../i18n/t.svelte";
-import type { ActionAt, LabApi, Outage, PhaseSpan } from "../../engine/model/api";
+import type { ActionAt, LabView, Outage, PhaseSpan } from "../../engine/model/api";
 import { sidOf } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture";
 import type { Suspect } from "../../engine/types";
@@ -68,7 +68,7 @@ export const outageDescription = (outage: Outage): string =>
 
 /** Returns the ticks of the part of the branch that has been played. */
 export function annotationsOf(
-  lab: Pick<LabApi, "recording" | "actions" | "marks" | "outages" | "phases" | "replay">,
+  lab: Pick<LabView, "recording" | "actions" | "marks" | "outages" | "phases" | "replay">,
   names: Pick<Picture, "servers">,
   violationsFrom = 0,
   causes: readonly Suspect[] = [],

@@ -43,12 +43,14 @@
   const SERVERS = [1, 2, 3];
 
   const core = startWorker();
-  const lab = new Lab(untrack(() => (recorded ? ahead(core, recorded) : core)));
-  lab.setIdleRate(IDLE_RATE);
+  const lab = new Lab(
+    untrack(() => (recorded ? ahead(core, recorded) : core)),
+    { idleRate: IDLE_RATE },
+  );
   // For the browser tests and the developer console.
   Object.defineProperty(window, "zablabDoor", { value: { lab }, configurable: true });
   onDestroy(() => lab.dispose());
-  void lab.openPlayed(DOOR_SCRIPT, Infinity).then(proceed);
+  void lab.opener.openPlayed(DOOR_SCRIPT, Infinity).then(proceed);
 
   const hints = new SvelteSet(["crash", "cut"]);
   let returned = $state<number | null>(null);
@@ -80,13 +82,13 @@
   });
 
   function proceed(): void {
-    if (reduced) void lab.runUntilQuiet();
-    else lab.play();
+    if (reduced) void lab.player.runUntilQuiet();
+    else lab.player.play();
   }
 
   async function act(lines: readonly string[], back: number | null = null): Promise<void> {
     returned = back;
-    for (const line of lines) await lab.act(line);
+    for (const line of lines) await lab.edits.act(line);
     proceed();
   }
 
@@ -123,14 +125,16 @@
     if (sid) cutOff(sid);
   }
 
-  $effect(() => lab.setReducedMotion(reduced));
-  $effect(() => lab.setSpeed(isRecovering && level === "simple" ? RECOVERY_SPEED : WRITE_SPEED));
+  $effect(() => lab.player.configure({ reducedMotion: reduced }));
+  $effect(() =>
+    lab.player.setSpeed(isRecovering && level === "simple" ? RECOVERY_SPEED : WRITE_SPEED),
+  );
   $effect(() => {
     void moment;
     if (!lab.playing || isWaiting || isRecovering) return;
     const timer = setTimeout(() => {
       // A leader that is cut off has not noticed yet, although none of its rings is running out.
-      if (untrack(() => lab.picture?.cuts.length === 0)) lab.pause();
+      if (untrack(() => lab.picture?.cuts.length === 0)) lab.player.pause();
     }, REST_MS);
     return () => clearTimeout(timer);
   });

@@ -2,13 +2,19 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from "svelte";
 
+  import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import type DataView from "../../stage/znodes/DataView.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
 
   /** `children` draws the servers, or the parent's own picture if `view` is null. */
-  type Props = { view: StageView | null; captioned?: boolean; children: Snippet };
+  type Props = {
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
+    view: StageView | null;
+    captioned?: boolean;
+    children: Snippet;
+  };
   let {
     view,
     captioned = false,

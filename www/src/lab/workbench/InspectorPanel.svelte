@@ -4,7 +4,7 @@
 
   import { t } from "../../i18n/t.svelte";
   import type InspectorComponent from "../inspector/Inspector.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Lazy from "../../ui/Lazy.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
@@ -12,7 +12,7 @@
   import type { Workspace } from "./workspace.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     settings: Settings;
     workspace: Workspace;
     /** Called after the panel has closed while it contained the focus. */

@@ -3,7 +3,7 @@
   import WritePhases from "../actions/WritePhases.svelte";
   import type { Host } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { causeSearchOf } from "../../engine/model/cause-search.svelte";
   import { stuckHost } from "../../engine/model/why-waiting";
   import { hasQuorumPair } from "../../stage/quorum/find-overlapping-quorums";
@@ -13,7 +13,7 @@
   import type { Show } from "../../ui/views";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
     level: Level;
     viewpoint: Host | null;
     onshow: Show;

@@ -6,7 +6,7 @@
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import { truncatedAt } from "../inspector/details/truncated";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture";
   import { textWidth } from "../../stage/pieces/text";
@@ -27,7 +27,7 @@
   import type { Workspace } from "./workspace.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     workspace: Workspace;
     /** Null until the module has loaded. */
     actions: ActionController | null;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Host } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { hostName, serverHost } from "../../engine/model/hosts";
   import { LEVELS } from "../../stage/ensemble/detail-levels";
   import Icon from "../../ui/Icon.svelte";
@@ -11,7 +11,7 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import type { Workspace } from "./workspace.svelte";
 
-  type Props = { lab: LabApi; viewpoint: Host | null; workspace: Workspace };
+  type Props = { lab: LabView; viewpoint: Host | null; workspace: Workspace };
   let { lab, viewpoint, workspace }: Props = $props();
 
   let open = $state(false);

@@ -5,9 +5,8 @@
   import { consolePanel } from "../actions/open-console.svelte";
   import type { ActionController } from "../actions/action-controller.svelte";
   import ConsoleDock from "../console/ConsoleDock.svelte";
-  import { readingTime } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import type TimelineComponent from "../timeline/Timeline.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import Icon from "../../ui/Icon.svelte";
@@ -21,7 +20,7 @@
   import type { Workspace } from "./workspace.svelte";
 
   type Props = Pick<ComponentProps<typeof StageViews>, "overlay" | "views" | "customCaption"> & {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     settings: Settings;
     workspace: Workspace;
     /** False while another page is shown. */
@@ -71,8 +70,6 @@
     customConsole,
     customTimeline,
   }: Props = $props();
-
-  untrack(() => lab.setReading(readingTime));
 
   let header = $state<LabHeader>();
   let board = $state<StageViews>();
@@ -162,18 +159,12 @@
   // Playback waits while the lab is covered.
   $effect(() => {
     const covered = !visible || workspace.dialog !== null;
-    if (lab.playing || !covered) untrack(() => lab.wait("page", covered));
+    if (lab.playing || !covered) untrack(() => lab.player.wait("page", covered));
   });
-
-  $effect(() => lab.keepRunning());
 
   $effect(() => {
     const { reduced, heartbeats, everyMessage } = settings;
-    untrack(() => {
-      lab.setReducedMotion(reduced);
-      lab.setByPhase(!everyMessage);
-      lab.showHeartbeats = heartbeats;
-    });
+    lab.player.configure({ reducedMotion: reduced, byPhase: !everyMessage, heartbeats });
   });
 
   $effect(() => {

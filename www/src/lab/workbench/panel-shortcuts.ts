@@ -2,11 +2,11 @@
 import type { PageCommand } from "../actions/keyboard-shortcuts";
 import { requestSearch } from "../../stage/diagram/search-request.svelte";
 import { openTarget } from "../inspector/targets";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import type { Workspace } from "./workspace.svelte";
 
 export type CommandContext = {
-  lab: LabApi;
+  lab: LabWith<"select">;
   workspace: Workspace;
   focusInspector: () => void;
   announceCaption: () => void;

@@ -1,9 +1,11 @@
 // The connection to `zablab up`: the status of its servers, and the actions on them.
 import type { Hex } from "../../engine/types";
+import { startWorker } from "../../engine/worker-client";
 import { t } from "../../i18n/t.svelte";
 import { type LiveApi, LiveError, messageOf } from "./live-api";
-import { LiveLab } from "./live-lab.svelte";
+import { LiveServers } from "./live-servers.svelte";
 import { keepOpen } from "./reconnect";
+import { createRecordedLab, type RecordedLab } from "./recording/recorded-lab";
 import type { Status } from "./status-types";
 
 /** Three heartbeats of the status stream. */
@@ -14,7 +16,8 @@ export type Connection = "connecting" | "open" | "lost" | "refused" | "absent";
 
 export class LiveEnsemble {
   readonly api: LiveApi;
-  readonly lab: LiveLab;
+  readonly servers: LiveServers;
+  readonly lab: RecordedLab;
   /** The last status, which remains after the connection is lost. */
   status = $state.raw<Status | null>(null);
   connection = $state<Connection>("connecting");
@@ -27,7 +30,8 @@ export class LiveEnsemble {
 
   constructor(api: LiveApi) {
     this.api = api;
-    this.lab = new LiveLab(this);
+    this.servers = new LiveServers(this);
+    this.lab = createRecordedLab(startWorker(), this.servers);
     void keepOpen(
       this.signal,
       (signal) => this.#followStatus(signal),
@@ -42,17 +46,17 @@ export class LiveEnsemble {
 
   /** True while the page shows the present, where actions and edits affect the real ensemble. */
   get atPresent(): boolean {
-    return this.lab.mode === "present";
+    return this.lab.backend.atPresent;
   }
 
   /** True if the picture comes from the recording, and false if it comes from the status. */
   get replaying(): boolean {
-    return !this.atPresent || this.lab.current;
+    return !this.atPresent || this.lab.backend.current;
   }
 
   /** The name of a session's client on the stage, such as `C1`. */
   clientName(session: Hex): string | null {
-    return this.lab.clientNames.get(session)?.toUpperCase() ?? null;
+    return this.servers.clientNames.get(session)?.toUpperCase() ?? null;
   }
 
   /** Performs an action such as `kill 3` on the real ensemble. On failure, see `lab.problem`. */

@@ -1,6 +1,6 @@
 <!-- The current branch. The cursor stays in place, and the lanes scroll past it. -->
 <script lang="ts">
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
   import type { Arrow } from "../../engine/model/diagram-span";
   import type { Size } from "../../ui/measure";
@@ -12,7 +12,7 @@
   import type { Zoom } from "./zoom.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player">;
     messages: MessageSelection;
     search: EventSearch;
     room: Size;
@@ -73,8 +73,8 @@
   });
 
   function seek(time: number): void {
-    lab.pause();
-    lab.seekStory(time);
+    lab.player.pause();
+    lab.player.seekStory(time);
   }
 
   function pick(arrow: Arrow | null, time: number, shiftKey: boolean): void {

@@ -1,13 +1,13 @@
 <!-- States the size of the selected message's causal past, or its order relative to another. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import type { Life } from "../../engine/model/branch-record";
   import Legend from "./Legend.svelte";
   import type { MessageSelection } from "./message-selection.svelte";
   import { describeMessage } from "./names";
 
-  let { lab, messages }: { lab: LabApi; messages: MessageSelection } = $props();
+  let { lab, messages }: { lab: LabView; messages: MessageSelection } = $props();
 
   const { first, second, order } = $derived(messages);
   const name = ({ flight }: Life): string => describeMessage(flight, lab.picture);

@@ -5,7 +5,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import type { LabApi, Lane } from "../../engine/model/api";
+  import type { LabWith, Lane } from "../../engine/model/api";
   import { Comparison } from "../../engine/model/comparison";
   import { outcomeOf, pairZnodes, writesOf } from "../../engine/model/run-outcome";
   import type { Selection } from "../../engine/model/picture";
@@ -24,7 +24,7 @@
   import type { Zoom } from "./zoom.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
     mode: DiagramMode;
     room: Size;
     zoom: Zoom;
@@ -65,7 +65,7 @@
     let isCancelled = false;
     schedule = null;
     void untrack(async () => {
-      const file = await lab.exportAs("schedule");
+      const file = await lab.queries.exportAs("schedule");
       if (isCancelled || !file) return;
       schedule = parseSchedule(file.text);
       given = schedule.given;
@@ -164,16 +164,16 @@
   function seek(time: number): void {
     if (!comparison) return;
     const { position, fraction } = comparison.placeAt(Math.min(time, drawn));
-    lab.pause();
-    lab.seekPosition(position, fraction);
+    lab.player.pause();
+    lab.player.seekPosition(position, fraction);
   }
 
   function goTo(side: number, step: number): void {
     if (!comparison) return;
     const { position, fraction } =
       side === 0 ? { position: step, fraction: 0 } : comparison.placeOfOther(step);
-    lab.pause();
-    lab.seekPosition(position, fraction);
+    lab.player.pause();
+    lab.player.seekPosition(position, fraction);
   }
 
   function choose(value: string): void {

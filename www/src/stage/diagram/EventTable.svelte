@@ -3,7 +3,7 @@
   import { tick, untrack } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { type Event, eventAt } from "../../engine/model/diagram-events";
   import type { Life } from "../../engine/model/branch-record";
   import { rem, type Size } from "../../ui/measure";
@@ -12,7 +12,7 @@
   import type { EventSearch } from "./event-search.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player">;
     messages: MessageSelection;
     search: EventSearch;
     room: Size;
@@ -55,8 +55,8 @@
   function open({ position, life }: Event, shiftKey: boolean): void {
     if (life && messages.compareWith(life.flight.id, shiftKey)) return;
     if (life) return onmessage(life);
-    lab.pause();
-    lab.seekPosition(position);
+    lab.player.pause();
+    lab.player.seekPosition(position);
   }
 
   async function onkeydown(event: KeyboardEvent): Promise<void> {

@@ -1,13 +1,13 @@
 <!-- The diagram from a step to the cursor, at the size that this range needs. It is for exports. -->
 <script lang="ts">
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { rem } from "../../ui/measure";
   import LaneHeads from "./LaneHeads.svelte";
   import Lanes from "./Lanes.svelte";
   import { figureLayout, hostsOf } from "./layout";
   import Legend from "./Legend.svelte";
 
-  let { lab, from }: { lab: LabApi; from: number } = $props();
+  let { lab, from }: { lab: LabView; from: number } = $props();
 
   const track = $derived(
     lab.recording && { record: lab.recording.record, times: lab.recording.story },

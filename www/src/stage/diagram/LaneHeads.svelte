@@ -3,7 +3,7 @@
   import type { Host, ServerFrame, Zxid } from "../../engine/types";
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { hostName, sidOf } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture";
   import ClientPiece from "../pieces/ClientPiece.svelte";
@@ -14,7 +14,7 @@
   import { AXIS_HEIGHT, type LaneLayout, type Track } from "./layout";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     track: Track;
     /** The step whose state is shown. */
     position: number;

@@ -5,7 +5,7 @@
 <script lang="ts">
   import { hostName } from "../../engine/model/hosts";
   import type { Host, MessageFrame, MessageId } from "../../engine/types";
-  import type { Fold, LabApi } from "../../engine/model/api";
+  import type { Fold, LabView } from "../../engine/model/api";
   import type { Arrow } from "../../engine/model/diagram-span";
   import { currentLanguage } from "../../i18n/t.svelte";
   import { band } from "../pieces/lane-band";
@@ -28,7 +28,7 @@
   import { OVERVIEW_SCALE, type Plot, plotOf, type Segment } from "./plot";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     /** Must be a new object whenever the record has changed. */
     track: Track;
     layout: LaneLayout;

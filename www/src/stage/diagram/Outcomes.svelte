@@ -3,14 +3,14 @@
   import type { Snippet } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import type { Difference } from "../../engine/model/comparison";
   import { formatTime } from "./names";
   import type { OutcomeRow } from "./outcome-rows";
   import { narrationText } from "./event-rows";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     at_us: number;
     name: string;
     /** The heading of the other run's column. */

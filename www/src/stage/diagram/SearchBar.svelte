@@ -2,14 +2,14 @@
 <script lang="ts">
   import { hostName } from "../../engine/model/hosts";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import { isComposing } from "../../ui/input-method";
   import { hostsOf } from "./layout";
   import type { EventSearch } from "./event-search.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     search: EventSearch;
     /** The index of the selected event, or of the event at the cursor. */
     current: number;

@@ -15,7 +15,7 @@
 
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { Fold, LabApi } from "../../engine/model/api";
+  import type { Fold, LabView } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
   import { type Arrow, nearestSending } from "../../engine/model/diagram-span";
   import { measure, type Size, UNMEASURED } from "../../ui/measure";
@@ -26,7 +26,7 @@
   import type { Zoom } from "./zoom.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     sides: readonly Side[];
     /** The cursor, and the end of what is drawn, on the common axis. */
     now: number;

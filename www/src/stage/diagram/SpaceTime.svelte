@@ -3,7 +3,7 @@
   import { tick } from "svelte";
 
   import type { MessageId } from "../../engine/types";
-  import type { LabApi, Lane } from "../../engine/model/api";
+  import type { LabWith, Lane } from "../../engine/model/api";
   import { eventAt } from "../../engine/model/diagram-events";
   import type { Selection } from "../../engine/model/picture";
   import { t } from "../../i18n/t.svelte";
@@ -24,7 +24,7 @@
   import { DEFAULT_SCALES, scaleToFit, Zoom } from "./zoom.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
     mode?: DiagramMode;
     onselect: (selection: Selection) => unknown;
     /** Without it, branches cannot be compared. */
@@ -115,9 +115,9 @@
 
   /** Selects a message, and goes to its sending unless it is in flight at the cursor. */
   function selectMessage({ flight: { id }, sent }: { flight: { id: MessageId }; sent: number }) {
-    lab.pause();
+    lab.player.pause();
     const isInFlight = lab.picture?.flights.some(({ flight, lost }) => flight.id === id && !lost);
-    if (!isInFlight) lab.seekPosition(sent);
+    if (!isInFlight) lab.player.seekPosition(sent);
     onselect({ kind: "flight", id });
   }
 
@@ -126,8 +126,8 @@
     if (!event) return;
     if (event.life) return selectMessage(event.life);
     onselect(null);
-    lab.pause();
-    lab.seekPosition(event.position);
+    lab.player.pause();
+    lab.player.seekPosition(event.position);
   }
 
   /** Inside the diagram, + and - zoom instead of changing the playback speed. */

@@ -4,14 +4,14 @@ import type { Frame, Narration } from "../../engine/types";
 import { sentencesFor } from "../../i18n/caption";
 import { formatZxidHex } from "../../i18n/format";
 import { currentLanguage, t } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import type { Event } from "../../engine/model/diagram-events";
 import type { Life } from "../../engine/model/branch-record";
 import { describeMessage, formatTime, messageTitle } from "./names";
 
 export type Row = { time: string; host: string; event: string; result: string };
 
-export function rowOf(lab: LabApi, { position, host, life }: Event): Row {
+export function rowOf(lab: LabView, { position, host, life }: Event): Row {
   const frame = lab.frameAt(position);
   const time = formatTime(frame?.at_us ?? 0);
   if (life) {
@@ -32,13 +32,13 @@ export function rowOf(lab: LabApi, { position, host, life }: Event): Row {
 }
 
 /** Returns all sentences of a step as one text. */
-export function narrationText({ picture }: LabApi, items: readonly Narration[]): string {
+export function narrationText({ picture }: LabView, items: readonly Narration[]): string {
   const sentences = picture ? sentencesFor(picture, items) : [];
   return sentences.map(({ text }) => text).join(currentLanguage() === "en" ? " " : "");
 }
 
 /** Describes a message's delivery or loss, if the user has seen it. */
-function outcomeOf(lab: LabApi, { end, lost }: Life): string {
+function outcomeOf(lab: LabView, { end, lost }: Life): string {
   const seen = lab.lanes.find(({ current }) => current)?.seen ?? 0;
   if (end === null || end > seen) return t("diagram.table.inFlight");
   const frame = lab.frameAt(end);
@@ -48,14 +48,14 @@ function outcomeOf(lab: LabApi, { end, lost }: Life): string {
   return t(text === "" ? "diagram.table.delivered" : "diagram.table.handled", { time, text });
 }
 
-function stepText(lab: LabApi, frame: Frame | undefined): string {
+function stepText(lab: LabView, frame: Frame | undefined): string {
   if (!frame) return "";
   const violations = frame.broken.map(({ invariant, message }) => `${invariant}: ${message}`);
   return [narrationText(lab, frame.narration), ...violations].filter(Boolean).join(" ");
 }
 
 /** Returns an event's visible text and, for a message, its fields and its zxid in hex. */
-export function searchableText(lab: LabApi, { position, life }: Event): string {
+export function searchableText(lab: LabView, { position, life }: Event): string {
   if (!life) return stepText(lab, lab.frameAt(position));
   const { flight } = life;
   return [

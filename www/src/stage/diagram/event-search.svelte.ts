@@ -1,6 +1,6 @@
 import type { Host, MessageCategory, MessageFrame } from "../../engine/types";
 import { currentLanguage } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { type Event, eventAt, eventsOf } from "../../engine/model/diagram-events";
 import { searchableText } from "./event-rows";
 
@@ -8,12 +8,12 @@ export type HostFilter = "all" | `only ${Host}` | `not ${Host}`;
 
 /** Filters the diagram's events by category and host, and searches their text. */
 export class EventSearch {
-  readonly #lab: LabApi;
+  readonly #lab: LabView;
   query = $state("");
   category = $state<MessageCategory | "all">("all");
   hosts = $state<HostFilter>("all");
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabView) {
     this.#lab = lab;
   }
 

@@ -1,5 +1,5 @@
 import type { MessageId } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { causesOf, type Order, orderOf, type Point, sendingOf } from "../../engine/model/causality";
 import type { Life } from "../../engine/model/branch-record";
 
@@ -13,12 +13,12 @@ export type MessageOrder = {
 
 /** The selected message, its causal past, and its order relative to a second message. */
 export class MessageSelection {
-  readonly #lab: LabApi;
+  readonly #lab: LabView;
   #pair = $state.raw<{ first: MessageId; second: MessageId } | null>(null);
   /** True while the next picked message becomes the second one. */
   awaitsSecond = $state(false);
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabView) {
     this.#lab = lab;
   }
 

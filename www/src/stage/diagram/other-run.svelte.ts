@@ -1,5 +1,5 @@
 import type { WorkerClient } from "../../engine/worker-client";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { Continuation } from "../../engine/model/continuation";
 import type { BranchRecord } from "../../engine/model/branch-record";
 import { type Schedule, type Variant, varied } from "../../engine/model/run-schedule";
@@ -31,13 +31,13 @@ export class OtherRun {
   progress = $state.raw<Progress | null>(null);
   /** The simulator's error message, if the run has failed. */
   error = $state<string | null>(null);
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "opener" | "queries">;
   readonly #runner: Promise<Runner>;
   #core: WorkerClient | null = null;
   #isClosed = false;
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(lab: LabApi, rival: Rival) {
+  constructor(lab: LabWith<"player" | "edits" | "opener" | "queries">, rival: Rival) {
     this.#lab = lab;
     this.#runner =
       "branch" in rival
@@ -72,20 +72,20 @@ export class OtherRun {
         const until_us = current.closed ? Infinity : current.story(false).lastTime;
         return { record: twin.record, fork: 0, until_us, skipped: [...twin.missed] };
       },
-      open: async (position) => this.#lab.openLink(await twin.link(position)),
+      open: async (position) => this.#lab.opener.openLink(await twin.link(position)),
     };
   }
 
   async #continue(branch: number): Promise<Runner> {
     const lab = this.#lab;
-    const loaded = await lab.loadBranch(branch);
+    const loaded = await lab.queries.loadBranch(branch);
     if (!loaded) throw new Error(lab.problem?.message);
     const { record, fork } = loaded;
     // What real servers would have done later cannot be simulated.
     const copy = lab.replay
       ? null
       : new Continuation(branch, record, async () => {
-          const link = (await lab.exportAs("zlab"))?.text ?? "";
+          const link = (await lab.queries.exportAs("zlab"))?.text ?? "";
           const core = this.#startCore();
           await core.ask({ do: "open", link });
           return core;
@@ -97,10 +97,10 @@ export class OtherRun {
         return { record: copy?.record ?? record, fork, until_us, skipped: [] };
       },
       open: async (position) => {
-        lab.pause();
-        if (!(await lab.switchBranch(branch))) return false;
-        if (copy) await lab.reach(position);
-        lab.seekPosition(position);
+        lab.player.pause();
+        if (!(await lab.edits.switchBranch(branch))) return false;
+        if (copy) await lab.player.reach(position);
+        lab.player.seekPosition(position);
         return true;
       },
     };

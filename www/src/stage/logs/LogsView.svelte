@@ -1,7 +1,7 @@
 <!-- The logs of all servers, aligned by zxid, with the entries that travel between them. Fills its parent. -->
 <script lang="ts">
   import { formatZxid } from "../../i18n/format";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture";
   import { t } from "../../i18n/t.svelte";
@@ -17,7 +17,7 @@
   import { logsTable } from "./align-by-zxid";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     onselect: (selection: Selection) => unknown;
     /** The hosts that the caption is about. */
     focus?: ReadonlySet<string> | null | undefined;

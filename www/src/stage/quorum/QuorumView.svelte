@@ -1,6 +1,6 @@
 <!-- The quorum that stored the last write, the quorum that then voted, and their overlap. Fills its parent. -->
 <script lang="ts">
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
   import { inheritedAt, isPaxosRun, pairAt, paxosAt } from "./find-overlapping-quorums";
@@ -8,7 +8,7 @@
   import { runFigure } from "./run-figure";
 
   type Props = {
-    lab: LabApi;
+    lab: LabView;
     /** Shows the last transaction that the leader had at its election, committed or not. */
     inherited?: boolean;
   };

@@ -11,7 +11,7 @@ import type {
   Sid,
 } from "../../engine/types";
 import { isOutOfView } from "../logs/entries";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { foldFrames, type Frames, traceEvents } from "../../engine/model/fold-frames";
 import { sidOf } from "../../engine/model/hosts";
 
@@ -178,7 +178,7 @@ export function inheritedAt(
   return { pair: { kind: "zab", first, second, write, leader, leaderHadIt: true }, servers };
 }
 
-type Lab = Pick<LabApi, "frameAt" | "position" | "stepPicture">;
+type Lab = Pick<LabView, "frameAt" | "position" | "stepPicture">;
 
 export const isPaxosRun = ({ stepPicture }: Pick<Lab, "stepPicture">): boolean =>
   stepPicture?.servers.some(({ paxos }) => paxos) ?? false;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { CallFrame, ClientFrame } from "../../engine/types";
   import { formatSeconds } from "../../i18n/format";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
@@ -14,7 +14,7 @@
   import type { Marks } from "./scene";
 
   type Props = Omit<Marks, "paths"> & {
-    lab: LabApi;
+    lab: LabView;
     /** Adds each client's session timeout. */
     timeouts?: boolean;
     /** Adds the version that each `getData` returned. */

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { SvelteMap } from "svelte/reactivity";
 
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
   import { t } from "../../i18n/t.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
@@ -15,7 +15,7 @@
   import TreeScene from "./TreeScene.svelte";
 
   type Props = Marks & {
-    lab: LabApi;
+    lab: LabView;
     onselect: (selection: Selection) => unknown;
     /** True for an exported image, which has no selection ring. */
     still?: boolean;

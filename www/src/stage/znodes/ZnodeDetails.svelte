@@ -1,7 +1,7 @@
 <!-- Everything about one znode: its value on each server, its Stat, its ACL and its watches. -->
 <script lang="ts">
   import { formatZxid } from "../../i18n/format";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import { clientName } from "./labels";
   import { isAncestor, nameOf, parentOf, ROOT, shortName } from "./paths-and-search";
@@ -10,7 +10,7 @@
   import ZnodeMetadata from "./ZnodeMetadata.svelte";
   import "./znodes.css";
 
-  let { lab, path }: { lab: LabApi; path: string } = $props();
+  let { lab, path }: { lab: LabView; path: string } = $props();
 
   /** Longer data does not fit in the list of replicas and gets its own section. */
   const SHORT_DATA = 120;

@@ -1,7 +1,7 @@
 <!-- Creates a znode, or edits or deletes the selected one, and shows the reply. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import CodeField from "./CodeField.svelte";
   import { clientName, errorText } from "./labels";
   import { ROOT } from "./paths-and-search";
@@ -9,7 +9,7 @@
   import { canSend, type Write, ZnodeWriter } from "./znode-writer.svelte";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "dismiss">;
     source: TreeSource;
     /** The znode to edit, or the suggested parent of the new znode. */
     path: string;

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { SvelteMap } from "svelte/reactivity";
 
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import { clientName } from "./labels";
   import { dataPreview, parentOf, ROOT, searchTree } from "./paths-and-search";
@@ -16,7 +16,7 @@
   import ZnodeList from "./ZnodeList.svelte";
   import "./znodes.css";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player" | "edits" | "select" | "dismiss"> } = $props();
 
   const source = $derived(new TreeSource(lab));
   const expanded = new SvelteMap<string, boolean>();

@@ -1,5 +1,5 @@
 import type { ClientFrame, Frame, Host, ServerFrame, Sid } from "../../engine/types";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import type { Tree } from "../../engine/model/data-history";
 import { uncommittedInTree } from "../../engine/model/uncommitted-writes";
 import { formatZxid } from "../../i18n/format";
@@ -8,13 +8,13 @@ import { parentOf } from "./paths-and-search";
 const EMPTY_TREE: Tree = { size: 0, get: () => undefined, children: () => [], all: () => [] };
 
 /** The server that the user has picked. All views of a run show the same server's tree. */
-let picked = $state.raw<{ lab: LabApi; run: number; sid: Sid } | null>(null);
+let picked = $state.raw<{ lab: LabView; run: number; sid: Sid } | null>(null);
 
 /** The znode data at the cursor. Its fields change once per step, not once per animation frame. */
 export class TreeSource {
-  readonly #lab: LabApi;
+  readonly #lab: LabView;
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabView) {
     this.#lab = lab;
   }
 

@@ -1,7 +1,7 @@
 // Sends the writes of the Znodes tab through a simulated client, and tracks their replies.
 import type { CallFrame, ClientFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import type { LabApi } from "../../engine/model/api";
+import type { LabWith } from "../../engine/model/api";
 import { quoted, SCRIPT_LINE_MAX } from "../../engine/model/script-text";
 
 export type Write =
@@ -24,12 +24,12 @@ export function writeLine(client: string, write: Write): string {
 }
 
 export class ZnodeWriter {
-  readonly #lab: LabApi;
+  readonly #lab: LabWith<"player" | "edits" | "dismiss">;
   #sent = $state.raw<{ run: number; branch: number; host: string; call: string } | null>(null);
   /** Why the last write could not be sent. */
   error = $state<string | null>(null);
 
-  constructor(lab: LabApi) {
+  constructor(lab: LabWith<"player" | "edits" | "dismiss">) {
     this.#lab = lab;
   }
 
@@ -65,7 +65,7 @@ export class ZnodeWriter {
   /** Steps forward until the pending write has its reply. */
   async awaitReply(): Promise<void> {
     for (let step = 0; step < REPLY_STEPS_MAX && this.request?.call.result === null; step += 1) {
-      if (!(await this.#lab.stepForward())) return;
+      if (!(await this.#lab.player.stepForward())) return;
     }
   }
 
@@ -85,7 +85,7 @@ export class ZnodeWriter {
 
   /** Moves a refusal from the page's banner to the form. */
   async #act(line: string): Promise<boolean> {
-    if (await this.#lab.act(line)) return true;
+    if (await this.#lab.edits.act(line)) return true;
     this.error = t("data.error.refused", { message: this.#lab.problem?.message ?? "" });
     this.#lab.dismiss();
     return false;

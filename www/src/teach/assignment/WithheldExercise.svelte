@@ -1,18 +1,10 @@
 <!-- An exercise that stays at its question, even if its author has left the later steps visible. -->
-<script module lang="ts">
-  import { Lab } from "../../engine/model/lab.svelte";
-  import { t } from "../../i18n/t.svelte";
-
-  class QuestionLab extends Lab {
-    override get futureHidden(): boolean {
-      return true;
-    }
-  }
-</script>
-
 <script lang="ts">
   import { onMount } from "svelte";
 
+  import { Lab } from "../../engine/model/lab.svelte";
+  import { startWorker } from "../../engine/worker-client";
+  import { t } from "../../i18n/t.svelte";
   import { ownLab } from "../../course/challenge/page-lab.svelte";
   import { readingTime } from "../../i18n/caption";
   import ExerciseCard from "../../lab/exercise/ExerciseCard.svelte";
@@ -29,11 +21,12 @@
   };
   let { settings, source, choice, onchoose }: Props = $props();
 
-  const lab = new QuestionLab();
-  lab.setReading(readingTime);
+  const lab = new Lab(startWorker(), { readingTime, hidesFuture: true });
   ownLab(lab, () => settings.reduced);
 
-  onMount(() => void (isRunLink(source) ? lab.openLink(source) : lab.openPlayed(source)));
+  onMount(
+    () => void (isRunLink(source) ? lab.opener.openLink(source) : lab.opener.openPlayed(source)),
+  );
 </script>
 
 <RequestError {lab} />

@@ -3,10 +3,11 @@
   import { SPEEDS } from "../../engine/model/playback-speed";
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { Timeline } from "../../lab/timeline";
 
-  let { lab, keys }: { lab: LabApi; keys: boolean } = $props();
+  let { lab, keys }: { lab: LabWith<"player" | "edits" | "opener" | "queries">; keys: boolean } =
+    $props();
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, target, shiftKey: chapter } = event;
@@ -15,11 +16,11 @@
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     if (isIn("dialog, input, textarea, select, [role=menu]")) return;
     if (!keys && !isIn("[role=slider]")) return;
-    if (["ArrowRight", "PageDown", "."].includes(key)) void lab.stepForward({ chapter });
-    else if (["ArrowLeft", "PageUp", ","].includes(key)) lab.stepBack({ chapter });
-    else if (key === "Home") lab.toStart();
-    else if (key === "End") lab.toEnd();
-    else if (key === " " && !isIn("button:not([data-host]), a")) lab.toggle();
+    if (["ArrowRight", "PageDown", "."].includes(key)) void lab.player.stepForward({ chapter });
+    else if (["ArrowLeft", "PageUp", ","].includes(key)) lab.player.stepBack({ chapter });
+    else if (key === "Home") lab.player.toStart();
+    else if (key === "End") lab.player.toEnd();
+    else if (key === " " && !isIn("button:not([data-host]), a")) lab.player.toggle();
     else return;
     event.preventDefault();
   }
@@ -34,7 +35,7 @@
     class="button quiet"
     aria-label={t("embed.speed")}
     value={lab.speed}
-    onchange={(event) => lab.setSpeed(Number(event.currentTarget.value))}
+    onchange={(event) => lab.player.setSpeed(Number(event.currentTarget.value))}
   >
     {#each SPEEDS as speed (speed)}<option value={speed}>{speed}×</option>{/each}
   </select>

@@ -3,6 +3,8 @@
   import { untrack } from "svelte";
 
   import { Lab } from "../../engine/model/lab.svelte";
+  import { startWorker } from "../../engine/worker-client";
+  import { readingTime } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { Settings } from "../../ui/settings.svelte";
@@ -17,18 +19,18 @@
   const parent = new ParentChannel(options.origin);
   if (options.theme) applyTheme(options.theme);
 
+  let lab: Lab | undefined;
   let session = $state.raw<EmbedSession | null>(null);
   let isVisible = $state(false);
 
   function ensureSession(): EmbedSession {
     if (session) return session;
-    const lab = new Lab();
+    lab = new Lab(startWorker(), { readingTime, reducedMotion: settings.reduced });
     Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
-    lab.setReducedMotion(settings.reduced);
     session = new EmbedSession(lab, options, parent);
     void session.open(visit.link ?? options.lesson, options.step).then(() => {
       const messages = invalid.map((option) => t("embed.invalidOption", option));
-      if (messages.length > 0) lab.refuse(messages.join(" "));
+      if (messages.length > 0) lab?.refuse(messages.join(" "));
     });
     return session;
   }
@@ -51,16 +53,16 @@
     const { link } = visit;
     untrack(() => void session?.open(link, null));
   });
-  $effect(() => session?.lab.setReducedMotion(settings.reduced));
-  $effect(() => () => session?.lab.dispose());
+  $effect(() => session?.lab.player.configure({ reducedMotion: settings.reduced }));
+  $effect(() => () => lab?.dispose());
   $effect(() => {
     document.title = t("page.title");
   });
   // Playback pauses while the embed is out of view, for example on another slide.
   $effect(() => {
-    const lab = session?.lab;
+    const player = session?.lab.player;
     const isHidden = !isVisible;
-    if (lab?.playing || !isHidden) untrack(() => lab?.wait("page", isHidden));
+    if (session?.lab.playing || !isHidden) untrack(() => player?.wait("page", isHidden));
   });
 </script>
 

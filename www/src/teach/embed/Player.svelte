@@ -3,7 +3,6 @@
   import { untrack } from "svelte";
 
   import ConsoleDock from "../../lab/console/ConsoleDock.svelte";
-  import { readingTime } from "../../i18n/caption";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Caption from "../../ui/Caption.svelte";
   import Icon from "../../ui/Icon.svelte";
@@ -20,7 +19,6 @@
   let { session, options, parent }: Props = $props();
 
   const { lab } = untrack(() => session);
-  lab.setReading(readingTime);
 
   let actionSlot = $state.raw<HTMLElement>();
   let showsTranscript = $state(false);
@@ -30,7 +28,7 @@
   reportToParent(() => ({ parent, session, lesson }));
 
   function openTranscript(): void {
-    lab.pause();
+    lab.player.pause();
     showsTranscript = true;
   }
 

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { transcriptLines, transcriptText } from "../../lab/export/transcript";
   import { bugWarning } from "../../i18n/bugs";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import Dialog from "../../ui/Dialog.svelte";
   import { download } from "../../ui/download";
 
-  let { lab, onclose }: { lab: LabApi; onclose: () => void } = $props();
+  let { lab, onclose }: { lab: LabView; onclose: () => void } = $props();
 
   /** The downloaded file has no limit. */
   const LINES_MAX = 2_000;

@@ -6,7 +6,7 @@
   import { captionOf } from "../../i18n/caption";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
   import DockedStage from "../../stage/ensemble/DockedStage.svelte";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
@@ -14,7 +14,7 @@
   import type { StageView } from "../../ui/views";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     view: StageView;
     /** The element that holds the actions on the selection. */
     actionSlot: HTMLElement | undefined;

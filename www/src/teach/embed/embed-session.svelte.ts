@@ -56,14 +56,14 @@ export class EmbedSession {
     const { lab } = this;
     switch (command.do) {
       case "play":
-        return lab.play();
+        return lab.player.play();
       case "pause":
-        return lab.pause();
+        return lab.player.pause();
       case "seek":
         return this.#seek(command.position);
       case "step":
         for (let remaining = Math.abs(command.by); remaining > 0; remaining -= 1) {
-          if (!(command.by > 0 ? await lab.stepForward() : lab.stepBack())) return;
+          if (!(command.by > 0 ? await lab.player.stepForward() : lab.player.stepBack())) return;
         }
         return;
       case "goto":
@@ -87,7 +87,7 @@ export class EmbedSession {
   async #open(requested: string | null, step: number | null): Promise<void> {
     const { lab } = this;
     const load = (): Promise<string | null> => this.#load(requested, step);
-    const address = await (step === null ? load() : lab.whileOpening(load));
+    const address = await (step === null ? load() : lab.opener.whileOpening(load));
     if (address === null) return;
 
     this.address = address;
@@ -95,7 +95,7 @@ export class EmbedSession {
     const namesStep = step !== null || address.startsWith("#/lab/");
     // A lesson with its text waits for the user.
     if (this.lesson && this.#options.rail) return;
-    if ((this.#options.autoplay ?? !namesStep) && !lab.reducedMotion) lab.play();
+    if ((this.#options.autoplay ?? !namesStep) && !lab.reducedMotion) lab.player.play();
   }
 
   /** Opens a run at a step. Returns its address, or null if it cannot be opened. */
@@ -115,7 +115,7 @@ export class EmbedSession {
       this.lesson = lesson;
     } else {
       const opened = await (address === null
-        ? lab.open(scriptOf(DEFAULT), actionsOf(DEFAULT))
+        ? lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT))
         : openAddress(lab, address));
       if (!opened) return null;
     }
@@ -141,8 +141,8 @@ export class EmbedSession {
 
   async #seek(position: number): Promise<void> {
     const { lab } = this;
-    lab.pause();
-    if (await lab.reach(position)) lab.seekPosition(position);
+    lab.player.pause();
+    if (await lab.player.reach(position)) lab.player.seekPosition(position);
     else lab.refuse(t("embed.noStep", { step: position }));
   }
 }

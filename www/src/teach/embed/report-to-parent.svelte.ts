@@ -2,7 +2,7 @@
 import { untrack } from "svelte";
 
 import type { OpenLesson } from "../../course/lesson/open-lesson";
-import type { LabApi } from "../../engine/model/api";
+import type { LabView } from "../../engine/model/api";
 import { captionOf } from "../../i18n/caption";
 import { t } from "../../i18n/t.svelte";
 import type { EmbedNotification, ParentChannel } from "./parent-channel";
@@ -44,7 +44,7 @@ export function reportToParent(embed: () => Embed): void {
   });
 }
 
-function currentEvent({ picture, cursor }: LabApi): EmbedNotification {
+function currentEvent({ picture, cursor }: LabView): EmbedNotification {
   return {
     is: "event",
     position: cursor.position,

@@ -3,7 +3,7 @@
   import { t } from "../../i18n/t.svelte";
   import { isLesson } from "../../course/lesson/catalogue";
   import type { LessonContent } from "../../course/lesson/steps";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import Problem from "../../course/problem/Problem.svelte";
   import type { Asking, Remote } from "../../course/problem/props";
   import { isTopic } from "../../course/problem/topics";
@@ -27,7 +27,7 @@
   let { settings, item, seed, atEnd = false, given = [], ...asking }: Props = $props();
 
   let lazy = $state<{ isLoading(): boolean }>();
-  let player = $state<Remote & { currentLab(): LabApi | undefined }>();
+  let player = $state<Remote & { currentLab(): LabWith<"player" | "queries"> | undefined }>();
 
   const id = $derived("id" in item ? currentId(item.id) : "");
 
@@ -47,7 +47,7 @@
 
   export const next: Remote["next"] = () => player?.next() ?? lazy?.isLoading() ?? false;
   export const back: Remote["back"] = () => player?.back() ?? lazy?.isLoading() ?? false;
-  export const currentLab = (): LabApi | undefined => player?.currentLab();
+  export const currentLab = (): LabWith<"player" | "queries"> | undefined => player?.currentLab();
 </script>
 
 <div class="playlist-item" data-item={item.is} tabindex="-1" {onclickcapture}>

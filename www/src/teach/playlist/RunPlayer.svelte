@@ -9,6 +9,7 @@
   import { captionFor, readingTime } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
   import { Lab } from "../../engine/model/lab.svelte";
+  import { startWorker } from "../../engine/worker-client";
   import type { Asking } from "../../course/problem/props";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import { type OpenScenario, openScenario } from "../../manual/open-scenario";
@@ -34,8 +35,7 @@
   const PLAY_MS = 6_000;
 
   const presentation = getPresentation();
-  const lab = new Lab();
-  lab.setReading(readingTime);
+  const lab = new Lab(startWorker(), { readingTime });
   ownLab(lab, () => settings.reduced);
 
   let scenario = $state.raw<OpenScenario | null>(null);
@@ -61,28 +61,29 @@
 
   function setMoments(moments: number[]): void {
     // A written key moment describes its own step.
-    lab.setByPhase(!scenario?.moments.length);
+    lab.player.configure({ byPhase: !scenario?.moments.length });
     script = { moments, edits: lab.editCount, branch: lab.cursor.branch };
   }
 
   async function planPrepared(from: number): Promise<void> {
-    await lab.reach(lab.preparedSteps);
+    await lab.player.reach(lab.preparedSteps);
     setMoments(keyMoments(lab.recording?.record, from, lab.preparedSteps));
   }
 
   async function openRun(source: string): Promise<void> {
-    if (!(await (isRunLink(source) ? lab.openLink(source) : lab.openPlayed(source)))) return;
+    if (!(await (isRunLink(source) ? lab.opener.openLink(source) : lab.opener.openPlayed(source))))
+      return;
     if (lab.exercise) return setMoments([lab.position]);
-    if (isRunLink(source)) lab.toEnd();
-    else if (await lab.reach(lab.preparedSteps)) lab.seekPosition(lab.preparedSteps);
-    await lab.runUntilQuiet();
+    if (isRunLink(source)) lab.player.toEnd();
+    else if (await lab.player.reach(lab.preparedSteps)) lab.player.seekPosition(lab.preparedSteps);
+    await lab.player.runUntilQuiet();
     setMoments(keyMoments(lab.recording?.record, 0, lab.position));
   }
 
   async function reveal(guess: string | null): Promise<void> {
     isOpening = true;
     const { exercise } = lab;
-    if (exercise && (await lab.answerExercise(guess))) await planPrepared(exercise.position);
+    if (exercise && (await lab.opener.answerExercise(guess))) await planPrepared(exercise.position);
     isOpening = false;
   }
 
@@ -93,18 +94,18 @@
     if (item.is === "run") await openRun(item.source);
     else if ((scenario = await openScenario(lab, `#/scenario/${item.id}`))) {
       const written = scenario.moments.map((moment) => moment.position);
-      if (scenario.skipsReplication) lab.showHeartbeats = false;
+      if (scenario.skipsReplication) lab.player.configure({ heartbeats: false });
       await planPrepared(scenario.start);
       if (written.length > 0) setMoments(written);
     }
     if (guess !== undefined) await reveal(guess);
     const moments = untrack(() => script)?.moments ?? [];
-    lab.seekKeyMoment(moments.findLast((moment) => moment <= position) ?? moments[0] ?? 0);
+    lab.player.seekKeyMoment(moments.findLast((moment) => moment <= position) ?? moments[0] ?? 0);
     isOpening = false;
   }
 
   function reopen(position: number, guess?: string | null): void {
-    lab
+    lab.opener
       .whileOpening(() => open(position, guess))
       .catch((error: unknown) => {
         console.warn(error);
@@ -168,8 +169,8 @@
   });
 
   function jump(position: number): void {
-    lab.pause();
-    lab.seekKeyMoment(position);
+    lab.player.pause();
+    lab.player.seekKeyMoment(position);
   }
 
   export async function next(): Promise<boolean> {
@@ -181,7 +182,7 @@
     if (lab.playing || lab.reducedMotion) jump((lab.playing && target) || moment);
     else {
       target = moment;
-      void lab.playTo(moment, PLAY_MS).then(() => (target = null));
+      void lab.player.playTo(moment, PLAY_MS).then(() => (target = null));
     }
     return true;
   }

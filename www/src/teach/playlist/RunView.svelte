@@ -6,14 +6,18 @@
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import View from "../embed/View.svelte";
   import { t } from "../../i18n/t.svelte";
-  import type { LabApi } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { Timeline } from "../../lab/timeline";
   import Caption from "../../ui/Caption.svelte";
   import Tabs from "../../ui/Tabs.svelte";
   import { STAGE_VIEWS, type StageView } from "../../ui/views";
 
   /** Without `seekable`, there is no timeline and no diagram, which lead to other steps. */
-  type Props = { lab: LabApi; view?: StageView; seekable?: boolean };
+  type Props = {
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
+    view?: StageView;
+    seekable?: boolean;
+  };
   let { lab, view = "servers", seekable = true }: Props = $props();
 
   const isLecture = getPresentation() !== undefined;

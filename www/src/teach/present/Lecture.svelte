@@ -100,7 +100,7 @@
   const commands = $derived.by(() => {
     const list: MenuItem[] = [{ label: t("notes.title"), key: "N", onselect: showNotes }];
     if (progress?.isPlaying)
-      list.push({ label: t("lecture.pause"), key: "P", onselect: () => lab?.toggle() });
+      list.push({ label: t("lecture.pause"), key: "P", onselect: () => lab?.player.toggle() });
     if (progress?.replay)
       list.push({ label: t("lecture.replay"), key: "R", onselect: progress.replay });
 
@@ -181,7 +181,7 @@
 
   /** The slide is hidden at once, because a selection on it would not be part of the copy. */
   function leaveScript(): void {
-    whatIf = lab?.exportAs("zlab").then((file) => file?.text) ?? null;
+    whatIf = lab?.queries.exportAs("zlab").then((file) => file?.text) ?? null;
   }
 
   /** The remote's keys work wherever the focus is. Enter activates the focused control. */

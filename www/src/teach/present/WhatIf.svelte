@@ -5,6 +5,7 @@
   import { ownLab } from "../../course/challenge/page-lab.svelte";
   import { readingTime } from "../../i18n/caption";
   import { Lab } from "../../engine/model/lab.svelte";
+  import { startWorker } from "../../engine/worker-client";
   import { t } from "../../i18n/t.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
@@ -14,16 +15,15 @@
   type Props = { settings: Settings; link: Promise<string | undefined>; onfail: () => void };
   let { settings, link, onfail }: Props = $props();
 
-  const lab = new Lab();
-  lab.setReading(readingTime);
+  const lab = new Lab(startWorker(), { readingTime });
   ownLab(lab, () => settings.reduced);
   onMount(async () => {
     const text = await link;
     if (text === undefined) onfail();
-    else await lab.openLink(text);
+    else await lab.opener.openLink(text);
   });
 
-  export const toggle = (): void => lab.toggle();
+  export const toggle = (): void => lab.player.toggle();
 </script>
 
 <RequestError {lab} />

@@ -3,12 +3,12 @@
   import type { CallFrame } from "../../../engine/types";
   import { clientName } from "../../../stage/znodes/labels";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { foldFrames } from "../../../engine/model/fold-frames";
 
   type Interval = { client: string; call: CallFrame; from: number; to: number };
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabView } = $props();
 
   const intervalsAt = foldFrames<Record<string, Interval>>({}, (before, { clients, position }) => {
     const after = { ...before };

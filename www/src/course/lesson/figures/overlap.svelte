@@ -1,9 +1,9 @@
 <!-- The last election's voters, and the servers that had logged the winner's last transaction. -->
 <script lang="ts">
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import QuorumView from "../../../stage/quorum/QuorumView.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabView } = $props();
 </script>
 
 <QuorumView {lab} inherited />

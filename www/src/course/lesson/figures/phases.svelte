@@ -1,10 +1,10 @@
 <!-- A sequence diagram of the run's messages between a follower and its leader, in Zab's phases. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { messagesByPhase } from "./phase-messages";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabView } = $props();
 
   const FAMILIES = {
     Election: "election",

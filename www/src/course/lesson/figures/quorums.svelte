@@ -1,11 +1,11 @@
 <!-- The exercise with two quorums, for the protocol and the ensemble size of the lesson's run. -->
 <script lang="ts">
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { MAJORITIES } from "../../../stage/quorum/exercise";
   import { isPaxosRun } from "../../../stage/quorum/find-overlapping-quorums";
   import QuorumExercise from "../../../stage/quorum/QuorumExercise.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabView } = $props();
 
   const voters = $derived(lab.stepPicture?.ensemble?.voters ?? 0);
 </script>

@@ -5,13 +5,13 @@
 -->
 <script lang="ts">
   import { clientName } from "../../../stage/znodes/labels";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
   import ClientPiece from "../../../stage/pieces/ClientPiece.svelte";
   import Icon from "../../../ui/Icon.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabView } = $props();
 
   const clients = $derived(lab.picture?.clients ?? []);
   const tree = $derived(lab.picture?.data.committed);

@@ -3,7 +3,7 @@
   import { onMount, tick, untrack } from "svelte";
 
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { hostName, serverHost } from "../../../engine/model/hosts";
   import type { Picture } from "../../../engine/model/picture";
   import Dialog from "../../../ui/Dialog.svelte";
@@ -15,7 +15,7 @@
   import { missingFor } from "./field-validation";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "edits" | "dismiss">;
     actions: ActionController;
     picture: Picture;
     initial: FaultName | null;
@@ -30,8 +30,8 @@
 
   // The fault applies to the moment at which the dialog was opened.
   onMount(() => {
-    lab.wait("fault", true);
-    return () => lab.wait("fault", false);
+    lab.player.wait("fault", true);
+    return () => lab.player.wait("fault", false);
   });
 
   function choose(fault: FaultName): void {

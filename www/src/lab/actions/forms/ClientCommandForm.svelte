@@ -2,13 +2,13 @@
 <script lang="ts">
   import type { ClientFrame } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { needsConnect } from "../action-conditions";
   import { connectLine } from "../script-lines";
   import CommandField from "./CommandField.svelte";
   import { submitLines } from "./submit";
 
-  type Props = { lab: LabApi; client: ClientFrame; ondone: () => void };
+  type Props = { lab: LabWith<"edits" | "dismiss">; client: ClientFrame; ondone: () => void };
   let { lab, client, ondone }: Props = $props();
 
   const MANAGES_SESSION = /^\S+:\s*(connect|disconnect|close|crash|pause|resume|cli)\b/;

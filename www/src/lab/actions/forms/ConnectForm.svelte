@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
 
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { hostName, serverHost } from "../../../engine/model/hosts";
   import type { Picture } from "../../../engine/model/picture";
   import type { Form } from "../available-actions";
@@ -11,7 +11,7 @@
   import { submitLines } from "./submit";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"edits" | "dismiss">;
     picture: Picture;
     initial: Form & { kind: "connect" };
     ondone: () => void;

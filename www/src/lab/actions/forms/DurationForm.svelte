@@ -6,13 +6,17 @@
 
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import Icon from "../../../ui/Icon.svelte";
   import { ACTION_ICONS, type Form } from "../available-actions";
   import { DURATION_RANGE, withDuration } from "../script-lines";
   import { submitLines } from "./submit";
 
-  type Props = { lab: LabApi; initial: Form & { kind: "duration" }; ondone: () => void };
+  type Props = {
+    lab: LabWith<"edits" | "dismiss">;
+    initial: Form & { kind: "duration" };
+    ondone: () => void;
+  };
   let { lab, initial, ondone }: Props = $props();
 
   let seconds = $state<number | null>(lastSeconds);

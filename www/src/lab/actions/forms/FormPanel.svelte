@@ -3,7 +3,7 @@
   import { onMount } from "svelte";
 
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { hostName, serverHost } from "../../../engine/model/hosts";
   import type { Picture } from "../../../engine/model/picture";
   import Icon from "../../../ui/Icon.svelte";
@@ -17,7 +17,7 @@
   import { submitLines } from "./submit";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"edits" | "dismiss">;
     picture: Picture;
     form: Form;
     onclose: () => void;

@@ -4,14 +4,14 @@
 
   import { quoted } from "../../../engine/model/script-text";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { scriptHost, serverHost } from "../../../engine/model/hosts";
   import type { Picture } from "../../../engine/model/picture";
   import type { Form } from "../available-actions";
   import { submitLines } from "./submit";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"edits" | "dismiss">;
     picture: Picture;
     initial: Form & { kind: "proposal" };
     ondone: () => void;

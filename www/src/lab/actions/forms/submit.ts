@@ -1,15 +1,18 @@
 import { t } from "../../../i18n/t.svelte";
-import type { LabApi } from "../../../engine/model/api";
+import type { LabWith } from "../../../engine/model/api";
 import { isTooLong } from "../script-lines";
 
 /**
  * Runs script lines until one fails, and returns its error. The form shows the error at its
  * field, so it is removed from the page's own error display.
  */
-export async function submitLines(lab: LabApi, lines: readonly string[]): Promise<string | null> {
+export async function submitLines(
+  lab: LabWith<"edits" | "dismiss">,
+  lines: readonly string[],
+): Promise<string | null> {
   if (lines.some(isTooLong)) return t("actions.form.error.tooLong");
   for (const line of lines) {
-    if (await lab.act(line)) continue;
+    if (await lab.edits.act(line)) continue;
     const message = lab.problem?.message ?? t("actions.form.error.failed");
     lab.dismiss();
     return message;

@@ -1,6 +1,6 @@
 <!-- The numbered causes of an ending, the actions that made no difference, and what to learn. -->
 <script lang="ts">
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import type { CauseSearch } from "../../../engine/model/cause-search.svelte";
   import type { Explanation, Suspect } from "../../../engine/types";
   import type { Scene } from "../../../i18n/caption";
@@ -9,7 +9,7 @@
   import CauseNumber from "../../../ui/CauseNumber.svelte";
   import { detailsOf, listText, moralOf, phraseText, sentencesText } from "./wording";
 
-  type Props = { lab: LabApi; scene: Scene; search: CauseSearch; explanation: Explanation };
+  type Props = { lab: LabView; scene: Scene; search: CauseSearch; explanation: Explanation };
   let { lab, scene, search, explanation }: Props = $props();
 
   const { ending, summary } = $derived(explanation);

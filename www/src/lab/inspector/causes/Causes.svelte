@@ -5,7 +5,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { causeSearchOf } from "../../../engine/model/cause-search.svelte";
   import { selectedWait } from "../../../engine/model/why-waiting";
   import { endingText, statedEnding } from "../../../i18n/ending";
@@ -15,7 +15,11 @@
   import CauseList from "./CauseList.svelte";
   import { phraseText } from "./wording";
 
-  type Props = { lab: LabApi; onshow: Show; oncompare: () => void };
+  type Props = {
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
+    onshow: Show;
+    oncompare: () => void;
+  };
   let { lab, onshow, oncompare }: Props = $props();
 
   /** While a script plays or the user drags the timeline, most searches would be replaced at once. */

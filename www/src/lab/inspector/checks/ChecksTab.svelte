@@ -4,7 +4,7 @@
 
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import Icon from "../../../ui/Icon.svelte";
   import type { Show } from "../../../ui/views";
   import { getPanel } from "../navigation";
@@ -15,7 +15,7 @@
   import { violationsOf } from "./violations";
   import Witnesses from "./Witnesses.svelte";
 
-  let { lab, onshow }: { lab: LabApi; onshow: Show } = $props();
+  let { lab, onshow }: { lab: LabWith<"player" | "queries" | "select">; onshow: Show } = $props();
 
   const ICONS = { holds: "check", violated: "close", unchecked: "minus" } as const;
 

@@ -1,18 +1,19 @@
 <!-- Seeks to a step and copies a link to it. Shows the link if the clipboard is not available. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { isHosted, linkTo } from "../../../ui/share-link-and-embed-code";
   import { goTo } from "../navigation";
 
-  let { lab, position }: { lab: LabApi; position: number } = $props();
+  let { lab, position }: { lab: LabWith<"player" | "queries" | "select">; position: number } =
+    $props();
 
   let copied = $state(false);
   let link = $state("");
 
   async function copy(): Promise<void> {
     goTo(lab, position);
-    const file = await lab.exportAs("zlab");
+    const file = await lab.queries.exportAs("zlab");
     if (!file) return;
     try {
       await navigator.clipboard.writeText(linkTo(file.text));

@@ -2,14 +2,14 @@
 <script lang="ts">
   import { formatSeconds, formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import type { Selection } from "../../../engine/model/picture";
   import { messageRoute, messageTitle, serverName } from "../names";
   import { goTo } from "../navigation";
   import type { Violation } from "./violations";
 
   type Props = {
-    lab: LabApi;
+    lab: LabWith<"player" | "select">;
     violation: Violation;
     /** Called before the cursor moves. */
     onfollow: () => void;

@@ -9,7 +9,7 @@ import type {
   ViolationMessage,
   Zxid,
 } from "../../../engine/types";
-import type { LabApi } from "../../../engine/model/api";
+import type { LabView } from "../../../engine/model/api";
 import { serverHost } from "../../../engine/model/hosts";
 import type { BranchRecord, Life } from "../../../engine/model/branch-record";
 
@@ -41,7 +41,7 @@ const cache = new WeakMap<Frame, Violation[]>();
  * Returns the violations that the user has seen on this branch. Those after the cursor are
  * included, because following a witness moves the cursor to before its violation.
  */
-export function violationsOf(lab: Pick<LabApi, "recording" | "marks">): Violation[] {
+export function violationsOf(lab: Pick<LabView, "recording" | "marks">): Violation[] {
   const record = lab.recording?.record;
   if (!record) return [];
   return lab.marks.flatMap(({ mark, position }) => {

@@ -1,13 +1,13 @@
 <!-- Every server's tally, side by side. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { formatRound, serverName } from "../names";
   import { sections } from "../sections.svelte";
   import VoteTally from "./VoteTally.svelte";
   import VoteValue from "./VoteValue.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"select"> } = $props();
 
   const servers = $derived(lab.picture?.servers ?? []);
 

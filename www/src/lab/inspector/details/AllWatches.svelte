@@ -2,12 +2,12 @@
 <script lang="ts">
   import { hostName } from "../../../engine/model/hosts";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import Meter from "./Meter.svelte";
   import TimeLink from "./TimeLink.svelte";
   import { firedWatchesAt, watchRows } from "./watches";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player" | "select"> } = $props();
 
   const position = $derived(lab.cursor.position);
   const clients = $derived(lab.picture?.clients ?? []);

@@ -1,13 +1,13 @@
 <!-- The ballots of a Paxos run, with each acceptor's responses. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { called, serverHost } from "../../../engine/model/hosts";
   import { formatBallot } from "../../../stage/ensemble/paxos-figure";
   import { ballotsAt } from "./ballots";
   import TimeLink from "./TimeLink.svelte";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player" | "select"> } = $props();
 
   const position = $derived(lab.cursor.position);
   const servers = $derived(lab.picture?.servers ?? []);

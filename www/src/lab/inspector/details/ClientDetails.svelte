@@ -6,7 +6,7 @@
   import DifferenceLink from "../../../ui/DifferenceLink.svelte";
   import { formatSeconds } from "../../../i18n/format";
   import { t, tOptional } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import ZxidChip from "../../../stage/pieces/ZxidChip.svelte";
   import { formatOperation } from "../../../stage/logs/entries";
   import { isZxid } from "../names";
@@ -18,7 +18,7 @@
   import SessionState from "./SessionState.svelte";
   import ZxidValue from "./ZxidValue.svelte";
 
-  let { lab, client }: { lab: LabApi; client: ClientFrame } = $props();
+  let { lab, client }: { lab: LabWith<"player" | "select">; client: ClientFrame } = $props();
 
   const name = $derived(client.name.toUpperCase());
   const position = $derived(lab.cursor.position);

@@ -2,12 +2,13 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
 
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import Icon from "../../../ui/Icon.svelte";
   import { getPanel } from "../navigation";
 
   /** `back` labels the link to the overview, and is null in the overview itself. */
-  let { lab, back, children }: { lab: LabApi; back: string | null; children: Snippet } = $props();
+  let { lab, back, children }: { lab: LabWith<"select">; back: string | null; children: Snippet } =
+    $props();
 
   const panel = getPanel();
   const selectionKey = $derived(JSON.stringify(lab.selection));

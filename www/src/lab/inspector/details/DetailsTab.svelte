@@ -1,7 +1,7 @@
 <!-- The selection in detail, followed by the sections about the whole ensemble that relate to it. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { statusForms } from "../../../stage/ensemble/quorum-status";
   import LazyComponent from "../../../ui/LazyComponent.svelte";
   import { serverName } from "../names";
@@ -23,7 +23,7 @@
   import SiteDetails from "./SiteDetails.svelte";
   import { firedWatchesAt } from "./watches";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player" | "edits" | "select"> } = $props();
 
   const selection = $derived(lab.selection);
   const site = $derived(

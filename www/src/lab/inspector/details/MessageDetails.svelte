@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { MessageFrame } from "../../../engine/types";
   import { t, tOptional } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { isZxid, messageRoute, messageTitle } from "../names";
   import Section from "../Section.svelte";
   import Heading from "./Heading.svelte";
@@ -10,7 +10,7 @@
   import Quorum from "./Quorum.svelte";
   import ZxidValue from "./ZxidValue.svelte";
 
-  let { lab, id }: { lab: LabApi; id: string } = $props();
+  let { lab, id }: { lab: LabView; id: string } = $props();
 
   const servers = $derived(lab.picture?.servers ?? []);
   const clients = $derived(lab.picture?.clients ?? []);

@@ -3,13 +3,13 @@
   import { tick } from "svelte";
 
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import type { FlightNow } from "../../../engine/model/picture";
   import { messageRoute, messageTitle } from "../names";
   import { hasModifier } from "../navigation";
   import { statusOf } from "./message-status";
 
-  let { lab, messages }: { lab: LabApi; messages: readonly FlightNow[] } = $props();
+  let { lab, messages }: { lab: LabWith<"select">; messages: readonly FlightNow[] } = $props();
 
   /** Only the page that contains the selected message is rendered. */
   const PAGE_SIZE = 30;

@@ -2,13 +2,13 @@
 <script lang="ts">
   import type { Host, LinkDirection } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { hostName, serverHost } from "../../../engine/model/hosts";
   import { formatDuration } from "../names";
   import Section from "../Section.svelte";
   import Heading from "./Heading.svelte";
 
-  let { lab, link }: { lab: LabApi; link: { a: Host; b: Host } | null } = $props();
+  let { lab, link }: { lab: LabView; link: { a: Host; b: Host } | null } = $props();
 
   const servers = $derived(lab.picture?.servers ?? []);
   const clients = $derived(lab.picture?.clients ?? []);

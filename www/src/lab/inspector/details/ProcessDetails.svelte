@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { PaxosFrame, Proposal, ServerFrame, Sid } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { called, serverHost } from "../../../engine/model/hosts";
   import { formatBallot } from "../../../stage/ensemble/paxos-figure";
   import { formatDuration } from "../names";
@@ -10,7 +10,7 @@
   import Heading from "./Heading.svelte";
   import Notice from "./Notice.svelte";
 
-  let { lab, server, paxos }: { lab: LabApi; server: ServerFrame; paxos: PaxosFrame } = $props();
+  let { lab, server, paxos }: { lab: LabView; server: ServerFrame; paxos: PaxosFrame } = $props();
 
   const servers = $derived(lab.picture?.servers ?? []);
   const { up, name, acceptor, proposer, learner } = $derived(paxos);

@@ -3,13 +3,13 @@
   import type { MessageFrame, Narration, Sid, VoteField } from "../../../engine/types";
   import { sentencesFor } from "../../../i18n/caption";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { fieldOf } from "../../../stage/pieces/paxos-messages";
   import { serverHost } from "../../../engine/model/hosts";
   import TimeLink from "./TimeLink.svelte";
   import VoteValue from "./VoteValue.svelte";
 
-  let { lab, sid }: { lab: LabApi; sid: Sid } = $props();
+  let { lab, sid }: { lab: LabWith<"player" | "select">; sid: Sid } = $props();
 
   const LIMIT = 12;
 

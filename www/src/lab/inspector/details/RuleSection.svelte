@@ -1,11 +1,11 @@
 <!-- The rule that ran last, on one server or on any. The listings load when the section opens. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import LazyComponent from "../../../ui/LazyComponent.svelte";
   import Section from "../Section.svelte";
 
-  let { lab, server }: { lab: LabApi; server?: number } = $props();
+  let { lab, server }: { lab: LabView; server?: number } = $props();
 </script>
 
 <Section id="rule" title={t("inspector.rule")} openByDefault={false}>

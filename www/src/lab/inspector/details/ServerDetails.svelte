@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ServerFrame } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { isVoter } from "../../../engine/model/hosts";
   import { formatDuration, serverName } from "../names";
   import Section from "../Section.svelte";
@@ -17,7 +17,8 @@
   import SyncReason from "./SyncReason.svelte";
   import ZxidValue from "./ZxidValue.svelte";
 
-  let { lab, server }: { lab: LabApi; server: ServerFrame } = $props();
+  let { lab, server }: { lab: LabWith<"player" | "edits" | "select">; server: ServerFrame } =
+    $props();
 
   const { sid, up, deposed, paused } = $derived(server);
   const name = $derived(serverName(sid));

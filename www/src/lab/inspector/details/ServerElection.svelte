@@ -2,14 +2,14 @@
 <script lang="ts">
   import type { ServerState, Sid } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { formatRound, serverName } from "../names";
   import Section from "../Section.svelte";
   import ReceivedVotes from "./ReceivedVotes.svelte";
   import VoteTally from "./VoteTally.svelte";
   import VoteValue from "./VoteValue.svelte";
 
-  let { lab, sid, up }: { lab: LabApi; sid: Sid; up: ServerState } = $props();
+  let { lab, sid, up }: { lab: LabWith<"player" | "select">; sid: Sid; up: ServerState } = $props();
 </script>
 
 <Section

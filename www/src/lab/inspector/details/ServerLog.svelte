@@ -3,7 +3,7 @@
   import type { ServerFrame } from "../../../engine/types";
   import { formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { uncommittedInTree } from "../../../engine/model/uncommitted-writes";
   import Icon from "../../../ui/Icon.svelte";
   import { serverName } from "../names";
@@ -11,7 +11,7 @@
   import { corruptAction, listEntries } from "./logs";
   import { truncatedAt } from "./truncated";
 
-  let { lab, server }: { lab: LabApi; server: ServerFrame } = $props();
+  let { lab, server }: { lab: LabWith<"edits">; server: ServerFrame } = $props();
 
   const NEWEST = 5;
   let showAll = $state(false);
@@ -45,7 +45,7 @@
           <div class="inspector-card">
             {#if "line" in action}
               <div>
-                <button type="button" class="button" onclick={() => lab.act(action.line)}>
+                <button type="button" class="button" onclick={() => lab.edits.act(action.line)}>
                   {t("inspector.corrupt")}
                 </button>
               </div>

@@ -3,12 +3,12 @@
   import type { ServerFrame, ServerState } from "../../../engine/types";
   import { formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { formatDuration, serverName } from "../names";
   import Section from "../Section.svelte";
   import ZxidValue from "./ZxidValue.svelte";
 
-  let { lab, server, up }: { lab: LabApi; server: ServerFrame; up: ServerState } = $props();
+  let { lab, server, up }: { lab: LabView; server: ServerFrame; up: ServerState } = $props();
 
   const clients = $derived(lab.picture?.clients ?? []);
   const timers = $derived([...up.timers].sort(([, a], [, b]) => a - b));

@@ -1,14 +1,14 @@
 <!-- A session's state in the ensemble, always together with what its client believes. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { formatDuration, serverName } from "../names";
   import { describeBelief } from "./client-belief";
   import Meter from "./Meter.svelte";
   import type { SessionRow } from "./sessions";
   import TimeLink from "./TimeLink.svelte";
 
-  let { lab, session }: { lab: LabApi; session: SessionRow } = $props();
+  let { lab, session }: { lab: LabWith<"player" | "select">; session: SessionRow } = $props();
 
   const MAX_PATHS = 4;
 

@@ -2,13 +2,13 @@
 <script lang="ts">
   import { formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { serverHost } from "../../../engine/model/hosts";
   import { messageTitle, serverName } from "../names";
   import { isSyncing, type Sync } from "./logs";
   import TimeLink from "./TimeLink.svelte";
 
-  let { lab, sync }: { lab: LabApi; sync: Sync } = $props();
+  let { lab, sync }: { lab: LabWith<"player" | "select">; sync: Sync } = $props();
 
   const MAX_PACKETS = 12;
 

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { formatSeconds } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabWith } from "../../../engine/model/api";
   import { goTo } from "../navigation";
 
-  let { lab, position }: { lab: LabApi; position: number } = $props();
+  let { lab, position }: { lab: LabWith<"player" | "select">; position: number } = $props();
   const time = $derived(formatSeconds(lab.frameAt(position)?.at_us ?? 0));
 </script>
 

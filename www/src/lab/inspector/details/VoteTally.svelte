@@ -2,13 +2,13 @@
 <script lang="ts">
   import type { ServerState, Sid } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi } from "../../../engine/model/api";
+  import type { LabView } from "../../../engine/model/api";
   import { formatDuration, serverName } from "../names";
   import Meter from "./Meter.svelte";
   import Slots from "./Slots.svelte";
   import { roundsAt, tallyRows } from "./votes";
 
-  let { lab, sid, up }: { lab: LabApi; sid: Sid; up: ServerState } = $props();
+  let { lab, sid, up }: { lab: LabView; sid: Sid; up: ServerState } = $props();
 
   const position = $derived(lab.cursor.position);
   const servers = $derived(lab.picture?.servers ?? []);

@@ -2,7 +2,7 @@
 // entries come from the frames before the truncation.
 import type { Frame, LogEntry, Sid } from "../../../engine/types";
 import { formatZxid } from "../../../i18n/format";
-import type { LabApi } from "../../../engine/model/api";
+import type { LabView } from "../../../engine/model/api";
 import type { Frames } from "../../../engine/model/fold-frames";
 
 export type Truncated = ReadonlyMap<Sid, readonly LogEntry[]>;
@@ -13,7 +13,7 @@ const SEARCH_STEPS = 400;
 const cache = new WeakMap<Frame, Truncated>();
 
 /** Returns the entries that each server's last truncation up to `position` removed. */
-export function truncatedAt(lab: Pick<LabApi, "marks" | "frameAt">, position: number): Truncated {
+export function truncatedAt(lab: Pick<LabView, "marks" | "frameAt">, position: number): Truncated {
   const truncated = new Map<Sid, readonly LogEntry[]>();
   for (const { mark, position: step } of lab.marks) {
     const frame = mark === "truncated" && step <= position ? lab.frameAt(step) : undefined;

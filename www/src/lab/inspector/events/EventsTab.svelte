@@ -6,7 +6,7 @@
 
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import type { LabApi, Outage } from "../../../engine/model/api";
+  import type { LabWith, Outage } from "../../../engine/model/api";
   import { called, serverHost } from "../../../engine/model/hosts";
   import { epochLook } from "../../../stage/pieces/epoch-colors";
   import { formatDuration } from "../names";
@@ -15,7 +15,7 @@
   import PhaseGroup from "./PhaseGroup.svelte";
   import { eventRow } from "./row-text";
 
-  let { lab }: { lab: LabApi } = $props();
+  let { lab }: { lab: LabWith<"player" | "select"> } = $props();
 
   const GROUPS_PER_PAGE = 30;
   /** The number of recent phases that are open by default. */
@@ -78,7 +78,7 @@
   function seek(target: number): void {
     marker?.focus({ preventScroll: true });
     follow();
-    if (lab.replay && lab.playing) lab.replay.playFrom(target);
+    if (lab.replay && lab.playing) lab.player.playFrom(target);
     else goTo(lab, target);
   }
 

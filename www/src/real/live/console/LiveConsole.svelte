@@ -33,7 +33,7 @@
     session.post<Completion>("complete", { line }).catch(() => ({ head: line, candidates: [] }));
 
   function onenter(text: string): void {
-    live.lab.browserReads.onCommand(text);
+    live.servers.browserReads.onCommand(text);
     input.enter(text);
   }
 

@@ -22,7 +22,7 @@
 </script>
 
 {#snippet client(id: Hex)}
-  {@const host = live.lab.clientNames.get(id)}
+  {@const host = live.servers.clientNames.get(id)}
   {#if host}
     <button
       type="button"

@@ -131,6 +131,6 @@ export const sessionOf = oncePer(
   (live: LiveEnsemble) =>
     new PageSession(live.api, live.signal, (id) => {
       live.ownSession = id;
-      if (id) live.lab.browserReads.sessions.add(id);
+      if (id) live.servers.browserReads.sessions.add(id);
     }),
 );

@@ -7,14 +7,16 @@
   import type { MenuItem } from "../../../ui/menu";
   import Menu from "../../../ui/Menu.svelte";
   import { goToStep } from "./open-file.svelte";
-  import type { RecordedLab } from "./recorded-lab.svelte";
+  import type { RecordedLab } from "./recorded-lab";
   import { isFault } from "./long-recording-window";
   import { markerText } from "./wording";
 
   let { lab }: { lab: RecordedLab } = $props();
 
   /** Only a file can go back to steps before its window. */
-  const markers = $derived(lab.markers.filter(({ step }) => lab.isFile || step >= lab.firstStep));
+  const markers = $derived(
+    lab.backend.markers.filter(({ step }) => lab.backend.isFile || step >= lab.backend.firstStep),
+  );
 
   function itemOf(marker: Marker): MenuItem {
     const { kind, step, host, session } = marker;

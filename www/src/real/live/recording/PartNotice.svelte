@@ -2,13 +2,13 @@
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
   import { goToStep, loadingPart } from "./open-file.svelte";
-  import type { RecordedLab } from "./recorded-lab.svelte";
+  import type { RecordedLab } from "./recorded-lab";
 
   let { lab }: { lab: RecordedLab } = $props();
 
-  const from = $derived(lab.firstStep);
-  const to = $derived(from + lab.steps);
-  const steps = $derived(lab.summary?.steps ?? to);
+  const from = $derived(lab.backend.firstStep);
+  const to = $derived(from + lab.backend.steps);
+  const steps = $derived(lab.backend.summary?.steps ?? to);
 </script>
 
 {#snippet button(label: string, step: number)}

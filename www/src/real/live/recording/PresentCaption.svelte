@@ -4,7 +4,7 @@
 
   import { t } from "../../../i18n/t.svelte";
   import type { RecordingStatus } from "../status-types";
-  import type { RecordedLab } from "./recorded-lab.svelte";
+  import type { RecordedLab } from "./recorded-lab";
   import ReplayButtons from "./ReplayButtons.svelte";
 
   type Props = {
@@ -26,11 +26,11 @@
 <div class="present">
   <div class="state">
     {@render children()}
-    {#if lab.hasRecording && !lab.stop}
+    {#if lab.backend.hasRecording && !lab.backend.stop}
       <small class="ellipsis muted">
         {#if percentLeft !== null}{t("recording.capacity", { percent: percentLeft })}{/if}
-        {#if !lab.current}{t("recording.catchingUp")}
-        {:else if lab.firstStep > 0}{t("recording.present.window")}
+        {#if !lab.backend.current}{t("recording.catchingUp")}
+        {:else if lab.backend.firstStep > 0}{t("recording.present.window")}
         {:else}{t("recording.present")}{/if}
       </small>
     {/if}

@@ -4,7 +4,7 @@
   import { currentLanguage, t } from "../../../i18n/t.svelte";
   import Icon from "../../../ui/Icon.svelte";
   import Banner from "../Banner.svelte";
-  import type { RecordedLab } from "./recorded-lab.svelte";
+  import type { RecordedLab } from "./recorded-lab";
   import MarkerMenu from "./MarkerMenu.svelte";
   import ReplayButtons from "./ReplayButtons.svelte";
   import { isFault } from "./long-recording-window";
@@ -20,14 +20,14 @@
 
   let now = $state(Date.now());
   $effect(() => {
-    if (lab.mode !== "past") return;
+    if (lab.backend.mode !== "past") return;
     now = Date.now();
     const timer = setInterval(() => (now = Date.now()), 1000);
     return () => clearInterval(timer);
   });
 
   const date = $derived(
-    new Date(lab.startTime).toLocaleString(currentLanguage(), {
+    new Date(lab.backend.startTime).toLocaleString(currentLanguage(), {
       dateStyle: "medium",
       timeStyle: "short",
     }),
@@ -35,33 +35,35 @@
 
   /** Describes the race or the fault that the cursor is on, or else the file. */
   const fileText = $derived.by(() => {
-    const here = lab.markers.filter(({ step }) => step === lab.firstStep + lab.position);
+    const here = lab.backend.markers.filter(
+      ({ step }) => step === lab.backend.firstStep + lab.position,
+    );
     const race = here.find(({ kind }) => kind === "race");
     if (race) return markerText(race);
     const fault = here.find(isFault);
     if (!fault) return t("recording.file.text", { date });
-    const isFirst = fault === lab.markers.find(isFault);
+    const isFirst = fault === lab.backend.markers.find(isFault);
     return t(isFirst ? "recording.file.firstFault" : "recording.file.fault", {
       fault: markerText(fault),
     });
   });
 
   async function simulate(): Promise<void> {
-    lab.pause();
-    if (await lab.simulateFromHere()) onleave();
+    lab.player.pause();
+    if (await lab.backend.simulateFromHere()) onleave();
   }
 
   function goBack(): void {
-    if (lab.isFile) void lab.switchBranch(0, { atFork: true });
-    else lab.backToNow();
+    if (lab.backend.isFile) void lab.edits.switchBranch(0, { atFork: true });
+    else lab.backend.backToNow();
     onleave();
   }
 </script>
 
 {#snippet back()}
   <button class="button primary" onclick={goBack}>
-    <Icon name={lab.isFile ? "undo" : "end"} size={16} />
-    {t(lab.isFile ? "recording.backToRecording" : "recording.backToNow")}
+    <Icon name={lab.backend.isFile ? "undo" : "end"} size={16} />
+    {t(lab.backend.isFile ? "recording.backToRecording" : "recording.backToNow")}
   </button>
 {/snippet}
 
@@ -72,19 +74,19 @@
   </button>
 {/snippet}
 
-{#if lab.mode === "simulated"}
+{#if lab.backend.mode === "simulated"}
   <Banner
     tone="simulated"
     icon="branch"
-    title={t("recording.simulated", { time: formatSeconds(lab.forkTime) })}
-    text={t(lab.isFile ? "recording.simulated.fileText" : "recording.simulated.text")}
+    title={t("recording.simulated", { time: formatSeconds(lab.backend.forkTime) })}
+    text={t(lab.backend.isFile ? "recording.simulated.fileText" : "recording.simulated.text")}
   >
     <button class="button" onclick={oncompare}>
       <Icon name="compare" size={16} />{t("recording.compare")}
     </button>
     {@render back()}
   </Banner>
-{:else if lab.mode === "file"}
+{:else if lab.backend.mode === "file"}
   <Banner tone="past" icon="clock" title={t("recording.title")} text={fileText} verbatim>
     {@render branch()}
   </Banner>
@@ -92,7 +94,7 @@
   <Banner
     tone="past"
     icon="undo"
-    title={ageText(now - lab.startTime - (lab.picture?.at_us ?? 0) / 1000)}
+    title={ageText(now - lab.backend.startTime - (lab.picture?.at_us ?? 0) / 1000)}
     text={t("recording.past.text")}
   >
     <ReplayButtons {lab} onplay={onleave} />

@@ -3,7 +3,7 @@
   import { t } from "../../../i18n/t.svelte";
   import Icon from "../../../ui/Icon.svelte";
   import type { RecordingStatus } from "../status-types";
-  import type { RecordedLab } from "./recorded-lab.svelte";
+  import type { RecordedLab } from "./recorded-lab";
   import RestartDialog from "./RestartDialog.svelte";
   import { stopText } from "./wording";
 
@@ -29,8 +29,9 @@
   });
 
   const notice = $derived.by(() => {
-    if (lab.waitsWith) return { text: t(`recording.outdated.${lab.waitsWith}`), detail: "" };
-    const { stop, hasSteps, isFile } = lab;
+    if (lab.backend.waitsWith)
+      return { text: t(`recording.outdated.${lab.backend.waitsWith}`), detail: "" };
+    const { stop, hasSteps, isFile } = lab.backend;
     const isOff = recording?.state === "off";
     const detail = recording?.message ?? "";
     const advice = recording?.reason === "data-too-large" ? t("recording.stop.dataTooLarge") : "";
@@ -55,10 +56,12 @@
       {notice.text}
       {#if notice.detail}<small class="muted" lang="en">({notice.detail})</small>{/if}
     </p>
-    {#if lab.waitsWith}
+    {#if lab.backend.waitsWith}
       <!-- Elsewhere, the banner has this button. -->
-      {#if lab.mode === "present"}
-        <button class="button" onclick={() => lab.backToNow()}>{t("recording.backToNow")}</button>
+      {#if lab.backend.atPresent}
+        <button class="button" onclick={() => lab.backend.backToNow()}>
+          {t("recording.backToNow")}
+        </button>
       {/if}
     {:else if onrestart && !PERMANENT.includes(recording?.reason ?? "")}
       <button class="button" onclick={() => (confirming = true)}>{t("recording.restart")}</button>
@@ -67,8 +70,8 @@
 {/if}
 {#if confirming && onrestart}
   <RestartDialog
-    discards={lab.hasSteps}
-    onconfirm={() => lab.discardFor(onrestart)}
+    discards={lab.backend.hasSteps}
+    onconfirm={() => lab.backend.discardFor(onrestart)}
     onclose={() => (confirming = false)}
   />
 {/if}

@@ -3,18 +3,18 @@
   import { t } from "../../../i18n/t.svelte";
   import Icon from "../../../ui/Icon.svelte";
   import { lastElection, lastWrite } from "./last-write-and-election";
-  import type { RecordedLab } from "./recorded-lab.svelte";
+  import type { RecordedLab } from "./recorded-lab";
 
   let { lab, onplay }: { lab: RecordedLab; onplay: () => void } = $props();
 
   /** A recording that has stopped no longer contains the last write or election. */
   const starts = $derived({
-    write: lab.current && lab.recording ? lastWrite(lab.recording.record) : null,
-    election: lab.current ? lastElection(lab.phases) : null,
+    write: lab.backend.current && lab.recording ? lastWrite(lab.recording.record) : null,
+    election: lab.backend.current ? lastElection(lab.phases) : null,
   });
 
   function play(position: number): void {
-    lab.replay.playFrom(position);
+    lab.player.playFrom(position);
     onplay();
   }
 </script>

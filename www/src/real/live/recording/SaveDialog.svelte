@@ -6,7 +6,7 @@
   import { download } from "../../../ui/download";
   import Icon from "../../../ui/Icon.svelte";
   import type { StageView } from "../../../ui/views";
-  import type { RecordedLab } from "./recorded-lab.svelte";
+  import type { RecordedLab } from "./recorded-lab";
   import { stopText } from "./wording";
 
   type Props = {
@@ -21,9 +21,9 @@
   let error = $state("");
 
   const clients = $derived(
-    lab.credentials.map((host) => host?.toUpperCase() ?? t("recording.save.otherClients")),
+    lab.backend.credentials.map((host) => host?.toUpperCase() ?? t("recording.save.otherClients")),
   );
-  const isReplayed = $derived(lab.current || lab.stop?.reason === "end");
+  const isReplayed = $derived(lab.backend.current || lab.backend.stop?.reason === "end");
 
   async function attempt(task: () => Promise<void>): Promise<void> {
     error = "";
@@ -36,10 +36,10 @@
   }
 
   async function saveRecording(): Promise<void> {
-    const { file, isComplete } = await lab.save();
+    const { file, isComplete } = await lab.backend.save();
     download("recording.zrec", file);
     if (isComplete) onclose();
-    else error = t("recording.save.incomplete", { time: formatSeconds(lab.replayedTime) });
+    else error = t("recording.save.incomplete", { time: formatSeconds(lab.backend.replayedTime) });
   }
 
   async function saveImage(format: "png" | "svg"): Promise<void> {
@@ -53,7 +53,7 @@
   }
 
   async function saveTrace(): Promise<void> {
-    const file = await lab.exportAs("jsonl");
+    const file = await lab.queries.exportAs("jsonl");
     if (!file) throw new Error(lab.problem?.message);
     download(file.name, file.text, file.type);
   }
@@ -83,7 +83,10 @@
         <p>{t("recording.save.noCredentials")}</p>
       {/if}
     </div>
-    {#if lab.stop?.reason === "full"}<p>{stopText(lab.stop)} {t("recording.save.ended")}</p>{/if}
+    {#if lab.backend.stop?.reason === "full"}<p>
+        {stopText(lab.backend.stop)}
+        {t("recording.save.ended")}
+      </p>{/if}
     <p class="muted">{t("recording.save.usage")}</p>
     <div class="row">
       <button class="button primary" onclick={() => attempt(saveRecording)}>

@@ -2,7 +2,7 @@
 import { type LiveApi } from "../live-api";
 import { keepOpen } from "../reconnect";
 import type { Status } from "../status-types";
-import type { RecordedLab } from "./recorded-lab.svelte";
+import type { RecordedLab } from "./recorded-lab";
 
 /** The longest wait for bytes that `zablab up` has already recorded. */
 const READ_TIMEOUT_MS = 10_000;
@@ -32,15 +32,15 @@ export function followRecording(
   currentId: () => string | null,
 ): void {
   const id = $derived(currentId());
-  lab.readRest = (id, from) => readRest(api, id, from);
+  lab.backend.readRest = (id, from) => readRest(api, id, from);
 
   $effect(() => {
     const wanted = id;
     if (wanted === null) return;
     const controller = new AbortController();
     void keepOpen(controller.signal, async (signal) => {
-      await lab.follow(wanted, (from) => api.bytes(pathOf(wanted, from), signal), signal);
-      if (lab.stop) controller.abort();
+      await lab.backend.follow(wanted, (from) => api.bytes(pathOf(wanted, from), signal), signal);
+      if (lab.backend.stop) controller.abort();
     });
     return () => controller.abort();
   });
@@ -48,9 +48,13 @@ export function followRecording(
   $effect(() => {
     const controller = new AbortController();
     const { signal } = controller;
-    window.addEventListener("pagehide", () => lab.storeView(), { signal });
+    window.addEventListener("pagehide", () => lab.backend.storeView(), { signal });
     for (const type of ["pointerdown", "keydown"]) {
-      window.addEventListener(type, () => lab.keepCursor(), { signal, capture: true, once: true });
+      window.addEventListener(type, () => lab.backend.keepCursor(), {
+        signal,
+        capture: true,
+        once: true,
+      });
     }
     return () => controller.abort();
   });

@@ -1,7 +1,8 @@
 // The saved recording that is open. It exists only in memory, never in storage or in a link.
 import type { Host } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
-import { type Destination, RecordedLab } from "./recorded-lab.svelte";
+import type { Destination } from "./recorded-backend.svelte";
+import { createRecordedLab, type RecordedLab } from "./recorded-lab";
 import { stopText } from "./wording";
 
 /** Twice the size at which a recording stops, in bytes. */
@@ -22,8 +23,8 @@ export async function goToStep(
   step: number,
   host: Host | null = null,
 ): Promise<void> {
-  const { summary } = lab;
-  if ((await lab.showStep(step, host)) || !summary || !current || isLoadingPart) return;
+  const { summary } = lab.backend;
+  if ((await lab.backend.showStep(step, host)) || !summary || !current || isLoadingPart) return;
   isLoadingPart = true;
   const reason = await openRecording(current.file, undefined, { summary, step, host });
   isLoadingPart = false;
@@ -44,15 +45,15 @@ export async function openRecording(
   }
   // The file on disk may change before another part of it is shown.
   const copy = destination ? file : new File([await file.arrayBuffer()], file.name);
-  const lab = new RecordedLab();
-  if (!(await lab.openFile(copy, signal, destination))) {
+  const lab = createRecordedLab();
+  if (!(await lab.backend.openFile(copy, signal, destination))) {
     lab.dispose();
-    const { stop } = lab;
+    const { stop } = lab.backend;
     if (!stop || stop.reason === "end" || stop.reason === "full") return t("recording.open.empty");
     return `${stopText(stop)} (${stop.message})`;
   }
   const question = t(destination ? "recording.part.discards" : "recording.open.discards");
-  if (current?.lab.hasBranches && !window.confirm(question)) {
+  if (current?.lab.backend.hasBranches && !window.confirm(question)) {
     lab.dispose();
     return null;
   }

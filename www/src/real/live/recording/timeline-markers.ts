@@ -2,7 +2,7 @@
 import type { Marker, MarkerKind } from "../../../engine/types";
 import { shorten } from "../../../i18n/format-fields";
 import { t } from "../../../i18n/t.svelte";
-import type { ReplayApi } from "../../../engine/model/api";
+import type { Replay } from "../../../engine/model/run-backend";
 import type { PhaseSpan } from "../../../engine/model/phases-and-outages";
 import { markerText } from "./wording";
 
@@ -17,7 +17,7 @@ export function ticksOf(
   phases: readonly PhaseSpan[],
   first: number,
   end: number,
-): ReplayApi["ticks"] {
+): Replay["ticks"] {
   const labeled = markers
     .filter(({ kind, step }) => LABELED.includes(kind) && step >= first && step <= first + end)
     .map((marker) => ({

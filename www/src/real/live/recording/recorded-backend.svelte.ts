@@ -1,22 +1,33 @@
-// The lab for a recording of real servers, live or from a file. Branch 0 is the recording, and every
-// other branch is simulated.
-import type { Port } from "../../../engine/worker-client";
+// The backend for a recording of real servers, live or from a file. Branch 0 is the recording, and
+// every other branch is simulated.
 import type { Frame, Host, Marker, RecordingWindow } from "../../../engine/types";
-import type { LabApi, ReplayApi, StepBy, ViewState } from "../../../engine/model/api";
+import type { ViewState } from "../../../engine/model/api";
+import type { RunSource } from "../../../engine/model/branching-run";
 import { type Cursor, START } from "../../../engine/model/cursor";
 import { sidOf } from "../../../engine/model/hosts";
-import { Lab } from "../../../engine/model/lab.svelte";
-import type { RunSource } from "../../../engine/model/branching-run";
+import type { Picture } from "../../../engine/model/picture";
+import type {
+  LabState,
+  RealServers,
+  Replay,
+  ReplayMode,
+  RunBackend,
+} from "../../../engine/model/run-backend";
 import { fromBase64 } from "../base64";
 import { RecordingFollower, type FollowerHooks, type Stop } from "./recording-follower.svelte";
 import { lastResult } from "./last-write-and-election";
-import { RecordedRun } from "./recorded-run";
+import type { RecordedRun } from "./recorded-run";
 import { mayContainData, storedView, type StoredView, storeView } from "./stored-view";
 import { ticksOf } from "./timeline-markers";
 import { isFault, windowAround, WINDOW_STEPS } from "./long-recording-window";
 
-/** `present` follows the real servers, and `file` is the recorded branch of a saved recording. */
-export type Mode = "present" | "past" | "simulated" | "file";
+/** The running servers that a growing recording comes from. */
+export interface RecordedServers extends RealServers {
+  /** A recording can end without a last record, for example on a full disk. */
+  readonly isRecording: boolean;
+  /** Whether a step only serves the page itself. */
+  isNoise(frame: Frame): boolean;
+}
 
 /** Returns a recording's bytes from an offset on. */
 export type OpenStream = (from: number) => AsyncIterable<Uint8Array>;
@@ -39,11 +50,13 @@ const CATCH_UP_REDRAW_MS = 2_000;
 const NO_FAULT = "wait 0s";
 const NO_HISTORY: ViewState["history"] = { done: [], undone: [] };
 
-export class RecordedLab extends Lab implements LabApi {
-  readonly replay: ReplayApi;
+export class RecordedBackend implements RunBackend, Replay {
+  readonly replay: Replay = this;
   /** Returns the bytes of a live recording from an offset up to the present. */
   readRest: ((id: string, from: number) => Promise<Blob>) | null = null;
 
+  readonly #state: LabState;
+  readonly #servers: RecordedServers | null;
   #follower = $state.raw<RecordingFollower | null>(null);
   #isFile = $state(false);
   /** The cursor that follows the real servers. It is compared by identity, so every move leaves it. */
@@ -67,11 +80,11 @@ export class RecordedLab extends Lab implements LabApi {
   #wasCurrent = false;
   #redraw: ReturnType<typeof setTimeout> | undefined;
 
-  readonly #mode: Mode = $derived.by(() => {
+  readonly #mode: ReplayMode = $derived.by(() => {
     if (this.#isOpening) return "present";
-    if (this.cursor.branch !== 0) return "simulated";
+    if (this.#cursor.branch !== 0) return "simulated";
     if (this.#isFile) return "file";
-    return this.cursor === this.#present ? "present" : "past";
+    return this.#cursor === this.#present ? "present" : "past";
   });
 
   readonly #hasSteps = $derived.by(() => (this.#run.branches.record(0)?.length ?? 0) > 1);
@@ -79,33 +92,43 @@ export class RecordedLab extends Lab implements LabApi {
   readonly #outline = $derived.by(() => this.#run.outline);
 
   readonly #ticks = $derived.by(() => {
-    const { branch } = this.cursor;
+    const { branch } = this.#cursor;
     const end = branch === 0 ? this.steps : this.#run.branches.shared(0, branch);
-    return ticksOf(this.markers, this.phases, this.firstStep, end);
+    return ticksOf(this.markers, this.#state.timeline.phases, this.firstStep, end);
   });
 
-  constructor(port?: Port) {
-    super(port, RecordedRun);
-    this.#run.onframe = (frame) => this.onframe(frame);
-    const ticks = (): ReplayApi["ticks"] => this.#ticks;
-    const atPresent = (): boolean => this.mode === "present";
-    const unchecked = (): readonly string[] => this.#run.view?.unchecked ?? [];
-    this.replay = {
-      get atPresent() {
-        return atPresent();
-      },
-      get unchecked() {
-        return unchecked();
-      },
-      get ticks() {
-        return ticks();
-      },
-      playFrom: (position) => this.#playFrom(position),
+  /** The run of `state` must be a `RecordedRun`. */
+  constructor(state: LabState, servers: RecordedServers | null) {
+    this.#state = state;
+    this.#servers = servers;
+    this.#run.onframe = (frame) => {
+      if (servers?.isNoise(frame)) frame.noise = true;
     };
   }
 
-  get mode(): Mode {
+  get mode(): ReplayMode {
     return this.#mode;
+  }
+
+  get atPresent(): boolean {
+    return this.#mode === "present";
+  }
+
+  get unchecked(): readonly string[] {
+    return this.#run.view?.unchecked ?? [];
+  }
+
+  get ticks(): Replay["ticks"] {
+    return this.#ticks;
+  }
+
+  get realServers(): RealServers | null {
+    return this.atPresent ? this.#servers : null;
+  }
+
+  /** The picture of the recording at the cursor. */
+  get replayed(): Picture | null {
+    return this.#state.playback.picture;
   }
 
   get isFile(): boolean {
@@ -114,6 +137,7 @@ export class RecordedLab extends Lab implements LabApi {
 
   /** True if the last recorded step shows the real servers as they are now. */
   get current(): boolean {
+    if (this.#servers?.isRecording === false) return false;
     return (
       this.#follower?.caughtUp === true && this.stop === null && !this.#isFile && !this.waitsWith
     );
@@ -155,7 +179,7 @@ export class RecordedLab extends Lab implements LabApi {
 
   /** True if there is a simulated branch. */
   get hasBranches(): boolean {
-    return this.lanes.length > 1;
+    return this.#state.timeline.lanes.length > 1;
   }
 
   /** True if there is a past to show. */
@@ -177,7 +201,7 @@ export class RecordedLab extends Lab implements LabApi {
   /** The time at which the current simulated branch left the recording, in microseconds. */
   get forkTime(): number {
     const { branches } = this.#run;
-    return branches.record(0)?.frame(branches.shared(0, this.cursor.branch))?.at_us ?? 0;
+    return branches.record(0)?.frame(branches.shared(0, this.#cursor.branch))?.at_us ?? 0;
   }
 
   /** The clients that have sent credentials. Null stands for those without a name. */
@@ -255,11 +279,11 @@ export class RecordedLab extends Lab implements LabApi {
     if (!record || record.length < 2 || signal?.aborted) return false;
     const cursor = !destination && run.simulatorAt?.position ? run.simulatorAt : null;
     record.close();
-    await this.#seeBranches(this.lanes.map(({ id, length }) => [id, length]));
+    await this.#seeBranches(this.#state.timeline.lanes.map(({ id, length }) => [id, length]));
     if (cursor || !wanted || !(await this.showStep(wanted.step, wanted.host))) {
       const place = cursor ?? { branch: 0, position: lastResult(record) ?? record.length - 1 };
       await run.load(place.branch);
-      this.parts.playback.move({ ...place, fraction: 0 });
+      this.#state.playback.move({ ...place, fraction: 0 });
     }
     return true;
   }
@@ -269,10 +293,10 @@ export class RecordedLab extends Lab implements LabApi {
    * newest part could not be read from `zablab up`.
    */
   save(): Promise<{ file: Blob; isComplete: boolean }> {
-    return this.parts.playback.during(async () => {
-      await this.parts.commands.idle();
+    return this.#state.playback.during(async () => {
+      await this.#state.commands.idle();
       // The present is not a place to return to.
-      const cursor = this.mode === "present" ? START : this.cursor;
+      const cursor = this.mode === "present" ? START : this.#cursor;
       const branches = fromBase64(await this.#run.exportAs(cursor, "recording"));
       const id = this.#id;
       const known = this.#follower?.bytes() ?? new Blob();
@@ -294,13 +318,13 @@ export class RecordedLab extends Lab implements LabApi {
     const base = { id: this.#id, from: this.firstStep, steps: branches.length(0), atPresent };
     if (this.hasBranches && !journal.some(mayContainData)) {
       const requests = journal.filter((it) => it.do !== "open");
-      const seen = this.lanes.map(({ id, seen }) => [id, seen] as const);
-      return storeView({ ...base, requests, seen, view: this.viewState() });
+      const seen = this.#state.timeline.lanes.map(({ id, seen }) => [id, seen] as const);
+      return storeView({ ...base, requests, seen, view: this.#state.commands.viewState() });
     }
     // Later requests depend on earlier ones, so either all branches are stored or none.
-    const { branch, position } = this.cursor;
+    const { branch, position } = this.#cursor;
     const fork = { ...START, position: Math.min(position, branches.shared(0, branch)) };
-    const view = { cursor: branch === 0 ? this.cursor : fork, labels: [], history: NO_HISTORY };
+    const view = { cursor: branch === 0 ? this.#cursor : fork, labels: [], history: NO_HISTORY };
     storeView({ ...base, requests: [], seen: [], view });
   }
 
@@ -319,96 +343,45 @@ export class RecordedLab extends Lab implements LabApi {
   async showStep(step: number, host: Host | null = null): Promise<boolean> {
     const position = step - this.firstStep;
     if (position < 0 || position > this.steps) return false;
-    this.pause();
-    if (this.cursor.branch !== 0) await this.switchBranch(0);
-    this.parts.playback.move({ branch: 0, position, fraction: 0 });
-    if (host && sidOf(host) === null) this.select({ kind: "client", host });
+    this.#state.playback.pause();
+    if (this.#cursor.branch !== 0) await this.#state.commands.switchBranch(0);
+    this.#state.playback.move({ branch: 0, position, fraction: 0 });
+    if (host && sidOf(host) === null) this.#state.selection.select({ kind: "client", host });
     return true;
   }
 
   /** Continues from the cursor on a simulated branch, without a fault. */
   simulateFromHere(): Promise<boolean> {
-    return this.parts.commands.act({ line: NO_FAULT });
+    return this.#state.commands.act({ line: NO_FAULT });
   }
 
-  /** The requests of a recorded run cannot reproduce it, because they lack its bytes. */
-  override get journal(): null {
-    return null;
+  followIfAtEnd(story_ms: number): boolean {
+    const isLive = this.mode === "present" || this.mode === "past";
+    if (!isLive || story_ms < this.#state.timeline.duration) return false;
+    this.#moveToPresent();
+    return true;
   }
 
-  override get showHeartbeats(): boolean {
-    return super.showHeartbeats;
+  stopFollowing(): void {
+    if (this.hasSteps) this.#present = null;
   }
 
-  /** The setting replaces the cursor, which must not leave the present. */
-  override set showHeartbeats(on: boolean) {
-    const wasAtPresent = this.cursor === this.#present;
-    super.showHeartbeats = on;
-    if (wasAtPresent) this.#present = this.cursor;
+  keepFollowing(change: () => void): void {
+    const wasAtPresent = this.#cursor === this.#present;
+    change();
+    if (wasAtPresent) this.#present = this.#cursor;
   }
 
-  override get playing(): boolean {
-    return this.mode === "present" || super.playing;
-  }
-
-  /** The end of a recording does not mean that the ensemble is idle. */
-  override get resting(): boolean {
-    return this.mode === "simulated" && super.resting;
-  }
-
-  override play(): void {
-    if (this.#isAtLiveEnd()) return this.#moveToPresent();
-    if (this.mode === "file" && this.atEnd) this.toStart();
-    super.play();
-  }
-
-  override toggle(): void {
-    if (this.mode !== "present") super.toggle();
-    else if (this.hasSteps) this.#present = null;
-  }
-
-  override stepForward(by: StepBy = {}): Promise<boolean> {
-    return this.#isAtLiveEnd() ? this.#arrive() : super.stepForward(by);
-  }
-
-  override runUntilQuiet(): Promise<boolean> {
-    return this.#isAtLiveEnd() ? this.#arrive() : super.runUntilQuiet();
-  }
-
-  override advanceBy(ms: number): Promise<boolean> {
-    return this.#isAtLiveEnd() ? this.#arrive() : super.advanceBy(ms);
-  }
-
-  override seekStory(ms: number): void {
-    if (this.#isLive() && ms >= this.duration) this.#moveToPresent();
-    else super.seekStory(ms);
-  }
-
-  override toEnd(): void {
-    if (this.#isLive()) this.#moveToPresent();
-    else super.toEnd();
-  }
-
-  override dispose(): void {
+  dispose(): void {
     clearTimeout(this.#redraw);
-    super.dispose();
   }
 
-  /** Lets a subclass adjust each new frame of the recording. */
-  protected onframe(frame: Frame): void {
-    void frame;
+  get #cursor(): Cursor {
+    return this.#state.playback.cursor;
   }
 
   get #run(): RecordedRun {
-    return this.parts.session.run as RecordedRun;
-  }
-
-  #isLive(): boolean {
-    return this.mode === "present" || this.mode === "past";
-  }
-
-  #isAtLiveEnd(): boolean {
-    return this.#isLive() && this.storyNow >= this.duration;
+    return this.#state.session.run as RecordedRun;
   }
 
   #isInUse(): boolean {
@@ -426,27 +399,12 @@ export class RecordedLab extends Lab implements LabApi {
 
   /** Moves to the last recorded step, and follows the real servers from there. */
   #moveToPresent(): void {
-    const { playback } = this.parts;
+    const { playback } = this.#state;
     const position = (this.#run.branches.record(0)?.length ?? 1) - 1;
     playback.pause();
     this.#present = { branch: 0, position, fraction: 0 };
     playback.move(this.#present);
     if (!this.hasBranches) this.#newer?.follow();
-  }
-
-  #arrive(): Promise<boolean> {
-    this.#moveToPresent();
-    return Promise.resolve(true);
-  }
-
-  #playFrom(position: number): void {
-    const { playback } = this.parts;
-    playback.pause();
-    this.#present = null;
-    this.seekPosition(position);
-    if (this.reducedMotion) return;
-    playback.play();
-    playback.linger();
   }
 
   #startFollowing(id: string): RecordingFollower {
@@ -468,13 +426,14 @@ export class RecordedLab extends Lab implements LabApi {
   }
 
   async #open(source: RunSource): Promise<void> {
-    const { selection } = this;
+    const selection = this.#state.selection.current;
     this.#isOpening = !this.#isFile;
-    const opened = await this.parts.commands.open(source);
-    this.#present = this.cursor;
+    const opened = await this.#state.commands.open(source);
+    this.#present = this.#cursor;
     this.#isOpening = false;
-    if (!opened) throw new Error(this.problem?.message ?? this.failure ?? "");
-    if ("window" in source) this.select(selection);
+    const { problem, failure } = this.#state.session;
+    if (!opened) throw new Error(problem?.message ?? failure ?? "");
+    if ("window" in source) this.#state.selection.select(selection);
   }
 
   async #releaseWindow(): Promise<boolean> {
@@ -504,7 +463,7 @@ export class RecordedLab extends Lab implements LabApi {
     this.#wasCurrent = this.current;
     if (!record || !this.#follower?.isOpen) return;
     this.#run.branches.see(0, { position: record.length - 1, fraction: 0 });
-    this.parts.session.invalidate();
+    this.#state.session.invalidate();
     if (this.mode === "present") this.#moveToPresent();
     const stored = this.#stored;
     if (stored && (stored.from ?? 0) === this.firstStep && record.length > stored.steps) {
@@ -517,7 +476,7 @@ export class RecordedLab extends Lab implements LabApi {
     // The user has been quicker than the replay.
     if (this.hasBranches) return;
     const run = this.#run;
-    const { session, commands } = this.parts;
+    const { session, commands } = this.#state;
     if (!(await session.request(() => Promise.all(requests.map((it) => run.send(it)))))) return;
     await this.#seeBranches(seen);
     if (atPresent || this.#keepsCursor) return run.branches.restoreLabels(view.labels);
@@ -526,7 +485,7 @@ export class RecordedLab extends Lab implements LabApi {
   }
 
   #seeBranches(seen: StoredView["seen"]): Promise<boolean> {
-    return this.parts.session.request(async (run) => {
+    return this.#state.session.request(async (run) => {
       for (const [branch, position] of seen) {
         await run.load(branch);
         run.branches.see(branch, { position, fraction: 0 });

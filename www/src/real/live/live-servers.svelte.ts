@@ -1,0 +1,80 @@
+// The servers of `zablab up` as the live page shows them at the present, and the actions on them.
+import type { Frame, Hex, ZnodeFrame } from "../../engine/types";
+import { t } from "../../i18n/t.svelte";
+import type { Action } from "../../engine/model/branching-run";
+import type { Picture } from "../../engine/model/picture";
+import { BrowserReads } from "./recording/browser-reads";
+import type { RecordedServers } from "./recording/recorded-backend.svelte";
+import type { RecordedLab } from "./recording/recorded-lab";
+import { nameClients } from "./stage/client-names";
+import { presentPicture, statusPicture } from "./stage/picture";
+import type { Status } from "./status-types";
+
+/** The script lines that `zablab up` understands. */
+const REAL_ACTION = /^(crash|start|pause|resume|partition|heal|disconnect|expire)( |$)/;
+
+export type Ensemble = {
+  readonly lab: RecordedLab;
+  readonly status: Status | null;
+  perform(action: string): Promise<boolean>;
+};
+
+const isRestricted = (znode: ZnodeFrame | undefined): boolean =>
+  znode?.acl.every(({ id, perms }) => id !== "world:anyone" || !perms.includes("r")) === true;
+
+export class LiveServers implements RecordedServers {
+  readonly browserReads = new BrowserReads();
+
+  readonly #ensemble: Ensemble;
+  #previousNames: ReadonlyMap<Hex, string> | undefined;
+
+  /** Unlike the picture, these keep their identity between steps. */
+  readonly #replayedClients = $derived.by(() => this.#ensemble.lab.backend.replayed?.clients ?? []);
+
+  /** The name of each open session's client, by session id. */
+  readonly clientNames: ReadonlyMap<Hex, string> = $derived.by(() => {
+    const sessions = this.#ensemble.status?.sessions.items.map(({ id }) => id) ?? [];
+    this.#previousNames = nameClients(sessions, this.#replayedClients, this.#previousNames);
+    return this.#previousNames;
+  });
+
+  readonly isRecording: boolean = $derived.by(
+    () => this.#ensemble.status?.recording.state === "on",
+  );
+
+  /** Comes from the recording if that is up to date, and otherwise from the status. */
+  readonly picture: Picture | null = $derived.by(() => {
+    const { lab, status } = this.#ensemble;
+    const { current, replayed } = lab.backend;
+    if (current && replayed) return presentPicture(replayed, lab.selection);
+    return status && statusPicture(status, this.clientNames, lab.selection);
+  });
+
+  constructor(ensemble: Ensemble) {
+    this.#ensemble = ensemble;
+  }
+
+  get needsSimulator(): boolean {
+    return this.#ensemble.lab.backend.current;
+  }
+
+  /** The stage shows only the values that any client may read. */
+  mayShow(path: string): boolean {
+    const { current, replayed } = this.#ensemble.lab.backend;
+    if (!current || !replayed) return false;
+    const { data, servers } = replayed;
+    const trees = [data.committed, ...servers.map(({ sid }) => data.on(sid))];
+    return !trees.some((tree) => isRestricted(tree.get(path)));
+  }
+
+  async perform(action: Action): Promise<boolean> {
+    if ("line" in action && REAL_ACTION.test(action.line))
+      return this.#ensemble.perform(action.line.replace(/^crash/, "kill"));
+    this.#ensemble.lab.refuse(t("live.action.simulatorOnly"));
+    return false;
+  }
+
+  isNoise(frame: Frame): boolean {
+    return this.browserReads.includes(frame);
+  }
+}
