@@ -35,7 +35,7 @@ export const pawnOf = (slot: Box, size: ClientSize): Point => ({
  */
 export function placeClients(
   clients: readonly ClientInput[],
-  size: ClientSize,
+  { size, slot }: { size: ClientSize; slot: Size },
   area: Size,
   servers: ReadonlyMap<Host, { zone: Box; details: Box }>,
   reserved: readonly Box[],
@@ -49,7 +49,7 @@ export function placeClients(
   const isInsideRing = (point: Point): boolean =>
     ring.filter(([a, b]) => crosses(point, { x: -1, y: point.y + 0.5 }, a, b)).length % 2 === 1;
   const obstacles = [...boxes.map((box) => grown(box, 8)), ...details, ...reserved];
-  const spots = freeSpots(CLIENT_SLOTS[size], area, obstacles, 6).map((box) => {
+  const spots = freeSpots(slot, area, obstacles, 6).map((box) => {
     const padded = grown(box, 16);
     let cost = isInsideRing(centerOf(box)) ? 300 : 0;
     for (const [a, b] of serverLinks) cost += 2 * lengthInside(a, b, padded);

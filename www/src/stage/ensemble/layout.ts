@@ -212,7 +212,8 @@ function tryLayout(
     const strict =
       zoom > PRESENT_ZOOM ||
       (clientSize === "full" && size !== "compact" && input.clients.length > 1);
-    const boxes = placeClients(input.clients, clientSize, area, servers, obstacles, strict);
+    const sizes = { size: clientSize, slot: CLIENT_SLOTS[clientSize] };
+    const boxes = placeClients(input.clients, sizes, area, servers, obstacles, strict);
     if (!boxes) continue;
     const clients = new Map(
       input.clients.map(({ host, home }, index) => [
