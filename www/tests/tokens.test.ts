@@ -1,6 +1,13 @@
-// Checks the contrast and the perceptual distance of the colors in tokens.css.
+// Checks the meanings, the contrast and the perceptual distance of the colors in tokens.css.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+
+import { phaseColor } from "../src/lab/timeline/phase-and-outage-labels";
+import type { PhaseSpan } from "../src/engine/model/api";
+import { epochLook } from "../src/stage/pieces/epoch-colors";
+import { familyInk } from "../src/stage/pieces/message-token";
+import { familyOf } from "../src/stage/pieces/paxos-messages";
+import { deadlineInk } from "../src/stage/pieces/timer-ring";
 
 const css = readFileSync(new URL("../src/ui/styles/tokens.css", import.meta.url), "utf8").replace(
   /\/\*[\s\S]*?\*\//g,
@@ -61,13 +68,14 @@ function contrast(a: Rgb, b: Rgb): number {
 }
 
 type Matrix = [Rgb, Rgb, Rgb];
+const NORMAL_VISION: Matrix = [
+  [1, 0, 0],
+  [0, 1, 0],
+  [0, 0, 1],
+];
 /** Machado, Oliveira and Fernandes 2009, severity 1. */
 const VISION_TYPES: Record<string, Matrix> = {
-  normal: [
-    [1, 0, 0],
-    [0, 1, 0],
-    [0, 0, 1],
-  ],
+  normal: NORMAL_VISION,
   protan: [
     [0.152286, 1.052583, -0.204868],
     [0.114503, 0.786281, 0.099216],
@@ -128,7 +136,74 @@ function nearest(tokens: Tokens, names: string[]): { distance: number; pair: str
 
 const ROLES = ["looking", "following", "leading", "observing", "down"];
 const FAMILIES = ["election", "sync", "broadcast", "client", "heartbeat", "lost"];
-const EPOCHS = ["e1", "e2", "e3", "e4", "e5", "e6"];
+const epochInks = Array.from({ length: 40 }, (_, index) => epochLook(index + 1).fill);
+const EPOCHS = [...new Set(epochInks)];
+const VALUES = ["cyan", "pink", "lime"];
+
+/** The ranges of OKLCH hue, in degrees, that only the tokens with these names may use. */
+const RESERVED_HUES = [
+  { meaning: "harm", from: 5, to: 40, names: /danger|lost|^red$/ },
+  { meaning: "election", from: 40, to: 80, names: /looking|election/ },
+  { meaning: "synchronization", from: 280, to: 345, names: /sync/ },
+];
+/** A color with less chroma is a shade of gray or beige. */
+const CHROMA_MIN = 0.04;
+
+const perceived = (tokens: Tokens, name: string): Rgb => oklab(rgb(tokens, name), NORMAL_VISION);
+
+/** The meaning that the hue of a token has, if it is reserved. */
+function meaningOf(tokens: Tokens, name: string): (typeof RESERVED_HUES)[number] | undefined {
+  const [, a, b] = perceived(tokens, name);
+  if (Math.hypot(a, b) < CHROMA_MIN) return undefined;
+  const hue = ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360;
+  return RESERVED_HUES.find(({ from, to }) => hue >= from && hue < to);
+}
+
+describe.each(THEMES)("colors in the %s theme", (_, theme) => {
+  it("reserve red for harm, orange for election and purple for synchronization", () => {
+    const colors = [...shared.keys()].filter((name) =>
+      (theme.get(name) ?? shared.get(name))?.startsWith("#"),
+    );
+    expect(colors.filter((name) => meaningOf(theme, name)?.names.test(name) === false)).toEqual([]);
+
+    const meanings = ["danger", "looking", "m-election", "m-sync"].map(
+      (name) => meaningOf(theme, name)?.meaning,
+    );
+    expect(meanings).toEqual(["harm", "election", "election", "synchronization"]);
+  });
+
+  it("keep epochs apart from the values of the swatches", () => {
+    for (const epoch of EPOCHS) {
+      for (const value of VALUES) {
+        const [p, q] = [perceived(theme, epoch), perceived(theme, value)];
+        const distance = Math.hypot(p[0] - q[0], p[1] - q[1], p[2] - q[2]);
+        expect(distance, `${epoch} and ${value}`).toBeGreaterThanOrEqual(0.08);
+      }
+    }
+  });
+
+  it("give no timer a reserved meaning", () => {
+    const kinds = ["leader", "join", "establish", "quorum", "decide", "retry", "session"] as const;
+    for (const kind of kinds) {
+      const ink = deadlineInk({ host: "s1", kind, due_us: 1, span_us: 1, frozen: false });
+      expect(meaningOf(theme, ink), kind).toBeUndefined();
+    }
+  });
+});
+
+it("gives neighboring epochs different colors", () => {
+  expect(epochInks.filter((ink, index) => ink === epochInks[index + 1])).toEqual([]);
+});
+
+it.each([
+  ["prepare", "PREPARE", "PROMISE"],
+  ["accept", "ACCEPT", "ACCEPTED"],
+])("gives the Paxos phase %s the color of its messages", (phase, ...kinds) => {
+  for (const kind of kinds) {
+    const ink = familyInk(familyOf({ kind, family: "election" }));
+    expect(phaseColor({ phase } as PhaseSpan)).toBe(`var(--phase-${ink})`);
+  }
+});
 
 describe("tokens", () => {
   it("define every themed color for both themes", () => {

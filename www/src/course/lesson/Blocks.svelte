@@ -1,13 +1,14 @@
 <!-- The tables, lists, notes and code blocks of a passage. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
+  import { epochLook } from "../../stage/pieces/epoch-colors";
   import CodeBlock from "./CodeBlock.svelte";
   import RichText from "./RichText.svelte";
   import type { Block } from "./parse-text";
 
   let { blocks, fill }: { blocks: readonly Block[]; fill: (text: string) => string } = $props();
 
-  /** A cell such as `[A:1] [B:2]` is drawn as a log, with the colors of epochs 1 to 6. */
+  /** A cell such as `[A:1] [B:2]` is drawn as a log, with the colors of epochs. */
   const LOG_ENTRY = /\[([\w-]+):([1-6])\]/g;
 </script>
 
@@ -43,7 +44,8 @@
             <th scope="row"><RichText text={fill(first)} /></th>
             {#each cells as cell, index (index)}<td class:log={cell.search(LOG_ENTRY) >= 0}>
                 {#each cell.matchAll(LOG_ENTRY) as [entry, value, term] (entry)}
-                  <span class="entry" style:background="var(--e{term})">{value} ({term})</span>
+                  {@const color = epochLook(Number(term)).fill}
+                  <span class="entry" style:background="var(--{color})">{value} ({term})</span>
                 {:else}<RichText text={fill(cell)} />{/each}
               </td>{/each}
           </tr>

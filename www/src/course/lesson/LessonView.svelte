@@ -530,7 +530,7 @@
   }
 
   .new {
-    outline: 0.25rem solid var(--looking);
+    outline: 0.25rem solid var(--ring);
     outline-offset: -0.125rem;
   }
 

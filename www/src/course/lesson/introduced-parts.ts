@@ -117,7 +117,7 @@ function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
   const news = scene.hosts
     .flatMap(({ marks, origin }) => topicBoxes(marks, origin))
     .filter(({ topic }) => topics.includes(topic))
-    .map(({ box }): Mark => ({ d: outline(grown(box, 2), 10), stroke: "looking", width: 3 }));
+    .map(({ box }): Mark => ({ d: outline(grown(box, 2), 10), stroke: "ring", width: 3 }));
   const spots = links
     .flatMap(([from, to]) => trackBetween(layout, from, to) ?? [])
     .map((track) => ({ d: trackPath(track), stroke: "spot", width: 36 }));

@@ -224,14 +224,14 @@
   .labels {
     --phase-election: var(--pale-election);
     --phase-sync: var(--pale-sync);
-    --phase-accept: var(--pale-broadcast);
+    --phase-broadcast: var(--pale-broadcast);
     --phase-chosen: var(--pale-ok);
   }
 
   .labels.slim {
     --phase-election: var(--m-election);
     --phase-sync: var(--m-sync);
-    --phase-accept: var(--m-broadcast);
+    --phase-broadcast: var(--m-broadcast);
     --phase-chosen: var(--ok);
   }
 

@@ -44,8 +44,9 @@ export function phaseColor({ phase, epoch }: PhaseSpan): string | null {
     case "broadcast":
       return `var(--${epochLook(epoch ?? 0).fill})`;
     case "accept":
+      return "var(--phase-broadcast)";
     case "chosen":
-      return `var(--phase-${phase})`;
+      return "var(--phase-chosen)";
     default:
       return null;
   }

@@ -215,7 +215,7 @@ function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
     marks.push(
       match === "same"
         ? { d, stroke: "ok", width: 2.5 }
-        : { d, stroke: "danger", ...DOTTED, width: 2.5, dash: "1 6" },
+        : { d, stroke: "m-sync", ...DOTTED, width: 2.5, dash: "1 6" },
     );
     if (match === "other" && slot.zxid && !leader?.cells.has(column)) {
       const text = fitting(
@@ -253,7 +253,7 @@ function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
     const kept = slotOf(table.columnOf(sync.to));
     const x = (kept ? kept.x + kept.width + gap : layout.left) - gap / 2;
     const reach = Math.min(layout.pitch / 2, tile.height / 2 + 16);
-    marks.push({ d: `M${x} ${y - reach}V${y + reach}`, stroke: "danger", width: 4, cap: "round" });
+    marks.push({ d: `M${x} ${y - reach}V${y + reach}`, stroke: "m-sync", width: 4, cap: "round" });
   }
   return [at(0, 0, marks, { spoiler: true })];
 }
@@ -272,18 +272,18 @@ function drawGap(slots: readonly Slot[], y: number, { tile, pitch }: Layout): Ma
   const holes = slots.map(({ x, width }) =>
     at(x, top, [
       { d: hatchBox(width, tile.height, 3, 9), stroke: "line", strokeAlpha: 0.35, width: 1.5 },
-      { d: box(0, 0, width, tile.height, tile.height / 4), stroke: "danger", width: 1.5 },
+      { d: box(0, 0, width, tile.height, tile.height / 4), stroke: "m-sync", width: 1.5 },
     ]),
   );
   if (pitch - tile.height < 34) return holes;
-  const style = { size: 14, weight: 700, fill: "danger" };
+  const style = { size: 14, weight: 700, fill: "text" };
   const from = first.x + 2;
   const to = last.x + last.width - 2;
   const line = top - 18;
   const middle = (from + to) / 2;
   const half = textWidth(t("logs.gap"), style) / 2 + 6;
   const d = `M${from} ${line - 5}v10M${from} ${line}H${middle - half}M${middle + half} ${line}H${to}M${to} ${line - 5}v10`;
-  const ruler: Mark[] = middle - half > from ? [{ d, stroke: "danger", width: 2 }] : [];
+  const ruler: Mark[] = middle - half > from ? [{ d, stroke: "m-sync", width: 2 }] : [];
   return [...holes, ...ruler, label(t("logs.gap"), middle, line - 1, style, "middle")];
 }
 

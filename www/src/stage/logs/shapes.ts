@@ -17,7 +17,7 @@ export const fitting = (texts: readonly string[], width: number, style: TextStyl
 
 /** A pin whose tip is the origin. Its head shows whether the leader has the reported entry. */
 export function pin(match: "same" | "other" | null, height: number): Mark {
-  const fill = match === "same" ? "ok" : match === "other" ? "danger" : "text";
+  const fill = match === "same" ? "ok" : match === "other" ? "m-sync" : "text";
   const sign = `M-4.5 -22.5h9M-4.5 -17.5h9${match === "other" ? "M2.6 -26L-2.6 -14" : ""}`;
   const head: Mark = match
     ? { d: sign, stroke: "surface", width: 1.8, cap: "round" }

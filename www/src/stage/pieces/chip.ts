@@ -63,16 +63,15 @@ export function flag(text: string, tone: FlagTone, symbol?: IconName): Piece {
   ]);
 }
 
-const SYNC_LOOKS: Record<SyncForecast["mode"], [fill: Ink, text: Ink, symbol: IconName]> = {
-  DIFF: ["surface", "text", "entries"],
-  TRUNC: ["danger-bg", "danger", "scissors"],
-  SNAP: ["m-sync", "i-sync", "tree"],
+const SYNC_ICONS: Record<SyncForecast["mode"], IconName> = {
+  DIFF: "entries",
+  TRUNC: "scissors",
+  SNAP: "tree",
 };
 
-/** A viewer's label that ends in a synchronization mode, each with its own color and icon. */
+/** A viewer's label that ends in a synchronization mode, each with its own icon. */
 export function syncChip(word: string, { mode, entries }: Omit<SyncForecast, "learner">): Piece {
-  const [fill, ink, symbol] = SYNC_LOOKS[mode];
-  const style = { size: 12, weight: 800, fill: ink };
+  const style = { size: 12, weight: 800, fill: "i-sync" };
   const text = entries > 0 && word ? `${mode} +${entries}` : mode;
   const start = flag(word, "viewer");
   const left = start.box.width + (word ? -1 : 2);
@@ -80,8 +79,8 @@ export function syncChip(word: string, { mode, entries }: Omit<SyncForecast, "le
   return sized(width, 24, [
     { d: box(0, 0, width, 24, 12), fill: "text" },
     at(2, 2, start.marks),
-    { d: box(left, 2, width - left - 2, 20, 10), fill },
-    icon(symbol, left + 12, 12, ink),
+    { d: box(left, 2, width - left - 2, 20, 10), fill: "m-sync" },
+    icon(SYNC_ICONS[mode], left + 12, 12, style.fill),
     label(text, left + 22, 12, style),
   ]);
 }

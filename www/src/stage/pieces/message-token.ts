@@ -4,7 +4,7 @@ import { icon } from "./icons";
 import type { Mark, PathMark, Piece } from "./marks";
 import { disc, notched, square } from "./outlines";
 
-export type Family = MessageFrame["family"] | "paxos1" | "paxos2";
+export type Family = MessageFrame["family"] | "paxos1" | "paxos2" | "paxosNack";
 export type TokenState = "flight" | "held" | "dropped";
 
 const INKS: Record<Family, string> = {
@@ -14,8 +14,9 @@ const INKS: Record<Family, string> = {
   client: "client",
   heartbeat: "heartbeat",
   link: "heartbeat",
-  paxos1: "election",
+  paxos1: "sync",
   paxos2: "broadcast",
+  paxosNack: "heartbeat",
 };
 
 /** The suffix of a family's color tokens: `m-…` (fill), `i-…` (text) and `lip-m-…`. */
@@ -26,7 +27,7 @@ const RADIUS = 8;
 function outlineOf(family: Family): Pick<PathMark, "d" | "turn"> {
   if (family === "sync") return { d: square(1.9 * RADIUS, 3) };
   if (family === "broadcast") return { d: square(1.7 * RADIUS, 3), turn: 45 };
-  return { d: family === "paxos1" || family === "paxos2" ? notched(RADIUS) : disc(RADIUS) };
+  return { d: family.startsWith("paxos") ? notched(RADIUS) : disc(RADIUS) };
 }
 
 /** Replies to clients are hollow. */

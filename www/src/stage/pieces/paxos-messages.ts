@@ -5,9 +5,10 @@ import type { Family } from "./message-token";
 const PAXOS_PHASES: { readonly [kind: string]: Family } = {
   PREPARE: "paxos1",
   PROMISE: "paxos1",
-  NACK: "paxos1",
   ACCEPT: "paxos2",
   ACCEPTED: "paxos2",
+  // A NACK does not say which phase it answers.
+  NACK: "paxosNack",
 };
 
 export const familyOf = ({ kind, family }: Pick<MessageFrame, "kind" | "family">): Family =>

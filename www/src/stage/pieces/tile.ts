@@ -98,8 +98,8 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
         ];
       }
       case "truncated": {
-        const strike: Mark = { d: `M7 ${height / 2}H${width - 7}`, stroke: "danger", width: 1.2 };
-        const tile = [blank, { ...border, stroke: "danger" }, ...content("danger"), strike];
+        const strike: Mark = { d: `M7 ${height / 2}H${width - 7}`, stroke: "m-sync", width: 1.2 };
+        const tile = [blank, { ...border, stroke: "m-sync" }, ...content("muted"), strike];
         return [at(width / 2, height / 2, [at(-width / 2, -height / 2, tile)], { turn: 5 })];
       }
     }

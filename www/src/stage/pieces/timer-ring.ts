@@ -27,7 +27,7 @@ export const deadlineEffect = ({ kind, frozen }: Deadline): string =>
 export const TIME_SLOT = { width: 62, height: 22 };
 
 export const deadlineInk = ({ kind, frozen }: Deadline): string =>
-  frozen ? "ice-edge" : kind === "session" ? "m-client" : "looking";
+  frozen ? "ice-edge" : kind === "session" ? "m-client" : "m-heartbeat";
 
 /** `radius` is that of the outer edge. The ring is thin until it is running out. */
 export function ringMarks(deadline: Deadline, at_us: number, radius: number): Mark[] {

@@ -5,7 +5,10 @@ import type { Mark, Piece } from "./marks";
 import { disc, square, star, triangle } from "./outlines";
 import { label, textWidth } from "./text";
 
-/** These values are written on their own color, on a piece of at least `COLOR_WORD_SIZE`. */
+/**
+ * These values are written under a sample of their color, on a piece of at least `COLOR_WORD_SIZE`.
+ * A whole face in red would mean harm.
+ */
 const COLOR_WORDS = ["red", "green", "blue", "gold"];
 const COLOR_WORD_SIZE = 54;
 const TEXT_MIN = 12;
@@ -39,14 +42,18 @@ export function valueFace(value: string, outline: string, size: number, pale = f
   const text =
     value.length <= 2 && faceTextSize(`"${value}"`, size) >= TEXT_MIN ? `"${value}"` : value;
   const style = { size: Math.max(TEXT_MIN, faceTextSize(text, size)), weight: 700, mono: true };
-  const tint = color ?? COLOR_WORDS.find((word) => word === value);
-  const fill = pale ? (tint ? "text" : "muted") : tint ? "cell-ink" : "text";
+  const fill = pale ? (color ? "text" : "muted") : color ? "cell-ink" : "text";
+  const fillAlpha = pale ? 0.45 : 1;
+  const sample: Mark[] = COLOR_WORDS.includes(value)
+    ? [{ d: disc(size * 0.075), dy: -size * 0.22, fill: value, fillAlpha, eased: true }]
+    : [];
   return [
     { d: outline, fill: "surface", stroke: "surface", width: size / 36 },
-    { d: outline, fill: tint ?? "surface", fillAlpha: pale ? 0.45 : 1, eased: true },
+    { d: outline, fill: color ?? "surface", fillAlpha, eased: true },
     color
       ? { ...colorSymbol(color, size * 0.17), fill, fillAlpha: pale ? 0.55 : 1 }
       : label(text, 0, -size / 40, { ...style, fill }, "middle"),
+    ...sample,
   ];
 }
 

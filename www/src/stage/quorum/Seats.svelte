@@ -46,7 +46,7 @@
   }
 
   .both {
-    background: var(--e1);
+    background: var(--overlap);
   }
 
   i {

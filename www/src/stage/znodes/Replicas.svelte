@@ -68,7 +68,7 @@
   }
 
   h3 .differ {
-    color: var(--danger);
+    color: var(--text);
     font-weight: 700;
   }
 
