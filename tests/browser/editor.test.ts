@@ -63,6 +63,39 @@ test("the table and the script are one document, and errors offer their fix", as
   await close();
 });
 
+test("replacing highlighted text does not violate the content security policy", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await button(page, "Edit").click();
+  await page.getByRole("tab", { name: "Script" }).click();
+  const script = page.getByRole("textbox", { name: "Script" });
+  const lines = () => script.locator(".cm-line").allTextContents();
+  const devTools = await page.context().newCDPSession(page);
+
+  await script.press("Control+a");
+  await page.keyboard.type("start all");
+  await expect.poll(lines).toEqual(["start all"]);
+
+  await script.press("Control+a");
+  await page.keyboard.insertText("# One\nstart 1");
+  await expect.poll(lines).toEqual(["# One", "start 1"]);
+
+  // An input method, as for Chinese.
+  await script.press("Control+a");
+  for (const text of ["x", "xuan"]) {
+    const end = text.length;
+    await devTools.send("Input.imeSetComposition", {
+      text,
+      selectionStart: end,
+      selectionEnd: end,
+    });
+  }
+  await page.keyboard.insertText("选");
+  await expect.poll(lines).toEqual(["选"]);
+  await devTools.detach();
+  await close();
+});
+
 test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese", async ({
   lab,
 }) => {

@@ -21,6 +21,25 @@ type Options = {
   onfix: (line: number) => void;
 };
 
+/**
+ * Keeps the browser from replacing a selection itself. Chromium would copy the old text's colors
+ * into a `style` attribute of the new text, which the content security policy forbids.
+ */
+function replaceSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
+  if (view.state.selection.main.empty) return false;
+
+  if (inputType === "insertText" && data !== null) {
+    const options = { userEvent: "input.type", scrollIntoView: true };
+    view.dispatch(view.state.replaceSelection(data), options);
+    return true;
+  }
+
+  // An input method's text cannot be canceled, so the browser inserts it into the emptied place.
+  if (inputType === "insertCompositionText" && !view.composing)
+    view.dispatch(view.state.replaceSelection(""), { userEvent: "input.type" });
+  return false;
+}
+
 export class ScriptView {
   readonly #view: EditorView;
   #hasBeenFocused = false;
@@ -50,6 +69,7 @@ export class ScriptView {
           ({ newDoc, startState }) =>
             newDoc.length <= Math.max(2 * SCRIPT_LENGTH_MAX, startState.doc.length),
         ),
+        EditorView.domEventHandlers({ beforeinput: replaceSelection }),
         EditorView.lineWrapping,
         EditorView.scrollMargins.of(() => ({ bottom: DIAGNOSTIC_HEIGHT_PX })),
         EditorView.contentAttributes.of({ "aria-label": t("editor.script"), tabindex: "0" }),
