@@ -1,14 +1,15 @@
-// Opens the built page in Chromium. Every visit fails on console errors and failed requests.
+// Opens the built page in Chromium. Besides the errors of page-errors.ts, a failed request fails
+// the test.
 import { mkdir, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
 import type { Browser, BrowserContext, Frame, Page, Request } from "playwright-core";
-import { onTestFailed, onTestFinished } from "vitest";
-import type { TestContext } from "vitest";
+import { onTestFinished } from "vitest";
 
 import { installClock } from "./clock";
+import { assertNoPageErrors, reportPageError, watchBrowser, whileDiscarding } from "./page-errors";
 import { BLANK, serve } from "./server";
 
 /** The headless shell uses about a fifth less CPU time than the full browser. */
@@ -65,18 +66,13 @@ export type Visit = {
   page: Page;
   /** The URLs of all requests. */
   requests: string[];
-  /** Console errors and warnings, uncaught exceptions and failed requests. */
-  faults: string[];
-  /** Ends the visit. Throws if there are faults. */
+  /** Ends the visit, so that the page can be reused. The end of the test also ends it. */
   close: () => Promise<void>;
 };
 
-export type Test = Pick<TestContext, "onTestFailed" | "onTestFinished">;
-
 export type Lab = {
   url: string;
-  /** Concurrent tests must pass their context. */
-  open: (reader?: Reader, test?: Test) => Promise<Visit>;
+  open: (reader?: Reader) => Promise<Visit>;
   /** Stops the server. The pages stay open until the browser closes. */
   close: () => Promise<void>;
 };
@@ -89,7 +85,7 @@ function launchChromium(args: string[]): Promise<Browser> {
 
 /** A flag in `flags` replaces a default flag of the same name. */
 export const startBrowser = (flags: string[] = []): Promise<Browser> =>
-  launchChromium([...FLAGS, UNOPTIMIZED, ...flags]);
+  launchChromium([...FLAGS, UNOPTIMIZED, ...flags]).then(watchBrowser);
 
 /** Starts a browser that optimizes WebAssembly, as those of users do. */
 export const startBenchmarkBrowser = (): Promise<Browser> => launchChromium(FLAGS);
@@ -100,8 +96,7 @@ export const serveLab = async (browser: Browser, path = "/", folder = DIST): Pro
   const idle: IdlePages = new Map();
   return {
     url: server.url,
-    open: (reader = {}, test = { onTestFailed, onTestFinished }) =>
-      visit(browser, idle, server.url, reader, test),
+    open: (reader = {}) => visit(browser, idle, server.url, reader),
     close: server.close,
   };
 };
@@ -142,7 +137,6 @@ const visit = async (
   idle: IdlePages,
   url: string,
   reader: Reader,
-  test: Test,
 ): Promise<Visit> => {
   const {
     language = "en",
@@ -166,42 +160,36 @@ const visit = async (
     if (!reused) await reset(page, url);
     await page.evaluate(() => window.localStorage.setItem("zablab.first", "closed"));
   }
-  const { requests, faults } = watch(context, page);
+  const requests = watchRequests(context);
   let isClosed = false;
-  // An error in the page often explains a failed test.
-  test.onTestFailed(() => {
-    for (const fault of faults) console.error(fault);
-  });
-  test.onTestFinished(async ({ task }) => {
+  onTestFinished(async ({ task }) => {
     if (isClosed) return;
     if (task.result?.state === "fail") {
       const text = await page.innerText("body", { timeout: 1_000 }).catch(String);
       console.error(`The page shows: ${text.replaceAll(/\s+/g, " ").slice(0, 2_000)}`);
     }
-    await context.close();
+    await whileDiscarding(context, () => context.close());
   });
   await reader.prepare?.(page);
   await page.goto((reader.url ?? url) + route);
   await page.locator("#app > *").first().waitFor();
   const close = async (): Promise<void> => {
-    // Checked first, because closing the page aborts requests.
-    if (faults.length > 0) throw new Error(`the page is not clean:\n${faults.join("\n")}`);
+    assertNoPageErrors();
     for (const event of ["request", "requestfailed", "response"]) context.removeAllListeners(event);
-    for (const event of ["pageerror", "console"]) page.removeAllListeners(event);
     if (isReusable && context.pages().length === 1 && !idle.has(key)) {
-      await reset(page, url);
+      await whileDiscarding(context, () => reset(page, url));
       idle.set(key, page);
     } else {
-      await context.close();
+      await whileDiscarding(context, () => context.close());
     }
     isClosed = true;
   };
-  return { page, requests, faults, close };
+  return { page, requests, close };
 };
 
-const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "faults"> => {
+/** Reports failed requests as errors. Returns a growing list of the URLs of all requests. */
+const watchRequests = (context: BrowserContext): string[] => {
   const requests: string[] = [];
-  const faults: string[] = [];
   context.on("request", (request) => requests.push(request.url()));
   // Chromium may report an answered request without a body as aborted.
   const answered = new Set<Request>();
@@ -217,19 +205,14 @@ const watch = (context: BrowserContext, page: Page): Pick<Visit, "requests" | "f
     const mayAbort = read || isIcon || isStream || isChunk;
     if (mayAbort && request.failure()?.errorText === "net::ERR_ABORTED") return;
     const reason = request.failure()?.errorText ?? "failed";
-    faults.push(`${request.method()} ${request.url()}: ${reason}`);
+    reportPageError(`${request.method()} ${request.url()}: ${reason}`, context);
   });
   context.on("response", (response) => {
     if (response.ok()) answered.add(response.request());
-    if (response.status() >= 400) faults.push(`${response.url()}: ${response.status()}`);
+    if (response.status() >= 400)
+      reportPageError(`${response.url()}: ${response.status()}`, context);
   });
-  page.on("pageerror", (error) => faults.push(`uncaught: ${error.stack ?? error.message}`));
-  page.on("console", (message) => {
-    if (["error", "warning"].includes(message.type())) {
-      faults.push(`console ${message.type()}: ${message.text()}`);
-    }
-  });
-  return { requests, faults };
+  return requests;
 };
 
 declare global {

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 import { card, type Ensemble, startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
 import { axeFindings, picture } from "./harness";
+import { expectError } from "./page-errors";
 import { opened, saved, state } from "./reader";
 
 /** It records nothing, so the page has only the status to draw. */
@@ -84,7 +85,7 @@ test("the token stays in the tab, and the simulated run survives a visit to the 
   lab,
 }) => {
   const { url, route } = ensemble.live;
-  const { page, requests, faults, close } = await lab.open({ url, calm: true, route: "#/lab" });
+  const { page, requests, close } = await lab.open({ url, calm: true, route: "#/lab" });
   await opened(page);
   await page.evaluate(() => window.zablab.lab.edits.act("crash 2"));
   const before = await state(page);
@@ -105,9 +106,6 @@ test("the token stays in the tab, and the simulated run survives a visit to the 
   expect((await state(page)).servers).toEqual(before.servers);
   await page.goBack();
   await describes(page, 2).toContain("pid");
-  // The reload aborts the downloads that are still in progress.
-  const others = faults.splice(0).filter((fault) => !/\/assets\/.*ERR_ABORTED$/.test(fault));
-  expect(others).toEqual([]);
   await close();
 });
 
@@ -129,8 +127,9 @@ test("a static host explains how to start real servers", async ({ lab }) => {
   await close();
 });
 
-// The failed requests of this test are expected.
 test("the page explains a stale token, and a stopped ensemble", async ({ lab }) => {
+  expectError(/\/live\/status.*: 403$|status of 403 .*\/live\/status/);
+  expectError(/\/live\/.*: net::ERR_|net::ERR_.*\/live\//);
   const { live, stop } = await startEnsemble("--no-record");
   onTestFinished(stop);
   const { url, route } = live;

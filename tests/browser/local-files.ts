@@ -5,17 +5,16 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import { type Browser, firefox, type Page } from "playwright-core";
-import { expect, onTestFailed, onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 
 import { PATIENCE_MS, SIZES } from "./harness";
+import { reportPageError, watchBrowser, whileDiscarding } from "./page-errors";
 
 const FIREFOX = process.env["FIREFOX"] ?? "/usr/bin/firefox-esr";
 
 export type LocalFiles = {
   /** A temporary directory, which receives the downloads. */
   folder: string;
-  /** Console errors, uncaught exceptions, alerts and network requests. */
-  faults: string[];
   /** `prepare` runs in the page before its own scripts. */
   open: (file: string, prepare?: () => void) => Promise<Page>;
   /** Clicks a button, and returns the path of the downloaded file. */
@@ -38,7 +37,7 @@ async function startFirefox(downloadsPath: string): Promise<Browser> {
     },
   });
   onTestFinished(() => browser.close());
-  return browser;
+  return watchBrowser(browser);
 }
 
 /** Playwright reports no downloads of blobs in Firefox, which renames a file when it is complete. */
@@ -55,33 +54,28 @@ async function waitForNewFile(folder: string, old: string[]): Promise<string> {
   return path;
 }
 
-/** Everything is closed and deleted when the test ends. */
+/** Alerts and network requests fail the test. Everything is closed and deleted when it ends. */
 export async function localFiles(using: Browser | "firefox"): Promise<LocalFiles> {
   const folder = await mkdtemp(join(tmpdir(), "zablab 文件 #"));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
   const browser = using === "firefox" ? await startFirefox(folder) : using;
-  const faults: string[] = [];
-  onTestFailed(() => console.error(faults.join("\n")));
 
   async function open(file: string, prepare?: () => void): Promise<Page> {
     const context = await browser.newContext({ viewport: SIZES.tablet, reducedMotion: "reduce" });
-    onTestFinished(() => context.close());
+    onTestFinished(() => whileDiscarding(context, () => context.close()));
     context.setDefaultTimeout(PATIENCE_MS);
-    if (prepare) await context.addInitScript(prepare);
     const url = pathToFileURL(file).href;
     context.on("request", (request) => {
       const isOwn = ["blob:", "data:", url].some((start) => request.url().startsWith(start));
-      if (!isOwn) faults.push(`request: ${request.url()}`);
+      if (!isOwn) reportPageError(`request: ${request.url()}`);
     });
-    context.on("weberror", (error) => faults.push(`uncaught: ${error.error().message}`));
     context.on("dialog", (dialog) => {
-      faults.push(`${dialog.type()}: ${dialog.message()}`);
+      reportPageError(`${dialog.type()}: ${dialog.message()}`);
       void dialog.dismiss();
     });
-    context.on("console", (message) => {
-      if (["error", "warning"].includes(message.type())) faults.push(message.text());
-    });
     const page = await context.newPage();
+    // Added only now, because the new tab's blank page has no storage.
+    if (prepare) await page.addInitScript(prepare);
     await page.goto(url);
     return page;
   }
@@ -99,5 +93,5 @@ export async function localFiles(using: Browser | "firefox"): Promise<LocalFiles
     return path;
   }
 
-  return { folder, faults, open, save };
+  return { folder, open, save };
 }

@@ -61,7 +61,7 @@ test("on a phone in Chinese, an English anchor finds its section, and other page
 });
 
 test("zablab.html has the manual's pictures and example files", async ({ browser }) => {
-  const { open, save, faults } = await localFiles(browser);
+  const { open, save } = await localFiles(browser);
   const page = await open(
     join(DIST, "zablab.html"),
     () => (location.hash = "#/learn/manual/tutorials/lab"),
@@ -77,5 +77,4 @@ test("zablab.html has the manual's pictures and example files", async ({ browser
   expect(await readFile(await save(page, "Download"), "utf8")).toBe(
     await readFile(new URL("../../docs/examples/exercises/lock.py", import.meta.url), "utf8"),
   );
-  expect(faults).toEqual([]);
 });

@@ -10,6 +10,7 @@ import { expect } from "vitest";
 import { runFor } from "./clock";
 import { test } from "./fixtures";
 import { DIST, serveLab, waitFor } from "./harness";
+import { allowError, expectError } from "./page-errors";
 import { opened } from "./reader";
 import { serve } from "./server";
 
@@ -84,6 +85,10 @@ test("the page works offline after one visit, and updates atomically", async ({ 
     await reader.goto(`${lab.url}#/real/logs`);
     await expect.poll(() => cachedParts(page)).toEqual(Object.keys(PARTS));
 
+    // The service worker tries the network first for the page itself.
+    expectError(/^GET \S+\/zab\/(\?\S+)?: net::ERR_CONNECTION_REFUSED$/);
+    // Windows are closed while they load.
+    allowError(/^GET \S+: net::ERR_ABORTED$/);
     await lab.close();
     await reader.goto(`${lab.url}#/learn/manual/tutorials/lab`);
     await reader
@@ -104,6 +109,7 @@ test("the page works offline after one visit, and updates atomically", async ({ 
     expect(picture.suggestedFilename()).toBe("Leader选举-servers.png");
 
     // Under file://, the page explains what to do in both languages.
+    expectError(/file:\/\/\S+\/assets\/.*(CORS policy|net::ERR_FAILED)|ERR_FAILED \(file:/);
     const file = await context.newPage();
     await file.goto(pathToFileURL(join(folder, "index.html")).href);
     for (const part of ["font > p > a", "[lang=zh-CN] > p > a"])

@@ -11,6 +11,7 @@ import { REQUIREMENT } from "../../www/tools/browsers/supported";
 import { prepare, SERVING } from "./core";
 import { test } from "./fixtures";
 import { DIST, type Language } from "./harness";
+import { expectError } from "./page-errors";
 import { download, opened } from "./reader";
 
 const SINGLE_FILE = pathToFileURL(join(DIST, "zablab.html")).href;
@@ -125,7 +126,8 @@ const TOO_OLD: Case[] = [
   },
   {
     name: "Safari 16.3",
-    script: `${scriptWithout(["DecompressionStream"])} localStorage["zablab.lang"] = "en";`,
+    script: `${scriptWithout(["DecompressionStream"])}
+      if (location.href !== "about:blank") localStorage["zablab.lang"] = "en";`,
     locale: "zh-CN",
     expected: "en",
   },
@@ -150,6 +152,7 @@ test.for(TOO_OLD)("$name gets the list of browsers", async (old, { browser, lab 
 });
 
 test("an intact file that the browser cannot unpack is not called damaged", async ({ browser }) => {
+  expectError(/stream is not a function/);
   const context = await browser.newContext();
   onTestFinished(() => context.close());
   await context.addInitScript(scriptWithout(["Blob.prototype.stream"]));

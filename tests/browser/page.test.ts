@@ -3,6 +3,7 @@ import { expect, onTestFinished } from "vitest";
 
 import { test } from "./fixtures";
 import { serveLab, waitFor } from "./harness";
+import { expectError } from "./page-errors";
 import { opened } from "./reader";
 
 test("a failed download offers a retry, also without the APIs that Safari 16 lacks", async ({
@@ -10,7 +11,7 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
 }) => {
   const lab = await serveLab(browser, "/courses/zab/");
   onTestFinished(lab.close);
-  const { page, requests, faults, close } = await lab.open({
+  const { page, requests, close } = await lab.open({
     calm: true,
     greeted: true,
     route: "#/scenario/nothing-9",
@@ -28,10 +29,10 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
   await page.getByRole("button", { name: "Dark" }).click();
   await page.keyboard.press("Escape");
 
+  expectError(/DataView/);
   await page.route(/DataView-.*\.js$/, (route) => route.abort(), { times: 1 });
   await page.getByRole("tab", { name: "Data" }).click();
   await page.getByRole("alert").getByText("Cannot load this part").waitFor();
-  expect(faults.splice(0).join("\n")).toContain("DataView");
   const loaded = page.waitForResponse(/DataView-.*\.js$/);
   await page.getByRole("button", { name: "Retry" }).click();
   await loaded;

@@ -8,6 +8,7 @@ import { expect } from "vitest";
 import { test } from "./fixtures";
 import { axeFindings, DIST, picture, SIZES } from "./harness";
 import { localFiles } from "./local-files";
+import { expectError } from "./page-errors";
 import { opened, state } from "./reader";
 
 const ZABLAB = join(DIST, "zablab.html");
@@ -30,7 +31,7 @@ test("a saved run opens at its step without storage, and saves other files", asy
   lab,
   browser,
 }) => {
-  const { faults, open, save } = await localFiles(browser);
+  const { open, save } = await localFiles(browser);
   const served = await lab.open({ calm: true, route: "#/lab" });
   await opened(served.page);
   await served.page.evaluate(async () => {
@@ -66,8 +67,8 @@ test("a saved run opens at its step without storage, and saves other files", asy
   await student.getByText("The answer is S2. You answered S1.").waitFor();
   await student.reload();
   await student.getByText("The answer is S2. You answered S1.").waitFor();
-  expect(faults).toEqual([]);
 
+  expectError(/Content Security Policy/);
   const violated = await student.evaluate(
     (url) =>
       new Promise((resolve) => {
@@ -83,7 +84,7 @@ test("a saved run opens at its step without storage, and saves other files", asy
 });
 
 test("a hosted copy offers links and QR codes, and saves a lecture", async ({ lab, browser }) => {
-  const { faults, open, save } = await localFiles(browser);
+  const { open, save } = await localFiles(browser);
   // The test answers every request for this address itself.
   const url = "https://lab.test/zab/";
   let isBehindLogin = true;
@@ -113,9 +114,9 @@ test("a hosted copy offers links and QR codes, and saves a lecture", async ({ la
   await page.getByLabel("Withhold").check();
   await page.locator("[data-key]").waitFor();
   expect(await link.inputValue()).not.toBe(plain);
+  expectError(/invalid zablab\.html/);
   await click(page, SAVE);
   await page.getByText("Cannot download zablab.html").waitFor();
-  expect(hosted.faults.splice(0)).toEqual([expect.stringContaining("invalid zablab.html")]);
   expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
   await picture(page, "single-file/assign-hosted");
   await page.keyboard.press("Escape");
@@ -141,7 +142,6 @@ test("a hosted copy offers links and QR codes, and saves a lecture", async ({ la
   await saved.locator("[data-ready=zab]").waitFor();
   await saved.locator("main input[type=file]").setInputFiles(file);
   await saved.getByRole("heading", { name: "Edit the lecture" }).waitFor();
-  expect(faults).toEqual([]);
 });
 
 test("a truncated file says so, and one with CRLF and a byte-order mark works", async ({
@@ -150,6 +150,7 @@ test("a truncated file says so, and one with CRLF and a byte-order mark works", 
   const { folder, open } = await localFiles(browser);
   const html = await readFile(ZABLAB, "utf8");
   const file = join(folder, "copy.html");
+  expectError(/^console error: TypeError: Failed to fetch/);
   await writeFile(file, html.slice(0, html.length / 2));
   await (await open(file)).getByText("This file is incomplete or damaged").waitFor();
   await writeFile(file, `\ufeff${html.replaceAll("\n", "\r\n")}`);

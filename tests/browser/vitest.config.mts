@@ -26,6 +26,7 @@ const config: ViteUserConfig = {
   test: {
     ...filesOfPart("*.test.ts", SAMPLE, "sample"),
     environment: "node",
+    setupFiles: ["setup.ts"],
     // Each worker keeps one browser for all its files (fixtures.ts).
     isolate: false,
     maxWorkers: 2,

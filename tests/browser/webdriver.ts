@@ -8,6 +8,7 @@ import type { Readable } from "node:stream";
 import { expect } from "vitest";
 
 import { PATIENCE_MS, type Size } from "./harness";
+import { reportPageError } from "./page-errors";
 
 const DRIVER = process.env["WEBKIT_DRIVER"] ?? "/usr/bin/WebKitWebDriver";
 /** The key under which WebDriver returns an element. */
@@ -22,8 +23,11 @@ export class Session {
     this.#url = url;
   }
 
+  /** WebDriver cannot run a script before the page's own, so errors count from the `load` event. */
   async goto(url: string): Promise<void> {
+    await this.#reportErrors();
     await send("POST", `${this.#url}/url`, { url });
+    await this.evaluate(collectErrors);
   }
 
   /** Runs a function in the page. It cannot use the variables around it. */
@@ -69,8 +73,37 @@ export class Session {
   }
 
   async close(): Promise<void> {
-    await send("DELETE", this.#url);
+    try {
+      await this.#reportErrors();
+    } finally {
+      await send("DELETE", this.#url);
+    }
   }
+
+  async #reportErrors(): Promise<void> {
+    const errors = await this.evaluate(() => window.collectedErrors?.splice(0) ?? []);
+    for (const error of errors) reportPageError(error);
+  }
+}
+
+declare global {
+  interface Window {
+    collectedErrors?: string[];
+  }
+}
+
+/** Runs in the page. This driver has no events for errors or console messages. */
+function collectErrors(): void {
+  if (window.collectedErrors) return;
+  const errors: string[] = [];
+  window.collectedErrors = errors;
+  addEventListener("error", ({ message }) => errors.push(`uncaught: ${message}`));
+  addEventListener("unhandledrejection", ({ reason }) => errors.push(`uncaught: ${reason}`));
+  addEventListener("securitypolicyviolation", ({ effectiveDirective }) =>
+    errors.push(`Content Security Policy violation: ${effectiveDirective}`),
+  );
+  console.error = (...parts: unknown[]) => errors.push(`console error: ${parts.join(" ")}`);
+  console.warn = (...parts: unknown[]) => errors.push(`console warning: ${parts.join(" ")}`);
 }
 
 export async function send<Value>(method: string, url: string, body?: object): Promise<Value> {
