@@ -1,22 +1,26 @@
-// Links must avoid the servers in every layout, whichever hosts are connected.
+// Links must avoid other hosts and their labels in every layout, whichever hosts are connected.
 import { expect, test } from "vitest";
 
 import { SERVERS_MAX } from "../src/engine/model/presets";
 import { layOut, type LayoutInput } from "../src/stage/ensemble/layout";
 import { siteSupport } from "../src/stage/ensemble/sites";
-import { possibleRouteDefects } from "./support/link-defects";
+import { hiddenLinks, possibleRouteDefects } from "./support/link-defects";
 import { STAGES } from "./support/stage-defects";
 
 type Hosts = Pick<LayoutInput, "paxos" | "sites"> & { count: number };
 
-/** Besides the usual windows: a small phone, an embed, a lesson on a laptop, and a 4:3 projector. */
+/** Besides the usual windows: a small phone, an embed, a lesson, the lab, and a 4:3 projector. */
 const SIZES = [
   ...Object.values(STAGES),
   { width: 302, height: 300, corners: [0, 0], present: false },
   { width: 620, height: 280, corners: [0, 0], present: false },
   { width: 1340, height: 390, corners: [0, 0], present: false },
+  { width: 1340, height: 350, corners: [322, 328], present: false },
   { width: 768, height: 310, corners: [0, 0], present: false },
 ] satisfies Pick<LayoutInput, "width" | "height" | "corners" | "present">[];
+
+/** More clients can fill a small stage, and leave no way between them. */
+const UNCROWDED_CLIENTS = 4;
 
 function defectsOf({ count, ...hosts }: Hosts, clientCounts: number[], sizes = SIZES): string[] {
   const servers = Array.from({ length: count }, (_, index) => `s${index + 1}`);
@@ -29,6 +33,7 @@ function defectsOf({ count, ...hosts }: Hosts, clientCounts: number[], sizes = S
       const input = { ...hosts, width, height, corners, present, servers, clients };
       const layout = layOut(input, siteSupport);
       const defects = layout ? possibleRouteDefects(layout) : ["no layout"];
+      if (layout && length <= UNCROWDED_CLIENTS) defects.push(...hiddenLinks(layout));
       return defects.map((defect) => `${width}x${height}, ${length} clients: ${defect}`);
     }),
   );
@@ -36,14 +41,14 @@ function defectsOf({ count, ...hosts }: Hosts, clientCounts: number[], sizes = S
 
 const COUNTS = Array.from({ length: SERVERS_MAX }, (_, index) => index + 1);
 
-test.each(COUNTS)("no link passes through one of %i servers", (count) => {
+test.each(COUNTS)("links avoid other hosts among %i servers", (count) => {
   // A large ring is slow to lay out, so the large ensembles share the sizes among them.
   const sizes = SIZES.filter((_, index) => count < 6 || index % 4 === count % 4);
-  expect(defectsOf({ count, paxos: null }, [1, 3, 8], sizes)).toEqual([]);
+  expect(defectsOf({ count, paxos: null }, [1, 4, 8], sizes)).toEqual([]);
 });
 
 test.each([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[5]], [[3, 3, 3]], [[1, 1, 1, 1, 1]]])(
-  "no link passes through a server in sites of sizes %j",
+  "links avoid other hosts in sites of sizes %j",
   (sites) => {
     const count = sites.reduce((sum, size) => sum + size);
     expect(defectsOf({ count, paxos: null, sites }, [2])).toEqual([]);
@@ -51,7 +56,7 @@ test.each([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[5]], [[3, 3, 3]], [[1, 1, 1, 1,
 );
 
 test.each([[[2, 3]], [[2, 3, 1]], [[3, 5, 2]]])(
-  "no link passes through a Paxos process in groups of sizes %j",
+  "links avoid other Paxos processes in groups of sizes %j",
   (groups) => {
     const count = groups.reduce((sum, size) => sum + size);
     expect(defectsOf({ count, paxos: { groups, peers: false } }, [0])).toEqual([]);

@@ -1,7 +1,9 @@
-// Finds links that pass through a server, and labels that cover a link or each other.
+// Finds links that pass behind another host, and labels that cover a link or each other.
 import type { Host } from "../../src/engine/types";
+import { clientAreas } from "../../src/stage/ensemble/client-layout";
 import {
   distance,
+  distanceToBox,
   distanceToLine,
   grown,
   lengthInside,
@@ -14,7 +16,7 @@ import { linkMarks, linkWidth } from "../../src/stage/ensemble/links";
 import { boxAt } from "../../src/stage/ensemble/message-glide";
 import type { PlacedMessage } from "../../src/stage/ensemble/message-positions";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
-import { type Box, isGroup, isText, type Mark } from "../../src/stage/pieces/marks";
+import { type Box, isGroup, isText, type Mark, type Point } from "../../src/stage/pieces/marks";
 
 /** Half the width of the widest link, and of the widest one between small pieces. */
 const LINK_RADIUS = 5.5;
@@ -22,12 +24,16 @@ const SMALL_LINK_RADIUS = 4;
 /** The shares of its way at which a gliding message is checked. */
 const GLIDE = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1];
 
-/** Checks the line that is drawn, and not the polyline that the router has checked. */
-function serversOn(layout: Layout, a: Host, b: Host): string[] {
+/** Points on the line that is drawn, and not on the polyline that the router has checked. */
+function drawnLine(layout: Layout, a: Host, b: Host): Point[] {
   const track = trackBetween(layout, a, b);
-  if (!track) return [`${a} has no link to ${b}`];
+  if (!track) throw new Error(`${a} has no link to ${b}`);
   const count = Math.ceil(track.length / 8);
-  const line = Array.from({ length: count + 1 }, (_, index) => pointAt(track, index / count));
+  return Array.from({ length: count + 1 }, (_, index) => pointAt(track, index / count));
+}
+
+function serversOn(layout: Layout, a: Host, b: Host): string[] {
+  const line = drawnLine(layout, a, b);
 
   // A stage that has zoomed out for a crowd has room to avoid the pieces, but not their rings.
   const { piece, zone } = layout.metrics;
@@ -40,13 +46,34 @@ function serversOn(layout: Layout, a: Host, b: Host): string[] {
   });
 }
 
-/** Checks every link that a layout can have: from each host to each server. */
-export function possibleRouteDefects(layout: Layout): string[] {
+function figuresOn(layout: Layout, a: Host, b: Host): string[] {
+  const line = drawnLine(layout, a, b);
+  const figures = [
+    ...[...layout.servers].map(([host, { details }]) => ({ host, areas: [details] })),
+    ...[...layout.clients].map(([host, slot]) => ({ host, areas: clientAreas(slot) })),
+  ];
+  const isTouched = (area: Box): boolean =>
+    line.some((point) => distanceToBox(point, area) < SMALL_LINK_RADIUS);
+  return figures
+    .filter(({ host, areas }) => host !== a && host !== b && areas.some(isTouched))
+    .map(({ host }) => `the link from ${a} to ${b} passes behind ${host}`);
+}
+
+/** Every link that a layout can have: from each host to each server. */
+function possibleLinks(layout: Layout): [Host, Host][] {
   const servers = [...layout.servers.keys()];
   return [...layout.clients.keys(), ...servers].flatMap((a) =>
-    servers.filter((b) => a < b).flatMap((b) => serversOn(layout, a, b)),
+    servers.filter((b) => a < b).map((b): [Host, Host] => [a, b]),
   );
 }
+
+/** The possible links that pass through a server. */
+export const possibleRouteDefects = (layout: Layout): string[] =>
+  possibleLinks(layout).flatMap(([a, b]) => serversOn(layout, a, b));
+
+/** The possible links that pass behind another client, or behind another server's labels. */
+export const hiddenLinks = (layout: Layout): string[] =>
+  possibleLinks(layout).flatMap(([a, b]) => figuresOn(layout, a, b));
 
 /** Checks the links and the vote arrows of a scene. */
 export function routeDefects({ layout, links, arrows }: Scene): string[] {

@@ -29,6 +29,12 @@ export const pawnOf = (slot: Box, size: ClientSize): Point => ({
   y: slot.y + CLIENT_SLOTS[size].radius,
 });
 
+/** A client's pawn and the rows under it. The rows are wider, which leaves room beside the pawn. */
+export const clientAreas = ({ box, zone }: { box: Box; zone: Box }): Box[] => [
+  zone,
+  { ...box, y: zone.y + zone.height, height: box.height - zone.height },
+];
+
 /**
  * Returns one slot per client, or null if they do not fit. With `strict`, it also returns null if a
  * client would stand between the servers or too close to its own.

@@ -1,8 +1,16 @@
-// Finds a way between the servers for a link that no single curve can lead past them. It is the
-// cheapest path through points around the servers (an A* search), with rounded corners.
-import type { Point } from "../pieces/marks";
+// Finds a way between the hosts for a link that no single curve can lead past them. It is the
+// cheapest path through points around the hosts (an A* search), with rounded corners.
+import type { Box, Point } from "../pieces/marks";
 import { type Curve, sampled, straight } from "./curves";
-import { between, distance, distanceToSegment, segmentsOf } from "./geometry";
+import {
+  between,
+  distance,
+  distanceToBox,
+  distanceToSegment,
+  grown,
+  lengthInside,
+  segmentsOf,
+} from "./geometry";
 
 /** What a link has to avoid. */
 export type Terrain = {
@@ -10,9 +18,9 @@ export type Terrain = {
   servers: readonly Point[];
   /** The least distance of the link from each of those centers. */
   clearance: number;
+  /** The clients and labels, which hide a link that passes behind them. */
+  figures: readonly Box[];
   isOnStage: (point: Point) => boolean;
-  /** The cost of hiding a segment behind figures, in units of length. */
-  hiddenCost: (a: Point, b: Point) => number;
 };
 
 const DIRECTIONS = 12;
@@ -23,9 +31,13 @@ const DIRECTIONS = 12;
 const WAYPOINT_DISTANCE = 1.12;
 /** Makes a path with few corners win over one that is only slightly shorter. */
 const CORNER_COST = 25;
+/** A link takes a detour of this length to avoid being hidden for one unit. */
+const HIDDEN_COST = 200;
+/** The distances of the waypoints from the corners of a figure. The larger allows a wide curve. */
+const CORNER_DISTANCES = [0.5, 12];
 /** The shares of the available length that a rounded corner tries to use. */
-const ROUNDINGS = [1, 0.6, 0.3, 0.1];
-const CORNER_SAMPLES = 6;
+const ROUNDINGS = [1, 0.7, 0.5, 0.3, 0.2, 0.1, 0.05];
+const CORNER_SAMPLES = 10;
 
 const avoids = ({ servers, clearance }: Terrain, a: Point, b: Point): boolean =>
   servers.every((server) => distanceToSegment(server, a, b) >= clearance);
@@ -33,11 +45,28 @@ const avoids = ({ servers, clearance }: Terrain, a: Point, b: Point): boolean =>
 export const avoidsServers = (terrain: Terrain, points: readonly Point[]): boolean =>
   segmentsOf(points).every(([a, b]) => avoids(terrain, a, b));
 
+function hiddenBetween({ figures }: Terrain, a: Point, b: Point): number {
+  let length = 0;
+  for (const figure of figures) length += lengthInside(a, b, figure);
+  return length;
+}
+
+/** The length of the parts of a polyline that are behind figures. */
+export const hiddenLength = (terrain: Terrain, points: readonly Point[]): number =>
+  segmentsOf(points).reduce((sum, [a, b]) => sum + hiddenBetween(terrain, a, b), 0);
+
 /** Returns null if servers enclose one of the ends. */
 export function detour(terrain: Terrain, from: Point, to: Point): Curve[] | null {
   const path = cheapestPath(terrain, from, to);
   return path && rounded(terrain, path);
 }
+
+const cornersOf = ({ x, y, width, height }: Box): Point[] => [
+  { x, y },
+  { x: x + width, y },
+  { x, y: y + height },
+  { x: x + width, y: y + height },
+];
 
 function waypoints(terrain: Terrain): Point[] {
   const radius = WAYPOINT_DISTANCE * terrain.clearance;
@@ -53,7 +82,12 @@ function waypoints(terrain: Terrain): Point[] {
       .filter((b) => distance(a, b) < 3 * radius)
       .map((b) => between(a, b, 0.5)),
   );
-  return [...terrain.servers.flatMap(around), ...gaps].filter(terrain.isOnStage);
+  const corners = terrain.figures
+    .flatMap((figure) => CORNER_DISTANCES.flatMap((away) => cornersOf(grown(figure, away))))
+    .filter((corner) => terrain.figures.every((figure) => distanceToBox(corner, figure) > 0));
+  return [...terrain.servers.flatMap(around), ...gaps, ...corners].filter(
+    (point) => terrain.isOnStage(point) && avoids(terrain, point, point),
+  );
 }
 
 type Visit = { point: Point; cost: number; path: Point[] };
@@ -69,7 +103,7 @@ function cheapestPath(terrain: Terrain, from: Point, to: Point): Point[] | null 
     for (const next of open) {
       const direct = current.cost + CORNER_COST + distance(current.point, next.point);
       if (direct < next.cost && avoids(terrain, current.point, next.point)) {
-        const cost = direct + terrain.hiddenCost(current.point, next.point);
+        const cost = direct + HIDDEN_COST * hiddenBetween(terrain, current.point, next.point);
         if (cost < next.cost) {
           next.cost = cost;
           next.path = [...current.path, next.point];
@@ -85,7 +119,7 @@ function cheapestPath(terrain: Terrain, from: Point, to: Point): Point[] | null 
   return goal.path;
 }
 
-/** Replaces each corner of a path by the widest curve that still avoids the servers. */
+/** Replaces each corner of a path by the widest curve that avoids what the corner avoids. */
 function rounded(terrain: Terrain, path: readonly Point[]): Curve[] {
   const curves: Curve[] = [];
   let reached = path[0] as Point;
@@ -101,7 +135,7 @@ function rounded(terrain: Terrain, path: readonly Point[]): Curve[] {
       from: between(corner, reached, share),
       via: corner,
       to: between(corner, limit, share),
-    })).find((one) => avoidsServers(terrain, sampled(one, CORNER_SAMPLES)));
+    })).find((one) => isAsClear(terrain, one));
 
     lineTo(curve?.from ?? corner);
     if (curve) {
@@ -111,4 +145,13 @@ function rounded(terrain: Terrain, path: readonly Point[]): Curve[] {
   });
   lineTo(path.at(-1) as Point);
   return curves;
+}
+
+/** Whether a curve avoids the servers, and is no more hidden than the corner that it replaces. */
+function isAsClear(terrain: Terrain, curve: Curve): boolean {
+  const points = sampled(curve, CORNER_SAMPLES);
+  const corner = [curve.from, curve.via, curve.to];
+  return (
+    avoidsServers(terrain, points) && hiddenLength(terrain, points) <= hiddenLength(terrain, corner)
+  );
 }

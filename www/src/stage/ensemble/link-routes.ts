@@ -1,12 +1,13 @@
 // The route of each link: straight if possible, otherwise curved around the hosts in between. A link
-// can pass behind a client or behind a server's details, but never through a server.
+// never passes through a server. It passes behind a client or a label only if it has no other way.
 import type { Host } from "../../engine/types";
 import { fix, type Point } from "../pieces/marks";
 import { cachePer } from "./cache";
+import { clientAreas } from "./client-layout";
 import { angleOnCurve, type Curve, pointOnCurve, sampled, straight } from "./curves";
-import { between, distance, fitsIn, lengthInside, segmentsOf } from "./geometry";
+import { between, distance, fitsIn, grown, segmentsOf } from "./geometry";
 import { slotOf, type Layout } from "./layout";
-import { avoidsServers, detour, type Terrain } from "./link-detours";
+import { avoidsServers, detour, hiddenLength, type Terrain } from "./link-detours";
 
 /** Most tracks are one curve. `points` approximates all of them as a polyline. */
 export type Track = {
@@ -22,14 +23,11 @@ export const linkName = (a: Host, b: Host): string => (a < b ? `${a} ${b}` : `${
 
 const SAMPLES = 10;
 /** The sideways offsets of the control point, in order of preference. */
-const BENDS = [60, -60, 120, -120, 190, -190, 270, -270, 360, -360, 460, -460];
-const BEND_COST = 0.25;
-/**
- * The distances of a link from the center of another server, as shares of its zone. The first keeps
- * it off the highlight and the selection ring too. The second is for a host that servers enclose.
- */
-const CLEARANCES = [0.65, 0.54];
-const STAGE_MARGIN = 10;
+const BENDS = [0, 30, -30, 60, -60, 90, -90, 120, -120, 155, -155, 190, -190, 230, -230, 270, -270];
+/** The distance of the middle of a link from a figure. Links between small pieces are thinner. */
+const FIGURE_GAP = 8;
+const SMALL_FIGURE_GAP = 5;
+const STAGE_MARGIN = 5;
 
 /** The curve that holds a share of a track, and the share of that curve. */
 function locate({ curves, length }: Track, share: number): [Curve, number] {
@@ -95,20 +93,31 @@ function trackOf(from: Point, to: Point, parts: readonly Curve[]): Track {
   return { from, to, curves, points, length: total };
 }
 
+/**
+ * The distances of a link from the center of another server. The first keeps it off the highlight
+ * and the selection ring too. The second is for tight spots: it clears the timer ring, or only the
+ * piece on a stage that has zoomed out for a crowd.
+ */
+const clearancesOf = ({ metrics: { zone }, zoom }: Layout): number[] => [
+  0.65 * zone,
+  zoom < 1 ? 0.54 * zone : zone / 2 + 6.5,
+];
+
 function terrainOf(layout: Layout, a: Host, b: Host, clearance: number): Terrain {
   const isOther = ([host]: [Host, unknown]): boolean => host !== a && host !== b;
   const servers = [...layout.servers].filter(isOther).map(([, slot]) => slot);
   const clients = [...layout.clients].filter(isOther).map(([, slot]) => slot);
-  // A pawn counts twice, because a link behind it seems to be that client's.
   const figures = [
     ...servers.map(({ details }) => details),
-    ...clients.flatMap(({ box, zone }) => [box, zone]),
+    ...clients.flatMap(clientAreas),
+    ...layout.reserved,
   ];
+  const gap = layout.size === "mini" || layout.size === "micro" ? SMALL_FIGURE_GAP : FIGURE_GAP;
   return {
     servers: servers.map(({ anchor }) => anchor),
     clearance,
+    figures: figures.map((box) => grown(box, gap)),
     isOnStage: (point) => fitsIn({ ...point, width: 0, height: 0 }, layout, STAGE_MARGIN),
-    hiddenCost: (p, q) => figures.reduce((sum, box) => sum + lengthInside(p, q, box), 0),
   };
 }
 
@@ -117,38 +126,39 @@ function route(layout: Layout, a: Host, b: Host): Track | null {
   const to = slotOf(layout, b)?.anchor;
   if (!from || !to || a === b) return null;
 
-  for (const clearance of CLEARANCES) {
-    const terrain = terrainOf(layout, a, b, clearance * layout.metrics.zone);
-    const curve = cheapestCurve(terrain, from, to);
-    const curves = curve ? [curve] : detour(terrain, from, to);
-    if (curves) return trackOf(from, to, curves);
-  }
-  // No layout has pieces that touch each other all around a host.
-  return trackOf(from, to, [straight(from, to)]);
-}
+  // No layout has pieces that touch each other all around a host, so this is always replaced.
+  let best = trackOf(from, to, [straight(from, to)]);
+  let leastHidden = Infinity;
+  for (const clearance of clearancesOf(layout)) {
+    const terrain = terrainOf(layout, a, b, clearance);
+    const curve = clearCurve(terrain, from, to);
+    if (curve) return trackOf(from, to, [curve]);
 
-/** Returns null if every curve would touch a server or leave the stage. */
-function cheapestCurve(terrain: Terrain, from: Point, to: Point): Curve | null {
-  const direct = straight(from, to);
-  const span = distance(from, to);
-  let best = avoidsServers(terrain, [from, to]) ? direct : null;
-  let lowest = best ? terrain.hiddenCost(from, to) : Infinity;
-
-  for (const bend of BENDS) {
-    let cost = Math.abs(bend) * BEND_COST;
-    if (cost >= lowest) break;
-    const via = {
-      x: direct.via.x - ((to.y - from.y) * bend) / span,
-      y: direct.via.y + ((to.x - from.x) * bend) / span,
-    };
-    const points = sampled({ from, via, to }, SAMPLES);
-    if (!points.every(terrain.isOnStage) || !avoidsServers(terrain, points)) continue;
-
-    for (const [p, q] of segmentsOf(points)) cost += terrain.hiddenCost(p, q);
-    if (cost < lowest) {
-      best = { from, via, to };
-      lowest = cost;
+    const curves = detour(terrain, from, to);
+    if (!curves) continue;
+    const track = trackOf(from, to, curves);
+    const hidden = hiddenLength(terrain, track.points);
+    if (hidden < leastHidden) {
+      best = track;
+      leastHidden = hidden;
     }
+    if (hidden === 0) break;
   }
   return best;
+}
+
+/** The flattest curve that stays on the stage and touches no other host, if there is one. */
+function clearCurve(terrain: Terrain, from: Point, to: Point): Curve | null {
+  const middle = between(from, to, 0.5);
+  const span = distance(from, to);
+  for (const bend of BENDS) {
+    const via = {
+      x: middle.x - ((to.y - from.y) * bend) / span,
+      y: middle.y + ((to.x - from.x) * bend) / span,
+    };
+    const points = sampled({ from, via, to }, bend === 0 ? 1 : SAMPLES);
+    const isClear = avoidsServers(terrain, points) && hiddenLength(terrain, points) === 0;
+    if (isClear && points.every(terrain.isOnStage)) return { from, via, to };
+  }
+  return null;
 }
