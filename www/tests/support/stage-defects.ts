@@ -11,7 +11,7 @@ import {
 import { textWidth } from "../../src/stage/pieces/text";
 import { isEqual } from "../../src/stage/ensemble/cache";
 import { stepPanels, timerPanel } from "../../src/stage/ensemble/dock/arrange";
-import { fitsIn, grown, moved, overlaps } from "../../src/stage/ensemble/geometry";
+import { fitsIn, grown, lengthInside, moved, overlaps } from "../../src/stage/ensemble/geometry";
 import { keyItem } from "../../src/stage/ensemble/legend-strip";
 import { placeMessages } from "../../src/stage/ensemble/message-positions";
 import { isStranded } from "../../src/stage/ensemble/message-requests";
@@ -112,6 +112,39 @@ function partDefects(
   return defects;
 }
 
+/** The pointers among marks, as `withPointer` draws them. */
+function pointersOf(marks: readonly Mark[], origin: Point): [Point, Point][] {
+  return marks.flatMap((mark): [Point, Point][] => {
+    if (isText(mark)) return [];
+    const { x, y } = origin;
+    if (isGroup(mark))
+      return pointersOf(mark.marks, { x: x + (mark.dx ?? 0), y: y + (mark.dy ?? 0) });
+    const ends =
+      mark.stroke === "muted" && /^M([-\d.]+) ([-\d.]+)L([-\d.]+) ([-\d.]+)$/.exec(mark.d);
+    if (!ends) return [];
+    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = ends.slice(1).map(Number);
+    return [
+      [
+        { x: x + x1, y: y + y1 },
+        { x: x + x2, y: y + y2 },
+      ],
+    ];
+  });
+}
+
+/** Finds pointers that are drawn over a text. `parts` are in drawing order. */
+export function pointerDefects(parts: readonly Part[]): string[] {
+  return parts.flatMap(({ key, origin, marks }, index) =>
+    pointersOf(marks, origin).flatMap(([from, to]) =>
+      parts
+        .slice(0, index)
+        .flatMap((below) => textsOf(below.marks, below.origin))
+        .filter(({ box }) => lengthInside(from, to, box) > 0)
+        .map(({ text }) => `the pointer of ${key} strikes through "${text}"`),
+    ),
+  );
+}
+
 function dockDefects({ picture }: KeyMoment, { dock }: StageSize): string[] {
   const { panels, rest } = stepPanels(picture, { ...dock, selection: null, hidden: [] });
   const parts = [...panels, timerPanel(picture, rest) ?? []]
@@ -146,6 +179,7 @@ export function stageDefects(moment: KeyMoment, stage: StageSize): string[] {
   ];
   const defects = [
     ...partDefects(parts, layout, layout.zoom * (stage.present ? 1.6 : 1), stage.present ? 20 : 12),
+    ...pointerDefects(parts),
     ...dockDefects(moment, stage),
     ...routeDefects(scene),
     ...labelDefects(scene, messages),

@@ -7,13 +7,15 @@ import { flag } from "../pieces/chip";
 import { type Box, explained, type Piece, type Point } from "../pieces/marks";
 import { noteOf } from "./flag-placement";
 import { timeLeft, withTimeLeft } from "./flags";
-import { centerOf, isClear } from "./geometry";
+import { centerOf, distanceToBox, isClear } from "./geometry";
 import {
   coversLine,
+  hasClearPointer,
   type Lines,
   nearestFreeBox,
   type Placed,
   placeLabel,
+  pointerMarks,
   withPointer,
 } from "./label-placement";
 import type { Layout } from "./layout";
@@ -51,13 +53,13 @@ export function addFaultLabels(scene: Scene, picture: Picture, taken: Box[]): vo
     const lines = linesOf(scene);
     const placed =
       placeLabel(layout, forms, points, taken, lines) ??
-      placeAside(layout, forms, points, taken, lines);
+      placeAside(scene, forms, points, taken, lines);
     add("partition", placed, "partition", { kind: "partition" });
   }
 
   for (const link of scene.links) {
     linkLabels(link, picture).forEach(({ topic, forms }, index) => {
-      const placed = placeOnLink(layout, forms, link.track, taken, linesOf(scene, link.name));
+      const placed = placeOnLink(scene, forms, link.track, taken, linesOf(scene, link.name));
       add(`${link.name} ${index}`, placed, topic, { kind: "way", a: link.a, b: link.b });
     });
   }
@@ -86,12 +88,13 @@ function partitionForms({ sides, boundaries }: Partition, picture: Picture): Pie
 }
 
 function placeOnLink(
-  layout: Layout,
+  scene: Scene,
   forms: readonly Piece[],
   track: Track,
   taken: readonly Box[],
   others: Lines,
 ): Placed | null {
+  const { layout } = scene;
   const points = OFFSETS.flatMap((offset) =>
     SHARES.map((share) => pointBeside(track, share, offset)),
   );
@@ -107,7 +110,7 @@ function placeOnLink(
     if (placed) return placed;
   }
   const targets = SHARES.map((share) => pointAt(track, share));
-  return placeAside(layout, forms, targets, taken, others);
+  return placeAside(scene, forms, targets, taken, others);
 }
 
 function serverLines(layout: Layout): Point[][] {
@@ -119,7 +122,7 @@ function serverLines(layout: Layout): Point[][] {
 
 /** Places a label away from its line, with a pointer to one of `targets`. */
 function placeAside(
-  layout: Layout,
+  { layout, spots }: Scene,
   forms: readonly Piece[],
   targets: readonly Point[],
   taken: readonly Box[],
@@ -131,13 +134,21 @@ function placeAside(
     return isClear(dot, taken, 2) && !coversLine(dot, lines);
   };
   const target = targets.find(isDistinct) ?? targets[0];
-  if (!target) return null;
+  const smallest = forms.at(-1);
+  if (!target || !smallest) return null;
 
-  const accepts = (box: Box): boolean => !coversLine(box, lines);
-  for (const piece of forms) {
-    const reach = piece === forms.at(-1) ? Infinity : REACH;
-    const box = nearestFreeBox(layout, piece.box, { target, reach }, taken, accepts);
+  const isOffLines = (box: Box): boolean => !coversLine(box, lines);
+  const accepts = (box: Box): boolean => isOffLines(box) && hasClearPointer(box, target, taken);
+  const isVisible = taken.every((box) => distanceToBox(target, box) > 0);
+  for (const piece of isVisible ? forms : []) {
+    const box = nearestFreeBox(layout, piece.box, { target, reach: REACH }, taken, accepts);
     if (box) return { piece: withPointer(piece, box, target), box };
   }
-  return null;
+
+  // The label is the way to select a fault, so it appears even in a crowd. Its pointer then passes
+  // behind whatever is in between.
+  const box = nearestFreeBox(layout, smallest.box, { target, reach: Infinity }, taken, isOffLines);
+  if (!box) return null;
+  spots.push(...pointerMarks(centerOf(box), target));
+  return { piece: smallest, box };
 }

@@ -3,11 +3,13 @@ import type { Host } from "../../engine/types";
 import { serverHost } from "../../engine/model/hosts";
 import { flag, FLAG_HEIGHT } from "../pieces/chip";
 import { explained, type Box, type Piece, type Point, type Size } from "../pieces/marks";
+import { clientAreas } from "./client-layout";
 import type { Flag } from "./flags";
 import { between, centerOf, distance, moved } from "./geometry";
 import { hostAreas, slotOf, type Layout, type Slot } from "./layout";
 import {
   coversLine,
+  hasClearPointer,
   type Lines,
   nearestFreeBox,
   NO_LINES,
@@ -58,10 +60,7 @@ export function placeBeside(scene: Scene, host: Host, forms: readonly Piece[]): 
   const { layout, notes, links, arrows, partition } = scene;
   const slot = slotOf(layout, host);
   if (!slot) return null;
-  // A client's area is as wide as its text, which leaves room beside the pawn.
-  const { box, zone } = slot;
-  const own = [zone, { ...box, y: zone.y + zone.height, height: box.height - zone.height }];
-  const areas = hostAreas(layout).flatMap((area) => (area === box ? own : area));
+  const areas = hostAreas(layout).flatMap((area) => (area === slot.box ? clientAreas(slot) : area));
   const taken = [...layout.reserved, ...areas, ...notes.flatMap(({ boxes }) => boxes)];
   const crowns = scene.servers.flatMap(({ sid, up }) => {
     const anchor = up?.role === "Leading" && slotOf(layout, serverHost(sid))?.anchor;
@@ -122,14 +121,16 @@ function placeAside(
   obstacles: readonly Box[],
   lines: Lines,
 ): Placed | null {
-  const accepts = (box: Box): boolean => !coversLine(box, lines);
+  const onRing = (box: Box): Point => {
+    const center = centerOf(box);
+    return between(anchor, center, (zone.width / 2 - GAP) / distance(anchor, center));
+  };
+  const accepts = (box: Box): boolean =>
+    !coversLine(box, lines) && hasClearPointer(box, onRing(box), obstacles);
   for (const piece of forms) {
     const near = { target: anchor, reach: (zone.width + piece.box.width) / 2 + REACH };
     const box = nearestFreeBox(layout, piece.box, near, obstacles, accepts);
-    if (!box) continue;
-    const center = centerOf(box);
-    const onRing = between(anchor, center, (zone.width / 2 - GAP) / distance(anchor, center));
-    return { piece: withPointer(piece, box, onRing), box };
+    if (box) return { piece: withPointer(piece, box, onRing(box)), box };
   }
   return null;
 }

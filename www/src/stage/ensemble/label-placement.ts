@@ -83,11 +83,22 @@ export function nearestFreeBox(
   return best;
 }
 
+/** Whether a pointer from a label to `target` avoids the obstacles, except any that it ends in. */
+export const hasClearPointer = (label: Box, target: Point, obstacles: readonly Box[]): boolean =>
+  obstacles.every(
+    (obstacle) =>
+      lengthInside(centerOf(label), target, obstacle) === 0 ||
+      distanceToBox(target, obstacle) === 0,
+  );
+
 /** Joins a piece at `origin` to the point that it belongs to, unless it is next to that point. */
 export function withPointer(piece: Piece, origin: Point, target: Point): Piece {
   const end = { x: target.x - origin.x, y: target.y - origin.y };
   if (distanceToBox(end, piece.box) < 8) return piece;
-  const line: Mark = { d: linePath([centerOf(piece.box), end]), stroke: "muted", width: 1.5 };
-  const dot: Mark = { d: disc(3), dx: end.x, dy: end.y, fill: "muted" };
-  return { ...piece, marks: [line, dot, ...piece.marks] };
+  return { ...piece, marks: [...pointerMarks(centerOf(piece.box), end), ...piece.marks] };
 }
+
+export const pointerMarks = (from: Point, to: Point): Mark[] => [
+  { d: linePath([from, to]), stroke: "muted", width: 1.5 },
+  { d: disc(3), dx: to.x, dy: to.y, fill: "muted" },
+];

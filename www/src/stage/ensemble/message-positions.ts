@@ -20,7 +20,14 @@ import {
   moved,
   union,
 } from "./geometry";
-import { coversLine, type Lines, nearestFreeBox, NO_LINES, withPointer } from "./label-placement";
+import {
+  coversLine,
+  hasClearPointer,
+  type Lines,
+  nearestFreeBox,
+  NO_LINES,
+  withPointer,
+} from "./label-placement";
 import { angleAt, linkName, pointAt, pointBeside, type Track } from "./link-routes";
 import { linesOf } from "./links";
 import { type Glider, planWays } from "./message-glide";
@@ -55,6 +62,8 @@ type Board = {
   /** The number of votes in flight. */
   votes: number;
   taken: Box[];
+  /** The lines from displaced messages to their links. They are drawn over later messages. */
+  pointers: Point[][];
   placed: Resting[];
 };
 
@@ -71,6 +80,8 @@ const FOLD_LIMIT = 30;
 /** With more votes than this, only a selected or held one is named. The others are ballots. */
 const VOTE_LIMIT = 1;
 const FEW = 4;
+/** The radius of the dot at the end of a pointer. */
+const POINTER_GAP = 3;
 const COUNT_WIDTH = 34;
 
 const cachedBallot = memoized(ballot);
@@ -90,6 +101,7 @@ export function placeMessages(
     flights,
     votes: flights.filter(({ flight, cut }) => flight.vote && !cut).length,
     taken: [...figures, ...notes],
+    pointers: [],
     placed: [],
   };
 
@@ -129,7 +141,8 @@ function choose(board: Board, request: Request): Choice | null {
   for (const form of isMinor(board, request) ? (["token"] as const) : MESSAGE_FORMS) {
     if (priority < 2 && crowd > FORM_LIMITS[form] * (1 + priority)) continue;
     if (now.lost && form === "full" && crowd > 2) continue;
-    const piece = withAge(pillOf(now, form, angleAt(lane.track, share), scene), now);
+    const pill = pillOf(now, form, angleAt(lane.track, share), scene);
+    const piece = showsAge(scene) ? withAge(pill, now) : pill;
 
     // A form that is too long would leave no room for the rest of the burst.
     const room = (lane.last - lane.first) * lane.track.length + 60;
@@ -147,7 +160,7 @@ function choose(board: Board, request: Request): Choice | null {
   return null;
 }
 
-function put({ taken, placed }: Board, request: Request, choice: Choice): void {
+function put({ taken, pointers, placed }: Board, request: Request, choice: Choice): void {
   const { now, lane } = request;
   const { track } = lane;
   const { point, share } = choice;
@@ -158,12 +171,16 @@ function put({ taken, placed }: Board, request: Request, choice: Choice): void {
   const piece = isVisible ? withPointer(choice.piece, point, onLink) : choice.piece;
 
   const box = moved(piece.box, point);
+  if (piece !== choice.piece) pointers.push([centerOf(box), onLink]);
   const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
   const lastShare = Math.max(share, Math.min(request.end, request.last - overhang));
   const { flight: message, progress } = now;
   taken.push(box);
   placed.push({ ...choice, piece, message, box, stacked: [], track, progress, lastShare });
 }
+
+const coversPointer = ({ pointers }: Board, box: Box): boolean =>
+  coversLine(box, { lines: pointers, gap: POINTER_GAP });
 
 /** Links are FIFO, so a message must not be drawn ahead of an older one. */
 function allowedShares({ placed }: Board, { now, lane, last }: Request): [number, number] {
@@ -203,6 +220,7 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
     fitsIn(area, scene.layout, 2) &&
     isClear(area, taken, 2) &&
     isClear(area, boundaries, 0) &&
+    !coversPointer(board, area) &&
     !(avoids && coversLine(area, avoids));
 
   const shifts = [ON_LINK];
@@ -224,7 +242,8 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
 
       const { x, y } = pointBeside(track, share, offset);
       const point = { x: x + dx, y };
-      if (isFree(moved(box, point))) {
+      const area = moved(box, point);
+      if (isFree(area) && (offset === 0 || hasClearPointer(area, pointAt(track, share), taken))) {
         best = { point, share };
         lowest = total;
       }
@@ -261,18 +280,19 @@ function spotAside(
   const { scene, taken } = board;
   const { share, lane, now } = request;
   const target = pointAt(lane.track, share);
-  // A label's pointer must not run across a figure or another label.
-  const solid = avoids ? taken.filter((other) => distanceToBox(target, other) > 0) : [];
-  const search = (boundaries: readonly Box[]): Box | null => {
-    const barriers = [...boundaries, ...solid];
+  // A pointer must not run across a figure or a label. A token whose place is hidden has none.
+  const solid = avoids || taken.every((other) => distanceToBox(target, other) > 0) ? taken : [];
+  const search = (boundaries: readonly Box[], barriers: readonly Box[]): Box | null => {
     const accepts = (area: Box): boolean =>
       !coversLine(area, avoids ?? NO_LINES) &&
-      barriers.every((other) => lengthInside(target, centerOf(area), other) === 0);
+      !coversPointer(board, area) &&
+      hasClearPointer(area, target, barriers) &&
+      boundaries.every((other) => lengthInside(target, centerOf(area), other) === 0);
     return nearestFreeBox(scene.layout, box, { target, reach }, [...taken, ...boundaries], accepts);
   };
 
-  let found = search(now.cut ? (scene.partition?.boxes ?? []) : []);
-  if (reach === Infinity) found ??= search([]);
+  let found = search(now.cut ? (scene.partition?.boxes ?? []) : [], solid);
+  if (reach === Infinity) found ??= search([], solid) ?? search([], []);
   return found && { point: { x: found.x - box.x, y: found.y - box.y }, share };
 }
 
@@ -317,6 +337,10 @@ function extentAlong({ width, height }: Box, { from, to }: Track): number {
     (height * length) / Math.abs(to.y - from.y),
   );
 }
+
+/** The age of a vote is a fact for the viewer, and a detail of the protocol. */
+const showsAge = ({ hidden }: Scene): boolean =>
+  !hidden.includes("beliefs") || !hidden.includes("names");
 
 /** Writes the age of an old vote under it. */
 function withAge(piece: Piece, { voteAge_us }: FlightNow): Piece {
