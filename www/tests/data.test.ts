@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
 import type { ZnodeFrame } from "../src/engine/types";
 import { activityOf } from "../src/stage/znodes/client-activity";
-import { layoutTree } from "../src/stage/znodes/layout";
+import { layoutTree, riseOf } from "../src/stage/znodes/layout";
 import { parentOf, searchTree, shortName } from "../src/stage/znodes/paths-and-search";
 import { replicasOf } from "../src/stage/znodes/replicas";
 import { treeRows } from "../src/stage/znodes/rows";
@@ -94,6 +94,23 @@ test("draws a lock queue in order, with watches and an expired holder", async ()
   expect(
     scene.arrows.map(({ clients, target }) => `${clients[0]?.name} ${target.label}`).sort(),
   ).toEqual(["c3 lock-0000000001", "c4 lock-0000000002", "c5 app/ready", "c5 config", "c5 locks"]);
+});
+
+test("shows an expired holder's belief without scrolling, in a lesson on a laptop", async () => {
+  const lab = await play(
+    ...connect("c1", "4s"),
+    ...connect("c2"),
+    ...settle('c1: create /report "empty"', "c1: lock /locks", "c2: lock /locks"),
+    "c1: pause",
+    "run for 8s",
+  );
+  const { tree, clients } = new TreeSource(lab);
+  for (let height = 290; height <= 380; height += 10) {
+    const room = { width: 1312, height, headroom: 52 };
+    const scene = sceneOf({ tree, clients }, room);
+    expect(scene.owners[0]?.item.claim?.lost).toBe(true);
+    expect(scene.height - riseOf(scene, room), `${height}`).toBeLessThanOrEqual(height);
+  }
 });
 
 test("writes through a client, reports errors, and compares the replicas", async () => {

@@ -6,8 +6,8 @@
   import type { LabView } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
   import { t } from "../../i18n/t.svelte";
-  import { measure, UNMEASURED } from "../../ui/measure";
-  import { layoutTree } from "./layout";
+  import { measure, rem, UNMEASURED } from "../../ui/measure";
+  import { layoutTree, riseOf } from "./layout";
   import { isAncestor, searchTree } from "./paths-and-search";
   import type { Marks } from "./scene";
   import ServerPicker from "./ServerPicker.svelte";
@@ -27,7 +27,7 @@
   let { lab, onselect, still, versions = false, zxids = true, ...marks }: Props = $props();
 
   /** The padding of the viewport in layout units. `x` and `y` include both sides. */
-  const PADDING = { x: 28, y: 36, top: 14 };
+  const PADDING = { x: 28, y: 28, top: 14 };
   /** Larger trees get a search field. */
   const SEARCH_MIN = 24;
   /** A step that deletes more znodes is a bulk change, whose znodes are not drawn. */
@@ -37,6 +37,9 @@
   const expanded = new SvelteMap<string, boolean>();
   const pageStarts = new SvelteMap<string, number>();
   let size = $state.raw(UNMEASURED);
+  /** The height under the header. The viewport is taller while the tree reaches into the header. */
+  let height = $state(0);
+  let heightWithHeader = $state(0);
   let query = $state("");
 
   const selectedPath = $derived(lab.selection?.kind === "znode" ? lab.selection.path : null);
@@ -49,10 +52,14 @@
   );
   const changed = $derived(new Set([...source.changes.written, ...deleted]));
   const matches = $derived(searchTree(source.tree, query));
+  const room = $derived({
+    width: size.width - PADDING.x,
+    height: height - PADDING.y,
+    headroom: hasSearch ? 0 : heightWithHeader - height,
+  });
   const scene = $derived.by(() => {
     const { tree, clients } = source;
     if (tree.size === 0 || size.width === 0) return null;
-    const room = { width: size.width - PADDING.x, height: size.height - PADDING.y };
     return layoutTree(
       { tree, clients, deleted, reveal: reveal ?? shownPath, expanded, pageStarts, versions },
       room,
@@ -85,13 +92,18 @@
   const boxOf = (path: string | null | undefined) =>
     scene?.nodes.find(({ item }) => item.kind === "znode" && item.path === path)?.box;
 
-  // The subject of the step stays in view: a changed znode, or a client that the caption names.
+  // The subject of the step stays in view: a changed znode with its owner, or a client that the
+  // caption names.
   $effect(() => {
     const [path] = changed;
     const hosts = marks.focus;
+    void height;
     untrack(() => {
+      const owners = scene?.owners ?? [];
       const box =
-        boxOf(path) ?? scene?.owners.findLast(({ client }) => hosts?.has(client.host))?.area;
+        owners.find(({ item }) => item.path === path)?.area ??
+        boxOf(path) ??
+        owners.findLast(({ client }) => hosts?.has(client.host))?.area;
       if (box) scrollTo(box.y, box.height);
     });
   });
@@ -108,7 +120,12 @@
   }
 </script>
 
-<section class="data-view" class:searchable={hasSearch} aria-label={t("data.title")}>
+<section
+  class="data-view"
+  class:searchable={hasSearch}
+  aria-label={t("data.title")}
+  {@attach measure((measured) => (heightWithHeader = measured.height))}
+>
   <header class="flex-row" hidden={!zxids && !hasSearch}>
     {#if hasSearch}
       <form
@@ -131,34 +148,37 @@
     {/if}
     <ServerPicker {source} />
   </header>
-  <!-- The click only clears the selection, which Escape does too. -->
-  <div
-    class="viewport"
-    role="presentation"
-    bind:this={viewport}
-    onclick={({ target }) => {
-      if (target instanceof Element && !target.closest("button")) onselect(null);
-    }}
-    {@attach measure((measured) => (size = measured))}
-  >
-    {#if scene}
-      <TreeScene
-        {scene}
-        {source}
-        selection={still ? null : lab.selection}
-        {changed}
-        {marks}
-        {zxids}
-        running={lab.stepPicture?.running}
-        {onselect}
-        onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
-        onpage={({ parent, start }) => pageStarts.set(parent, start)}
-      />
-    {:else if source.tree.size === 0}
-      <p class="empty muted">
-        {t(source.servers.some(({ paxos }) => paxos) ? "data.paxos" : "data.noServer")}
-      </p>
-    {/if}
+  <div class="room" {@attach measure((measured) => (height = measured.height))}>
+    <!-- The click only clears the selection, which Escape does too. -->
+    <div
+      class="viewport"
+      role="presentation"
+      style:margin-top={rem(scene ? -riseOf(scene, room) : 0)}
+      bind:this={viewport}
+      onclick={({ target }) => {
+        if (target instanceof Element && !target.closest("button")) onselect(null);
+      }}
+      {@attach measure((measured) => (size = measured))}
+    >
+      {#if scene}
+        <TreeScene
+          {scene}
+          {source}
+          selection={still ? null : lab.selection}
+          {changed}
+          {marks}
+          {zxids}
+          running={lab.stepPicture?.running}
+          {onselect}
+          onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
+          onpage={({ parent, start }) => pageStarts.set(parent, start)}
+        />
+      {:else if source.tree.size === 0}
+        <p class="empty muted">
+          {t(source.servers.some(({ paxos }) => paxos) ? "data.paxos" : "data.noServer")}
+        </p>
+      {/if}
+    </div>
   </div>
   {#if scene?.nodes.length === 1}<p class="hint muted">{t("data.empty")}</p>{/if}
 </section>
@@ -180,6 +200,11 @@
     padding: 0.625rem 0.875rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
   }
 
+  /* The viewport can reach under the header. */
+  header > :global(*) {
+    z-index: 1;
+  }
+
   header[hidden] {
     display: none;
   }
@@ -196,11 +221,22 @@
     width: 9rem;
   }
 
+  .room {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+
   .viewport {
     display: flex;
     flex: 1;
     min-height: 0;
-    padding: 0.875rem 0.875rem 1.375rem;
+    padding: 0.875rem;
+    /* The shadow at the bottom edge appears only while there is more to scroll to. */
+    background:
+      linear-gradient(transparent, var(--board) 40%) bottom / 100% 1.5rem no-repeat local,
+      linear-gradient(transparent, var(--shadow2)) bottom / 100% 0.75rem no-repeat;
     overflow: auto;
   }
 

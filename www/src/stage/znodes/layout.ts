@@ -10,11 +10,40 @@ const PAGE_SIZES = [12, 8, 6, 5, 4, 3];
 const VERTICAL_PAGE_SIZE = 12;
 const TIGHT: Gaps = { sibling: 24, level: 22, owner: 40 };
 const WIDE: Gaps = { sibling: 68, level: 62, owner: 110 };
+/** The width at each end of the header that its controls can take. */
+const HEADER_CORNER = 330;
 
-export function layoutTree(
-  options: Omit<OutlineOptions, "pageSize" | "labelLength">,
-  room: { width: number; height: number },
-): Scene {
+type Options = Omit<OutlineOptions, "pageSize" | "labelLength">;
+
+/** `headroom` is the height of a header above the room, whose middle is free for the root. */
+export type Room = { width: number; height: number; headroom?: number };
+
+/** Prefers siblings side by side, unless only the vertical layout shows the whole tree. */
+export function layoutTree(options: Options, room: Room): Scene {
+  const horizontal = fitHorizontal(options, room);
+  if (horizontal && horizontal.height - riseOf(horizontal, room) <= room.height) return horizontal;
+
+  const vertical = fitVertical(options, room);
+  return !horizontal || vertical.height <= room.height ? vertical : horizontal;
+}
+
+/** How far a scene reaches into the header. It is zero unless that makes the scene fit. */
+export function riseOf(scene: Scene, { width, height, headroom = 0 }: Room): number {
+  const excess = scene.height - height;
+  if (scene.vertical || excess <= 0 || excess > headroom) return 0;
+
+  const left = (width - scene.width) / 2;
+  const isClear = [...scene.nodes, ...scene.watchers]
+    .filter(({ box }) => box.y < excess)
+    .every(
+      ({ box }) =>
+        left + box.x >= HEADER_CORNER && left + box.x + box.width <= width - HEADER_CORNER,
+    );
+  return isClear ? excess : 0;
+}
+
+/** Returns null if the room is too narrow. */
+function fitHorizontal(options: Options, room: Room): Scene | null {
   for (const pageSize of room.width < HORIZONTAL_WIDTH_MIN ? [] : PAGE_SIZES) {
     const root = buildOutline({ ...options, pageSize, labelLength: 22 });
     const tight = layoutHorizontal(root, TIGHT);
@@ -32,6 +61,10 @@ export function layoutTree(
     });
     return scene.width <= room.width ? scene : tight;
   }
+  return null;
+}
+
+function fitVertical(options: Options, room: Room): Scene {
   const root = buildOutline({ ...options, pageSize: VERTICAL_PAGE_SIZE, labelLength: 18 });
   const count = Math.max(
     1,
