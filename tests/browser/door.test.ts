@@ -5,6 +5,7 @@ import { expect } from "vitest";
 import { runUntil } from "./clock";
 import { test } from "./fixtures";
 import { SIZES } from "./harness";
+import { clipped } from "./longer";
 
 const says = (page: Page, text: RegExp): Promise<void> =>
   page.getByRole("status").filter({ hasText: text }).waitFor();
@@ -43,6 +44,7 @@ test("a click crashes and restarts, and the keyboard cuts off a server", async (
 test("a finger cuts the network", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, size: SIZES.phone });
   await says(page, /All three servers have pink/);
+  expect(await clipped(page)).toEqual([]);
   const follower = await page.locator("button[data-host=s1]").boundingBox();
   const y = (follower?.y ?? 0) + (follower?.height ?? 0) + 15;
   const session = await page.context().newCDPSession(page);

@@ -2,8 +2,10 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { doorCaption } from "../src/lab/toy/caption";
+import { doorOverlay } from "../src/lab/toy/overlay";
 import { cutOffBy, DOOR_SCRIPT } from "../src/lab/toy/run";
 import { Lab } from "../src/engine/model/lab.svelte";
+import { buildScene } from "../src/stage/ensemble/scene";
 import { loadCore, realPort } from "./support/real";
 import { pictureOf } from "./support/scripted";
 
@@ -19,6 +21,17 @@ async function openingCaptions(): Promise<string[]> {
     captions.push(doorCaption(pictureOf(lab), null));
   return [...new Set(captions)];
 }
+
+test("draws no link to a crashed server", async () => {
+  const lab = new Lab(realPort());
+  await lab.opener.openPlayed(`${DOOR_SCRIPT}\nrun for 2s\ncrash 3\nrun for 5s\n`, Infinity);
+  await lab.player.reach(lab.preparedSteps);
+  lab.player.seekPosition(lab.preparedSteps);
+  const stage = { width: 900, height: 330, corners: [0, 0], present: false, path: null } as const;
+  const scene = buildScene(pictureOf(lab), { ...stage, overlay: doorOverlay("simple") });
+  expect(scene?.links.map(({ name }) => name)).toContain("s1 s2");
+  expect(scene?.links.filter(({ name }) => name.includes("s3"))).toEqual([]);
+});
 
 test("opens at a write, which is safe before all servers have it", async () => {
   expect(await openingCaptions()).toEqual([

@@ -140,6 +140,17 @@
   });
 </script>
 
+<!-- A hint wraps before it reaches the nearer edge of the stage. -->
+{#snippet hint(text: string, { x, y }: Point, stageWidth: number, scale: number)}
+  <p
+    class="hint"
+    style:--room="{2 * Math.min(x, stageWidth - x) * scale}px"
+    style:transform="translate({x * scale}px, {y * scale}px) translate(-50%, -50%)"
+  >
+    {text}
+  </p>
+{/snippet}
+
 <div class="stage" class:working={lab.working}>
   {#if lab.status === "failed" || lab.journal}
     <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
@@ -183,10 +194,10 @@
             <p>{t("door.pick")}</p>
           </div>
           {#if level === "simple" && hints.has("crash")}
-            <p class="hint" style:transform={at(places.crash)}>{t("door.hint.crash")}</p>
+            {@render hint(t("door.hint.crash"), places.crash, layout.width, scale)}
           {/if}
           {#if level === "simple" && hints.has("cut")}
-            <p class="hint" style:transform={at(places.cut)}>{t("door.hint.cut")}</p>
+            {@render hint(t("door.hint.cut"), places.cut, layout.width, scale)}
             <svg class="line cover" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
               <circle cx={places.cutLine[0].x} cy={places.cutLine[0].y} r="4" />
               <path d={linePath(places.cutLine)} />
@@ -240,7 +251,7 @@
 
   .hint {
     width: max-content;
-    max-width: 8.8em;
+    max-width: min(8.8em, var(--room) - 0.5rem);
   }
 
   .swatches > div {

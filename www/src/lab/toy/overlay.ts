@@ -53,8 +53,9 @@ function planOf(area: Size): Plan {
     client: from(-128, 182),
     swatches: from(55, 188),
     crash: from(60, -185),
-    cut: from(-122, 52),
-    cutLine: [from(-115, 12), from(-12, -34)],
+    // On the left, the client's link to S1 would run through the hint.
+    cut: from(110, 18),
+    cutLine: [from(100, -16), from(0, -30)],
   };
 }
 
@@ -123,7 +124,12 @@ function refine(scene: Scene, picture: Picture, level: Level): Scene {
     const { marks } = pawn({ name, ...clientLook(client, true), scale: PAWN_SCALE });
     return { key, host, origin, box, boxes: [box], marks };
   });
-  // The latency of S2's link is part of the set-up, and not something that the visitor did.
+  // The latency of S2's link is part of the set-up, and not something that the visitor did. It gets
+  // no label, and is no reason to draw the link.
+  const links = scene.links.filter(
+    ({ connected, busy, blocked, down }) =>
+      blocked.includes(true) || (!down && (connected || busy.includes(true))),
+  );
   const notes = scene.notes
     .filter(({ selects }) => selects?.kind !== "way")
     .filter(({ host, key }) => level === "protocol" || host === undefined || key === `${host} ring`)
@@ -143,7 +149,7 @@ function refine(scene: Scene, picture: Picture, level: Level): Scene {
     );
     notes.push(noteOf(`copies ${server.sid}`, { piece, box }));
   }
-  return { ...scene, hosts, notes };
+  return { ...scene, hosts, links, notes };
 }
 
 export const doorOverlay = (level: Level): Overlay => ({
