@@ -123,10 +123,11 @@ function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
     .map((track) => ({ d: trackPath(track), stroke: "spot", width: 36 }));
 
   const pin = (key: string, host: Host, forms: Piece[]): void => {
-    const placed = placeBeside(scene, host, forms) ?? placeOver(scene, host, forms.at(-1));
+    // A label over a piece has one small line, so that it hides only the edge.
+    const placed = placeBeside(scene, host, forms) ?? placeOver(scene, host, forms[1] ?? forms[0]);
     if (placed) notes.push(noteOf(`${key} ${host}`, placed));
   };
-  for (const [host, text] of labels) pin("label", host, [callout(text, 15), callout(text, 12)]);
+  for (const [host, text] of labels) pin("label", host, calloutForms(text));
   for (const { sid, up } of parts.has("accepted-epoch") ? picture.servers : []) {
     const text = `acceptedEpoch ${up?.epochs.accepted}`;
     const host = serverHost(sid);
@@ -169,12 +170,25 @@ function placeOver({ layout }: Scene, host: Host, piece: Piece | undefined): Pla
   return { piece, box: { x, y, width, height } };
 }
 
-function callout(text: string, size: number): Piece {
+/** The forms of a lesson's label, largest first. */
+function calloutForms(text: string): Piece[] {
+  const forms = [callout([text], 15), callout([text], 12)];
+  const [split] = [...text.matchAll(/[ ，]/g)]
+    .map(({ index }) => index + 1)
+    .sort((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2));
+  if (split) forms.push(callout([text.slice(0, split).trim(), text.slice(split)], 12));
+  return forms;
+}
+
+function callout(lines: readonly string[], size: number): Piece {
   const style = { size, weight: 700, fill: "text" };
-  const width = Math.ceil(textWidth(text, style) + size * 1.2);
-  const height = size + 10;
+  const width = Math.ceil(Math.max(...lines.map((line) => textWidth(line, style))) + size * 1.2);
+  const pitch = size + 2;
+  const height = lines.length * pitch + 8;
   return sized(width, height, [
     { d: box(0, 0, width, height, 8), fill: "spot", stroke: "text", width: 1.2 },
-    label(text, width / 2, height / 2, style, "middle"),
+    ...lines.map((line, index) =>
+      label(line, width / 2, 4 + (index + 0.5) * pitch, style, "middle"),
+    ),
   ]);
 }
