@@ -30,6 +30,19 @@ function createState(port: Port, RunClass: typeof BranchingRun): LabState {
   return { session, playback, selection, timeline, commands };
 }
 
+/**
+ * Derived values belong to the component that creates them, and must not be read after it has been
+ * destroyed. A lab's pending commands finish later than that, so its state gets a root of its own.
+ */
+function withOwnRoot(create: () => LabState): LabState {
+  let state: LabState | undefined;
+  $effect.root(() => {
+    state = create();
+  });
+  // In Node, Svelte does not run effects.
+  return state ?? create();
+}
+
 export class Lab<Backend extends RunBackend = RunBackend> extends LabView {
   readonly player: Player;
   readonly edits: RunEdits;
@@ -40,7 +53,7 @@ export class Lab<Backend extends RunBackend = RunBackend> extends LabView {
   readonly #state: LabState;
 
   constructor(port: Port = startWorker(), options: LabOptions<Backend> = {}) {
-    const state = createState(port, options.backend?.RunClass ?? BranchingRun);
+    const state = withOwnRoot(() => createState(port, options.backend?.RunClass ?? BranchingRun));
     const backend = options.backend?.create(state) ?? (SIMULATED as Backend);
     super(state, backend, options.hidesFuture ?? false);
     this.#state = state;

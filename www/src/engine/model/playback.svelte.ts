@@ -219,7 +219,7 @@ export class Playback {
   }
 
   play(): void {
-    if (this.#playing || !this.#session.isOpen) return;
+    if (this.#playing || !this.#session.isOpen || this.#session.isDisposed) return;
     if (this.narratePhases(true)) this.linger(true);
     this.#timeAtStart = this.story?.time(this.#cursor) ?? 0;
     this.#stopsAtStart = this.story?.stopCount ?? 0;

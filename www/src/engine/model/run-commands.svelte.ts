@@ -275,8 +275,7 @@ export class RunCommands {
       playback.move(cursor);
       this.editCount += 1;
       this.runCount += 1;
-      // Closing the lab also ends up here, after its derived state has been destroyed.
-      if (!this.#session.isDisposed) playback.linger(true);
+      playback.linger(true);
     }
   }
 
