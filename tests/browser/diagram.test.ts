@@ -81,11 +81,19 @@ test("the diagram fits, traces a message's causes, and compares branches", async
     .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
   expect(overflow).toBe(0);
 
-  // The image begins at the request, which has scrolled out of the window.
-  expect(await exportedTexts(page)).toEqual(
-    expect.arrayContaining(["create", "REQUEST", "fsync", "Reply"]),
-  );
+  // The whole run is in view, but its image begins at the last request.
+  await diagram.getByText("S5 is elected").waitFor();
+  await diagram.locator(".label.decision", { hasText: "1:2" }).waitFor();
+  const texts = await exportedTexts(page);
+  expect(texts).toEqual(expect.arrayContaining(["create /a", "REQUEST", "Reply OK"]));
+  expect(texts).not.toContain("S5 is elected");
 
+  // The pointer names a message with its sender and receiver.
+  await diagram.locator(".arrow.reply .head").last().hover({ force: true });
+  await diagram.locator(".hover-label").getByText("Reply OK S1→C").waitFor();
+
+  const zoomIn = diagram.getByRole("button", { name: "Zoom in" });
+  await zoomIn.click({ clickCount: 3 });
   const label = diagram.locator(".label", { hasText: "COMMIT 1:2" });
   const commit = await label.getAttribute("data-message");
   await label.click();
@@ -93,7 +101,9 @@ test("the diagram fits, traces a message's causes, and compares branches", async
   expect((await state(page)).flights.map(({ id }) => id)).toContain(commit);
   expect(await diagram.locator(".arrow.faint").count()).toBeGreaterThan(0);
   expect(await diagram.locator(".arrow:not(.faint, .selected)").count()).toBeGreaterThan(3);
-  expect(await exportedTexts(page)).toEqual(expect.arrayContaining(["PROPOSAL", "LEADING", "1:2"]));
+  expect(await exportedTexts(page)).toEqual(
+    expect.arrayContaining(["COMMIT 1:2", "LEADING", "1:2"]),
+  );
 
   // The table offers the same by keyboard.
   await diagram.getByRole("button", { name: "Table" }).click();
@@ -110,7 +120,7 @@ test("the diagram fits, traces a message's causes, and compares branches", async
   expect(await diagram.locator(".causal-path").count()).toBe(1);
   await diagram.getByRole("button", { name: "Search and filter" }).click();
 
-  // Dragging to the right goes back in time.
+  // Zoomed in, dragging to the right goes back in time.
   const { position } = await state(page);
   await diagram.locator(".axis").hover({ position: { x: 100, y: 10 } });
   await page.mouse.down();

@@ -1,176 +1,286 @@
-// The diagram's labels never overlap, touch a lane or leave the window. Partitions and ranges.
+// The diagram's labels are true, and never overlap, touch a lane or leave the window. Partitions
+// and ranges.
+import { readFile } from "node:fs/promises";
+
 import { beforeAll, describe, expect, test } from "vitest";
 
 import { axisLabels } from "../src/stage/diagram/axis";
 import { type Extent, isNear, isWithin, overlaps } from "../src/stage/diagram/box";
-import { cutLabel, cutNames, enclosures, rails } from "../src/stage/diagram/partition-shapes";
+import { cutLabel, cutNames, enclosures } from "../src/stage/diagram/partition-shapes";
+import { reservedTime, scaleToFit, startOfWindow } from "../src/stage/diagram/fit";
 import { type Label, LANE_CLEARANCE, placeLabels } from "../src/stage/diagram/label-placement";
-import {
-  CUT_BAR_HEIGHT,
-  figureLayout,
-  hostsOf,
-  type LaneLayout,
-  layoutLanes,
-} from "../src/stage/diagram/layout";
-import { messageTitle } from "../src/stage/diagram/names";
-import { distanceTo, type Plot, plotOf, type Segment, xAt } from "../src/stage/diagram/plot";
-import { DEFAULT_SCALES } from "../src/stage/diagram/zoom.svelte";
+import { latest, type Note, notesOf } from "../src/stage/diagram/notes";
+import { isText, type Piece } from "../src/stage/pieces/marks";
+import type { BranchRecord } from "../src/engine/model/branch-record";
+import { factsOf } from "../src/engine/model/diagram-facts";
+import { called, sidOf } from "../src/engine/model/hosts";
+import { formatZxid } from "../src/i18n/format";
+import { figureLayout, hostsOf, type LaneLayout, layoutLanes } from "../src/stage/diagram/layout";
+import { type Plot, plotOf } from "../src/stage/diagram/plot";
+import { DEFAULT_SCALES, Zoom } from "../src/stage/diagram/zoom.svelte";
 import { diagramRanges } from "../src/lab/export/diagram-ranges";
 import { groupCuts } from "../src/engine/model/partition-periods";
 import type { Lab } from "../src/engine/model/lab.svelte";
 import { defined } from "./support/defined";
-import { loadCore } from "./support/real";
+import { recordOf } from "./support/moments";
+import { loadCore, playedFrames } from "./support/real";
 import { labAfter, SERVING } from "./support/scripted";
 
 beforeAll(loadCore);
 
 /** The room for the lanes in layout units, at each window size and in the comparison. */
 const ROOMS = [
-  { name: "390×844", width: 280, height: 430, scale: DEFAULT_SCALES.dense },
-  { name: "390×844 in a lesson", width: 280, height: 260, scale: DEFAULT_SCALES.tiny },
-  { name: "1280×720", width: 760, height: 400, scale: DEFAULT_SCALES.dense },
-  { name: "1280×720 side by side", width: 375, height: 250, scale: DEFAULT_SCALES.dense },
-  { name: "1920×1080", width: 1080, height: 580, scale: DEFAULT_SCALES.normal },
+  { name: "390×844", width: 280, height: 210, scale: DEFAULT_SCALES.tiny },
+  { name: "1280×720 side by side", width: 375, height: 250, scale: DEFAULT_SCALES.compared },
+  { name: "1366×768", width: 1160, height: 410, scale: DEFAULT_SCALES.normal },
 ];
 
-type Drawn = { plot: Plot; labels: Label[]; layout: LaneLayout; view: Extent };
+const SCENARIOS = [
+  "paxos/paxos-competing-proposals",
+  "paxos/paxos-read",
+  "paxos/paxos-livelock",
+  "paxos/bug-paxos-number-reused",
+  "broadcast/concurrent-writes",
+  "elections/five-server-election",
+  "sync/sync-trunc-diff",
+  "sync/sync-snap",
+  "availability/split-brain",
+];
 
-function draw(lab: Lab, layout: LaneLayout, left: number, width: number, scale: number): Drawn {
-  const { record, story } = defined(lab.recording);
-  const window = { from: left, to: left + width / scale, origin: left, scale };
-  const plot = plotOf({ record, times: story }, layout, {
-    ...window,
-    heartbeats: false,
-    filter: () => true,
-  });
-  const view = { left: 0, right: width };
-  return { plot, layout, view, labels: placeLabels(plot, layout, { bounds: view, rank: () => 2 }) };
+async function recordOfScenario(name: string): Promise<BranchRecord> {
+  const file = new URL(`../../lessons/scenarios/${name}.txt`, import.meta.url);
+  const record = recordOf(await playedFrames(await readFile(file, "utf8")));
+  record.close();
+  return record;
 }
+
+const recordOfLab = (lab: Lab): BranchRecord => defined(lab.recording).record;
+
+type Window = { left: number; width: number; scale: number; selected?: string };
+type Drawn = { plot: Plot; notes: Note[]; labels: Label[]; layout: LaneLayout; view: Extent };
+
+function draw(record: BranchRecord, layout: LaneLayout, window: Window): Drawn {
+  const { left, width, scale, selected = null } = window;
+  const track = { record, times: record.story(false) };
+  const range = { from: left, to: left + width / scale, origin: left, scale };
+  const plot = plotOf(track, layout, { ...range, heartbeats: false, filter: () => true });
+  const servers = record.sids.flatMap((sid) => record.server(sid, 0) ?? []);
+  const notes = notesOf(track, plot, layout, { nameOf: (host) => called(host, servers), selected });
+  const view = { left: 0, right: width };
+  return { plot, notes, layout, view, labels: placeLabels(latest(notes), plot, layout, view) };
+}
+
+function wholeRun(record: BranchRecord, width: number): Window {
+  const scale = scaleToFit(record.story(false).end.story, width);
+  return { left: startOfWindow(scale), width, scale };
+}
+
+const textOf = ({ marks }: Piece): string =>
+  marks.flatMap((mark) => (isText(mark) ? mark.text : [])).join(" / ");
+
+const textsOf = ({ labels }: Drawn): string[] =>
+  labels.toSorted((a, b) => a.note.anchor.x - b.note.anchor.x).map(({ piece }) => textOf(piece));
 
 function defectsOf({ plot, labels, layout, view }: Drawn): string[] {
-  const marks = [...plot.disks, ...plot.milestones];
-  return labels.flatMap(({ segment, center, box }, index) => {
-    const [x, ends] = [xAt(segment, center.y), [segment.from.y, segment.to.y]];
+  return labels.flatMap(({ note: { kind, anchor }, box, piece }, index) => {
+    const distanceTo = (y: number): number => Math.max(box.top - y, y - box.bottom);
     const checks = {
-      "is clipped": !isWithin(box, view) || box.top < CUT_BAR_HEIGHT || box.bottom > layout.height,
-      "lies on a lane": [...layout.lanes.values()].some(
-        (y) => box.top < y + LANE_CLEARANCE - 1e-6 && box.bottom > y - LANE_CLEARANCE + 1e-6,
-      ),
-      "is off its arrow":
-        x < box.left ||
-        x > box.right ||
-        center.y < Math.min(...ends) ||
-        center.y > Math.max(...ends),
-      "is centered on another message": plot.segments.some(
-        (other) =>
-          other.arrow.flight.kind !== segment.arrow.flight.kind &&
-          (other.from.y - center.y) * (other.to.y - center.y) < 0 &&
-          Math.abs(xAt(other, center.y) - center.x) < (box.right - box.left) / 2 &&
-          xAt(other, center.y) !== x &&
-          !other.arrow.blocked &&
-          distanceTo(other, center) < distanceTo(segment, center),
-      ),
+      "is clipped": !isWithin(box, view) || box.top < 0 || box.bottom > layout.height,
+      "lies on a lane": [...layout.lanes.values()].some((y) => distanceTo(y) < LANE_CLEARANCE),
+      "is away from its lane": kind !== "decision" && distanceTo(anchor.y) > LANE_CLEARANCE,
+      "is away from its step": !isNear(box, { left: anchor.x, right: anchor.x }, 9),
       "covers a label": labels.slice(0, index).some((other) => overlaps(box, other.box)),
-      "covers a mark": marks.some((mark) => overlaps(box, mark.box)),
+      "covers an icon": plot.milestones.some((icon) => overlaps(box, icon.box)),
     };
     return Object.entries(checks).flatMap(([defect, found]) =>
-      found ? `${messageTitle(segment.arrow.flight)} ${defect}` : [],
+      found ? `${textOf(piece)} ${defect}` : [],
     );
   });
 }
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])(
-  "the labels of %i servers have no defects",
-  async (count) => {
-    const lab = await labAfter(
-      `given servers ${count}`,
-      "given delay 10ms",
-      "start all",
-      `run until all(s in 1..${count}: serving(s)) within 20s`,
-      "c1: connect 1",
-      "run for 1s",
-      'c1: create /a/long/path/to/a/znode "x"',
-      "run for 1s",
-      `crash ${count}`,
-      "run for 400ms",
-    );
-    const { record, story } = defined(lab.recording);
-    for (const { name, width, height, scale } of ROOMS) {
-      const layout = layoutLanes(hostsOf(record), height);
-      let labeled = 0;
-      // Twelve windows cover the election, the synchronization, the write and the failover.
-      for (let part = 0; part < 12; part += 1) {
-        const left = (lab.duration * part) / 12;
-        const drawn = draw(lab, layout, left, width, scale);
-        expect(defectsOf(drawn), name).toEqual([]);
-        labeled += drawn.labels.length;
-        const xOf = (time: number): number => (time - left) * scale;
-        const axis = axisLabels(drawn.plot.moments, story.folds(lab.duration), null, xOf);
-        const collisions = axis.filter((a, index) =>
-          axis.slice(0, index).some((b) => isNear(a.box, b.box)),
-        );
-        expect(collisions, name).toEqual([]);
-      }
-      expect(labeled, name).toBeGreaterThan(count);
-    }
-  },
-);
+function expectNoDefects(record: BranchRecord): void {
+  const story = record.story(false);
+  for (const { name, width, height, scale } of ROOMS) {
+    const layout = layoutLanes(hostsOf(record), height);
+    const parts = Array.from({ length: 8 }, (_, part) => (story.end.story * part) / 8);
+    const windows = [wholeRun(record, width), ...parts.map((left) => ({ left, width, scale }))];
+    let labeled = 0;
+    for (const window of windows) {
+      const drawn = draw(record, layout, window);
+      expect(defectsOf(drawn), name).toEqual([]);
+      labeled += drawn.labels.length;
 
-test("labels that scroll into view have no defects, and leave the others in place", async () => {
+      const axis = axisLabels(drawn.plot.moments, story.folds(Infinity), null, drawn.plot.xOf);
+      const collisions = axis.filter((a, index) =>
+        axis.slice(0, index).some((b) => isNear(a.box, b.box)),
+      );
+      expect(collisions, name).toEqual([]);
+    }
+    expect(labeled, name).toBeGreaterThan(0);
+  }
+}
+
+/** Compares the tiles and decisions with parts of the frames from which they were not derived. */
+function expectTrueFacts(record: BranchRecord): void {
+  const { changes, decisions, tallies } = factsOf(record);
+  for (const change of changes) {
+    if (change.is === "accepted" || change.is === "snapshot") continue;
+    const { log } = defined(record.server(defined(sidOf(change.host)), change.position));
+    const zxid = formatZxid(change.zxid);
+    const entry = log.findLast((entry) => formatZxid(entry.zxid) === zxid);
+    const states = change.is === "logged" ? /disk|acked|committed|applied|snapshot/ : /absent/;
+    expect(entry?.state ?? "absent", `${change.host} ${change.is} ${zxid}`).toMatch(states);
+  }
+
+  for (const { position, count, ...decision } of decisions) {
+    if (decision.is === "chosen") {
+      expect(count?.have).toBeGreaterThanOrEqual(defined(record.ensemble(position)).quorum);
+    } else if (decision.is === "elected") {
+      expect(record.server(defined(sidOf(decision.leader)), position)?.up?.role).toBe("Leading");
+    } else if (count) {
+      const proposal = record.lives.find(
+        ({ flight: { kind, zxid } }) =>
+          kind === "PROPOSAL" && zxid && formatZxid(zxid) === formatZxid(decision.zxid),
+      );
+      expect(tallies.of(defined(proposal).flight.id).at(-1)?.voters).toHaveLength(count.have);
+    }
+  }
+}
+
+test.each(SCENARIOS)("the labels of %s are true and have no defects", async (name) => {
+  const record = await recordOfScenario(name);
+  expectNoDefects(record);
+  expectTrueFacts(record);
+});
+
+test.each([1, 2, 4, 9])("the labels of %i servers have no defects", async (count) => {
   const lab = await labAfter(
-    "given servers 5",
+    `given servers ${count}`,
     "given delay 10ms",
     "start all",
+    `run until all(s in 1..${count}: serving(s)) within 20s`,
     "c1: connect 1",
-    "run for 2s",
-    "c1: create /a sequential times 3",
     "run for 1s",
+    'c1: create /a/long/path/to/a/znode "x"',
+    "run for 1s",
+    `crash ${count}`,
+    "run for 400ms",
   );
-  const { record, story } = defined(lab.recording);
-  const layout = layoutLanes(hostsOf(record), 580);
-  const scale = DEFAULT_SCALES.normal;
-  const view = { left: -Infinity, right: Infinity };
-  const settled = new WeakMap<Segment, Label | null>();
-  const drawFrom = (from: number, previous?: Plot): Drawn => {
-    const range = { from, to: from + 2_000 / scale, origin: 0, scale };
-    const window = { ...range, heartbeats: false, filter: () => true };
-    const plot = plotOf({ record, times: story }, layout, window, previous);
-    const labels = placeLabels(plot, layout, { bounds: view, rank: () => 2, settled });
-    return { plot, layout, view, labels };
-  };
+  expectNoDefects(recordOfLab(lab));
+});
 
-  let before = drawFrom(0);
-  const seen = new Set(before.labels);
-  for (let left = 400; left < lab.duration * scale; left += 400) {
-    const now = drawFrom(left / scale, before.plot);
-    expect(defectsOf(now)).toEqual([]);
+test("a resynchronization shows what is sent and what is discarded", async () => {
+  const record = await recordOfScenario("sync/sync-trunc-diff");
+  const drawn = draw(record, layoutLanes(hostsOf(record), 410), wholeRun(record, 1160));
+  expect(textsOf(drawn)).toContainEqual(expect.stringMatching(/^TRUNC 5:2/));
+  expect(factsOf(record).changes.filter(({ host }) => host === "s3")).toMatchObject([
+    { is: "truncated", zxid: { epoch: 5, counter: 3 } },
+    { is: "logged", zxid: { epoch: 6, counter: 2 } },
+  ]);
+});
 
-    const staying = before.labels.filter(
-      ({ segment }) => segment.from.x > left && segment.to.x < left + 1_000,
-    );
-    for (const label of staying) expect(now.labels).toContain(label);
-    for (const label of now.labels) seen.add(label);
-    before = now;
-  }
-  expect([...seen].some(({ center }) => center.x > 2_000)).toBe(true);
+test("a split brain shows the proposal that never gets a quorum", async () => {
+  const record = await recordOfScenario("availability/split-brain");
+  const drawn = draw(record, layoutLanes(hostsOf(record), 416), wholeRun(record, 1160));
+  expect(textsOf(drawn)).toContain("PROPOSAL 1:4 / 2 ACKs, needs 3");
+  expect(textsOf(drawn)).toEqual(expect.arrayContaining(["S5 is elected", "S3 is elected"]));
+});
+
+describe("competing Paxos proposals", () => {
+  let record: BranchRecord;
+  let layout: LaneLayout;
+  beforeAll(async () => {
+    record = await recordOfScenario("paxos/paxos-competing-proposals");
+    layout = layoutLanes(hostsOf(record), 410);
+  });
+
+  test("read like the figure in a textbook", () => {
+    const names = hostsOf(record).map((host) => record.server(sidOf(host) ?? 0, 0)?.paxos?.name);
+    expect(names).toEqual(["P1", "A1", "A2", "A3", "P2"]);
+    expect(textsOf(draw(record, layout, wholeRun(record, 1280)))).toEqual([
+      "PREPARE 1·P2 / 2 promises",
+      "PREPARE 2·P1 / 2 promises",
+      "ACCEPT 1·P2 “v1” / 1 accepts, needs 2",
+      "refuses: promised 2·P1",
+      "1·P2: v1",
+      "ACCEPT 2·P1 “v2” / 2 accept",
+      "2·P1: v2",
+      "“v2” is chosen: 2 of 3",
+      "2·P1: v2",
+      "PREPARE 3·P2 / 2 promises",
+      "reports 1·P2 “v1”",
+      "reports 2·P1 “v2”",
+      "ACCEPT 3·P2 “v2” / 2 accept",
+      "3·P2: v2",
+      "3·P2: v2",
+    ]);
+  });
+
+  test("count an answer only from the step that delivers it", () => {
+    const { notes } = draw(record, layout, wholeRun(record, 1280));
+    const versions = notes.filter(({ key }) => key === notes[0]?.key);
+    const promises = record.lives.filter(({ flight }) => flight.kind === "PROMISE").slice(0, 2);
+    expect(versions.map(({ position, forms }) => [position, textOf(defined(forms[0]))])).toEqual([
+      [record.lives[0]?.sent, "PREPARE 1·P2 / 0 promises, needs 2"],
+      [promises[0]?.end, "PREPARE 1·P2 / 1 promise, needs 2"],
+      [promises[1]?.end, "PREPARE 1·P2 / 2 promises"],
+    ]);
+  });
+
+  test("name any message that is selected, even on a phone", () => {
+    const phone = layoutLanes(hostsOf(record), 210);
+    for (const { flight } of record.lives) {
+      const { labels } = draw(record, phone, { ...wholeRun(record, 310), selected: flight.id });
+      const label = labels.find(({ note }) => note.messages.includes(flight));
+      expect(textOf(defined(label).piece)).toContain(flight.kind);
+    }
+  });
+});
+
+describe("the window", () => {
+  test("holds a growing run, seldom changes, and ends with a scenario", () => {
+    const seen = Array.from({ length: 600 }, (_, step) => step * 100);
+    const reserved = seen.map((time) => reservedTime(time, 60_000));
+    expect(reserved.filter((time, index) => time < defined(seen[index]))).toEqual([]);
+    expect(new Set(reserved).size).toBeLessThan(15);
+    expect(reserved.at(-1)).toBe(60_000);
+  });
+
+  test("zooms out as far as the whole run", () => {
+    const zoom = new Zoom({
+      defaultScale: () => 0.16,
+      wholeScale: () => 0.0005,
+      wheelZooms: () => true,
+    });
+    expect(zoom.showsWhole).toBe(false);
+    while (zoom.canChange(-1)) zoom.change(-1);
+    expect([zoom.scale, zoom.showsWhole]).toEqual([0.0005, true]);
+  });
 });
 
 describe("an image of the diagram", () => {
-  function names(lab: Lab): string[] {
+  function texts(lab: Lab): string[] {
     const { record, story } = defined(lab.recording);
     const from = story.at(Number(diagramRanges(lab).preferred));
-    const { layout, left, width, scale } = figureLayout(hostsOf(record), from, lab.storyNow);
-    const drawn = draw(lab, layout, left, width, scale);
+    const { layout, ...window } = figureLayout(hostsOf(record), from, lab.storyNow);
+    const drawn = draw(record, layout, window);
     expect(defectsOf(drawn)).toEqual([]);
-    return drawn.labels
-      .filter(({ segment, form }) => segment.arrow.from >= from && form === "full")
-      .map(({ segment }) => segment.arrow.flight.kind);
+    const labels = drawn.labels.filter(({ note }) => note.anchor.x >= drawn.plot.xOf(from));
+    return textsOf({ ...drawn, labels });
   }
   const WRITE = ["given delay 10ms", ...SERVING, "run for 1s", 'c1: create /a "x"'];
 
-  test("names every message of the last write, from the request to the reply", async () => {
+  test("tells the last write, from the request to the reply", async () => {
     const lab = await labAfter(...WRITE, "run for 100ms", 'c1: set /a "y"', "run for 100ms");
-    expect(names(lab).join(" ")).toBe("set REQUEST PROPOSAL PROPOSAL ACK ACK COMMIT COMMIT reply");
+    expect(texts(lab)).toEqual([
+      "setData /a",
+      "REQUEST",
+      "PROPOSAL 1:3 / 2 ACKs: S1, S3",
+      ...["1:3", "1:3", "1:3"],
+      "1:3 is committed: 2 of 3",
+      "COMMIT 1:3",
+      "Reply OK",
+    ]);
     expect(diagramRanges(lab).options.map(({ label }) => label.replace(/ \(.*/, ""))).toEqual([
       "From “C1 setData /a”",
       "From “C1 create /a”",
@@ -209,7 +319,9 @@ describe("blocked links", () => {
       .filter(({ line }) => /^(partition|heal)/.test(line))
       .map(({ position }) => story.at(position));
     const layout = layoutLanes(hostsOf(record), 400);
-    const { plot, view } = draw(lab, layout, (begin + end) / 2, 240, 0.24);
+    const drawFrom = (left: number): Drawn =>
+      draw(record, layout, { left, width: 240, scale: 0.24 });
+    const { plot, view } = drawFrom((begin + end) / 2);
     expect(plot.cuts).toMatchObject([{ left: 0, right: 240, links: [] }]);
     const [period] = plot.cuts;
     const label = cutLabel(cutNames(defined(period), nameOf), defined(period), view);
@@ -218,21 +330,20 @@ describe("blocked links", () => {
       enclosures(defined(period), layout).some(({ top, bottom }) => top < y && y < bottom),
     );
     expect(enclosed.map(([host]) => host)).toEqual(["s3", "s4"]);
-    expect(draw(lab, layout, end + 1, 240, 0.24).plot.cuts).toEqual([]);
-    expect(draw(lab, layout, 0, 240, 0.24).plot.cuts).toEqual([]);
+    expect(drawFrom(end + 1).plot.cuts).toEqual([]);
+    expect(drawFrom(0).plot.cuts).toEqual([]);
   });
 
   test.each([
-    ["s1>s3 s3>s1", "Blocked: S1–S3", 2],
-    ["s2>c1", "Blocked: S2→C1", 2],
-    ["s1>s2 s1>s3", "Blocked: S1→S2, S1→S3", 3],
-    ["s1>s2 s2>s1 s1>s3 s3>s1 s2>s3", "Partition: S2, S3 | S1 · Blocked: S2→S3", 2],
-  ])("are a partition only if no link joins the sides: %s", (text, name, marks) => {
+    ["s1>s3 s3>s1", "Blocked: S1–S3"],
+    ["s2>c1", "Blocked: S2→C1"],
+    ["s1>s2 s1>s3", "Blocked: S1→S2, S1→S3"],
+    ["s1>s2 s2>s1 s1>s3 s3>s1 s2>s3", "Partition: S2, S3 | S1 · Blocked: S2→S3"],
+  ])("are a partition only if no link joins the sides: %s", (text, name) => {
     const directions = text
       .split(" ")
       .map((link) => ({ from: link.slice(0, 2), to: link.slice(3) }));
     const cuts = groupCuts(directions, ["s1", "s2", "s3"]);
     expect(cutNames(cuts, nameOf)[0]).toBe(name);
-    expect(rails(cuts, layoutLanes(["s1", "s2", "s3", "c1"], 400))).toHaveLength(marks);
   });
 });

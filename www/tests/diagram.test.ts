@@ -4,7 +4,7 @@ import { hostName } from "../src/engine/model/hosts";
 import { AXIS_HEIGHT, layoutLanes } from "../src/stage/diagram/layout";
 import { rowOf } from "../src/stage/diagram/event-rows";
 import { EventSearch } from "../src/stage/diagram/event-search.svelte";
-import { densityOf, signsOf } from "../src/engine/model/diagram-density";
+import { densityOf } from "../src/engine/model/diagram-density";
 import { eventsOf } from "../src/engine/model/diagram-events";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
@@ -74,7 +74,7 @@ test("searches the visible text and hex zxids, and filters by host and category"
   expect(search.hasLane("s1")).toBe(true);
 });
 
-test("the overview counts every message once and keeps the most severe milestone", () => {
+test("the overview counts every message once", () => {
   const { record, story } = course();
   const step = lab.duration / 10;
   const counts = densityOf(record, story, { from: 0, step, count: 11 }, ({ quiet }) => !quiet);
@@ -85,10 +85,6 @@ test("the overview counts every message once and keeps the most severe milestone
     );
     expect(counts.get(host)?.reduce((sum, count) => sum + count, 0)).toBe(sent.length);
   }
-  const milestones = (spacing: number): string[] =>
-    signsOf(record, story, 0, lab.duration, spacing).map(({ mark, host }) => `${mark} ${host}`);
-  expect(milestones(1)).toEqual(["elected s3", "committed s3"]);
-  expect(milestones(1e9)).toEqual(["elected s3"]);
 });
 
 test("names a client as its script does", () => {

@@ -28,8 +28,8 @@ export function densityOf(
   return sent;
 }
 
-/** The markers that remain visible when zoomed out, most important first. */
-const SIGNS: readonly TimelineMark[] = ["broken", "halted", "elected", "crashed", "committed"];
+/** The markers that the lanes show as icons, most important first. */
+const SIGNS: readonly TimelineMark[] = ["broken", "halted", "crashed"];
 export type Sign = { mark: TimelineMark; host: Host; position: number; story: number };
 
 /** The markers in a range of story time. Each host keeps the most important one per `apart` ms. */

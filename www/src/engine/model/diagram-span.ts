@@ -14,6 +14,8 @@ export type Arrow = {
   flight: MessageFrame;
   /** The position of the step that sent it. */
   sent: number;
+  /** The position of the step that delivered or lost it, if that is recorded. */
+  end: number | null;
   from: number;
   to: number;
   lost: boolean;
@@ -23,6 +25,8 @@ export type Arrow = {
   blocked: boolean;
 };
 export type Span = {
+  /** The first and the last step of the range. */
+  positions: [number, number];
   lines: Line[];
   arrows: Arrow[];
   /** The periods in which links are blocked. */
@@ -72,6 +76,7 @@ export function spanOf(
     ? []
     : inFlightBetween(record, first, last).filter(({ flight }) => heartbeats || !flight.quiet);
   return {
+    positions: [first, last],
     lines: [...servers, ...clients],
     arrows: seen.map((life) => arrowOf(life, story)),
     cuts: cutPeriods(record, first, last)
@@ -141,5 +146,5 @@ function arrowOf({ flight, sent, end, lost, holds, cuts, expected }: Life, story
   const from = story.at(sent);
   const to =
     end !== null && end <= story.end.position ? story.at(end) : from + (expected ?? EXPECTED_MS);
-  return { flight, sent, from, to, lost, held: holds.length > 0, blocked: cuts.length > 0 };
+  return { flight, sent, end, from, to, lost, held: holds.length > 0, blocked: cuts.length > 0 };
 }

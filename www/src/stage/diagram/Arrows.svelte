@@ -5,7 +5,6 @@
   import { fix } from "../pieces/marks";
   import { familyInk } from "../pieces/message-token";
   import type { Point } from "./box";
-  import { messageTitle } from "./names";
   import { pendingTip, type Segment } from "./plot";
 
   type Props = {
@@ -14,16 +13,35 @@
     /** The end of what the user has seen. Later deliveries and losses are not revealed. */
     seen: number;
     selected: MessageId | null;
+    hovered: MessageId | null;
+    /** True if the arrows are so close that they need thinner lines. */
+    dense: boolean;
     isFaint: (message: MessageFrame) => boolean;
   };
-  let { segments, seen, selected, isFaint }: Props = $props();
+  let { segments, seen, selected, hovered, dense, isFaint }: Props = $props();
+
+  /** How far a message from a host to itself rises above the lane. */
+  const LOOP_HEIGHT = 24;
+
+  /** The point from which a line runs straight into its tip. */
+  const approach = (from: Point, tip: Point): Point =>
+    from.y === tip.y ? { x: (from.x + tip.x) / 2, y: from.y - LOOP_HEIGHT } : from;
+
+  function line(from: Point, tip: Point): string {
+    const { x, y } = approach(from, tip);
+    return `M${from.x} ${from.y}${y === from.y ? "L" : `Q${x} ${y} `}${tip.x} ${tip.y}`;
+  }
 
   /** The path of an arrowhead. A transform per arrow would make every frame slower to paint. */
-  function head(from: Point, tip: Point): string {
-    const angle = Math.atan2(tip.y - from.y, tip.x - from.x);
+  function head(from: Point, tip: Point, isReply: boolean): string {
+    const length = (isReply ? 8 : 12) * (dense ? 0.7 : 1);
+    const { x, y } = approach(from, tip);
+    const angle = Math.atan2(tip.y - y, tip.x - x);
     const corner = (turn: number): string =>
-      `${fix(tip.x - 12 * Math.cos(angle + turn))} ${fix(tip.y - 12 * Math.sin(angle + turn))}`;
-    return `M${tip.x} ${tip.y}L${corner(0.43)}L${corner(-0.43)}Z`;
+      [tip.x - length * Math.cos(angle + turn), tip.y - length * Math.sin(angle + turn)]
+        .map(fix)
+        .join(" ");
+    return `M${tip.x} ${tip.y}L${corner(0.4)}L${corner(-0.4)}Z`;
   }
 </script>
 
@@ -37,24 +55,26 @@
   {#if isSent}
     <g
       class="arrow"
+      class:reply={flight.reply}
+      class:dense
+      class:hovered={flight.id === hovered}
       class:faint={isFaint(flight)}
-      class:blocked={arrow.blocked && arrow.from < seen}
+      class:blocked={arrow.blocked && arrow.from < seen && !isLost}
       class:selected={flight.id === selected}
       data-message={flight.id}
       style:color="var(--m-{familyInk(familyOf(flight))})"
     >
-      <title>{messageTitle(flight)}</title>
-      <path class="target" d="M{from.x} {from.y}L{tip.x} {tip.y}" data-export="skip" />
+      <path class="target" d={line(from, tip)} data-export="skip" />
       <path
         class="line"
-        d="M{from.x} {from.y}L{tip.x} {tip.y}"
+        d={line(from, tip)}
         stroke-dasharray={held || isPending ? "2 5" : isLost ? "6 4" : undefined}
       />
-      <circle cx={from.x} cy={from.y} r="4.5" />
+      <circle cx={from.x} cy={from.y} r={flight.reply || dense ? 2.5 : 3.5} />
       {#if !isPending}
         <path
           class={isLost ? "cross" : "head"}
-          d={isLost ? `M${tip.x - 4} ${tip.y - 4}l8 8m-8 0l8 -8` : head(from, tip)}
+          d={isLost ? `M${tip.x - 4} ${tip.y - 4}l8 8m-8 0l8 -8` : head(from, tip, flight.reply)}
         />
       {/if}
     </g>
@@ -71,6 +91,7 @@
   }
 
   .target {
+    fill: none;
     stroke: transparent;
     stroke-width: 12;
   }
@@ -82,27 +103,33 @@
     stroke-width: 2;
   }
 
-  .blocked:not(.selected) .line {
-    stroke-width: 1;
-    stroke-opacity: 0.5;
+  .dense .line {
+    stroke-width: 1.3;
   }
 
-  .selected .line {
-    stroke-width: 4;
+  .reply .line,
+  .blocked .line {
+    stroke-width: 1;
+  }
+
+  .blocked:not(.selected, .hovered) .line {
+    stroke-opacity: 0.4;
+  }
+
+  .dense.reply .line {
+    stroke-width: 0.7;
+  }
+
+  .arrow:is(.selected, .hovered) .line {
+    stroke-width: 3.5;
   }
 
   .cross {
     stroke: var(--m-lost);
-    stroke-width: 3;
   }
 
   .head,
   circle {
     fill: currentcolor;
-  }
-
-  circle {
-    stroke: var(--board);
-    stroke-width: 1.5;
   }
 </style>

@@ -1,9 +1,10 @@
-<!-- The current branch. The cursor stays in place, and the lanes scroll past it. -->
+<!-- The current branch. If it does not fit, the lanes scroll past the cursor. -->
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
   import type { Arrow } from "../../engine/model/diagram-span";
   import type { Size } from "../../ui/measure";
+  import { startOfWindow } from "./fit";
   import LaneHeads from "./LaneHeads.svelte";
   import Lanes from "./Lanes.svelte";
   import { hostsOf, layoutLanes, NARROW_WIDTH } from "./layout";
@@ -45,6 +46,8 @@
   const layout = $derived(layoutLanes(hosts, room.height));
   const position = $derived(lab.cursor.position);
   const cursorOffset = $derived(Math.round(width * cursorShare) / zoom.scale);
+  const start = $derived(startOfWindow(zoom.scale));
+  const left = $derived(zoom.showsWhole ? start : Math.max(start, lab.storyNow - cursorOffset));
   /** The messages sent by a violating step are drawn to their end, because they are the evidence. */
   const seen = $derived.by(() => {
     if (!track || !lab.frameAt(position)?.broken.length) return lab.duration;
@@ -91,18 +94,19 @@
       {track}
       {layout}
       scale={zoom.scale}
-      left={lab.storyNow - cursorOffset}
+      {left}
       bind:width
       {seen}
       seenPosition={lab.lanes.find(({ current }) => current)?.seen ?? 0}
       now={lab.storyNow}
-      still={!lab.playing && !isScrubbing}
+      still={zoom.showsWhole || (!lab.playing && !isScrubbing)}
+      fixed={zoom.showsWhole}
       selected={messages.first?.flight.id ?? null}
       {highlighted}
       filter={(message) => search.shows(message)}
       order={messages.order}
       folds={lab.folds}
-      onpan={(left) => seek(left + cursorOffset)}
+      onseek={seek}
       onzoom={(event) => zoom.handleWheel(event)}
       onpick={pick}
     />

@@ -3,6 +3,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import type { Life } from "../../engine/model/branch-record";
+  import { viewport } from "../../ui/breakpoints.svelte";
   import Legend from "./Legend.svelte";
   import type { MessageSelection } from "./message-selection.svelte";
   import { describeMessage } from "./names";
@@ -14,7 +15,12 @@
   const via = $derived(order?.chain.filter((life) => life !== first && life !== second) ?? []);
 </script>
 
-<div class="causality" class:idle={!first} data-export={first ? undefined : "skip"}>
+<div
+  class="causality"
+  class:idle={!first}
+  class:phone={viewport.phone}
+  data-export={first ? undefined : "skip"}
+>
   <p role="status">
     {#if first && second && order}
       <b>{t(`diagram.order.${order.order}`, { first: name(first), second: name(second) })}</b>
@@ -24,7 +30,7 @@
     {:else if first}
       <b>{name(first)}</b>
       {#if messages.causeCount !== null}{t("diagram.causes", { count: messages.causeCount })}{/if}
-    {:else}
+    {:else if !viewport.phone}
       {t("diagram.hint")}
     {/if}
   </p>
@@ -42,7 +48,7 @@
       {t("diagram.order.begin")}
     </button>
   {:else}
-    <Legend />
+    <Legend {lab} />
   {/if}
 </div>
 
@@ -57,6 +63,10 @@
     background: var(--surface);
     font-size: 0.8125rem;
     line-height: 1.3;
+  }
+
+  .idle.phone {
+    min-height: 0;
   }
 
   .idle {

@@ -35,7 +35,7 @@
       still
       folds={lab.recording?.story.folds(now) ?? []}
     />
-    <div class="footer"><Legend /></div>
+    <div class="footer"><Legend {lab} /></div>
   </div>
 {/if}
 

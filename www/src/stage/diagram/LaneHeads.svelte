@@ -26,7 +26,7 @@
   let { lab, track, position, layout, narrow, onselect }: Props = $props();
 
   /** From this lane spacing on, a head has two lines. */
-  const TALL = 52;
+  const TALL = 44;
 
   /** The width of the heads, by the most detailed thing that they show. */
   const WIDTHS = { name: 60, zxid: 92, epoch: 164, role: 176 };
@@ -127,7 +127,7 @@
   }
 
   .tall button {
-    height: 3.125rem;
+    height: 2.75rem;
   }
 
   button:hover {

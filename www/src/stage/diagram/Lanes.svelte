@@ -3,11 +3,12 @@
   playback milliseconds. The event table and the timeline offer the same actions by keyboard.
 -->
 <script lang="ts">
+  import { untrack } from "svelte";
+
   import { hostName } from "../../engine/model/hosts";
   import type { Host, MessageFrame, MessageId } from "../../engine/types";
   import type { Fold, LabView } from "../../engine/model/api";
   import type { Arrow } from "../../engine/model/diagram-span";
-  import { currentLanguage } from "../../i18n/t.svelte";
   import { band } from "../pieces/lane-band";
   import Marks from "../pieces/Marks.svelte";
   import { buffered } from "../../ui/buffered.svelte";
@@ -16,15 +17,18 @@
   import Arrows from "./Arrows.svelte";
   import { axisLabels, type Instant } from "./axis";
   import Axis from "./Axis.svelte";
+  import type { Point } from "./box";
   import { cutLabel, cutNames } from "./partition-shapes";
   import PartitionBands from "./PartitionBands.svelte";
   import Density from "./Density.svelte";
   import FsyncBoxes from "./FsyncBoxes.svelte";
-  import { type Label, placeLabels } from "./label-placement";
+  import HoverLabel from "./HoverLabel.svelte";
+  import { placeLabels } from "./label-placement";
+  import Labels from "./Labels.svelte";
   import { AXIS_HEIGHT, CUT_BAR_HEIGHT, type LaneLayout, type Track } from "./layout";
   import type { MessageOrder } from "./message-selection.svelte";
-  import MessageLabels from "./MessageLabels.svelte";
   import Milestones from "./Milestones.svelte";
+  import { latest, type Note, notesOf, Priority } from "./notes";
   import { OVERVIEW_SCALE, type Plot, plotOf, type Segment } from "./plot";
 
   type Props = {
@@ -44,6 +48,8 @@
     now: number;
     /** True if the window is not scrolling, so that labels can move away from its edges. */
     still: boolean;
+    /** True if the window does not follow the cursor, so that dragging moves the cursor itself. */
+    fixed?: boolean;
     selected?: MessageId | null;
     /** If set, all other messages fade. */
     highlighted?: ReadonlySet<MessageId> | null;
@@ -52,7 +58,8 @@
     folds?: readonly Fold[];
     /** A step that is marked and labeled with its simulated time. */
     marked?: Instant | null;
-    onpan?: (left: number) => void;
+    /** Asks to move the cursor, because the user drags or scrolls. */
+    onseek?: (time: number) => void;
     onzoom?: (event: WheelEvent) => void;
     /** A click on a message, or on a time if `arrow` is null. */
     onpick?: (arrow: Arrow | null, time: number, shiftKey: boolean) => void;
@@ -68,13 +75,14 @@
     seenPosition = Infinity,
     now,
     still,
+    fixed = false,
     selected = null,
     highlighted = null,
     filter = () => true,
     order = null,
     folds = [],
     marked = null,
-    onpan,
+    onseek,
     onzoom,
     onpick,
   }: Props = $props();
@@ -85,6 +93,10 @@
   const DRAG_THRESHOLD = 4;
   /** The distance that labels keep from the edges of the window. */
   const EDGE = 2;
+  /** Below this scale, arrows are thinner. */
+  const DENSE_SCALE = 0.06;
+  /** Lanes are thinner than their samples elsewhere, so that the arrows stand out. */
+  const LANE_THINNING = 0.45;
   const UNBOUNDED = { left: -Infinity, right: Infinity };
 
   let size = $state.raw(UNMEASURED);
@@ -115,20 +127,30 @@
   });
   const isFaint = ({ id }: MessageFrame): boolean =>
     highlighted !== null && id !== selected && !highlighted.has(id);
-  // While the window scrolls, the labels are not placed again at every step.
-  const markedTime = $derived(still ? marked?.story : undefined);
-  /** The selected message and its causal past are labeled first, and are drawn on top. */
-  const rank = ({ arrow: { flight, from } }: Segment): number =>
-    flight.id === selected ? 0 : isFaint(flight) ? 3 : from === markedTime ? 1 : 2;
-  const segments = $derived([...plot.segments].sort((a, b) => rank(b) - rank(a)));
-  /** While the window scrolls, labels keep their places, until their ranks or texts change. */
-  const settled = $derived.by(() => {
-    void [selected, highlighted, currentLanguage()];
-    return still ? undefined : new WeakMap<Segment, Label | null>();
-  });
-  const labels = $derived(
-    placeLabels(plot, layout, { bounds: still ? view : UNBOUNDED, rank, settled }),
+  /** The selected message and its causal past are drawn on top. */
+  const rank = ({ arrow: { flight } }: Segment): number =>
+    flight.id === selected ? 2 : Number(!isFaint(flight));
+  const segments = $derived([...plot.segments].sort((a, b) => rank(a) - rank(b)));
+
+  // Names never change, so labels are not rebuilt for the picture of every step.
+  const nameOf = (host: Host): string => untrack(() => hostName(host, lab.stepPicture));
+  const notes = $derived(notesOf(track, plot, layout, { nameOf, selected }));
+  const seenNoteCount = buffered(
+    () =>
+      notes.findLastIndex(({ story, position }) => story <= seen && position <= seenPosition) + 1,
   );
+  function withEmphasis(note: Note): Note {
+    if (note.kind !== "message" || note.priority === Priority.Selected) return note;
+    if (note.messages.every(isFaint)) return { ...note, priority: Priority.Faint };
+    const isStressed = highlighted !== null || note.anchor.x === xOf(marked?.story ?? NaN);
+    return isStressed && note.priority !== Priority.Repeated
+      ? { ...note, priority: Priority.Main }
+      : note;
+  }
+  const labels = $derived.by(() => {
+    const shown = latest(notes.slice(0, seenNoteCount.current)).map(withEmphasis);
+    return placeLabels(shown, plot, layout, still ? view : UNBOUNDED);
+  });
 
   const seenCount = buffered(() => plot.moments.findLastIndex(({ story }) => story <= seen) + 1);
   const axis = $derived(
@@ -142,7 +164,7 @@
   const cuts = $derived(
     plot.cuts.map((period) => ({
       ...period,
-      names: cutNames(period, (host) => hostName(host, lab.stepPicture)),
+      names: cutNames(period, nameOf),
     })),
   );
   const currentCut = $derived(cuts.find(({ left, right }) => left <= xOf(now) && xOf(now) < right));
@@ -162,34 +184,59 @@
     return motion.cancel;
   }
 
-  let drag: { x: number; left: number; moved: boolean } | null = null;
+  let drag: { x: number; now: number; moved: boolean } | null = null;
+  let hover = $state.raw<{ message: MessageFrame; pointer: Point } | null>(null);
   const toTime = (pixels: number): number => pixels / size.pixelsPerUnit / scale;
 
-  function onpointermove(event: PointerEvent & { currentTarget: Element }): void {
-    if (!drag) return;
+  type Pointing = PointerEvent & { currentTarget: Element };
+
+  /** What lies under the pointer. The time of an icon or a tile is that of its step. */
+  function targetOf(event: Pointing): { arrow: Arrow | null; time: number; pointer: Point } {
+    const { target, currentTarget, clientX, clientY } = event;
+    const element = target instanceof Element ? target : null;
+    const { message, time } =
+      element?.closest<SVGElement>("[data-message], [data-time]")?.dataset ?? {};
+    const edges = currentTarget.getBoundingClientRect();
+    const pointer = {
+      x: (clientX - edges.left) / size.pixelsPerUnit,
+      y: (clientY - edges.top) / size.pixelsPerUnit,
+    };
+    const arrow = segments.find(({ arrow }) => arrow.flight.id === message)?.arrow ?? null;
+    return { arrow, time: time === undefined ? left + pointer.x / scale : Number(time), pointer };
+  }
+
+  function onpointermove(event: Pointing): void {
+    if (!drag) {
+      const { arrow, pointer } = targetOf(event);
+      hover = arrow && { message: arrow.flight, pointer };
+      return;
+    }
     const distance = event.clientX - drag.x;
     if (!drag.moved && Math.abs(distance) < DRAG_THRESHOLD) return;
     if (!drag.moved) event.currentTarget.setPointerCapture(event.pointerId);
     drag.moved = true;
-    onpan?.(drag.left - toTime(distance));
+    onseek?.(fixed ? targetOf(event).time : drag.now - toTime(distance));
   }
 
-  function onpointerup(event: PointerEvent & { currentTarget: Element }): void {
+  function onpointerup(event: Pointing): void {
     const isClick = drag?.moved === false;
     drag = null;
-    if (!isClick || !(event.target instanceof Element)) return;
-    const { message, time } =
-      event.target.closest<SVGElement>("[data-message], [data-time]")?.dataset ?? {};
-    const x = event.clientX - event.currentTarget.getBoundingClientRect().left;
-    const arrow = segments.find(({ arrow }) => arrow.flight.id === message)?.arrow ?? null;
-    onpick?.(arrow, time === undefined ? left + toTime(x) : Number(time), event.shiftKey);
+    if (!isClick) return;
+    const { arrow, time } = targetOf(event);
+    onpick?.(arrow, time, event.shiftKey);
   }
+
+  // The message under a resting pointer changes when the window moves.
+  $effect.pre(() => {
+    void [offset, scale];
+    hover = null;
+  });
 
   function onwheel(event: WheelEvent): void {
     const { deltaX, deltaY } = event;
     if (Math.abs(deltaX) > Math.abs(deltaY) || event.shiftKey) {
       event.preventDefault();
-      onpan?.(left + toTime(deltaX + deltaY));
+      onseek?.(now + toTime(deltaX + deltaY));
     } else {
       onzoom?.(event);
     }
@@ -198,11 +245,14 @@
 
 <div
   class="lanes"
+  class:fixed
   role="presentation"
   onpointerdown={({ button, clientX }) => {
-    if (button === 0) drag = { x: clientX, left, moved: false };
+    hover = null;
+    if (button === 0) drag = { x: clientX, now, moved: false };
   }}
   onpointercancel={() => (drag = null)}
+  onpointerleave={() => (hover = null)}
   {onpointermove}
   {onpointerup}
   {onwheel}
@@ -224,8 +274,10 @@
         style:transform={translation}
         {@attach scroll}
       >
-        {#each axis as { kind, x } (x)}
-          {#if kind !== "fold"}<path class="grid" d="M{x} 0V{height}" />{/if}
+        {#each labels as { note, box } (note.key)}
+          {#if note.kind === "decision"}
+            <path class="decision" d="M{note.anchor.x} {box.top}V{note.anchor.y}" />
+          {/if}
         {/each}
         {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
       </svg>
@@ -242,10 +294,11 @@
           {#each plot.lines as { host, bands } (host)}
             {#each bands as role, index (index)}
               {@const line = band(role.role, (role.to - role.from) * scale)}
-              <Marks marks={[{ ...line, dx: xOf(role.from), dy: yOf(host) }]} />
+              {@const thickness = Math.max(1.5, (line.width ?? 0) * LANE_THINNING)}
+              <Marks marks={[{ ...line, width: thickness, dx: xOf(role.from), dy: yOf(host) }]} />
             {/each}
           {/each}
-          <FsyncBoxes {plot} view={seenView} />
+          <FsyncBoxes disks={plot.disks} />
           {#if scale < OVERVIEW_SCALE}
             <g transform="translate({xOf(from)} 0)">
               <Density
@@ -275,10 +328,22 @@
         {@attach scroll}
       >
         {#if causalPath?.length}<path class="causal-path" d="M{causalPath.join('L')}" />{/if}
-        <Arrows {segments} {seen} {selected} {isFaint} />
+        <Arrows
+          {segments}
+          {seen}
+          {selected}
+          hovered={hover?.message.id ?? null}
+          dense={scale < DENSE_SCALE}
+          {isFaint}
+        />
         <Milestones milestones={plot.milestones} {seen} {seenPosition} />
-        <MessageLabels {labels} {view} {seen} {selected} {isFaint} />
+        <Labels {labels} {view} {selected} />
       </svg>
+      {#if hover}
+        <svg class="overlay" {viewBox} style:width={rem(width)}>
+          <HoverLabel {...hover} {width} {nameOf} />
+        </svg>
+      {/if}
     </div>
     <div class="plot axis" style:height={rem(AXIS_HEIGHT)} aria-hidden="true">
       <svg
@@ -308,6 +373,10 @@
     cursor: grabbing;
   }
 
+  .lanes.fixed {
+    cursor: col-resize;
+  }
+
   .plot {
     position: relative;
     overflow: hidden;
@@ -334,6 +403,16 @@
     will-change: transform;
   }
 
+  .overlay {
+    pointer-events: none;
+  }
+
+  .decision {
+    stroke: var(--ok);
+    stroke-width: 1.5;
+    stroke-dasharray: 4 4;
+  }
+
   .grid {
     stroke: var(--hair);
   }
@@ -346,7 +425,7 @@
 
   .now {
     stroke: var(--text);
-    stroke-width: 2.5;
+    stroke-width: 1.5;
     pointer-events: none;
   }
 

@@ -1,19 +1,38 @@
 <!-- Explains the marks of the diagram that do not name themselves. -->
 <script lang="ts">
+  import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
+  import { epochLook } from "../pieces/epoch-colors";
+  import { cssInk } from "../pieces/marks";
+
+  let { lab }: { lab: LabView } = $props();
+
+  const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) ?? false);
 </script>
 
 <span class="legend muted">
   <span>
+    <svg viewBox="0 0 22 14" aria-hidden="true"><path class="reply" d="M1 7h20l-5-2v4l5-2" /></svg>
+    {t("diagram.legend.reply")}
+  </span>
+  <span>
     <svg viewBox="0 0 22 14" aria-hidden="true">
-      <rect x="1" y="1" width="20" height="12" rx="3" />
+      <rect x="1" y="1" width="20" height="12" rx="4" style:fill={cssInk(epochLook(1).fill)} />
+    </svg>
+    {t(isPaxos ? "diagram.legend.accepted" : "diagram.legend.logged")}
+  </span>
+  <span>
+    <svg viewBox="0 0 22 14" aria-hidden="true">
+      <rect x="1" y="3" width="20" height="8" rx="2" />
     </svg>
     {t("diagram.legend.disk")}
   </span>
-  <span>
-    <svg viewBox="0 0 22 14" aria-hidden="true"><path d="M2 7l3-5 4 9 4-9 4 9 3-5" /></svg>
-    {t("diagram.legend.fold")}
-  </span>
+  {#if lab.folds.length > 0}
+    <span>
+      <svg viewBox="0 0 22 14" aria-hidden="true"><path d="M2 7l3-5 4 9 4-9 4 9 3-5" /></svg>
+      {t("diagram.legend.fold")}
+    </span>
+  {/if}
 </span>
 
 <style>
@@ -45,5 +64,10 @@
   path {
     fill: none;
     stroke-width: 1.5;
+  }
+
+  .reply {
+    fill: var(--muted);
+    stroke-width: 1;
   }
 </style>

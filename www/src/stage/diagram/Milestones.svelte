@@ -1,4 +1,4 @@
-<!-- Icons on the lanes for elections, crashes and violations, and for commits in the overview. -->
+<!-- Icons on the lanes for crashes, halts and violations. -->
 <script lang="ts">
   import type { TimelineMark } from "../../engine/types";
   import { ICONS } from "../../ui/icons";
@@ -11,18 +11,12 @@
     broken: ICONS.warning,
     halted: ICONS.error,
     crashed: ICONS.crash,
-    elected: ICONS.crown,
-    committed: ICONS.check,
   };
 </script>
 
 {#each milestones as { mark, host, position, story, center } (`${host} ${story} ${mark}`)}
   {#if story <= seen && position <= seenPosition}
-    <g
-      class:danger={mark === "broken" || mark === "crashed" || mark === "halted"}
-      data-time={story}
-      transform="translate({center.x} {center.y})"
-    >
+    <g data-time={story} transform="translate({center.x} {center.y})">
       <circle r={MILESTONE_RADIUS} />
       <path transform="translate(-7 -7.5) scale(0.7)" d={PATHS[mark]} />
     </g>
@@ -36,19 +30,14 @@
 
   circle {
     fill: var(--surface);
-    stroke: var(--line);
+    stroke: var(--danger);
   }
 
   path {
     fill: none;
-    stroke: var(--text);
+    stroke: var(--danger);
     stroke-width: 2.4;
     stroke-linecap: round;
     stroke-linejoin: round;
-  }
-
-  .danger path,
-  .danger circle {
-    stroke: var(--danger);
   }
 </style>

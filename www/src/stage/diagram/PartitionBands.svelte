@@ -1,6 +1,6 @@
 <!-- Partitions and blocked links, for as long as they last. `Lanes` writes their names on the bar. -->
 <script lang="ts">
-  import { enclosures, rails } from "./partition-shapes";
+  import { enclosures } from "./partition-shapes";
   import { CUT_BAR_HEIGHT, type LaneLayout } from "./layout";
   import type { Plot } from "./plot";
 
@@ -15,7 +15,6 @@
       <rect class="side" x={left} y={top} width={right - left} height={bottom - top} />
       <path class="wall" d="M{left} {top}H{right}M{left} {bottom}H{right}" />
     {/each}
-    {#each rails(period, layout) as y (y)}<path class="rail" d="M{left} {y}H{right}" />{/each}
   </g>
 {/each}
 
@@ -29,17 +28,8 @@
     fill-opacity: 0.07;
   }
 
-  path {
+  .wall {
     fill: none;
     stroke: var(--danger);
-  }
-
-  .wall {
-    stroke-width: 2;
-  }
-
-  .rail {
-    stroke-width: 4;
-    stroke-dasharray: 1.5 5;
   }
 </style>

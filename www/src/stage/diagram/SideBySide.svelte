@@ -105,7 +105,7 @@
             story: track.times.at(difference.position),
             at_us: difference.at_us,
           }}
-          onpan={(time) => onseek(time + cursorOffset)}
+          {onseek}
           onzoom={(event) => zoom.handleWheel(event)}
           onpick={(arrow, time) => {
             if (!arrow) onseek(time);

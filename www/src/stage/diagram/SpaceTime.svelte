@@ -7,21 +7,23 @@
   import { eventAt } from "../../engine/model/diagram-events";
   import type { Selection } from "../../engine/model/picture";
   import { t } from "../../i18n/t.svelte";
+  import { viewport } from "../../ui/breakpoints.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
   import BranchDiagram from "./BranchDiagram.svelte";
   import CausalityBar from "./CausalityBar.svelte";
   import EventTable from "./EventTable.svelte";
-  import { RANGE_MARGIN } from "./layout";
+  import { reservedTime, scaleToFit } from "./fit";
   import Legend from "./Legend.svelte";
   import { MessageSelection } from "./message-selection.svelte";
   import type { DiagramMode } from "./mode";
+  import { OVERVIEW_SCALE } from "./plot";
   import { defaultStart, startsBefore } from "./start-step";
   import { searchRequest } from "./search-request.svelte";
   import { EventSearch } from "./event-search.svelte";
   import SearchBar from "./SearchBar.svelte";
-  import { DEFAULT_SCALES, scaleToFit, Zoom } from "./zoom.svelte";
+  import { DEFAULT_SCALES, Zoom } from "./zoom.svelte";
 
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries">;
@@ -45,24 +47,19 @@
 
   /** In a narrower diagram, the modes are a drop-down list. */
   const SEGMENTS_WIDTH = 820;
-  /** A narrower embedded diagram starts zoomed out, so that a whole write fits. */
+  /** A narrower diagram starts zoomed out, so that a whole write fits. */
   const TINY_WIDTH = 480;
+  /** Below this scale, hardly any label has room, which a lesson and a phone cannot afford. */
+  const LABELED_SCALE = 0.025;
   /** The position of the cursor, as a share of the width. */
   const CURSOR_SHARE = { lab: 0.72, embedded: 0.88 };
 
   const messages = $derived(new MessageSelection(lab));
   const search = $derived(new EventSearch(lab));
-  const zoom = new Zoom(
-    () => fittedScale ?? usualScale,
-    ({ target }) => {
-      const scroller = target instanceof Element ? target.closest("[data-scroller]") : null;
-      return !embedded && (!scroller || scroller.scrollHeight <= scroller.clientHeight + 1);
-    },
-  );
   let room = $state.raw(UNMEASURED);
   const isDense = $derived(room.width < SEGMENTS_WIDTH || (lab.picture?.servers.length ?? 0) > 3);
   const usualScale = $derived(
-    DEFAULT_SCALES[embedded && room.width < TINY_WIDTH ? "tiny" : isDense ? "dense" : "normal"],
+    DEFAULT_SCALES[room.width < TINY_WIDTH ? "tiny" : isDense ? "dense" : "normal"],
   );
   let lanesWidth = $state(0);
   let fittedScale = $state<number>();
@@ -70,14 +67,35 @@
   let isSearchOpen = $state(false);
   let searchBar = $state.raw<SearchBar>();
 
+  const preparedEnd = $derived(lab.recording?.story.at(lab.preparedSteps) ?? 0);
+  const wholeScale = $derived(scaleToFit(reservedTime(lab.duration, preparedEnd), lanesWidth));
+  const branchZoom = new Zoom({ defaultScale, wholeScale: () => wholeScale, wheelZooms });
+  const comparisonZoom = new Zoom({
+    defaultScale: () => Math.min(usualScale, DEFAULT_SCALES.compared),
+    wheelZooms,
+  });
+
+  /** The lab shows the whole run, unless that would leave no room for its arrows. */
+  function defaultScale(): number {
+    if (embedded) return fittedScale ?? usualScale;
+    const smallest = room.width < TINY_WIDTH ? LABELED_SCALE : OVERVIEW_SCALE;
+    return wholeScale >= smallest ? wholeScale : usualScale;
+  }
+
+  function wheelZooms({ target }: WheelEvent): boolean {
+    const scroller = target instanceof Element ? target.closest("[data-scroller]") : null;
+    return !embedded && (!scroller || scroller.scrollHeight <= scroller.clientHeight + 1);
+  }
+
   // An embedded diagram illustrates a text, so at rest it shows the whole of the last request.
   $effect(() => {
     if (!embedded || lab.playing || !lab.recording) return;
     const { record, story } = lab.recording;
     const start = defaultStart(record, startsBefore(record, lab.position));
     const duration = story.at(lab.position) - story.at(start);
-    const width = lanesWidth * CURSOR_SHARE.embedded - RANGE_MARGIN / 2;
-    fittedScale = scaleToFit(duration, width, DEFAULT_SCALES.normal);
+    const width = lanesWidth * CURSOR_SHARE.embedded;
+    const scale = scaleToFit(duration, width);
+    fittedScale = scale >= LABELED_SCALE ? Math.min(scale, DEFAULT_SCALES.normal) : undefined;
   });
 
   const hasBranches = $derived(branchName !== undefined && lab.lanes.length > 1);
@@ -89,6 +107,7 @@
     views.find((view) => view === (mode === "twin" ? "compare" : mode)) ?? "arrows",
   );
   const isComparing = $derived(shown === "compare");
+  const zoom = $derived(isComparing ? comparisonZoom : branchZoom);
   const currentEvent = $derived.by(() => {
     const { first } = messages;
     const index = first ? search.events.findIndex(({ life }) => life === first) : -1;
@@ -145,12 +164,13 @@
   bind:this={section}
   class="diagram"
   class:embedded
+  class:phone={viewport.phone}
   aria-label={t("diagram.title")}
   {onkeydown}
 >
   <div class="toolbar" data-export="skip">
     {#if embedded}
-      <Legend />
+      <Legend {lab} />
     {:else}
       {#if room.width < SEGMENTS_WIDTH}
         <select
@@ -257,7 +277,13 @@
     justify-content: end;
     gap: 0.125rem;
     height: 3.5rem;
-    padding: 0 0.625rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+    /* The views lie over the left corner, and the Inspect button over the right one. */
+    padding: 0 7rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+  }
+
+  .phone .toolbar {
+    height: 3rem;
+    padding-right: 0.625rem;
   }
 
   .embedded .toolbar {

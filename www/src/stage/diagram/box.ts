@@ -16,8 +16,8 @@ export const boxAround = ({ x, y }: Point, width: number, height: number): Box =
 export const isNear = (a: Extent, b: Extent, margin = 0): boolean =>
   a.left < b.right + margin && b.left < a.right + margin;
 
-export const overlaps = (a: Box, b: Box, margin = 0): boolean =>
-  isNear(a, b, margin) && a.top < b.bottom + margin && b.top < a.bottom + margin;
+export const overlaps = (a: Box, b: Box, marginX = 0, marginY = 0): boolean =>
+  isNear(a, b, marginX) && a.top < b.bottom + marginY && b.top < a.bottom + marginY;
 
 export const isWithin = (inner: Extent, outer: Extent): boolean =>
   inner.left >= outer.left && inner.right <= outer.right;

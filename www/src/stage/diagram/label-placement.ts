@@ -1,238 +1,201 @@
-// Places each message's label on its own arrow, between two lanes, where it covers nothing.
+// Places each note beside its point on a lane, where it covers no other label and few arrows.
 import { groupBy } from "../../engine/model/group-by";
 import type { Piece } from "../pieces/marks";
 import { type Box, boxAround, type Extent, isNear, isWithin, overlaps, type Point } from "./box";
-import { type LabelForm, labelPiece, labelText } from "./label-forms";
-import type { LaneLayout } from "./layout";
-import { distanceTo, type Plot, type Segment, xAt } from "./plot";
+import { CUT_BAR_HEIGHT, DECISION_BAR_HEIGHT, type LaneLayout } from "./layout";
+import { type Note, Priority } from "./notes";
+import { type Plot, type Segment, xAt } from "./plot";
 
-export type Label = { segment: Segment; center: Point; box: Box; form: LabelForm; piece: Piece };
+export type Label = { note: Note; box: Box; piece: Piece; cost: number };
 
-/** Half the width of the thickest lane. */
-export const LANE_CLEARANCE = 5.5;
-const MARGIN = 2;
-/** From this lane spacing and this scale on, labels are the stage's pills. */
-const PILLS = { spacing: 48, scale: 0.12 };
+/** The distance of a label from a lane's center line. It clears the boxes of disk writes. */
+export const LANE_CLEARANCE = 6;
+/** The distance between labels. Two texts on one line must not read as one. */
+const MARGIN = { x: 8, y: 2 };
 /** More labels would hide the arrows and cost too much time. */
-const LABELED_MAX = 160;
-/** From this number of copies on, a broadcast has one label. */
-const BROADCAST_MIN = 3;
-/** The number of copies that are tried for that label. */
-const ALTERNATIVES_MAX = 8;
-/** The arrow passes at least this far inside its label. */
-const INSET = 10;
-/** Another message's arrow stays this much further from a label's center than its own. */
-const LEAD = 4;
-const CROSS_SIZE = 12;
-/** About how far a wide label can extend beyond its arrow. */
-const LABEL_REACH = 200;
-/** The positions within a gap, as shares of its free height. A wider gap has more of them. */
-const STOPS = [0.5, 0.25, 0.75, 0, 1, 0.125, 0.375, 0.625, 0.875];
-/** What makes a position worse. `crossing` counts for each other arrow under the label. */
-const COST = { innerGap: 1.2, offMiddle: 0.3, shifted: 0.7, crossing: 1, alike: 0.35, order: 1 };
-const COST_MAX = 7;
-
-/** The space between two neighboring lanes, and the arrows that pass through it. */
-type Gap = { top: number; bottom: number; segments: Segment[] };
-type Request = {
-  segment: Segment;
-  /** Equal for messages that have the same label. */
-  text: string;
-  /** The preferred position as a share of the arrow, if other messages are sent with it. */
-  share: number | null;
+const LABELS_MAX = 120;
+/** Within this distance on a lane, one label serves all messages with its text. */
+const REPEAT_DISTANCE = 110;
+const CROSS_SIZE = 10;
+/** What makes a place worse. The last three count for each line that passes under the label. */
+const COST = { below: 0.1, tileBelow: 1, arrow: 1, thinArrow: 0.5, decision: 0.4 };
+/** How much worse the place of a larger form may be. */
+const GROWTH_COST_MAX = 3;
+/** The highest cost at which a note is still shown. */
+const COST_MAX: Record<Priority, number> = {
+  [Priority.Selected]: Infinity,
+  [Priority.Main]: 8,
+  [Priority.Tile]: 4,
+  [Priority.Other]: 3.5,
+  [Priority.Repeated]: 1.5,
+  [Priority.Faint]: 1.5,
 };
 
-export type LabelOptions = {
-  /** Labels stay within this range. */
-  bounds: Extent;
-  /** Lower ranks get the first pick. Rank 0 is labeled however many arrows cross it. */
-  rank: (segment: Segment) => number;
-  /**
-   * The arrows that earlier calls have labeled or left without a label. They stay as they are, and
-   * this call adds its own, so that scrolling places only the labels that come into view.
-   */
-  settled?: WeakMap<Segment, Label | null> | undefined;
+/** A label's left edge is at `anchor.x + offset - share * width`. */
+type Alignment = { share: number; offset: number; cost: number };
+
+const ALIGNMENTS: Record<Note["kind"], Alignment[]> = {
+  message: [
+    { share: 0, offset: -5, cost: 0 },
+    { share: 0, offset: 8, cost: 0.3 },
+    { share: 0.5, offset: 0, cost: 0.9 },
+    { share: 1, offset: 5, cost: 1.4 },
+    { share: 1, offset: -6, cost: 1.6 },
+  ],
+  tile: [
+    { share: 0, offset: 4, cost: 0 },
+    { share: 0.5, offset: 0, cost: 0.2 },
+    { share: 1, offset: -2, cost: 0.4 },
+  ],
+  decision: [
+    { share: 0.5, offset: 0, cost: 0 },
+    { share: 0, offset: -8, cost: 1 },
+    { share: 1, offset: 8, cost: 2 },
+  ],
 };
 
 /**
- * Returns the labels that have room. Names are placed for all arrows first and then extended, so
- * that one long label does not displace several others.
+ * Returns the labels that have room within `bounds`. Notes of one priority first get their smallest
+ * forms and then grow, so that one long label does not displace several others.
  */
-export function placeLabels(plot: Plot, layout: LaneLayout, options: LabelOptions): Label[] {
-  const { bounds, rank, settled } = options;
-  const segments = plot.segments.filter(({ from, to }) =>
-    isNear({ left: from.x, right: to.x }, bounds),
-  );
-  const placer = new Placer(plot, segments, layout, bounds);
-  for (const segment of segments) {
-    const label = settled?.get(segment);
-    if (label) placer.labels.set(segment, label);
-  }
+export function placeLabels(
+  notes: readonly Note[],
+  plot: Plot,
+  layout: LaneLayout,
+  bounds: Extent,
+): Label[] {
+  const inView = notes
+    .filter(({ anchor: { x } }) => bounds.left <= x && x <= bounds.right)
+    .sort((a, b) => a.priority - b.priority || a.anchor.x - b.anchor.x);
+  const placer = new Placer(plot, layout, bounds);
 
-  const groups = requestsOf(segments, rank)
-    .slice(0, LABELED_MAX)
-    .filter((copies) => !copies.some(({ segment }) => settled?.get(segment)))
-    .filter((copies) => !copies.every(({ segment }) => settled?.has(segment)));
-  const hasPills = layout.spacing >= PILLS.spacing && plot.scale >= PILLS.scale;
-  const names: LabelForm[] = hasPills ? ["name", "slim-name"] : ["slim-name"];
-  const limit = ({ segment }: Request): number => (rank(segment) === 0 ? Infinity : COST_MAX);
-  const placed = groups.map((copies) =>
-    copies.find((request) => names.some((form) => placer.place(request, form, limit(request)))),
-  );
-  for (const request of placed) if (request) placer.extend(request, limit(request));
-
-  // Arrows and obstacles beyond the plot are not known yet, and may displace a label near its end.
-  for (const { segment } of groups.flat()) {
-    if (segment.to.x > plot.right - LABEL_REACH) continue;
-    settled?.set(segment, placer.labels.get(segment) ?? null);
+  // The decisions come first, because the other labels avoid their lines.
+  const decisions = inView.filter(({ kind }) => kind === "decision");
+  const others = inView.filter(({ kind }) => kind !== "decision");
+  for (const group of [decisions, ...groupBy(others, ({ priority }) => `${priority}`).values()]) {
+    const placed = group.filter((note) => placer.add(note));
+    // A label that moves as it grows can make room for an earlier one, so each gets a second turn.
+    for (const note of [...placed, ...placed]) placer.grow(note);
   }
   return [...placer.labels.values()];
 }
 
-/** Returns, in the order of picking, the alternative arrows for each label. */
-function requestsOf(segments: readonly Segment[], rank: LabelOptions["rank"]): Request[][] {
-  // Of the messages that are sent together over one link, the last prompts the receiver to act.
-  const bundles = groupBy(
-    segments,
-    ({ arrow: { flight, sent } }) => `${flight.from} ${flight.to} ${sent}`,
-  );
-  const requests = [...bundles.values()].flatMap((bundle) =>
-    bundle
-      .map((segment, index) => ({
-        segment,
-        text: textOf(segment),
-        share: bundle.length > 1 ? (index + 0.5) / bundle.length : null,
-      }))
-      .reverse(),
-  );
-  const height = ({ segment: { from, to } }: Request): number => Math.abs(to.y - from.y);
-  const priority = ({ segment }: Request): number =>
-    2 * rank(segment) + Number(segment.arrow.blocked);
-  const byRank = (a?: Request, b?: Request): number => (a && b ? priority(a) - priority(b) : 0);
-  // Retries pile up behind a blocked link, and share a label like the copies of a broadcast.
-  const copyKey = ({ segment: { arrow }, text }: Request): string =>
-    `${arrow.flight.from} ${arrow.blocked ? arrow.flight.kind : `${arrow.sent} ${text}`}`;
-  return [...groupBy(requests, copyKey).values()]
-    .flatMap((copies) =>
-      copies.length < BROADCAST_MIN
-        ? copies.map((request) => [request])
-        : [copies.sort((a, b) => byRank(a, b) || height(b) - height(a))],
-    )
-    .map((copies) => copies.slice(0, ALTERNATIVES_MAX))
-    .sort((a, b) => byRank(a[0], b[0]));
-}
-
-const textOf = ({ arrow }: Segment): string => labelText(arrow.flight);
-
 class Placer {
-  readonly labels = new Map<Segment, Label>();
-  readonly #gaps: Gap[];
-  readonly #obstacles: Box[];
-  readonly #texts: Map<Segment, string>;
+  readonly labels = new Map<Note, Label>();
+  readonly #segments: readonly Segment[];
+  readonly #icons: Box[];
+  readonly #crosses: Box[];
+  readonly #layout: LaneLayout;
+  /** The top of the room for labels. The bar of the blocked links is free while there are none. */
+  readonly #top: number;
   readonly #bounds: Extent;
 
-  constructor(plot: Plot, segments: Segment[], { lanes }: LaneLayout, bounds: Extent) {
-    const ys = [...lanes.values()];
-    this.#gaps = ys.slice(1).map((bottom, index) => {
-      const top = ys[index] ?? 0;
-      const passes = ({ from, to }: Segment): boolean =>
-        Math.min(from.y, to.y) < bottom && Math.max(from.y, to.y) > top;
-      return { top, bottom, segments: segments.filter(passes) };
-    });
-    this.#obstacles = [
-      ...[...plot.disks, ...plot.milestones].map(({ box }) => box),
-      ...segments.flatMap(({ arrow, to }) =>
-        arrow.lost ? boxAround(to, CROSS_SIZE, CROSS_SIZE) : [],
-      ),
-    ];
-    this.#texts = new Map(segments.map((segment) => [segment, textOf(segment)]));
+  constructor({ segments, milestones, cuts }: Plot, layout: LaneLayout, bounds: Extent) {
+    this.#segments = segments;
+    this.#icons = milestones.map(({ box }) => box);
+    this.#crosses = segments.flatMap(({ arrow, to }) =>
+      arrow.lost ? boxAround(to, CROSS_SIZE, CROSS_SIZE) : [],
+    );
+    this.#layout = layout;
+    this.#top = cuts.length > 0 ? CUT_BAR_HEIGHT : 0;
     this.#bounds = bounds;
   }
 
-  /** Adds the payload to a label, if there is room. */
-  extend(request: Request, costMax: number): void {
-    const isPill = this.labels.get(request.segment)?.form === "name";
-    this.place(request, isPill ? "full" : "slim-full", costMax);
+  /** Places a note's smallest form. Returns false if it has no room, or is not needed. */
+  add(note: Note): boolean {
+    const smallest = note.forms.at(-1);
+    if (!smallest || this.labels.size >= LABELS_MAX || this.#repeatsLabel(note)) return false;
+    return this.#place(note, smallest, COST_MAX[note.priority]);
   }
 
-  /** Gives an arrow a label in the best free position. Returns false if there is none. */
-  place(request: Request, form: LabelForm, costMax: number): boolean {
-    const { segment } = request;
-    const piece = labelPiece(segment.arrow.flight, form);
-    const { x: dx, y: dy, width, height } = piece.box;
-    const reach = { left: segment.from.x - width, right: segment.to.x + width };
-    const taken = [...this.#obstacles];
-    for (const label of this.labels.values()) if (label.segment !== segment) taken.push(label.box);
-    const nearby = taken.filter((box) => isNear(box, reach, MARGIN));
-    let [best, bestCost]: [Label | null, number] = [null, costMax];
-    for (const { gap, center, cost: base } of this.#candidates(request, piece)) {
-      if (base >= bestCost) break;
-      const left = center.x + dx;
-      const top = center.y + dy;
-      const box = { left, right: left + width, top, bottom: top + height };
-      if (!isWithin(box, this.#bounds)) continue;
-      if (nearby.some((other) => overlaps(box, other, MARGIN))) continue;
-      const cost = base + this.#crossingCost(request, gap, box, center, bestCost - base);
-      if (cost < bestCost) [best, bestCost] = [{ segment, center, box, form, piece }, cost];
+  /** Replaces a note's label with the largest form that has room. */
+  grow(note: Note): void {
+    const label = this.labels.get(note);
+    if (!label) return;
+    for (const piece of note.forms.slice(0, note.forms.indexOf(label.piece))) {
+      // Another line, such as a tally, is worth as much as the label itself.
+      const addsLine = piece.box.height > label.piece.box.height;
+      const worth = addsLine || note.priority === Priority.Selected ? COST_MAX[note.priority] : 0;
+      if (this.#place(note, piece, Math.max(worth, label.cost + GROWTH_COST_MAX))) return;
     }
-    if (best) this.labels.set(segment, best);
+  }
+
+  #repeatsLabel({ text, anchor, priority }: Note): boolean {
+    if (priority < Priority.Repeated || text === "") return false;
+    return [...this.labels.keys()].some(
+      (other) =>
+        other.text === text &&
+        other.anchor.y === anchor.y &&
+        Math.abs(other.anchor.x - anchor.x) < REPEAT_DISTANCE,
+    );
+  }
+
+  #place(note: Note, piece: Piece, costMax: number): boolean {
+    const { x } = note.anchor;
+    const reach = piece.box.width + 2 * MARGIN.x;
+    const area = { left: x - reach, right: x + reach };
+    const others = [...this.labels.values()].filter((label) => label.note !== note);
+    const crosses = note.priority === Priority.Selected ? [] : this.#crosses;
+    const taken = [...this.#icons, ...crosses, ...others.map(({ box }) => box)].filter((box) =>
+      isNear(box, area),
+    );
+    const isFree = (box: Box): boolean =>
+      isWithin(box, this.#bounds) &&
+      !taken.some((other) => overlaps(box, other, MARGIN.x, MARGIN.y));
+    const free = this.#candidates(note, piece).filter(({ box }) => isFree(box));
+    if (free.length === 0) return false;
+
+    const arrows = this.#segments.filter(({ from, to }) => from.x < area.right && to.x > area.left);
+    const lines = others.flatMap(({ note }) => (note.kind === "decision" ? note.anchor : []));
+    let best: Box | null = null;
+    let bestCost = costMax;
+    for (const { box, cost: base } of free) {
+      const cost = base + crossingCost(box, arrows, lines);
+      if (cost < bestCost) [best, bestCost] = [box, cost];
+    }
+    if (best) this.labels.set(note, { note, box: best, piece, cost: bestCost });
     return best !== null;
   }
 
-  /** The positions on an arrow that touch no lane, cheapest first. */
-  #candidates({ segment, share }: Request, { box }: Piece) {
-    const { from, to } = segment;
-    const low = Math.min(from.y, to.y);
-    const high = Math.max(from.y, to.y);
-    const gaps = this.#gaps.filter(({ top, bottom }) => low < bottom && high > top);
-    const shift = box.width / 2 - INSET;
-    const candidates: { gap: Gap; center: Point; cost: number }[] = [];
-    gaps.forEach((gap, index) => {
-      const first = Math.max(low, gap.top + LANE_CLEARANCE - box.y);
-      const last = Math.min(high, gap.bottom - LANE_CLEARANCE - box.y - box.height);
-      if (first > last) return;
-      // In the first and the last gap, the label is beside its own sender or receiver.
-      const gapCost = index === 0 || index === gaps.length - 1 ? 0 : COST.innerGap;
-      const stops = STOPS.slice(0, last - first < 8 ? 1 : last - first < 40 ? 5 : undefined);
-      for (const stop of stops) {
-        const y = first + (last - first) * stop;
-        const along = (y - from.y) / (to.y - from.y);
-        const cost =
-          gapCost +
-          2 * Math.abs(stop - 0.5) * COST.offMiddle +
-          (share === null ? 0 : Math.abs(along - share) * COST.order);
-        const x = xAt(segment, y);
-        candidates.push({ gap, center: { x, y }, cost });
-        for (const by of shift > INSET ? [-1, -0.5, 0.5, 1] : []) {
-          const center = { x: x + by * shift, y };
-          candidates.push({ gap, center, cost: cost + Math.abs(by) * COST.shifted });
-        }
-      }
-    });
-    return candidates.sort((a, b) => a.cost - b.cost);
+  #candidates(note: Note, { box: { width, height } }: Piece): { box: Box; cost: number }[] {
+    return this.#rows(note, height).flatMap(({ top, cost: rowCost }) =>
+      ALIGNMENTS[note.kind].map(({ share, offset, cost }) => {
+        const left = note.anchor.x + offset - share * width;
+        const box = { left, right: left + width, top, bottom: top + height };
+        return { box, cost: rowCost + cost };
+      }),
+    );
   }
 
-  /** Counting stops at `enough`. */
-  #crossingCost(
-    { segment, text }: Request,
-    gap: Gap,
-    box: Box,
-    center: Point,
-    enough: number,
-  ): number {
-    const own = distanceTo(segment, center);
-    let cost = 0;
-    for (const other of gap.segments) {
-      if (other === segment || other.from.x > box.right || other.to.x < box.left) continue;
-      const a = xAt(other, box.top);
-      const b = xAt(other, box.bottom);
-      if (Math.max(a, b) < box.left || Math.min(a, b) > box.right) continue;
-      const isSameLine = a === xAt(segment, box.top) && b === xAt(segment, box.bottom);
-      if (isSameLine || other.arrow.blocked) continue;
-      if (this.#texts.get(other) === text) cost += COST.alike;
-      else cost += distanceTo(other, center) < own + LEAD ? COST_MAX : COST.crossing;
-      if (cost >= enough) break;
-    }
-    return cost;
+  /** The places directly above and below a note's lane, as far as they reach no other lane. */
+  #rows({ kind, anchor: { y } }: Note, height: number): { top: number; cost: number }[] {
+    const { lanes, spacing, height: bottom } = this.#layout;
+    if (kind === "decision") return [{ top: bottom - DECISION_BAR_HEIGHT + 2, cost: 0 }];
+
+    const ys = [...lanes.values()];
+    const roomAbove = y === ys[0] ? y - this.#top : spacing - LANE_CLEARANCE;
+    // A label in the middle between two lanes always belongs to the lower one.
+    const roomBelow = y === ys.at(-1) ? bottom - y : spacing - 2 * LANE_CLEARANCE;
+    const below = kind === "tile" ? COST.tileBelow : COST.below;
+    const needed = LANE_CLEARANCE + height;
+    return [
+      ...(needed <= roomAbove ? [{ top: y - needed, cost: 0 }] : []),
+      ...(needed <= roomBelow ? [{ top: y + LANE_CLEARANCE, cost: below }] : []),
+    ];
   }
+}
+
+function crossingCost(box: Box, arrows: readonly Segment[], lines: readonly Point[]): number {
+  const crossed = lines.filter(({ x, y }) => box.left < x && x < box.right && y < box.bottom);
+  let cost = COST.decision * crossed.length;
+  for (const segment of arrows) {
+    const { from, to, arrow } = segment;
+    const top = Math.max(box.top, Math.min(from.y, to.y));
+    const bottom = Math.min(box.bottom, Math.max(from.y, to.y));
+    if (top >= bottom) continue;
+    const xs = [xAt(segment, top), xAt(segment, bottom)];
+    if (Math.max(...xs) < box.left || Math.min(...xs) > box.right) continue;
+    cost += arrow.flight.reply || arrow.blocked ? COST.thinArrow : COST.arrow;
+  }
+  return cost;
 }

@@ -1,5 +1,5 @@
 // The geometry of the space-time diagram. Lengths are layout units.
-import type { Host } from "../../engine/types";
+import type { Host, PaxosFrame } from "../../engine/types";
 import type { Times } from "../../engine/model/comparison";
 import { serverHost } from "../../engine/model/hosts";
 import type { BranchRecord } from "../../engine/model/branch-record";
@@ -11,14 +11,18 @@ export type LaneLayout = {
   /** The y coordinate of each host's lane. */
   lanes: ReadonlyMap<Host, number>;
   spacing: number;
-  /** The height of all lanes, without the time axis. */
+  /** The height of the lanes and of the bars above and below them, without the time axis. */
   height: number;
 };
 
 export const AXIS_HEIGHT = 22;
 /** The height of the bar above the lanes that names the blocked links. */
 export const CUT_BAR_HEIGHT = 18;
-export const LANE_SPACING_MIN = 26;
+/** The height of the bar below the lanes that names the decisions. */
+export const DECISION_BAR_HEIGHT = 24;
+/** The room that a label of one line, and one with a tally, need beside the outer lanes. */
+const OUTER_ROOM = { min: 8, label: 20, tally: 34 };
+const LANE_SPACING_MIN = 26;
 const LANE_SPACING_MAX = 128;
 /** In a narrower diagram, the lane heads omit the epoch. */
 export const NARROW_WIDTH = 480;
@@ -29,25 +33,39 @@ const everActs = (record: BranchRecord, host: Host): boolean =>
 
 /** Returns the servers, then the clients that ever act. A counterexample declares many idle ones. */
 export const hostsOf = (record: BranchRecord): Host[] => [
-  ...record.sids.map(serverHost),
+  ...orderServers(record).map(serverHost),
   ...record.clientHosts.filter((host) => everActs(record, host)),
 ];
 
+/** In Paxos, half of the proposers lie above all other processes, and the rest below them. */
+function orderServers(record: BranchRecord): number[] {
+  const paxosOf = (sid: number): PaxosFrame | undefined => record.server(sid, 0)?.paxos;
+  const proposers = record.sids.filter((sid) => paxosOf(sid)?.proposer && !paxosOf(sid)?.acceptor);
+  const others = record.sids.filter((sid) => !proposers.includes(sid));
+  const half = Math.ceil(proposers.length / 2);
+  return [...proposers.slice(0, half), ...others, ...proposers.slice(half)];
+}
+
 /** Spreads the lanes over `room`, which includes the time axis. Too many lanes overflow it. */
 export function layoutLanes(hosts: readonly Host[], room: number): LaneLayout {
-  const available = room - AXIS_HEIGHT - CUT_BAR_HEIGHT;
-  const even = available / Math.max(1, hosts.length);
-  const spacing = Math.min(LANE_SPACING_MAX, Math.max(LANE_SPACING_MIN, even));
-  const lanesHeight = Math.max(available, Math.round(spacing * hosts.length));
-  const top = CUT_BAR_HEIGHT + (lanesHeight - spacing * hosts.length) / 2;
-  const lanes = new Map(
-    hosts.map((host, index) => [host, Math.round(top + spacing * (index + 0.5))]),
-  );
-  return { lanes, spacing, height: CUT_BAR_HEIGHT + lanesHeight };
+  const available = room - AXIS_HEIGHT - CUT_BAR_HEIGHT - DECISION_BAR_HEIGHT;
+  const gaps = Math.max(1, hosts.length - 1);
+  const spacingWith = (outer: number): number => Math.floor((available - 2 * outer) / gaps);
+  // Labels beside the outer lanes cross no arrows, so they get room unless the lanes need it more.
+  const outer =
+    [OUTER_ROOM.tally, OUTER_ROOM.label].find((room) => spacingWith(room) >= room + 6) ??
+    OUTER_ROOM.min;
+  const spacing = Math.min(LANE_SPACING_MAX, Math.max(LANE_SPACING_MIN, spacingWith(outer)));
+
+  const used = spacing * (hosts.length - 1);
+  const lanesHeight = Math.max(available, used + 2 * outer);
+  const top = CUT_BAR_HEIGHT + Math.round((lanesHeight - used) / 2);
+  const lanes = new Map(hosts.map((host, index) => [host, top + spacing * index]));
+  return { lanes, spacing, height: CUT_BAR_HEIGHT + lanesHeight + DECISION_BAR_HEIGHT };
 }
 
 /** The room before the first step of a range and after its last, for their labels. */
-export const RANGE_MARGIN = 72;
+const RANGE_MARGIN = 72;
 
 /** The limits of an image. A scale is in layout units per unit of the time axis. */
 const FIGURE = {

@@ -9,20 +9,23 @@ import { type Box, boxAround, type Extent, type Point } from "./box";
 import type { LaneLayout, Track } from "./layout";
 
 /** Below this scale, arrows would hide each other, so message counts are drawn instead. */
-export const OVERVIEW_SCALE = 0.05;
-export const DISK_HEIGHT = 18;
+export const OVERVIEW_SCALE = 0.0125;
+export const DISK_HEIGHT = 8;
 export const MILESTONE_RADIUS = 9.5;
 const MILESTONE_SPACING = 22;
 /** The distance from the receiver's lane at which an undelivered message ends. */
-const SHORTFALL = 12;
+const SHORTFALL = 14;
+/** The shortest time over which a lost message is drawn, so that it slants like the others. */
+const LOSS_MS = 160;
 
 /** A message's line. That of a lost message ends before the receiver's lane. */
 export type Segment = { arrow: Arrow; from: Point; to: Point };
 
 export type Plot = {
   scale: number;
-  /** The x coordinate at which the time range ends. */
-  right: number;
+  xOf: (time: number) => number;
+  /** The first and the last step of the time range. */
+  positions: Span["positions"];
   lines: Span["lines"];
   moments: Span["moments"];
   segments: Segment[];
@@ -59,7 +62,8 @@ export function plotOf(
     .filter(({ flight }) => filter(flight) && lanes.has(flight.from) && lanes.has(flight.to))
     .map((arrow) => {
       const start = pointOf(arrow.flight.from, arrow.from);
-      const end = pointOf(arrow.flight.to, arrow.to);
+      const endTime = arrow.lost ? Math.max(arrow.to, arrow.from + LOSS_MS) : arrow.to;
+      const end = pointOf(arrow.flight.to, endTime);
       if (arrow.lost) end.y -= Math.sign(end.y - start.y) * SHORTFALL;
       const segment = { arrow, from: start, to: end };
       const old = earlier.get(arrow.flight);
@@ -72,11 +76,11 @@ export function plotOf(
     }),
   );
   const milestones = signsOf(record, times, from, to, MILESTONE_SPACING / scale)
-    .filter(({ host, mark }) => lanes.has(host) && (isOverview || mark !== "committed"))
+    .filter(({ host }) => lanes.has(host))
     .map((sign) => {
       const center = pointOf(sign.host, sign.story);
-      // The icon makes room for the arrows that start in the same step.
-      if (!isOverview) center.x -= 16;
+      // The icon makes room for the arrows that a violating step sends.
+      if (!isOverview && sign.mark === "broken") center.x -= 16;
       return {
         ...sign,
         center,
@@ -89,19 +93,13 @@ export function plotOf(
     left: xOf(period.from),
     right: xOf(period.to),
   }));
-  return { scale, right: xOf(to), lines, moments: span.moments, segments, disks, milestones, cuts };
+  const { positions, moments } = span;
+  return { scale, xOf, positions, lines, moments, segments, disks, milestones, cuts };
 }
 
 /** The x coordinate of a segment's line at a height. */
 export const xAt = ({ from, to }: Segment, y: number): number =>
   from.y === to.y ? to.x : from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y);
-
-/** The distance of a point from a segment's line. */
-export function distanceTo({ from, to }: Segment, { x, y }: Point): number {
-  const dx = to.x - from.x;
-  const dy = to.y - from.y;
-  return Math.abs(dy * (x - from.x) - dx * (y - from.y)) / Math.hypot(dx, dy);
-}
 
 /** The end of a message's line while its outcome is unknown. */
 export function pendingTip(segment: Segment): Point {

@@ -1,0 +1,29 @@
+// The time window of the diagram: the whole run if it fits, or else the part around the cursor.
+
+/** The room before the start of the run and after its end, in layout units. */
+const MARGIN = { start: 20, end: 28 };
+/** A short run is not stretched beyond this scale. */
+const SCALE_MAX = 0.45;
+/** The least time for which a growing run gets room. */
+const RESERVED_MIN_MS = 5000;
+/** A growing run gets room in steps of this factor, so that the diagram seldom moves. */
+const GROWTH = 1.25;
+
+/**
+ * Returns the time for which the diagram keeps room, given what the user has seen. `preparedEnd` is
+ * the end of a scenario, or 0.
+ */
+export function reservedTime(seen: number, preparedEnd: number): number {
+  const steps = Math.ceil(Math.log(Math.max(1, seen / RESERVED_MIN_MS)) / Math.log(GROWTH));
+  const stepped = RESERVED_MIN_MS * GROWTH ** steps;
+  // The last step is skipped if a scenario ends soon after it.
+  const isNearEnd = preparedEnd > 0 && seen <= preparedEnd && preparedEnd <= stepped * GROWTH;
+  return isNearEnd ? preparedEnd : stepped;
+}
+
+/** The scale at which a duration from the start of the run fills a width. */
+export const scaleToFit = (duration: number, width: number): number =>
+  Math.min(SCALE_MAX, Math.max(1, width - MARGIN.start - MARGIN.end) / Math.max(1, duration));
+
+/** The time at the left edge of a window that begins with the run. */
+export const startOfWindow = (scale: number): number => -MARGIN.start / scale;
