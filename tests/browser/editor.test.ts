@@ -96,6 +96,27 @@ test("replacing highlighted text does not violate the content security policy", 
   await close();
 });
 
+test("highlighting follows a change above the visible lines", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await button(page, "Edit").click();
+  await page.getByRole("tab", { name: "Script" }).click();
+  const script = page.getByRole("textbox", { name: "Script" });
+  await script.press("Control+a");
+  await page.keyboard.insertText(`given servers 3\n${"start 1\n".repeat(300)}heal`);
+  const lastKeyword = script.locator(".cm-line").last().locator(".keyword");
+  await expect.poll(() => lastKeyword.allTextContents()).toEqual(["heal"]);
+
+  // The page changes the text without scrolling, as it does when it applies a fix.
+  await script.evaluate((content) => {
+    const { view } = Reflect.get(content, "cmTile");
+    view.dispatch({ changes: { from: 0, to: "given servers 3\n".length } });
+  });
+  await page.keyboard.type(" ");
+  expect(await lastKeyword.allTextContents()).toEqual(["heal"]);
+  await close();
+});
+
 test("a zoo.cfg and sites set up an established ensemble on a phone, in Chinese", async ({
   lab,
 }) => {

@@ -49,7 +49,9 @@ export function highlighting(words: readonly ScriptWord[]): Extension {
     (view) => ({
       decorations: matcher.createDeco(view),
       update(update) {
-        this.decorations = matcher.updateDeco(update, this.decorations);
+        // `updateDeco` keeps the old positions after a change outside the viewport, and then throws.
+        if (update.docChanged || update.viewportChanged)
+          this.decorations = matcher.createDeco(update.view);
       },
     }),
     { decorations: ({ decorations }) => decorations },
