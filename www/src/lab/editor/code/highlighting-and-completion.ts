@@ -49,7 +49,7 @@ export function highlighting(words: readonly ScriptWord[]): Extension {
     (view) => ({
       decorations: matcher.createDeco(view),
       update(update) {
-        // `updateDeco` keeps the old positions after a change outside the viewport, and then throws.
+        // After a change outside the viewport, `updateDeco` would keep the old positions.
         if (update.docChanged || update.viewportChanged)
           this.decorations = matcher.createDeco(update.view);
       },
