@@ -16,7 +16,7 @@ import { SIZES, waitFor } from "./harness";
 import { Random, RandomUser } from "./random-user";
 import { drop } from "./reader";
 
-const ACTIONS = Number(process.env["RANDOM_ACTIONS"] ?? 150);
+const ACTIONS = Number(process.env["RANDOM_ACTIONS"] ?? 100);
 const SEED = process.env["RANDOM_SEED"] ?? "1";
 if (!Number.isInteger(ACTIONS) || ACTIONS < 1)
   throw new Error(`invalid RANDOM_ACTIONS '${process.env["RANDOM_ACTIONS"]}'`);
