@@ -15,9 +15,10 @@
   let copiedValue = $state<string | null>(null);
 
   async function copy(): Promise<void> {
+    const text = value;
     try {
-      await navigator.clipboard.writeText(value);
-      copiedValue = value;
+      await navigator.clipboard.writeText(text);
+      copiedValue = text;
       oncopy?.();
     } catch {
       // The clipboard needs a secure context. The user can still copy the selected text.

@@ -86,9 +86,9 @@
   });
 
   async function press(offer: string): Promise<void> {
+    const action = plainText(labelOf(section.extras, offer));
     await attempt.offer(offer);
     // The simulator words its refusal for the author of a script.
-    const action = plainText(labelOf(section.extras, offer));
     if (lab.problem?.kind === "run") lab.refuse(t("lesson.impossible", { action }));
   }
 

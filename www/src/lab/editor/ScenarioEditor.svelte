@@ -162,11 +162,11 @@
 
   async function openScript(): Promise<void> {
     const { script } = draft;
+    // Like the examples, the run opens with its servers started.
+    const position = setup?.startup_steps ?? 0;
     // The author of an exercise watches the whole run. Only its link asks the question.
     if (await lab.opener.openPlayed(readSettings(script) ? writeSettings(script, null) : script)) {
       lab.opener.setSource(script);
-      // Like the examples, the run opens with its servers started.
-      const position = setup?.startup_steps ?? 0;
       if (await lab.player.reach(position)) lab.player.seekPosition(position);
       close();
       onopened();

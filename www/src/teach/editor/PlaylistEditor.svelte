@@ -74,11 +74,16 @@
 
   /** Replaces a new lesson's estimate by the time that its steps take, once they have loaded. */
   async function planMinutes(index: number, id: LessonId): Promise<void> {
+    const draftName = name;
     const { steps } = await loadLesson(id);
-    const item = items[index];
-    if (!draft || item?.is !== "lesson" || item.id !== id || item.minutes !== undefined) return;
+
+    // The editor may have been closed meanwhile, so its own copy of the draft may be out of date.
+    const saved = readDraft(draftName);
+    const item = saved?.items[index];
+    if (!saved || item?.is !== "lesson" || item.id !== id || item.minutes !== undefined) return;
     const timed = { ...item, minutes: stepMinutes(steps) };
-    saveDraft(name, { ...draft, items: items.map((old, at) => (at === index ? timed : old)) });
+    const planned = saved.items.map((old, at) => (at === index ? timed : old));
+    saveDraft(draftName, { ...saved, items: planned });
   }
 
   function remove(index: number, item: Item): void {

@@ -1,6 +1,6 @@
 <!-- Presents a playlist. Position 0 is the title slide, and the items follow. -->
 <script lang="ts">
-  import { onMount, untrack } from "svelte";
+  import { onDestroy, onMount, untrack } from "svelte";
   import { MediaQuery } from "svelte/reactivity";
 
   import { type Place, type Progress, setPresentation } from "../../course/lesson/lecture-context";
@@ -60,6 +60,9 @@
   let windowHeight = $state(0);
   let language = currentLanguage();
   let notes: NotesWindow | null = null;
+
+  let isClosed = false;
+  onDestroy(() => (isClosed = true));
 
   const { at } = $derived(opened);
   const item = $derived(items[at - 1]);
@@ -174,7 +177,8 @@
       if (by > 0 || !item?.join) return;
     }
     const from = opened;
-    if (await (by > 0 ? player?.next() : player?.back())) return;
+    const hasMoved = await (by > 0 ? player?.next() : player?.back());
+    if (hasMoved || isClosed) return;
     if (opened === from && at + by >= 0 && at + by <= items.length + 1)
       go(at + by, { atEnd: by < 0 });
   }

@@ -43,8 +43,10 @@
   }
 
   async function saveImage(format: "png" | "svg"): Promise<void> {
+    const shown = { view, viewElement };
     const { exportImage } = await import("../../../lab/export/export-image");
-    download(`${view}.${format}`, await exportImage(lab, view, format, viewElement));
+    const image = await exportImage(lab, shown.view, format, shown.viewElement);
+    download(`${shown.view}.${format}`, image);
   }
 
   async function saveTranscript(): Promise<void> {

@@ -30,9 +30,10 @@
   }
 
   async function remove(): Promise<ZkError | undefined> {
+    const parent = parentOf(path);
     const error = await browser.delete(path, version, count > 0);
     if (error) await recount();
-    else ondelete(parentOf(path));
+    else ondelete(parent);
     return error;
   }
 
