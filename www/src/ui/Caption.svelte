@@ -10,7 +10,6 @@
   import type { LabWith } from "../engine/model/api";
   import { buffered } from "./buffered.svelte";
   import DifferenceLink from "./DifferenceLink.svelte";
-  import { held } from "./held.svelte";
   import { createSkipNotice } from "./idle-skip-notice";
 
   /** `hints` shows what the user can do while playback is stopped. A lesson gives its own. */
@@ -18,8 +17,6 @@
 
   /** The minimum interval between two announcements to a screen reader. */
   const ANNOUNCE_MS = 1500;
-  /** The minimum time for which a caption stays during playback at speed 1 or less. */
-  const HOLD_MS = 1000;
   const SWIPE_PX = 48;
   /** A longer caption has several sentences, and needs a smaller font. */
   const LONG_CHARACTERS = { en: 95, "zh-CN": 52 };
@@ -33,14 +30,13 @@
     text: string;
     difference: string | null;
     at: number | undefined;
-    editCount: number;
   };
 
   const frame = $derived(lab.stepPicture?.frame);
   const moment = $derived(lab.stepPicture?.moment);
   const summary = $derived(lab.stepPicture?.summary);
   const endingFrame = $derived(lab.stepPicture?.ending);
-  const latest = $derived.by((): Content => {
+  const content = $derived.by((): Content => {
     void [frame, moment, summary, endingFrame];
     const picture = untrack(() => lab.stepPicture);
     const ending = picture && statedEnding(picture);
@@ -54,16 +50,9 @@
       text: joinSentences([ending?.harm ?? "", ending?.mechanism ?? "", news]),
       difference: differenceRoute([...stated, ...items]),
       at: moment?.position,
-      editCount: untrack(() => lab.editCount),
     };
   });
-  const content = held(() => latest, {
-    ms: () => HOLD_MS / Math.max(1, lab.speed),
-    // The user's own action is narrated at once.
-    isHolding: (shown) => lab.playing && shown.editCount === latest.editCount,
-    isSame: (a, b) => a.text === b.text,
-  });
-  const { ending, news, text, difference, at } = $derived(content.current);
+  const { ending, news, text, difference, at } = $derived(content);
   const skipNotice = createSkipNotice();
   const skipped = buffered(() => skipNotice(lab));
   const note = $derived.by(() => {

@@ -110,7 +110,6 @@
   const unit = $derived(remProbe ? remInPixels() / 16 : 1);
 
   const steps = followSteps(
-    "stage",
     () => picture,
     // The ages of beliefs grow between steps.
     () => (viewpoint ? Math.floor(picture.at_us / 1e5) : overlay),
@@ -164,14 +163,10 @@
   const hasRings = buffered(() =>
     visible.deadlines.some((one) => isRunningOut(one, visible.at_us)),
   );
-  /** What the key and the accessible names describe. */
-  const described = $derived({ step, scene, messages, status, hasRings: hasRings.current });
-  const summary = steps.throttled(() => described);
   const strip = $derived.by(() => {
-    const { scene, messages, status, hasRings } = summary.current;
-    return scene && !toy && !viewpoint
-      ? [keepItem(keyItem(scene, messages, status, hasRings, hidden?.includes("long-key")))]
-      : [];
+    if (!scene || toy || viewpoint) return [];
+    const isBrief = hidden?.includes("long-key");
+    return [keepItem(keyItem(scene, messages, status, hasRings.current, isBrief))];
   });
   const messageBoxes = $derived(
     messages.map((placed) => ({
@@ -263,7 +258,6 @@
 
   function nameOf({ host, name, nameSuffix = "", selects }: Item): string {
     if (name) return name;
-    const { step } = summary.current;
     if (host)
       return hostName(host, viewpoint ? ownPicture(step, viewpoint) : step, path) + nameSuffix;
     if (selects?.kind !== "way") return t("stage.partition");

@@ -10,28 +10,21 @@ import { isEqual } from "./cache";
 /** How often to check whether the picture is still. */
 const SETTLE_MS = 100;
 /**
- * Steps in quick succession are drawn together, so that drawing a part takes at most this share of
- * the time, unless it would have to wait longer than `WAIT_MAX_MS`. Only a slow device notices that.
- */
-const DRAW_SHARE = { stage: 0.15, dock: 0.06 };
-const WAIT_MAX_MS = { stage: 400, dock: 700 };
-/** Text that changes more often than this cannot be read. */
-const TEXT_MS = 400;
-/**
- * Most of the cost of a repaint is fixed, so a postponed change is drawn with a later step. It gets a
+ * Most of the cost of a repaint is fixed, so a postponed change is drawn with a later one. It gets a
  * repaint of its own only after this multiple of its wait.
  */
 const OWN_REPAINT_DELAY = 2;
-/** The frames by which a part follows the caption in playback. One frame is too short for all three. */
-const LAG_FRAMES = { stage: 2, dock: 5 };
 
 export type Steps = {
   /** The picture to draw. While it moves, steps that look like the last one are skipped. */
   readonly step: Picture;
   /** Whether the cursor is moving between steps. */
   readonly moving: boolean;
-  /** Follows a value, but at most every `ms` while the picture moves. Call it during initialization. */
-  throttled<T>(value: () => T, ms?: number): { readonly current: T };
+  /**
+   * Follows a value that changes between steps, but at most every `ms` while the picture moves.
+   * Call it while a component initializes.
+   */
+  throttled<T>(value: () => T, ms: number): { readonly current: T };
 };
 
 const isSameList = <T>(a: readonly T[], b: readonly T[], isSame = Object.is): boolean =>
@@ -57,6 +50,7 @@ const withoutTimers = (server: ServerFrame): unknown => ({
 /** Whether two pictures have the same caption, hosts, faults and messages. */
 const looksAlike = (a: Picture, b: Picture): boolean =>
   a.moment === b.moment &&
+  a.ending === b.ending &&
   a.data === b.data &&
   a.faults === b.faults &&
   isEqual(a.ensemble, b.ensemble) &&
@@ -66,43 +60,24 @@ const looksAlike = (a: Picture, b: Picture): boolean =>
   isSameList(a.flights, b.flights, isSameFlight);
 
 /** A change of `extra` counts as a step. Call it while a component initializes. */
-export function followSteps(
-  part: keyof typeof LAG_FRAMES,
-  picture: () => Picture,
-  extra?: () => unknown,
-): Steps {
+export function followSteps(picture: () => Picture, extra?: () => unknown): Steps {
   let step = $state.raw(untrack(picture));
   let moving = $state(false);
   let last = untrack(picture);
   let lastExtras: unknown[] = [];
-  /** Whether a step is waiting to be drawn, and the start and duration of the last frame that drew one. */
-  let isPending = false;
-  let drawnAt = -Infinity;
-  let drawMs = 0;
-  let pendingFrames = 0;
-  let lastFrameAt = -Infinity;
 
   function follow(next: Picture, currentExtra: unknown): void {
-    const { servers, flights, faults, at_us, cursor } = next;
+    const { servers, flights, faults, moment, at_us, cursor } = next;
     const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
     const imminent = imminentDeadlines(next).map(({ host }) => host);
     const extras = [countdowns, imminent.join(), currentExtra];
     if (cursor.fraction > 0 && cursor.fraction !== last.cursor.fraction) moving = true;
-    const now = performance.now();
-    drawMs ||= now - drawnAt;
-    isPending ||= servers !== last.servers || flights.length !== last.flights.length;
-    const wait = Math.min(WAIT_MAX_MS[part], drawMs / DRAW_SHARE[part]);
-    pendingFrames = isPending ? pendingFrames + 1 : 0;
-    const hasTurn = pendingFrames > LAG_FRAMES[part] || now - lastFrameAt > SETTLE_MS;
-    const delay = (next.moment === step.moment ? OWN_REPAINT_DELAY : 1) * wait;
-    const isDue = !moving || (hasTurn && now - drawnAt >= delay);
-    if (
-      !isSameList(extras, lastExtras) ||
-      (isPending && isDue && !(moving && looksAlike(step, next)))
-    )
-      [step, drawnAt, drawMs] = [next, now, 0];
-    if (isDue) isPending = false;
-    [last, lastExtras, lastFrameAt] = [next, extras, now];
+    const isNewStep =
+      servers !== last.servers || flights.length !== last.flights.length || moment !== last.moment;
+    const hasChanged = isNewStep && !(moving && looksAlike(step, next));
+    if (hasChanged || !isSameList(extras, lastExtras)) step = next;
+    last = next;
+    lastExtras = extras;
   }
 
   $effect.pre(() => {
@@ -117,7 +92,7 @@ export function followSteps(
     const timer = setInterval(() => {
       if (last.cursor === cursor) {
         // The messages are rearranged where they have stopped.
-        if (step.cursor !== cursor || isPending) step = last;
+        if (step.cursor !== cursor) step = last;
         moving = false;
       }
       ({ cursor } = last);
@@ -132,7 +107,7 @@ export function followSteps(
     get moving() {
       return moving;
     },
-    throttled<T>(value: () => T, ms = TEXT_MS) {
+    throttled<T>(value: () => T, ms: number) {
       let kept: { value: T; at: number } | undefined;
       let overdue = $state(0);
       let timer: ReturnType<typeof setTimeout> | undefined;

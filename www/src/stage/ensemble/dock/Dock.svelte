@@ -40,15 +40,14 @@
   let clientHeight = $state(0);
 
   const visible = (whole: Picture): Picture => (viewpoint ? ownPicture(whole, viewpoint) : whole);
-  const steps = followSteps("dock", () => picture);
+  const steps = followSteps(() => picture);
   const unit = $derived(clientWidth ? (zoom * remInPixels()) / 16 : 1);
   const size = $derived({
     width: Math.floor(clientWidth / unit),
     height: Math.floor(clientHeight / unit),
   });
-  const step = steps.throttled(() => steps.step);
   const { panels, rest } = $derived(
-    stepPanels(visible(step.current), { ...size, selection, hidden }),
+    stepPanels(visible(steps.step), { ...size, selection, hidden }),
   );
 
   // Without deadlines to show, the passing of time changes nothing.
