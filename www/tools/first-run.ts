@@ -8,8 +8,8 @@ import type { FromWorker, Port } from "../src/engine/worker-client";
 import type { Answer } from "../src/engine/types";
 import init, { Core } from "../src/engine/wasm/zablab_wasm.js";
 import { lessonOf } from "../src/course/lesson/steps";
+import { FREE_PLAY, freePlayScript } from "../src/engine/model/free-play";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
 import { readLessonFiles } from "./lesson-files";
 
 /** A port that appends each request and its answer to `known`. */
@@ -42,7 +42,7 @@ async function record(core: string, open: (lab: Lab) => Promise<boolean>): Promi
 }
 
 export const firstRun = (core: string): Promise<Known[]> =>
-  record(core, (lab) => lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT)));
+  record(core, (lab) => lab.opener.openAtRest(freePlayScript(FREE_PLAY)));
 
 export const frontDoor = (core: string): Promise<Known[]> =>
   record(core, (lab) => lab.opener.openPlayed(DOOR_SCRIPT, Infinity));

@@ -5,6 +5,7 @@
   import { ahead } from "../engine/prerecorded-responses";
   import { startWorker } from "../engine/worker-client";
   import { t } from "../i18n/t.svelte";
+  import { FREE_PLAY, type FreePlaySize } from "../engine/model/free-play";
   import { Lab } from "../engine/model/lab.svelte";
   import { keepRun } from "../engine/model/restore-after-reload.svelte";
   import Lazy from "../ui/Lazy.svelte";
@@ -45,6 +46,7 @@
 
   const items = $derived(
     scenarioMenu(workspace, {
+      onfreeplay: () => startFreePlay(FREE_PLAY),
       onexample: startExample,
       onprevious: lab.previousRun === null ? null : openPrevious,
       onfaults: (random) => workbench?.openFaults(random),
@@ -63,6 +65,12 @@
     leaveRun();
     workspace.show("servers");
     void launcher.start(setup);
+  }
+
+  function startFreePlay(size: FreePlaySize): void {
+    leaveRun();
+    workspace.show("servers");
+    void launcher.startFreePlay(size);
   }
 
   function openPrevious(): void {

@@ -2,6 +2,7 @@
 import { isolate } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
+import { FREE_PLAY, freePlayScript, type FreePlaySize, freePlaySizeOf } from "../engine/model/free-play";
 import { restoreRun, storedRun, storedView } from "../engine/model/restore-after-reload.svelte";
 import { type Guide, openAddress } from "../manual/open-address";
 import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
@@ -40,6 +41,9 @@ export class Launcher {
     return this.#guide?.run === this.#lab.runs ? this.#guide : null;
   }
 
+  /** True if the current run began as free play. */
+  readonly isFreePlay: boolean = $derived.by(() => freePlaySizeOf(this.#lab.source) !== null);
+
   /** True while a scenario is open or loading. */
   get guided(): boolean {
     return this.#loadingGuide || this.guide !== null;
@@ -65,6 +69,7 @@ export class Launcher {
     if (this.#name) return isolate(this.#name);
     if (count === undefined) return t("nav.scenarios");
     if (bugs.length > 0) return t("title.bug", { bugs: [...bugs] });
+    if (this.isFreePlay) return t("title.freePlay");
     if (this.#isPaxos) return t("title.paxos");
     return t("title.ensemble", { count });
   });
@@ -74,7 +79,7 @@ export class Launcher {
     return address !== null && address === this.#address && window.history.state === OPENED;
   }
 
-  /** Opens what the URL names. Falls back to the default run if nothing else is open. */
+  /** Opens what the URL names. Falls back to free play if nothing else is open. */
   async visit(address: string | null): Promise<void> {
     const isGuided = address !== null && /^#\/scenario\//.test(address);
     const wasOpen = address === null || window.history.state === OPENED;
@@ -103,7 +108,7 @@ export class Launcher {
     )
       this.#guide = { ...guide, run: this.#lab.runs };
     this.#loadingGuide = false;
-    if (!this.#lab.picture) await this.startExample("election");
+    if (!this.#lab.picture) await this.startFreePlay(FREE_PLAY);
   }
 
   /** Rejects if a download fails. */
@@ -115,6 +120,10 @@ export class Launcher {
     this.#failedAddress = null;
     if (typeof opened === "object") this.#guide = opened;
     if (opened && address.startsWith("#/bug/")) this.#autoplay();
+  }
+
+  async startFreePlay(size: FreePlaySize): Promise<void> {
+    await this.#lab.opener.openAtRest(freePlayScript(size));
   }
 
   async startExample(name: ExampleName): Promise<void> {

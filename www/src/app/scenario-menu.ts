@@ -5,6 +5,7 @@ import { EXAMPLE_NAMES, type ExampleName } from "./example-runs";
 import type { DialogName, Workspace } from "../lab/workbench/workspace.svelte";
 
 type Handlers = {
+  onfreeplay: () => void;
   onexample: (name: ExampleName) => Promise<void>;
   /** Null if there is no previous run. */
   onprevious: (() => void) | null;
@@ -13,7 +14,7 @@ type Handlers = {
 
 export function scenarioMenu(
   workspace: Workspace,
-  { onexample, onprevious, onfaults }: Handlers,
+  { onfreeplay, onexample, onprevious, onfaults }: Handlers,
 ): MenuEntry[] {
   const openDialog = (name: DialogName) => () => (workspace.dialog = name);
 
@@ -23,6 +24,7 @@ export function scenarioMenu(
   }
 
   return [
+    { label: t("title.freePlay"), icon: "restart", onselect: onfreeplay },
     { label: t("scenario.new"), icon: "plus", onselect: () => workspace.edit({ blank: true }) },
     { label: t("scenario.open"), icon: "open", onselect: openDialog("open") },
     { label: t("scenario.library"), icon: "book", href: "#/learn/scenarios" },

@@ -14,7 +14,7 @@ export const AHEAD_US = 10_000_000;
 export const CHUNK_STEPS = 500;
 /** A run is quiet after this long without narration, which exceeds the default session timeouts. */
 export const QUIET_US = SILENCES_MAX * SILENCE_US;
-/** A lab that keeps running plays idle time at this many simulated µs per ms: in real time. */
+/** On request, idle time plays at this many simulated µs per ms: in real time. */
 export const REAL_TIME_RATE = 1_000;
 /** It stops after this many frames without news, which only servers that retry forever produce. */
 export const IDLE_FRAMES_MAX = 20_000;

@@ -6,6 +6,7 @@ import { type Cursor, START } from "./cursor";
 import { drainRate } from "./timer-deadlines";
 import { AnimationLoop } from "./animation-loop";
 import { HeartbeatLoader } from "./heartbeat-loader.svelte";
+import { SETTLED_US } from "./key-moments";
 import { phaseRate, stepBeforeSilence } from "./phase-pace";
 import { type Drawn, type Picture, pictureAt } from "./picture";
 import {
@@ -32,8 +33,11 @@ export type PlaybackOptions = {
   readingTime: (picture: Picture) => number;
   /** The highest speed at which idle time is skipped, in simulated µs per ms. */
   idleRate: number;
-  /** If true, playback continues in real time when nothing more happens, instead of resting. */
-  keepsRunning: boolean;
+  /**
+   * Makes playback rest as soon as nothing more will happen, instead of after a minute of silence.
+   * From there, Play continues in real time.
+   */
+  restsEarly: boolean;
   /** If true, nothing is animated, and messages are drawn at three fixed points. */
   reducedMotion: boolean;
   /**
@@ -77,7 +81,9 @@ export class Playback {
   #reducedMotion = $state(false);
   #byPhase = $state(false);
   #idleRate = Infinity;
-  #keepsRunning = false;
+  #restsEarly = false;
+  /** True from the user's Play until the next event. Only then does idle time play. */
+  #playsIdleTime = false;
   /** What the last command has asked the caption to describe. */
   #narrates = $state<Required<Drawn>["narrates"]>("step");
   /** The remaining reading time of the current caption, in ms at speed 1. */
@@ -179,7 +185,7 @@ export class Playback {
   configure(options: Partial<PlaybackOptions>): void {
     this.#readingTime = options.readingTime ?? this.#readingTime;
     this.#idleRate = options.idleRate ?? this.#idleRate;
-    this.#keepsRunning = options.keepsRunning ?? this.#keepsRunning;
+    this.#restsEarly = options.restsEarly ?? this.#restsEarly;
     this.#reducedMotion = options.reducedMotion ?? this.#reducedMotion;
     this.#byPhase = options.byPhase ?? this.#byPhase;
     if (options.heartbeats !== undefined) this.#showHeartbeats(options.heartbeats);
@@ -230,6 +236,19 @@ export class Playback {
     this.#prefetch();
   }
 
+  /** Like `play`, but also if nothing is left to happen. */
+  playOnRequest(): void {
+    this.#playsIdleTime = true;
+    this.play();
+  }
+
+  /** Stops until the next action. */
+  rest(): void {
+    this.pause();
+    this.#rest = "idle";
+    this.narrateSituation();
+  }
+
   playTo(position: number, ms: number): Promise<boolean> {
     const distance = (this.story?.at(position) ?? 0) - this.now;
     const rate = this.speed * Math.max(1, distance / ms);
@@ -259,7 +278,7 @@ export class Playback {
   move(cursor: Cursor): void {
     this.#session.run.branches.see(cursor.branch, cursor);
     // A command, such as an action, is news.
-    if (this.#commands > 0) this.#idlingSince = null;
+    if (this.#commands > 0) this.#endIdling();
     const isNewStep = cursor.position !== this.#position && this.#idlingSince === null;
     if (this.#narrates === "situation" && isNewStep) this.#narrates = "phase";
     this.#cursor = cursor;
@@ -360,7 +379,16 @@ export class Playback {
       this.narrateSituation();
       this.linger(true);
     }
-    if (this.#keepsRunning) this.#updateIdling(story);
+    const outlook = this.#restsEarly ? this.#outlook(story) : "eventful";
+    if (outlook === "unknown") {
+      if (!this.#fetching) void this.extend(story.time(this.#cursor) + QUIET_US);
+      return true;
+    }
+    if (outlook === "calm" && !this.#playsIdleTime && this.#reading <= 0) {
+      this.rest();
+      return false;
+    }
+    if (this.#restsEarly) this.#updateIdling(outlook === "calm");
     const rate = this.#rate(story);
     this.#reading -= Math.min(dt_ms, LEAP_MS) * this.speed;
     if (rate === 0) {
@@ -405,33 +433,54 @@ export class Playback {
     return Math.min(rate, isHeld ? 1 : Infinity, this.#rateLimit(story));
   }
 
-  /** Whether nothing new has happened for a long time, and nothing new is known to follow. */
-  #isUneventful(story: Story): boolean {
-    const { record, position } = this;
-    if (!record) return false;
-    // Hosts that repeat their attempts make stops, but no key moments.
-    const lastNews = this.#hasPhases
-      ? (record.keyMoment(Infinity)?.position ?? 0)
-      : story.lastEvent;
-    const since = Math.max(this.#timeAtStart, story.timeAt(lastNews));
-    const isPrepared = this.#branch === 0 && position < this.#session.run.preparedSteps;
-    const hasPlan = isPrepared || hasScheduledFaults(record.faults(position));
-    return story.time(this.#cursor) - since > QUIET_US && !hasPlan;
+  /** The position of the last recorded event. Hosts that repeat their attempts make stops, but no key moments. */
+  #lastNews(story: Story): number {
+    return this.#hasPhases ? (this.record?.keyMoment(Infinity)?.position ?? 0) : story.lastEvent;
   }
 
-  #updateIdling(story: Story): void {
-    if (!this.#isUneventful(story)) {
+  /** Whether a script or a schedule of faults has more to do. */
+  get #hasPlan(): boolean {
+    const { record, position } = this;
+    const isPrepared = this.#branch === 0 && position < this.#session.run.preparedSteps;
+    return isPrepared || hasScheduledFaults(record?.faults(position) ?? null);
+  }
+
+  /** Whether nothing new has happened for a long time, and nothing new is known to follow. */
+  #isUneventful(story: Story): boolean {
+    const since = Math.max(this.#timeAtStart, story.timeAt(this.#lastNews(story)));
+    return story.time(this.#cursor) - since > QUIET_US && !this.#hasPlan;
+  }
+
+  /** Whether anything happens after the cursor. `unknown`: the simulator must first look further ahead. */
+  #outlook(story: Story): "eventful" | "calm" | "unknown" {
+    const { record, position } = this;
+    if (!record || this.#hasPlan) return "eventful";
+    const news_us = story.timeAt(this.#lastNews(story));
+    const isSettled = story.time(this.#cursor) - news_us >= SETTLED_US;
+    const hasNewEnding = record.ending(record.length - 1)?.id !== record.ending(position)?.id;
+    if (!isSettled || hasNewEnding) return "eventful";
+    const isKnown = story.lastTime - news_us >= QUIET_US || this.#session.run.finished(this.#branch);
+    return isKnown ? "calm" : "unknown";
+  }
+
+  #updateIdling(isCalm: boolean): void {
+    if (isCalm && this.#playsIdleTime) {
+      this.#idlingSince ??= this.record?.frameCount ?? 0;
+      this.narrateSituation();
+    } else if (!isCalm) {
       if (this.#idlingSince !== null) this.narratePhases(true);
-      this.#idlingSince = null;
-      return;
+      this.#endIdling();
     }
-    this.#idlingSince ??= this.record?.frameCount ?? 0;
-    this.narrateSituation();
+  }
+
+  #endIdling(): void {
+    this.#idlingSince = null;
+    this.#playsIdleTime = false;
   }
 
   /** Whether playback should rest although further steps follow. */
   #givesUp(story: Story): boolean {
-    if (!this.#keepsRunning) return this.#hasPhases && this.#isUneventful(story);
+    if (!this.#restsEarly) return this.#hasPhases && this.#isUneventful(story);
     if (this.#idlingSince === null) return false;
     return (this.record?.frameCount ?? 0) - this.#idlingSince > IDLE_FRAMES_MAX;
   }
@@ -472,7 +521,7 @@ export class Playback {
 
   /** Whether playback ends because nothing is narrated any more, and no random fault is scheduled. */
   #endsInSilence(story: Story): boolean {
-    if (this.#keepsRunning) return false;
+    if (this.#restsEarly) return false;
     const hasFaults = this.record?.faults(story.end.position)?.trouble === true;
     return allSilent(story, this.#stopsAtStart) && !hasFaults;
   }

@@ -30,7 +30,7 @@ export class Player {
   play(): void {
     if (this.#followsAtEnd()) return;
     if (this.#backend.replay?.mode === "file" && this.#playback.atEnd) this.toStart();
-    this.#playback.play();
+    this.#playback.playOnRequest();
   }
 
   /** Plays with captions from a step of the current branch. */

@@ -42,6 +42,16 @@ export class RunOpener {
     return this.#commands.open({ played: script, from, isRoutine });
   }
 
+  /** Opens a script at its end, where it rests until the user acts. */
+  async openAtRest(script: string): Promise<boolean> {
+    if (!(await this.openPlayed(script, Infinity))) return false;
+    this.#playback.isLesson = false;
+    // A resting run plays at the next action, which reduced motion rules out.
+    if (this.#playback.reducedMotion) this.#playback.narrateSituation();
+    else this.#playback.rest();
+    return true;
+  }
+
   /** Opens a prepared run. Its later steps are hidden until reached, and are never discarded. */
   openPrepared(link: string, from: number): Promise<boolean> {
     return this.#commands.open({ prepared: link, from });
