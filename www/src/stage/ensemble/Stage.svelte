@@ -19,14 +19,14 @@
   import { cropped, grown, outline } from "./geometry";
   import { boxOf, hitTest, isSame, type Hit } from "./hit-test";
   import { keyItem } from "./legend-strip";
-  import { slotOf, type Layout } from "./layout";
+  import { type Corners, slotOf, type Layout } from "./layout";
   import { loadedSiteSupport } from "./load-sites.svelte";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
   import { boxAt, traveledBy } from "./message-glide";
   import { placeMessages } from "./message-positions";
   import { accessibleLinkName, hostName } from "./accessible-names";
-  import type { Item } from "./scene-items";
+  import type { Item, StageGeometry } from "./scene-items";
   import { buildScene, type SceneOptions } from "./scene";
   import { statusOf } from "./quorum-status";
   import { followSteps } from "./redraw.svelte";
@@ -55,8 +55,11 @@
     /** The bugs that are injected into the run. */
     bugs?: readonly string[];
     present?: boolean;
-    /** The widths to keep free in the top left and top right corners, in rem. */
-    corners?: readonly [number, number];
+    /** In rem. */
+    corners?: Corners;
+    /** True if the band shows the logs. */
+    omitsLogs?: boolean;
+    buttons?: SceneOptions["buttons"];
     /** Makes the stage a toy: a finger draws on it, and it has no key and no tooltips. */
     toy?: boolean;
     /** Drawn over the stage. It gets the layout, and the pixels per layout unit. */
@@ -79,6 +82,8 @@
     viewpoint = null,
     present = false,
     corners = [0, 0],
+    omitsLogs = false,
+    buttons,
     toy = false,
     children,
   }: Props = $props();
@@ -122,8 +127,10 @@
     keepOptions({
       width: Math.round(clientWidth / unit),
       height: Math.round(clientHeight / unit),
-      corners: [corners[0] * 16, corners[1] * 16],
+      corners: [corners[0] * 16, corners[1] * 16, (corners[2] ?? 0) * 16],
       present,
+      omitsLogs,
+      buttons,
       path,
       truncated,
       hidden,
@@ -267,6 +274,19 @@
   export function focusServer(sid: number): void {
     root?.querySelector<HTMLElement>(`[data-host="${serverHost(sid)}"]`)?.focus();
   }
+
+  /** Where things are, for controls that stand on the stage. Reactive. */
+  export const geometry: StageGeometry = {
+    get scene() {
+      return scene;
+    },
+    get scale() {
+      return scale;
+    },
+    get selectedBox() {
+      return selectedBox;
+    },
+  };
 
   /** Describes all hosts, for screen readers. */
   export function describe(): string {

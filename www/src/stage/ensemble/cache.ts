@@ -29,8 +29,9 @@ export function cachePer<Value>(capacity: number): (owner: object) => Cache<Valu
 /** Caches a drawing function whose arguments are plain data. An equal drawing is not rendered again. */
 export function memoized<Args extends unknown[], Value>(
   draw: (...args: Args) => Value,
+  capacity = 32,
 ): (...args: Args) => Value {
-  const cache = new Cache<Value>(32);
+  const cache = new Cache<Value>(capacity);
   return (...args) => cache.get(JSON.stringify([currentLanguage(), args]), () => draw(...args));
 }
 

@@ -105,12 +105,13 @@ function callText(frame: CallFrame, room: number): string {
   return fits ? `${call} "${ellipsize(value, left, CODE)}"` : call;
 }
 
-/** `running` is false once the client has crashed. */
+/** `running` is false once the client has crashed. `gap` stays free between the pawn and the text. */
 export function clientFigure(
   client: ClientFrame,
   clients: readonly ClientFrame[],
   running: boolean | undefined,
   size: ClientSize,
+  gap = 0,
 ): Figure {
   const { width: room, height, scale, radius } = CLIENT_SLOTS[size];
   const name = client.name.toUpperCase();
@@ -131,9 +132,9 @@ export function clientFigure(
     };
   }
 
-  let y = radius;
+  let y = radius + gap;
   const addLine = (topic: string, piece: Piece | undefined, spoiler = false): void => {
-    if (!piece || y + piece.box.height > height - radius + 1) return;
+    if (!piece || y + piece.box.height > height + gap - radius + 1) return;
     const x = -piece.box.width / 2;
     marks.push({ ...explained(topic, x, y, piece), spoiler });
     boxes.push({ ...piece.box, x, y });

@@ -12,6 +12,7 @@ import {
   extentOf,
   FIGURE_GAPS,
   FIGURE_SIZES,
+  LOG_ROW_HEIGHT,
   PAXOS_METRICS,
   PEER_EXTRA,
   SERVER_METRICS,
@@ -22,6 +23,9 @@ import {
   type FigureSize,
 } from "./sizes";
 
+/** The widths to keep free at the top left, the top right and the bottom left. */
+export type Corners = readonly [number, number, number?];
+
 export type LayoutInput = Size & {
   /** In drawing order. */
   servers: readonly Host[];
@@ -30,11 +34,14 @@ export type LayoutInput = Size & {
   paxos: { groups: number[]; peers: boolean } | null;
   /** The number of servers in each site, followed by the number of those without one. */
   sites?: number[];
-  /** The widths to keep free in the top left and top right corners. */
-  corners: readonly [number, number];
+  corners: Corners;
   present: boolean;
   /** The height that each server's details need in addition to their usual rows. */
   extraHeight?: number | undefined;
+  /** True if the servers have no log beside them. */
+  omitsLogs?: boolean | undefined;
+  /** The space for color buttons under the first clients, as many as the stage's width allows. */
+  buttons?: Size | undefined;
 };
 
 /** The functions that lay out sites. */
@@ -47,8 +54,8 @@ export type SiteLayout = {
 /** `anchor` is the center of the piece, where its links end. `zone` holds the piece and its ring. */
 export type Slot = { box: Box; anchor: Point; zone: Box };
 export type ServerSlot = Slot & { facing: Facing; details: Box };
-/** `home` is the server that the client stands next to. */
-export type ClientSlot = Slot & { home: Host | null };
+/** `home` is the server that the client stands next to, and `buttons` the place of its color buttons. */
+export type ClientSlot = Slot & { home: Host | null; buttons?: Box };
 
 /** All coordinates are in layout units: the input size divided by `zoom`. */
 export type Layout = Size & {
@@ -79,12 +86,18 @@ const PRESENT_ZOOM = 1.05;
 /** The smallest gap between micro figures, as a share of the usual gap. */
 const LEAST_ROOM = 0.1;
 const TOP_BAR = 52;
+const BOTTOM_BAR = 88;
 const KEY_STRIP = 21;
 const NARROW = 520;
+/** On a stage this much wider than high, details above and below the pieces would flatten the ring. */
+const LOW_RATIO = 2.6;
 /** The margin at each side of a large ring, for clients. */
 const CLIENT_MARGIN = 110;
 /** The least height of a ring, as a multiple of a piece's zone. A flatter one hides its links. */
 const RING_HEIGHT = 1.6;
+
+/** The width of stage that each client with color buttons needs. */
+const WIDTH_PER_BUTTONS = 420;
 
 type Attempt = { size: FigureSize; zoom: number; isLast: boolean; clientSizes: ClientSize[] };
 
@@ -108,7 +121,8 @@ const arrangements = new Cache<Arrangement>(256);
 export function layOut(input: LayoutInput, sites?: SiteLayout): Layout | null {
   return layouts.get(JSON.stringify(input), () => {
     // On a narrow stage, details beside the pieces would leave little room for the links.
-    const prefersSideways = input.paxos !== null && input.width >= NARROW;
+    const isLow = input.width >= LOW_RATIO * input.height;
+    const prefersSideways = (input.paxos !== null || isLow) && input.width >= NARROW;
     for (const attempt of attempts(input)) {
       for (const sideways of prefersSideways ? [true, false] : [false, true]) {
         const layout = tryLayout(input, attempt, sideways, sites);
@@ -158,9 +172,11 @@ function slotsIn(
   });
 }
 
-function metricsOf({ paxos, extraHeight = 0 }: LayoutInput, size: FigureSize): FigureMetrics {
+function metricsOf(input: LayoutInput, size: FigureSize): FigureMetrics {
+  const { paxos, extraHeight = 0, omitsLogs } = input;
   const metrics = (paxos ? PAXOS_METRICS : SERVER_METRICS)[size];
-  const height = metrics.details.height + (paxos?.peers ? PEER_EXTRA : extraHeight);
+  const saved = omitsLogs && !paxos ? LOG_ROW_HEIGHT[size] : 0;
+  const height = metrics.details.height - saved + (paxos?.peers ? PEER_EXTRA : extraHeight);
   return { ...metrics, details: { ...metrics.details, height } };
 }
 
@@ -173,10 +189,16 @@ function tryLayout(
   const { size, zoom, isLast } = attempt;
   const area = { width: input.width / zoom, height: input.height / zoom };
   const metrics = metricsOf(input, size);
-  const [left, right] = input.corners;
+  const [left, right, bottom = 0] = input.corners;
   const reserved = [
     { x: 0, y: 0, width: left / zoom, height: TOP_BAR / zoom },
     { x: area.width - right / zoom, y: 0, width: right / zoom, height: TOP_BAR / zoom },
+    {
+      x: 0,
+      y: area.height - KEY_STRIP - BOTTOM_BAR / zoom,
+      width: bottom / zoom,
+      height: BOTTOM_BAR / zoom,
+    },
   ].filter(({ width }) => width > 0);
   const isRing = !input.sites && (input.paxos?.groups.length ?? 1) === 1;
   const figure = extentOf(metrics, sideways ? "right" : "down");
@@ -212,18 +234,48 @@ function tryLayout(
     const strict =
       zoom > PRESENT_ZOOM ||
       (clientSize === "full" && size !== "compact" && input.clients.length > 1);
-    const sizes = { size: clientSize, slot: CLIENT_SLOTS[clientSize] };
-    const boxes = placeClients(input.clients, sizes, area, servers, obstacles, strict);
-    if (!boxes) continue;
+    const placed = clientSlots(input, clientSize, zoom, (some, slot, taken) =>
+      placeClients(
+        some,
+        { size: clientSize, slot },
+        area,
+        servers,
+        [...obstacles, ...taken],
+        strict,
+      ),
+    );
+    if (!placed) continue;
     const clients = new Map(
-      input.clients.map(({ host, home }, index) => [
-        host,
-        clientSlot(boxes[index] as Box, clientSize, home),
-      ]),
+      input.clients.map(({ host }, index) => [host, placed[index] as ClientSlot]),
     );
     return { ...area, zoom, size, metrics, clientSize, servers, clients, regions, key, reserved };
   }
   return null;
+}
+
+/** Places the clients that have color buttons first, because their slots are larger. */
+function clientSlots(
+  input: LayoutInput,
+  size: ClientSize,
+  zoom: number,
+  place: (clients: readonly ClientInput[], slot: Size, taken: Box[]) => Box[] | null,
+): ClientSlot[] | null {
+  const usual = CLIENT_SLOTS[size];
+  const count = input.buttons ? Math.max(1, Math.floor(input.width / WIDTH_PER_BUTTONS)) : 0;
+  // The buttons keep their size on the screen at any zoom.
+  const row = {
+    width: (input.buttons?.width ?? 0) / zoom,
+    height: (input.buttons?.height ?? 0) / zoom,
+  };
+  const larger = { width: Math.max(usual.width, row.width), height: usual.height + row.height };
+  const first = place(input.clients.slice(0, count), larger, []);
+  const others = first && place(input.clients.slice(count), usual, first);
+  if (!first || !others) return null;
+  return [...first, ...others].map((box, index) => {
+    const slot = clientSlot(box, size, input.clients[index]?.home ?? null);
+    const corner = { x: slot.anchor.x - row.width / 2, y: slot.zone.y + slot.zone.height };
+    return index < count ? { ...slot, buttons: { ...corner, ...row } } : slot;
+  });
 }
 
 function arrangeServers(

@@ -43,3 +43,10 @@ export type Scene = {
   spots: Mark[];
   highlights: Mark[];
 };
+
+export type StageGeometry = {
+  readonly scene: Scene | null;
+  /** Pixels per layout unit. */
+  readonly scale: number;
+  readonly selectedBox: Box | null;
+};

@@ -28,7 +28,7 @@ import { voteArrows } from "./vote-arrows";
 
 /** The size is in sixteenths of a rem. */
 export type SceneOptions = Size &
-  Pick<LayoutInput, "corners" | "present"> & {
+  Pick<LayoutInput, "corners" | "present" | "omitsLogs" | "buttons"> & {
     /** The znode whose value the servers show. */
     path: string | null;
     hidden?: readonly StagePart[] | undefined;
@@ -65,7 +65,7 @@ function layoutInput(
   { servers, clients, firstServers, faults }: Picture,
   options: SceneOptions,
 ): LayoutInput {
-  const { width, height, corners, present } = options;
+  const { width, height, corners, present, omitsLogs, buttons } = options;
   const roles = servers.map(({ paxos }) => paxos && paxosRole(paxos));
   const bands = PAXOS_BANDS.map((band) =>
     servers.filter((_, index) => band.includes(roles[index] ?? "")),
@@ -81,6 +81,8 @@ function layoutInput(
     height,
     corners,
     present,
+    omitsLogs,
+    buttons,
     extraHeight: options.overlay?.extraHeight,
     servers: groups.flat().map(serverHost),
     clients: clients.map(({ host }) => {
@@ -185,7 +187,8 @@ function serverItems(
   all: readonly ServerFrame[],
   options: SceneOptions,
 ): Item[] {
-  const { path, truncated, overlay, hidden = [] } = options;
+  const { path, truncated, overlay, omitsLogs } = options;
+  const hidden = [...(options.hidden ?? []), ...(omitsLogs ? ["logs" as const] : [])];
   return picture.servers.flatMap((server): Item[] => {
     const { sid, paxos } = server;
     const host = serverHost(sid);
@@ -212,8 +215,8 @@ function serverItems(
 function clientItems(layout: Layout, picture: Picture): Item[] {
   return picture.clients.flatMap((client): Item[] => {
     const { host } = client;
-    const origin = layout.clients.get(host)?.anchor;
-    if (!origin) return [];
+    const slot = layout.clients.get(host);
+    if (!slot) return [];
     // The result of a call in an earlier session would look like one of the current session.
     const isEarlier = client.done.at(-1)?.call === picture.callBeforeSession?.(host);
     const figure = clientFigure(
@@ -221,8 +224,9 @@ function clientItems(layout: Layout, picture: Picture): Item[] {
       picture.clients,
       picture.running.get(host),
       layout.clientSize,
+      slot.buttons?.height,
     );
-    return [hostItem({ kind: "client", host }, host, origin, figure)];
+    return [hostItem({ kind: "client", host }, host, slot.anchor, figure)];
   });
 }
 

@@ -22,6 +22,14 @@ export const SERVER_METRICS: Record<FigureSize, FigureMetrics> = {
   micro: { piece: 38, zone: 50, details: { width: 92, height: 35 } },
 };
 
+/** The height of a log's row, which a figure does not need if the band shows the logs. */
+export const LOG_ROW_HEIGHT: Record<FigureSize, number> = {
+  full: 35,
+  compact: 31,
+  mini: 0,
+  micro: 0,
+};
+
 export const PAXOS_METRICS: Record<FigureSize, FigureMetrics> = {
   full: { piece: 68, zone: 80, details: { width: 176, height: 76 } },
   compact: { piece: 52, zone: 62, details: { width: 164, height: 62 } },
@@ -96,3 +104,9 @@ export const CLIENT_SLOTS: Record<ClientSize, Size & { scale: number; radius: nu
   small: { width: 100, height: 73, scale: 0.72, radius: 27 },
   tiny: { width: 52, height: 50, scale: 0.66, radius: 25 },
 };
+
+/** The space for a client's color buttons, which lie between its pawn and its last call. */
+export const COLOR_BUTTONS = {
+  mouse: { width: 112, height: 42 },
+  touch: { width: 144, height: 52 },
+} satisfies Record<string, Size>;

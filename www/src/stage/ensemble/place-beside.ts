@@ -1,0 +1,66 @@
+// Places a box of controls next to a piece, where it covers as little as possible.
+import type { Box, Size } from "../pieces/marks";
+import { centerOf, distance, lengthInside, segmentsOf } from "./geometry";
+import { hostAreas } from "./layout";
+import type { Scene } from "./scene-items";
+
+const GAP = 6;
+const MARGIN = 4;
+/** The cost of covering one unit of a link's length, and of one unit of distance, in square units. */
+const LINK_COST = 6;
+const DISTANCE_COST = 40;
+/** The first control is the usual one, so the distance is measured to its middle. */
+const FIRST_CONTROL = { x: 48, y: 20 };
+/** Hiding the selected piece is worse than hiding any other. */
+const OWN_WEIGHT = 20;
+
+/** Beyond this distance, covering something is better than standing further away. */
+const REACH = 125;
+const BEYOND_REACH_WEIGHT = 20;
+
+const reachCost = (length: number): number =>
+  DISTANCE_COST * (length + BEYOND_REACH_WEIGHT * Math.max(0, length - REACH));
+
+function sharedArea(a: Box, b: Box): number {
+  const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
+  const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
+  return Math.max(0, width) * Math.max(0, height);
+}
+
+/** The places that touch a side or a corner of the anchor, moved into the stage. */
+function candidates(anchor: Box, size: Size, stage: Size): Box[] {
+  const along = (start: number, length: number, own: number, limit: number): number[] =>
+    [
+      start + length + GAP,
+      start - own - GAP,
+      start + (length - own) / 2,
+      start,
+      start + length - own,
+      start + 0.75 * length,
+      start + 0.25 * length - own,
+    ].map((value) => Math.max(MARGIN, Math.min(value, limit - own - MARGIN)));
+  const ys = along(anchor.y, anchor.height, size.height, stage.height);
+  return along(anchor.x, anchor.width, size.width, stage.width).flatMap((x) =>
+    ys.map((y) => ({ x, y, ...size })),
+  );
+}
+
+/** The result depends on the layout and the links, and not on what the figures show at the moment. */
+export function placeBeside(
+  anchor: Box,
+  size: Size,
+  { layout, links }: Pick<Scene, "layout" | "links">,
+): Box {
+  const obstacles = [...hostAreas(layout), ...layout.reserved];
+  const segments = links.flatMap(({ track }) => segmentsOf(track.points));
+  const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
+  const costOf = (box: Box): number =>
+    OWN_WEIGHT * sharedArea(box, anchor) +
+    sum(obstacles.map((obstacle) => sharedArea(box, obstacle))) +
+    LINK_COST * sum(segments.map(([from, to]) => lengthInside(from, to, box))) +
+    reachCost(
+      distance({ x: box.x + FIRST_CONTROL.x, y: box.y + FIRST_CONTROL.y }, centerOf(anchor)),
+    );
+  const ranked = candidates(anchor, size, layout).map((box) => ({ box, cost: costOf(box) }));
+  return ranked.sort((a, b) => a.cost - b.cost)[0]?.box ?? { ...anchor, ...size };
+}
