@@ -10,7 +10,7 @@
   import type { Picture, Selection } from "../../engine/model/picture";
   import type { Box } from "../pieces/marks";
   import { distance } from "./geometry";
-  import type { Hit } from "./hit-test";
+  import { type Hit, isSame } from "./hit-test";
   import type { Scene } from "./scene-items";
 
   type Props = {
@@ -39,6 +39,8 @@
   let touchStart: PointerEvent | null = null;
   /** A long press that shows a tooltip must not also select or open a menu. */
   let swallowClick = false;
+  /** The selection's actions may appear under a resting pointer, which then leaves the stage. */
+  let isKeyboardInUse = false;
 
   const explanations = $derived.by((): Explanation[] => {
     if (!shown) return [];
@@ -71,11 +73,18 @@
 
   function onpointermove(event: PointerEvent): void {
     const { target } = event;
+    isKeyboardInUse = false;
     if (event.pointerType === "touch") {
       if (touchStart && distance(event, touchStart) > SCROLL_PX) endTouch();
     } else if (event.buttons !== 0) hide();
     else if (target instanceof Element && target.closest("[role=tooltip]")) clearTimeout(timer);
-    else after(shown ? SWITCH_MS : HOVER_MS, () => show(hitAt(event), "pointer"));
+    else after(shown ? SWITCH_MS : HOVER_MS, () => show(hovered(event), "pointer"));
+  }
+
+  /** The tooltip of the selected piece would cover its actions. */
+  function hovered(event: PointerEvent): Hit | null {
+    const hit = hitAt(event);
+    return hit?.topic === "host" && isSame(hit.selects, selection) ? null : hit;
   }
 
   function onpointerdown(event: PointerEvent): void {
@@ -111,6 +120,7 @@
   function onkeydown(event: KeyboardEvent): void {
     if (["Shift", "Control", "Alt", "Meta"].includes(event.key)) return;
     if (explanations.length > 0 && event.key === "Escape") event.preventDefault();
+    isKeyboardInUse = true;
     hide();
     if (!/^Arrow(Up|Down)$/.test(event.key) || !root.contains(event.target as Node)) return;
     after(FOCUS_MS, () => {
@@ -122,7 +132,11 @@
   $effect(() => {
     const removers = [
       on(root, "pointermove", onpointermove),
-      on(root, "pointerleave", (event) => event.pointerType !== "touch" && hide()),
+      on(
+        root,
+        "pointerleave",
+        (event) => event.pointerType !== "touch" && !isKeyboardInUse && hide(),
+      ),
       on(root, "focusin", onfocusin),
       on(root, "focusout", () => shown?.source !== "touch" && !touchStart && hide()),
       on(root, "click", swallow, { capture: true }),
