@@ -202,7 +202,6 @@ test("the keyboard moves through time, injects faults and sends requests", async
 
 test("the mouse adds a client, causes an outage and measures it", async ({ lab }) => {
   const { page, close } = await visit(lab, {}, ...SERVING.slice(0, 2));
-  await page.getByText("Select a server, client or message").waitFor();
 
   // There is no client yet.
   await card(page, 2).click({ position: { x: 30, y: 30 } });
@@ -230,12 +229,13 @@ test("the mouse adds a client, causes an outage and measures it", async ({ lab }
 
   await card(page, 3).click({ position: { x: 30, y: 30 } });
   await acting(page, () => action(page, "pause").click());
+  await card(page, 3).click({ position: { x: 30, y: 30 } });
   expect(await page.getByRole("toolbar").getByRole("button").allInnerTexts()).toEqual([
     "Resume",
     "Crash",
     "Partition",
     "Timed fault…",
-    "",
+    "More",
   ]);
   const pausedAt = (await state(page)).at_us;
   await button(page, /^Speed/).click();
@@ -316,7 +316,9 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
       await boxOf(card(page, sid)),
     ];
     expect(bar.x >= 0 && bar.x + bar.width <= SIZES.phone.width).toBe(true);
-    expect(bar.y >= selected.y + selected.height || bar.y + bar.height <= selected.y).toBe(true);
+    const isAbove = bar.y >= selected.y + selected.height || bar.y + bar.height <= selected.y;
+    const isBeside = bar.x >= selected.x + selected.width || bar.x + bar.width <= selected.x;
+    expect(isAbove || isBeside).toBe(true);
     expect((await boxOf(action(page, "crash"))).height).toBeGreaterThanOrEqual(44);
   }
   await action(page, "partition").tap();

@@ -24,6 +24,7 @@ const lesson = (name: string): Promise<string> => read(`lessons/${name}.txt`);
 async function visit(lab: Lab, reader: Reader = {}): Promise<Visit> {
   const visit = await lab.open({ calm: true, greeted: true, ...reader });
   await opened(visit.page);
+  await visit.page.getByRole("button", { name: /^(Inspect|查看)$/ }).click();
   return visit;
 }
 

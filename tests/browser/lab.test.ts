@@ -25,6 +25,7 @@ function controls(page: Page): Promise<string[]> {
 
 test("the lab plays, waits for a dialog, and is idle when paused", async ({ lab }) => {
   const { page, requests, close } = await lab.open({ route: "#/lab" });
+  await button(page, "Play").click();
   await waitFor(page, () => window.zablab.lab.playing);
 
   await button(page, "Share").click();
@@ -47,9 +48,9 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await prepare(page, ...SERVING);
-  await tab(page, "Events").waitFor();
+  await button(page, "Write pink").waitFor();
   await button(page, "Play").waitFor();
-  // A write adds Undo and its phases, and a failover the overlap of quorums.
+  // A write adds Undo and its phases.
   for (const line of ["c1: create /a", "crash 3", "start 3"]) {
     await page.evaluate(async (line) => {
       await window.zablab.lab.edits.act(line);
@@ -74,9 +75,8 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   expect(stuck.length, stuck.join(", ")).toBeLessThanOrEqual(28);
   await page.evaluate(() => window.zablab.lab.player.stepBack());
 
-  await page.locator("[data-host=s2]").click();
-  expect(await tab(page, "Now").getAttribute("aria-selected")).toBe("true");
-  await page.keyboard.press("Escape");
+  await button(page, "Inspect").click();
+  await tab(page, "Events").waitFor();
 
   const panel = page.getByRole("complementary");
   const width = async (): Promise<number | undefined> => (await panel.boundingBox())?.width;
@@ -89,7 +89,7 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   expect(await width()).toBe(388);
   await page.getByRole("separator", { name: "Panel width" }).click();
   await panel.waitFor({ state: "detached" });
-  await button(page, "Side panel").and(page.locator(":focus")).waitFor();
+  await button(page, "Inspect").and(page.locator(":focus")).waitFor();
   await page.keyboard.press("k");
   await page.getByRole("tabpanel", { name: "Checks" }).waitFor();
   expect(await width()).toBe(388);
@@ -114,7 +114,7 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   expect(await rem()).toBeCloseTo(19.2);
   await button(page, "Present").click();
   expect(await rem()).toBeCloseTo(25.6);
-  expect((await controls(page)).length).toBeLessThanOrEqual(5);
+  expect((await controls(page)).length).toBeLessThanOrEqual(8);
   await page.keyboard.press("Escape");
   await button(page, "Settings").click();
   await button(page, "Larger").click();

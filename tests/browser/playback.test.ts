@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { fastForward } from "./clock";
 import { test } from "./fixtures";
 import { waitFor } from "./harness";
-import { saved } from "./reader";
+import { opened, saved } from "./reader";
 
 declare global {
   interface Window {
@@ -31,8 +31,7 @@ function recordCaptions(): void {
 
 test("captions stay for their reading time, and an action resumes an idle run", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
-  await waitFor(page, () => window.zablab?.lab.playing);
-  await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
+  await opened(page);
   await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
   const untilIdle = (): Promise<void> => fastForward(page, () => window.zablab.lab.idle);
 
@@ -45,6 +44,7 @@ test("captions stay for their reading time, and an action resumes an idle run", 
   await untilIdle();
 
   await page.evaluate(recordCaptions);
+  await page.locator("button[data-host=s3]").click();
   await page.getByRole("button", { name: "Crash", exact: true }).click();
   await waitFor(page, () => window.zablab.lab.playing && !window.zablab.lab.idle);
   await untilIdle();
@@ -68,7 +68,7 @@ test("captions stay for their reading time, and an action resumes an idle run", 
 
 test("messages and the handle follow the cursor between two steps", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
-  await waitFor(page, () => window.zablab?.lab.playing);
+  await opened(page);
   await page.getByRole("slider").waitFor();
   const [start, later, back] = await page.evaluate(async () => {
     const { lab } = window.zablab;
@@ -99,7 +99,7 @@ test("messages and the handle follow the cursor between two steps", async ({ lab
 
 test("the stage shows the same after moving through steps as after a seek", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
-  await waitFor(page, () => window.zablab?.lab.playing);
+  await opened(page);
   const { moved, sought, redrawn } = await page.evaluate(async () => {
     const { lab } = window.zablab;
     const drawing = (): (string | null)[] =>
@@ -112,15 +112,11 @@ test("the stage shows the same after moving through steps as after a seek", asyn
     ]);
     await lab.player.runUntilQuiet();
     const positions = Array.from({ length: Math.min(lab.position, 120) }, (_, index) => index);
-    // Steps in quick succession are drawn together, so each gets a second.
-    let now = performance.now();
-    performance.now = () => now;
     let redrawn = 0;
     const observer = new MutationObserver(() => (redrawn += 1));
     const visit = async (fraction: (position: number) => number): Promise<(string | null)[][]> => {
       const drawings = [];
       for (const position of positions) {
-        now += 1000;
         lab.player.seekPosition(position, fraction(position));
         await new Promise<void>(queueMicrotask);
         drawings.push(drawing());
@@ -141,7 +137,7 @@ test("the stage shows the same after moving through steps as after a seek", asyn
 
 test("the timeline shows no phase beyond what has been played", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
-  await waitFor(page, () => window.zablab?.lab.playing);
+  await opened(page);
   await page.getByRole("slider").waitFor();
   const edges = await page.evaluate(async () => {
     const { lab } = window.zablab;

@@ -233,10 +233,9 @@ test("a tap selects, and a long press only explains", async ({ lab }) => {
   await close();
 });
 
-async function checkDockComparesVotes(page: Page): Promise<void> {
+async function checkBandComparesVotes(page: Page): Promise<void> {
   await show(page, ELECTION, VOTE_SWITCH);
-  const now = page.getByRole("tabpanel", { name: "Now" });
-  await now.getByText("Which vote wins at S1?").waitFor();
+  await page.locator("[data-band]").getByText("Which vote wins at S1?").waitFor();
 }
 
 async function checkPiecesStayInPlace(page: Page): Promise<void> {
@@ -257,10 +256,9 @@ async function checkPiecesStayInPlace(page: Page): Promise<void> {
 }
 
 async function checkCrashDuringWrite(page: Page): Promise<void> {
-  const now = page.getByRole("tabpanel", { name: "Now" });
-  await page.getByRole("complementary").getByRole("button", { name: "Write", exact: true }).click();
-  await now.getByRole("button", { name: "Last write" }).click();
-  await now.getByRole("button", { name: "Crash the leader at Commit" }).click();
+  await page.getByRole("toolbar").getByRole("button", { name: "Write", exact: true }).click();
+  await page.getByRole("button", { name: "Last write" }).click();
+  await page.getByRole("button", { name: "Crash the leader at Commit" }).click();
   await until(page, "S3 is down", ({ servers }) => servers[2] === null);
   expect((await state(page)).flights.map(({ kind }) => kind)).toContain("COMMIT");
 }
@@ -276,9 +274,9 @@ async function checkViewOfOneServer(page: Page): Promise<void> {
 }
 
 // The checks share one page, because opening a page is slow. Each continues from the one before.
-test("the dock, a server's view and a write's phases stay off the stage", async ({ lab }) => {
+test("the band, a server's view and a write's phases stay off the stage", async ({ lab }) => {
   const { page, close } = await lab.open(FREE_PLAY);
-  await checkDockComparesVotes(page);
+  await checkBandComparesVotes(page);
   await checkPiecesStayInPlace(page);
   await checkCrashDuringWrite(page);
   await checkViewOfOneServer(page);

@@ -32,22 +32,6 @@ test.for(["desktop", "phone"] as const)(
   },
 );
 
-test("on a phone, the button does not cover the bar below the diagram", async ({ lab }) => {
-  const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES.phone });
-  await opened(page);
-  await prepare(page, ...SERVING, "isolate 2");
-  await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
-  await page.getByRole("tab", { name: "Space-time" }).click();
-
-  const gap = async () => {
-    const button = await page.getByRole("button", { name: "Why?" }).boundingBox();
-    const bar = await page.locator(".causality").boundingBox();
-    return button && bar ? bar.y - (button.y + button.height) : NaN;
-  };
-  await expect.poll(gap).toBeGreaterThan(0);
-  await close();
-});
-
 const LOST_WRITE = [
   "given established",
   "c1: connect 3,1,2",
@@ -70,6 +54,8 @@ test.for(["desktop", "phone"] as const)(
     await prepare(page, ...LOST_WRITE);
     const ending = page.locator("[data-ending]", { hasText: "C1's create /a is lost" });
     const causes = page.locator("[data-cause]");
+    await page.locator("[data-pane=causes] li").nth(2).waitFor();
+    await page.getByRole("button", { name: "Why?" }).click();
     await causes.nth(2).waitFor();
     await ending.waitFor();
     expect(await page.locator("footer [data-cause-number]").allInnerTexts()).toEqual([

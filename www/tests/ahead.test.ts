@@ -7,6 +7,7 @@ import known from "virtual:first-run";
 import { ahead } from "../src/engine/prerecorded-responses";
 import type { FromWorker, Port, ToWorker } from "../src/engine/worker-client";
 import init, { Core } from "../src/engine/wasm/zablab_wasm.js";
+import { FREE_PLAY, freePlayScript } from "../src/engine/model/free-play";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
 
@@ -48,7 +49,7 @@ const comeCore = (): Port => {
 };
 
 const begin = (lab: Lab): Promise<boolean> =>
-  lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  lab.opener.openAtRest(freePlayScript(FREE_PLAY));
 const state = (lab: Lab): string =>
   JSON.stringify([
     lab.cursor,
@@ -73,7 +74,8 @@ test("the first run plays before the simulator loads, and continues with it", as
   const { port, come, answered } = lateCore();
   const lab = new Lab(ahead(port, Promise.resolve(known)));
   expect(await begin(lab)).toBe(true);
-  for (let n = 0; n < 10; n += 1) await lab.player.stepForward();
+  for (let n = 0; n < 5; n += 1) lab.player.stepBack();
+  await lab.player.stepForward();
   expect(answered).toEqual([]);
   // An action now waits for the simulator.
   const act = lab.edits.act("crash 3");
@@ -85,7 +87,8 @@ test("the first run plays before the simulator loads, and continues with it", as
   usual.come();
   const other = new Lab(usual.port);
   await begin(other);
-  for (let n = 0; n < 10; n += 1) await other.player.stepForward();
+  for (let n = 0; n < 5; n += 1) other.player.stepBack();
+  await other.player.stepForward();
   await other.edits.act("crash 3");
   for (let n = 0; n < 30; n += 1) {
     expect(state(lab)).toBe(state(other));

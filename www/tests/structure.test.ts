@@ -22,6 +22,7 @@ const ORDER = [
   "lab/toy",
   "lab/timeline",
   "lab/rules",
+  "lab/band",
   "lab/inspector",
   "lab/console",
   "lab/export",

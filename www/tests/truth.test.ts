@@ -47,7 +47,7 @@ const CONDITIONS: Record<string, Condition> = {
   ...PAXOS,
 };
 const SCOPE =
-  /^(explain|inspector|door|now|stage\.(tally|compare|deadline))\.|^pieces\..*\.is$|^stage\.client\.watches$/;
+  /^(explain|inspector|door|stage\.(tally|compare|deadline))\.|^pieces\..*\.is$|^stage\.client\.watches$/;
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
 const ENGLISH = new Map(

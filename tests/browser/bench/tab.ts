@@ -89,7 +89,7 @@ export async function pausedTab(
   await tab.go();
   await tab.page.getByRole("slider").waitFor();
   await tab.page.waitForFunction(
-    () => window.zablab.lab.status === "ready" && window.zablab.lab.playing,
+    () => window.zablab.lab.status === "ready" && window.zablab.lab.picture !== null,
   );
   await tab.page.evaluate(() => {
     const { lab } = window.zablab;

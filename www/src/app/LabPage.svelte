@@ -126,6 +126,8 @@
   title={launcher.title}
   heading={t("header.lab")}
   guided={launcher.guided}
+  suggests={launcher.isFreePlay}
+  onresize={launcher.isResizable ? startFreePlay : undefined}
   keyMoments={launcher.guide?.moments.map(({ position }) => position) ?? []}
 >
   {#snippet beforePresent()}

@@ -2,7 +2,12 @@
 import { isolate } from "../i18n/format";
 import { t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
-import { FREE_PLAY, freePlayScript, type FreePlaySize, freePlaySizeOf } from "../engine/model/free-play";
+import {
+  FREE_PLAY,
+  freePlayScript,
+  type FreePlaySize,
+  freePlaySizeOf,
+} from "../engine/model/free-play";
 import { restoreRun, storedRun, storedView } from "../engine/model/restore-after-reload.svelte";
 import { type Guide, openAddress } from "../manual/open-address";
 import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
@@ -43,6 +48,11 @@ export class Launcher {
 
   /** True if the current run began as free play. */
   readonly isFreePlay: boolean = $derived.by(() => freePlaySizeOf(this.#lab.source) !== null);
+
+  /** True if the run has no settings that an ensemble of another size would lose. */
+  readonly isResizable: boolean = $derived.by(
+    () => this.isFreePlay || this.#example?.run === this.#lab.runs,
+  );
 
   /** True while a scenario is open or loading. */
   get guided(): boolean {

@@ -12,8 +12,14 @@
   import DifferenceLink from "./DifferenceLink.svelte";
   import { createSkipNotice } from "./idle-skip-notice";
 
-  /** `hints` shows what the user can do while playback is stopped. A lesson gives its own. */
-  let { lab, hints = true }: { lab: LabWith<"player">; hints?: boolean } = $props();
+  type Props = {
+    lab: LabWith<"player">;
+    /** Shows what the user can do while playback is stopped. A lesson gives its own. */
+    hints?: boolean;
+    /** What to try next. */
+    suggestion?: string;
+  };
+  let { lab, hints = true, suggestion = "" }: Props = $props();
 
   /** The minimum interval between two announcements to a screen reader. */
   const ANNOUNCE_MS = 1500;
@@ -57,6 +63,7 @@
   const skipped = buffered(() => skipNotice(lab));
   const note = $derived.by(() => {
     if (ending) return "";
+    if (hints && suggestion) return suggestion;
     if (hints && lab.idle) return summary ? "" : t("caption.idle");
     if (hints && lab.acted) return t("caption.paused");
     const count = skipped.current;
@@ -120,7 +127,7 @@
     <span class="text">{@render emphasized(news)}</span>
     <DifferenceLink route={difference} />
   {/if}
-  {#if note}<small class="muted">{note}</small>{/if}
+  {#if note}<small class="muted" class:suggestion={note === suggestion}>{note}</small>{/if}
 </p>
 <p class="visually-hidden" role="status" aria-live="polite">{announced}</p>
 
@@ -172,5 +179,10 @@
     display: inline-block;
     font-size: max(0.75rem, 0.68em);
     font-weight: 500;
+  }
+
+  .suggestion {
+    display: block;
+    font-size: max(0.8125rem, 0.78em);
   }
 </style>

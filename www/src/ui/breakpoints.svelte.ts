@@ -3,6 +3,7 @@ import { MediaQuery } from "svelte/reactivity";
 
 const atLeastTablet = new MediaQuery("min-width: 45em");
 const atLeastDesktop = new MediaQuery("min-width: 80em");
+const coarsePointer = new MediaQuery("pointer: coarse");
 
 /** Reactive. */
 export const viewport = {
@@ -13,6 +14,10 @@ export const viewport = {
   /** From 1280 px: the inspector has a column of its own. In between, it overlays the stage. */
   get wide(): boolean {
     return atLeastDesktop.current;
+  },
+  /** True if controls have the size for a finger. */
+  get touch(): boolean {
+    return coarsePointer.current;
   },
 };
 

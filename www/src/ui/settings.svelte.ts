@@ -38,7 +38,7 @@ const DEFAULTS: Saved = {
   simple: false,
   letters: true,
   inspectorWidth: 20,
-  inspectorFolded: false,
+  inspectorFolded: true,
   consoleHeight: 12,
 };
 

@@ -57,13 +57,7 @@
   <div class="dock">
     {#if isEarlier}<p class="earlier muted">{t("lesson.earlier")}</p>{/if}
     <div class="panels">
-      <Dock
-        picture={disclose(shown, parts, timed)}
-        selection={selected}
-        {hidden}
-        {viewpoint}
-        hasPlaceholder={false}
-      />
+      <Dock picture={disclose(shown, parts, timed)} selection={selected} {hidden} {viewpoint} />
     </div>
   </div>
 {/if}

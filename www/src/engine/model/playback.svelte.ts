@@ -384,9 +384,10 @@ export class Playback {
       if (!this.#fetching) void this.extend(story.time(this.#cursor) + QUIET_US);
       return true;
     }
-    if (outlook === "calm" && !this.#playsIdleTime && this.#reading <= 0) {
-      this.rest();
-      return false;
+    if (outlook === "calm" && !this.#playsIdleTime) {
+      this.#reading -= Math.min(dt_ms, LEAP_MS) * this.speed;
+      if (this.#reading <= 0) this.rest();
+      return this.#playing;
     }
     if (this.#restsEarly) this.#updateIdling(outlook === "calm");
     const rate = this.#rate(story);
@@ -459,7 +460,8 @@ export class Playback {
     const isSettled = story.time(this.#cursor) - news_us >= SETTLED_US;
     const hasNewEnding = record.ending(record.length - 1)?.id !== record.ending(position)?.id;
     if (!isSettled || hasNewEnding) return "eventful";
-    const isKnown = story.lastTime - news_us >= QUIET_US || this.#session.run.finished(this.#branch);
+    const isKnown =
+      story.lastTime - news_us >= QUIET_US || this.#session.run.finished(this.#branch);
     return isKnown ? "calm" : "unknown";
   }
 

@@ -20,10 +20,10 @@
     available: Actions;
     picture: Picture;
     selection: NonNullable<Selection>;
-    /** Puts the selection's name on a line of its own. */
-    roomy: boolean;
+    /** Beside a piece, the actions are a list, and a host needs no name. */
+    isBeside: boolean;
   };
-  let { actions, available, picture, selection, roomy }: Props = $props();
+  let { actions, available, picture, selection, isBeside }: Props = $props();
 
   /** Icons are dropped where these labels need the room. */
   const LINK_ACTIONS: readonly ActionId[] = ["blockForward", "blockBackward"];
@@ -34,6 +34,7 @@
   let opener: Element | null = null;
 
   const name = $derived(selectionName(selection, picture) ?? t("stage.partition"));
+  const isHost = $derived(selection.kind === "server" || selection.kind === "client");
   const ends = $derived(
     selection.kind === "way"
       ? { a: hostName(selection.a, picture), b: hostName(selection.b, picture) }
@@ -73,7 +74,7 @@
     buttons()[0]?.focus();
   });
 
-  // The bar is removed when its message arrives, and over a caption after any action.
+  // The bar is removed when its message arrives, and after any action.
   onDestroy(() => {
     const { activeElement, body } = document;
     const losesFocus = activeElement === body || bar.contains(activeElement);
@@ -98,18 +99,19 @@
 <div
   bind:this={bar}
   class="bar"
-  class:roomy
+  class:beside={isBeside}
+  aria-orientation={isBeside ? "vertical" : undefined}
   role="toolbar"
   tabindex="-1"
   aria-label={t("actions.for", { name })}
   {onkeydown}
 >
-  <b class="name ellipsis"><bdi>{name}</bdi></b>
+  {#if !isBeside || !isHost}<b class="name ellipsis"><bdi>{name}</bdi></b>{/if}
   <!-- Keyed by index, so that the focus stays on the button when Crash turns into Start. -->
   {#each available.primary as action, index (index)}
     <!-- A click must not take the focus: Space would then repeat it instead of playing. -->
     <button
-      class="button"
+      class={["button", isBeside && "quiet strong"]}
       data-action={action.id}
       onmousedown={(event) => event.preventDefault()}
       onclick={() => void actions.run(action.effect)}
@@ -133,11 +135,13 @@
     {/if}
     <Menu
       label={t("actions.more")}
-      class="button quiet strong icon more"
+      class="button quiet strong more {isBeside ? '' : 'icon'}"
       items={open ? entries() : []}
       bind:open
     >
-      {#snippet trigger()}<Icon name="more" />{/snippet}
+      {#snippet trigger()}<Icon name="more" size={16} />{#if isBeside}{t(
+            "actions.more.short",
+          )}{/if}{/snippet}
     </Menu>
   {/if}
 </div>
@@ -164,25 +168,56 @@
     padding-right: 0.375rem;
   }
 
-  .roomy {
-    flex-wrap: wrap;
-    row-gap: 0.125rem;
+  .bar.beside {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    gap: 0;
+    padding: 0.1875rem;
+    border: 1px solid var(--line);
+    border-radius: 0.75rem;
+    background: var(--surface);
+    box-shadow: 0 0.1875rem 0 var(--shadow);
   }
 
-  .roomy .name {
-    order: -2;
-    flex: 1 0 60%;
-    max-width: none;
-    font-size: var(--t-16);
-    line-height: var(--control);
+  .beside > :is(.name, .button:not(.icon)) {
+    grid-column: 1 / -1;
+    justify-content: start;
   }
 
-  .roomy > :global(:is(.duration, .more)) {
-    order: -1;
+  .bar.beside > .name {
+    max-width: 12rem;
+    padding: 0.25rem 0.5rem;
   }
 
-  .roomy > .button:not(.icon) {
-    flex: 1 1 auto;
+  .bar.beside > :global(.more) {
+    justify-content: start;
+    gap: 0.3125rem;
+    padding: 0 0.5rem;
+  }
+
+  .beside > .duration {
+    order: 1;
+  }
+
+  @media (pointer: fine) {
+    .beside {
+      --control: 1.875rem;
+    }
+  }
+
+  /* A list of large buttons would take the first one far from the piece. */
+  @media (pointer: coarse) {
+    .bar.beside {
+      grid-template-columns: auto auto auto;
+    }
+
+    .bar.beside > .button:not(.icon) {
+      grid-column: auto;
+    }
+
+    .bar.beside > .button:not(.icon):nth-of-type(2) {
+      grid-column: 2 / -1;
+    }
   }
 
   @media (width < 45em) {
@@ -194,7 +229,7 @@
       padding: 0 0.375rem;
     }
 
-    .bar:not(.roomy) > .button:not(.icon) :global(svg) {
+    .bar > :global(.button:not(.icon) svg) {
       display: none;
     }
 

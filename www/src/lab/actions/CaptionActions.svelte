@@ -9,12 +9,14 @@
   import type { ActionController } from "./action-controller.svelte";
   import { isPaxos } from "./action-conditions";
   import UndoRedo from "./UndoRedo.svelte";
+  import WritePhases from "./WritePhases.svelte";
 
-  let { lab, actions }: { lab: LabWith<"edits">; actions: ActionController } = $props();
+  let { lab, actions }: { lab: LabWith<"player" | "edits">; actions: ActionController } = $props();
 </script>
 
 <div class="controls">
   <UndoRedo {lab} />
+  {#if !lab.stepPicture?.real}<WritePhases {lab} />{/if}
   {#if lab.stepPicture && isPaxos(lab.stepPicture)}
     <button
       class="button quiet request"

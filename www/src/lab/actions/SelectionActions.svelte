@@ -3,7 +3,6 @@
   import { untrack } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
-  import type { Picture } from "../../engine/model/picture";
   import Lazy from "../../ui/Lazy.svelte";
   import { markAncestor } from "../../ui/mark-ancestor";
   import ActionBar from "./ActionBar.svelte";
@@ -15,15 +14,15 @@
   type Props = {
     lab: LabWith<"player" | "edits" | "dismiss">;
     actions: ActionController;
-    /** The reserved element that holds the actions. Unless it is `roomy`, they cover a caption. */
+    /** The element that holds the actions. Unless it is beside the piece, they cover a caption. */
     holder: HTMLElement | undefined;
-    roomy?: boolean;
+    isBeside?: boolean;
     /** Limits the bar to these actions, which all become buttons. */
     only?: readonly ActionId[] | null;
     /** Whether playback stops for the user's turn, as in a task. */
     turnBased?: boolean;
   };
-  let { lab, actions, holder, roomy = false, only, turnBased = false }: Props = $props();
+  let { lab, actions, holder, isBeside = false, only, turnBased = false }: Props = $props();
 
   const { selection } = $derived(lab);
   const { pending, form, dialog } = $derived(actions);
@@ -56,7 +55,7 @@
     untrack(() => lab.player.wait("message", choosing));
   });
 
-  // Where the bar covers the caption, an action, a step or the start of playback
+  // The bar covers a part of the stage or the caption, so an action, a step or the start of playback
   // dismisses it until the next selection. In a task, it returns as soon as playback stops.
   let dismissed = $state(false);
   /** A turn starts to play some time after its action, and must not dismiss a later selection. */
@@ -67,8 +66,9 @@
     if (!turnBased) dismissed = true;
   });
   $effect(() => {
+    // Beside a piece, it stays while the run plays, and when playback comes to rest.
     void lab.position;
-    if (!turnBased && !untrack(() => playing)) dismissed = true;
+    if (!turnBased && !untrack(() => playing || lab.resting)) dismissed = true;
   });
   $effect(() => {
     if (playing || turnBased) dismissed = playing && !(turnBased && isJustPicked);
@@ -78,7 +78,11 @@
     dismissed = false;
     isJustPicked = true;
   });
-  const showsBar = $derived(roomy || !dismissed);
+  const isHeld = $derived(
+    selection?.kind === "flight" &&
+      picture?.flights.some(({ flight, held }) => held && flight.id === selection.id),
+  );
+  const showsBar = $derived(!dismissed || (isBeside && isHeld));
 
   const runs = $derived(lab.runs);
   $effect(() => {
@@ -93,30 +97,24 @@
   onkeydowncapture={() => (isJustPicked = false)}
 />
 
-{#snippet prompt(picture: Picture)}
-  {#if pending}<TargetPrompt {actions} {pending} {picture} />{/if}
-{/snippet}
-
 <div class="layer">
   {#if picture}
     <StageHint {lab} />
     {#if form}
-      <div class="panel form" class:beside={roomy} data-export="skip">
+      <div class="panel form" data-export="skip">
         <Lazy load={() => import("./forms/FormPanel.svelte")}>
           {#snippet children({ default: FormPanel })}
             {#key form}<FormPanel {lab} {picture} {form} onclose={() => actions.cancel()} />{/key}
           {/snippet}
         </Lazy>
       </div>
-    {:else if pending && !roomy}
-      <div class="panel" data-export="skip">{@render prompt(picture)}</div>
+    {:else if pending}
+      <div class="panel" data-export="skip"><TargetPrompt {actions} {pending} {picture} /></div>
     {/if}
     <div hidden>
-      {#if pending && roomy}
-        <div class="docked" {@attach docked}>{@render prompt(picture)}</div>
-      {:else if !pending && showsBar && selection && available && available.primary.length > 0}
+      {#if !pending && showsBar && selection && available && available.primary.length > 0}
         <div class="docked" data-export="skip" {@attach docked}>
-          <ActionBar {actions} {available} {picture} {selection} {roomy} />
+          <ActionBar {actions} {available} {picture} {selection} {isBeside} />
         </div>
       {/if}
     </div>
@@ -157,12 +155,6 @@
   .form {
     max-height: calc(100dvh - 1rem);
     overflow-y: auto;
-  }
-
-  /* It covers the side panel, and not the stage. */
-  .beside {
-    inset: auto 0.5rem 6.25rem auto;
-    max-height: calc(100dvh - 6.75rem);
   }
 
   .panel,

@@ -8,13 +8,11 @@
 
   type Props = {
     lab: LabWith<"select">;
-    /** The height of the view's bottom bar, which the button must not cover, in pixels. */
-    barHeight: number;
     /** The inspector's tab, if the inspector is in view. */
     openTab: Tab | null;
     onopen: () => void;
   };
-  let { lab, barHeight, openTab, onopen }: Props = $props();
+  let { lab, openTab, onopen }: Props = $props();
 
   const selected = $derived(selectedWait(lab.stepPicture, lab.selection));
   /** A recording cannot be run again. */
@@ -35,17 +33,7 @@
 </script>
 
 {#if isOffered}
-  <button class="button" style:margin-bottom="{barHeight}px" data-export="skip" onclick={open}>
+  <button class="button" onclick={open}>
     {t("why.title")}
   </button>
 {/if}
-
-<style>
-  button {
-    position: absolute;
-    z-index: 2;
-    right: 0.75rem;
-    /* Above the stage's status line, or the diagram's time axis. */
-    bottom: 1.75rem;
-  }
-</style>

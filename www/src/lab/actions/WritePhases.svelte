@@ -2,12 +2,12 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
+  import { viewport } from "../../ui/breakpoints.svelte";
   import Icon from "../../ui/Icon.svelte";
+  import Menu from "../../ui/Menu.svelte";
   import { isWriteLine, phasesOf, WRITE_PHASES } from "./quick-write";
 
   let { lab }: { lab: LabWith<"player" | "edits"> } = $props();
-
-  let open = $state(false);
 
   const action = $derived(lab.actions.findLast(({ position }) => position <= lab.position));
   const start = $derived(action && isWriteLine(action.line) ? action.position : null);
@@ -15,6 +15,9 @@
   const current = $derived(
     [...(phases ?? [])].findLast(([, position]) => position <= lab.position)?.[0],
   );
+
+  /** Free play opens after a write of its own. */
+  const isUntouched = $derived(lab.position === lab.preparedSteps && !lab.canUndo);
 
   function pauseAt(position: number): void {
     lab.player.pause();
@@ -28,48 +31,54 @@
   }
 </script>
 
-{#if phases?.has("request")}
-  <section aria-label={t("actions.write.title")}>
-    <button class="button" aria-expanded={open} onclick={() => (open = !open)}>
-      {t("actions.write.title")}<Icon name="down" size={14} />
-    </button>
-    {#if open}
-      <p class="muted">{t("actions.write.hint")}</p>
-      <ol class="plain-list">
-        {#each WRITE_PHASES as phase (phase)}
-          {@const position = phases.get(phase)}
-          {@const name = t(`actions.write.${phase}`)}
-          {#if position !== undefined}
-            <li>
-              <button
-                class="button"
-                data-phase={phase}
-                aria-label={t("actions.write.pause", { phase: name })}
-                aria-pressed={phase === current}
-                onclick={() => pauseAt(position)}
-              >
-                {name}
-              </button>
-              <button
-                class="button quiet"
-                data-crash-at={phase}
-                aria-label={t("actions.write.crash", { phase: name })}
-                title={t("actions.write.crash", { phase: name })}
-                onclick={() => crashAt(position)}
-              >
-                <Icon name="crash" size={14} />
-              </button>
-            </li>
-          {/if}
-        {/each}
-      </ol>{/if}
-  </section>
+{#if phases?.has("request") && !isUntouched}
+  <Menu label={t("actions.write.title")} align="end">
+    {#snippet trigger()}<Icon name="write" size={16} />{#if viewport.wide}{t(
+          "actions.write.title",
+        )}{/if}{/snippet}
+    {#snippet children(close)}<section>
+        <p class="muted">{t("actions.write.hint")}</p>
+        <ol class="plain-list">
+          {#each WRITE_PHASES as phase (phase)}
+            {@const position = phases.get(phase)}
+            {@const name = t(`actions.write.${phase}`)}
+            {#if position !== undefined}
+              <li>
+                <button
+                  class="button"
+                  data-phase={phase}
+                  aria-label={t("actions.write.pause", { phase: name })}
+                  aria-pressed={phase === current}
+                  onclick={() => pauseAt(position)}
+                >
+                  {name}
+                </button>
+                <button
+                  class="button quiet"
+                  data-crash-at={phase}
+                  aria-label={t("actions.write.crash", { phase: name })}
+                  title={t("actions.write.crash", { phase: name })}
+                  onclick={() => {
+                    close();
+                    void crashAt(position);
+                  }}
+                >
+                  <Icon name="crash" size={14} />
+                </button>
+              </li>
+            {/if}
+          {/each}
+        </ol>
+      </section>{/snippet}
+  </Menu>
 {/if}
 
 <style>
   section {
     display: grid;
     gap: 0.375rem;
+    max-width: 21rem;
+    padding: 0.375rem;
   }
 
   ol {
@@ -83,7 +92,7 @@
   }
 
   li .button {
-    padding: 0 0.125rem;
+    padding: 0 0.375rem;
     font-size: var(--t-12);
   }
 </style>

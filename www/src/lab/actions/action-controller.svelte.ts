@@ -14,7 +14,7 @@ import { clearNotice, showNotice } from "./notice.svelte";
 import type { PendingAction, TargetedAction } from "./choose-target";
 import { canHeal } from "./action-conditions";
 import { retimeStep, type Retiming } from "./retime-message";
-import { linkLines, withDuration } from "./script-lines";
+import { connectLine, linkLines, newClientName, startingAt, withDuration } from "./script-lines";
 
 const hostsOf = (sids: readonly Sid[]): ReadonlySet<Host> => new Set(sids.map(serverHost));
 
@@ -77,7 +77,7 @@ export class ActionController implements CommandTarget {
     this.cancel();
     if ("dialog" in effect && this.#lab.picture?.real) showNotice("actions.notice.simulatorOnly");
     else if ("lines" in effect) await this.#runLines(effect.lines);
-    else if ("access" in effect) await this.#access(effect.client, effect.access);
+    else if ("access" in effect) await this.#access(effect);
     else if ("step" in effect) await this.#lab.edits.step(effect.step);
     else if ("retime" in effect) await this.#retime(effect.message, effect.retime);
     else if ("form" in effect) this.#form = effect.form;
@@ -199,6 +199,20 @@ export class ActionController implements CommandTarget {
     void this.run({ lines: [withDuration(line, pending.seconds ?? null)] });
   }
 
+  /** Connects a new client, first to a running server that has the fewest. */
+  addClient(): void {
+    const { picture } = this.#lab;
+    if (!picture) return;
+    const { servers, clients } = picture;
+    const load = (sid: Sid): number => clients.filter(({ server }) => server === sid).length;
+    const [first] = servers.filter(isUp).sort((a, b) => load(a.sid) - load(b.sid));
+    const list = startingAt(
+      first?.sid,
+      servers.map(({ sid }) => sid),
+    );
+    void this.run({ lines: [connectLine(newClientName(clients), list)] });
+  }
+
   healAll(): void {
     const { picture } = this.#lab;
     if (picture && canHeal(picture)) void this.run({ lines: ["heal"] });
@@ -266,13 +280,19 @@ export class ActionController implements CommandTarget {
     }
   }
 
-  async #access(host: Host, access: "write" | "read"): Promise<void> {
+  async #access({
+    client: host,
+    access,
+    color,
+  }: Extract<Effect, { access: string }>): Promise<void> {
     const { picture, shownPath } = this.#lab;
     const client = picture?.clients.find((one) => one.host === host);
     if (!picture || !client) return;
     const path = shownPath ?? COLOR_PATH;
     await this.#runLines(
-      access === "read" ? readLines(client, path, picture) : writeLines(client, path, picture),
+      access === "read"
+        ? readLines(client, path, picture)
+        : writeLines(client, path, picture, color),
     );
   }
 

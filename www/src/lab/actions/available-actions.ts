@@ -11,6 +11,7 @@ import type {
 import type { Args } from "../../i18n/format";
 import { isUp, scriptHost, scriptName, serverHost, sidOf } from "../../engine/model/hosts";
 import type { FlightNow, Picture, Selection } from "../../engine/model/picture";
+import type { Color } from "../../engine/model/value-colors";
 import type { IconName } from "../../ui/icons";
 import type { ConsoleRequest } from "./open-console.svelte";
 import type { FaultName } from "./faults/catalog";
@@ -96,8 +97,8 @@ export type Effect =
   /** One scheduler step (docs/develop/formats.md, section 2). */
   | { step: string }
   | { retime: Retiming; message: string }
-  /** A write of the next color, or a read, of the znode that the servers show. */
-  | { access: "write" | "read"; client: Host }
+  /** A write of a color, by default the next one, or a read of the znode that the servers show. */
+  | { access: "write" | "read"; client: Host; color?: Color }
   | { form: Form }
   | { console: ConsoleRequest }
   /** Asks for the servers on one side of a partition, or for the other end of a link. */

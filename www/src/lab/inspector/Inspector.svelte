@@ -1,7 +1,4 @@
 <!-- The tab bar and the panel of the selected tab. It fills a flex column. -->
-<script lang="ts" module>
-</script>
-
 <script lang="ts">
   import type { Snippet } from "svelte";
 
@@ -20,14 +17,12 @@
     lab: LabWith<"player" | "edits" | "queries" | "select" | "dismiss">;
     tab: Tab;
     onshow: Show;
-    /** Renders only the tab bar. */
-    folded?: boolean;
-    /** Called for every click on a tab, before `tab` changes. */
-    ontab?: (tab: Tab) => void;
     /** The content of the first tab, which exists only with it. */
-    now?: Snippet;
+    why?: Snippet | undefined;
+    /** Whether Details begins with what the selection is waiting for. */
+    explainsWaits?: boolean;
   };
-  let { lab, tab = $bindable(), onshow, folded = false, ontab, now }: Props = $props();
+  let { lab, tab = $bindable(), onshow, why, explainsWaits = false }: Props = $props();
 
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
@@ -39,7 +34,7 @@
   const customPanels = getCustomPanels();
   const custom = $derived(customPanels());
   const exists = (id: Tab): boolean =>
-    custom[id] !== null && !(isPaxos && id === "znodes") && !(id === "now" && !now);
+    custom[id] !== null && !(isPaxos && id === "znodes") && !(id === "now" && !why);
   const shown = $derived(exists(tab) ? tab : "details");
   const customPanel = $derived(custom[shown]);
   const tabs = $derived(
@@ -54,11 +49,6 @@
     panel?.focus({ preventScroll: true });
   }
 
-  function select(id: Tab): void {
-    ontab?.(id);
-    tab = id;
-  }
-
   $effect.pre(() => {
     void shown;
     if (panel) panel.scrollTop = 0;
@@ -68,35 +58,33 @@
 <Tabs
   label={t("inspector.title")}
   {tabs}
-  selected={folded ? null : shown}
-  onselect={select}
+  selected={shown}
+  onselect={(id) => (tab = id)}
   {panelId}
 />
-{#if !folded}
-  <div
-    bind:this={panel}
-    id={panelId}
-    class="panel"
-    role="tabpanel"
-    aria-label={t(`inspector.tab.${shown}`)}
-    tabindex="0"
-  >
-    {#if now && (shown === "now" || shown === "details")}<WhyWaiting {lab} />{/if}
-    {#if customPanel}
-      {@render customPanel()}
-    {:else if shown === "now"}
-      {@render now?.()}
-    {:else if shown === "events"}
-      <EventsTab {lab} />
-    {:else if shown === "details"}
-      <LazyComponent load={() => import("./details/DetailsTab.svelte")} {lab} />
-    {:else if shown === "znodes"}
-      <LazyComponent load={() => import("../../stage/znodes/ZnodesTab.svelte")} {lab} />
-    {:else}
-      <LazyComponent load={() => import("./checks/ChecksTab.svelte")} {lab} {onshow} />
-    {/if}
-  </div>
-{/if}
+<div
+  bind:this={panel}
+  id={panelId}
+  class="panel"
+  role="tabpanel"
+  aria-label={t(`inspector.tab.${shown}`)}
+  tabindex="0"
+>
+  {#if explainsWaits && shown === "details"}<WhyWaiting {lab} />{/if}
+  {#if customPanel}
+    {@render customPanel()}
+  {:else if shown === "now"}
+    {@render why?.()}
+  {:else if shown === "events"}
+    <EventsTab {lab} />
+  {:else if shown === "details"}
+    <LazyComponent load={() => import("./details/DetailsTab.svelte")} {lab} />
+  {:else if shown === "znodes"}
+    <LazyComponent load={() => import("../../stage/znodes/ZnodesTab.svelte")} {lab} />
+  {:else}
+    <LazyComponent load={() => import("./checks/ChecksTab.svelte")} {lab} {onshow} />
+  {/if}
+</div>
 
 <style>
   .panel {

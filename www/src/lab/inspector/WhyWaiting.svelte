@@ -49,10 +49,14 @@
 
 <style>
   section {
-    margin: -1.125rem -1.25rem 1rem;
+    margin: -0.75rem -1.25rem 1rem;
     padding: 0.375rem 1.25rem 0.5rem;
     border-bottom: 1px solid var(--hair);
     background: var(--raised);
+  }
+
+  section:first-child {
+    margin-top: -1.125rem;
   }
 
   h2 {

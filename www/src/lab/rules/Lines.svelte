@@ -12,8 +12,10 @@
     picked?: LineId | undefined;
     /** Whether to add the ids of bugs, and the notes on differences from ZooKeeper. */
     notes?: boolean;
+    /** For the band: saves height, and also checks the current line once it has run. */
+    dense?: boolean;
   };
-  let { rows, picked, notes = true }: Props = $props();
+  let { rows, picked, notes = true, dense = false }: Props = $props();
 
   /** A step can receive many ACKs. */
   const VALUES_MAX = 4;
@@ -23,7 +25,7 @@
   const noted = $derived(rows.filter(noteOf));
 </script>
 
-<ol class="plain-list">
+<ol class="plain-list" class:dense>
   {#each rows as row (row.id)}
     {@const { id, mark, current, bug, wrong, count } = row}
     <li
@@ -36,7 +38,7 @@
       <small class="muted">{row.number}</small>
       <span>
         {#if mark === "false"}<Icon name="close" size={12} />
-        {:else if current}<Icon name="play" size={12} />
+        {:else if current && !(dense && mark)}<Icon name="play" size={12} />
         {:else if mark === "ran"}<Icon name="check" size={12} />
         {:else if bug}<Icon name="bug" size={14} />{/if}
         {#if mark}<span class="visually-hidden">{t(`rules.mark.${mark}`)}</span>{/if}
@@ -68,6 +70,12 @@
     border: 2px solid transparent;
     border-radius: var(--r-s);
     line-height: 1.35;
+  }
+  .dense li {
+    margin-block: 0;
+    padding-block: 0;
+    border-width: 1px;
+    line-height: 1.25;
   }
   small,
   .note {

@@ -3,12 +3,11 @@
   import { tick, untrack } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import type InspectorComponent from "../inspector/Inspector.svelte";
+  import type InspectorComponent from "./InspectorTabs.svelte";
   import type { LabWith } from "../../engine/model/api";
   import Lazy from "../../ui/Lazy.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
-  import type { Tab } from "../../ui/views";
   import type { Workspace } from "./workspace.svelte";
 
   type Props = {
@@ -40,7 +39,6 @@
   const height = $derived(Math.min(maxHeight, chosenHeight ?? maxHeight * 0.45));
 
   const open = $derived(workspace.inspectorOpen);
-  const hasSites = $derived((lab.stepPicture?.faults?.sites?.length ?? 0) > 0);
   const sheet = $derived(viewport.phone && !workspace.presenting);
 
   function toRem(pixels: number): number {
@@ -50,11 +48,6 @@
 
   function fold(): void {
     workspace.inspectorOpen = false;
-  }
-
-  /** On a phone, a tap on the open tab folds the sheet. */
-  function ontab(tab: Tab): void {
-    workspace.inspectorOpen = !(sheet && open && tab === workspace.tab);
   }
 
   /** Moves the focus into the open tab, as soon as the inspector has loaded. */
@@ -76,7 +69,7 @@
 
 <svelte:window bind:innerWidth bind:innerHeight />
 
-{#if open || sheet}
+{#if open}
   <aside
     class="flex-column"
     bind:this={panel}
@@ -84,17 +77,13 @@
     class:overlay={!sheet && !workspace.inspectorDocked}
     aria-label={t("header.inspector")}
     style:width={sheet ? undefined : `${width}rem`}
-    style:height={sheet && open ? `${height}rem` : undefined}
+    style:height={sheet ? `${height}rem` : undefined}
   >
     <Lazy
       load={() =>
-        Promise.all([
-          import("../inspector/Inspector.svelte"),
-          import("../../ui/PanelResizer.svelte"),
-          import("./NowTab.svelte"),
-        ])}
+        Promise.all([import("./InspectorTabs.svelte"), import("../../ui/PanelResizer.svelte")])}
     >
-      {#snippet children([{ default: Inspector }, { default: PanelResizer }, { default: NowTab }])}
+      {#snippet children([{ default: InspectorTabs }, { default: PanelResizer }])}
         {#if !sheet}
           <PanelResizer
             label={t("layout.inspectorWidth")}
@@ -105,7 +94,7 @@
             onresize={(size) => settings.set("inspectorWidth", size)}
             onfold={fold}
           />
-        {:else if open}
+        {:else}
           <PanelResizer
             label={t("layout.inspectorHeight")}
             edge="top"
@@ -116,36 +105,9 @@
             onfold={fold}
           />
         {/if}
-        <Inspector
-          bind:this={inspector}
-          {lab}
-          bind:tab={workspace.tab}
-          folded={!open}
-          {ontab}
-          onshow={workspace.show}
-        >
-          {#snippet now()}
-            <NowTab
-              {lab}
-              level={workspace.level}
-              viewpoint={workspace.viewpoint}
-              onshow={workspace.show}
-              oncompare={() => workspace.showDiagram("compare")}
-            />
-          {/snippet}
-        </Inspector>
+        <InspectorTabs bind:this={inspector} {lab} {workspace} />
       {/snippet}
     </Lazy>
-    {#if workspace.docksInInspector && !lab.futureHidden}
-      <div class="actions grid-column">
-        <div bind:this={workspace.actionSlot} class="slot"></div>
-        {#if inspector}
-          <p class="muted">
-            {t(hasSites ? "actions.hint.sites" : "actions.hint")}<br />{t("actions.hint.drag")}
-          </p>
-        {/if}
-      </div>
-    {/if}
   </aside>
 {/if}
 
@@ -157,29 +119,6 @@
     background: var(--surface);
   }
 
-  .actions {
-    flex: none;
-    align-items: center;
-    min-height: 5.5rem;
-    margin-top: auto;
-    padding: 0.25rem 0.75rem 0.5rem 1rem;
-    border-top: 1px solid var(--hair);
-    background: var(--raised);
-  }
-
-  .actions > * {
-    grid-area: 1 / 1;
-  }
-
-  .actions p {
-    font-size: var(--t-13);
-    line-height: 1.45;
-  }
-
-  .slot:not(:empty) + p {
-    display: none;
-  }
-
   .overlay {
     z-index: 20;
     grid-area: main;
@@ -189,7 +128,6 @@
 
   .sheet {
     grid-area: sheet;
-    min-height: calc(2.875rem + 1px);
     border-top: 1px solid var(--hair);
     border-left: 0;
   }

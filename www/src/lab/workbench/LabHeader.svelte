@@ -8,6 +8,7 @@
   import type { MenuEntry } from "../../ui/menu";
   import type { Settings } from "../../ui/settings.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
+  import InspectButton from "./InspectButton.svelte";
   import type { Workspace } from "./workspace.svelte";
 
   type Props = {
@@ -23,11 +24,11 @@
   };
   let { settings, workspace, page, title, items, before, after }: Props = $props();
 
-  let inspectorButton = $state<HTMLButtonElement>();
+  let inspectButton = $state<InspectButton>();
 
-  /** Takes the focus when the inspector that had it is closed. */
-  export function focusInspectorButton(): void {
-    inspectorButton?.focus();
+  /** Only a phone has that button in the header. */
+  export function focusInspectButton(): void {
+    inspectButton?.focus();
   }
 </script>
 
@@ -45,18 +46,7 @@
       </button>
     {/if}
     {@render after?.()}
-    {#if !viewport.phone && !(workspace.inspectorDocked && workspace.inspectorOpen)}
-      <button
-        bind:this={inspectorButton}
-        class="button quiet icon"
-        aria-label={t("header.inspector")}
-        title={t("header.inspector")}
-        aria-expanded={workspace.inspectorOpen}
-        onclick={() => (workspace.inspectorOpen = !workspace.inspectorOpen)}
-      >
-        <Icon name="panel" />
-      </button>
-    {/if}
+    {#if viewport.phone}<InspectButton bind:this={inspectButton} {workspace} />{/if}
   {/snippet}
   {#snippet settingsActions(close)}
     <button

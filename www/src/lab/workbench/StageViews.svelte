@@ -1,28 +1,30 @@
-<!-- The stage in one of its views, with the view switch above and the caption below. -->
+<!-- The board: the stage in one of its views, with the view switch above, and the caption and the band below. -->
 <script lang="ts">
   import { type Snippet, tick } from "svelte";
 
   import type { ActionController } from "../actions/action-controller.svelte";
+  import { suggestionFor } from "../actions/suggestion";
+  import { bandHeight, PRESENT_ZOOM } from "../band/size";
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
-  import { truncatedAt } from "../inspector/details/truncated";
   import type { LabWith } from "../../engine/model/api";
+  import type { FreePlaySize } from "../../engine/model/free-play";
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture";
   import { textWidth } from "../../stage/pieces/text";
-  import DockedStage from "../../stage/ensemble/DockedStage.svelte";
-  import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
   import { setLook } from "../../stage/ensemble/export-appearance";
-  import { hiddenAt } from "../../stage/ensemble/detail-levels";
+  import type { Corners } from "../../stage/ensemble/layout";
   import type { Overlay } from "../../stage/ensemble/scene";
-  import Stage from "../../stage/ensemble/Stage.svelte";
-  import { buffered } from "../../ui/buffered.svelte";
   import Caption from "../../ui/Caption.svelte";
   import Lazy from "../../ui/Lazy.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
+  import { measure, rem, UNMEASURED } from "../../ui/measure";
   import Tabs from "../../ui/Tabs.svelte";
-  import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
-  import { STAGE_VIEWS, type StageView } from "../../ui/views";
+  import { viewport } from "../../ui/breakpoints.svelte";
+  import { type StageView, viewsOf } from "../../ui/views";
   import CurrentView from "./CurrentView.svelte";
+  import InspectButton from "./InspectButton.svelte";
+  import ServersView from "./ServersView.svelte";
   import ViewpointMenu from "./ViewpointMenu.svelte";
   import type { Workspace } from "./workspace.svelte";
 
@@ -37,10 +39,14 @@
     title: string;
     onlogs: () => void;
     overlay?: Overlay | undefined;
-    /** The views that the user can choose from. */
+    /** The views that the user can choose from. By default, all that apply to the run. */
     views?: readonly StageView[] | undefined;
     /** Replaces the narration, and with it the highlight of the hosts that it names. */
     customCaption?: Snippet | undefined;
+    /** Starts free play with another number of hosts. */
+    onresize?: ((size: FreePlaySize) => void) | undefined;
+    /** Whether the caption suggests what to try next. */
+    suggests?: boolean;
   };
   let {
     lab,
@@ -50,41 +56,42 @@
     title,
     onlogs,
     overlay,
-    views = STAGE_VIEWS,
+    views,
     customCaption,
+    onresize,
+    suggests = false,
   }: Props = $props();
 
   /** A title that is wider than this, in em, takes two smaller lines. */
   const TITLE_WIDTH = 16;
-
-  /** From this width in rem, what a host knows stands beside what really happens. */
-  const SPLIT_WIDTH = 56;
-  const TRUTH_WIDTH = 9;
+  /** The stage and the caption need this much of the board, in sixteenths of a rem. */
+  const HEIGHT_ABOVE_BAND = 290;
+  /** The room for the buttons that add hosts, in rem. They load later, and must not move the pieces. */
+  const SIZE_WIDTH = { phone: 3.5, wide: 8.5 };
+  /** On a phone, Why? appears in a corner of the stage. */
+  const WHY_WIDTH = 5.5;
+  const VIEWS_WITH_BAND: readonly StageView[] = ["servers", "logs", "data"];
 
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
-  let stage = $state<Stage>();
+  let servers = $state<ServersView>();
   let caption = $state<Caption>();
+  let inspectButton = $state<InspectButton>();
   let captionSlot = $state.raw<HTMLElement>();
-  let toolsWidth = $state(0);
-  let cornerWidth = $state(0);
-  let stageWidth = $state(0);
-  let diagramBarHeight = $state(0);
+  let stageSlot = $state.raw<HTMLElement>();
+  let board = $state.raw(UNMEASURED);
+  let corner = $state.raw(UNMEASURED);
+  let tools = $state.raw(UNMEASURED);
 
-  const truncated = $derived(truncatedAt(lab, lab.position));
+  const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) === true);
   const violated = $derived(lab.stepPicture?.ending?.breaks_guarantee === true);
-  const ended = $derived(Boolean(lab.stepPicture?.ending) && !customCaption);
   const hints = $derived(!guided && !workspace.presenting);
   const tabs = $derived(
-    [...new Set([...views, workspace.view])].map((id) => ({ id, label: t(`view.${id}`) })),
+    [...new Set([...(views ?? viewsOf(isPaxos)), workspace.view])].map((id) => ({
+      id,
+      label: t(`view.${id}`),
+    })),
   );
-  /** The width in rem that the views leave free at the top left. */
-  const reserve = $derived(
-    viewport.phone || cornerWidth === 0 ? 0 : cornerWidth / remInPixels() + 1.5,
-  );
-
-  const hasTools = $derived(workspace.view === "servers" && !workspace.presenting);
-  const toolsReserve = $derived(hasTools ? toolsWidth / remInPixels() + 1 : 0);
   /** A host that has left the run has no view. */
   const viewpoint = $derived.by(() => {
     if (workspace.viewpoint === null) return null;
@@ -96,44 +103,39 @@
     return hosts.find((host) => host === workspace.viewpoint) ?? null;
   });
 
+  /** Whether the user plays with simulated ZooKeeper servers and their clients. */
+  const isPlayable = $derived(!guided && !isPaxos && !lab.replay);
+  const hasSizes = $derived(
+    isPlayable && workspace.view === "servers" && !workspace.presenting && !viewpoint,
+  );
+  /** The widths in rem that the views leave free. */
+  const switchWidth = $derived(viewport.phone || corner.width === 0 ? 0 : corner.width / 16 + 1.5);
+  const corners = $derived.by((): Corners => {
+    if (viewport.phone) return [hasSizes ? SIZE_WIDTH.phone : 0, WHY_WIDTH];
+    const toolsWidth = workspace.presenting ? 0 : tools.width / 16 + 1;
+    return [switchWidth, toolsWidth, hasSizes ? SIZE_WIDTH.wide : 0];
+  });
+
+  const band = $derived(
+    bandHeight(lab.stepPicture?.servers ?? []) * (workspace.presenting ? PRESENT_ZOOM : 1),
+  );
+  const hasBand = $derived(
+    VIEWS_WITH_BAND.includes(workspace.view) && board.height >= band + HEIGHT_ABOVE_BAND,
+  );
+
+  const suggestion = $derived.by(() => {
+    const isStill = lab.idle || (!lab.playing && lab.position === lab.preparedSteps);
+    const next = suggests && isStill ? suggestionFor(lab) : null;
+    return next ? t(`suggestion.${next}`) : "";
+  });
+
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
     if (actions?.highlighted) return actions.highlighted;
-    if (lab.playing || lab.futureHidden || customCaption || !lab.stepPicture) return undefined;
+    if (lab.playing || lab.idle || lab.futureHidden || customCaption || !lab.stepPicture)
+      return undefined;
     return new Set(captionOf(lab.stepPicture).hosts);
   });
-
-  const isSplit = $derived(viewpoint !== null && stageWidth >= SPLIT_WIDTH * remInPixels());
-  // Getters, so that a change of one prop does not make the stage compute everything again.
-  const { bugs } = $derived(lab);
-  const shownPath = buffered(() => lab.shownPath);
-  const common = {
-    get path() {
-      return shownPath.current;
-    },
-    get truncated() {
-      return truncated;
-    },
-    get overlay() {
-      return overlay;
-    },
-    get bugs() {
-      return bugs;
-    },
-    get reduced() {
-      return lab.reducedMotion;
-    },
-    get present() {
-      return workspace.presenting;
-    },
-    get focus() {
-      return focus;
-    },
-    onselect: select,
-    onmenu: openMenu,
-    ondrag: (drag: Dragged) => actions?.drag(drag),
-    onlog: () => onlogs(),
-  };
 
   /** Returns false if a pending action consumed the selection. */
   function select(selection: Selection): boolean {
@@ -142,11 +144,13 @@
     return true;
   }
 
-  function openMenu(selection: Selection): void {
-    if (select(selection)) actions?.openMenu();
-  }
-
   $effect(() => setLook(lab, { level: workspace.level, viewpoint }));
+
+  // A view of the previous run may not apply to this one.
+  $effect(() => {
+    if (isPaxos && !viewsOf(true).includes(workspace.view) && workspace.view !== "quorum")
+      workspace.view = "servers";
+  });
 
   export function announceCaption(): void {
     caption?.repeat();
@@ -156,15 +160,19 @@
   export async function announceState(): Promise<void> {
     workspace.show("servers");
     await tick();
-    caption?.repeat(stage?.describe());
+    caption?.repeat(servers?.describe());
   }
 
   export function focusServer(sid: number): void {
-    stage?.focusServer(sid);
+    servers?.focusServer(sid);
   }
 
   export function focusView(): void {
     panel?.focus({ preventScroll: true });
+  }
+
+  export function focusInspectButton(): void {
+    inspectButton?.focus();
   }
 
   export function viewElement(): HTMLElement | undefined {
@@ -172,12 +180,20 @@
   }
 </script>
 
+{#snippet why()}
+  <Lazy load={() => import("../actions")}>
+    {#snippet children({ WhyButton })}
+      <WhyButton {lab} openTab={workspace.openTab} onopen={() => workspace.show("now")} />
+    {/snippet}
+  </Lazy>
+{/snippet}
+
 <div
   class="frame flex-column"
   class:presenting={workspace.presenting}
-  style:--switch-width="{reserve}rem"
+  style:--switch-width="{switchWidth}rem"
 >
-  <div class="corner" bind:offsetWidth={cornerWidth}>
+  <div class="corner" {@attach measure((size) => (corner = size))}>
     {#if !workspace.presenting}
       {#if tabs.length > 1}
         <Tabs
@@ -190,7 +206,7 @@
         />
       {/if}
       {#if viewport.phone}<ViewpointMenu {lab} {viewpoint} {workspace} />{/if}
-      {#if viewport.phone && actions && !lab.stepPicture?.servers[0]?.paxos}
+      {#if viewport.phone && actions && !isPaxos}
         <Lazy load={() => import("../actions")}>
           {#snippet children({ ConsoleButton })}<ConsoleButton compact />{/snippet}
         </Lazy>
@@ -199,12 +215,12 @@
       <h2 class:long={textWidth(title, { size: 1, weight: 800 }) > TITLE_WIDTH}>{title}</h2>
     {/if}
   </div>
-  <div class="board board-frame" class:violated>
+  <div class="board board-frame" class:violated {@attach measure((size) => (board = size))}>
     <div
       bind:this={panel}
       id={panelId}
       class="view"
-      class:dotted={workspace.view !== "diagram" && !workspace.presenting && !stage}
+      class:dotted={workspace.view !== "diagram" && !workspace.presenting && !servers}
       class:picking={actions?.pending}
       role="tabpanel"
       tabindex="-1"
@@ -217,40 +233,22 @@
         onselect={select}
       >
         {#if workspace.view === "servers" && lab.stepPicture}
-          <DockedStage
+          <ServersView
+            bind:this={servers}
+            bind:holder={stageSlot}
             picture={lab.picture ?? lab.stepPicture}
-            selection={lab.selection}
-            hidden={hiddenAt(workspace.level, lab.futureHidden)}
+            hasColorButtons={isPlayable}
+            {lab}
+            {workspace}
+            {actions}
             {viewpoint}
-            docked={!workspace.docksInInspector && !workspace.sheetOpen && !lab.futureHidden}
-            present={workspace.presenting}
-          >
-            {#snippet children(shown)}
-              {@const left = viewport.phone ? 0 : reserve}
-              {@const right = viewport.phone ? 0 : toolsReserve}
-              <div class="halves" bind:clientWidth={stageWidth}>
-                {#if isSplit}
-                  <section aria-label={t("viewpoint.truth")} data-export="skip">
-                    <Stage {...shown} {...common} viewpoint={null} corners={[left, TRUTH_WIDTH]} />
-                    <p class="truth" aria-hidden="true">{t("viewpoint.truth")}</p>
-                  </section>
-                {/if}
-                <div data-known>
-                  <Stage
-                    bind:this={stage}
-                    {...shown}
-                    {...common}
-                    corners={[isSplit ? 0 : left, right]}
-                  />
-                </div>
-              </div>
-              {#if hasTools && !viewport.phone}
-                <div class="tools" data-export="skip" bind:offsetWidth={toolsWidth}>
-                  <ViewpointMenu {lab} {viewpoint} {workspace} />
-                </div>
-              {/if}
-            {/snippet}
-          </DockedStage>
+            {focus}
+            {overlay}
+            {corners}
+            {hasBand}
+            onselect={select}
+            onlog={onlogs}
+          />
         {:else}
           <Lazy
             load={() =>
@@ -260,7 +258,6 @@
               <SpaceTime
                 {lab}
                 bind:mode={workspace.diagramMode}
-                bind:barHeight={diagramBarHeight}
                 branchName={(lane) => branchName(lane, lab.picture)}
                 onselect={select}
               />
@@ -270,35 +267,59 @@
       </CurrentView>
       {#if actions}
         <Lazy load={() => import("../actions")}>
-          {#snippet children({ SelectionActions, WhyButton })}<WhyButton
-              {lab}
-              barHeight={workspace.view === "diagram" ? diagramBarHeight : 0}
-              openTab={workspace.inspectorOpen ? workspace.tab : null}
-              onopen={() => workspace.show("now")}
-            /><SelectionActions
+          {#snippet children({ EnsembleSize, SelectionActions })}
+            {#if hasSizes}
+              <div class="sizes" data-export="skip">
+                <EnsembleSize {lab} {actions} {onresize} />
+              </div>
+            {/if}
+            {#if viewport.phone}<div class="tools" data-export="skip">{@render why()}</div>{/if}
+            <SelectionActions
               {lab}
               {actions}
-              holder={workspace.docksInInspector ? workspace.actionSlot : captionSlot}
-              roomy={workspace.docksInInspector}
-            />{/snippet}
+              holder={stageSlot ?? captionSlot}
+              isBeside={Boolean(stageSlot)}
+            />
+          {/snippet}
         </Lazy>
       {/if}
+      {#if !viewport.phone && !workspace.presenting}
+        <div class="tools" data-export="skip" {@attach measure((size) => (tools = size))}>
+          {#if workspace.view === "servers"}<ViewpointMenu {lab} {viewpoint} {workspace} />{/if}
+          <InspectButton bind:this={inspectButton} {workspace} />
+        </div>
+      {/if}
     </div>
-    <div class="caption-bar" class:ended>
-      <div class="action-slot" bind:this={captionSlot}></div>
-      <div class="text">
-        {#if customCaption}{@render customCaption()}{:else}<Caption
-            bind:this={caption}
-            {lab}
-            {hints}
-          />{/if}
+    <div class="caption-place">
+      <div class="caption-bar">
+        <div class="action-slot" bind:this={captionSlot}></div>
+        <div class="text">
+          {#if customCaption}{@render customCaption()}{:else}<Caption
+              bind:this={caption}
+              {lab}
+              {hints}
+              {suggestion}
+            />{/if}
+        </div>
+        {#if actions && !viewport.phone}{@render why()}{/if}
+        {#if actions && !workspace.presenting}
+          <Lazy load={() => import("../actions")}>
+            {#snippet children({ CaptionActions })}<CaptionActions {lab} {actions} />{/snippet}
+          </Lazy>
+        {/if}
       </div>
-      {#if actions && !workspace.presenting}
-        <Lazy load={() => import("../actions")}>
-          {#snippet children({ CaptionActions })}<CaptionActions {lab} {actions} />{/snippet}
-        </Lazy>
-      {/if}
     </div>
+    {#if hasBand}
+      <div class="band" style:height={rem(band)}>
+        <LazyComponent
+          load={() => import("./LabBand.svelte")}
+          {lab}
+          {workspace}
+          {viewpoint}
+          onentry={onlogs}
+        />
+      </div>
+    {/if}
   </div>
 </div>
 
@@ -317,39 +338,27 @@
     display: grid;
   }
 
-  .halves {
-    display: flex;
-    height: 100%;
-  }
-
-  .halves > * {
-    position: relative;
-    flex: 1;
-    min-width: 0;
-  }
-
-  section {
-    border-right: 1px solid var(--line);
-  }
-
-  .truth {
+  .sizes {
     position: absolute;
-    top: 1.25rem;
-    right: 0.875rem;
-    font-weight: 700;
+    bottom: 1.75rem;
+    left: 0.875rem;
+    display: grid;
+    gap: 0.375rem;
   }
 
   .tools {
     position: absolute;
     top: 0.75rem;
-    right: 0.875rem;
+    right: 0.5rem;
+    z-index: 3;
     display: flex;
     /* A layer shared with the caption would span the stage, and be blended in every frame. */
     will-change: opacity;
   }
 
   .violated .caption-bar {
-    border-top: 0.125rem solid var(--danger);
+    border-top-color: var(--danger);
+    box-shadow: inset 0 1px var(--danger);
   }
 
   .view {
@@ -368,13 +377,31 @@
     cursor: crosshair;
   }
 
-  .caption-bar {
-    display: flex;
+  .caption-place {
+    position: relative;
+    z-index: 3;
     flex: none;
+    height: 3.75rem;
+  }
+
+  .band {
+    flex: none;
+    border-top: 1px solid var(--hair);
+    background: var(--surface);
+    box-sizing: content-box;
+    /* New evidence does not repaint the stage. */
+    will-change: opacity;
+  }
+
+  /* A long ending grows upward over the stage's key, so that nothing moves. */
+  .caption-bar {
+    position: absolute;
+    inset: auto 0 0;
+    display: flex;
     align-items: center;
     gap: 0.75rem;
-    height: 3.625rem;
-    padding: 0 0.75rem 0 1.375rem;
+    min-height: 100%;
+    padding: 0.1875rem 0.75rem 0.1875rem 0.875rem;
     border-top: 1px solid var(--hair);
     background: var(--surface);
     container-type: inline-size;
@@ -396,7 +423,6 @@
     flex: 1;
     align-content: center;
     min-width: 0;
-    height: 100%;
     font-size: clamp(0.9375rem, 2cqi, 1.1875rem);
     font-weight: 600;
     line-height: 1.25;
@@ -429,8 +455,11 @@
     border-radius: 0;
   }
 
-  .presenting .caption-bar {
+  .presenting .caption-place {
     height: 4.25rem;
+  }
+
+  .presenting .caption-bar {
     padding: 0.25rem 1.5rem 0;
   }
 
@@ -467,21 +496,25 @@
       border-radius: var(--r-l);
     }
 
+    .tools {
+      top: 0.5rem;
+    }
+
+    .sizes {
+      inset: 0.5rem auto auto 0.5rem;
+    }
+
+    .caption-place {
+      height: 4.75rem;
+    }
+
     .caption-bar {
       gap: 0.25rem;
-      height: 4.25rem;
-      padding: 0 0.25rem 0 0.875rem;
+      padding-right: 0.25rem;
     }
 
     .action-slot:not(:empty) ~ :global(*) {
       display: none;
     }
-  }
-
-  /* The minimum fits most endings, so that the stage keeps its size while captions change. */
-  .frame .caption-bar.ended {
-    height: auto;
-    min-height: 5.25rem;
-    padding-block: 0.375rem;
   }
 </style>

@@ -5,6 +5,7 @@
   import type { LabView } from "../../engine/model/api";
   import { hostName, serverHost } from "../../engine/model/hosts";
   import { LEVELS } from "../../stage/ensemble/detail-levels";
+  import { hasQuorumPair } from "../../stage/quorum/find-overlapping-quorums";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";
@@ -36,6 +37,7 @@
       checked: workspace.level === id,
       onselect: () => (workspace.level = id),
     }));
+    const quorums = { label: t("view.quorum.show"), onselect: () => workspace.show("quorum") };
     return [
       { heading: t("level.label") },
       ...levels,
@@ -46,26 +48,29 @@
         checked: viewpoint === host,
         onselect: () => choose(host),
       })),
+      ...(hasQuorumPair(lab) && !lab.futureHidden ? ["separator" as const, quorums] : []),
     ];
   }
 </script>
 
 <Menu
   {label}
-  class={viewport.phone ? "button quiet icon" : "button"}
+  class={viewport.phone ? "button quiet icon" : "button quiet"}
   align="end"
   items={open ? entries() : []}
   bind:open
 >
   {#snippet trigger()}
-    <Icon name="eye" size={18} />{#if !viewport.phone}<span class="ellipsis">{label}</span>{/if}
+    <Icon name="eye" size={viewport.phone ? 18 : 16} />{#if !viewport.phone}<span class="ellipsis">
+        {label}
+      </span>{/if}
   {/snippet}
 </Menu>
 
 <style>
   /* The stage keeps this corner free, so a change of its width would move the pieces. */
   span {
-    width: 6.5rem;
-    font-size: var(--t-13);
+    width: 5.25rem;
+    text-align: start;
   }
 </style>

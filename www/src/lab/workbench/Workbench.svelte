@@ -19,7 +19,10 @@
   import LabHeader from "./LabHeader.svelte";
   import type { Workspace } from "./workspace.svelte";
 
-  type Props = Pick<ComponentProps<typeof StageViews>, "overlay" | "views" | "customCaption"> & {
+  type Props = Pick<
+    ComponentProps<typeof StageViews>,
+    "overlay" | "views" | "customCaption" | "onresize" | "suggests"
+  > & {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     settings: Settings;
     workspace: Workspace;
@@ -67,6 +70,8 @@
     notices,
     below,
     customCaption,
+    onresize,
+    suggests = false,
     customConsole,
     customTimeline,
   }: Props = $props();
@@ -80,7 +85,6 @@
   const comparing = $derived(workspace.view === "diagram" && workspace.diagramMode === "compare");
 
   const isReal = $derived(lab.replay?.atPresent);
-  const brokenGuarantee = $derived(lab.stepPicture?.ending?.breaks_guarantee === true);
 
   async function loadControls(): Promise<typeof import("../timeline")> {
     const [{ ActionController }, { runPageCommand }, module] = await Promise.all([
@@ -124,15 +128,6 @@
       workspace.viewpoint = null;
       // A run that opens at a violation starts with the diagram, which shows the cause.
       if (lab.picture?.broken.length) workspace.showDiagram("arrows");
-    });
-  });
-
-  // On a phone, the causes of a broken guarantee follow it, unless a scenario's text needs the room.
-  $effect(() => {
-    if (!brokenGuarantee) return;
-    untrack(() => {
-      const isFree = !guided && !workspace.presenting && !workspace.sheetOpen && !lab.replay;
-      if (viewport.phone && isFree) workspace.show("now");
     });
   });
 
@@ -217,6 +212,8 @@
         {overlay}
         {views}
         {customCaption}
+        {onresize}
+        {suggests}
         onlogs={() => workspace.show(views?.includes("logs") === false ? "details" : "logs")}
       />
       {#if visible && customConsole}
@@ -234,7 +231,7 @@
     {lab}
     {settings}
     {workspace}
-    onfocuslost={() => header?.focusInspectorButton()}
+    onfocuslost={() => (viewport.phone ? header : board)?.focusInspectButton()}
   />
 
   <footer>
@@ -291,7 +288,7 @@
     flex: 1;
     gap: 0.625rem;
     min-width: 0;
-    padding: 0.75rem;
+    padding: 0.5rem 0.75rem;
   }
 
   footer {

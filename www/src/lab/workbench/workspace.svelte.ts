@@ -16,11 +16,9 @@ const STORAGE_KEY = "zablab.workspace";
 export class Workspace {
   view = $state<StageView>("servers");
   diagramMode = $state<DiagramMode>("arrows");
-  tab = $state<Tab>("now");
+  tab = $state<Tab>("events");
   /** The host whose beliefs the stage shows. */
   viewpoint = $state<Host | null>(null);
-  /** The place for the selection's actions in the docked inspector. */
-  actionSlot = $state.raw<HTMLElement>();
   dialog = $state<DialogName | null>(null);
   presenting = $state(false);
   editorStart: EditorStart = {};
@@ -72,9 +70,9 @@ export class Workspace {
     this.#settings.set("simple", level === "simple");
   }
 
-  /** True if the dock and the selection's actions are in the inspector, and not under the stage. */
-  get docksInInspector(): boolean {
-    return this.inspectorDocked && this.inspectorOpen;
+  /** The inspector's tab, if the inspector is in view. */
+  get openTab(): Tab | null {
+    return this.inspectorOpen ? this.tab : null;
   }
 
   /** True if the inspector has a column of its own. */

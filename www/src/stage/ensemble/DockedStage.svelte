@@ -4,27 +4,14 @@
 
   import Dock from "./dock/Dock.svelte";
 
-  type Shown = Omit<ComponentProps<typeof Dock>, "zoom">;
+  type Shown = ComponentProps<typeof Dock>;
   type Props = Shown & {
     /** False if the dock is elsewhere, or would give away an answer. */
     docked: boolean;
-    present?: boolean;
     /** The stage, which shows the same as the dock. */
     children: Snippet<[Shown]>;
   };
-  let {
-    picture,
-    selection,
-    hidden,
-    viewpoint,
-    docked,
-    hasPlaceholder = true,
-    present = false,
-    children,
-  }: Props = $props();
-
-  /** Makes the dock's smallest text as large as that of the stage in presentation mode. */
-  const PRESENT_ZOOM = 1.05;
+  let { picture, selection, hidden, viewpoint, docked, children }: Props = $props();
 
   // Getters, so that a new picture does not invalidate the other props.
   const shown: Shown = {
@@ -48,7 +35,7 @@
     <div class="main">{@render children(shown)}</div>
     {#if docked}
       <div class="side">
-        <Dock {...shown} {hasPlaceholder} zoom={present ? PRESENT_ZOOM : 1} />
+        <Dock {...shown} />
       </div>
     {/if}
   </div>

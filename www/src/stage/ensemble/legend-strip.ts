@@ -35,7 +35,7 @@ function tileEntries(topics: readonly string[], states: readonly Shown[]): Entry
 
 function symbolEntries({ arrows, hosts, notes }: Scene, hasRings: boolean): Entry[] {
   const points = [0, 6, 12, 18, 24].map((x) => ({ x, y: 7 }));
-  const ring = { d: arc(6, 0.7), dx: 7, dy: 7, stroke: "looking", width: 3 };
+  const ring = { d: arc(6, 0.7), dx: 7, dy: 7, stroke: "m-heartbeat", width: 3 };
   const hasViewerFact = [...notes, ...hosts].some(({ marks }) =>
     marks.some((mark) => isGroup(mark) && mark.spoiler && mark.topic?.name !== "violation"),
   );
@@ -58,7 +58,29 @@ function spelled(short: string, meaning: string): Entry {
 const widthOf = ({ symbol, texts }: Entry, form: number): number =>
   symbol.box.width + SYMBOL_GAP + textWidth(texts.at(form) ?? "", TEXT) + ENTRY_GAP;
 
-/** The status is at the right. Entries that do not fit beside it are left out. */
+/** Entries that do not fit are left out. The origin is at the left, in the middle of the row. */
+function entryRow(entries: readonly Entry[], room: number, isBrief: boolean): Piece {
+  const longWidth = entries.reduce((sum, entry) => sum + widthOf(entry, 0), 0);
+  const form = isBrief || longWidth > room ? -1 : 0;
+  const marks: Mark[] = [];
+  let x = 0;
+  for (const entry of entries) {
+    const { symbol, texts } = entry;
+    if (x + widthOf(entry, form) > room) break;
+    marks.push(
+      at(x, -symbol.box.height / 2, symbol.marks),
+      label(texts.at(form) ?? "", x + symbol.box.width + SYMBOL_GAP, 0, TEXT),
+    );
+    x += widthOf(entry, form);
+  }
+  return sized(Math.max(0, x - ENTRY_GAP), SAMPLE.height, marks);
+}
+
+/** The key to the log tiles with these topics. */
+export const tileKey = (topics: readonly string[], room: number): Piece =>
+  entryRow(tileEntries(topics, [...UNSETTLED, "snapshot", "applied"]), room, false);
+
+/** The status is at the right. */
 export function keyItem(
   scene: Scene,
   messages: readonly PlacedMessage[],
@@ -86,20 +108,8 @@ export function keyItem(
     status?.forms.at(-1) ??
     "";
   const room = area.width - textWidth(summary, style);
-  const longWidth = entries.reduce((sum, entry) => sum + widthOf(entry, 0), 0);
-  const form = isBrief || longWidth > room ? -1 : 0;
   const middle = area.height / 2;
-  const marks: Mark[] = [];
-  let x = 0;
-  for (const entry of entries) {
-    const { symbol, texts } = entry;
-    if (x + widthOf(entry, form) > room) break;
-    marks.push(
-      at(x, middle - symbol.box.height / 2, symbol.marks),
-      label(texts.at(form) ?? "", x + symbol.box.width + SYMBOL_GAP, middle, TEXT),
-    );
-    x += widthOf(entry, form);
-  }
+  const marks: Mark[] = [at(0, middle, entryRow(entries, room, isBrief).marks)];
   const line = sized(area.width - room, area.height, [label(summary, 0, middle, style)]);
   if (summary) marks.push({ ...explained("status", room, 0, line), spoiler: true });
   return { key: "key", origin: area, marks, box: area, boxes: [area] };

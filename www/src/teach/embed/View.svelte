@@ -2,26 +2,42 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { ActionController, SelectionActions } from "../../lab/actions";
+  import { ActionController, SelectionActions, StageControls } from "../../lab/actions";
+  import Band from "../../lab/band/Band.svelte";
+  import { bandHeight } from "../../lab/band/size";
   import { captionOf } from "../../i18n/caption";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import type { LabWith } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture";
-  import DockedStage from "../../stage/ensemble/DockedStage.svelte";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
+  import { measure, rem, UNMEASURED } from "../../ui/measure";
   import type { StageView } from "../../ui/views";
 
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     view: StageView;
-    /** The element that holds the actions on the selection. */
+    /** The element that holds the actions on a selection that is not on the stage. */
     actionSlot: HTMLElement | undefined;
-    /** Whether an empty dock says what it is for. */
-    hasPlaceholder?: boolean;
   };
-  let { lab, view, actionSlot, hasPlaceholder = true }: Props = $props();
+  let { lab, view, actionSlot }: Props = $props();
+
+  /** In sixteenths of a rem: the height that the stage wants and needs, and the width for a band beside it. */
+  const STAGE_HEIGHT = { wanted: 300, least: 180 };
+  const WIDE = 760;
+
+  let stage = $state<Stage>();
+  let stageSlot = $state.raw<HTMLElement>();
+  let size = $state.raw(UNMEASURED);
+
+  const band = $derived(bandHeight(lab.stepPicture?.servers ?? []));
+  const bandPlace = $derived.by(() => {
+    if (view !== "servers" || size.height < STAGE_HEIGHT.least) return null;
+    const above = size.height - band;
+    if (above < STAGE_HEIGHT.wanted && size.width >= WIDE) return "beside";
+    return above >= STAGE_HEIGHT.least ? "below" : null;
+  });
 
   const actions = untrack(() => new ActionController(lab, { select }));
 
@@ -45,35 +61,74 @@
   }}
 />
 
-<div class="view">
-  <CurrentView {lab} {view} {focus} onselect={select}>
-    {#if lab.picture}
-      <DockedStage
-        picture={lab.picture}
-        selection={lab.selection}
-        hidden={hiddenAt("protocol", lab.futureHidden)}
-        docked={!lab.futureHidden}
-        {hasPlaceholder}
-      >
-        {#snippet children(shown)}
-          <Stage
-            {...shown}
-            path={lab.shownPath}
-            truncated={truncatedAt(lab, lab.position)}
-            bugs={lab.bugs}
-            reduced={lab.reducedMotion}
-            {focus}
-            onselect={select}
-            onmenu={(selection) => select(selection) && actions.openMenu()}
-          />
-        {/snippet}
-      </DockedStage>
+<div
+  class="frame"
+  class:beside={bandPlace === "beside"}
+  {@attach measure((measured) => (size = measured))}
+>
+  <div class="view">
+    <CurrentView {lab} {view} {focus} onselect={select}>
+      {#if lab.picture}
+        <Stage
+          bind:this={stage}
+          picture={lab.picture}
+          selection={lab.selection}
+          hidden={hiddenAt("protocol", lab.futureHidden)}
+          omitsLogs={bandPlace !== null}
+          path={lab.shownPath}
+          truncated={truncatedAt(lab, lab.position)}
+          bugs={lab.bugs}
+          reduced={lab.reducedMotion}
+          {focus}
+          onselect={select}
+          onmenu={(selection) => select(selection) && actions.openMenu()}
+        />
+        {#if stage}<StageControls
+            {lab}
+            {actions}
+            geometry={stage.geometry}
+            bind:holder={stageSlot}
+          />{/if}
+      {/if}
+    </CurrentView>
+    {#if !lab.futureHidden}
+      <SelectionActions
+        {lab}
+        {actions}
+        holder={stageSlot ?? actionSlot}
+        isBeside={Boolean(stageSlot)}
+      />
     {/if}
-  </CurrentView>
-  {#if !lab.futureHidden}<SelectionActions {lab} {actions} holder={actionSlot} />{/if}
+  </div>
+  {#if bandPlace}
+    <div class="band" style:height={bandPlace === "below" ? rem(band) : undefined}>
+      <Band {lab} />
+    </div>
+  {/if}
 </div>
 
 <style>
+  .frame {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+
+  .beside {
+    flex-direction: row;
+  }
+
+  .band {
+    flex: none;
+    box-shadow: 0 0 0 1px var(--hair);
+  }
+
+  .beside .band {
+    width: 20rem;
+  }
+
   .view {
     position: relative;
     flex: 1;

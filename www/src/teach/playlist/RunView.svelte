@@ -1,6 +1,5 @@
 <!-- The stage of a run with its caption and timeline. Selecting a server offers the faults. -->
 <script lang="ts">
-  import { getPresentation } from "../../course/lesson/lecture-context";
   import ConsoleButton from "../../lab/actions/ConsoleButton.svelte";
   import ConsoleDock from "../../lab/console/ConsoleDock.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
@@ -10,7 +9,7 @@
   import { Timeline } from "../../lab/timeline";
   import Caption from "../../ui/Caption.svelte";
   import Tabs from "../../ui/Tabs.svelte";
-  import { STAGE_VIEWS, type StageView } from "../../ui/views";
+  import { type StageView, viewsOf } from "../../ui/views";
 
   /** Without `seekable`, there is no timeline and no diagram, which lead to other steps. */
   type Props = {
@@ -20,13 +19,14 @@
   };
   let { lab, view = "servers", seekable = true }: Props = $props();
 
-  const isLecture = getPresentation() !== undefined;
-
+  const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) === true);
   const tabs = $derived(
-    STAGE_VIEWS.filter((id) => seekable || id !== "diagram").map((id) => ({
-      id,
-      label: t(`view.${id}`),
-    })),
+    viewsOf(isPaxos)
+      .filter((id) => seekable || id !== "diagram")
+      .map((id) => ({
+        id,
+        label: t(`view.${id}`),
+      })),
   );
 
   // Selecting a tab overrides this value until `view` changes.
@@ -50,7 +50,7 @@
     {#if !lab.futureHidden}<ConsoleButton compact />{/if}
   </div>
   <div class="playlist-stage">
-    <View {lab} view={shown} {actionSlot} hasPlaceholder={!isLecture} />
+    <View {lab} view={shown} {actionSlot} />
   </div>
   <ConsoleDock {lab} />
   <div class="playlist-caption"><Caption {lab} hints={false} /></div>

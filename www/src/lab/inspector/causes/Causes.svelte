@@ -1,10 +1,5 @@
 <!-- Answers "why?" for the ending of a run, by having the simulator run again without each action. -->
-<script lang="ts" module>
-</script>
-
 <script lang="ts">
-  import { untrack } from "svelte";
-
   import type { LabWith } from "../../../engine/model/api";
   import { causeSearchOf } from "../../../engine/model/cause-search.svelte";
   import { selectedWait } from "../../../engine/model/why-waiting";
@@ -13,6 +8,7 @@
   import type { Show } from "../../../ui/views";
   import { sections } from "../sections.svelte";
   import CauseList from "./CauseList.svelte";
+  import { followEnding } from "./follow-ending.svelte";
   import { phraseText } from "./wording";
 
   type Props = {
@@ -22,13 +18,11 @@
   };
   let { lab, onshow, oncompare }: Props = $props();
 
-  /** While a script plays or the user drags the timeline, most searches would be replaced at once. */
-  const SEARCH_DELAY_MS = 150;
-
   const search = $derived(causeSearchOf(lab));
+  const pending = followEnding(() => search);
   const scene = $derived(lab.stepPicture);
   const question = $derived(search.isVisiting ? null : search.questionAtCursor());
-  const isNew = $derived(question !== null && !search.hasAsked(question));
+  const { isNew } = $derived(pending);
   const shown = $derived(isNew || !(question || search.isVisiting) ? null : search.current);
   const ending = $derived(search.isVisiting ? shown?.question.ending : scene?.ending);
   /** The caption usually states the harm. */
@@ -47,12 +41,6 @@
     sections.requested = "violations";
     onshow("checks");
   }
-
-  $effect(() => {
-    if (!isNew) return;
-    const timer = setTimeout(() => untrack(ask), SEARCH_DELAY_MS);
-    return () => clearTimeout(timer);
-  });
 </script>
 
 {#if scene && search.trial}

@@ -1,10 +1,9 @@
-// Arranges the dock: a column with all panels, or a band with the most important ones.
-import { t } from "../../../i18n/t.svelte";
+// Arranges the dock: a column with all panels, or a strip with the most important ones.
 import { notableDeadlines } from "../../../engine/model/timer-deadlines";
 import type { Picture, Selection } from "../../../engine/model/picture";
 import type { Piece, Point, Size } from "../../pieces/marks";
 import type { StagePart } from "../detail-levels";
-import { comparisonOf, tallyOf } from "./content";
+import { comparisonOf, describeComparison, describeCount, tallyOf } from "./content";
 import { comparisonPanel, deadlinePanel, tallyPanel } from "./panels";
 
 /** `text` states the panel's content for screen readers. */
@@ -13,10 +12,10 @@ export type Panel = { key: string; origin: Point; piece: Piece; text: string };
 /** `size` is in sixteenths of a rem. */
 export type DockOptions = Size & { selection: Selection; hidden: readonly StagePart[] };
 
-/** A lower dock is a band. */
+/** A lower dock is a strip. */
 const COLUMN_HEIGHT = 250;
 const GAP = 16;
-const BAND_PANEL = 270;
+const STRIP_PANEL = 270;
 
 /** The panels that change only with a step, and the space that they leave for the deadlines. */
 export function stepPanels(
@@ -29,19 +28,15 @@ export function stepPanels(
   const comparison = hasVotes ? comparisonOf(picture, tally) : null;
   const drawers: [key: string, text: string, draw: (space: Size) => Piece][] = [];
   if (comparison) {
-    const text = t("stage.compare.summary", {
-      leader: `S${comparison.winner.leader}`,
-      field: comparison.field === "id" ? t("stage.compare.id") : comparison.field,
-    });
+    const text = describeComparison(comparison);
     drawers.push(["comparison", text, (space) => comparisonPanel(comparison, space)]);
   }
   if (tally && !hidden.includes("tally")) {
-    const { have, need } = tally.progress;
-    const text = `${tally.title}: ${t("stage.tally.count", { have, need })}`;
-    drawers.unshift(["tally", text, (space) => tallyPanel(tally, picture.servers, space)]);
+    const text = `${tally.title}: ${describeCount(tally)}`;
+    drawers.unshift(["tally", text, (space) => tallyPanel(tally, space)]);
   }
   const isColumn = height >= COLUMN_HEIGHT;
-  const across = Math.min(BAND_PANEL, (width + GAP) / Math.max(1, drawers.length) - GAP);
+  const across = Math.min(STRIP_PANEL, (width + GAP) / Math.max(1, drawers.length) - GAP);
   const rest = { x: 0, y: 0, width, height };
   const panels = drawers.map(([key, text, draw]) => {
     const piece = draw(isColumn ? { width, height } : { width: across, height });

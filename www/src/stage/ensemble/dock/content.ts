@@ -1,10 +1,12 @@
-// Chooses the quorum tally and the comparison of votes that the dock shows.
+// Chooses the quorum tally and the comparison of votes that the dock and the band show.
 import type { QuorumProgress, ServerFrame, VoteComparison } from "../../../engine/types";
 import { formatZxid } from "../../../i18n/format";
 import { t } from "../../../i18n/t.svelte";
-import { called, serverHost } from "../../../engine/model/hosts";
+import { called, hostName, serverHost } from "../../../engine/model/hosts";
 import type { Picture, Selection } from "../../../engine/model/picture";
+import { notableDeadlines } from "../../../engine/model/timer-deadlines";
 import { countedIn } from "../../pieces/slot";
+import { deadlineEffect, timeLeftText } from "../../pieces/timer-ring";
 import { VOTE_FIELDS, type VoteField } from "../../pieces/vote";
 import { formatBallot } from "../paxos-figure";
 
@@ -14,6 +16,8 @@ export type Tally = {
   progress: QuorumProgress;
   title: string;
   others: [number, number][];
+  /** The name of each slot's server. */
+  names: string[];
 };
 export type Comparison = VoteComparison & {
   sid: number;
@@ -28,6 +32,9 @@ type Shown = Pick<Picture, "servers" | "moment" | "frame" | "voteSwitches" | "de
 
 const isVoteField = (field: string | undefined): field is VoteField =>
   VOTE_FIELDS.some((name) => name === field);
+
+const namesOf = (slots: QuorumProgress["slots"], servers: readonly ServerFrame[]): string[] =>
+  slots.map(({ sid }) => called(serverHost(sid), servers));
 
 function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[]): Tally | null {
   if (!server) return null;
@@ -48,7 +55,7 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
     const others = up.tally.flatMap(({ voter, vote }): Tally["others"] =>
       of === "votes" && vote.leader !== candidate ? [[voter, vote.leader]] : [],
     );
-    return { sid, progress: up.tray, title, others };
+    return { sid, progress: up.tray, title, others, names: namesOf(up.tray.slots, servers) };
   }
   const state = paxos?.up;
   if (
@@ -71,6 +78,7 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
   return {
     sid,
     others: [],
+    names: namesOf(slots, servers),
     progress: { of, candidate: null, epoch: null, zxid: null, slots, have: counted.length, need },
     title: t(`stage.paxos.tally.${of}`, {
       server: name,
@@ -117,3 +125,22 @@ export function comparisonOf(picture: Shown, tally: Tally | null): Comparison | 
   const age_us = found === compared[0] ? picture.deliveredVoteAge_us : undefined;
   return { sid, winner, loser, field, age_us, kind: switched ? "switched" : "kept" };
 }
+
+export const describeCount = ({ progress: { have, need } }: Tally): string =>
+  t("stage.tally.count", { have, need });
+
+export const describeComparison = ({ winner, field }: Comparison): string =>
+  t("stage.compare.summary", {
+    leader: `S${winner.leader}`,
+    field: field === "id" ? t("stage.compare.id") : field,
+  });
+
+/** One sentence for each deadline that is running out. */
+export const describeDeadlines = (picture: Picture): string[] =>
+  notableDeadlines(picture).map((deadline) =>
+    t("stage.deadline.summary", {
+      host: hostName(deadline.host, picture),
+      effect: deadlineEffect(deadline),
+      time: timeLeftText(deadline, picture.at_us),
+    }),
+  );

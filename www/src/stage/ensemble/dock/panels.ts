@@ -1,8 +1,8 @@
-// Draws the panels of the dock. Each fits the space that it is given, or is null.
+// Draws the panels of the dock and the band. Each fits the space that it is given, or is null.
 import type { ClientFrame, ServerFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
 import { type Deadline, isRunningOut, nextDeadline } from "../../../engine/model/timer-deadlines";
-import { called, hostName, serverHost } from "../../../engine/model/hosts";
+import { hostName } from "../../../engine/model/hosts";
 import { flag } from "../../pieces/chip";
 import { icon } from "../../pieces/icons";
 import { at, sized, type Mark, type Piece, type Size } from "../../pieces/marks";
@@ -12,7 +12,7 @@ import { countedIn, quorumSlot } from "../../pieces/slot";
 import { ellipsize, fitZxid, label, textWidth, type TextStyle } from "../../pieces/text";
 import { type RankedVote, VOTE_FIELDS, voteValues } from "../../pieces/vote";
 import { formatAge } from "../flags";
-import type { Comparison, Tally } from "./content";
+import { type Comparison, describeCount, type Tally } from "./content";
 
 /** A space of at least this height gets the large form of a panel. */
 const LARGE = 110;
@@ -24,54 +24,67 @@ const title = (text: string, { width, height }: Size): Mark => {
   return label(ellipsize(text, width, fitted), 0, 8, fitted);
 };
 
-/** The voters, counted ones first, and a line where the quorum is reached. */
-export function tallyPanel(tally: Tally, servers: readonly ServerFrame[], space: Size): Piece {
-  const { slots, have, need } = tally.progress;
-  const isLarge = space.height >= LARGE;
-  const [top, height, gap] = isLarge ? [42, 32, 5] : [20, 22, 2];
-  const LINE_ROOM = 7;
-  const pitch = Math.min(isLarge ? 52 : 34, (space.width - LINE_ROOM - 4) / slots.length);
-  const ordered = [...slots].sort((a, b) => Number(b.state === "in") - Number(a.state === "in"));
-  const marks = [title(tally.title, space)];
-  ordered.forEach(({ sid, state }, index) => {
+/** The sizes of a row of slots. `pitch` is the most that a slot and its gap may take. */
+type SlotStyle = { pitch: number; height: number; gap: number; hasOthers: boolean };
+
+const LINE_ROOM = 7;
+const COUNT: TextStyle = { ...SMALL, weight: 700, fill: "text" };
+
+/** The voters, counted ones first. `line` is the x at which the quorum is reached, and `end` that of the last slot. */
+function slotRow(
+  { progress, names, others }: Tally,
+  width: number,
+  { height, gap, hasOthers, ...style }: SlotStyle,
+): { marks: Mark[]; line: number; end: number } {
+  const { slots, need } = progress;
+  const pitch = Math.min(style.pitch, (width - LINE_ROOM - 4) / slots.length);
+  const ordered = slots
+    .map((slot, index) => ({ ...slot, name: names[index] ?? "" }))
+    .sort((a, b) => Number(b.state === "in") - Number(a.state === "in"));
+  const marks = ordered.flatMap(({ sid, state, name }, index): Mark[] => {
     const x = index * pitch + (index < need ? 1 : LINE_ROOM + 1);
-    const name = called(serverHost(sid), servers);
-    const piece = quorumSlot(
-      countedIn(tally.progress),
-      state === "in",
-      pitch < 26 ? name.slice(1) : name,
-      pitch - gap,
-      height,
+    const text = pitch < 26 ? name.slice(1) : name;
+    const slot = at(
+      x,
+      0,
+      quorumSlot(countedIn(progress), state === "in", text, pitch - gap, height).marks,
     );
-    marks.push(at(x, top, piece.marks));
-    const other = tally.others.find(([voter]) => voter === sid)?.[1];
-    if (other !== undefined && isLarge && state !== "in")
-      marks.push(
-        label(
-          pitch < 36 ? `→${other}` : `→S${other}`,
-          x + (pitch - gap) / 2,
-          top + height + 12,
-          SMALL,
-          "middle",
-        ),
-      );
+    const other = others.find(([voter]) => voter === sid)?.[1];
+    if (other === undefined || !hasOthers || state === "in") return [slot];
+    const vote = pitch < 36 ? `→${other}` : `→S${other}`;
+    return [slot, label(vote, x + (pitch - gap) / 2, height + 10, SMALL, "middle")];
   });
   const line = need * pitch + (LINE_ROOM - gap) / 2 + 1;
-  const count = t("stage.tally.count", { have, need });
-  const bold = { ...SMALL, weight: 700, fill: "text" };
-  marks.push({
-    d: `M${line} ${top - (isLarge ? 6 : 2)}V${top + height + 4}`,
-    stroke: "text",
-    width: 2,
-    cap: "round",
-  });
+  marks.push({ d: `M${line} -3V${height + 4}`, stroke: "text", width: 2, cap: "round" });
+  return { marks, line, end: slots.length * pitch + LINE_ROOM };
+}
+
+/** A tally under its title, with a line where the quorum is reached. */
+export function tallyPanel(tally: Tally, space: Size): Piece {
+  const isLarge = space.height >= LARGE;
+  const top = isLarge ? 42 : 20;
+  const style = isLarge ? { pitch: 52, height: 32, gap: 5 } : { pitch: 34, height: 22, gap: 2 };
+  const { line, ...row } = slotRow(tally, space.width, { ...style, hasOthers: isLarge });
+  const marks = [title(tally.title, space), at(0, top, row.marks)];
+  const count = describeCount(tally);
   if (isLarge) {
-    const isLeft = line + 12 + textWidth(count, bold) > space.width;
+    const isLeft = line + 12 + textWidth(count, COUNT) > space.width;
     if (tally.progress.candidate !== null)
       marks.push(at(line, top - 14, [icon("crown", 0, 0, "leading")], { scale: 1.4 }));
-    marks.push(label(count, line + (isLeft ? -12 : 12), top - 13, bold, isLeft ? "end" : "start"));
-  } else marks.push(label(count, 0, top + height + 13, bold));
-  return sized(space.width, top + height + 22, marks);
+    marks.push(label(count, line + (isLeft ? -12 : 12), top - 13, COUNT, isLeft ? "end" : "start"));
+  } else marks.push(label(count, 0, top + style.height + 13, COUNT));
+  return sized(space.width, top + style.height + 22, marks);
+}
+
+/** A tally in one row, with its count at the right. */
+export function tallySlots(tally: Tally, width: number): Piece {
+  const style = { pitch: 52, height: 25, gap: 5, hasOthers: true };
+  const count = describeCount(tally);
+  const { marks, end } = slotRow(tally, width - textWidth(count, COUNT) - 8, style);
+  const height = style.height + (tally.progress.of === "votes" ? 18 : 8);
+  return sized(width, height, [
+    at(0, 2, [...marks, label(count, end + 8, style.height / 2, COUNT)]),
+  ]);
 }
 
 /** Two votes field by field, with the deciding field highlighted. */
@@ -135,15 +148,14 @@ type RankedComparison = Omit<Comparison, "winner" | "loser"> &
 type Hosts = { servers: readonly ServerFrame[]; clients: readonly ClientFrame[] };
 
 /** The deadlines as bars on one time axis. If not all fit, those that are running out come first. */
-export function deadlinePanel(
+export function deadlineBars(
   deadlines: readonly Deadline[],
   at_us: number,
   hosts: Hosts,
   space: Size,
+  pitch = 18,
 ): Piece | null {
-  const isLarge = space.height >= LARGE;
-  const [top, pitch] = isLarge ? [24, 27] : [16, 16];
-  const capacity = Math.floor((space.height - top) / pitch);
+  const capacity = Math.floor(space.height / pitch);
   if (deadlines.length === 0 || capacity < 1) return null;
   const next = nextDeadline(deadlines, at_us);
   const urgency = (one: Deadline): number =>
@@ -159,11 +171,11 @@ export function deadlinePanel(
   const timeWidth = 50;
   const length = space.width - axis - timeWidth - effectWidth - 8;
   const longest = Math.max(...shown.map(({ span_us }) => span_us), 1);
-  const marks: Mark[] = [title(t("stage.deadline.title"), space)];
+  const marks: Mark[] = [];
   shown.forEach((deadline, index) => {
-    const y = top + (index + 0.5) * pitch;
+    const y = (index + 0.5) * pitch;
     const isUrgent = isRunningOut(deadline, at_us);
-    const strong = { size: isLarge ? 13 : 12, weight: isUrgent ? 800 : 600, fill: "text" };
+    const strong = { size: pitch > 20 ? 13 : 12, weight: isUrgent ? 800 : 600, fill: "text" };
     const widthOf = (time_us: number): number =>
       Math.round(length * Math.min(1, Math.max(0, time_us / longest)));
     marks.push(
@@ -187,7 +199,22 @@ export function deadlinePanel(
       ),
     );
   });
-  const bottom = top + shown.length * pitch;
-  marks.push({ d: `M${axis} ${top + 2}V${bottom - 2}`, stroke: "text", width: 1.5 });
+  const bottom = shown.length * pitch;
+  marks.push({ d: `M${axis} 2V${bottom - 2}`, stroke: "text", width: 1.5 });
   return sized(space.width, bottom, marks);
+}
+
+/** The deadlines under their title. */
+export function deadlinePanel(
+  deadlines: readonly Deadline[],
+  at_us: number,
+  hosts: Hosts,
+  space: Size,
+): Piece | null {
+  const isLarge = space.height >= LARGE;
+  const top = isLarge ? 24 : 16;
+  const below = { width: space.width, height: space.height - top };
+  const bars = deadlineBars(deadlines, at_us, hosts, below, isLarge ? 27 : 16);
+  const heading = title(t("stage.deadline.title"), space);
+  return bars && sized(space.width, top + bars.box.height, [heading, at(0, top, bars.marks)]);
 }

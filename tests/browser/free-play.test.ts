@@ -1,0 +1,104 @@
+// Free play: how it opens, and the controls that stand on the stage.
+import type { Locator, Page } from "playwright-core";
+import { expect } from "vitest";
+
+import { fastForward, runFor } from "./clock";
+import { acting, lastStep } from "./core";
+import { test } from "./fixtures";
+import { axeFindings, framesAskedIn, SIZES } from "./harness";
+import { chooseScenario, opened, skim, state, until } from "./reader";
+
+/** The number of controls in the idle lab of 0.2.0. */
+const CONTROLS_MAX = 35;
+const REACH_PX = 150;
+
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole("button", { name, exact: true });
+
+async function distance(a: Locator, b: Locator): Promise<number> {
+  const [first, second] = [await a.boundingBox(), await b.boundingBox()];
+  if (!first || !second) throw new Error("not visible");
+  return Math.hypot(
+    first.x + first.width / 2 - second.x - second.width / 2,
+    first.y + first.height / 2 - second.y - second.height / 2,
+  );
+}
+
+test("free play opens calm, suggests what to try, and rests after each action", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
+  await page.getByText("pick a color under C1").waitFor();
+  await page.locator("[data-row]").first().waitFor();
+  await button(page, "Write pink").waitFor();
+  const start = await state(page);
+  expect(start.servers.map((server) => server?.phase)).toEqual(Array(3).fill("Broadcast"));
+  await expect.poll(() => framesAskedIn(page, 200)).toBe(0);
+  const controls = page.locator("button, a[href], input, [role=slider], [role=separator]");
+  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(CONTROLS_MAX);
+  expect(await axeFindings(page)).toEqual([]);
+
+  await skim(page);
+  await button(page, "Write pink").click();
+  await until(page, "the write has its reply", ({ results }) => results.includes("set OK"));
+  await fastForward(page, () => window.zablab.lab.resting);
+  await page.getByText("select the leader, and crash it").waitFor();
+
+  await page.locator("[data-host=s3]").click();
+  await button(page, "Crash").click();
+  await fastForward(
+    page,
+    () => window.zablab.lab.resting && !window.zablab.lab.picture?.servers[2]?.up,
+  );
+  await runFor(page, 1000);
+  const end = await state(page);
+  expect(end.servers.map((server) => server?.role)).toEqual(["Following", "Leading", undefined]);
+  expect(end.at_us - start.at_us).toBeLessThan(10e6);
+
+  await chooseScenario(page, "Leader election");
+  await page.locator("[data-pane=tally]").waitFor();
+  await close();
+});
+
+test.for(["desktop", "phone"] as const)(
+  "on a %s, hosts are added on the stage, and each has its actions within reach",
+  async (size, { lab }) => {
+    const { page, close } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
+    await opened(page);
+    const change = async (name: RegExp): Promise<void> => {
+      if (size === "phone") await button(page, "Add or remove hosts").click();
+      await page.getByRole(size === "phone" ? "menuitem" : "button", { name }).click();
+    };
+    const expectHosts = async (servers: number, clients: number): Promise<void> => {
+      await expect.poll(() => page.locator("[data-host]").count()).toBe(servers + clients);
+      expect((await state(page)).servers).toHaveLength(servers);
+    };
+    const expectActionsInReach = async (servers: number): Promise<void> => {
+      for (let sid = 1; sid <= servers; sid += 1) {
+        const piece = page.locator(`[data-host=s${sid}]`);
+        await piece.click();
+        await page.getByRole("toolbar", { name: `S${sid}` }).waitFor();
+        await expect.poll(() => distance(piece, button(page, "Crash"))).toBeLessThan(REACH_PX);
+        await page.keyboard.press("Escape");
+      }
+      const colors = await distance(
+        page.locator("[data-host=c1]"),
+        button(page, "Write lime").first(),
+      );
+      expect(colors).toBeLessThan(REACH_PX);
+    };
+
+    await expectActionsInReach(3);
+    await acting(page, () => change(/^Add a client/));
+    expect(await lastStep(page)).toBe("c2: connect 2,3,1");
+    await change(/^Add a server/);
+    await expectHosts(4, 2);
+    await change(/^Add a server/);
+    await expectHosts(5, 2);
+    await expectActionsInReach(5);
+    await change(/^Remove a client/);
+    await expectHosts(5, 1);
+
+    await acting(page, () => button(page, "Write lime").press("Enter"));
+    expect(await lastStep(page)).toBe('c1: set "/color" "lime"');
+    await close();
+  },
+);

@@ -1,0 +1,132 @@
+<!-- The band under the stage: the aligned logs, and the evidence for the step. It fills its parent. -->
+<script lang="ts">
+  import type { Snippet } from "svelte";
+
+  import type { Host } from "../../engine/types";
+  import type { LabView } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
+  import Icon from "../../ui/Icon.svelte";
+  import type { IconName } from "../../ui/icons";
+  import { measure, UNMEASURED } from "../../ui/measure";
+  import { followCards, visiblePart } from "./band-content.svelte";
+  import BandLogs from "./BandLogs.svelte";
+  import EvidenceCard from "./EvidenceCard.svelte";
+  import { arrangePanes, type Pane } from "./panes";
+
+  type Props = {
+    lab: LabView;
+    viewpoint?: Host | null;
+    /** False beside a view that shows the logs itself. */
+    hasLogs?: boolean;
+    /** Enlarges the band, for a projector. */
+    zoom?: number;
+    /** The causes of the run's ending, which are its evidence. */
+    causes?: Snippet | undefined;
+    onentry?: (() => void) | undefined;
+  };
+  let { lab, viewpoint = null, hasLogs = true, zoom = 1, causes, onentry }: Props = $props();
+
+  const ICONS: Record<Pane, IconName> = {
+    logs: "list",
+    tally: "check",
+    comparison: "compare",
+    deadline: "clock",
+    rule: "book",
+    causes: "help",
+  };
+
+  let size = $state.raw(UNMEASURED);
+  let chosen = $state<Pane | null>(null);
+
+  const cards = followCards(() => ({ lab, viewpoint, needsCard: !hasLogs }));
+  const offered = $derived(
+    [
+      ...cards.current.slice(0, causes ? 1 : 2).map(({ kind }) => kind),
+      ...(causes ? ["causes"] : []),
+    ].join(),
+  );
+  const { places, choices } = $derived.by(() => {
+    const evidence = offered.split(",").filter(Boolean) as Pane[];
+    const space = { width: size.width / zoom, height: size.height / zoom };
+    return arrangePanes(evidence, hasLogs, chosen, space);
+  });
+  const units = (count: number): string => `calc(${count} * var(--unit))`;
+</script>
+
+<section
+  aria-label={t("band.label")}
+  data-band
+  style:--unit="{zoom / 16}rem"
+  {@attach measure((measured) => (size = measured))}
+>
+  {#each size.width > 0 ? places : [] as { pane, box, isDivided } (pane)}
+    {@const card = cards.current.find(({ kind }) => kind === pane)}
+    <div
+      class="pane"
+      class:divided={isDivided}
+      data-pane={pane}
+      style:left={units(box.x)}
+      style:top={units(box.y)}
+      style:width={units(box.width)}
+      style:height={units(box.height)}
+    >
+      {#if card}
+        <EvidenceCard {lab} {card} {viewpoint} width={box.width} />
+      {:else if pane === "causes"}
+        {@render causes?.()}
+      {:else if lab.stepPicture}
+        <BandLogs {lab} picture={visiblePart(lab.stepPicture, viewpoint)} space={box} {onentry} />
+      {/if}
+    </div>
+  {/each}
+  {#if choices.length > 0}
+    <div class="choices">
+      {#each choices as pane (pane)}
+        <button
+          class="button quiet icon"
+          aria-label={t(`band.show.${pane}`)}
+          title={t(`band.show.${pane}`)}
+          aria-pressed={places.some((place) => place.pane === pane)}
+          onclick={() => (chosen = pane)}
+        >
+          <Icon name={ICONS[pane]} size={16} />
+        </button>
+      {/each}
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    position: relative;
+    width: 100%;
+    height: 100%;
+    background: var(--surface);
+    font-size: calc(13 * var(--unit));
+    font-variant-numeric: normal;
+    text-rendering: geometricPrecision;
+    contain: strict;
+  }
+
+  .pane {
+    position: absolute;
+    display: flex;
+    flex-direction: column;
+    contain: size layout;
+  }
+
+  .divided::before {
+    position: absolute;
+    inset: 0.25rem auto 0.25rem -0.75rem;
+    border-left: 1px solid var(--hair);
+    content: "";
+  }
+
+  .choices {
+    position: absolute;
+    top: 0.375rem;
+    right: 0.125rem;
+    display: grid;
+    gap: 0.125rem;
+  }
+</style>

@@ -1,0 +1,88 @@
+<!-- The left half of the band: the aligned logs, or the state of the Paxos acceptors. -->
+<script lang="ts">
+  import type { LabView } from "../../engine/model/api";
+  import type { Picture } from "../../engine/model/picture";
+  import { formatZxid } from "../../i18n/format";
+  import { t } from "../../i18n/t.svelte";
+  import { logsTable, type Row } from "../../stage/logs/align-by-zxid";
+  import { repairsAt } from "../../stage/logs/diff-trunc-snap";
+  import { describeCell } from "../../stage/logs/labels";
+  import { deduplicator } from "../../stage/ensemble/cache";
+  import Marks from "../../stage/pieces/Marks.svelte";
+  import type { Mark, Size } from "../../stage/pieces/marks";
+  import { drawAcceptors } from "./acceptor-rows";
+  import { drawLogs, type Marked } from "./log-rows";
+
+  type Props = {
+    lab: LabView;
+    picture: Picture;
+    space: Size;
+    /** Called for a click on an entry. */
+    onentry?: (() => void) | undefined;
+  };
+  let { lab, picture, space, onentry }: Props = $props();
+
+  let hint = $state("");
+
+  const isPaxos = $derived(picture.servers.some(({ paxos }) => paxos));
+  const table = $derived(
+    logsTable(picture.servers, picture.ensemble, repairsAt(lab, picture.cursor.position)),
+  );
+  const marked = $derived.by((): Marked => {
+    const { ending } = picture;
+    if (!ending?.breaks_guarantee || !ending.record || lab.futureHidden) return null;
+    return { servers: ending.servers, zxid: formatZxid(ending.record) };
+  });
+
+  // Most steps change one row at most.
+  const keepers: ((marks: Mark[]) => Mark[])[] = [];
+  const groups = $derived.by(() => {
+    const drawn = isPaxos ? drawAcceptors(picture.servers, space) : drawLogs(table, space, marked);
+    return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
+  });
+
+  function describeEnd(row: Row): string {
+    const last = row.cells.get(Math.max(...row.cells.keys()));
+    return last ? describeCell(row, last) : `S${row.server.sid}: ${t("stage.log.empty")}`;
+  }
+
+  function describeTarget({ target }: Event): string {
+    const tile = target instanceof Element ? target.closest("[data-topic^=tile]") : null;
+    const zxid = tile?.getAttribute("data-topic")?.split(" ")[1];
+    const row = table.rows[Number(tile?.closest("[data-row]")?.getAttribute("data-row"))];
+    const cell = [...(row?.cells.values() ?? [])].find(
+      ({ entry }) => formatZxid(entry.zxid) === zxid,
+    );
+    return row && cell ? describeCell(row, cell) : "";
+  }
+</script>
+
+<!-- The keyboard reaches the same through the tab of the Logs view. -->
+<div
+  role="presentation"
+  title={hint}
+  onpointerover={(event) => (hint = describeTarget(event))}
+  onclick={(event) => describeTarget(event) && onentry?.()}
+>
+  <svg viewBox="0 0 {space.width} {space.height}" aria-hidden="true">
+    {#each groups as marks, index (index)}
+      <g data-row={index > 0 ? index - 1 : undefined}><Marks {marks} /></g>
+    {/each}
+  </svg>
+  <!-- The stage's pieces already describe the acceptors. -->
+  {#if !isPaxos && !lab.playing}
+    <ul class="visually-hidden" aria-label={t("logs.title")}>
+      {#each table.rows as row (row.server.sid)}<li>{describeEnd(row)}</li>{/each}
+    </ul>
+  {/if}
+</div>
+
+<style>
+  div,
+  svg {
+    display: block;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+  }
+</style>

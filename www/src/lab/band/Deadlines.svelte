@@ -1,0 +1,20 @@
+<!-- The deadlines that are running out, as bars on one time axis. -->
+<script lang="ts">
+  import type { Picture } from "../../engine/model/picture";
+  import { notableDeadlines } from "../../engine/model/timer-deadlines";
+  import { describeDeadlines } from "../../stage/ensemble/dock/content";
+  import { deadlineBars } from "../../stage/ensemble/dock/panels";
+  import Figure from "./Figure.svelte";
+
+  /** While the run plays, the times change too quickly for a screen reader. */
+  type Props = { picture: Picture; width: number; isPlaying: boolean };
+  let { picture, width, isPlaying }: Props = $props();
+
+  const HEIGHT = 72;
+
+  const piece = $derived(
+    deadlineBars(notableDeadlines(picture), picture.at_us, picture, { width, height: HEIGHT }),
+  );
+</script>
+
+{#if piece}<Figure {piece} text={isPlaying ? "" : describeDeadlines(picture).join(" ")} />{/if}

@@ -1,0 +1,126 @@
+// The band's logs: the newest columns of the table of all logs, with what each transaction writes.
+import type { LogEntry, Zxid } from "../../engine/types";
+import { formatZxid } from "../../i18n/format";
+import { t } from "../../i18n/t.svelte";
+import { colorOf } from "../../engine/model/value-colors";
+import { memoized } from "../../stage/ensemble/cache";
+import { tileKey } from "../../stage/ensemble/legend-strip";
+import type { Row, Table } from "../../stage/logs/align-by-zxid";
+import { bar } from "../../stage/logs/shapes";
+import { at, explained, type Mark, type Size } from "../../stage/pieces/marks";
+import { box } from "../../stage/pieces/outlines";
+import { ellipsize, label, textWidth } from "../../stage/pieces/text";
+import { logTile, type TileState, tileWidth } from "../../stage/pieces/tile";
+import { writeToken } from "../../stage/pieces/value";
+import { HEADING, HEADING_HEIGHT, NOTE, ROWS_LEFT, rowHead, rowPitch } from "./rows";
+
+/** The entries that an ending names as its evidence. */
+export type Marked = { servers: readonly number[]; zxid: string } | null;
+
+/** The columns from `first` on are drawn, each `pitch` wide, starting at `left`. */
+type Columns = { first: number; left: number; pitch: number; tile: Size & { size: number } };
+
+const GAP = 5;
+const LEAST_TILE_WIDTH = 54;
+/** The room for what precedes the first column. */
+const EARLIER_WIDTH = 48;
+
+const cachedTile = memoized(
+  (zxid: Zxid, state: TileState, tile: Columns["tile"]) => logTile(zxid, state, tile),
+  256,
+);
+
+function columnsOf({ columns, rows }: Table, space: Size): Columns {
+  const height = Math.min(26, rowPitch(rows.length, space) - 3);
+  const size = height < 22 ? 12 : 13;
+  const widths = columns.map((zxid) => (zxid ? tileWidth(zxid, size) : 0));
+  const width = Math.max(LEAST_TILE_WIDTH, ...widths);
+  const pitch = width + GAP;
+  const tile = { width, height, size };
+  if (columns.length * pitch <= space.width - ROWS_LEFT)
+    return { first: 0, left: ROWS_LEFT, pitch, tile };
+  const left = ROWS_LEFT + EARLIER_WIDTH;
+  const count = Math.max(1, Math.floor((space.width - left) / pitch));
+  return { first: columns.length - count, left, pitch, tile };
+}
+
+/** The color or the value that a transaction writes, or else its operation. */
+function columnNote({ op, value }: LogEntry, x: number, width: number): Mark {
+  const y = HEADING_HEIGHT / 2 - 2;
+  if (colorOf(value)) return at(x, y, writeToken(value, "solid", 7).marks);
+  return label(ellipsize(value ? `"${value}"` : op, width, NOTE), x, y, NOTE, "middle");
+}
+
+function heading(table: Table, { first, left, pitch, tile }: Columns): Mark[] {
+  const notes = table.columns.slice(first).flatMap((_, index) => {
+    const entries = table.rows.map(({ cells }) => cells.get(first + index)?.entry);
+    const entry = entries.find((one) => one?.op);
+    return entry ? columnNote(entry, left + index * pitch + tile.width / 2, tile.width) : [];
+  });
+  return [label(t("view.logs"), 0, HEADING_HEIGHT / 2 - 2, HEADING), ...notes];
+}
+
+/** A log that ends before the first column still shows its last zxid. */
+function earlierPart({ cells, base, server }: Row, { first, left }: Columns): Mark[] {
+  const columns = [...cells.keys(), ...(base ? [base.end] : [])];
+  if (columns.length === 0) return [label(t("stage.log.empty"), ROWS_LEFT, 0, NOTE)];
+  if (first === 0 || (!base && columns.every((column) => column >= first))) return [];
+  const last = server.log.findLast(({ state }) => state !== "truncated");
+  const endsEarlier = last && columns.every((column) => column < first);
+  const text = endsEarlier ? `…${formatZxid(last.zxid)}` : "…";
+  return [label(ellipsize(text, EARLIER_WIDTH, NOTE, true), left - GAP, 0, NOTE, "end")];
+}
+
+function basePart({ base }: Row, { first, left, pitch, tile }: Columns): Mark[] {
+  if (!base || base.end < first) return [];
+  const zxid = formatZxid(base.zxid);
+  const texts =
+    base.kind === "earlier"
+      ? [t("logs.earlier"), t("logs.earlier.short")]
+      : [t("logs.snapshot", { zxid }), `≤${zxid}`];
+  const size = { ...tile, width: (base.end - first + 1) * pitch - GAP };
+  return [at(left, -tile.height / 2, bar(base.kind, base.zxid.epoch, size, texts))];
+}
+
+/** A tile's topic is `tile ZXID STATE`, as on the stage. */
+function tiles({ cells, server }: Row, columns: Columns, marked: Marked): Mark[] {
+  const { first, left, pitch, tile } = columns;
+  return [...cells].flatMap(([column, { entry, state }]): Mark[] => {
+    if (column < first) return [];
+    const x = left + (column - first) * pitch;
+    const y = -tile.height / 2;
+    const zxid = formatZxid(entry.zxid);
+    const mark = explained(`tile ${zxid} ${state}`, x, y, cachedTile(entry.zxid, state, tile));
+    if (marked?.zxid !== zxid || !marked.servers.includes(server.sid)) return [mark];
+    const d = box(x - 1.5, y - 1.5, tile.width + 3, tile.height + 3, 7);
+    return [mark, { d, stroke: "danger", width: 3 }];
+  });
+}
+
+/** The key to the tiles, if the columns leave room for it. */
+function key({ rows }: Table, { first }: Columns, x: number, space: Size): Mark[] {
+  const topics = rows.flatMap(({ cells }) =>
+    [...cells].flatMap(([column, { entry, state }]) =>
+      column < first ? [] : `tile ${formatZxid(entry.zxid)} ${state}`,
+    ),
+  );
+  const { marks, box: size } = tileKey(topics, space.width - x);
+  return [at(space.width - size.width, HEADING_HEIGHT / 2 - 2, marks)];
+}
+
+/** The heading, and then one group of marks per server. */
+export function drawLogs(table: Table, space: Size, marked: Marked): Mark[][] {
+  const columns = columnsOf(table, space);
+  const pitch = rowPitch(table.rows.length, space);
+  const shown = table.columns.length - columns.first;
+  const right = Math.max(columns.left + shown * columns.pitch, textWidth(t("view.logs"), HEADING));
+  const rows = table.rows.map((row, index): Mark[] => [
+    at(0, HEADING_HEIGHT + (index + 0.5) * pitch, [
+      rowHead(row.server, pitch),
+      ...earlierPart(row, columns),
+      ...basePart(row, columns),
+      ...tiles(row, columns, marked),
+    ]),
+  ]);
+  return [[...heading(table, columns), ...key(table, columns, right + 16, space)], ...rows];
+}

@@ -1,0 +1,76 @@
+<!-- The causes of an ending in the band, one per line. The side panel has the details. -->
+<script lang="ts">
+  import type { CauseSearch } from "../../../engine/model/cause-search.svelte";
+  import type { Explanation, Suspect } from "../../../engine/types";
+  import type { Scene } from "../../../i18n/caption";
+  import { t } from "../../../i18n/t.svelte";
+  import CauseNumber from "../../../ui/CauseNumber.svelte";
+  import { phraseText, sentencesText } from "./wording";
+
+  type Props = {
+    scene: Scene;
+    search: CauseSearch;
+    explanation: Explanation;
+    /** Opens the side panel, which leads back from a run without a cause. */
+    onwhy: () => void;
+  };
+  let { scene, search, explanation, onwhy }: Props = $props();
+
+  function runWithout(cause: Suspect): void {
+    const name = t("why.without.name", { action: phraseText(scene, cause.phrase) });
+    void search.runWithout(cause, name).then(onwhy);
+  }
+</script>
+
+<h2>{sentencesText(scene, explanation.summary) || t("why.causes")}</h2>
+<ol class="plain-list">
+  {#each search.causes as cause, index (index)}
+    <li>
+      <CauseNumber number={index + 1} isGrave={explanation.ending?.breaks_guarantee} />
+      <span>{t("why.sentence", { action: phraseText(scene, cause.phrase) })}</span>
+      <button
+        class="button"
+        aria-label={t("why.without.label", { number: index + 1 })}
+        onclick={() => runWithout(cause)}
+      >
+        {t("why.without")}
+      </button>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  h2 {
+    font-size: 1em;
+    font-weight: 750;
+    line-height: 1.4;
+    text-wrap: wrap;
+  }
+
+  ol {
+    max-width: 36em;
+    min-height: 0;
+    overflow-y: auto;
+    scrollbar-width: thin;
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0.5em;
+    padding-block: 0.1em 0.2em;
+    line-height: 1.15;
+  }
+
+  .button {
+    padding-inline: 0.5em;
+    font-size: max(var(--t-12), 0.92em);
+  }
+
+  @media (pointer: fine) {
+    .button {
+      --control: 1.5rem;
+    }
+  }
+</style>

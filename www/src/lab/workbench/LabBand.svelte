@@ -1,0 +1,49 @@
+<!-- The band of the workbench. At an ending, its evidence includes the causes. -->
+<script lang="ts">
+  import type { Host } from "../../engine/types";
+  import type { LabWith } from "../../engine/model/api";
+  import { causeSearchOf } from "../../engine/model/cause-search.svelte";
+  import Band from "../band/Band.svelte";
+  import { PRESENT_ZOOM } from "../band/size";
+  import CauseSummary from "../inspector/causes/CauseSummary.svelte";
+  import { followEnding } from "../inspector/causes/follow-ending.svelte";
+  import type { Workspace } from "./workspace.svelte";
+
+  type Props = {
+    lab: LabWith<"player" | "edits" | "opener" | "queries">;
+    workspace: Workspace;
+    viewpoint: Host | null;
+    onentry: () => void;
+  };
+  let { lab, workspace, viewpoint, onentry }: Props = $props();
+
+  const search = $derived(causeSearchOf(lab));
+  const pending = followEnding(() => search);
+  const explanation = $derived.by(() => {
+    if (!lab.stepPicture?.ending || pending.isNew || search.causes.length === 0) return null;
+    // The side panel already lists the causes, and a single host cannot know them.
+    if (workspace.openTab === "now" || viewpoint) return null;
+    const state = search.current?.state;
+    return state?.is === "done" ? state.explanation : null;
+  });
+</script>
+
+{#snippet causes()}
+  {#if explanation && lab.stepPicture}
+    <CauseSummary
+      scene={lab.stepPicture}
+      {search}
+      {explanation}
+      onwhy={() => workspace.show("now")}
+    />
+  {/if}
+{/snippet}
+
+<Band
+  {lab}
+  {viewpoint}
+  hasLogs={workspace.view !== "logs"}
+  zoom={workspace.presenting ? PRESENT_ZOOM : 1}
+  causes={explanation ? causes : undefined}
+  {onentry}
+/>

@@ -1,0 +1,149 @@
+<!-- The Servers view: the stage with its controls, and beside it the truth while one host's view is shown. -->
+<script lang="ts">
+  import type { Host } from "../../engine/types";
+  import { t } from "../../i18n/t.svelte";
+  import type { LabView } from "../../engine/model/api";
+  import type { Picture, Selection } from "../../engine/model/picture";
+  import { hiddenAt } from "../../stage/ensemble/detail-levels";
+  import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
+  import type { Corners } from "../../stage/ensemble/layout";
+  import type { Overlay } from "../../stage/ensemble/scene";
+  import { COLOR_BUTTONS } from "../../stage/ensemble/sizes";
+  import Stage from "../../stage/ensemble/Stage.svelte";
+  import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
+  import { buffered } from "../../ui/buffered.svelte";
+  import Lazy from "../../ui/Lazy.svelte";
+  import type { ActionController } from "../actions/action-controller.svelte";
+  import { truncatedAt } from "../inspector/details/truncated";
+  import type { Workspace } from "./workspace.svelte";
+
+  type Props = {
+    lab: LabView;
+    picture: Picture;
+    workspace: Workspace;
+    actions: ActionController | null;
+    viewpoint: Host | null;
+    focus: ReadonlySet<Host> | undefined;
+    overlay: Overlay | undefined;
+    /** In rem. */
+    corners: Corners;
+    hasBand: boolean;
+    hasColorButtons: boolean;
+    /** Returns false if a pending action consumed the selection. */
+    onselect: (selection: Selection) => boolean;
+    onlog: () => void;
+    /** The place for the selection's actions, while the selection is on the stage. */
+    holder?: HTMLElement | undefined;
+  };
+  let {
+    lab,
+    picture,
+    workspace,
+    actions,
+    viewpoint,
+    focus,
+    overlay,
+    corners,
+    hasBand,
+    hasColorButtons,
+    onselect,
+    onlog,
+    holder = $bindable(),
+  }: Props = $props();
+
+  /** From this width in rem, what a host knows stands beside what really happens. */
+  const SPLIT_WIDTH = 56;
+  const TRUTH_WIDTH = 9;
+
+  let stage = $state<Stage>();
+  let width = $state(0);
+
+  const isSplit = $derived(viewpoint !== null && width >= SPLIT_WIDTH * remInPixels());
+  const { bugs } = $derived(lab);
+  const truncated = $derived(truncatedAt(lab, lab.position));
+  const hidden = $derived([
+    ...hiddenAt(workspace.level, lab.futureHidden),
+    // The band has the tally.
+    ...(hasBand ? ["acks" as const] : []),
+  ]);
+  const buttons = $derived(
+    hasColorButtons ? COLOR_BUTTONS[viewport.touch ? "touch" : "mouse"] : undefined,
+  );
+  const path = buffered(() => lab.shownPath);
+
+  export function describe(): string | undefined {
+    return stage?.describe();
+  }
+
+  export function focusServer(sid: number): void {
+    stage?.focusServer(sid);
+  }
+</script>
+
+{#snippet half(host: Host | null, free: Corners, isMain: boolean)}
+  <Stage
+    bind:this={() => (isMain ? stage : undefined), (mounted) => isMain && (stage = mounted)}
+    {picture}
+    selection={lab.selection}
+    viewpoint={host}
+    corners={free}
+    path={path.current}
+    reduced={lab.reducedMotion}
+    present={workspace.presenting}
+    omitsLogs={hasBand}
+    {buttons}
+    {hidden}
+    {truncated}
+    {overlay}
+    {bugs}
+    {focus}
+    {onselect}
+    {onlog}
+    onmenu={(selection) => onselect(selection) && actions?.openMenu()}
+    ondrag={(dragged: Dragged) => actions?.drag(dragged)}
+  />
+{/snippet}
+
+<div class="halves" bind:clientWidth={width}>
+  {#if isSplit}
+    <section aria-label={t("viewpoint.truth")} data-export="skip">
+      {@render half(null, [corners[0], TRUTH_WIDTH], false)}
+      <p class="truth" aria-hidden="true">{t("viewpoint.truth")}</p>
+    </section>
+  {/if}
+  <div data-known>
+    {@render half(viewpoint, [isSplit ? 0 : corners[0], corners[1], corners[2] ?? 0], true)}
+    {#if actions && stage}
+      {@const { geometry } = stage}
+      <Lazy load={() => import("../actions")}>
+        {#snippet children({ StageControls })}
+          <StageControls {lab} {actions} {geometry} bind:holder />
+        {/snippet}
+      </Lazy>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .halves {
+    display: flex;
+    height: 100%;
+  }
+
+  .halves > * {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+  }
+
+  section {
+    border-right: 1px solid var(--line);
+  }
+
+  .truth {
+    position: absolute;
+    top: 1.25rem;
+    right: 0.875rem;
+    font-weight: 700;
+  }
+</style>
