@@ -125,7 +125,7 @@
     min-width: 1.25rem;
     padding: 0 0.3125rem;
     border-radius: 0.625rem;
-    background: var(--danger);
+    background: var(--text);
     color: var(--surface);
     font-size: var(--t-12);
     font-weight: 700;

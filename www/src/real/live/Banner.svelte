@@ -52,11 +52,11 @@
   }
 
   .simulated {
-    border-color: var(--m-sync);
+    border-color: var(--line);
     background: repeating-linear-gradient(
       -45deg,
-      var(--tint-m-sync) 0 0.75rem,
-      var(--stripe-m-sync) 0.75rem 1.5rem
+      var(--surface) 0 0.75rem,
+      var(--groove) 0.75rem 1.5rem
     );
   }
 

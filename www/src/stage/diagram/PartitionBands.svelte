@@ -20,16 +20,16 @@
 
 <style>
   .bar {
-    fill: var(--danger-bg);
+    fill: var(--groove);
   }
 
   .side {
-    fill: var(--danger);
+    fill: var(--text);
     fill-opacity: 0.07;
   }
 
   .wall {
     fill: none;
-    stroke: var(--danger);
+    stroke: var(--text);
   }
 </style>

@@ -99,7 +99,7 @@
   }
 
   .boundary {
-    stroke: var(--danger);
+    stroke: var(--text);
     stroke-width: 7;
   }
 

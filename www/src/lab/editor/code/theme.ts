@@ -1,7 +1,7 @@
 // The look of the script editor. It is inside a shadow root, so only inherited properties reach it.
 import { EditorView } from "@codemirror/view";
 
-const WARNING = "var(--looking)";
+const WARNING = "var(--muted)";
 const ERROR = "var(--danger)";
 
 export const theme = EditorView.theme({

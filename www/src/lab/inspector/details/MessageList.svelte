@@ -5,6 +5,8 @@
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
   import type { FlightNow } from "../../../engine/model/picture";
+  import { familyInk } from "../../../stage/pieces/message-token";
+  import { familyOf } from "../../../stage/pieces/paxos-messages";
   import { messageRoute, messageTitle } from "../names";
   import { hasModifier } from "../navigation";
   import { statusOf } from "./message-status";
@@ -69,7 +71,7 @@
       aria-selected={flight.id === selectedId}
       aria-posinset={first + index + 1}
       aria-setsize={messages.length}
-      style:--color="var(--m-{flight.family === 'link' ? 'heartbeat' : flight.family})"
+      style:--color="var(--m-{familyInk(familyOf(flight))})"
       onclick={() => select(first + index)}
     >
       <b>{messageTitle(flight)}</b>
