@@ -4,18 +4,17 @@
   import { SvelteSet } from "svelte/reactivity";
 
   import LazyComponent from "../../ui/LazyComponent.svelte";
+  import ColorButtons from "../actions/ColorButtons.svelte";
   import { writeLines } from "../actions/quick-write";
   import { ahead } from "../../engine/prerecorded-responses";
   import { startWorker } from "../../engine/worker-client";
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
-  import { type Color, COLOR_PATH, COLORS } from "../../engine/model/value-colors";
+  import { type Color, COLOR_PATH } from "../../engine/model/value-colors";
   import { isRunningOut } from "../../engine/model/timer-deadlines";
   import { Lab } from "../../engine/model/lab.svelte";
   import type { Picture, Selection } from "../../engine/model/picture";
-  import Marks from "../../stage/pieces/Marks.svelte";
   import type { Point } from "../../stage/pieces/marks";
-  import { colorSymbol } from "../../stage/pieces/value";
   import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
   import { linePath } from "../../stage/ensemble/geometry";
   import { HIDDEN_AT, type Level } from "../../stage/ensemble/detail-levels";
@@ -177,20 +176,7 @@
             aria-label={t("door.pick")}
             style:transform={at(places.swatches)}
           >
-            <div>
-              {#each COLORS as color (color)}
-                <button
-                  class={color}
-                  aria-label={t("door.write", { color: t(`door.color.${color}`) })}
-                  aria-current={color === chosen}
-                  onclick={(event) => (event.stopPropagation(), write(color))}
-                >
-                  <svg viewBox="-20 -20 40 40" aria-hidden="true">
-                    <Marks marks={[colorSymbol(color, 10)]} />
-                  </svg>
-                </button>
-              {/each}
-            </div>
+            <div><ColorButtons current={chosen} onwrite={write} /></div>
             <p>{t("door.pick")}</p>
           </div>
           {#if level === "simple" && hints.has("crash")}
@@ -255,42 +241,11 @@
   }
 
   .swatches > div {
+    --swatch: max(2.75rem, 44 * var(--unit));
     display: flex;
     justify-content: center;
     gap: 0.7em;
     margin-bottom: 0.75em;
-  }
-
-  .swatches button {
-    width: max(2.75rem, 44 * var(--unit));
-    padding: 0;
-    border: 0.125rem solid var(--cell-ink);
-    border-radius: 24%;
-    box-shadow: 0 0.25rem 0 var(--ink-btn-lip);
-    cursor: pointer;
-    pointer-events: auto;
-  }
-
-  .swatches button:active {
-    box-shadow: none;
-    translate: 0 0.25rem;
-  }
-
-  .swatches [aria-current="true"]:not(:focus-visible) {
-    outline: 0.125rem solid var(--line);
-    outline-offset: 0.25rem;
-  }
-
-  .cyan {
-    background: var(--cyan);
-  }
-
-  .pink {
-    background: var(--pink);
-  }
-
-  .lime {
-    background: var(--lime);
   }
 
   .line {
