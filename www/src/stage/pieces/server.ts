@@ -41,7 +41,7 @@ export function serverPiece(options: ServerOptions): Piece {
   if (value === undefined) {
     drawn.push(label(text, 0, lift, { size: fontSize, weight: 800, fill: ink }, "middle"));
   } else {
-    const radius = Math.max(text.length > 1 ? 10.5 : 8.5, size * 0.115);
+    const radius = Math.max(text.length > 1 ? 10.5 : 8.5, Math.min(14, size * 0.17));
     const style = {
       size: Math.max(12, radius * (text.length > 1 ? 0.95 : 1.3)),
       weight: 800,
