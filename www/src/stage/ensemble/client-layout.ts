@@ -23,6 +23,10 @@ const LINK_ROOM: Size = { width: 190, height: 85 };
 /** The highest cost of a spot with a clear link that is long enough for a message. */
 const STRICT_COST = 340;
 
+/** The cost of standing between the servers, whose links must then go around. A wide stage has room outside. */
+const INSIDE_COST = { usual: 300, wide: 3000 };
+const WIDE_RATIO = 2.2;
+
 /** The center of the pawn in a client's slot. */
 export const pawnOf = (slot: Box, size: ClientSize): Point => ({
   x: slot.x + slot.width / 2,
@@ -54,10 +58,11 @@ export function placeClients(
   const ring = segmentsOf([...boxes, ...boxes.slice(0, 1)].map(centerOf));
   const isInsideRing = (point: Point): boolean =>
     ring.filter(([a, b]) => crosses(point, { x: -1, y: point.y + 0.5 }, a, b)).length % 2 === 1;
+  const insideCost = area.width > WIDE_RATIO * area.height ? INSIDE_COST.wide : INSIDE_COST.usual;
   const obstacles = [...boxes.map((box) => grown(box, 8)), ...details, ...reserved];
   const spots = freeSpots(slot, area, obstacles, 6).map((box) => {
     const padded = grown(box, 16);
-    let cost = isInsideRing(centerOf(box)) ? 300 : 0;
+    let cost = isInsideRing(centerOf(box)) ? insideCost : 0;
     for (const [a, b] of serverLinks) cost += 2 * lengthInside(a, b, padded);
     return { box, pawn: pawnOf(box, size), cost };
   });

@@ -97,7 +97,7 @@ const CLIENT_MARGIN = 110;
 const RING_HEIGHT = 1.6;
 
 /** The width of stage that each client with color buttons needs. */
-const WIDTH_PER_BUTTONS = 420;
+const WIDTH_PER_BUTTONS = 480;
 
 type Attempt = { size: FigureSize; zoom: number; isLast: boolean; clientSizes: ClientSize[] };
 
@@ -163,7 +163,7 @@ function slotsIn(
     const facing = facings[!hasSites && outward ? 1 : 0];
     const extent = extentOf(metrics, facing);
     // The piece at the top of a ring stands in the middle, although its details are beside it.
-    const isCentered = isRing && boxes.length === 3 && Math.abs(x - middle.x) <= 1;
+    const isCentered = isRing && boxes.length % 2 === 1 && boxes.length <= 5 && Math.abs(x - middle.x) <= 1;
     return serverSlot(
       metrics,
       { x: isCentered ? x : box.x - extent.x, y: box.y - extent.y },
