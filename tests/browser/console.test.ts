@@ -24,7 +24,7 @@ test("a first-time visitor follows a tutorial with two clients", async ({ lab })
 
   await enter("create /config v1");
   await printed(page, "Created /config");
-  await prompt.fill("get -w /c");
+  await prompt.fill("get -w /con");
   await prompt.press("Tab");
   await expect.poll(() => prompt.inputValue()).toBe("get -w /config");
   await prompt.press("Enter");

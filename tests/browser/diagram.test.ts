@@ -164,6 +164,7 @@ test("the data view shows a lock queue, and the Znodes tab edits the tree", asyn
   }
   expect(await view.locator("[data-watch]").getAttribute("data-watch")).toMatch(/lock-0+1$/);
   await view.getByRole("button", { name: /^lock-0000000001/ }).click();
+  await page.getByRole("button", { name: "Inspect" }).click();
   await page.getByRole("tab", { name: "Details" }).click();
   const details = page.locator("[data-znode-details]");
   expect(await details.innerText()).toMatch(/cZxid.*0x1000000.*world:anyone\s+cdrwa.*Fencing/s);

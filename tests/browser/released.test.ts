@@ -34,7 +34,7 @@ test("the stored runs and settings of 3e6f5fc are restored", async ({ lab }) => 
       }, RELEASED);
     },
   });
-  await waitFor(page, () => window.zablab?.lab.playing);
+  await waitFor(page, () => window.zablab?.lab.resting);
   await page.waitForLoadState("networkidle");
   await page.reload();
   await expectCrashedLeader(page);

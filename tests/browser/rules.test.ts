@@ -24,6 +24,7 @@ test("Details loads the rule on request, and stepping back restores its highligh
     for (let steps = 0; steps < 50 && !lab.picture?.frame.compared?.[0]?.switched; steps += 1)
       await lab.player.stepForward();
   }, SCRIPT);
+  await page.getByRole("button", { name: "Inspect" }).click();
   await page.getByRole("tab", { name: "Details" }).click();
   const section = page.getByRole("button", { name: "Rule", exact: true });
   await section.waitFor();

@@ -24,6 +24,7 @@ test("an operator loses a site, restores it, and pauses the leader for 8 s", asy
   await page.getByRole("button", { name: "Site Dublin: S1, 95 ms to 上海" }).click();
   await press("Power off site");
   await page.getByText("A power failure in Dublin takes down S1.").first().waitFor();
+  await page.getByRole("button", { name: /^Site Dublin/ }).click();
   await press("Restore");
 
   await page.locator('[data-host="s3"]').click();

@@ -17,7 +17,7 @@ export const viewport = {
   },
   /** True if controls have the size for a finger. */
   get touch(): boolean {
-    return coarsePointer.current;
+    return coarsePointer.current || !atLeastTablet.current;
   },
 };
 

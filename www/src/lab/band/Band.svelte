@@ -12,6 +12,7 @@
   import BandLogs from "./BandLogs.svelte";
   import EvidenceCard from "./EvidenceCard.svelte";
   import { arrangePanes, type Pane } from "./panes";
+  import { LOW_HEIGHT } from "./size";
 
   type Props = {
     lab: LabView;
@@ -38,7 +39,9 @@
   let size = $state.raw(UNMEASURED);
   let chosen = $state<Pane | null>(null);
 
-  const cards = followCards(() => ({ lab, viewpoint, needsCard: !hasLogs }));
+  const isLow = $derived(size.height / zoom <= LOW_HEIGHT + 1);
+  const showsLogs = $derived(hasLogs && !isLow);
+  const cards = followCards(() => ({ lab, viewpoint, needsCard: !showsLogs }));
   const offered = $derived(
     [
       ...cards.current.slice(0, causes ? 1 : 2).map(({ kind }) => kind),
@@ -48,7 +51,7 @@
   const { places, choices } = $derived.by(() => {
     const evidence = offered.split(",").filter(Boolean) as Pane[];
     const space = { width: size.width / zoom, height: size.height / zoom };
-    return arrangePanes(evidence, hasLogs, chosen, space);
+    return arrangePanes(evidence, showsLogs, chosen, space);
   });
   const units = (count: number): string => `calc(${count} * var(--unit))`;
 </script>
@@ -71,15 +74,15 @@
       style:height={units(box.height)}
     >
       {#if card}
-        <EvidenceCard {lab} {card} {viewpoint} width={box.width} />
+        <EvidenceCard {lab} {card} {viewpoint} space={box} />
       {:else if pane === "causes"}
         {@render causes?.()}
-      {:else if lab.stepPicture}
+      {:else if lab.stepPicture && !isLow}
         <BandLogs {lab} picture={visiblePart(lab.stepPicture, viewpoint)} space={box} {onentry} />
       {/if}
     </div>
   {/each}
-  {#if choices.length > 0}
+  {#if choices.length > 0 && !isLow}
     <div class="choices">
       {#each choices as pane (pane)}
         <button
@@ -124,8 +127,8 @@
 
   .choices {
     position: absolute;
-    top: 0.375rem;
     right: 0.125rem;
+    bottom: 0.375rem;
     display: grid;
     gap: 0.125rem;
   }

@@ -7,13 +7,11 @@
   import Figure from "./Figure.svelte";
 
   /** While the run plays, the times change too quickly for a screen reader. */
-  type Props = { picture: Picture; width: number; isPlaying: boolean };
-  let { picture, width, isPlaying }: Props = $props();
-
-  const HEIGHT = 72;
+  type Props = { picture: Picture; width: number; height: number; isPlaying: boolean };
+  let { picture, width, height, isPlaying }: Props = $props();
 
   const piece = $derived(
-    deadlineBars(notableDeadlines(picture), picture.at_us, picture, { width, height: HEIGHT }),
+    deadlineBars(notableDeadlines(picture), picture.at_us, picture, { width, height }),
   );
 </script>
 

@@ -5,22 +5,37 @@
   import { t } from "../../i18n/t.svelte";
   import { describeComparison, describeCount } from "../../stage/ensemble/dock/content";
   import { comparisonPanel, tallySlots } from "../../stage/ensemble/dock/panels";
+  import type { Size } from "../../stage/pieces/marks";
   import CodeText from "../../ui/CodeText.svelte";
   import Lines from "../rules/Lines.svelte";
   import { visiblePart } from "./band-content.svelte";
   import Deadlines from "./Deadlines.svelte";
   import type { Card } from "./evidence";
   import Figure from "./Figure.svelte";
+  import { HEADING_HEIGHT } from "./rows";
 
-  type Props = { lab: LabView; card: Card; viewpoint: Host | null; width: number };
-  let { lab, card, viewpoint, width }: Props = $props();
+  type Props = { lab: LabView; card: Card; viewpoint: Host | null; space: Size };
+  let { lab, card, viewpoint, space }: Props = $props();
 
   const FIGURE_WIDTH = 420;
+  const DEADLINES_HEIGHT = 72;
   const COMPARISON = { width: 300, height: 60 };
   /** In a narrower card, the rule's lines wrap and take the room of its name. */
   const NAMED_RULE_WIDTH = 340;
 
-  const { title, note, tally, comparison, ruleTitle, rows, rule } = $derived(card);
+  /** A lower card has room for either a figure or a few lines. */
+  const FULL_HEIGHT = 130;
+  const LOW_ROWS = 2;
+  /** From this width, no line of pseudo-code wraps. */
+  const UNWRAPPED_WIDTH = 600;
+
+  const { width, height } = $derived(space);
+  const { title, note, tally, comparison, ruleTitle, rule } = $derived(card);
+  const isLow = $derived(height < FULL_HEIGHT);
+  const rows = $derived.by(() => {
+    if (isLow) return card.rows.filter(({ current }) => current).slice(-LOW_ROWS);
+    return (width >= UNWRAPPED_WIDTH && card.surroundings) || card.rows;
+  });
   const figureWidth = $derived(Math.min(width, FIGURE_WIDTH));
   const top = $derived(Math.min(...rows.map(({ depth }) => depth)));
 </script>
@@ -37,10 +52,11 @@
   <Deadlines
     picture={visiblePart(lab.picture, viewpoint)}
     isPlaying={lab.playing}
+    height={isLow ? height - HEADING_HEIGHT : DEADLINES_HEIGHT}
     width={figureWidth}
   />
 {/if}
-<div class="rule" class:last={card.kind !== "rule"} data-rule>
+<div class="rule" class:last={card.kind !== "rule"} hidden={isLow && card.kind !== "rule"}>
   {#if ruleTitle && width >= NAMED_RULE_WIDTH}<h3 class="ellipsis">
       {t("band.rule", { name: ruleTitle })}
     </h3>{/if}
@@ -68,6 +84,10 @@
     margin-left: 0.25em;
     font-size: max(var(--t-12), 0.92em);
     font-weight: 500;
+  }
+
+  .rule {
+    max-width: 48em;
   }
 
   /* The rule stays in place while the figure above it changes its height. */

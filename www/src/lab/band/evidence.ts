@@ -30,6 +30,8 @@ export type Card = {
   /** The name of the listing, if the title is not that name. */
   ruleTitle?: string;
   rows: Row[];
+  /** `rows` with the lines around them, for a wide card. */
+  surroundings?: Row[];
   /** The rule in words, if no listing has it. */
   rule?: string;
 };
@@ -51,8 +53,9 @@ const QUORUM_LINES: Record<Counted, [LineId, ...LineId[]]> = {
   synced: ["epoch.serve"],
   acks: ["commit.quorum", "commit.commit"],
 };
-/** More rows do not fit into a card. */
+/** More rows do not fit into a card if they wrap, and if they do not. */
 const ROWS_MAX = 3;
+const UNWRAPPED_ROWS_MAX = 6;
 
 /** The outcome of a tally's condition, if the simulator has reported it for this count. */
 function outcomeOf(tally: Tally, line: LineId, hits: readonly Hit[], picture: Picture): Hit[] {
@@ -107,14 +110,18 @@ function ruleCard(context: Context, position: number, host?: Host): (Card & { at
   if (!execution) return null;
   const names = new Set(execution.hits.map(({ line }) => listingOf(line)));
   for (const name of names) {
-    const rows = excerpt(rowsOf(name, execution.hits, bugs), ({ current }) => current);
-    if (rows.length === 0) continue;
+    const all = rowsOf(name, execution.hits, bugs);
+    const rows = excerpt(all, ({ current }) => current);
+    const last = rows.at(-1)?.number;
+    if (last === undefined) continue;
+    const start = Math.max(0, Math.min(last + 1, all.length) - UNWRAPPED_ROWS_MAX);
     const status = execution.position === picture.frame.position ? "now" : "earlier";
     return {
       kind: "rule",
       title: t(`rules.title.${name}`),
       note: t(`rules.status.${status}`, { server: execution.host.toUpperCase() }),
       rows: rows.slice(-ROWS_MAX),
+      surroundings: all.slice(start, start + UNWRAPPED_ROWS_MAX),
       at: execution.position,
     };
   }

@@ -57,12 +57,14 @@ export function arrangePanes(
   const shown = wanted ? [...fixed, wanted] : all;
   const area = {
     ...PADDING,
-    width: Math.floor(space.width) - 2 * PADDING.x - (wanted ? CHOICES_WIDTH : 0),
+    width: Math.floor(space.width) - 2 * PADDING.x,
     height: Math.floor(space.height) - 2 * PADDING.y,
   };
   const boxes = boxesFor(shown, area, isColumn);
   const places = shown.map((pane, index) => {
-    return { pane, box: boxes[index] as Box, isDivided: index > 0 && !isColumn };
+    const box = boxes[index] as Box;
+    const width = box.width - (pane === wanted ? CHOICES_WIDTH : 0);
+    return { pane, box: { ...box, width }, isDivided: index > 0 && !isColumn };
   });
   return { places, choices };
 }

@@ -3,6 +3,8 @@ import type { ServerFrame } from "../../engine/types";
 
 /** In sixteenths of a rem, like all sizes of the band. */
 const LEAST_HEIGHT = 152;
+/** A low band has no logs, and only one piece of evidence. */
+export const LOW_HEIGHT = 84;
 const LEAST_ROW = 18;
 const HEADING_AND_PADDING = 36;
 /** Makes the smallest text as large as that of the stage in presentation mode. */
@@ -12,5 +14,10 @@ export const PRESENT_ZOOM = 1.05;
 export const listedServers = (servers: readonly ServerFrame[]): ServerFrame[] =>
   servers.filter(({ paxos }) => paxos?.acceptor ?? true);
 
-export const bandHeight = (servers: readonly ServerFrame[]): number =>
+export const fullHeight = (servers: readonly ServerFrame[]): number =>
   Math.max(LEAST_HEIGHT, HEADING_AND_PADDING + LEAST_ROW * listedServers(servers).length);
+
+/** The height of the band if it may take `room`, or 0 if there is no room for one. */
+export function bandHeight(servers: readonly ServerFrame[], room: number): number {
+  return [fullHeight(servers), LOW_HEIGHT].find((height) => height <= room) ?? 0;
+}

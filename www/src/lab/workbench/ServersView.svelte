@@ -27,6 +27,7 @@
     overlay: Overlay | undefined;
     /** In rem. */
     corners: Corners;
+    /** True if the band has the logs. */
     hasBand: boolean;
     hasColorButtons: boolean;
     /** Returns false if a pending action consumed the selection. */
@@ -61,11 +62,7 @@
   const isSplit = $derived(viewpoint !== null && width >= SPLIT_WIDTH * remInPixels());
   const { bugs } = $derived(lab);
   const truncated = $derived(truncatedAt(lab, lab.position));
-  const hidden = $derived([
-    ...hiddenAt(workspace.level, lab.futureHidden),
-    // The band has the tally.
-    ...(hasBand ? ["acks" as const] : []),
-  ]);
+  const hidden = $derived(hiddenAt(workspace.level, lab.futureHidden, hasBand));
   const buttons = $derived(
     hasColorButtons ? COLOR_BUTTONS[viewport.touch ? "touch" : "mouse"] : undefined,
   );

@@ -4,7 +4,7 @@
 
   import type { ActionController } from "../actions/action-controller.svelte";
   import { suggestionFor } from "../actions/suggestion";
-  import { bandHeight, PRESENT_ZOOM } from "../band/size";
+  import { bandHeight, LOW_HEIGHT, PRESENT_ZOOM } from "../band/size";
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
@@ -65,7 +65,7 @@
   /** A title that is wider than this, in em, takes two smaller lines. */
   const TITLE_WIDTH = 16;
   /** The stage and the caption need this much of the board, in sixteenths of a rem. */
-  const HEIGHT_ABOVE_BAND = 290;
+  const HEIGHT_ABOVE_BAND = 284;
   /** The room for the buttons that add hosts, in rem. They load later, and must not move the pieces. */
   const SIZE_WIDTH = { phone: 3.5, wide: 8.5 };
   /** On a phone, Why? appears in a corner of the stage. */
@@ -116,12 +116,11 @@
     return [switchWidth, toolsWidth, hasSizes ? SIZE_WIDTH.wide : 0];
   });
 
-  const band = $derived(
-    bandHeight(lab.stepPicture?.servers ?? []) * (workspace.presenting ? PRESENT_ZOOM : 1),
-  );
-  const hasBand = $derived(
-    VIEWS_WITH_BAND.includes(workspace.view) && board.height >= band + HEIGHT_ABOVE_BAND,
-  );
+  const zoom = $derived(workspace.presenting ? PRESENT_ZOOM : 1);
+  const band = $derived.by(() => {
+    if (!VIEWS_WITH_BAND.includes(workspace.view)) return 0;
+    return bandHeight(lab.stepPicture?.servers ?? [], (board.height - HEIGHT_ABOVE_BAND) / zoom);
+  });
 
   const suggestion = $derived.by(() => {
     const isStill = lab.idle || (!lab.playing && lab.position === lab.preparedSteps);
@@ -245,7 +244,7 @@
             {focus}
             {overlay}
             {corners}
-            {hasBand}
+            hasBand={band > LOW_HEIGHT}
             onselect={select}
             onlog={onlogs}
           />
@@ -309,8 +308,8 @@
         {/if}
       </div>
     </div>
-    {#if hasBand}
-      <div class="band" style:height={rem(band)}>
+    {#if band > 0}
+      <div class="band" style:height={rem(band * zoom)}>
         <LazyComponent
           load={() => import("./LabBand.svelte")}
           {lab}

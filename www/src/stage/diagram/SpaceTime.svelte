@@ -33,8 +33,6 @@
     branchName?: (branch: Lane) => string;
     /** Shows only the arrows and the zoom, and leaves the wheel to the surrounding page. */
     embedded?: boolean;
-    /** Receives the height of the bar below the diagram, in pixels. */
-    barHeight?: number;
   };
   let {
     lab,
@@ -42,7 +40,6 @@
     onselect,
     branchName,
     embedded = false,
-    barHeight = $bindable(0),
   }: Props = $props();
 
   /** In a narrower diagram, the modes are a drop-down list. */
@@ -255,7 +252,7 @@
       />
     {/if}
   </div>
-  <div bind:offsetHeight={barHeight}>
+  <div>
     {#if !isComparing && (messages.first || !embedded)}<CausalityBar {lab} {messages} />{/if}
   </div>
 </section>

@@ -30,6 +30,9 @@ export const HIDDEN_AT: Record<Level, readonly StagePart[]> = {
   protocol: [],
 };
 
-/** While a question about the future is open, the reasons would give away its answer. */
-export const hiddenAt = (level: Level, isAsking: boolean): readonly StagePart[] =>
-  isAsking ? [...HIDDEN_AT[level], "reasons"] : HIDDEN_AT[level];
+/** While a question about the future is open, the reasons would give away its answer. A band has the tally. */
+export const hiddenAt = (level: Level, isAsking: boolean, hasBand = false): StagePart[] => [
+  ...HIDDEN_AT[level],
+  ...(isAsking ? ["reasons" as const] : []),
+  ...(hasBand ? ["acks" as const] : []),
+];

@@ -4,7 +4,7 @@
 
   import { ActionController, SelectionActions, StageControls } from "../../lab/actions";
   import Band from "../../lab/band/Band.svelte";
-  import { bandHeight } from "../../lab/band/size";
+  import { bandHeight, fullHeight, LOW_HEIGHT } from "../../lab/band/size";
   import { captionOf } from "../../i18n/caption";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
@@ -24,20 +24,24 @@
   let { lab, view, actionSlot }: Props = $props();
 
   /** In sixteenths of a rem: the height that the stage wants and needs, and the width for a band beside it. */
-  const STAGE_HEIGHT = { wanted: 300, least: 180 };
+  const STAGE_HEIGHT = { wanted: 300, least: 210 };
   const WIDE = 760;
 
   let stage = $state<Stage>();
   let stageSlot = $state.raw<HTMLElement>();
   let size = $state.raw(UNMEASURED);
 
-  const band = $derived(bandHeight(lab.stepPicture?.servers ?? []));
-  const bandPlace = $derived.by(() => {
-    if (view !== "servers" || size.height < STAGE_HEIGHT.least) return null;
-    const above = size.height - band;
-    if (above < STAGE_HEIGHT.wanted && size.width >= WIDE) return "beside";
-    return above >= STAGE_HEIGHT.least ? "below" : null;
+  const servers = $derived(lab.stepPicture?.servers ?? []);
+  const isBeside = $derived(
+    size.width >= WIDE &&
+      size.height >= 2 * fullHeight(servers) &&
+      size.height < fullHeight(servers) + STAGE_HEIGHT.wanted,
+  );
+  const band = $derived.by(() => {
+    if (view !== "servers") return 0;
+    return isBeside ? size.height : bandHeight(servers, size.height - STAGE_HEIGHT.least);
   });
+  const hidden = $derived(hiddenAt("protocol", lab.futureHidden, band > 0));
 
   const actions = untrack(() => new ActionController(lab, { select }));
 
@@ -63,7 +67,7 @@
 
 <div
   class="frame"
-  class:beside={bandPlace === "beside"}
+  class:beside={isBeside}
   {@attach measure((measured) => (size = measured))}
 >
   <div class="view">
@@ -73,8 +77,8 @@
           bind:this={stage}
           picture={lab.picture}
           selection={lab.selection}
-          hidden={hiddenAt("protocol", lab.futureHidden)}
-          omitsLogs={bandPlace !== null}
+          {hidden}
+          omitsLogs={band > LOW_HEIGHT}
           path={lab.shownPath}
           truncated={truncatedAt(lab, lab.position)}
           bugs={lab.bugs}
@@ -100,8 +104,8 @@
       />
     {/if}
   </div>
-  {#if bandPlace}
-    <div class="band" style:height={bandPlace === "below" ? rem(band) : undefined}>
+  {#if band > 0}
+    <div class="band" style:height={isBeside ? undefined : rem(band)}>
       <Band {lab} />
     </div>
   {/if}
