@@ -4,7 +4,7 @@ import { expect } from "vitest";
 
 import { test } from "./fixtures";
 import { axeFindings, picture, sideways, SIZES, waitFor } from "./harness";
-import { chooseScenario, opened } from "./reader";
+import { opened } from "./reader";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
@@ -26,8 +26,6 @@ test("the table and the script are one document, and errors offer their fix", as
   await opened(page);
   expect(requests.filter((url) => /Editor|ScriptTab/.test(url))).toEqual([]);
 
-  await chooseScenario(page, "Leader election");
-  await button(page, "Scenario: Leader election").waitFor();
   await button(page, "Edit").click();
   await button(page, "Add server").dblclick();
   for (const [index, zxid] of ["1:9", "9", "0x100000009", "1:8", "1:x"].entries()) {

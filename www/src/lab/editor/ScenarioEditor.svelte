@@ -6,6 +6,8 @@
   import { readSettings, writeSettings } from "../exercise/script-lines";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
+  import { freePlaySizeOf } from "../../engine/model/free-play";
+  import { ensembleSetup } from "../../engine/model/presets";
   import Header from "../../ui/Header.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
@@ -77,7 +79,7 @@
       return;
     }
     closeDraft();
-    const given = script ?? (zooCfg ? ESTABLISHED_SCRIPT : blank ? NEW_SCRIPT : null);
+    const given = script ?? (zooCfg ? ESTABLISHED_SCRIPT : blank ? NEW_SCRIPT : untouchedScript());
     const current = given === null ? await runScript(lab, false) : null;
     if (current?.exact === false) notice = t("editor.inexact");
     await draft.load(given ?? current?.script ?? NEW_SCRIPT);
@@ -85,6 +87,14 @@
     unedited = script === undefined ? original : "";
     if (zooCfg) await applyZooCfg(zooCfg);
     if (script !== undefined) showLine(draft.firstError?.line ?? 1);
+  }
+
+  /** Free play skips the first election, which is what a user who edits the servers wants to see. */
+  function untouchedScript(): string | null {
+    const size = freePlaySizeOf(lab.source);
+    if (!size || lab.canUndo || lab.canRedo) return null;
+    const { script, actions } = ensembleSetup(size);
+    return `${script}\n${actions.join("\n")}\n`;
   }
 
   function save(): void {
