@@ -48,8 +48,7 @@ const comeCore = (): Port => {
   return port;
 };
 
-const begin = (lab: Lab): Promise<boolean> =>
-  lab.opener.openAtRest(freePlayScript(FREE_PLAY));
+const begin = (lab: Lab): Promise<boolean> => lab.opener.openAtRest(freePlayScript(FREE_PLAY));
 const state = (lab: Lab): string =>
   JSON.stringify([
     lab.cursor,

@@ -34,13 +34,7 @@
     /** Shows only the arrows and the zoom, and leaves the wheel to the surrounding page. */
     embedded?: boolean;
   };
-  let {
-    lab,
-    mode = $bindable("arrows"),
-    onselect,
-    branchName,
-    embedded = false,
-  }: Props = $props();
+  let { lab, mode = $bindable("arrows"), onselect, branchName, embedded = false }: Props = $props();
 
   /** In a narrower diagram, the modes are a drop-down list. */
   const SEGMENTS_WIDTH = 820;

@@ -163,7 +163,8 @@ function slotsIn(
     const facing = facings[!hasSites && outward ? 1 : 0];
     const extent = extentOf(metrics, facing);
     // The piece at the top of a ring stands in the middle, although its details are beside it.
-    const isCentered = isRing && boxes.length % 2 === 1 && boxes.length <= 5 && Math.abs(x - middle.x) <= 1;
+    const isCentered =
+      isRing && boxes.length % 2 === 1 && boxes.length <= 5 && Math.abs(x - middle.x) <= 1;
     return serverSlot(
       metrics,
       { x: isCentered ? x : box.x - extent.x, y: box.y - extent.y },

@@ -65,11 +65,7 @@
   }}
 />
 
-<div
-  class="frame"
-  class:beside={isBeside}
-  {@attach measure((measured) => (size = measured))}
->
+<div class="frame" class:beside={isBeside} {@attach measure((measured) => (size = measured))}>
   <div class="view">
     <CurrentView {lab} {view} {focus} onselect={select}>
       {#if lab.picture}
