@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { SCRIPT_HEADER } from "../../www/src/engine/model/presets";
 import { test } from "./fixtures";
 import { axeFindings, SIZES, waitFor } from "./harness";
-import { opened, state } from "./reader";
+import { openPanel, opened, state } from "./reader";
 
 /** Plays script lines on a running ensemble, and stops at their end. */
 async function play(page: Page, servers: number, lines: string[], given: string[] = []) {
@@ -164,12 +164,11 @@ test("the data view shows a lock queue, and the Znodes tab edits the tree", asyn
   }
   expect(await view.locator("[data-watch]").getAttribute("data-watch")).toMatch(/lock-0+1$/);
   await view.getByRole("button", { name: /^lock-0000000001/ }).click();
-  await page.getByRole("button", { name: "Inspect" }).click();
-  await page.getByRole("tab", { name: "Details" }).click();
+  await openPanel(page, "Details");
   const details = page.locator("[data-znode-details]");
   expect(await details.innerText()).toMatch(/cZxid.*0x1000000.*world:anyone\s+cdrwa.*Fencing/s);
 
-  await page.getByRole("tab", { name: "Znodes" }).click();
+  await openPanel(page, "Znodes");
   const send = async (button: string, outcome: string): Promise<void> => {
     const form = page.getByRole("form");
     await form.getByRole("button", { name: button }).click();

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect } from "vitest";
 
 import { type Ensemble, startEnsemble } from "./ensemble";
+import { openPanel } from "./reader";
 import { test } from "./fixtures";
 import { axeFindings, picture } from "./harness";
 
@@ -23,7 +24,7 @@ test("the tree and the console share a session with the real servers", async ({ 
     await prompt.press("Enter");
   };
 
-  await page.getByRole("tab", { name: "Znodes" }).click();
+  await openPanel(page, "Znodes");
   await row("/zookeeper").waitFor();
   await ensemble.cli("create", "/app", "pool=16");
   await row("/app").click();
@@ -31,9 +32,9 @@ test("the tree and the console share a session with the real servers", async ({ 
 
   // A conflicting write keeps the typed text, and is overwritten only on request.
   await value.fill("pool=32");
-  await page.getByRole("tab", { name: "Details" }).click();
+  await openPanel(page, "Details");
   await ensemble.cli("set", "/app", "pool=8");
-  await page.getByRole("tab", { name: "Znodes" }).click();
+  await openPanel(page, "Znodes");
   await page.getByText("The value changed after you began editing").waitFor();
   await valueIs("pool=32");
   expect(await axeFindings(page)).toEqual([]);

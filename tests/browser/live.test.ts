@@ -6,7 +6,7 @@ import { card, type Ensemble, startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
 import { axeFindings, picture } from "./harness";
 import { expectError } from "./page-errors";
-import { opened, saved, state } from "./reader";
+import { openPanel, opened, saved, state } from "./reader";
 
 /** It records nothing, so the page has only the status to draw. */
 let ensemble: Ensemble;
@@ -60,10 +60,10 @@ test("the page shows the real servers, and its faults reach their processes", as
   await expect.poll(() => server(id)).toMatchObject({ process: "running" });
 
   // The Znodes tab opens the page's own session, which is a client like any other.
-  await page.getByRole("tab", { name: "Znodes" }).click();
+  await openPanel(page, "Znodes");
   await page.getByRole("button", { name: /this page/ }).click();
   const [session] = (await ensemble.status()).sessions.items;
-  await page.getByRole("tab", { name: "Details" }).click();
+  await openPanel(page, "Details");
   await page.getByRole("definition").getByText(String(session?.id)).waitFor();
   expect(await axeFindings(page, { within: "aside" })).toEqual([]);
   await press(page, "Expire session");

@@ -63,6 +63,7 @@ test("the lab works with only the built-ins of the oldest supported browsers", a
   await page.locator("body > [role=tooltip]").waitFor();
   await page.locator("[data-host=s1]").click();
   await page.locator("body > [role=tooltip]").waitFor({ state: "detached" });
+  await click(page, "Inspect");
   for (const name of ["Details", "Events", "Logs", "Data", "Space-time"])
     await page.getByRole("tab", { name, exact: true }).click();
   await page.getByText("Compare", { exact: true }).waitFor();

@@ -85,6 +85,13 @@ export async function chooseScenario(page: Page, name: string | RegExp): Promise
   await page.getByRole("menuitem", { name }).click();
 }
 
+/** Opens a tab of the side panel, and the panel if it is closed. */
+export async function openPanel(page: Page, tab: string): Promise<void> {
+  const inspect = page.getByRole("button", { name: "Inspect" });
+  if ((await inspect.getAttribute("aria-expanded")) === "false") await inspect.click();
+  await page.getByRole("tab", { name: tab }).click();
+}
+
 /** Advances the clock until the core's state satisfies `holds`, and returns that state. */
 export const until = async (
   page: Page,

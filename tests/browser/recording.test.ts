@@ -8,7 +8,7 @@ import type { RecordedLab } from "../../www/src/real/live/recording/recorded-lab
 import { card, type Ensemble, startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
 import { axeFindings, picture, waitFor } from "./harness";
-import { download, drop, opened } from "./reader";
+import { download, drop, openPanel, opened } from "./reader";
 
 declare global {
   interface Window {
@@ -54,7 +54,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
   await waitFor(page, () => window.zablabLive?.lab.backend.current);
   await ensemble.cli("create", "/secret-path", "v1");
-  await page.getByRole("tab", { name: "Events" }).click();
+  await openPanel(page, "Events");
   await page.getByRole("tabpanel", { name: "Events" }).getByText("/secret-path").first().waitFor();
   await press(page, "Replay the last write");
   await banner(page, /s ago/);
@@ -75,7 +75,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   const killed = (await ensemble.status()).leader ?? 0;
   await card(page, killed).click();
   await press(page, "Kill");
-  await page.getByRole("tab", { name: "Events" }).click();
+  await openPanel(page, "Events");
   await page.getByRole("tabpanel", { name: "Events" }).getByText("Broadcast · epoch 2").waitFor();
   await ensemble.perform("wait");
   const winner = (await ensemble.status()).leader ?? 0;
@@ -128,7 +128,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   await banner(page, "Recording");
   await page.evaluate(() => window.zablabRecording.lab.player.toEnd());
   await shows(page, winner, "LEADING");
-  await page.getByRole("tab", { name: "Checks" }).click();
+  await openPanel(page, "Checks");
   await page.getByText("not checked").first().waitFor();
   await close();
 });
@@ -162,7 +162,7 @@ test("a replay that stops leaves the status, the past, and a new recording", asy
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await waitFor(page, () => window.zablabLive.lab.backend.current);
   await banner(page, "Real servers");
-  await page.getByRole("tab", { name: "Events" }).click();
+  await openPanel(page, "Events");
   await page.getByRole("tabpanel", { name: "Events" }).getByText("Broadcast").first().waitFor();
   expect((await ensemble.status()).recording.id).not.toBe(recording.id);
   await close();

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { SCRIPT_HEADER } from "../../www/src/engine/model/presets";
 import { test } from "./fixtures";
 import { axeFindings, LANGUAGES, sideways, SIZES } from "./harness";
-import { opened } from "./reader";
+import { openPanel, opened } from "./reader";
 
 const SCRIPT = `${SCRIPT_HEADER}
 given log 1: (1,1)..(1,4)
@@ -24,8 +24,7 @@ test("Details loads the rule on request, and stepping back restores its highligh
     for (let steps = 0; steps < 50 && !lab.picture?.frame.compared?.[0]?.switched; steps += 1)
       await lab.player.stepForward();
   }, SCRIPT);
-  await page.getByRole("button", { name: "Inspect" }).click();
-  await page.getByRole("tab", { name: "Details" }).click();
+  await openPanel(page, "Details");
   const section = page.getByRole("button", { name: "Rule", exact: true });
   await section.waitFor();
   expect(requests.filter((url) => /\/rules-/.test(url))).toEqual([]);

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 
 import { BINARY, type Ensemble, startEnsemble } from "../ensemble";
+import { openPanel } from "../reader";
 import { newTab, type Tab } from "./tab";
 import { quantile, type Row } from "./table";
 
@@ -102,7 +103,7 @@ async function startWriter(ensemble: Ensemble, parent: string): Promise<ChildPro
 
 /** Opens the first parent in the Znodes tab, and selects a child. */
 async function openLargeParent({ page }: Tab): Promise<void> {
-  await page.getByRole("tab", { name: "Znodes" }).click();
+  await openPanel(page, "Znodes");
   let selector = `[role=treeitem][title="${PARENTS[0]}"]`;
   for (let depth = 0; depth < 3; depth += 1) {
     const row = page.locator(selector).first();
