@@ -168,7 +168,8 @@ function put({ taken, pointers, placed }: Board, request: Request, choice: Choic
   // Where the link is hidden, a line would point at whatever covers it.
   const onLink = pointAt(track, share);
   const isVisible = taken.every((other) => distanceToBox(onLink, other) > 0);
-  const piece = isVisible ? withPointer(choice.piece, point, onLink) : choice.piece;
+  const hasPointer = isVisible && hasClearPointer(moved(choice.piece.box, point), onLink, taken);
+  const piece = hasPointer ? withPointer(choice.piece, point, onLink) : choice.piece;
 
   const box = moved(piece.box, point);
   if (piece !== choice.piece) pointers.push([centerOf(box), onLink]);
@@ -297,7 +298,8 @@ function spotAside(
 }
 
 /** Adds each message without room to the count of a message on its link, or of the nearest one. */
-function stack({ scene, placed, taken }: Board, unplaced: readonly Request[]): void {
+function stack(board: Board, unplaced: readonly Request[]): void {
+  const { scene, placed, taken } = board;
   for (const { now, lane, share } of unplaced) {
     const point = pointAt(lane.track, share);
     const cost = (one: Resting): number =>
@@ -319,7 +321,8 @@ function stack({ scene, placed, taken }: Board, unplaced: readonly Request[]): v
     ].find((corner) => {
       const box = moved(union([one.piece.box, moved(count.box, corner)]), one.point);
       const coversLink = coversLine(box, one.avoids ?? NO_LINES);
-      return fitsIn(box, scene.layout) && isClear(box, others, 0) && !coversLink;
+      const isStruck = coversPointer(board, moved(moved(count.box, corner), one.point));
+      return fitsIn(box, scene.layout) && isClear(box, others, 0) && !coversLink && !isStruck;
     });
     if (!spot) continue;
     const box = union([one.piece.box, moved(count.box, spot)]);

@@ -3,6 +3,7 @@ import type { Host, ServerFrame } from "../../engine/types";
 import { serverHost } from "../../engine/model/hosts";
 import type { Box, Mark, Point } from "../pieces/marks";
 import { cachePer } from "./cache";
+import { clientAreas } from "./client-layout";
 import { pointOnCurve } from "./curves";
 import {
   between,
@@ -44,7 +45,7 @@ export function hiddenLength(
     ...[...layout.servers].flatMap(([host, { zone, details }]): Box[] =>
       ends.includes(host) ? [details] : [grown(zone, -zone.width / 10), details],
     ),
-    ...[...layout.clients.values()].map(({ box }) => box),
+    ...[...layout.clients.values()].flatMap(clientAreas),
   ];
   const dots = points.map(({ x, y }) => ({ x, y, width: 0, height: 0 }));
   const bounds = union(dots);
