@@ -4,37 +4,38 @@ import { expect, test } from "vitest";
 import { SERVERS_MAX } from "../src/engine/model/presets";
 import { layOut, type LayoutInput } from "../src/stage/ensemble/layout";
 import { siteSupport } from "../src/stage/ensemble/sites";
+import { COLOR_BUTTONS } from "../src/stage/ensemble/sizes";
 import { hiddenLinks, possibleRouteDefects } from "./support/link-defects";
-import { STAGES } from "./support/stage-defects";
+import { LAB_STAGES, STAGES } from "./support/stage-defects";
 
 type Hosts = Pick<LayoutInput, "paxos" | "sites"> & { count: number };
 
 /** Besides the usual windows: a small phone, an embed, a lesson, the lab, and a 4:3 projector. */
-const SIZES = [
+const SIZES: Omit<LayoutInput, "servers" | "clients" | "paxos">[] = [
   ...Object.values(STAGES),
   { width: 302, height: 300, corners: [0, 0], present: false },
   { width: 620, height: 280, corners: [0, 0], present: false },
-  { width: 1340, height: 390, corners: [0, 0], present: false },
-  { width: 1340, height: 350, corners: [322, 328], present: false },
+  LAB_STAGES["1366x768"],
+  { ...LAB_STAGES["390x844"], corners: [56, 88], buttons: COLOR_BUTTONS.touch },
   { width: 768, height: 310, corners: [0, 0], present: false },
-] satisfies Pick<LayoutInput, "width" | "height" | "corners" | "present">[];
+];
 
 /** More clients can fill a small stage, and leave no way between them. */
 const UNCROWDED_CLIENTS = 4;
 
 function defectsOf({ count, ...hosts }: Hosts, clientCounts: number[], sizes = SIZES): string[] {
   const servers = Array.from({ length: count }, (_, index) => `s${index + 1}`);
-  return sizes.flatMap(({ width, height, corners, present }) =>
+  return sizes.flatMap((size) =>
     clientCounts.flatMap((length) => {
       const clients = Array.from({ length }, (_, index) => ({
         host: `c${index + 1}`,
         home: servers[index % count] ?? null,
       }));
-      const input = { ...hosts, width, height, corners, present, servers, clients };
+      const input = { ...hosts, ...size, servers, clients };
       const layout = layOut(input, siteSupport);
       const defects = layout ? possibleRouteDefects(layout) : ["no layout"];
       if (layout && length <= UNCROWDED_CLIENTS) defects.push(...hiddenLinks(layout));
-      return defects.map((defect) => `${width}x${height}, ${length} clients: ${defect}`);
+      return defects.map((defect) => `${size.width}x${size.height}, ${length} clients: ${defect}`);
     }),
   );
 }

@@ -18,12 +18,15 @@ import { isStranded } from "../../src/stage/ensemble/message-requests";
 import type { Item } from "../../src/stage/ensemble/scene-items";
 import { buildScene, type SceneOptions } from "../../src/stage/ensemble/scene";
 import { siteSupport } from "../../src/stage/ensemble/sites";
+import { COLOR_BUTTONS } from "../../src/stage/ensemble/sizes";
 import { statusOf } from "../../src/stage/ensemble/quorum-status";
 import { hiddenLength } from "../../src/stage/ensemble/vote-arrows";
+import type { Picture } from "../../src/engine/model/picture";
+import { needsTallStage } from "../../src/lab/band/size";
 import { labelDefects, routeDefects } from "./link-defects";
 import { keyPositions, momentAt, recordOf, type KeyMoment } from "./moments";
 
-/** The sizes of the stage and its dock in each window, in sixteenths of a rem. */
+/** The sizes of a stage that has its logs and a dock, as in a lesson or an export, in sixteenths of a rem. */
 export const STAGES = {
   "390x844": {
     width: 372,
@@ -54,9 +57,40 @@ export const STAGES = {
     dock: { width: 258, height: 500 },
   },
 } satisfies Record<string, StageSize>;
-export type StageSize = Pick<SceneOptions, "width" | "height" | "corners" | "present"> & {
-  dock: Size;
-};
+
+const ABOVE_BAND = { omitsLogs: true, hidden: ["acks"], present: false } as const;
+/** The sizes of the lab's stage. Free play has color buttons, and a scenario has its column. */
+export const LAB_STAGES = {
+  "390x844": { ...ABOVE_BAND, width: 372, height: 403, corners: [0, 88] },
+  "1366x768 with a scenario": { ...ABOVE_BAND, width: 1004, height: 361, corners: [306, 242] },
+  "1366x768": {
+    ...ABOVE_BAND,
+    width: 1340,
+    height: 361,
+    corners: [306, 242, 136],
+    buttons: COLOR_BUTTONS.mouse,
+  },
+  "1920x1080 presenting": {
+    ...ABOVE_BAND,
+    width: 1200,
+    height: 399,
+    corners: [256, 0],
+    present: true,
+  },
+} satisfies Record<string, StageSize>;
+
+/** The stages that show a run: the lab's, and two of a lesson. */
+const stagesFor = (picture: Picture): Record<string, StageSize> => ({
+  ...LAB_STAGES,
+  // The band is low, and the logs are on the stage.
+  ...(needsTallStage(picture) && {
+    "390x844": { ...STAGES["390x844"], height: 471, corners: [0, 88] },
+  }),
+  "390x844 in a lesson": STAGES["390x844"],
+  "1280x720 in a lesson": STAGES["1280x720"],
+});
+
+export type StageSize = Omit<SceneOptions, "path"> & { dock?: Size };
 
 type Text = { text: string; size: number; box: Box };
 
@@ -146,6 +180,7 @@ export function pointerDefects(parts: readonly Part[]): string[] {
 }
 
 function dockDefects({ picture }: KeyMoment, { dock }: StageSize): string[] {
+  if (!dock) return [];
   const { panels, rest } = stepPanels(picture, { ...dock, selection: null, hidden: [] });
   const parts = [...panels, timerPanel(picture, rest) ?? []]
     .flat()
@@ -208,7 +243,7 @@ export function keyMomentDefects(frames: readonly Frame[]): string[] {
   const record = recordOf(frames);
   return keyPositions(frames).flatMap((position) => {
     const moment = momentAt(record, position);
-    return Object.entries(STAGES).flatMap(([window, stage]) =>
+    return Object.entries(stagesFor(moment.picture)).flatMap(([window, stage]) =>
       stageDefects(moment, stage).map((defect) => `step ${position} at ${window}: ${defect}`),
     );
   });

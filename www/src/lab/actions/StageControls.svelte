@@ -5,7 +5,7 @@
   import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import { deduplicator } from "../../stage/ensemble/cache";
-  import { placeBeside } from "../../stage/ensemble/place-beside";
+  import { placeControls } from "../../stage/ensemble/control-placement";
   import type { StageGeometry } from "../../stage/ensemble/scene-items";
   import type { Box } from "../../stage/pieces/marks";
   import type { ActionController } from "./action-controller.svelte";
@@ -31,7 +31,11 @@
   const place = $derived.by(() => {
     if (!anchor || !layout) return null;
     const links = untrack(() => geometry.scene?.links ?? []);
-    return placeBeside(anchor, { width: width / scale, height: height / scale }, { layout, links });
+    return placeControls(
+      anchor,
+      { width: width / scale, height: height / scale },
+      { layout, links },
+    );
   });
 </script>
 

@@ -1,10 +1,12 @@
 // The height of the band. It depends only on which servers exist, so that nothing moves in a run.
 import type { ServerFrame } from "../../engine/types";
+import type { Picture } from "../../engine/model/picture";
 
 /** In sixteenths of a rem, like all sizes of the band. */
 const LEAST_HEIGHT = 152;
 /** A low band has no logs, and only one piece of evidence. */
 export const LOW_HEIGHT = 84;
+const SMALL_RING = 5;
 const LEAST_ROW = 18;
 const HEADING_AND_PADDING = 36;
 /** Makes the smallest text as large as that of the stage in presentation mode. */
@@ -21,3 +23,7 @@ export const fullHeight = (servers: readonly ServerFrame[]): number =>
 export function bandHeight(servers: readonly ServerFrame[], room: number): number {
   return [fullHeight(servers), LOW_HEIGHT].find((height) => height <= room) ?? 0;
 }
+
+/** On a phone, a large ring and sites need the height of the full band. */
+export const needsTallStage = ({ servers, faults }: Picture): boolean =>
+  servers.length > SMALL_RING || faults?.sites !== undefined;

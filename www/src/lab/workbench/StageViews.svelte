@@ -4,7 +4,7 @@
 
   import type { ActionController } from "../actions/action-controller.svelte";
   import { suggestionFor } from "../actions/suggestion";
-  import { bandHeight, LOW_HEIGHT, PRESENT_ZOOM } from "../band/size";
+  import { bandHeight, LOW_HEIGHT, needsTallStage, PRESENT_ZOOM } from "../band/size";
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
@@ -119,7 +119,10 @@
   const zoom = $derived(workspace.presenting ? PRESENT_ZOOM : 1);
   const band = $derived.by(() => {
     if (!VIEWS_WITH_BAND.includes(workspace.view)) return 0;
-    return bandHeight(lab.stepPicture?.servers ?? [], (board.height - HEIGHT_ABOVE_BAND) / zoom);
+    const picture = lab.stepPicture;
+    const room = (board.height - HEIGHT_ABOVE_BAND) / zoom;
+    const isLow = viewport.phone && picture && needsTallStage(picture);
+    return bandHeight(picture?.servers ?? [], isLow ? Math.min(room, LOW_HEIGHT) : room);
   });
 
   const suggestion = $derived.by(() => {

@@ -46,7 +46,7 @@ function candidates(anchor: Box, size: Size, stage: Size): Box[] {
 }
 
 /** The result depends on the layout and the links, and not on what the figures show at the moment. */
-export function placeBeside(
+export function placeControls(
   anchor: Box,
   size: Size,
   { layout, links }: Pick<Scene, "layout" | "links">,

@@ -99,6 +99,8 @@ const RING_HEIGHT = 1.6;
 /** The width of stage that each client with color buttons needs. */
 const WIDTH_PER_BUTTONS = 480;
 
+const isLow = ({ width, height }: Size): boolean => width >= LOW_RATIO * height;
+
 type Attempt = { size: FigureSize; zoom: number; isLast: boolean; clientSizes: ClientSize[] };
 
 function* attempts({ present }: LayoutInput): Generator<Attempt> {
@@ -121,8 +123,7 @@ const arrangements = new Cache<Arrangement>(256);
 export function layOut(input: LayoutInput, sites?: SiteLayout): Layout | null {
   return layouts.get(JSON.stringify(input), () => {
     // On a narrow stage, details beside the pieces would leave little room for the links.
-    const isLow = input.width >= LOW_RATIO * input.height;
-    const prefersSideways = (input.paxos !== null || isLow) && input.width >= NARROW;
+    const prefersSideways = (input.paxos !== null || isLow(input)) && input.width >= NARROW;
     for (const attempt of attempts(input)) {
       for (const sideways of prefersSideways ? [true, false] : [false, true]) {
         const layout = tryLayout(input, attempt, sideways, sites);
@@ -152,7 +153,7 @@ function slotsIn(
   boxes: Box[],
   metrics: FigureMetrics,
   sideways: boolean,
-  isRing: boolean,
+  isTopCentered: boolean,
   hasSites: boolean,
 ): ServerSlot[] {
   const middle = centerOf(union(boxes));
@@ -163,8 +164,7 @@ function slotsIn(
     const facing = facings[!hasSites && outward ? 1 : 0];
     const extent = extentOf(metrics, facing);
     // The piece at the top of a ring stands in the middle, although its details are beside it.
-    const isCentered =
-      isRing && boxes.length % 2 === 1 && boxes.length <= 5 && Math.abs(x - middle.x) <= 1;
+    const isCentered = isTopCentered && Math.abs(x - middle.x) <= 1;
     return serverSlot(
       metrics,
       { x: isCentered ? x : box.x - extent.x, y: box.y - extent.y },
@@ -208,7 +208,8 @@ function tryLayout(
   const arranged = [6, TOP_BAR / zoom + 2].flatMap((top) => {
     const { boxes, regions = [], room } = arrangeServers(input, size, figure, area, top, sites);
     if (room < (isLast ? LEAST_ROOM : 1)) return [];
-    const slots = slotsIn(boxes, metrics, sideways, isRing, regions.length > 0);
+    const isTopCentered = isRing && (boxes.length === 3 || (boxes.length === 5 && isLow(input)));
+    const slots = slotsIn(boxes, metrics, sideways, isTopCentered, regions.length > 0);
     const heights = slots.map(({ anchor }) => anchor.y);
     const isFlat = Math.max(...heights) - Math.min(...heights) < RING_HEIGHT * metrics.zone;
     if (isRing && slots.length > 2 && isFlat && !isLast) return [];

@@ -101,7 +101,7 @@ export type ClientSize = "full" | "small" | "tiny";
 /** `radius` is that of the session's ring around the pawn. */
 export const CLIENT_SLOTS: Record<ClientSize, Size & { scale: number; radius: number }> = {
   full: { width: 148, height: 135, scale: 1.05, radius: 40 },
-  small: { width: 120, height: 73, scale: 0.72, radius: 27 },
+  small: { width: 116, height: 73, scale: 0.72, radius: 27 },
   tiny: { width: 52, height: 50, scale: 0.66, radius: 25 },
 };
 
