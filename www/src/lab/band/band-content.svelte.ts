@@ -29,7 +29,7 @@ function lastElectionCards(lab: LabView, context: Context): Card[] {
   const cursor = { ...picture.cursor, position, fraction: 0 };
   const then = pictureAt(lab.recording.record, cursor, { heartbeats: false, reducedMotion: true });
   if (!then) return [];
-  return decisionCards({ ...context, picture: visiblePart(then, viewpoint) })
+  return decisionCards({ ...context, picture: visiblePart(then, viewpoint), narrated: position })
     .filter(({ tally, comparison }) => (tally ?? comparison)?.sid === selection.sid)
     .map((card) => ({ ...card, note: t("band.lastElection") }));
 }
@@ -50,7 +50,8 @@ export function followCards(source: () => BandSource): { readonly current: Card[
   const cards = $derived.by((): Card[] => {
     if (!lab.stepPicture || futureHidden) return [];
     const picture = visiblePart(lab.stepPicture, viewpoint);
-    const context = { frames: lab, picture, selection, bugs, viewpoint };
+    const narrated = lab.moments(1)[0]?.position ?? 0;
+    const context = { frames: lab, picture, narrated, selection, bugs, viewpoint };
     const found = cardsAt(context);
     const kind = deadlineKind.current;
     if (kind) {

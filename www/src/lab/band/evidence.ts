@@ -1,6 +1,6 @@
 // Chooses the evidence for a step: the tally, the comparison of votes and the lines of pseudo-code
 // that decide it. Whether a condition holds is taken from the simulator, and never computed here.
-import type { Host } from "../../engine/types";
+import type { Frame, Host } from "../../engine/types";
 import { captionItems } from "../../i18n/caption";
 import { t } from "../../i18n/t.svelte";
 import type { Frames } from "../../engine/model/fold-frames";
@@ -39,6 +39,8 @@ export type Card = {
 export type Context = {
   frames: Frames;
   picture: Picture;
+  /** The last step that has a caption of its own. The steps after it change nothing visible. */
+  narrated: number;
   selection: Selection;
   bugs: readonly string[];
   /** The only host whose knowledge may be shown. */
@@ -88,9 +90,9 @@ function tallyCard(tally: Tally, { frames, picture, bugs }: Context): Card {
   return { ...card, ruleTitle: t(`rules.title.${name}`), rows };
 }
 
-function comparisonCard(comparison: Comparison, { picture, bugs }: Context): Card {
+function comparisonCard(comparison: Comparison, frame: Frame, { picture, bugs }: Context): Card {
   const { sid, field, kind, age_us } = comparison;
-  const isEarlier = kind === "switched" && !picture.frame.compared?.some((one) => one.sid === sid);
+  const isEarlier = kind === "switched" && !frame.compared?.some((one) => one.sid === sid);
   const age = age_us === undefined ? "" : t("stage.compare.age", { time: formatAge(age_us) });
   const hasListing = listingsIn(picture).includes("compare");
   const rows = hasListing ? rowsOf("compare", [{ line: `compare.${field}` }], bugs) : [];
@@ -115,7 +117,7 @@ function ruleCard(context: Context, position: number, host?: Host): (Card & { at
     const last = rows.at(-1)?.number;
     if (last === undefined) continue;
     const start = Math.max(0, Math.min(last + 1, all.length) - UNWRAPPED_ROWS_MAX);
-    const status = execution.position === picture.frame.position ? "now" : "earlier";
+    const status = execution.position >= context.narrated ? "now" : "earlier";
     return {
       kind: "rule",
       title: t(`rules.title.${name}`),
@@ -143,11 +145,13 @@ export const lastRuleCard = (context: Context): Card | null =>
 
 /** The tally and the comparison of votes at a step. */
 export function decisionCards(context: Context): Card[] {
-  const tally = tallyOf(context.picture, context.selection);
-  const comparison = comparisonOf(context.picture, tally);
+  const { picture, frames, narrated, selection } = context;
+  const tally = tallyOf(picture, selection);
+  const frame = (picture.hasNews && frames.frameAt(narrated)) || picture.frame;
+  const comparison = comparisonOf({ ...picture, frame }, tally);
   return [
     ...(tally ? [tallyCard(tally, context)] : []),
-    ...(comparison ? [comparisonCard(comparison, context)] : []),
+    ...(comparison ? [comparisonCard(comparison, frame, context)] : []),
   ];
 }
 

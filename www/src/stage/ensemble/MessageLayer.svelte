@@ -36,6 +36,13 @@
       return { x: snapped(x), y: snapped(y) };
     });
 
+  /** Moving an element in the document is expensive, so only `z-index` follows the order of drawing. */
+  const ordered = $derived(
+    messages
+      .map((placed, layer) => ({ placed, layer }))
+      .sort((a, b) => (a.placed.message.id < b.placed.message.id ? -1 : 1)),
+  );
+
   let glides: (Glide & { placed: PlacedMessage; element: HTMLElement })[] = [];
 
   function follow({ children }: Element): void {
@@ -47,7 +54,7 @@
       }
       cancel();
     }
-    glides = (moving && !reduced ? messages : []).map((placed, index) => {
+    glides = (moving && !reduced ? ordered : []).map(({ placed }, index) => {
       const element = children[index] as HTMLElement;
       return { placed, element, ...glide(element, pathOf(placed)) };
     });
@@ -59,13 +66,15 @@
 </script>
 
 <div class="layer" class:eased={!moving && !reduced} {@attach follow}>
-  {#each messages as { message, piece, form, box } (message.id)}
+  {#each ordered as { placed, layer } (placed.message.id)}
+    {@const { message, piece, form, box } = placed}
     {@const { x, y, width, height } = piece.box}
     <div
       class="message"
       data-message={message.id}
       data-kind={message.kind}
       data-form={form}
+      style:z-index={layer}
       style:width="{width * scale}px"
       style:height="{height * scale}px"
       style:transform="translate({snapped(box.x)}px, {snapped(box.y)}px)"
