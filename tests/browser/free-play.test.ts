@@ -93,6 +93,13 @@ test.for(["desktop", "phone"] as const)(
     await expectHosts(4, 2);
     await change(/^Add a server/);
     await expectHosts(5, 2);
+    await button(page, "Back to my run").click();
+    await expectHosts(3, 2);
+    await change(/^Add a server/);
+    await expectHosts(4, 2);
+    await change(/^Add a server/);
+    await expectHosts(5, 2);
+    await acting(page, () => button(page, "Write pink").first().click());
     await expectActionsInReach(5);
     await change(/^Remove a client/);
     await expectHosts(5, 1);

@@ -1,14 +1,26 @@
 // The run that the lab opens with: a healthy ensemble whose first client has written a color.
-import { actionsOf, DEFAULT, type EnsembleOptions, scriptOf } from "./presets";
+import { DEFAULT, type EnsembleOptions, scriptOf } from "./presets";
 import { COLOR_PATH, COLORS } from "./value-colors";
 
 export type FreePlaySize = Pick<EnsembleOptions, "servers" | "clients">;
 
 export const FREE_PLAY: FreePlaySize = { servers: 3, clients: 1 };
 
+/** From this size, S1 stands between other servers on the stage, which leaves no room for a client. */
+const LARGE_RING = 5;
+
+/** The order in which servers get clients: in a large ring, those at its sides come first. */
+export function homeOrder(sids: readonly number[]): number[] {
+  if (sids.length < LARGE_RING) return [...sids];
+  return [...new Set([...sids.slice(1, 2), ...sids.slice(-1), ...sids.slice(2), ...sids])];
+}
+
 export function freePlayScript(size: FreePlaySize): string {
-  // The servers have already started.
-  const [, ...connects] = actionsOf({ ...DEFAULT, ...size });
+  const homes = homeOrder(Array.from({ length: size.servers }, (_, index) => index + 1));
+  const connects = Array.from({ length: size.clients }, (_, index) => {
+    const first = index % homes.length;
+    return `c${index + 1}: connect ${[...homes.slice(first), ...homes.slice(0, first)].join()}`;
+  });
   return [
     `${scriptOf({ ...DEFAULT, ...size })}given established`,
     ...connects,

@@ -11,10 +11,20 @@
   import UndoRedo from "./UndoRedo.svelte";
   import WritePhases from "./WritePhases.svelte";
 
-  let { lab, actions }: { lab: LabWith<"player" | "edits">; actions: ActionController } = $props();
+  let { lab, actions }: { lab: LabWith<"player" | "edits" | "opener">; actions: ActionController } =
+    $props();
 </script>
 
 <div class="controls">
+  {#if actions.hasRestarted}
+    <button
+      class="button"
+      aria-label={t("size.return")}
+      onclick={() => void lab.opener.openPreviousRun()}
+    >
+      <Icon name="undo" size={16} /><span>{t("size.return")}</span>
+    </button>
+  {/if}
   <UndoRedo {lab} />
   {#if !lab.stepPicture?.real}<WritePhases {lab} />{/if}
   {#if lab.stepPicture && isPaxos(lab.stepPicture)}

@@ -34,6 +34,7 @@
   /** A client joins the run. The servers are configured before they start, so they need a new one. */
   function change(kind: Kind, by: 1 | -1): void {
     if (kind === "clients" && by === 1) return actions.addClient();
+    actions.noteRestart();
     onresize?.({ ...counts, [kind]: counts[kind] + by });
   }
 
@@ -71,7 +72,7 @@
       </button>
       <!-- It keeps its room, because the width of this corner decides where the pieces stand. -->
       <button
-        class="button quiet icon"
+        class="button icon"
         style:visibility={offersRemoval(kind) ? undefined : "hidden"}
         aria-label={t(`size.${kind}.remove`)}
         title={t(`size.${kind}.remove`)}
@@ -87,6 +88,7 @@
 <style>
   div {
     display: flex;
+    gap: 0.25rem;
   }
 
   div > .button:not(.icon) {

@@ -24,6 +24,8 @@
   };
   let { lab, actions, holder, isBeside = false, only, turnBased = false }: Props = $props();
 
+  let layer = $state<HTMLElement>();
+
   const { selection } = $derived(lab);
   const { pending, form, dialog } = $derived(actions);
   const picture = $derived(selection || pending || form || dialog ? lab.picture : lab.stepPicture);
@@ -97,7 +99,7 @@
   onkeydowncapture={() => (isJustPicked = false)}
 />
 
-<div class="layer">
+<div class="layer" bind:this={layer}>
   {#if picture}
     <StageHint {lab} />
     {#if form}
@@ -109,7 +111,14 @@
         </Lazy>
       </div>
     {:else if pending}
-      <div class="panel" data-export="skip"><TargetPrompt {actions} {pending} {picture} /></div>
+      <div
+        class="panel"
+        class:under={isBeside}
+        style:--stage-bottom="{layer?.getBoundingClientRect().bottom}px"
+        data-export="skip"
+      >
+        <TargetPrompt {actions} {pending} {picture} />
+      </div>
     {/if}
     <div hidden>
       {#if !pending && showsBar && selection && available && available.primary.length > 0}
@@ -149,6 +158,11 @@
     background: var(--surface);
     box-shadow: 0 0.25rem 0 var(--shadow);
     pointer-events: auto;
+  }
+
+  /* Close to the actions that opened it, without covering a server that may be chosen. */
+  .under {
+    inset: min(var(--stage-bottom) + 0.25rem, 100dvh - 12rem) 0 auto;
   }
 
   /* A form may be taller than the stage. */

@@ -1,6 +1,7 @@
 // Executes actions, and holds the state of those that need more input: a target, a form or a dialog.
 import type { Host, Sid } from "../../engine/types";
 import type { LabWith } from "../../engine/model/api";
+import { homeOrder } from "../../engine/model/free-play";
 import { COLOR_PATH } from "../../engine/model/value-colors";
 import { isUp, scriptHost, serverHost } from "../../engine/model/hosts";
 import type { Picture, Selection } from "../../engine/model/picture";
@@ -26,6 +27,8 @@ export class ActionController implements CommandTarget {
   #dialog = $state.raw<{ fault: FaultName | null } | null>(null);
   #focusRequested = $state(false);
   #picks = $state(0);
+  /** The edit count at which a run of another size has just replaced the user's work. */
+  #restartEdit = $state<number | null>(null);
 
   constructor(lab: LabWith<"player" | "edits">, page: Page) {
     this.#lab = lab;
@@ -55,6 +58,17 @@ export class ActionController implements CommandTarget {
     const pending = this.#pending;
     if (pending?.kind === "partition") return hostsOf(pending.side);
     return pending?.kind === "link" && pending.from !== null ? hostsOf([pending.from]) : null;
+  }
+
+  /** True from a change of the ensemble's size until the next action, if the user had a run. */
+  get hasRestarted(): boolean {
+    return this.#restartEdit === this.#lab.editCount && this.#lab.previousRun !== null;
+  }
+
+  /** Call it before a run of another size is opened. A run without actions is not worth a notice. */
+  noteRestart(): void {
+    const { canUndo, canRedo, editCount } = this.#lab;
+    this.#restartEdit = canUndo || canRedo || this.hasRestarted ? editCount + 1 : null;
   }
 
   /** Runs a keyboard shortcut. `letters` enables the single-key shortcuts. */
@@ -205,12 +219,11 @@ export class ActionController implements CommandTarget {
     if (!picture) return;
     const { servers, clients } = picture;
     const load = (sid: Sid): number => clients.filter(({ server }) => server === sid).length;
-    const [first] = servers.filter(isUp).sort((a, b) => load(a.sid) - load(b.sid));
-    const list = startingAt(
-      first?.sid,
-      servers.map(({ sid }) => sid),
-    );
-    void this.run({ lines: [connectLine(newClientName(clients), list)] });
+    const sids = servers.map(({ sid }) => sid);
+    const [first] = homeOrder(sids)
+      .filter((sid) => servers.some((server) => server.sid === sid && isUp(server)))
+      .sort((a, b) => load(a) - load(b));
+    void this.run({ lines: [connectLine(newClientName(clients), startingAt(first, sids))] });
   }
 
   healAll(): void {

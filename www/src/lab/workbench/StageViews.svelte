@@ -126,6 +126,8 @@
   });
 
   const suggestion = $derived.by(() => {
+    if (actions?.hasRestarted)
+      return t("size.restarted", { count: lab.stepPicture?.servers.length ?? 0 });
     const isStill = lab.idle || (!lab.playing && lab.position === lab.preparedSteps);
     const next = suggests && isStill ? suggestionFor(lab) : null;
     return next ? t(`suggestion.${next}`) : "";
