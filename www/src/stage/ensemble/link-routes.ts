@@ -1,7 +1,7 @@
 // The route of each link: straight if possible, otherwise curved around the hosts in between. A link
 // never passes through a server. It passes behind a client or a label only if it has no other way.
 import type { Host } from "../../engine/types";
-import { fix, type Point } from "../pieces/marks";
+import { type Box, fix, type Point } from "../pieces/marks";
 import { cachePer } from "./cache";
 import { clientAreas } from "./client-layout";
 import { angleOnCurve, type Curve, pointOnCurve, sampled, straight } from "./curves";
@@ -24,6 +24,8 @@ export const linkName = (a: Host, b: Host): string => (a < b ? `${a} ${b}` : `${
 const SAMPLES = 10;
 /** The sideways offsets of the control point, in order of preference. */
 const BENDS = [0, 30, -30, 60, -60, 90, -90, 120, -120, 155, -155, 190, -190, 230, -230, 270, -270];
+/** A wider curve around its own labels could take a link across a partition. */
+const GENTLE_BENDS = BENDS.filter((bend) => Math.abs(bend) <= 120);
 /** The distance of the middle of a link from a figure. Links between small pieces are thinner. */
 const FIGURE_GAP = 8;
 const SMALL_FIGURE_GAP = 5;
@@ -121,6 +123,13 @@ function terrainOf(layout: Layout, a: Host, b: Host, clearance: number): Terrain
   };
 }
 
+/** A client's link also avoids the labels of its own two ends, if a gentle curve is enough for that. */
+function ownLabels({ servers, clients }: Layout, a: Host, b: Host): Box[] {
+  const client = clients.get(a) ?? clients.get(b);
+  const server = servers.get(a) ?? servers.get(b);
+  return client && server ? [server.details, ...clientAreas(client).slice(1)] : [];
+}
+
 function route(layout: Layout, a: Host, b: Host): Track | null {
   const from = slotOf(layout, a)?.anchor;
   const to = slotOf(layout, b)?.anchor;
@@ -131,7 +140,8 @@ function route(layout: Layout, a: Host, b: Host): Track | null {
   let leastHidden = Infinity;
   for (const clearance of clearancesOf(layout)) {
     const terrain = terrainOf(layout, a, b, clearance);
-    const curve = clearCurve(terrain, from, to);
+    const withOwn = { ...terrain, figures: [...terrain.figures, ...ownLabels(layout, a, b)] };
+    const curve = clearCurve(withOwn, from, to, GENTLE_BENDS) ?? clearCurve(terrain, from, to);
     if (curve) return trackOf(from, to, [curve]);
 
     const curves = detour(terrain, from, to);
@@ -148,10 +158,10 @@ function route(layout: Layout, a: Host, b: Host): Track | null {
 }
 
 /** The flattest curve that stays on the stage and touches no other host, if there is one. */
-function clearCurve(terrain: Terrain, from: Point, to: Point): Curve | null {
+function clearCurve(terrain: Terrain, from: Point, to: Point, bends = BENDS): Curve | null {
   const middle = between(from, to, 0.5);
   const span = distance(from, to);
-  for (const bend of BENDS) {
+  for (const bend of bends) {
     const via = {
       x: middle.x - ((to.y - from.y) * bend) / span,
       y: middle.y + ((to.x - from.x) * bend) / span,
