@@ -39,12 +39,14 @@ function disagreements(): string[] {
 
   const tally = textOf("[data-pane=tally]");
   const trays = picture.servers.filter(({ up }) => up?.tray);
+  const atStep = (difference: string): string => `step ${picture.cursor.position}: ${difference}`;
+  if (tally.includes("earlier, in its last election")) return found.map(atStep);
   if (trays.length > 0 !== (tally !== "")) found.push(`the tally is "${tally}"`);
   const tray = trays.find(({ sid }) => new RegExp(`(at|with) S${sid}`).test(tally))?.up?.tray;
   if (tally && !tray) found.push(`no server has the tally ${tally}`);
   if (tray) expectIn("[data-pane=tally]", `has ${tray.have}, needs ${tray.need}`);
   if (tray?.candidate) expectIn("[data-pane=tally]", `Votes for S${tray.candidate} `);
-  return found.map((difference) => `step ${picture.cursor.position}: ${difference}`);
+  return found.map(atStep);
 }
 
 function randomAction(dice: Dice, servers: number, down: Set<number>): string {
@@ -143,6 +145,10 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
   }
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(LAPTOP.height);
   expect(await axeFindings(page, { within: "main" })).toEqual([]);
+
+  // The election's evidence stays with the caption that announces its winner.
+  await reach(page, "role(4) == LEADING");
+  await page.locator("[data-pane=tally]", { hasText: "Votes for S4 at S4 earlier" }).waitFor();
 
   // Once the election is over, its winner still shows what decided it.
   await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());

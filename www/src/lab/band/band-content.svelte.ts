@@ -1,7 +1,9 @@
 // Follows a run, and holds the cards that the band shows for it.
-import type { Host } from "../../engine/types";
+import type { Host, Sid } from "../../engine/types";
+import { captionItems } from "../../i18n/caption";
 import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
+import { sidOf } from "../../engine/model/hosts";
 import { type Picture, pictureAt } from "../../engine/model/picture";
 import { nextDeadline, notableDeadlines } from "../../engine/model/timer-deadlines";
 import { deduplicator } from "../../stage/ensemble/cache";
@@ -20,18 +22,32 @@ export type BandSource = {
 export const visiblePart = (picture: Picture, viewpoint: Host | null): Picture =>
   viewpoint ? ownPicture(picture, viewpoint) : picture;
 
-/** How the selected server's last election was decided. */
-function lastElectionCards(lab: LabView, context: Context): Card[] {
-  const { selection, picture, viewpoint } = context;
-  if (selection?.kind !== "server" || !lab.recording) return [];
-  const position = electionsAt(lab, picture.cursor.position).decidedAt.get(selection.sid);
+/** How a server's last election was decided. */
+function electionCards(lab: LabView, context: Context, sid: Sid | undefined): Card[] {
+  const { picture, viewpoint } = context;
+  if (sid === undefined || !lab.recording) return [];
+  const position = electionsAt(lab, picture.cursor.position).decidedAt.get(sid);
   if (position === undefined) return [];
   const cursor = { ...picture.cursor, position, fraction: 0 };
   const then = pictureAt(lab.recording.record, cursor, { heartbeats: false, reducedMotion: true });
   if (!then) return [];
-  return decisionCards({ ...context, picture: visiblePart(then, viewpoint), narrated: position })
-    .filter(({ tally, comparison }) => (tally ?? comparison)?.sid === selection.sid)
+  const selection = { kind: "server", sid } as const;
+  return decisionCards({
+    ...context,
+    picture: visiblePart(then, viewpoint),
+    narrated: position,
+    selection,
+  })
+    .filter(({ tally, comparison }) => (tally ?? comparison)?.sid === sid)
     .map((card) => ({ ...card, note: t("band.lastElection") }));
+}
+
+/** The server that has decided its election in the step that the caption narrates. */
+function justDecided(lab: LabView, picture: Picture): Sid | undefined {
+  if (!picture.hasNews || !picture.moment) return undefined;
+  const sid = sidOf(captionItems(picture)[0]?.host ?? "") ?? undefined;
+  const { decidedAt } = electionsAt(lab, picture.cursor.position);
+  return sid !== undefined && decidedAt.get(sid) === picture.moment.position - 1 ? sid : undefined;
 }
 
 /** Call it while a component initializes. */
@@ -52,7 +68,8 @@ export function followCards(source: () => BandSource): { readonly current: Card[
     const picture = visiblePart(lab.stepPicture, viewpoint);
     const narrated = lab.moments(1)[0]?.position ?? 0;
     const context = { frames: lab, picture, narrated, selection, bugs, viewpoint };
-    const found = cardsAt(context);
+    const decided = electionCards(lab, context, justDecided(lab, picture));
+    const found = decided.length > 0 ? decided : cardsAt(context);
     const kind = deadlineKind.current;
     if (kind) {
       const title = t("stage.deadline.title");
@@ -66,7 +83,8 @@ export function followCards(source: () => BandSource): { readonly current: Card[
       // A deadline that runs out decides more than a line that has already run.
       found.splice(found.filter((one) => one.kind !== "rule").length, 0, card);
     }
-    if (found.length === 0) found.push(...lastElectionCards(lab, context));
+    if (found.length === 0 && selection?.kind === "server")
+      found.push(...electionCards(lab, context, selection.sid));
     const fallback = needsCard && found.length === 0 ? lastRuleCard(context) : null;
     return keep(fallback ? [fallback] : found);
   });

@@ -73,7 +73,9 @@ function outcomeOf(tally: Tally, line: LineId, hits: readonly Hit[], picture: Pi
 }
 
 function tallyCard(tally: Tally, { frames, picture, bugs }: Context): Card {
-  const card: Card = { kind: "tally", title: tally.title, note: "", tally, rows: [] };
+  // A voter may have changed its vote since.
+  const note = tally.others.length > 0 ? t("band.heard", { server: `S${tally.sid}` }) : "";
+  const card: Card = { kind: "tally", title: tally.title, note, tally, rows: [] };
   const counted = countedIn(tally.progress);
   if (picture.servers.some(({ paxos }) => paxos))
     return { ...card, rule: t(counted === "acks" ? "band.paxos.accept" : "band.paxos.prepare") };

@@ -12,7 +12,7 @@
     picked?: LineId | undefined;
     /** Whether to add the ids of bugs, and the notes on differences from ZooKeeper. */
     notes?: boolean;
-    /** For the band: saves height, and also checks the current line once it has run. */
+    /** For the band: omits the line numbers, saves height, and also checks the current line once it has run. */
     dense?: boolean;
   };
   let { rows, picked, notes = true, dense = false }: Props = $props();
@@ -35,7 +35,7 @@
       aria-current={current ? "step" : undefined}
       style:--depth={row.depth}
     >
-      <small class="muted">{row.number}</small>
+      {#if !dense}<small class="muted">{row.number}</small>{/if}
       <span>
         {#if mark === "false"}<Icon name="close" size={12} />
         {:else if current && !(dense && mark)}<Icon name="play" size={12} />
@@ -72,6 +72,8 @@
     line-height: 1.35;
   }
   .dense li {
+    grid-template-columns: 1em minmax(0, 1fr);
+    padding-left: 0.375em;
     margin-block: 0;
     padding-block: 0;
     border-width: 1px;

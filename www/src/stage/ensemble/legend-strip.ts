@@ -20,7 +20,7 @@ const SAMPLE = { width: 24, height: 15 };
 const SYMBOL_GAP = 5;
 const ENTRY_GAP = 13;
 const UNSETTLED = ["memory", "disk", "truncated", "committed"] as const;
-type Shown = (typeof UNSETTLED)[number] | "snapshot" | "applied";
+type Shown = (typeof UNSETTLED)[number] | "snapshot" | "stored" | "applied";
 
 function tileEntries(topics: readonly string[], states: readonly Shown[]): Entry[] {
   return states.flatMap((state) => {
@@ -78,7 +78,7 @@ function entryRow(entries: readonly Entry[], room: number, isBrief: boolean): Pi
 
 /** The key to the log tiles with these topics. */
 export const tileKey = (topics: readonly string[], room: number): Piece =>
-  entryRow(tileEntries(topics, [...UNSETTLED, "snapshot", "applied"]), room, false);
+  entryRow(tileEntries(topics, [...UNSETTLED, "snapshot", "stored", "applied"]), room, false);
 
 /** The status is at the right. */
 export function keyItem(
