@@ -42,8 +42,9 @@ export async function lab(open: OpenTab): Promise<void> {
   await tab.choose("action.crash");
   await watchUntil(tab, tab.message("step.state.some", { servers: ["S1", "S2"], count: 2 }));
 
-  await write(tab, "set /color red", "2:1");
-  await tab.choose("console.title");
+  const pink = tab.text("door.write", { color: tab.text("door.color.pink") });
+  await page.getByRole("button", { name: pink }).click();
+  await watchUntil(tab, page.getByText(/^C1.*zxid.?2:1/).first());
   await tab.host("s3").click();
   await tab.choose("action.start");
   await watchUntil(tab, tab.message("step.state.all", { host: "S2", epoch: 2, count: 3 }));
@@ -52,6 +53,7 @@ export async function lab(open: OpenTab): Promise<void> {
 
   await tab.choose("view.diagram");
   await tab.pressUntil("PageUp", tab.message("step.phase.win.id", { host: "S2" }));
+  await tab.choose("diagram.zoomIn", "diagram.zoomIn");
   await tab.save("lab-diagram", page.locator("main"));
 
   await tab.choose("view.servers");
@@ -59,7 +61,8 @@ export async function lab(open: OpenTab): Promise<void> {
   await tab.choose("action.crash", "timeline.play");
   await watchUntil(tab, tab.message("step.ending.noQuorum"));
   await tab.host("s1").click();
-  await tab.message("why.title").waitFor();
+  await tab.choose("why.title");
+  await page.locator("[data-causes=done]").waitFor();
   await tab.save("lab-why");
 
   await page.getByRole("button", { name: tab.text("timeline.branch.menu", { name: "" }) }).click();
@@ -84,7 +87,7 @@ export async function ending(open: OpenTab): Promise<void> {
     await lab.player.reach(lab.preparedSteps);
     lab.player.seekPosition(lab.preparedSteps);
   }, script);
+  await tab.choose("view.servers", "why.title");
   await tab.page.locator("[data-causes=done]").waitFor();
-  await tab.choose("view.servers");
   await tab.save("lab-ending");
 }

@@ -16,12 +16,8 @@ async function sharing(open: OpenTab): Promise<void> {
   const dialog = tab.page.getByRole("dialog");
   await tab.host("s1").waitFor();
   await tab.control("timeline.play").waitFor();
-  await tab.pressUntil(
-    "PageDown",
-    tab.message("step.state.all", { host: "S3", epoch: 1, count: 3 }),
-  );
-  await tab.host("s3").click();
   await tab.page.setViewportSize({ ...VIEWPORT, height: 1000 });
+  await tab.host("s3").click();
   await tab.choose("action.crash", "header.share");
   await tab.control("share.copyEmbed").waitFor();
   await tab.save("share", dialog);

@@ -75,8 +75,8 @@ async function recordKeyMoments(tab: Tab, frames: Frame[]): Promise<void> {
       return position >= preparedSteps;
     });
     if (isOver) {
-      await page.locator("[data-causes=done]").waitFor();
       await tab.choose("view.servers");
+      await page.locator("[data-pane=causes]").waitFor();
       await page.mouse.move(0, 0);
       await tab.settle();
       frames.push(await captureFrame(tab, ENDING_MS));
@@ -99,7 +99,7 @@ export async function readme(open: OpenTab): Promise<void> {
   const tab = await open("#/lab");
   const { page } = tab;
   await tab.host("s1").waitFor();
-  // The fonts, the timeline and the inspector load after the stage.
+  // The fonts, the timeline and the band load after the stage.
   await page.waitForLoadState("networkidle");
   await page.evaluate((script) => window.zablab.lab.opener.openPlayed(script), SCRIPT);
 
