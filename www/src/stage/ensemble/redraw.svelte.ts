@@ -4,27 +4,16 @@ import { untrack } from "svelte";
 import type { ServerFrame } from "../../engine/types";
 import { imminentDeadlines } from "../../engine/model/timer-deadlines";
 import type { FlightNow, Picture } from "../../engine/model/picture";
-import { buffered } from "../../ui/buffered.svelte";
 import { isEqual } from "./cache";
 
 /** How often to check whether the picture is still. */
 const SETTLE_MS = 100;
-/**
- * Most of the cost of a repaint is fixed, so a postponed change is drawn with a later one. It gets a
- * repaint of its own only after this multiple of its wait.
- */
-const OWN_REPAINT_DELAY = 2;
 
 export type Steps = {
   /** The picture to draw. While it moves, steps that look like the last one are skipped. */
   readonly step: Picture;
   /** Whether the cursor is moving between steps. */
   readonly moving: boolean;
-  /**
-   * Follows a value that changes between steps, but at most every `ms` while the picture moves.
-   * Call it while a component initializes.
-   */
-  throttled<T>(value: () => T, ms: number): { readonly current: T };
 };
 
 const isSameList = <T>(a: readonly T[], b: readonly T[], isSame = Object.is): boolean =>
@@ -106,22 +95,6 @@ export function followSteps(picture: () => Picture, extra?: () => unknown): Step
     },
     get moving() {
       return moving;
-    },
-    throttled<T>(value: () => T, ms: number) {
-      let kept: { value: T; at: number } | undefined;
-      let overdue = $state(0);
-      let timer: ReturnType<typeof setTimeout> | undefined;
-      $effect(() => () => clearTimeout(timer));
-      return buffered(() => {
-        const latest = value();
-        const at = performance.now();
-        void overdue;
-        clearTimeout(timer);
-        if (kept && latest !== kept.value && moving && at - kept.at < ms)
-          timer = setTimeout(() => (overdue += 1), kept.at + OWN_REPAINT_DELAY * ms - at);
-        else if (!kept || latest !== kept.value) kept = { value: latest, at };
-        return kept.value;
-      });
     },
   };
 }

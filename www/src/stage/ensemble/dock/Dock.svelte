@@ -6,6 +6,7 @@
   import type { Picture, Selection } from "../../../engine/model/picture";
   import Marks from "../../pieces/Marks.svelte";
   import { remInPixels } from "../../../ui/breakpoints.svelte";
+  import { buffered } from "../../../ui/buffered.svelte";
   import { markAncestor } from "../../../ui/mark-ancestor";
   import type { StagePart } from "../detail-levels";
   import { followSteps } from "../redraw.svelte";
@@ -20,9 +21,6 @@
     viewpoint?: Host | null | undefined;
   };
   let { picture, selection, hidden = [], viewpoint }: Props = $props();
-
-  /** The bars move in steps of this many milliseconds, unless playback has stopped. */
-  const REDRAW_MS = 100;
 
   let clientWidth = $state(0);
   let clientHeight = $state(0);
@@ -39,10 +37,7 @@
   );
 
   // Without deadlines to show, the passing of time changes nothing.
-  const timed = steps.throttled(
-    () => (notableDeadlines(picture).length > 0 ? picture : null),
-    REDRAW_MS,
-  );
+  const timed = buffered(() => (notableDeadlines(picture).length > 0 ? picture : null));
   const instant = $derived(timed.current && visible(timed.current));
   const timers = $derived(instant && timerPanel(instant, rest));
 </script>
