@@ -226,7 +226,9 @@ function clientItems(layout: Layout, picture: Picture): Item[] {
       layout.clientSize,
       slot.buttons?.height,
     );
-    return [hostItem({ kind: "client", host }, host, slot.anchor, figure)];
+    const item = hostItem({ kind: "client", host }, host, slot.anchor, figure);
+    // Messages must not stop behind the buttons.
+    return [slot.buttons ? { ...item, boxes: [...item.boxes, slot.buttons] } : item];
   });
 }
 
