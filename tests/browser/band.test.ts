@@ -156,6 +156,14 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
   await page.locator("[data-host=s4]").click();
   const comparison = page.locator("[data-pane=comparison]", { hasText: "in its last election" });
   await comparison.getByText("the server id differs").waitFor();
+
+  // S5 rejoins although its own vote ranks higher, so that vote explains nothing.
+  await page.evaluate(async () => {
+    await window.zablab.lab.edits.act("start 5");
+    await window.zablab.lab.player.runUntilQuiet();
+  });
+  await page.locator("[data-host=s5]").click();
+  await expectInView(page.locator("[data-pane]"));
   await close();
 });
 

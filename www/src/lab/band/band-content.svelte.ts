@@ -32,14 +32,12 @@ function electionCards(lab: LabView, context: Context, sid: Sid | undefined): Ca
   const then = pictureAt(lab.recording.record, cursor, { heartbeats: false, reducedMotion: true });
   if (!then) return [];
   const selection = { kind: "server", sid } as const;
-  return decisionCards({
-    ...context,
-    picture: visiblePart(then, viewpoint),
-    narrated: position,
-    selection,
-  })
-    .filter(({ tally, comparison }) => (tally ?? comparison)?.sid === sid)
-    .map((card) => ({ ...card, note: t("band.lastElection") }));
+  const past = { ...context, picture: visiblePart(then, viewpoint), narrated: position, selection };
+  const cards = decisionCards(past).filter(({ tally, comparison }) => (tally ?? comparison)?.sid === sid);
+  // A server that has joined an established leader did not decide by its own tally.
+  const leader = picture.servers.find((server) => server.sid === sid)?.up?.leader;
+  if (cards[0]?.tally?.progress.candidate !== leader) return [];
+  return cards.map((card) => ({ ...card, note: t("band.lastElection") }));
 }
 
 /** The server that has decided its election in the step that the caption narrates. */

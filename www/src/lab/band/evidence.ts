@@ -84,8 +84,7 @@ function tallyCard(tally: Tally, { frames, picture, bugs }: Context): Card {
 
   const { position } = picture.frame;
   const hits = latestExecution(frames, position, [name], serverHost(tally.sid))?.hits ?? [];
-  const isJoining = hits.some(({ line }) => line === "vote.report" || line === "vote.follow");
-  const lines: [LineId, ...LineId[]] = isJoining ? ["vote.follow"] : QUORUM_LINES[counted];
+  const lines = QUORUM_LINES[counted];
   const rows = rowsOf(name, outcomeOf(tally, lines[0], hits, picture), bugs)
     .filter(({ id }) => lines.includes(id))
     .map((row) => ({ ...row, current: row.id === lines[0] }));
