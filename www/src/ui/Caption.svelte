@@ -111,6 +111,7 @@
 
 <p
   class="narration"
+  class:ended={ending}
   class:long={!ending && text.length > LONG_CHARACTERS[currentLanguage()]}
   data-at={at}
   onpointerdown={({ clientX }) => (swipeStart = clientX)}
@@ -154,25 +155,27 @@
     font-weight: 800;
   }
 
+  /* The lines under the harm are as close as their smaller text allows. */
+  .ended {
+    line-height: 0.9;
+  }
+
   strong {
     display: block;
+    line-height: 1.2;
     font-weight: 750;
   }
 
   .mechanism,
   .news {
-    font-size: max(0.8125rem, 0.8em);
+    font-size: max(0.8125rem, 0.72em);
     font-weight: 450;
+    line-height: 1.2;
   }
 
   .mechanism b,
   .news b {
     font-weight: 650;
-  }
-
-  .news {
-    display: block;
-    font-size: max(0.75rem, 0.7em);
   }
 
   small {

@@ -33,7 +33,9 @@ function electionCards(lab: LabView, context: Context, sid: Sid | undefined): Ca
   if (!then) return [];
   const selection = { kind: "server", sid } as const;
   const past = { ...context, picture: visiblePart(then, viewpoint), narrated: position, selection };
-  const cards = decisionCards(past).filter(({ tally, comparison }) => (tally ?? comparison)?.sid === sid);
+  const cards = decisionCards(past).filter(
+    ({ tally, comparison }) => (tally ?? comparison)?.sid === sid,
+  );
   // A server that has joined an established leader did not decide by its own tally.
   const leader = picture.servers.find((server) => server.sid === sid)?.up?.leader;
   if (cards[0]?.tally?.progress.candidate !== leader) return [];

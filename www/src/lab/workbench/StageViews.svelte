@@ -3,7 +3,6 @@
   import { type Snippet, tick } from "svelte";
 
   import type { ActionController } from "../actions/action-controller.svelte";
-  import { suggestionFor } from "../actions/suggestion";
   import { bandHeight, LOW_HEIGHT, needsTallStage, PRESENT_ZOOM } from "../band/size";
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
@@ -15,13 +14,13 @@
   import { setLook } from "../../stage/ensemble/export-appearance";
   import type { Corners } from "../../stage/ensemble/layout";
   import type { Overlay } from "../../stage/ensemble/scene";
-  import Caption from "../../ui/Caption.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
   import Tabs from "../../ui/Tabs.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import { type StageView, viewsOf } from "../../ui/views";
+  import CaptionBar from "./CaptionBar.svelte";
   import CurrentView from "./CurrentView.svelte";
   import InspectButton from "./InspectButton.svelte";
   import ServersView from "./ServersView.svelte";
@@ -75,7 +74,7 @@
   const panelId = $props.id();
   let panel = $state<HTMLElement>();
   let servers = $state<ServersView>();
-  let caption = $state<Caption>();
+  let caption = $state<CaptionBar>();
   let inspectButton = $state<InspectButton>();
   let captionSlot = $state.raw<HTMLElement>();
   let stageSlot = $state.raw<HTMLElement>();
@@ -84,8 +83,7 @@
   let tools = $state.raw(UNMEASURED);
 
   const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) === true);
-  const violated = $derived(lab.stepPicture?.ending?.breaks_guarantee === true);
-  const hints = $derived(!guided && !workspace.presenting);
+  const isWhyOnStage = $derived(viewport.phone && workspace.view === "servers");
   const tabs = $derived(
     [...new Set([...(views ?? viewsOf(isPaxos)), workspace.view])].map((id) => ({
       id,
@@ -125,14 +123,6 @@
     return bandHeight(picture?.servers ?? [], isLow ? Math.min(room, LOW_HEIGHT) : room);
   });
 
-  const suggestion = $derived.by(() => {
-    if (actions?.hasRestarted)
-      return t("size.restarted", { count: lab.stepPicture?.servers.length ?? 0 });
-    const isStill = lab.idle || (!lab.playing && lab.position === lab.preparedSteps);
-    const next = suggests && isStill ? suggestionFor(lab) : null;
-    return next ? t(`suggestion.${next}`) : "";
-  });
-
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
     if (actions?.highlighted) return actions.highlighted;
@@ -157,14 +147,14 @@
   });
 
   export function announceCaption(): void {
-    caption?.repeat();
+    caption?.announce();
   }
 
   /** Has a screen reader announce the state of all servers and clients. */
   export async function announceState(): Promise<void> {
     workspace.show("servers");
     await tick();
-    caption?.repeat(servers?.describe());
+    caption?.announce(servers?.describe());
   }
 
   export function focusServer(sid: number): void {
@@ -219,7 +209,7 @@
       <h2 class:long={textWidth(title, { size: 1, weight: 800 }) > TITLE_WIDTH}>{title}</h2>
     {/if}
   </div>
-  <div class="board board-frame" class:violated {@attach measure((size) => (board = size))}>
+  <div class="board board-frame" {@attach measure((size) => (board = size))}>
     <div
       bind:this={panel}
       id={panelId}
@@ -277,7 +267,7 @@
                 <EnsembleSize {lab} {actions} {onresize} />
               </div>
             {/if}
-            {#if viewport.phone}<div class="tools" data-export="skip">{@render why()}</div>{/if}
+            {#if isWhyOnStage}<div class="tools" data-export="skip">{@render why()}</div>{/if}
             <SelectionActions
               {lab}
               {actions}
@@ -294,25 +284,17 @@
         </div>
       {/if}
     </div>
-    <div class="caption-place">
-      <div class="caption-bar">
-        <div class="action-slot" bind:this={captionSlot}></div>
-        <div class="text">
-          {#if customCaption}{@render customCaption()}{:else}<Caption
-              bind:this={caption}
-              {lab}
-              {hints}
-              {suggestion}
-            />{/if}
-        </div>
-        {#if actions && !viewport.phone}{@render why()}{/if}
-        {#if actions && !workspace.presenting}
-          <Lazy load={() => import("../actions")}>
-            {#snippet children({ CaptionActions })}<CaptionActions {lab} {actions} />{/snippet}
-          </Lazy>
-        {/if}
-      </div>
-    </div>
+    <CaptionBar
+      bind:this={caption}
+      bind:holder={captionSlot}
+      presenting={workspace.presenting}
+      hints={!guided && !workspace.presenting}
+      why={actions && !isWhyOnStage ? why : undefined}
+      {lab}
+      {actions}
+      {suggests}
+      {customCaption}
+    />
     {#if band > 0}
       <div class="band" style:height={rem(band * zoom)}>
         <LazyComponent
@@ -360,11 +342,6 @@
     will-change: opacity;
   }
 
-  .violated .caption-bar {
-    border-top-color: var(--danger);
-    box-shadow: inset 0 1px var(--danger);
-  }
-
   .view {
     position: relative;
     flex: 1;
@@ -381,13 +358,6 @@
     cursor: crosshair;
   }
 
-  .caption-place {
-    position: relative;
-    z-index: 3;
-    flex: none;
-    height: 3.75rem;
-  }
-
   .band {
     flex: none;
     border-top: 1px solid var(--hair);
@@ -395,41 +365,6 @@
     box-sizing: content-box;
     /* New evidence does not repaint the stage. */
     will-change: opacity;
-  }
-
-  /* A long ending grows upward over the stage's key, so that nothing moves. */
-  .caption-bar {
-    position: absolute;
-    inset: auto 0 0;
-    display: flex;
-    align-items: center;
-    gap: 0.75rem;
-    min-height: 100%;
-    padding: 0.1875rem 0.75rem 0.1875rem 0.875rem;
-    border-top: 1px solid var(--hair);
-    background: var(--surface);
-    container-type: inline-size;
-    /* A new caption does not repaint the stage. */
-    will-change: opacity;
-  }
-
-  .action-slot {
-    order: 1;
-    min-width: 0;
-  }
-
-  .action-slot:empty {
-    display: none;
-  }
-
-  .text {
-    display: grid;
-    flex: 1;
-    align-content: center;
-    min-width: 0;
-    font-size: clamp(0.9375rem, 2cqi, 1.1875rem);
-    font-weight: 600;
-    line-height: 1.25;
   }
 
   .presenting .corner {
@@ -457,20 +392,6 @@
   .presenting .board {
     border: 0;
     border-radius: 0;
-  }
-
-  .presenting .caption-place {
-    height: 4.25rem;
-  }
-
-  .presenting .caption-bar {
-    padding: 0.25rem 1.5rem 0;
-  }
-
-  .presenting .text {
-    font-size: clamp(1rem, 2.7cqi, 1.9375rem);
-    line-height: 1.05;
-    text-align: center;
   }
 
   /* The taller switch must still fit into the space that the views reserve. */
@@ -506,19 +427,6 @@
 
     .sizes {
       inset: 0.5rem auto auto 0.5rem;
-    }
-
-    .caption-place {
-      height: 4.75rem;
-    }
-
-    .caption-bar {
-      gap: 0.25rem;
-      padding-right: 0.25rem;
-    }
-
-    .action-slot:not(:empty) ~ :global(*) {
-      display: none;
     }
   }
 </style>

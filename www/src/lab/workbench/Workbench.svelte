@@ -340,7 +340,7 @@
     footer {
       position: sticky;
       bottom: 0;
-      z-index: 1;
+      z-index: 5;
     }
   }
 

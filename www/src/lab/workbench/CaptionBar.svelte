@@ -1,0 +1,162 @@
+<!-- The bar under the stage: the caption, what to try next, and the controls that need no selection. -->
+<script lang="ts">
+  import type { Snippet } from "svelte";
+
+  import type { LabWith } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
+  import Caption from "../../ui/Caption.svelte";
+  import Lazy from "../../ui/Lazy.svelte";
+  import type { ActionController } from "../actions/action-controller.svelte";
+  import { suggestionFor } from "../actions/suggestion";
+
+  type Props = {
+    lab: LabWith<"player" | "edits" | "opener">;
+    actions: ActionController | null;
+    presenting: boolean;
+    /** Whether the caption says what the user can do, and whether it suggests what to try next. */
+    hints: boolean;
+    suggests: boolean;
+    /** Replaces the narration. */
+    customCaption: Snippet | undefined;
+    why: Snippet | undefined;
+    /** The place for the actions of a selection that is not on the stage. */
+    holder?: HTMLElement | undefined;
+  };
+  let {
+    lab,
+    actions,
+    presenting,
+    hints,
+    suggests,
+    customCaption,
+    why,
+    holder = $bindable(),
+  }: Props = $props();
+
+  const PADDING_PX = 6;
+
+  let caption = $state<Caption>();
+  let room = $state(0);
+  let textHeight = $state(0);
+
+  const violated = $derived(lab.stepPicture?.ending?.breaks_guarantee === true);
+  const ended = $derived(Boolean(lab.stepPicture?.ending));
+  const suggestion = $derived.by(() => {
+    if (actions?.hasRestarted)
+      return t("size.restarted", { count: lab.stepPicture?.servers.length ?? 0 });
+    const isStill = lab.idle || (!lab.playing && lab.position === lab.preparedSteps);
+    const next = suggests && isStill ? suggestionFor(lab) : null;
+    return next ? t(`suggestion.${next}`) : "";
+  });
+
+  /** Has a screen reader announce the caption again, or another text. */
+  export function announce(text?: string): void {
+    caption?.repeat(text);
+  }
+</script>
+
+<div class="caption-place" class:presenting class:violated class:ended bind:clientHeight={room}>
+  <div class="caption-bar" class:tall={textHeight > room - PADDING_PX}>
+    <div class="action-slot" bind:this={holder}></div>
+    <div class="text" bind:clientHeight={textHeight}>
+      {#if customCaption}
+        {@render customCaption()}
+      {:else}
+        <Caption bind:this={caption} {lab} {hints} {suggestion} />
+      {/if}
+    </div>
+    {@render why?.()}
+    {#if actions && !presenting}
+      <Lazy load={() => import("../actions")}>
+        {#snippet children({ CaptionActions })}<CaptionActions {lab} {actions} />{/snippet}
+      </Lazy>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .caption-place {
+    position: relative;
+    z-index: 3;
+    flex: none;
+    height: 3.75rem;
+  }
+
+  /* A long ending grows upward over the stage's key, so that nothing moves. */
+  .caption-bar {
+    position: absolute;
+    inset: auto 0 0;
+    display: flex;
+    align-items: center;
+    gap: 0.75rem;
+    min-height: 100%;
+    padding: 0.1875rem 0.75rem 0.1875rem 0.875rem;
+    border-top: 1px solid var(--hair);
+    background: var(--surface);
+    container-type: inline-size;
+    /* A new caption does not repaint the stage. */
+    will-change: opacity;
+  }
+
+  /* It then covers the whole key, and not half of its text. */
+  .caption-bar.tall {
+    min-height: calc(100% + 1.375rem);
+  }
+
+  .violated .caption-bar {
+    border-top-color: var(--danger);
+    box-shadow: inset 0 1px var(--danger);
+  }
+
+  .action-slot {
+    order: 1;
+    min-width: 0;
+  }
+
+  .action-slot:empty {
+    display: none;
+  }
+
+  .text {
+    display: grid;
+    flex: 1;
+    align-content: center;
+    min-width: 0;
+    font-size: clamp(0.9375rem, 2cqi, 1.1875rem);
+    font-weight: 600;
+    line-height: 1.25;
+  }
+
+  .presenting {
+    height: 4.25rem;
+  }
+
+  .presenting .caption-bar {
+    padding: 0.25rem 1.5rem 0;
+  }
+
+  .presenting .text {
+    font-size: clamp(1rem, 2.7cqi, 1.9375rem);
+    line-height: 1.05;
+    text-align: center;
+  }
+
+  .presenting.ended .text {
+    font-size: clamp(1rem, 2cqi, 1.375rem);
+  }
+
+  @media (width < 45em) {
+    .caption-place {
+      height: 4.75rem;
+    }
+
+    .caption-bar {
+      gap: 0.25rem;
+      padding-right: 0.25rem;
+    }
+
+    .action-slot:not(:empty) ~ :global(*) {
+      display: none;
+    }
+  }
+</style>
