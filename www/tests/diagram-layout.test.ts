@@ -12,7 +12,7 @@ import { type Label, LANE_CLEARANCE, placeLabels } from "../src/stage/diagram/la
 import { latest, type Note, notesOf } from "../src/stage/diagram/notes";
 import { isText, type Piece } from "../src/stage/pieces/marks";
 import type { BranchRecord } from "../src/engine/model/branch-record";
-import { factsOf } from "../src/engine/model/diagram-facts";
+import { between, factsOf } from "../src/engine/model/diagram-facts";
 import { called, sidOf } from "../src/engine/model/hosts";
 import { formatZxid } from "../src/i18n/format";
 import { figureLayout, hostsOf, type LaneLayout, layoutLanes } from "../src/stage/diagram/layout";
@@ -184,6 +184,38 @@ test("a split brain shows the proposal that never gets a quorum", async () => {
   const drawn = draw(record, layoutLanes(hostsOf(record), 416), wholeRun(record, 1160));
   expect(textsOf(drawn)).toContain("PROPOSAL 1:4 / 2 ACKs, needs 3");
   expect(textsOf(drawn)).toEqual(expect.arrayContaining(["S5 is elected", "S3 is elected"]));
+});
+
+test("a window of a long run has the facts of the whole run, in any order of visits", async () => {
+  const writes = Array<string[]>(10).fill(['c1: set /x "1"', "run for 100ms"]).flat();
+  const round = ["crash 1", ...writes, "start 1", "run for 1s", ...writes];
+  const frames = await playedFrames(
+    [
+      "zablab script 1",
+      "given servers 3",
+      "given established",
+      "c1: connect 3",
+      "run for 1s",
+      "c1: create /x",
+    ]
+      .concat(...Array.from({ length: 22 }, () => round))
+      .join("\n"),
+  );
+  const [whole, visited] = [recordOf(frames), recordOf(frames)];
+  const within = (facts: ReturnType<typeof factsOf>, from: number, to: number) => ({
+    changes: between(facts.changes, from, to),
+    decisions: between(facts.decisions, from, to),
+    tallies: frames
+      .slice(from, to)
+      .flatMap(({ sent }) => sent.map(({ id }) => facts.tallies.of(id))),
+  });
+  const all = factsOf(whole);
+  for (const from of [5000, 4000, 100, 4500]) {
+    const expected = within(all, from, from + 500);
+    expect(expected.decisions).not.toEqual([]);
+    expect(within(factsOf(visited, [from, from + 500]), from, from + 500)).toEqual(expected);
+  }
+  expect(factsOf(recordOf(frames), [5000, 5500]).changes[0]?.position).toBeGreaterThan(999);
 });
 
 describe("competing Paxos proposals", () => {

@@ -1,5 +1,5 @@
 // What the space-time diagram says about a branch beyond its messages: changes of state, decisions
-// and tallies. They are read from the frames once, so that they do not depend on the window.
+// and tallies. They are read from the frames once, and kept while the window stays near.
 import type {
   Ballot,
   Frame,
@@ -29,16 +29,26 @@ export type Decision = { position: number; count: { have: number; all: number } 
   | { is: "elected"; leader: Host }
 );
 
+/** Facts are read this many steps beyond a window, far more than a tally or a synchronization lasts. */
+const CONTEXT_STEPS = 2000;
+
 const factsByRecord = new WeakMap<BranchRecord, DiagramFacts>();
 
-/** Returns the facts of all recorded steps. Only the steps added since the last call are read. */
-export function factsOf(record: BranchRecord): DiagramFacts {
+/** Returns the facts of a window's positions, without reading the rest of a long run. */
+export function factsOf(
+  record: BranchRecord,
+  [from, to]: readonly [number, number] = [0, record.length],
+): DiagramFacts {
+  // What Paxos has chosen depends on all earlier ballots.
+  const isPaxos = record.sids.some((sid) => record.server(sid, 0)?.paxos);
+  const start = isPaxos ? 0 : Math.max(0, from - CONTEXT_STEPS);
   let facts = factsByRecord.get(record);
-  if (facts?.truncations !== record.truncations) {
-    facts = new DiagramFacts(record);
+  if (facts?.truncations !== record.truncations || !facts.reaches(start)) {
+    // The earlier start lets the window move back a little.
+    facts = new DiagramFacts(record, Math.max(0, start - CONTEXT_STEPS));
     factsByRecord.set(record, facts);
   }
-  facts.catchUp();
+  facts.readUntil(to + CONTEXT_STEPS);
   return facts;
 }
 
@@ -60,21 +70,29 @@ class DiagramFacts {
   readonly truncations: number;
 
   readonly #record: BranchRecord;
-  #nextPosition = 0;
+  readonly #start: number;
+  #nextPosition: number;
   /** Each acceptor's last proposal, which it keeps while it is down. */
   readonly #accepted = new Map<Sid, Proposal>();
   /** The synchronization that a leader last chose for each learner. */
   readonly #lastSyncs = new Map<Sid, SyncFrame>();
 
-  constructor(record: BranchRecord) {
+  constructor(record: BranchRecord, start: number) {
     this.#record = record;
+    this.#start = start;
+    this.#nextPosition = start;
     this.tallies = new TallyIndex(record);
     this.truncations = record.truncations;
   }
 
-  catchUp(): void {
+  /** Whether reading has begun at or before a position, and has come as far. */
+  reaches(position: number): boolean {
+    return this.#start <= position && position <= this.#nextPosition;
+  }
+
+  readUntil(last: number): void {
     const record = this.#record;
-    while (this.#nextPosition < record.length) {
+    while (this.#nextPosition <= Math.min(last, record.length - 1)) {
       const position = record.afterIdling(this.#nextPosition);
       const frame = record.frame(position);
       if (frame) this.#add(frame);

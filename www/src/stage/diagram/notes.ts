@@ -69,7 +69,7 @@ export const latest = (notes: readonly Note[]): Note[] => [
 
 function messageNotes({ record, times }: Track, plot: Plot, options: NoteOptions): Note[] {
   const { nameOf, selected } = options;
-  const { tallies } = factsOf(record);
+  const { tallies } = factsOf(record, plot.positions);
   const notes: Note[] = [];
   const earlierTexts: string[] = [];
   for (const sending of sendingsOf(plot.segments, selected)) {
@@ -198,7 +198,7 @@ function arrivalNotes({ segments }: Plot): Note[] {
 function tileNotes(track: Track, plot: Plot, { lanes }: LaneLayout, nameOf: NameOf): Note[] {
   if (plot.scale < OVERVIEW_SCALE) return [];
   const yOf = (host: Host): number => lanes.get(host) ?? 0;
-  return between(factsOf(track.record).changes, ...plot.positions)
+  return between(factsOf(track.record, plot.positions).changes, ...plot.positions)
     .filter(({ host }) => lanes.has(host))
     .map((change) => {
       const { position, host, is } = change;
@@ -223,7 +223,7 @@ function decisionNotes(
   { lanes }: LaneLayout,
   nameOf: NameOf,
 ): Note[] {
-  const decisions = between(factsOf(record).decisions, ...plot.positions);
+  const decisions = between(factsOf(record, plot.positions).decisions, ...plot.positions);
   const xOf = ({ position }: Decision): number => plot.xOf(times.at(position));
   const thinned = [...groupBy(decisions, ({ is }) => is).values()].flatMap((alike) =>
     thinOut(alike, xOf, DECISION_DISTANCE),
