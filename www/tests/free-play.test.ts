@@ -23,21 +23,26 @@ async function freePlay(servers: number) {
   expect(await lab.opener.openAtRest(freePlayScript({ servers, clients: 1 }))).toBe(true);
   let now = 0;
 
+  async function nextFrame() {
+    for (const frame of frames.splice(0)) frame(now);
+    now += FRAME_MS;
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+
   /** Acts, and plays until the lab rests. Returns each caption and how long it stayed. */
   async function act(line: string) {
     const captions: { text: string; ms: number }[] = [];
     expect(await lab.edits.act(line), line).toBe(true);
-    for (const end = now + 300_000; lab.playing && now < end; now += FRAME_MS) {
+    for (const end = now + 300_000; lab.playing && now < end;) {
       const text = fullCaptionOf(defined(lab.picture));
       if (captions.at(-1)?.text !== text) captions.push({ text, ms: 0 });
       defined(captions.at(-1)).ms += FRAME_MS;
-      for (const frame of frames.splice(0)) frame(now);
-      await new Promise((resolve) => setImmediate(resolve));
+      await nextFrame();
     }
     expect(lab.resting, line).toBe(true);
     return captions;
   }
-  return { lab, act, seconds: () => defined(lab.picture).at_us / 1e6 };
+  return { lab, act, nextFrame, seconds: () => defined(lab.picture).at_us / 1e6 };
 }
 
 test("every size opens with all servers serving the first color", async () => {
@@ -51,6 +56,13 @@ test("every size opens with all servers serving the first color", async () => {
   }
   expect(freePlaySizeOf(`${freePlayScript({ servers: 3, clients: 1 })}crash 1\n`)).toBeNull();
   expect(freePlaySizeOf(null)).toBeNull();
+});
+
+test.each([1, 3, 5, 7])("with %i servers, the first Play lets idle time pass", async (servers) => {
+  const { lab, nextFrame, seconds } = await freePlay(servers);
+  lab.player.play();
+  while (lab.playing && seconds() < 10) await nextFrame();
+  expect(seconds()).toBeGreaterThanOrEqual(10);
 });
 
 test("each suggestion leads to the next, and the clock stops after each", async () => {

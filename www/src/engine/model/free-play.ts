@@ -26,7 +26,8 @@ export function freePlayScript(size: FreePlaySize): string {
     ...connects,
     "run for 200ms",
     `c1: create ${COLOR_PATH} "${COLORS[0]}"`,
-    "run for 1500ms",
+    // The last heartbeat must come late enough for playback to take the run as calm.
+    "run for 2500ms",
     "",
   ].join("\n");
 }
