@@ -63,6 +63,11 @@ export const EXCEPTIONS: Exception[] = [
     reason: "It aligns a grid there. A flex column needs the class `safe-center`.",
   },
   {
+    features: ["paint-order"],
+    files: ["stage/diagram/Labels.svelte"],
+    reason: "It paints SVG text there. Chromium before 123 lacks it only for HTML text.",
+  },
+  {
     features: ["line-clamp", "text-size-adjust"],
     reason: "The prefixed property stands beside it.",
   },
