@@ -106,7 +106,7 @@ test("the page works offline after one visit, and updates atomically", async ({ 
       offline.waitForEvent("download"),
       offline.getByRole("button", { name: "PNG" }).click(),
     ]);
-    expect(picture.suggestedFilename()).toBe("Leader选举-servers.png");
+    expect(picture.suggestedFilename()).toBe("servers.png");
 
     // Under file://, the page explains what to do in both languages.
     expectError(/file:\/\/\S+\/assets\/.*(CORS policy|net::ERR_FAILED)|ERR_FAILED \(file:/);
