@@ -330,6 +330,12 @@ describe("an image of the diagram", () => {
     expect(await start("25ms")).toMatch(/^From “C1 create/);
     expect(await start("200ms")).toMatch(/^From “crash S3”/);
   });
+
+  test("begins at the fault that made a client reconnect", async () => {
+    const lab = await labAfter(...WRITE, "run for 200ms", "crash 3", "run for 5s");
+    const { options, preferred } = diagramRanges(lab);
+    expect(options.find(({ value }) => value === preferred)?.label).toMatch(/^From “crash S3”/);
+  });
 });
 
 describe("blocked links", () => {

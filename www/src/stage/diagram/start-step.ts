@@ -1,5 +1,5 @@
 // Chooses the step from which a diagram tells the current story.
-import type { MessageFrame } from "../../engine/types";
+import type { Host, MessageFrame } from "../../engine/types";
 import { sidOf } from "../../engine/model/hosts";
 import type { BranchRecord } from "../../engine/model/branch-record";
 
@@ -16,9 +16,16 @@ const isRequest = ({ family, from, quiet }: MessageFrame): boolean =>
 
 /** Returns the starts before a position, in order. */
 export function startsBefore(record: BranchRecord, position: number): Start[] {
+  // A client that has already sent something connects again by itself, as a result of a fault.
+  const senders = new Set<Host>();
+  const isReconnection = ({ kind, from }: MessageFrame): boolean => {
+    const hasSent = senders.has(from);
+    senders.add(from);
+    return hasSent && kind === "connect";
+  };
   const requests = record
     .sentBetween(0, position)
-    .filter(({ flight }) => isRequest(flight))
+    .filter(({ flight }) => isRequest(flight) && !isReconnection(flight))
     .map(({ flight, sent }) => ({ position: sent, request: flight }));
   const actions = record
     .actions(position - 1)
