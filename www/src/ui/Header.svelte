@@ -111,4 +111,12 @@
       gap: 0;
     }
   }
+
+  /* Narrower tools leave room for the title. */
+  @media (width < 22.5em) {
+    .tools :global(.button.icon) {
+      width: 2rem;
+      min-width: 0;
+    }
+  }
 </style>

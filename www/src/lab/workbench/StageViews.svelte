@@ -429,4 +429,12 @@
       inset: 0.5rem auto auto 0.5rem;
     }
   }
+
+  @media (width < 22.5em) {
+    .corner :global(.button) {
+      width: 2rem;
+      min-width: 0;
+      padding-inline: 0;
+    }
+  }
 </style>
