@@ -86,7 +86,7 @@ function defectsOf({ plot, labels, layout, view }: Drawn): string[] {
     const distanceTo = (y: number): number => Math.max(box.top - y, y - box.bottom);
     const checks = {
       "is clipped": !isWithin(box, view) || box.top < 0 || box.bottom > layout.height,
-      "lies on a lane": [...layout.lanes.values()].some((y) => distanceTo(y) < LANE_CLEARANCE),
+      "overlaps a lane": [...layout.lanes.values()].some((y) => distanceTo(y) < LANE_CLEARANCE),
       "is away from its lane": kind !== "decision" && distanceTo(anchor.y) > LANE_CLEARANCE,
       "is away from its step": !isNear(box, { left: anchor.x, right: anchor.x }, 9),
       "covers a label": labels.slice(0, index).some((other) => overlaps(box, other.box)),
@@ -302,7 +302,7 @@ describe("an image of the diagram", () => {
   }
   const WRITE = ["given delay 10ms", ...SERVING, "run for 1s", 'c1: create /a "x"'];
 
-  test("tells the last write, from the request to the reply", async () => {
+  test("shows the last write, from the request to the reply", async () => {
     const lab = await labAfter(...WRITE, "run for 100ms", 'c1: set /a "y"', "run for 100ms");
     expect(texts(lab)).toEqual([
       "setData /a",

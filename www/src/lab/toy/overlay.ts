@@ -125,7 +125,7 @@ function refine(scene: Scene, picture: Picture, level: Level): Scene {
     return { key, host, origin, box, boxes: [box], marks };
   });
   // The latency of S2's link is part of the set-up, and not something that the visitor did. It gets
-  // no label, and is no reason to draw the link.
+  // no label, and does not make an unused link visible.
   const links = scene.links.filter(
     ({ connected, busy, blocked, down }) =>
       blocked.includes(true) || (!down && (connected || busy.includes(true))),

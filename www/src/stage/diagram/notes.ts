@@ -160,7 +160,7 @@ function formsOf(names: readonly string[][], tallies: readonly string[]): Piece[
   return [...counted, ...plain].map(textPiece);
 }
 
-/** Requests for a quorum, bundles, calls of clients and unusual replies tell the story. */
+/** Requests for a quorum, bundles, client requests and unusual replies are labeled first. */
 function priorityOf(
   { first, perReceiver }: Sending,
   hasTally: boolean,

@@ -1,4 +1,4 @@
-// Chooses the step from which a diagram tells the current story.
+// Chooses the step at which a diagram of the latest events begins.
 import type { Host, MessageFrame } from "../../engine/types";
 import { sidOf } from "../../engine/model/hosts";
 import type { BranchRecord } from "../../engine/model/branch-record";
