@@ -150,9 +150,13 @@ test("a truncated file says so, and one with CRLF and a byte-order mark works", 
   const { folder, open } = await localFiles(browser);
   const html = await readFile(ZABLAB, "utf8");
   const file = join(folder, "copy.html");
+  // Of any four consecutive lengths, one is invalid base64. The others are truncated gzip.
+  expectError(/^console error: InvalidCharacterError/);
   expectError(/^console error: TypeError: Failed to fetch/);
-  await writeFile(file, html.slice(0, html.length / 2));
-  await (await open(file)).getByText("This file is incomplete or damaged").waitFor();
+  for (const extra of [0, 1, 2, 3]) {
+    await writeFile(file, html.slice(0, Math.floor(html.length / 2) + extra));
+    await (await open(file)).getByText("This file is incomplete or damaged").waitFor();
+  }
   await writeFile(file, `\ufeff${html.replaceAll("\n", "\r\n")}`);
   const page = await open(file, () => localStorage.setItem("zablab.lang", "zh-CN"));
   await page.getByRole("button", { name: "分享" }).waitFor();
