@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 
 import { CHALLENGES } from "../src/course/outline/challenges";
 import { EXAMPLE_ROUTES } from "../src/manual/examples";
+import { loadTopicTexts } from "../src/manual/load-scenario-texts";
 import { findScenario } from "../src/manual/scenarios";
 import { loadDocuments } from "../src/manual/search/documents";
 import { SYNONYMS } from "../src/manual/search/query";
@@ -108,6 +109,13 @@ test("a topic's name finds all of its scenarios", () => {
   expect(
     routesFor("Paxos").filter((route) => /scenario\/(bug-)?paxos-[\w-]+$/.test(route)),
   ).toHaveLength(12);
+});
+
+test("a story is found by its question and by the text of a moment", async () => {
+  const story = (await loadTopicTexts("availability")).find(({ key }) => key === "split-brain");
+  for (const query of [story?.question?.en, story?.moments[1]?.en.paragraphs[0]?.slice(0, 60)]) {
+    expect(routesFor(query ?? "").slice(0, FIRST_RESULTS)).toContain("#/scenario/split-brain");
+  }
 });
 
 test("a lesson is found once, at the step that matches", () => {

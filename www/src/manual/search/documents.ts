@@ -10,6 +10,8 @@ import { originOf } from "../../engine/model/bugs";
 import { formerIds } from "../../ui/old-ids";
 import { addressOf, describeEntry, ENTRIES } from "../index-entries";
 import { EXAMPLE_ROUTES } from "../examples";
+import { loadScenarioTexts } from "../load-scenario-texts";
+import type { ScenarioText } from "../scenario-text";
 import { findScenario, routeOfScenario } from "../scenarios";
 import { type Article, loadArticles, termKey } from "../texts";
 import { loadManualSections } from "./manual-sections";
@@ -114,15 +116,25 @@ async function lessonDocuments(lesson: LessonId): Promise<SearchDocument[]> {
   ];
 }
 
-function scenarioDocuments(article: Article): SearchDocument[] {
+function scenarioDocuments(article: ScenarioText): SearchDocument[] {
   const scenario = findScenario(article.key);
   if (!scenario) return [];
   const { id, topic, bug } = scenario;
   const origin = bug === undefined ? undefined : originOf(bug);
   const issue = origin?.kind === "reported" ? `ZOOKEEPER-${origin.issue}` : "";
   const topics = LANGUAGES.map((language) => messageOf(language, `topic.${topic}`));
-  const keywords = [id, ...formerIds(id), bug, issue, ...topics].join("\n");
-  return [{ ...fromArticle("scenario", routeOfScenario(scenario), article), keywords, bug }];
+  const titles = article.moments.flatMap((moment) =>
+    LANGUAGES.map((language) => moment[language].title),
+  );
+  const keywords = [id, ...formerIds(id), bug, issue, ...topics, ...titles].join("\n");
+
+  // An excerpt starts at the first match, so it shows a moment only if the introduction has none.
+  const text = localize((language) => {
+    const moments = article.moments.flatMap((moment) => moment[language].paragraphs);
+    const question = article.question?.[language] ?? "";
+    return plainText([...article[language].paragraphs, question, ...moments].join("\n"));
+  });
+  return [{ ...fromArticle("scenario", routeOfScenario(scenario), article), text, keywords, bug }];
 }
 
 const indexDocuments = (): SearchDocument[] =>
@@ -142,7 +154,7 @@ export async function loadDocuments(): Promise<SearchDocument[]> {
     loadArticles("pages"),
     loadArticles("examples"),
     loadArticles("glossary"),
-    loadArticles("scenarios"),
+    loadScenarioTexts(),
     loadArticles("recipes"),
     loadManualSections(),
     Promise.all(LESSONS.map(lessonDocuments)),
