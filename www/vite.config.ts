@@ -6,6 +6,7 @@ import { filesOfPart } from "./tests/support/part.ts";
 import { supportedBrowsers } from "./tools/browsers/plugin.ts";
 import { CHUNKS, compileHint } from "./tools/chunks.ts";
 import { firstPaint } from "./tools/first-paint.ts";
+import { gallery } from "./tools/gallery/plugin.ts";
 import { manual } from "./tools/manual/plugin.ts";
 import { messages } from "./tools/messages.ts";
 import { offline } from "./tools/offline.ts";
@@ -69,6 +70,7 @@ export default defineConfig({
     lessonFiles,
     pagePreloads,
     firstViews,
+    gallery,
     manual(),
     messages,
     preview,

@@ -33,6 +33,9 @@ export const PAGES = {
 };
 type Page = keyof typeof PAGES;
 
+/** What the early script can preload. The gallery loads in addition to `learn`. */
+export const PRELOADS = { ...PAGES, gallery: [moduleId("manual/gallery/Gallery.svelte")] };
+
 /** Returns a module and all modules that import it statically, directly or not. */
 function dependentsOf(id: string, graph: Rolldown.ChunkingContext): Set<string> {
   const dependents = new Set([id]);
@@ -79,6 +82,12 @@ function challengeChunk(id: string): string | null {
   return challenge ? `${challenge}-challenge` : null;
 }
 
+/** One file for the texts of each topic's scenarios, in both languages. */
+function topicChunk(id: string): string | null {
+  const topic = /\/lessons\/scenarios\/([\w-]+)\/[\w-]+\.md\?raw/.exec(id)?.[1];
+  return topic ? `${topic}-scenarios` : null;
+}
+
 export const CHUNKS: Rolldown.CodeSplittingGroup[] = [
   // Runs while the other scripts are loading.
   { name: "early", test: (id) => normalizePath(id) === EARLY_SCRIPT },
@@ -88,6 +97,7 @@ export const CHUNKS: Rolldown.CodeSplittingGroup[] = [
   })),
   { name: manualChunk },
   { name: challengeChunk },
+  { name: topicChunk },
 ];
 
 /** Returns the files that contain these modules, and the files that those import statically. */

@@ -9,7 +9,7 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { type Plugin, runnerImport } from "vite";
 
 import { LANGUAGES } from "../src/i18n/language.ts";
-import { filesFor, PAGES } from "./chunks.ts";
+import { filesFor, PAGES, PRELOADS } from "./chunks.ts";
 import { readLessonFiles } from "./lesson-files.ts";
 import { messages, partModule } from "./messages.ts";
 import { SINGLE_FILE } from "./single-file/pack.ts";
@@ -61,7 +61,7 @@ export const firstRun: Plugin = {
     if (!record && !lesson) return undefined;
     const { module, dependencies } = await (recorder ??= importRecorder());
     for (const file of dependencies) this.addWatchFile(file);
-    const answers = await module[record ?? "firstStep"](here("src/engine/wasm"), lesson);
+    const answers = await module[record ?? "firstStep"](lesson);
     // Browsers parse JSON faster than the equivalent object literal.
     const known = JSON.stringify(JSON.stringify(answers));
     return `export default JSON.parse(${known});`;
@@ -108,7 +108,7 @@ export const pagePreloads: Plugin = {
     order: "post",
     handler(html, { bundle = {} }) {
       let templates = "";
-      for (const [page, modules] of Object.entries(PAGES)) {
+      for (const [page, modules] of Object.entries(PRELOADS)) {
         const links = filesFor(bundle, modules)
           .filter((file) => !html.includes(file))
           .map((file) => `<link rel="modulepreload" href="./${file}">`);

@@ -1,0 +1,80 @@
+// Builds the cards of the stories and of the classic examples, in both languages.
+import { type Language, LANGUAGES } from "../../src/i18n/language";
+import { currentLanguage, type Key, loadMessages, setLanguage, t } from "../../src/i18n/t.svelte";
+import { CLASSIC_EXAMPLES, EXAMPLE_GROUPS } from "../../src/manual/examples";
+import type { Card, CardRow, StoryCards } from "../../src/manual/gallery/cards";
+import { STORY_ROWS, TOUR } from "../../src/manual/stories";
+import { type Article, loadArticles } from "../../src/manual/texts";
+import { drawCover } from "./cover";
+import { coverMomentsOf } from "./cover-moments";
+
+/** `path` is the part of the route after `#/scenario/`. An example has its own title and note. */
+type Entry = { path: string; example?: Article | undefined };
+
+/** One error for each card that is left out because it cannot be drawn. */
+export const errors: Error[] = [];
+
+// Messages and texts can be imported only while the plugin evaluates this module.
+await loadMessages();
+export const stories: StoryCards = await storyCards();
+export const examples: CardRow[] = await exampleRows();
+
+async function storyCards(): Promise<StoryCards> {
+  const [tour] = await cardsOf([{ path: TOUR }]);
+  const rows: CardRow[] = [];
+  for (const name of Object.keys(STORY_ROWS) as (keyof typeof STORY_ROWS)[]) {
+    const entries = STORY_ROWS[name].map((path) => ({ path }));
+    rows.push(await rowOf(`gallery.row.${name}`, entries));
+  }
+  return { tour, rows };
+}
+
+async function exampleRows(): Promise<CardRow[]> {
+  const articles = await loadArticles("examples");
+  const rows: CardRow[] = [];
+  for (const name of EXAMPLE_GROUPS) {
+    const entries = Object.entries<string>(CLASSIC_EXAMPLES[name]).map(([key, path]) => ({
+      path,
+      example: articles.find((article) => article.key === key),
+    }));
+    rows.push(await rowOf(`examples.${name}`, entries));
+  }
+  return rows;
+}
+
+async function rowOf(title: Key, entries: Entry[]): Promise<CardRow> {
+  return { title: await localize(() => t(title)), cards: await cardsOf(entries) };
+}
+
+async function cardsOf(entries: Entry[]): Promise<Card[]> {
+  const cards: Card[] = [];
+  for (const entry of entries) {
+    try {
+      cards.push(await cardOf(entry));
+    } catch (cause) {
+      errors.push(new Error(`cannot draw the card of ${entry.path}: ${String(cause)}`, { cause }));
+    }
+  }
+  return cards;
+}
+
+async function cardOf({ path, example }: Entry): Promise<Card> {
+  const [scenario = ""] = path.split("/");
+  const { text, moments } = await coverMomentsOf(scenario);
+  const contents = await localize((language) => ({
+    title: (example ?? text)[language].title,
+    note: example?.[language].paragraphs[0] ?? t("gallery.moments", { count: text.moments.length }),
+    covers: moments.map(drawCover),
+  }));
+  return { scenario, route: `#/scenario/${path}`, ...contents };
+}
+
+/** The language of `t` is global, so calls must not overlap. Changing it copies all messages. */
+async function localize<T>(create: (language: Language) => T): Promise<Record<Language, T>> {
+  const results = new Map<Language, T>();
+  for (const language of new Set([currentLanguage(), ...LANGUAGES])) {
+    await setLanguage(language);
+    results.set(language, create(language));
+  }
+  return Object.fromEntries(results) as Record<Language, T>;
+}

@@ -1,0 +1,106 @@
+// Runs a scenario up to the moments that its card shows.
+import { readFile } from "node:fs/promises";
+
+import { BranchingRun } from "../../src/engine/model/branching-run";
+import type { Tree } from "../../src/engine/model/data-history";
+import { foldFrames } from "../../src/engine/model/fold-frames";
+import { type Picture, pictureAt } from "../../src/engine/model/picture";
+import type { QuorumProgress, Sid } from "../../src/engine/types";
+import { WorkerClient } from "../../src/engine/worker-client";
+import {
+  type Look,
+  type MomentText,
+  parseScenarioTexts,
+  type ScenarioText,
+} from "../../src/manual/scenario-text";
+import { fileOf, findScenario } from "../../src/manual/scenarios";
+import { scriptPrefix } from "../../src/manual/scripts";
+import { namedIn } from "../../src/manual/story/named";
+import { logsTable, type Table } from "../../src/stage/logs/align-by-zxid";
+import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
+import { simulatorPort } from "../simulator-port";
+
+export type CoverMoment = {
+  picture: Picture;
+  logs: Table;
+  /** The tree that the Data view shows. */
+  tree: Tree;
+  /** The last quorum that each server has reached. */
+  quorums: ReadonlyMap<Sid, QuorumProgress>;
+  look: Look;
+  /** The English text. */
+  text: string;
+  /** The hosts, zxids and paths in the moment's text. */
+  named: ReadonlySet<string>;
+};
+
+type Covers = { text: ScenarioText; moments: CoverMoment[] };
+
+const ignore = (): void => undefined;
+
+const read = (path: string): Promise<string> =>
+  readFile(new URL(`../../../${path}`, import.meta.url), "utf8");
+
+const quorumsAt = foldFrames<CoverMoment["quorums"]>(
+  new Map(),
+  (before, { filled }) =>
+    new Map([...before, ...filled.map(({ sid, tray }) => [sid, tray] as const)]),
+);
+
+/** Many examples are also stories. */
+const cache = new Map<string, Covers>();
+
+/** Returns the moments with `@cover`, or else the last moment. */
+export async function coverMomentsOf(id: string): Promise<Covers> {
+  const cached = cache.get(id);
+  if (cached) return cached;
+
+  const scenario = findScenario(id);
+  if (!scenario) throw new Error("scenario-topics.ts does not list it");
+  const directory = `lessons/scenarios/${scenario.topic}`;
+  const text = parseScenarioTexts({
+    en: await read(`${directory}/en.md`),
+    "zh-CN": await read(`${directory}/zh-CN.md`),
+  }).find(({ key }) => key === id);
+  if (!text?.moments.length) throw new Error(`${directory}/en.md has no moment for it`);
+
+  const script = await read(fileOf(scenario));
+  const marked = text.moments.filter(({ look }) => look.isCover);
+  const moments: CoverMoment[] = [];
+  for (const moment of marked.length > 0 ? marked : text.moments.slice(-1)) {
+    moments.push(await runUntil(script, moment));
+  }
+  cache.set(id, { text, moments });
+  return { text, moments };
+}
+
+async function runUntil(script: string, { key, look, en }: MomentText): Promise<CoverMoment> {
+  const prefix = scriptPrefix(script, key);
+  if (!prefix) throw new Error(`its script has no mark "${key}"`);
+
+  const client = new WorkerClient(await simulatorPort(), {
+    loading: ignore,
+    ready: ignore,
+    failed: ignore,
+  });
+  const run = new BranchingRun(client);
+  const { cursor } = await run.open({ played: prefix, from: Infinity }, ignore);
+  client.close();
+  const record = run.branches.record(cursor.branch);
+  const picture = record && pictureAt(record, cursor, { heartbeats: false, reducedMotion: true });
+  if (!record || !picture) throw new Error(`its run has no frame at "${key}"`);
+
+  const { servers, ensemble, data } = picture;
+  const frames = { frameAt: (position: number) => record.frame(position) };
+  const sid = look.server ?? ensemble?.leader;
+  const text = en.paragraphs.join(" ");
+  return {
+    picture,
+    logs: logsTable(servers, ensemble, repairsAt(frames, cursor.position)),
+    tree: sid ? data.on(sid) : data.committed,
+    quorums: quorumsAt(frames, cursor.position),
+    look,
+    text,
+    named: namedIn(text),
+  };
+}

@@ -1,0 +1,58 @@
+// Provides the cards of the gallery as the modules `gallery:stories` and `gallery:examples`.
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { svelte } from "@sveltejs/vite-plugin-svelte";
+import { type Plugin, runnerImport } from "vite";
+
+import { messages } from "../messages.ts";
+
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
+const SCENARIOS = here("../../../lessons/scenarios");
+
+/** The cards, and the files that they depend on. */
+type Drawing = { cards: typeof import("./cards"); files: string[] };
+
+async function drawCards(): Promise<Drawing> {
+  const { module, dependencies } = await runnerImport<Drawing["cards"]>(here("cards.ts"), {
+    configFile: false,
+    root: here("../.."),
+    plugins: [svelte(), messages],
+  });
+  const names = await readdir(SCENARIOS, { recursive: true });
+  const sources = names.filter((name) => /\.(md|txt)$/.test(name));
+  return {
+    cards: module,
+    files: [here("cards.ts"), ...dependencies, ...sources.map((name) => join(SCENARIOS, name))],
+  };
+}
+
+let drawing: Promise<Drawing> | undefined;
+
+const roundNumbers = (_: string, value: unknown): unknown =>
+  typeof value === "number" ? Math.round(value * 100) / 100 : value;
+
+export const gallery: Plugin = {
+  name: "gallery",
+  watchChange: () => void (drawing = undefined),
+  resolveId: { filter: { id: /^gallery:/ }, handler: (id) => `\0${id}` },
+  load: {
+    filter: { id: /^.gallery:/ },
+    async handler(id) {
+      const { cards, files } = await (drawing ??= drawCards());
+      const { stories, examples, errors } = cards;
+      for (const file of files) this.addWatchFile(file);
+
+      // While a story is being written, the development server still shows the others.
+      const report = errors.map(({ message }) => message).join("\n");
+      if (report && this.environment.mode === "build") this.error(report);
+      if (report) this.warn(report);
+
+      const json = JSON.stringify(id.endsWith("stories") ? stories : examples, roundNumbers);
+      // Browsers parse JSON faster than the equivalent object literal.
+      return `export default JSON.parse(${JSON.stringify(json)});`;
+    },
+  },
+};
