@@ -33,6 +33,7 @@ const VARIANTS = [
 const inRepository = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 const namesIn = (path: string): string[] =>
   readdirSync(inRepository(path))
+    .filter((file) => !file.endsWith(".md"))
     .map((file) => basename(file, ".txt"))
     .sort();
 const scenariosOf = (topic: string): string[] => namesIn(`lessons/scenarios/${topic}`);
@@ -81,7 +82,11 @@ const PAGES: Record<string, PageKind> = {
   manual: { weight: 1, routes: under("#/learn", ["manual", "manual/tutorials/lab"]) },
   reference: {
     weight: 1,
-    routes: [...under("#/learn", ["glossary", "rules", "recipes", "scenarios"]), "#/pieces"],
+    routes: [...under("#/learn", ["glossary", "rules", "recipes"]), "#/pieces"],
+  },
+  gallery: {
+    weight: 1,
+    routes: under("#/learn", ["scenarios", "scenarios/all", "examples", "bugs"]),
   },
   search: { weight: 1, routes: ["#/learn/search?q=leader"] },
   teach: { weight: 2, routes: ["#/learn/teach"] },

@@ -1,4 +1,4 @@
-<!-- The pages under `#/learn`: the course map, Review, Teach, the manual and the reference. -->
+<!-- The pages under `#/learn`: the course map, Review, the scenarios, Teach, the manual and the reference. -->
 <script lang="ts">
   import { parseDrill } from "../course/outline/drills";
   import ItemHeader from "../course/outline/ItemHeader.svelte";
@@ -8,7 +8,8 @@
   import "../course/map/course.css";
   import CourseMap from "../course/map/CourseMap.svelte";
   import { t } from "../i18n/t.svelte";
-  import { loadArticles } from "../manual/texts";
+  import GalleryTabs from "../manual/gallery/GalleryTabs.svelte";
+  import { sectionOf } from "../ui/navigation";
   import { manualPathOf, pageOf } from "./learn-route";
 
   /** `path` is the part of the route after `#/learn/`. */
@@ -17,16 +18,12 @@
   const drill = $derived(parseDrill(path));
   const page = $derived(pageOf(path));
   const address = $derived(`#/learn/${path}`);
+  const isInLab = $derived(sectionOf(page) === "lab");
   const isProblem = $derived(/^practice\/./.test(path));
   /** The manual sets the title, the focus and the scroll position itself. */
   const isManual = $derived(page === "manual" || page === "testing");
   /** Changes when the content is replaced, but not with a tab of the map or an anchor. */
   const content = $derived(page === "review" ? path.split("/", 2).join() : page);
-
-  // The gallery would ask for its texts only after the messages have arrived.
-  $effect(() => {
-    if (page === "scenarios") loadArticles("scenarios").catch(() => undefined);
-  });
 
   let main: HTMLElement;
   $effect(() => {
@@ -51,11 +48,15 @@
     <SiteHeader
       {settings}
       page={page ?? "map"}
+      hasOwnTabs={isInLab}
       place={isProblem ? { kind: "problem", address } : undefined}
     />
   {/if}
-  <main class:filled={isProblem} tabindex="-1" bind:this={main}>
-    {#if page === "review"}
+  <main class:filled={isProblem} class:wide={isInLab} tabindex="-1" bind:this={main}>
+    {#if isInLab}<GalleryTabs {page} />{/if}
+    {#if page === "scenarios"}
+      <LazyComponent load={() => import("../manual/gallery/Gallery.svelte")} isFirstView />
+    {:else if page === "review"}
       <LazyComponent load={() => import("../course/review/ReviewPage.svelte")} {settings} {path} />
     {:else if page === "teach" || page === "handout"}
       <LazyComponent load={() => import("../teach/TeacherPage.svelte")} {settings} {path} />
@@ -97,6 +98,9 @@
     margin-inline: auto;
     padding: 1rem clamp(0.875rem, 3vw, 2rem) 3rem;
     outline: none;
+  }
+  .wide {
+    width: min(100%, 110rem);
   }
   [role="alert"] {
     color: var(--danger);

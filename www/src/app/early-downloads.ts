@@ -19,7 +19,7 @@ const messages = fetchMessages(wantedLanguage(), "first-view").catch(() => undef
 if (!lesson) requestAnimationFrame(() => setTimeout(loadLocaleData));
 
 /** Requests the scripts of a page, which the build lists in a template (tools/plugins.ts). */
-function preloadScripts(page: "door" | "lab" | "learn" | "lesson"): void {
+function preloadScripts(page: "door" | "gallery" | "lab" | "learn" | "lesson"): void {
   const template = document.head.querySelector<HTMLTemplateElement>(`template[data-page=${page}]`);
   if (template) document.head.append(template.content);
 }
@@ -41,6 +41,7 @@ if (lesson) {
   void messages.then(startSimulator);
 }
 if (route.name === "learn") preloadScripts("learn");
+if (route.name === "learn" && route.path === "scenarios") preloadScripts("gallery");
 
 const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 

@@ -5,6 +5,8 @@ const PAGES = [
   "map",
   "review",
   "scenarios",
+  "examples",
+  "bugs",
   "testing",
   "teach",
   "mark",
@@ -16,7 +18,7 @@ const PAGES = [
   "recipes",
   "search",
 ] as const;
-type LearnPage = (typeof PAGES)[number];
+type LearnPage = (typeof PAGES)[number] | "allScenarios";
 
 const ALIASES = new Map<string, LearnPage>([
   ["", "map"],
@@ -28,7 +30,8 @@ const ALIASES = new Map<string, LearnPage>([
 
 /** `path` is the part of the route after `#/learn/`. */
 export function pageOf(path: string): LearnPage | undefined {
-  const [name = ""] = path.split("/");
+  const [name = "", entry] = path.split("/");
+  if (name === "scenarios" && entry) return entry.startsWith("bug-") ? "bugs" : "allScenarios";
   return parseDrill(path) ? "review" : (ALIASES.get(name) ?? PAGES.find((page) => page === name));
 }
 

@@ -1,63 +1,114 @@
-<!-- All scenarios, grouped by topic. -->
+<!-- The titles of all scenarios without an injected bug, by topic, with a filter. -->
 <script lang="ts">
-  import BugLabel from "../lab/bugs/BugLabel.svelte";
+  import { LANGUAGES } from "../i18n/language";
   import { currentLanguage, t } from "../i18n/t.svelte";
+  import { QUERY_LENGTH_MAX, SECTIONS } from "../ui/navigation";
   import { revealIf } from "./anchor";
   import Prose from "./Prose.svelte";
-  import { commandOf, hasTooManyClients, SCENARIOS, TOPIC_NAMES } from "./scenarios";
-  import type { Article } from "./texts";
+  import type { ScenarioText } from "./scenario-text";
+  import { commandOf, hasTooManyClients, type Scenario, SCENARIOS, TOPIC_NAMES } from "./scenarios";
 
-  let { texts, anchor }: { texts: Article[]; anchor: string } = $props();
+  /** `anchor` is the scenario or topic to scroll to. */
+  let { texts, anchor }: { texts: ScenarioText[]; anchor: string } = $props();
 
-  const contents = $derived(new Map(texts.map((text) => [text.key, text[currentLanguage()]])));
+  let query = $state("");
 
-  // Drawing all topics at once blocks a slow device for half a second, so each frame adds one.
-  let drawnCount = $state(1);
-  $effect(() => {
-    if (drawnCount >= TOPIC_NAMES.length) return undefined;
-    const frame = requestAnimationFrame(() => (drawnCount += 1));
-    return () => cancelAnimationFrame(frame);
-  });
-  /** Scrolling to an anchor needs the whole page. */
-  const topics = $derived(anchor ? TOPIC_NAMES : TOPIC_NAMES.slice(0, drawnCount));
+  const textsById = $derived(new Map(texts.map((text) => [text.key, text])));
+  const words = $derived(query.toLowerCase().split(/\s+/));
+  const shown = $derived(SCENARIOS.filter((scenario) => !scenario.bug && matches(scenario)));
+  const topics = $derived(TOPIC_NAMES.filter((name) => shown.some(({ topic }) => topic === name)));
+
+  function matches({ id, topic }: Scenario): boolean {
+    const text = textsById.get(id);
+    if (!text) return false;
+    const prose = LANGUAGES.flatMap((language) => [
+      text[language].title,
+      text.question?.[language],
+      ...text[language].paragraphs,
+    ]);
+    const searched = [id, t(`topic.${topic}`), ...prose].join("\n").toLowerCase();
+    return words.every((word) => searched.includes(word));
+  }
 </script>
 
-<nav class="ref-links" aria-label={t("scenario.topics")}>
-  <a href="#/learn/search">{t("examples.title")}</a>
-  {#each TOPIC_NAMES as topic (topic)}
-    <a href="#/learn/scenarios/{topic}">{t(`topic.${topic}`)}</a>
-  {/each}
-</nav>
-{#each topics as topic (topic)}
-  <section class="ref-card">
-    <h2 {@attach revealIf(topic === anchor)}>{t(`topic.${topic}`)}</h2>
-    <dl>
-      {#each SCENARIOS.filter((item) => item.topic === topic) as scenario (scenario.id)}
-        {@const { id, bug } = scenario}
-        {@const content = contents.get(id)}
-        <div class="ref-row" {@attach revealIf(id === anchor)}>
-          <dt>
+<div class="flex-row filter">
+  <input
+    class="input"
+    type="search"
+    maxlength={QUERY_LENGTH_MAX}
+    aria-label={t("scenarios.filter")}
+    placeholder={t("scenarios.filter")}
+    bind:value={query}
+  />
+  <span class="muted" role="status">{t("scenarios.count", { count: shown.length })}</span>
+  {#if shown.length === 0}
+    <a href="{SECTIONS.manual.search}?{new URLSearchParams({ q: query })}">{t("header.search")}</a>
+  {/if}
+</div>
+<div class="topics">
+  {#each topics as topic (topic)}
+    <section class="ref-card">
+      <h2 {@attach revealIf(topic === anchor)}>{t(`topic.${topic}`)}</h2>
+      <ul class="plain-list">
+        {#each shown.filter((item) => item.topic === topic) as scenario (scenario.id)}
+          {@const { id } = scenario}
+          {@const text = textsById.get(id)}
+          {@const content = text?.[currentLanguage()]}
+          <li {@attach revealIf(id === anchor)}>
             {#if hasTooManyClients(scenario)}
-              {content?.title}
+              <details open={id === anchor}>
+                <summary>{content?.title}</summary>
+                <Prose paragraphs={content?.paragraphs ?? []} />
+                <p class="muted">
+                  {t("scenario.tooManyClients", { command: commandOf(scenario) })}
+                </p>
+              </details>
             {:else}
               <a href="#/scenario/{id}">{content?.title}</a>
+              {#if text && text.moments.length > 1}
+                <small class="muted">{t("gallery.moments", { count: text.moments.length })}</small>
+              {/if}
+              {#if id === anchor}<Prose paragraphs={content?.paragraphs ?? []} />{/if}
             {/if}
-            {#if bug}<br /><BugLabel {bug} />{/if}
-          </dt>
-          <dd>
-            <Prose paragraphs={content?.paragraphs ?? []} />
-            {#if hasTooManyClients(scenario)}
-              <small>{t("scenario.tooManyClients", { command: commandOf(scenario) })}</small>
-            {/if}
-          </dd>
-        </div>
-      {/each}
-    </dl>
-  </section>
-{/each}
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/each}
+</div>
 
 <style>
-  nav a {
-    min-height: 1.5rem;
+  .filter {
+    gap: 0.25rem 1rem;
+  }
+
+  input {
+    max-width: 26rem;
+  }
+
+  .topics {
+    columns: 21rem;
+    column-gap: 1rem;
+  }
+
+  section {
+    margin-bottom: 1rem;
+    break-inside: avoid;
+  }
+
+  li {
+    padding-block: 0.25rem;
+    font-size: var(--t-14);
+    overflow-wrap: anywhere;
+  }
+
+  small {
+    margin-inline-start: 0.25rem;
+    font-size: var(--t-12);
+    white-space: nowrap;
+  }
+
+  summary {
+    cursor: pointer;
   }
 </style>

@@ -22,13 +22,23 @@
     page?: Page;
     /** The lesson or exercise that is open. Other pages then offer the way back to it. */
     place?: Place | undefined;
+    /** True if the page itself links to the other pages of its section. */
+    hasOwnTabs?: boolean;
     /** The page's title and its controls. */
     children?: Snippet | undefined;
     tools?: Snippet | undefined;
     /** Further buttons in the settings menu. The argument closes it. */
     settingsActions?: Snippet<[() => void]>;
   };
-  let { settings, page, place, children, tools: pageTools, settingsActions }: Props = $props();
+  let {
+    settings,
+    page,
+    place,
+    hasOwnTabs = false,
+    children,
+    tools: pageTools,
+    settingsActions,
+  }: Props = $props();
 
   const offered = SECTION_NAMES.filter((name) => name !== "teach" || !isStudentCopy());
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
@@ -45,7 +55,8 @@
   const isMap = $derived(page === "map" && !children);
   /** In a small window, a lesson or exercise cannot spare a second row. */
   const isTight = $derived(!roomy.current && place !== undefined);
-  const pages = $derived(section && !children && !isMap && !isTight ? pagesOf(section) : []);
+  const listsPages = $derived(!children && !hasOwnTabs && !isMap && !isTight);
+  const pages = $derived(section && listsPages ? pagesOf(section) : []);
 
   let back = $state.raw<Place>();
   $effect.pre(() => {

@@ -2,7 +2,14 @@
 
 export const SECTIONS = {
   course: { map: "#/learn", review: "#/learn/review" },
-  lab: { lab: "#/lab", scenarios: "#/learn/scenarios", legend: "#/pieces" },
+  lab: {
+    scenarios: "#/learn/scenarios",
+    lab: "#/lab",
+    bugs: "#/learn/bugs",
+    examples: "#/learn/examples",
+    allScenarios: "#/learn/scenarios/all",
+    legend: "#/pieces",
+  },
   real: {
     live: "#/live",
     logs: "#/real/logs",

@@ -35,7 +35,11 @@
       <a class="button large primary" href="#/lesson/why-zookeeper">
         {t("door.course")}<Icon name="arrow" />
       </a>
-      <a class="button large" href="#/lab">{t("door.lab")}</a>
+      <a class="button large" href="#/scenario/zab-in-ten-minutes">
+        <Icon name="play" size={14} />{t("door.tour")}
+      </a>
+      <a class="button large" href="#/learn/scenarios">{t("door.scenarios")}</a>
+      <a class="button large" href="#/lab">{t("nav.lab")}</a>
     </nav>
   </main>
 </div>
@@ -75,17 +79,18 @@
 
   nav {
     display: flex;
+    flex-wrap: wrap;
     justify-content: center;
     gap: 1rem;
   }
 
   nav .button {
-    min-width: 12rem;
+    min-width: min(12rem, 20%);
   }
 
   @media (width < 45em) {
     .door {
-      height: max(100dvh, 42rem);
+      height: max(100dvh, 45rem);
     }
 
     main {
@@ -93,12 +98,16 @@
     }
 
     nav {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
       gap: 0.5rem;
     }
 
     nav .button {
-      flex: 1;
       min-width: 0;
+      line-height: 1.2;
+      text-align: center;
+      white-space: normal;
       padding-inline: 0.5rem;
     }
   }

@@ -1,6 +1,7 @@
 // The scripts of lessons/ that trigger a known bug.
 import { loadMessages, t } from "../../i18n/t.svelte";
 import type { LabWith } from "../../engine/model/api";
+import { bugSetup } from "../../engine/model/bug-setups";
 import { type Bug, findBug } from "../../engine/model/bugs";
 
 const SCRIPTS = Object.values(
@@ -17,13 +18,21 @@ const SCRIPTS = Object.values(
 export const scriptOfBug = (bug: Bug): string | undefined =>
   SCRIPTS.find((script) => new RegExp(`^given bug ${bug}\\b`, "m").test(script));
 
-/** Opens the script of an address such as `#/bug/M02`, at its start. On failure, `lab.problem` has the reason. */
+/**
+ * Opens the script of an address such as `#/bug/M02` at its start, or for `#/bug/M02/try` an ensemble
+ * that has the bug. On failure, `lab.problem` has the reason.
+ */
 export async function openBug(
   lab: LabWith<"opener" | "refuse">,
   address: string,
 ): Promise<boolean> {
-  const name = address.replace(/^#\/bug\//, "");
+  const name = address.replace(/^#\/bug\/|\/try$/g, "");
   const bug = findBug(name);
+  if (bug && address.endsWith("/try")) {
+    const { script, actions } = bugSetup(bug);
+    return lab.opener.open(script, actions);
+  }
+
   const script = bug && scriptOfBug(bug);
   if (script) return lab.opener.openPlayed(script);
   await loadMessages();

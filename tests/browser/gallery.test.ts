@@ -1,0 +1,60 @@
+// The gallery, and the lists of scenarios and known bugs beside it.
+import { readdirSync } from "node:fs";
+
+import { expect } from "vitest";
+
+import { STORIES } from "../../www/src/manual/stories";
+import { test } from "./fixtures";
+import { axeFindings, sideways, SIZES } from "./harness";
+
+const BUG_SCENARIOS = readdirSync(new URL("../../lessons/scenarios", import.meta.url), {
+  recursive: true,
+  encoding: "utf8",
+}).filter((path) => /\bbug-/.test(path));
+
+test("each story has a picture, without the simulator or the scenarios' texts", async ({ lab }) => {
+  const { page, requests, close } = await lab.open({ calm: true, route: "#/learn" });
+  await page.getByRole("link", { name: "Lab", exact: true }).click();
+  const cards = page.locator("main a[href^='#/scenario/']", { has: page.locator("svg text") });
+  await expect.poll(() => cards.count()).toBe(STORIES.length);
+  expect(requests.filter((url) => /worker|wasm|sync-scenarios/.test(url))).toEqual([]);
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.getByRole("link", { name: "The classic textbook examples" }).click();
+  await cards.filter({ hasText: "9 9 9 8 8" }).waitFor();
+  await page.getByRole("link", { name: "中文" }).click();
+  await cards.filter({ hasText: "5台服务器选举" }).waitFor();
+  await close();
+});
+
+test("on a phone, a story is two clicks from the front door", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, size: SIZES.phone });
+  await page.getByRole("link", { name: "Failure scenarios" }).click();
+  const card = page.getByRole("link", { name: /^Split brain/ });
+  await card.waitFor();
+  expect(await sideways(page, "[data-scroller]")).toEqual([]);
+  await card.click();
+  await page.getByRole("button", { name: /^Scenario: Split brain/ }).waitFor();
+  await page.goBack();
+  await card.and(page.locator(":focus")).waitFor();
+  await close();
+});
+
+test("a link reveals a scenario in its list, and a bug's scenario among the bugs", async ({
+  lab,
+}) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/learn/scenarios/acls" });
+  await page.locator("li:focus a[href='#/scenario/acls']").waitFor();
+  expect(await page.locator("a[href^='#/scenario/bug-']").count()).toBe(0);
+  await page.getByRole("searchbox", { name: "Filter" }).fill("PAXOS-livelock");
+  await page.getByText("1 scenario", { exact: true }).waitFor();
+
+  await page.evaluate(() => (window.location.hash = "#/learn/scenarios/bug-half-is-a-quorum"));
+  const row = page.locator("li:focus");
+  await row.locator("a[href='#/scenario/bug-half-is-a-quorum']").waitFor();
+  const demos = page.locator("a[href^='#/scenario/bug-']");
+  expect(await demos.count()).toBe(BUG_SCENARIOS.length);
+  await row.getByRole("link", { name: "Try it" }).click();
+  await page.getByRole("note", { name: "Broken protocol" }).getByText("M30").waitFor();
+  await close();
+});
