@@ -1,6 +1,6 @@
 // Provides the cards of the gallery as the modules `gallery:stories` and `gallery:examples`.
 import { readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { isAbsolute, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { svelte } from "@sveltejs/vite-plugin-svelte";
@@ -23,9 +23,11 @@ async function drawCards(): Promise<Drawing> {
   });
   const names = await readdir(SCENARIOS, { recursive: true });
   const sources = names.filter((name) => /\.(md|txt)$/.test(name));
+  // Virtual modules cannot be watched.
+  const modules = dependencies.filter((id) => isAbsolute(id));
   return {
     cards: module,
-    files: [here("cards.ts"), ...dependencies, ...sources.map((name) => join(SCENARIOS, name))],
+    files: [here("cards.ts"), ...modules, ...sources.map((name) => join(SCENARIOS, name))],
   };
 }
 
