@@ -8,15 +8,19 @@
   import Icon from "../../ui/Icon.svelte";
   import type { IconName } from "../../ui/icons";
   import { measure, UNMEASURED } from "../../ui/measure";
-  import { followCards, visiblePart } from "./band-content.svelte";
+  import { followCards } from "./band-content.svelte";
+  import BandCalls from "./BandCalls.svelte";
   import BandLogs from "./BandLogs.svelte";
+  import { visiblePart } from "./evidence";
   import EvidenceCard from "./EvidenceCard.svelte";
   import { arrangePanes, type Pane } from "./panes";
   import { LOW_HEIGHT } from "./size";
+  import { asksForCalls, type Spotlight } from "./spotlight";
 
   type Props = {
     lab: LabView;
     viewpoint?: Host | null;
+    spotlight?: Spotlight | null;
     /** False beside a view that shows the logs itself. */
     hasLogs?: boolean;
     /** Enlarges the band, for a projector. */
@@ -25,7 +29,15 @@
     causes?: Snippet | undefined;
     onentry?: (() => void) | undefined;
   };
-  let { lab, viewpoint = null, hasLogs = true, zoom = 1, causes, onentry }: Props = $props();
+  let {
+    lab,
+    viewpoint = null,
+    spotlight = null,
+    hasLogs = true,
+    zoom = 1,
+    causes,
+    onentry,
+  }: Props = $props();
 
   const ICONS: Record<Pane, IconName> = {
     logs: "list",
@@ -34,6 +46,7 @@
     deadline: "clock",
     rule: "book",
     causes: "help",
+    calls: "bell",
   };
 
   let size = $state.raw(UNMEASURED);
@@ -41,7 +54,12 @@
 
   const isLow = $derived(size.height / zoom <= LOW_HEIGHT + 1);
   const showsLogs = $derived(hasLogs && !isLow);
-  const cards = followCards(() => ({ lab, viewpoint, needsCard: !showsLogs }));
+  const cards = followCards(() => ({
+    lab,
+    viewpoint,
+    needsCard: !showsLogs,
+    chosen: spotlight?.evidence ?? null,
+  }));
   const offered = $derived(
     [
       ...cards.current.slice(0, causes ? 1 : 2).map(({ kind }) => kind),
@@ -51,7 +69,10 @@
   const { places, choices } = $derived.by(() => {
     const evidence = offered.split(",").filter(Boolean) as Pane[];
     const space = { width: size.width / zoom, height: size.height / zoom };
-    return arrangePanes(evidence, showsLogs, chosen, space);
+    const namesEntries = Boolean(spotlight?.zxids.length);
+    if (asksForCalls(spotlight) && !viewpoint)
+      return arrangePanes(["calls"], showsLogs && namesEntries, chosen, space, namesEntries);
+    return arrangePanes(evidence, showsLogs, chosen, space, namesEntries);
   });
   const units = (count: number): string => `calc(${count} * var(--unit))`;
 </script>
@@ -75,10 +96,18 @@
     >
       {#if card}
         <EvidenceCard {lab} {card} {viewpoint} space={box} />
+      {:else if pane === "calls" && spotlight}
+        <BandCalls {lab} {spotlight} />
       {:else if pane === "causes"}
         {@render causes?.()}
       {:else if lab.stepPicture && !isLow}
-        <BandLogs {lab} picture={visiblePart(lab.stepPicture, viewpoint)} space={box} {onentry} />
+        <BandLogs
+          {lab}
+          picture={visiblePart(lab.stepPicture, viewpoint)}
+          space={box}
+          zxids={spotlight?.zxids}
+          {onentry}
+        />
       {/if}
     </div>
   {/each}

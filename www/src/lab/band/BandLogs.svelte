@@ -17,10 +17,12 @@
     lab: LabView;
     picture: Picture;
     space: Size;
+    /** The entries to highlight. */
+    zxids?: readonly string[] | undefined;
     /** Called for a click on an entry. */
     onentry?: (() => void) | undefined;
   };
-  let { lab, picture, space, onentry }: Props = $props();
+  let { lab, picture, space, zxids, onentry }: Props = $props();
 
   let hint = $state("");
 
@@ -37,7 +39,9 @@
   // Most steps change one row at most.
   const keepers: ((marks: Mark[]) => Mark[])[] = [];
   const groups = $derived.by(() => {
-    const drawn = isPaxos ? drawAcceptors(picture.servers, space) : drawLogs(table, space, marked);
+    const drawn = isPaxos
+      ? drawAcceptors(picture.servers, space)
+      : drawLogs(table, space, marked, zxids);
     return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
   });
 

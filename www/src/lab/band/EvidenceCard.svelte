@@ -8,9 +8,8 @@
   import type { Size } from "../../stage/pieces/marks";
   import CodeText from "../../ui/CodeText.svelte";
   import Lines from "../rules/Lines.svelte";
-  import { visiblePart } from "./band-content.svelte";
   import Deadlines from "./Deadlines.svelte";
-  import type { Card } from "./evidence";
+  import { type Card, visiblePart } from "./evidence";
   import Figure from "./Figure.svelte";
   import { HEADING_HEIGHT } from "./rows";
 

@@ -13,6 +13,7 @@ import {
   tallyOf,
 } from "../../stage/ensemble/dock/content";
 import { formatAge } from "../../stage/ensemble/flags";
+import { ownPicture } from "../../stage/ensemble/see-as-host";
 import { type Counted, countedIn } from "../../stage/pieces/slot";
 import type { Hit } from "../rules/executed-lines";
 import { latestExecution } from "../rules/latest-execution";
@@ -58,6 +59,9 @@ const QUORUM_LINES: Record<Counted, [LineId, ...LineId[]]> = {
 /** More rows do not fit into a card if they wrap, and if they do not. */
 const ROWS_MAX = 3;
 const UNWRAPPED_ROWS_MAX = 6;
+
+export const visiblePart = (picture: Picture, viewpoint: Host | null): Picture =>
+  viewpoint ? ownPicture(picture, viewpoint) : picture;
 
 /** The outcome of a tally's condition, if the simulator has reported it for this count. */
 function outcomeOf(tally: Tally, line: LineId, hits: readonly Hit[], picture: Picture): Hit[] {

@@ -6,7 +6,7 @@ import { colorOf } from "../../engine/model/value-colors";
 import { memoized } from "../../stage/ensemble/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";
 import type { Row, Table } from "../../stage/logs/align-by-zxid";
-import { bar } from "../../stage/logs/shapes";
+import { bar, columnHighlight } from "../../stage/logs/shapes";
 import { at, explained, type Mark, type Size } from "../../stage/pieces/marks";
 import { box } from "../../stage/pieces/outlines";
 import { ellipsize, label, textWidth } from "../../stage/pieces/text";
@@ -97,6 +97,19 @@ function tiles({ cells, server }: Row, columns: Columns, marked: Marked): Mark[]
   });
 }
 
+function highlights(
+  table: Table,
+  { first, left, pitch }: Columns,
+  zxids: readonly string[],
+  height: number,
+): Mark[] {
+  return table.columns.slice(first).flatMap((zxid, index) => {
+    if (!zxid || !zxids.includes(formatZxid(zxid))) return [];
+    const x = left + index * pitch - GAP / 2;
+    return columnHighlight(zxid, { x, y: -1, width: pitch, height: height + 3 });
+  });
+}
+
 /** The key to the tiles, if the columns leave room for it. */
 function key({ rows }: Table, { first }: Columns, x: number, space: Size): Mark[] {
   const topics = rows.flatMap(({ cells }) =>
@@ -109,7 +122,12 @@ function key({ rows }: Table, { first }: Columns, x: number, space: Size): Mark[
 }
 
 /** The heading, and then one group of marks per server. */
-export function drawLogs(table: Table, space: Size, marked: Marked): Mark[][] {
+export function drawLogs(
+  table: Table,
+  space: Size,
+  marked: Marked,
+  zxids: readonly string[] = [],
+): Mark[][] {
   const columns = columnsOf(table, space);
   const pitch = rowPitch(table.rows.length, space);
   const shown = table.columns.length - columns.first;
@@ -122,5 +140,9 @@ export function drawLogs(table: Table, space: Size, marked: Marked): Mark[][] {
       ...tiles(row, columns, marked),
     ]),
   ]);
-  return [[...heading(table, columns), ...key(table, columns, right + 16, space)], ...rows];
+  const spots = highlights(table, columns, zxids, HEADING_HEIGHT + rows.length * pitch);
+  return [
+    [...spots, ...heading(table, columns), ...key(table, columns, right + 16, space)],
+    ...rows,
+  ];
 }

@@ -7,17 +7,20 @@
   import type DataView from "../../stage/znodes/DataView.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
+  import type { Spotlight } from "../band/spotlight";
 
   /** `children` draws the servers, or the parent's own picture if `view` is null. */
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries">;
     view: StageView | null;
     captioned?: boolean;
+    spotlight?: Spotlight | null;
     children: Snippet;
   };
   let {
     view,
     captioned = false,
+    spotlight = null,
     children,
     ...data
   }: Props & ComponentProps<typeof DataView> = $props();
@@ -37,12 +40,17 @@
     {lab}
     {captioned}
     {focus}
+    zxids={spotlight?.zxids}
     {onselect}
   />
 {:else if view === "quorum"}
   <LazyComponent load={() => import("../../stage/quorum/QuorumView.svelte")} {lab} />
 {:else if view === "data"}
-  <LazyComponent load={() => import("../../stage/znodes/DataView.svelte")} {...data} />
+  <LazyComponent
+    load={() => import("../../stage/znodes/DataView.svelte")}
+    paths={spotlight?.paths}
+    {...data}
+  />
 {:else if view === "diagram"}
   <LazyComponent
     load={() => import("../../stage/diagram/SpaceTime.svelte")}

@@ -21,6 +21,7 @@
   const pending = followEnding(() => search);
   const explanation = $derived.by(() => {
     if (!lab.stepPicture?.ending || pending.isNew || search.causes.length === 0) return null;
+    if (workspace.spotlight?.evidence) return null;
     // The side panel already lists the causes, and a single host cannot know them.
     if (workspace.openTab === "now" || viewpoint) return null;
     const state = search.current?.state;
@@ -42,6 +43,7 @@
 <Band
   {lab}
   {viewpoint}
+  spotlight={workspace.spotlight}
   hasLogs={workspace.view !== "logs"}
   zoom={workspace.presenting ? PRESENT_ZOOM : 1}
   causes={explanation ? causes : undefined}

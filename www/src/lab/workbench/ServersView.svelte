@@ -94,6 +94,7 @@
     {overlay}
     {bugs}
     {focus}
+    isSpotlit={workspace.spotlight !== null}
     {onselect}
     {onlog}
     onmenu={(selection) => onselect(selection) && actions?.openMenu()}

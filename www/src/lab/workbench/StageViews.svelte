@@ -117,6 +117,7 @@
   const zoom = $derived(workspace.presenting ? PRESENT_ZOOM : 1);
   const band = $derived.by(() => {
     if (!VIEWS_WITH_BAND.includes(workspace.view)) return 0;
+    if (workspace.view === workspace.viewWithoutBand) return 0;
     const picture = lab.stepPicture;
     const room = (board.height - HEIGHT_ABOVE_BAND) / zoom;
     const isLow = viewport.phone && picture && needsTallStage(picture);
@@ -126,6 +127,7 @@
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
     if (actions?.highlighted) return actions.highlighted;
+    if (workspace.spotlight) return workspace.spotlight.hosts;
     if (lab.playing || lab.idle || lab.futureHidden || customCaption || !lab.stepPicture)
       return undefined;
     return new Set(captionOf(lab.stepPicture).hosts);
@@ -224,6 +226,8 @@
         {lab}
         view={workspace.view === "diagram" ? null : workspace.view}
         {focus}
+        toolsWidth={viewport.phone || workspace.presenting ? 0 : tools.width}
+        spotlight={workspace.spotlight}
         onselect={select}
       >
         {#if workspace.view === "servers" && lab.stepPicture}

@@ -1,6 +1,7 @@
 // Which views, panels and dialogs of the lab are open.
 import type { Host } from "../../engine/types";
 import { DIAGRAM_MODES, type DiagramMode } from "../../stage/diagram/mode";
+import type { Spotlight } from "../band/spotlight";
 import type { EditorStart } from "../editor/initial-content";
 import type { LinkView } from "../../engine/model/share-link-query";
 import { readText, writeText } from "../../engine/model/browser-storage";
@@ -21,6 +22,10 @@ export class Workspace {
   viewpoint = $state<Host | null>(null);
   dialog = $state<DialogName | null>(null);
   presenting = $state(false);
+  /** What the text of a scenario names at the current step. */
+  spotlight = $state.raw<Spotlight | null>(null);
+  /** The view to which a scenario gives the room of the band. */
+  viewWithoutBand = $state<StageView | null>(null);
   editorStart: EditorStart = {};
 
   readonly #settings: Settings;

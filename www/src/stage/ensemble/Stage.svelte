@@ -44,6 +44,8 @@
     ondrag?: ((dragged: Dragged) => void) | undefined;
     /** The hosts to highlight. */
     focus?: ReadonlySet<Host> | undefined;
+    /** True if a text beside the stage names those hosts. */
+    isSpotlit?: boolean;
     /** Whether to avoid animation. */
     reduced: boolean;
     /** The znode whose value the servers show. */
@@ -73,6 +75,7 @@
     onlog,
     ondrag,
     focus,
+    isSpotlit = false,
     reduced,
     path = null,
     truncated,
@@ -331,7 +334,7 @@
           d={outline(cropped(grown(light, 8), layout, 3), 28)}
         />
       {/if}
-      <Marks marks={backdrop(scene, selection, highlighted, actor)} />
+      <Marks marks={backdrop(scene, selection, highlighted, actor, isSpotlit)} />
       {#each scene.arrows as arrow (arrow.from)}
         <Marks marks={arrow.marks} />{/each}
     </svg>

@@ -9,12 +9,16 @@ import { boundaryMarks, withOpenings } from "./partition-boundary";
 import type { Scene } from "./scene-items";
 import { linkName, trackBetween, trackPath } from "./link-routes";
 
-/** `actor` is the host at which the current step happened. */
+/**
+ * `actor` is the host at which the current step happened. `isSpotlit` is true if a text beside the
+ * stage names the hosts of `focus`, and not the caption.
+ */
 export function backdrop(
   scene: Scene,
   selection: Selection,
   focus: ReadonlySet<Host> | undefined,
   actor: Host | undefined,
+  isSpotlit = false,
 ): Mark[] {
   const { layout, links, partition } = scene;
   const mini = layout.size === "mini" || layout.size === "micro";
@@ -32,6 +36,7 @@ export function backdrop(
       dy: item.origin.y,
       fill: "spot",
       fillAlpha: a === actor && item.key !== a ? 0.4 : 1,
+      ...(isSpotlit && { fillAlpha: 1, stroke: "ring", width: 1.5, strokeAlpha: 0.55 }),
     });
   }
 

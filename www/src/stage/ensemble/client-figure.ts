@@ -70,7 +70,10 @@ function outcome(
   call: CallFrame | undefined,
   size: ClientSize,
 ): [string, TextStyle] | null {
-  if (client.state !== "Connected") return [t(`stage.client.${client.state}`), PLAIN];
+  // That error says more than "not connected", which the hollow pawn shows too.
+  const hasLostCall = client.state === "Disconnected" && call?.result === "CONNECTIONLOSS";
+  if (client.state !== "Connected" && !(hasLostCall && size === "full"))
+    return [t(`stage.client.${client.state}`), PLAIN];
   if (!call) return null;
   if (call.result === null)
     return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];

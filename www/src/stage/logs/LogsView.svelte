@@ -21,12 +21,14 @@
     onselect: (selection: Selection) => unknown;
     /** The hosts that the caption is about. */
     focus?: ReadonlySet<string> | null | undefined;
+    /** The entries to highlight. */
+    zxids?: readonly string[] | undefined;
     /** True for an exported image, which has no buttons. */
     still?: boolean;
     /** True if captions explain each repair, so that the note need not. */
     captioned?: boolean;
   };
-  let { lab, onselect, focus, still = false, captioned = false }: Props = $props();
+  let { lab, onselect, focus, zxids, still = false, captioned = false }: Props = $props();
 
   let size = $state.raw(UNMEASURED);
   /** Opening another run clears it. */
@@ -44,7 +46,7 @@
     table.columns.findIndex((zxid) => zxid && formatZxid(zxid) === picked?.zxid),
   );
   const layout = $derived(layoutLogs(table, size, pickedColumn));
-  const scene = $derived(drawScene(table, layout, focus));
+  const scene = $derived(drawScene(table, layout, focus, zxids));
   const motion = $derived(drawMotion(table, layout, lab.picture?.flights ?? [], elapsed));
   const selected = $derived(lab.selection?.kind === "server" ? lab.selection.sid : null);
 

@@ -11,7 +11,7 @@ import { ellipsize, label, textWidth } from "../pieces/text";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { modeOf } from "./diff-trunc-snap";
-import { bar, DOTTED, entryTile, fitting, NOTE } from "./shapes";
+import { bar, columnHighlight, DOTTED, entryTile, fitting, NOTE } from "./shapes";
 import type { Cell, Row, Table } from "./align-by-zxid";
 
 /** Marks that slide to their new `x` when columns are folded. */
@@ -26,7 +26,12 @@ export const roleName = (server: ServerFrame): string =>
 export const cellsIn = ({ cells }: Row, { first, last }: Slot): [number, Cell][] =>
   [...cells].filter(([column]) => first <= column && column <= last).sort(([a], [b]) => a - b);
 
-export function drawScene(table: Table, layout: Layout, focus?: ReadonlySet<Host> | null): Item[] {
+export function drawScene(
+  table: Table,
+  layout: Layout,
+  focus?: ReadonlySet<Host> | null,
+  zxids: readonly string[] = [],
+): Item[] {
   const fixed = table.rows.flatMap((row) => [
     ...drawGroove(row, layout),
     ...drawHead(row.server, layout, focus?.has(serverHost(row.server.sid)) ?? false),
@@ -34,6 +39,7 @@ export function drawScene(table: Table, layout: Layout, focus?: ReadonlySet<Host
   return [
     { key: "rows", x: 0, marks: fixed },
     { key: "committedLog", x: 0, marks: drawCommittedLog(table, layout) },
+    { key: "highlights", x: 0, marks: drawHighlights(table, layout, zxids) },
     { key: "reasons", x: 0, marks: table.rows.flatMap((row) => drawReason(row, table, layout)) },
     { key: "bases", x: 0, marks: table.rows.flatMap((row) => drawBase(row, layout)) },
     ...layout.slots.map((slot, index) => ({
@@ -47,6 +53,17 @@ export function drawScene(table: Table, layout: Layout, focus?: ReadonlySet<Host
     { key: "brackets", x: 0, marks: table.rows.flatMap((row) => drawBracket(row, layout)) },
     { key: "committed", x: 0, marks: drawCommitted(table, layout) },
   ];
+}
+
+function drawHighlights({ rows }: Table, layout: Layout, zxids: readonly string[]): Mark[] {
+  const { slots, tile, gap, yOf } = layout;
+  const centers = rows.map(({ server }) => yOf(server.sid));
+  const y = Math.min(...centers) - tile.height / 2 - gap / 2;
+  const height = Math.max(...centers) + tile.height / 2 + gap / 2 + 2 - y;
+  return slots.flatMap(({ zxid, x, width }) => {
+    if (!zxid || !zxids.includes(formatZxid(zxid))) return [];
+    return columnHighlight(zxid, { x: x - gap / 2, y, width: width + gap, height });
+  });
 }
 
 function drawGroove({ server }: Row, { left, right, tile, yOf, isNarrow }: Layout): Mark[] {

@@ -3,7 +3,15 @@ import type { Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { zxidChip } from "../pieces/chip";
 import { epochLook } from "../pieces/epoch-colors";
-import { at, type Ink, type Mark, type Piece, type Size } from "../pieces/marks";
+import {
+  at,
+  type Box,
+  explained,
+  type Ink,
+  type Mark,
+  type Piece,
+  type Size,
+} from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
 import { fitZxid, label, textWidth, type TextStyle } from "../pieces/text";
 import { logTile, type TileState } from "../pieces/tile";
@@ -129,3 +137,10 @@ const tree = (ink: Ink): Mark[] => [
   { d: disc(4.4), fill: ink, dy: -8 },
   ...[-10, 0, 10].map((dx) => ({ d: disc(3.8), fill: ink, dx, dy: 8 })),
 ];
+
+/** Lies behind the entries with one zxid. It has an outline, because tiles can be yellow too. */
+export const columnHighlight = (zxid: Zxid, { x, y, width, height }: Box): Mark =>
+  explained(`named ${formatZxid(zxid)}`, x, y, {
+    marks: [{ d: box(0, 0, width, height, 8), fill: "spot", stroke: "ring", width: 1.5 }],
+    box: { x: 0, y: 0, width, height },
+  });

@@ -1,6 +1,6 @@
 <!-- One card per client, with its latest calls, their results and its watch notifications. -->
 <script lang="ts">
-  import type { CallFrame, ClientFrame } from "../../engine/types";
+  import type { CallFrame, ClientFrame, Host } from "../../engine/types";
   import { formatSeconds } from "../../i18n/format";
   import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
@@ -15,16 +15,30 @@
 
   type Props = Omit<Marks, "paths"> & {
     lab: LabView;
+    /** The clients to show. By default, all. */
+    hosts?: readonly Host[];
+    /** Fits the cards into a low space. */
+    dense?: boolean;
     /** Adds each client's session timeout. */
     timeouts?: boolean;
     /** Adds the version that each `getData` returned. */
     versions?: boolean;
   };
-  let { lab, labels, focus, timeouts = false, versions = false }: Props = $props();
+  let {
+    lab,
+    hosts,
+    dense = false,
+    labels,
+    focus,
+    timeouts = false,
+    versions = false,
+  }: Props = $props();
 
   const ENTRIES_MAX = 3;
 
-  const clients = $derived(lab.stepPicture?.clients ?? []);
+  const clients = $derived(
+    lab.stepPicture?.clients.filter(({ host }) => hosts?.includes(host) ?? true) ?? [],
+  );
 
   const running = $derived(lab.stepPicture?.running);
 
@@ -43,7 +57,12 @@
   }
 </script>
 
-<ul class="clients" class:few={clients.length <= 2} aria-label={t("data.calls")}>
+<ul
+  class="clients"
+  class:dense
+  class:few={clients.length <= 2 && !dense}
+  aria-label={t("data.calls")}
+>
   {#each clients as client (client.host)}
     {@const entries = activityOf(client).slice(-ENTRIES_MAX)}
     {@const label = labels?.get(client.host)}
@@ -118,6 +137,10 @@
     padding: 0.625rem 0.75rem;
     border-radius: 0.875rem;
     font-size: 0.875rem;
+  }
+
+  .dense {
+    padding: 0.3125rem;
   }
 
   .few .card {

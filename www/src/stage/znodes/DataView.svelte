@@ -23,8 +23,18 @@
     versions?: boolean;
     /** False hides the czxids and the header that names the server and its last zxid. */
     zxids?: boolean;
+    /** The width that the parent's buttons take at the top right, in sixteenths of a rem. */
+    toolsWidth?: number;
   };
-  let { lab, onselect, still, versions = false, zxids = true, ...marks }: Props = $props();
+  let {
+    lab,
+    onselect,
+    still,
+    versions = false,
+    zxids = true,
+    toolsWidth = 0,
+    ...marks
+  }: Props = $props();
 
   /** The padding of the viewport in layout units. `x` and `y` include both sides. */
   const PADDING = { x: 28, y: 28, top: 14 };
@@ -56,6 +66,7 @@
     width: size.width - PADDING.x,
     height: height - PADDING.y,
     headroom: hasSearch ? 0 : heightWithHeader - height,
+    toolsWidth,
   });
   const scene = $derived.by(() => {
     const { tree, clients } = source;
@@ -126,7 +137,7 @@
   aria-label={t("data.title")}
   {@attach measure((measured) => (heightWithHeader = measured.height))}
 >
-  <header class="flex-row" hidden={!zxids && !hasSearch}>
+  <header class="flex-row" style:margin-right={rem(toolsWidth)} hidden={!zxids && !hasSearch}>
     {#if hasSearch}
       <form
         role="search"

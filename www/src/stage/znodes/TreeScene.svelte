@@ -58,6 +58,7 @@
     class="plain-button client"
     data-host={client.host}
     aria-label={label}
+    class:spot={focus?.has(client.host)}
     aria-pressed={selected}
     onclick={() => onselect({ kind: "client", host: client.host })}
   >

@@ -16,7 +16,7 @@ const HEADER_CORNER = 330;
 type Options = Omit<OutlineOptions, "pageSize" | "labelLength">;
 
 /** `headroom` is the height of a header above the room, whose middle is free for the root. */
-export type Room = { width: number; height: number; headroom?: number };
+export type Room = { width: number; height: number; headroom?: number; toolsWidth?: number };
 
 /** Prefers siblings side by side, unless only the vertical layout shows the whole tree. */
 export function layoutTree(options: Options, room: Room): Scene {
@@ -28,7 +28,10 @@ export function layoutTree(options: Options, room: Room): Scene {
 }
 
 /** How far a scene reaches into the header. It is zero unless that makes the scene fit. */
-export function riseOf(scene: Scene, { width, height, headroom = 0 }: Room): number {
+export function riseOf(
+  scene: Scene,
+  { width, height, headroom = 0, toolsWidth = 0 }: Room,
+): number {
   const excess = scene.height - height;
   if (scene.vertical || excess <= 0 || excess > headroom) return 0;
 
@@ -37,7 +40,8 @@ export function riseOf(scene: Scene, { width, height, headroom = 0 }: Room): num
     .filter(({ box }) => box.y < excess)
     .every(
       ({ box }) =>
-        left + box.x >= HEADER_CORNER && left + box.x + box.width <= width - HEADER_CORNER,
+        left + box.x >= HEADER_CORNER &&
+        left + box.x + box.width <= width - toolsWidth - HEADER_CORNER,
     );
   return isClear ? excess : 0;
 }

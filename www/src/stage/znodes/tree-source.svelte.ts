@@ -10,6 +10,11 @@ const EMPTY_TREE: Tree = { size: 0, get: () => undefined, children: () => [], al
 /** The server that the user has picked. All views of a run show the same server's tree. */
 let picked = $state.raw<{ lab: LabView; run: number; sid: Sid } | null>(null);
 
+/** Chooses the server whose tree the views show. Null restores the default. */
+export function pickServer(lab: LabView, sid: Sid | null): void {
+  picked = sid === null ? null : { lab, run: lab.runs, sid };
+}
+
 /** The znode data at the cursor. Its fields change once per step, not once per animation frame. */
 export class TreeSource {
   readonly #lab: LabView;
@@ -72,6 +77,6 @@ export class TreeSource {
   });
 
   pick(sid: Sid): void {
-    picked = { lab: this.#lab, run: this.#lab.runs, sid };
+    pickServer(this.#lab, sid);
   }
 }

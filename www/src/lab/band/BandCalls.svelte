@@ -1,0 +1,36 @@
+<!-- The latest calls of the clients that a text names, or else of the first few. -->
+<script lang="ts">
+  import type { LabView } from "../../engine/model/api";
+  import { t } from "../../i18n/t.svelte";
+  import ClientCalls from "../../stage/znodes/ClientCalls.svelte";
+  import type { Spotlight } from "./spotlight";
+
+  let { lab, spotlight }: { lab: LabView; spotlight: Spotlight } = $props();
+
+  const CLIENTS_MAX = 4;
+
+  const hosts = $derived.by(() => {
+    const all = lab.stepPicture?.clients.map(({ host }) => host) ?? [];
+    const named = all.filter((host) => spotlight.hosts.has(host));
+    return (named.length > 0 ? named : all).slice(0, CLIENTS_MAX);
+  });
+</script>
+
+<!-- Long calls make it scroll, which the keyboard needs the focus for. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div role="group" aria-label={t("data.calls")} tabindex="0">
+  <ClientCalls
+    {lab}
+    {hosts}
+    focus={spotlight.hosts}
+    timeouts={spotlight.evidence?.kind === "timeouts"}
+    dense
+  />
+</div>
+
+<style>
+  div {
+    margin-block: auto;
+    overflow-y: auto;
+  }
+</style>

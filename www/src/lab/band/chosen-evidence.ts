@@ -1,0 +1,88 @@
+// The evidence that a text asks for. A server discards a tally once it is decided, so the evidence
+// may come from an earlier step, and then says so.
+import type { Sid } from "../../engine/types";
+import { t } from "../../i18n/t.svelte";
+import type { LabView } from "../../engine/model/api";
+import { pictureAt } from "../../engine/model/picture";
+import { type Card, type Context, decisionCards, lastRuleCard, visiblePart } from "./evidence";
+import { electionsAt } from "./last-election";
+
+/**
+ * `election` is the tally and the comparison with which a server decided its last election. `calls`
+ * is what the clients have sent and received, and `timeouts` adds their session timeouts to that.
+ */
+export type ChosenEvidence = {
+  kind: Card["kind"] | "election" | "calls" | "timeouts" | "none";
+  /** The server whose evidence it is. Null accepts any. */
+  server: Sid | null;
+};
+
+/** Bounds the search for an earlier tally or comparison. */
+const EARLIER_STEPS_MAX = 500;
+const STILL = { heartbeats: false, reducedMotion: true };
+
+/** The tally and the comparison of a server at a step. */
+function decisionAt(lab: LabView, context: Context, position: number, sid: Sid | null): Card[] {
+  const cursor = { ...context.picture.cursor, position, fraction: 0 };
+  const then = lab.recording && pictureAt(lab.recording.record, cursor, STILL);
+  if (!then) return [];
+  const selection = sid === null ? null : ({ kind: "server", sid } as const);
+  const picture = visiblePart(then, context.viewpoint);
+  const cards = decisionCards({ ...context, picture, narrated: position, selection });
+  return cards.filter(
+    ({ tally, comparison }) => sid === null || (tally ?? comparison)?.sid === sid,
+  );
+}
+
+/** How a server's last election was decided. */
+export function electionCards(lab: LabView, context: Context, sid: Sid | undefined): Card[] {
+  const { picture } = context;
+  if (sid === undefined) return [];
+  const position = electionsAt(lab, picture.cursor.position).decidedAt.get(sid);
+  if (position === undefined) return [];
+  const cards = decisionAt(lab, context, position, sid);
+  // A server that has joined an established leader did not decide by its own tally.
+  const leader = picture.servers.find((server) => server.sid === sid)?.up?.leader;
+  if (cards[0]?.tally?.progress.candidate !== leader) return [];
+  return cards.map((card) => ({ ...card, note: t("band.lastElection") }));
+}
+
+function latestCard(lab: LabView, context: Context, { kind, server }: ChosenEvidence): Card[] {
+  const now = context.picture.cursor.position;
+  for (let position = now; position >= Math.max(0, now - EARLIER_STEPS_MAX); position -= 1) {
+    const card = decisionAt(lab, context, position, server).find((one) => one.kind === kind);
+    if (card) return [position === now ? card : { ...card, note: t("band.earlier") }];
+  }
+  return [];
+}
+
+/** `deadline` is the card of the deadlines that are running out, if there are any. */
+export function chosenCards(
+  lab: LabView,
+  context: Context,
+  chosen: ChosenEvidence,
+  deadline: Card | null,
+): Card[] {
+  const { servers, cursor } = context.picture;
+  switch (chosen.kind) {
+    case "tally":
+    case "comparison":
+      return latestCard(lab, context, chosen);
+    case "election": {
+      const sid = chosen.server ?? servers.find(({ up }) => up?.role === "Leading")?.sid;
+      const isOpen = sid === undefined || electionsAt(lab, cursor.position).looking.has(sid);
+      if (isOpen) return decisionAt(lab, context, cursor.position, chosen.server);
+      return electionCards(lab, context, sid);
+    }
+    case "deadline":
+      return deadline ? [deadline] : [];
+    case "rule": {
+      const card = lastRuleCard(context);
+      return card ? [card] : [];
+    }
+    case "calls":
+    case "timeouts":
+    case "none":
+      return [];
+  }
+}
