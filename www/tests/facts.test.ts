@@ -107,9 +107,10 @@ describe("time", () => {
     expect(lab.phases.at(-1)).toMatchObject({ phase: "leader-silent", leader: 3, open: true });
     expect(lab.outages).toMatchObject([{ from: { at_us }, open: true }]);
     await lab.player.runUntilQuiet();
-    const last = lab.phases.slice(-3).map(({ phase, epoch }) => [phase, epoch]);
+    const last = lab.phases.slice(-4).map(({ phase, epoch }) => [phase, epoch]);
     expect(last).toEqual([
       ["election", null],
+      ["discovery", 2],
       ["sync", 2],
       ["broadcast", 2],
     ]);

@@ -16,9 +16,9 @@ import {
   placeBands,
   placeBeside,
   placeTicks,
-  trackLength,
   widthsToScale,
 } from "../src/lab/timeline/label-layout";
+import { trackLength } from "../src/lab/timeline/track-scale";
 import { defined } from "./support/defined";
 import { flight } from "./support/frames";
 import { loadCore } from "./support/real";
@@ -69,8 +69,9 @@ test("a failover shows its phases, outage and cause, but only once they have bee
   ]);
   expect(lab.outages.map((outage) => outageLabels(outage)[0])).toEqual(["Outage"]);
   await lab.player.runUntilQuiet();
-  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-3)).toEqual([
+  expect(lab.phases.map((span) => phaseLabels(span)[0]).slice(-4)).toEqual([
     "Election",
+    "Discovery",
     "Sync",
     "Broadcast · epoch 2",
   ]);

@@ -4,6 +4,8 @@ import type { LabView } from "./lab-view";
 
 export type { Lane } from "./branches";
 export type { OpenExercise } from "./branching-run";
+export type { Outline } from "./outline";
+export type { Narrates } from "./picture";
 export type { Outage, PhaseSpan } from "./phases-and-outages";
 export type { Fold } from "./story";
 export type { ActionAt } from "./branch-record";

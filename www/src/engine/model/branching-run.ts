@@ -18,6 +18,7 @@ import type {
 import { type Steps, stepsOf, UNABRIDGED_STEPS } from "./abridged-steps";
 import { Branches, type BranchLabel } from "./branches";
 import type { Cursor, Position } from "./cursor";
+import type { RunOutline } from "./outline";
 import { AHEAD_US, CHUNK_STEPS } from "./playback-speed";
 import { BranchRecord, type Lead } from "./branch-record";
 import type { Place } from "./story";
@@ -61,6 +62,7 @@ const requestOf = (from: RunSource): Request => {
 export class BranchingRun {
   /** The simulator's position in its last response. */
   simulatorAt: Position | null = null;
+  outline: RunOutline | null = null;
 
   readonly #client: WorkerClient;
   #branches = new Branches();
@@ -69,6 +71,7 @@ export class BranchingRun {
   #bugs: readonly string[] = [];
   /** The number of prepared steps on the first branch. */
   #preparedSteps = 0;
+  #scriptMarks: ReadonlyMap<string, number> = new Map();
   #exercise: OpenExercise | null = null;
   /** Selects further steps to treat like heartbeats. */
   #isRoutine: ((frame: Frame) => boolean) | undefined;
@@ -85,6 +88,10 @@ export class BranchingRun {
 
   get preparedSteps(): number {
     return this.#preparedSteps;
+  }
+
+  get scriptMarks(): ReadonlyMap<string, number> {
+    return this.#scriptMarks;
   }
 
   /** The bugs injected into the servers. */
@@ -130,6 +137,8 @@ export class BranchingRun {
       onreplace(present && position > UNABRIDGED_STEPS && !isPrepared ? recordOf(present) : null);
       const record = branches.begin(branch, first ? [first] : [], "zlab" in from);
       this.#branches = branches;
+      this.outline = null;
+      this.#scriptMarks = new Map(done.marks);
       this.#bugs = done.view.bugs;
       await this.#loadUpTo(branch, record, position);
       this.#finished.clear();

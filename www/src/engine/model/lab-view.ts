@@ -4,6 +4,7 @@ import type { ActionAt, Arrival, BranchRecord, Moment } from "./branch-record";
 import type { Lane } from "./branches";
 import type { OpenExercise } from "./branching-run";
 import type { Cursor } from "./cursor";
+import type { RunOutline } from "./outline";
 import type { Outage, PhaseSpan } from "./phases-and-outages";
 import type { Picture, Selection } from "./picture";
 import type { Playback, Wait } from "./playback.svelte";
@@ -14,6 +15,7 @@ import type { LinkView } from "./share-link-query";
 import type { Refusal, SimulatorSession, Status } from "./simulator-session.svelte";
 import type { Fold, Story } from "./story";
 import type { MarkAt, TimelineData } from "./timeline-data.svelte";
+import type { TimelineRange } from "./timeline-range.svelte";
 
 export class LabView {
   readonly #session: SimulatorSession;
@@ -105,6 +107,16 @@ export class LabView {
     return this.#session.run.preparedSteps;
   }
 
+  /** The position of each mark, if the run was opened by playing a script. */
+  get scriptMarks(): ReadonlyMap<string, number> {
+    return this.#session.run.scriptMarks;
+  }
+
+  /** Null unless `RunOpener.setOutline` was called for the open run. */
+  get outline(): RunOutline | null {
+    return this.#session.run.outline;
+  }
+
   /** The number of runs opened so far. */
   get runs(): number {
     return this.#commands.runCount;
@@ -178,16 +190,31 @@ export class LabView {
   }
 
   get outages(): readonly Outage[] {
-    return this.#timeline.outages;
+    return this.#timeline.seen.outages;
   }
 
   get actions(): readonly ActionAt[] {
-    return this.#timeline.actions;
+    return this.#timeline.seen.actions;
   }
 
   /** The story time at the end of what the user has seen. */
   get duration(): number {
     return this.#timeline.duration;
+  }
+
+  /** What the timeline's track shows: the seen steps, and with an outline all scripted ones. */
+  get track(): TimelineRange {
+    return this.#timeline.track;
+  }
+
+  /** The story time at the end of `track`. */
+  get trackDuration(): number {
+    return this.#timeline.trackDuration;
+  }
+
+  /** The part of `outline` that lies on `track`. */
+  get trackOutline(): RunOutline | null {
+    return this.#timeline.outline;
   }
 
   /** The cursor's story time: the timeline's coordinate, in ms of playback at speed 1. */

@@ -1,5 +1,5 @@
 // The phases and outages of a branch, as spans for the timeline and the event list.
-import type { EnsembleFrame, EnsemblePhase, Epoch, Sid } from "../types";
+import type { EnsembleFrame, EnsemblePhase, Epoch, ServerFrame, Sid } from "../types";
 
 /** A point on a branch: the step count, simulated time, and the track coordinate (story time). */
 export type Point = { position: number; at_us: number; story: number };
@@ -8,11 +8,14 @@ export type Point = { position: number; at_us: number; story: number };
 export type Span = {
   from: Point;
   to: Point;
-  /** True if the span continues past the end of what the user has seen. */
+  /** True if the span continues past the end of the range. */
   open: boolean;
 };
 
-export type PhaseSpan = Span & { phase: EnsemblePhase; leader: Sid | null; epoch: Epoch | null };
+/** The simulator's `sync` includes discovery, which the timeline shows separately. */
+export type TimelinePhase = EnsemblePhase | "discovery";
+
+export type PhaseSpan = Span & { phase: TimelinePhase; leader: Sid | null; epoch: Epoch | null };
 
 /** The time from a fault until a leader can commit again. The first election is not an outage. */
 export type Outage = Span & {
@@ -21,9 +24,17 @@ export type Outage = Span & {
 };
 
 /** The part of the ensemble's state that delimits phases. */
-export type PhaseState = Pick<EnsembleFrame, "phase" | "leader" | "epoch" | "available">;
+export type PhaseState = Pick<EnsembleFrame, "leader" | "epoch" | "available"> & {
+  phase: TimelinePhase;
+};
 
 export type PhaseChange = { at: Point; state: PhaseState };
+
+/** `leader` is the state of the server that the ensemble's phase refers to. */
+export function phaseStateOf(ensemble: EnsembleFrame, leader: ServerFrame | undefined): PhaseState {
+  const isDiscovery = ensemble.phase === "sync" && leader?.up?.phase === "Discovery";
+  return isDiscovery ? { ...ensemble, phase: "discovery" } : ensemble;
+}
 
 export const isSamePhase = (a: PhaseState, b: PhaseState): boolean =>
   a.phase === b.phase &&
@@ -31,7 +42,7 @@ export const isSamePhase = (a: PhaseState, b: PhaseState): boolean =>
   a.epoch === b.epoch &&
   a.available === b.available;
 
-const FAULT_PHASES: readonly EnsemblePhase[] = [
+const FAULT_PHASES: readonly TimelinePhase[] = [
   "no-quorum",
   "leader-lost",
   "leader-silent",
@@ -47,7 +58,7 @@ export function phaseSpans(changes: readonly PhaseChange[], end: Point): PhaseSp
     const isInstant = previous?.from.at_us === at.at_us && FAULT_PHASES.includes(previous.phase);
     const from = (isInstant ? spans.pop()?.from : undefined) ?? at;
     const last = spans.at(-1);
-    // A leader chooses its epoch during synchronization.
+    // A leader chooses its epoch during discovery.
     const isSameEpoch = epoch === null || (last?.epoch ?? epoch) === epoch;
     if (last?.phase === phase && last.leader === leader && isSameEpoch) {
       Object.assign(last, { epoch: last.epoch ?? epoch, to: end, open: true });

@@ -113,12 +113,15 @@ const HELD_MIN = 0.12;
 /** The progress from which a blocked message continues when the partition heals. */
 const AT_PARTITION = 0.5;
 
+/** What a caption describes. */
+export type Narrates = "step" | "phase" | "situation";
+
 /** The options for drawing a picture. */
 export type Drawn = {
   heartbeats: boolean;
   reducedMotion: boolean;
-  /** What the caption describes. The default is the step. */
-  narrates?: "step" | "phase" | "situation";
+  /** The default is the step. */
+  narrates?: Narrates;
   /** True while idle time plays in real time instead of story time. */
   isRealTime?: boolean;
 };
@@ -162,9 +165,10 @@ function narrationAt(
   if (narrates === "phase" && action && summary && key?.position !== position)
     return { moment: record.lastMoment(position, heartbeats), situation, summary, hasNews: true };
   const moment = record.lastMoment(key?.position ?? position, heartbeats);
+  if (situation && narrates === "situation")
+    return { moment, situation, summary: situation.outcome };
   if (!key || !situation)
     return { moment, situation, hasNews: moment !== null && at_us - moment.at_us < SETTLED_US };
-  if (narrates === "situation") return { moment, situation, summary: situation.outcome };
   if (key.kind !== null) return { moment, situation, summary: key.sentences, hasNews: true };
   // The details would flicker during each new attempt to elect or join a leader.
   const lasts = [SETTLED_US / 2, -SETTLED_US / 2].some((offset) => {

@@ -8,7 +8,7 @@ import { AnimationLoop } from "./animation-loop";
 import { HeartbeatLoader } from "./heartbeat-loader.svelte";
 import { SETTLED_US } from "./key-moments";
 import { phaseRate, stepBeforeSilence } from "./phase-pace";
-import { type Drawn, type Picture, pictureAt } from "./picture";
+import { type Drawn, type Narrates, type Picture, pictureAt } from "./picture";
 import {
   advance,
   AHEAD_US,
@@ -67,6 +67,8 @@ export class Playback {
   readonly #frames = new AnimationLoop((dt) => this.#tick(dt));
   readonly #loader: HeartbeatLoader;
   #cursor = $state.raw(START);
+  /** In the cleanup of an effect, state has its previous value, which may be of another run. */
+  #latestCursor = START;
   // Not derived from the cursor, because Svelte would then visit all their readers on every frame.
   #branch = $state(START.branch);
   #position = $state(START.position);
@@ -85,7 +87,9 @@ export class Playback {
   /** True from the user's Play until the next event. Only then does idle time play. */
   #playsIdleTime = false;
   /** What the last command has asked the caption to describe. */
-  #narrates = $state<Required<Drawn>["narrates"]>("step");
+  #narrates = $state<Narrates>("step");
+  /** Overrides `#narrates` at the current step, even if playback does not go by phases. */
+  #pinnedNarration = $state<Narrates | null>(null);
   /** The remaining reading time of the current caption, in ms at speed 1. */
   #reading = 0;
   #readingTime: (picture: Picture) => number = () => 0;
@@ -193,9 +197,12 @@ export class Playback {
 
   /** Heartbeats add stops, so the cursor's fraction changes to keep its simulated time. */
   #showHeartbeats(on: boolean): void {
-    const at_us = this.story?.time(this.#cursor);
+    const cursor = this.#latestCursor;
+    const record = this.#session.run.branches.record(cursor.branch);
+    const at_us = record?.story(this.#heartbeats).time(cursor);
     this.#heartbeats = on;
-    if (at_us !== undefined) this.moveWithin(this.#cursor, at_us);
+    // While another run is loading, the cursor still belongs to the previous one.
+    if (at_us !== undefined && !this.placeholder) this.moveWithin(cursor, at_us);
   }
 
   /** Set while a view follows chains of messages, which may lead through hidden heartbeats. */
@@ -215,6 +222,7 @@ export class Playback {
 
   /** Switches the caption between phases and steps. Returns true if it describes phases now. */
   narratePhases(on: boolean): boolean {
+    this.#pinnedNarration = null;
     this.#narrates = on ? "phase" : "step";
     return on && this.#hasPhases;
   }
@@ -222,6 +230,10 @@ export class Playback {
   /** Lets the caption state the situation, until the next step. */
   narrateSituation(): void {
     this.#narrates = "situation";
+  }
+
+  pinNarration(narrates: Narrates): void {
+    this.#pinnedNarration = narrates;
   }
 
   play(): void {
@@ -281,7 +293,10 @@ export class Playback {
     if (this.#commands > 0) this.#endIdling();
     const isNewStep = cursor.position !== this.#position && this.#idlingSince === null;
     if (this.#narrates === "situation" && isNewStep) this.#narrates = "phase";
+    const staysAtStep = cursor.branch === this.#branch && cursor.position === this.#position;
+    if (!staysAtStep || this.#commands > 0) this.#pinnedNarration = null;
     this.#cursor = cursor;
+    this.#latestCursor = cursor;
     this.#branch = cursor.branch;
     this.#position = cursor.position;
     this.#prefetch();
@@ -347,7 +362,7 @@ export class Playback {
 
   #draw(cursor: Cursor): Picture | null {
     const options: Drawn = {
-      narrates: this.#hasPhases ? this.#narrates : "step",
+      narrates: this.#pinnedNarration ?? (this.#hasPhases ? this.#narrates : "step"),
       heartbeats: this.#heartbeats,
       reducedMotion: this.#reducedMotion,
       isRealTime: this.#idlingSince !== null,
@@ -406,7 +421,9 @@ export class Playback {
     const after = advance(before, dt_ms, next === null ? story.end.story : story.at(next), done);
     const hasArrived = next !== null && after.story >= story.at(next);
     if (hasArrived || after.story !== before.story) {
-      this.move({ branch, ...story.place(after.story) });
+      const place = story.place(after.story);
+      if (this.#stopAtLastMoment(place.position)) return false;
+      this.move({ branch, ...place });
     }
     if (this.pauseOnViolation(position)) return false;
     if (key !== undefined && this.#position >= key) this.linger(true);
@@ -420,6 +437,18 @@ export class Playback {
     }
     this.#prefetch();
     return this.#playing;
+  }
+
+  /** Rests at the outline's last moment, if moving to a position would reach it. */
+  #stopAtLastMoment(until: number): boolean {
+    const { branch, position } = this.#cursor;
+    const last = branch === 0 ? this.#session.run.outline?.moments.at(-1) : undefined;
+    if (last === undefined || last <= position || last > until) return false;
+    this.move({ branch, position: last, fraction: 0 });
+    if (this.pauseOnViolation(position)) return true;
+    this.pause();
+    if (!this.#reducedMotion) this.#rest = "target";
+    return true;
   }
 
   /** The rate of playback at speed 1, in story ms per ms. */
@@ -504,7 +533,9 @@ export class Playback {
     const next = this.now + dt_ms * target.rate;
     const hasArrived = this.#reducedMotion || next >= story.at(target.position);
     const place = hasArrived ? { position: target.position, fraction: 0 } : story.place(next);
-    const violation = this.violationBetween(position, place.position);
+    // An outlined run may explain what follows a violation.
+    const isToMoment = branch === 0 && this.#session.run.outline?.moments.includes(target.position);
+    const violation = isToMoment ? null : this.violationBetween(position, place.position);
     if (violation !== null) this.move({ branch, position: violation, fraction: 0 });
     else if (place.position >= position) this.move({ branch, ...place });
     target.cursor = this.#cursor;

@@ -1,6 +1,7 @@
 // The commands that move the cursor. They leave the run's steps unchanged.
 import { untrack } from "svelte";
 
+import type { Narrates } from "./picture";
 import type { Playback, PlaybackOptions, Wait } from "./playback.svelte";
 import { clampSpeed } from "./playback-speed";
 import type { LabState, RunBackend } from "./run-backend";
@@ -97,6 +98,11 @@ export class Player {
     this.#playback.narratePhases(this.#playback.record?.keyMoment(position)?.position === position);
   }
 
+  /** Sets what the caption describes until the cursor moves on. A Paxos run only has steps. */
+  narrate(narrates: Narrates): void {
+    this.#playback.pinNarration(narrates);
+  }
+
   /** Simulates up to a position without moving the cursor. False if it is out of reach. */
   reach(position: number): Promise<boolean> {
     return navigation.reach(this.#playback, position);
@@ -106,15 +112,17 @@ export class Player {
     this.seekPosition(0);
   }
 
-  /** Moves to the end of what the user has seen. */
+  /** Moves to the end of what the timeline's track shows. */
   toEnd(): void {
     if (this.#backend.followIfAtEnd(Infinity)) return;
-    this.#playback.move({ branch: this.#playback.branch, ...this.#timeline.end });
+    this.#playback.move({ branch: this.#playback.branch, ...this.#timeline.trackEnd });
   }
 
   seekStory(ms: number): void {
     if (this.#backend.followIfAtEnd(ms)) return;
-    const place = this.#playback.story?.place(Math.min(Math.max(0, ms), this.#timeline.duration));
+    const place = this.#playback.story?.place(
+      Math.min(Math.max(0, ms), this.#timeline.trackDuration),
+    );
     if (place) this.#playback.move({ branch: this.#playback.branch, ...place });
   }
 

@@ -22,7 +22,7 @@ import { type EndingChange, endingChangeOf } from "./endings";
 import { type Heard, learnsCommits } from "./host-knowledge";
 import { serverHost, sidOf } from "./hosts";
 import type { KeyMoment } from "./key-moments";
-import { isSamePhase, type PhaseState } from "./phases-and-outages";
+import { isSamePhase, type PhaseState, phaseStateOf } from "./phases-and-outages";
 import { type Deadline, serverDeadline } from "./timer-deadlines";
 import { Track, TrackMap } from "./track";
 
@@ -108,11 +108,18 @@ export function addState(tracks: Tracks, frame: Frame): void {
   if (situation && (position === 0 || tracks.situations.at(0))) {
     tracks.situations.push(position, situation);
   }
-  if (ensemble) {
-    tracks.ensemble.push(position, ensemble);
-    const phase = tracks.phases.at(position);
-    if (!phase || !isSamePhase(phase, ensemble)) tracks.phases.push(position, ensemble);
-  }
+  if (ensemble) tracks.ensemble.push(position, ensemble);
+  // The end of discovery may change only the leader's state.
+  if (ensemble || frame.servers.length > 0) addPhase(tracks, position);
+}
+
+function addPhase(tracks: Tracks, position: number): void {
+  const ensemble = tracks.ensemble.at(position);
+  if (!ensemble) return;
+  const leader = ensemble.leader === null ? undefined : tracks.servers.get(ensemble.leader);
+  const state = phaseStateOf(ensemble, leader?.at(position));
+  const last = tracks.phases.at(position);
+  if (!last || !isSamePhase(last, state)) tracks.phases.push(position, state);
 }
 
 function addServer(tracks: Tracks, server: ServerFrame, frame: Frame): void {

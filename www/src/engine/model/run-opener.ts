@@ -2,9 +2,11 @@
 import { untrack } from "svelte";
 
 import type { Frame } from "../types";
+import type { Outline } from "./outline";
 import type { Playback } from "./playback.svelte";
 import type { LabState } from "./run-backend";
 import type { RunCommands, ViewState } from "./run-commands.svelte";
+import { reach } from "./seek-and-step";
 import type { SelectionState } from "./selection-state.svelte";
 import { parseLinkQuery } from "./share-link-query";
 import type { SimulatorSession } from "./simulator-session.svelte";
@@ -88,6 +90,22 @@ export class RunOpener {
     }
   }
 
+  /**
+   * Makes the timeline show the whole scripted run, until another run opens. It resolves once the
+   * setup is loaded. The rest of a long run loads in the background.
+   */
+  async setOutline({ setupEnd, moments }: Outline): Promise<void> {
+    const { run } = this.#session;
+    const scriptEnd = run.preparedSteps || this.#beforeUserActions();
+    run.outline = { setupEnd, moments, scriptEnd };
+    this.#session.invalidate();
+
+    // Switching to the first branch loads all of it.
+    if (this.#playback.branch !== 0) return;
+    await reach(this.#playback, setupEnd);
+    if (!this.#playback.frameAt(scriptEnd)) void this.#session.request(() => run.load(0));
+  }
+
   /** Returns to a state of the open run. */
   restoreView(view: ViewState): Promise<boolean> {
     return this.#commands.restore(view);
@@ -110,6 +128,14 @@ export class RunOpener {
   /** Sets the script that the user wrote for the open run. */
   setSource(script: string): void {
     this.#commands.setSource(script);
+  }
+
+  /** A link does not say where its script ends, but the undo stack has the user's own actions. */
+  #beforeUserActions(): number {
+    const { done, undone } = this.#commands.history.state;
+    const appended = [...done, ...undone].filter(({ after }) => after.branch === 0);
+    const positions = appended.map(({ before }) => before.position);
+    return Math.min(this.#session.run.branches.length(0), ...positions);
   }
 
   async #openLink(link: string, view?: ViewState): Promise<boolean> {

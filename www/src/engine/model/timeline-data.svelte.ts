@@ -1,23 +1,21 @@
 // The timeline's data. It covers only what the user has seen, although the simulator runs ahead.
+// The exception is the track of a run with an outline, which covers the whole script.
 import type { Frame, TimelineMark } from "../types";
 import type { Lane } from "./branches";
-import {
-  type Outage,
-  outageSpans,
-  type PhaseChange,
-  type PhaseSpan,
-  phaseSpans,
-  type Point,
-} from "./phases-and-outages";
+import { outlineUntil, type RunOutline } from "./outline";
+import type { PhaseSpan } from "./phases-and-outages";
 import type { Playback } from "./playback.svelte";
-import type { ActionAt } from "./branch-record";
 import type { SimulatorSession } from "./simulator-session.svelte";
 import type { Fold, Place } from "./story";
+import { TimelineRange } from "./timeline-range.svelte";
 
 /** A marker on the timeline, and the step that produced it. */
 export type MarkAt = { story: number; position: number; mark: TimelineMark; frame: Frame | null };
 
 export class TimelineData {
+  readonly seen: TimelineRange;
+
+  readonly #outlined: TimelineRange;
   readonly #session: SimulatorSession;
   readonly #playback: Playback;
 
@@ -30,10 +28,10 @@ export class TimelineData {
     void this.#playback.position;
     return this.#session.run.branches.seen(this.#playback.branch).position;
   });
-  // Most steps add nothing to the lists below, which take long to build in a long run.
-  readonly #lastMark = $derived.by(() => this.#lastChange("marks"));
-  readonly #lastAction = $derived.by(() => this.#lastChange("actions"));
-  readonly #lastPhase = $derived.by(() => this.#lastChange("phases"));
+  // Most steps add no marker, and the list takes long to build in a long run.
+  readonly #lastMark = $derived.by(
+    () => this.#playback.record?.lastChange("marks", this.#position) ?? -1,
+  );
   readonly #story = $derived.by(() => this.#playback.story?.of(this.end) ?? 0);
 
   readonly duration: number = $derived.by(() => Math.max(this.#story, this.#playback.now));
@@ -56,37 +54,37 @@ export class TimelineData {
     }));
   });
 
-  readonly actions: readonly ActionAt[] = $derived.by(
-    () => this.#playback.record?.actions(this.#lastAction) ?? [],
-  );
-
-  readonly #changes: PhaseChange[] = $derived.by(() => {
-    const changes = this.#playback.record?.phases(this.#lastPhase) ?? [];
-    return changes.map(({ position, state }) => ({ at: this.#point(position), state }));
+  /** The part of the run's outline that the current branch shares and has loaded. */
+  readonly outline: RunOutline | null = $derived.by(() => {
+    const { outline, branches } = this.#session.run;
+    const { branch, record } = this.#playback;
+    if (!outline || !record) return null;
+    return outlineUntil(outline, Math.min(branches.shared(0, branch), record.length - 1));
   });
-  readonly phases: PhaseSpan[] = $derived(phaseSpans(this.#changes, this.#point(this.#position)));
-  readonly #outagesAtLastPhase = $derived(outageSpans(this.#changes, this.#point(this.#lastPhase)));
-  readonly outages: Outage[] = $derived.by(() => {
-    // Only an open outage grows with every step.
-    if (!this.#outagesAtLastPhase.at(-1)?.open) return this.#outagesAtLastPhase;
-    return outageSpans(this.#changes, this.#point(this.#position));
-  });
+  readonly #scriptEnd = $derived(this.outline?.scriptEnd ?? 0);
+  readonly #scriptStory = $derived.by(() => this.#playback.story?.at(this.#scriptEnd) ?? 0);
 
   constructor(session: SimulatorSession, playback: Playback) {
     this.#session = session;
     this.#playback = playback;
+    this.seen = new TimelineRange(playback, () => this.#position);
+    this.#outlined = new TimelineRange(playback, () => Math.max(this.#position, this.#scriptEnd));
   }
 
-  #lastChange(list: "marks" | "actions" | "phases"): number {
-    return this.#playback.record?.lastChange(list, this.#position) ?? -1;
+  get phases(): readonly PhaseSpan[] {
+    return this.seen.phases;
   }
 
-  #point(position: number): Point {
-    const { record, story } = this.#playback;
-    return {
-      position,
-      at_us: record?.frame(position)?.at_us ?? 0,
-      story: story?.at(position) ?? 0,
-    };
+  get track(): TimelineRange {
+    return this.outline ? this.#outlined : this.seen;
+  }
+
+  get trackEnd(): Place {
+    if (this.end.position >= this.#scriptEnd) return this.end;
+    return { position: this.#scriptEnd, fraction: 0 };
+  }
+
+  get trackDuration(): number {
+    return Math.max(this.duration, this.#scriptStory);
   }
 }

@@ -1,4 +1,5 @@
-<!-- The slider over the played part of a branch. Dragging seeks, and measures the dragged range. -->
+<!-- The slider over the played part of a branch, or over a whole scenario. Dragging seeks, and
+     measures the dragged range. -->
 <script lang="ts">
   import { stepBack, stepForward } from "../actions/playback-commands";
   import { formatSeconds } from "../../i18n/format";
@@ -14,7 +15,8 @@
     outageDescription,
     phaseLabels,
   } from "./phase-and-outage-labels";
-  import { trackLength } from "./label-layout";
+  import MomentMarks from "./MomentMarks.svelte";
+  import { trackLength, trackScale } from "./track-scale";
   import TrackLabels from "./TrackLabels.svelte";
 
   /** `slim` draws only the phases' colors. */
@@ -41,6 +43,7 @@
   const KEY_MOMENTS_MAX = 200;
 
   type Point = { story: number; at_us: number };
+  type Step = { story: number; position: number };
 
   let track: HTMLElement;
   let width = $state(0);
@@ -48,41 +51,60 @@
   let drag = $state.raw<{ from: Point; length: number; byHandle: boolean } | null>(null);
   let range = $state.raw<{ from: Point; to: Point; branch: number } | null>(null);
 
-  const length = buffered(() => drag?.length ?? trackLength(lab.duration));
-  const scale = $derived(width / length.current);
+  const outline = $derived(lab.trackOutline);
+  const storyOf = (position: number): number => lab.recording?.story.at(position) ?? 0;
+  const setup = $derived(storyOf(outline?.setupEnd ?? 0));
+  const isFirstBranch = buffered(() => lab.cursor.branch === 0);
+  const scripted = $derived(outline && isFirstBranch.current ? storyOf(outline.scriptEnd) : 0);
+  const length = buffered(() => drag?.length ?? trackLength(lab.duration, setup, scripted));
   const rem = $derived(width > 0 ? remInPixels() : 16);
-  const seen = $derived(lab.lanes.find(({ current }) => current)?.seen ?? 0);
+  const scale = $derived(trackScale(setup, length.current, width, rem));
+  const end = $derived(lab.track.end);
   /** The labels only need the servers' names, which are the same throughout a run. */
   const names = $derived({ servers: lab.frameAt(0)?.servers ?? [] });
   const position = $derived(lab.position);
 
   const search = $derived(causeSearchOf(lab));
-  const { causes } = $derived(search);
+  const momentCount = $derived(lab.outline?.moments.length ?? 0);
+  /** A story explains its ending itself. */
+  const causes = $derived(momentCount > 1 && isFirstBranch.current ? [] : search.causes);
   const annotations = $derived(annotationsOf(lab, names, violationsFrom, causes));
-  const lastKeyMoment = $derived(lab.recording?.record.keyMoment(seen));
+  /** A scenario marks only its own moments. */
+  const lastKeyMoment = $derived(outline ? undefined : lab.recording?.record.keyMoment(end));
   const keyMoments = $derived.by(() => {
     const { record, story } = lab.recording ?? {};
     if (!record || !story || !lastKeyMoment) return [];
     const moments = record.keyMoments(lastKeyMoment.position, KEY_MOMENTS_MAX);
     return moments.map((moment) => ({ ...moment, story: story.at(moment.position) }));
   });
+  const moments = $derived(
+    (outline?.moments ?? []).map((position) => ({ position, story: storyOf(position) })),
+  );
+  const currentMoment = $derived(moments.findLastIndex((moment) => moment.position <= position));
   const played = buffered(() => {
-    if (!lab.playing || lab.storyNow < lab.duration || scale === 0) return lab.duration;
-    return (Math.floor((lab.duration * scale) / GROWTH_PX) * GROWTH_PX) / scale;
+    const duration = lab.trackDuration;
+    if (!lab.playing || lab.storyNow < duration || width === 0) return duration;
+    return scale.storyAt(Math.floor(scale.xOf(duration) / GROWTH_PX) * GROWTH_PX);
   });
+  const hasUnseenSteps = buffered(() => lab.duration < scripted);
   const valueText = $derived.by(() => {
-    const time = formatSeconds(lab.frameAt(position)?.at_us ?? 0);
-    const span = lab.phases.findLast(({ from }) => from.position <= position);
-    return span ? `${time}, ${phaseLabels(span)[0]}` : time;
+    const parts = [formatSeconds(lab.frameAt(position)?.at_us ?? 0)];
+    const span = lab.track.phases.findLast(({ from }) => from.position <= position);
+    if (outline && position < outline.setupEnd) parts.push(t("timeline.setup"));
+    if (span) parts.push(phaseLabels(span)[0] ?? "");
+    if (momentCount > 1 && currentMoment >= 0) {
+      parts.push(t("timeline.moment", { number: currentMoment + 1, total: momentCount }));
+    }
+    return parts.join(", ");
   });
 
   /** The measurement lasts until the cursor moves on. */
   const measured = $derived.by(() => {
     if (!range || range.branch !== lab.cursor.branch) return null;
-    if (Math.abs(range.to.story - lab.storyNow) * scale > 1) return null;
+    if (Math.abs(scale.xOf(range.to.story) - scale.xOf(lab.storyNow)) > 1) return null;
     const { from, to } = range;
-    const left = Math.min(from.story, to.story) * scale;
-    const span = Math.abs(to.story - from.story) * scale;
+    const left = scale.xOf(Math.min(from.story, to.story));
+    const span = scale.xOf(Math.max(from.story, to.story)) - left;
     return span < RANGE_MIN_PX
       ? null
       : { left, span, text: formatDuration(Math.abs(to.at_us - from.at_us)) };
@@ -97,26 +119,37 @@
       { x: 0, y: 0 },
       { x: width, y: 0 },
     ]);
-    $effect(() => motion.seek(story() / length.current));
+    $effect(() => motion.seek(scale.xOf(story()) / Math.max(1, width)));
     return motion.cancel;
   };
 
   function seek(x: number): Point {
-    const distance = ({ story }: { story: number }): number => Math.abs(story * scale - x);
-    const [nearest] = [...keyMoments, ...annotations, ...lab.phases.map(({ from }) => from)]
-      .filter((point) => distance(point) <= SNAP_PX)
-      .sort((a, b) => distance(a) - distance(b));
+    const distance = ({ story }: Step): number => Math.abs(scale.xOf(story) - x);
+    const nearestOf = (steps: readonly Step[]): Step | undefined =>
+      steps
+        .filter((step) => distance(step) <= SNAP_PX)
+        .sort((a, b) => distance(a) - distance(b))[0];
+    const boundaries = lab.track.phases.map(({ from }) => from);
+    const nearest = nearestOf(moments) ?? nearestOf([...keyMoments, ...annotations, ...boundaries]);
     if (nearest) lab.player.seekKeyMoment(nearest.position);
-    else lab.player.seekStory(x / scale);
+    else lab.player.seekStory(scale.storyAt(x));
     return cursorPoint();
   }
 
   function onpointerdown(event: PointerEvent): void {
     if (event.button !== 0 || !lab.picture) return;
-    track.setPointerCapture(event.pointerId);
     lab.player.pause();
+    // A moment's mark may have been moved aside, so its own place says nothing.
+    const moment =
+      event.target instanceof HTMLElement ? event.target.dataset["seeksTo"] : undefined;
+    if (moment !== undefined) {
+      lab.player.seekKeyMoment(Number(moment));
+      return;
+    }
+
+    track.setPointerCapture(event.pointerId);
     const x = offsetOf(event);
-    const byHandle = Math.abs(x - lab.storyNow * scale) <= HANDLE_REACH_PX;
+    const byHandle = Math.abs(x - scale.xOf(lab.storyNow)) <= HANDLE_REACH_PX;
     range = null;
     drag = { length: length.current, byHandle, from: byHandle ? cursorPoint() : seek(x) };
   }
@@ -144,11 +177,12 @@
   bind:clientWidth={width}
   class="track"
   class:slim
+  class:scenario={outline && !slim}
   role="slider"
   tabindex="0"
   aria-label={t("timeline.track")}
   aria-valuemin={0}
-  aria-valuemax={Math.max(seen, position)}
+  aria-valuemax={Math.max(end, position)}
   aria-valuenow={position}
   aria-valuetext={valueText}
   {onpointerdown}
@@ -163,7 +197,7 @@
     {annotations}
     isGrave={search.current?.question.ending.breaks_guarantee ?? false}
     played={played.current}
-    paintedX={(Math.floor((played.current * scale) / PAINT_PX) + 1) * PAINT_PX + GROWTH_PX}
+    paintedX={(Math.floor(scale.xOf(played.current) / PAINT_PX) + 1) * PAINT_PX + GROWTH_PX}
     {scale}
     {width}
     {rem}
@@ -171,11 +205,24 @@
     measuring={measured !== null}
   />
   {#each keyMoments as { position, story } (position)}
-    <i style:left="{story * scale}px"></i>
+    <i style:left="{scale.xOf(story)}px"></i>
   {/each}
   <div class="window">
-    <div style:width="{PAINT_PX + 2 * GROWTH_PX}px" {@attach follow(() => lab.duration)}></div>
+    {#if hasUnseenSteps.current}
+      <span class="unseen" {@attach follow(() => lab.duration)}></span>
+    {/if}
+    <div style:width="{PAINT_PX + 2 * GROWTH_PX}px" {@attach follow(() => lab.trackDuration)}></div>
   </div>
+  {#if outline && !measured}
+    <MomentMarks
+      moments={moments.map(({ position, story }) => ({ position, x: scale.xOf(story) }))}
+      current={currentMoment}
+      total={momentCount}
+      {width}
+      {rem}
+      {slim}
+    />
+  {/if}
 
   {#if measured}
     <div class="range" style:left="{measured.left}px" style:width="{measured.span}px">
@@ -185,7 +232,7 @@
   <div class="handle" {@attach follow(() => lab.storyNow)}></div>
 </div>
 <!-- Screen readers ignore the content of a slider. -->
-{#each lab.outages as outage, index (index)}
+{#each lab.track.outages as outage, index (index)}
   <span class="visually-hidden" role="img" aria-label={outageDescription(outage)}></span>
 {/each}
 
@@ -212,7 +259,32 @@
     --band-top: 1.125rem;
     --band-height: 0.5rem;
     --band-radius: 0.25rem;
+    --moments-height: 1.375rem;
     height: 2.75rem;
+  }
+
+  /* The moments have a row between the phases and the labels. */
+  .scenario {
+    --band-top: 1.4375rem;
+    --band-height: 1.5rem;
+    --moments-height: 1.5rem;
+    height: 5.375rem;
+  }
+
+  @media (width >= 45em) and (height < 32.5em) {
+    .scenario {
+      --band-height: 1rem;
+      --moments-height: 1.125rem;
+      height: 4.5rem;
+    }
+  }
+
+  .unseen {
+    position: absolute;
+    inset: 0;
+    background: var(--surface);
+    opacity: 0.36;
+    will-change: transform;
   }
 
   .future,
@@ -255,7 +327,7 @@
     top: calc(var(--band-top) - 0.1875rem);
     left: -0.4375rem;
     width: 0.875rem;
-    height: 2rem;
+    height: calc(var(--band-height) + 0.375rem);
     border-radius: 0.375rem;
     background: linear-gradient(var(--ink-btn-text) 0 0) center / 0.125rem 0.875rem no-repeat
       var(--ink-btn);

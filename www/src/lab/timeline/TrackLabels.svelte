@@ -22,13 +22,14 @@
     widthsToScale,
     zigzag,
   } from "./label-layout";
+  import ScenarioLabels from "./ScenarioLabels.svelte";
+  import type { TrackScale } from "./track-scale";
 
   type Props = {
     lab: LabView;
     annotations: readonly Annotation[];
-    /** Pixels per millisecond of playback. */
-    scale: number;
-    /** The story time at the end of what has been played. */
+    scale: TrackScale;
+    /** The story time at the end of what the track shows. */
     played: number;
     /** Where the phases are clipped. */
     paintedX: number;
@@ -48,10 +49,13 @@
   /** Shorter folds have a zigzag, but no label. */
   const LABELED_FOLD_US = 1_000_000;
 
+  const setupEnd = $derived(lab.trackOutline?.setupEnd ?? -1);
+  const outlastsSetup = ({ to, open }: Span): boolean => open || to.position > setupEnd;
+
   function bandOf<T extends Span>(span: T, labels: string[]): Band<T> {
     return {
-      left: span.from.story * scale,
-      right: span.to.story * scale,
+      left: Math.max(scale.setupWidth, scale.xOf(span.from.story)),
+      right: scale.xOf(span.to.story),
       labels: slim ? [] : labels,
       data: span,
     };
@@ -68,12 +72,14 @@
 
   const phases = $derived(
     placeBands(
-      lab.phases.map((span) => bandOf(span, phaseLabels(span))),
+      lab.track.phases.filter(outlastsSetup).map((span) => bandOf(span, phaseLabels(span))),
       measure,
       0.5 * rem,
     ),
   );
-  const outages = $derived(placeBands(lab.outages.map(outageBand), measure, 0.5 * rem));
+  const outages = $derived(
+    placeBands(lab.track.outages.filter(outlastsSetup).map(outageBand), measure, 0.5 * rem),
+  );
   const outageWidths = $derived(
     widthsToScale(
       outages.map(({ left, right, data }) => ({
@@ -85,12 +91,13 @@
   const folds = $derived.by(() => {
     const story = lab.recording?.story;
     if (!story) return [];
+    const afterSetup = story.folds(played).filter(({ until }) => until > setupEnd);
     return mergeFolds(
-      story.folds(played).map(({ story: middle, until, length_us }) => {
+      afterSetup.map(({ story: middle, until, length_us }) => {
         const end = story.at(until);
         return {
-          left: (2 * middle - end) * scale,
-          right: Math.min(end, played) * scale,
+          left: Math.max(scale.setupWidth, scale.xOf(2 * middle - end)),
+          right: scale.xOf(Math.min(end, played)),
           length_us,
         };
       }),
@@ -105,6 +112,7 @@
         label: "",
         priority: -1,
         violation: false,
+        required: false,
         cause: undefined,
       })),
   );
@@ -124,16 +132,20 @@
     const fitsLong = long.every((x, index) => x !== null || short[index] === null);
     return { form: fitsLong ? 0 : 1, positions: fitsLong ? long : short };
   });
+  const points = $derived(annotations.map((tick) => ({ ...tick, x: scale.xOf(tick.story) })));
+  const showsLabels = $derived(!slim && !measuring);
+  const isScenario = $derived(lab.trackOutline !== null);
   const ticks = $derived(
-    slim || measuring
-      ? []
-      : placeTicks(
-          [...annotations.map((tick) => ({ ...tick, x: tick.story * scale })), ...foldTicks],
-          width,
-          measure,
-          0.75 * rem,
-        ),
+    showsLabels && !isScenario
+      ? placeTicks([...points, ...foldTicks], width, measure, 0.75 * rem)
+      : [],
   );
+
+  /** In a scenario, a number in a circle would be taken for a moment. */
+  function withCauseInWords<T extends Annotation>(tick: T): T {
+    if (tick.cause === undefined) return tick;
+    return { ...tick, label: t("timeline.cause", { number: tick.cause, action: tick.label }) };
+  }
 
   /** An open span is drawn up to the end of the track, and then clipped. */
   const phaseWidth = ({ left, right, data }: Band<Span>): number =>
@@ -142,6 +154,12 @@
 
 <div class="labels" class:slim aria-hidden="true">
   <div class="phases" style:clip-path="inset(0 {width - paintedX}px 0 0)">
+    {#if scale.setupWidth > 0}
+      {@const name = t("timeline.setup")}
+      <div class="phase setup" data-phase="setup" title={name} style:width="{scale.setupWidth}px">
+        {#if !slim && measure(name) <= scale.setupWidth}<div>{name}</div>{/if}
+      </div>
+    {/if}
     {#each phases as band, index (index)}
       {@const color = phaseColor(band.data)}
       <div
@@ -198,6 +216,17 @@
       </div>
     {/if}
   {/each}
+  {#if showsLabels && isScenario}
+    <ScenarioLabels
+      points={[
+        ...points.filter(({ label }) => label !== "").map(withCauseInWords),
+        ...foldTicks.map((tick) => ({ ...tick, time: "", label: tick.time })),
+      ]}
+      {width}
+      {measure}
+      padding={0.75 * rem}
+    />
+  {/if}
   {#each ticks as tick, index (index)}
     <div
       class="tick-label muted"
@@ -267,6 +296,16 @@
     height: 100%;
   }
 
+  /* A lighter shade of synchronization. */
+  [data-phase="discovery"] {
+    background-image: linear-gradient(rgb(255 255 255 / 35%) 0 0);
+  }
+
+  .setup {
+    background: var(--groove);
+    color: var(--text);
+  }
+
   .stalled {
     background: repeating-linear-gradient(
       135deg,
@@ -300,7 +339,7 @@
 
   .outage,
   .outside {
-    top: 0;
+    top: calc(var(--band-top) - 1.5625rem);
     height: 1.375rem;
     padding-bottom: 0.375rem;
   }

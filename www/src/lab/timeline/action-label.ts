@@ -20,6 +20,10 @@ const NO_EPOCH = 0xffff_ffff;
 
 export const isAutomatic = (step: string): boolean => AUTOMATIC.test(step);
 
+/** True for a call by a client or a proposer. All other actions count as faults. */
+export const isRequest = (line: string): boolean =>
+  /^\S+: (?!pause|resume|crash|close|disconnect)/.test(line);
+
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** The steps of a recording refer to a client by its host id, and not by its session's name. */

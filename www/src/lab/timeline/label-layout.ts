@@ -24,21 +24,9 @@ export type PlacedTick<T extends Tick> = T & {
   flipped: boolean;
 };
 
-/** The track is at least this long, in milliseconds of playback. */
-const LENGTH_MIN_MS = 8000;
-const GROWTH = 1.15;
 const BAND_MIN_PX = 3;
 const TICK_GAP_PX = 4;
 const TOOTH_PX = 6;
-
-/**
- * Returns the length of the track for what has been played. It grows in jumps, so that labels
- * rarely move, and it says nothing about what will happen.
- */
-export function trackLength(played: number): number {
-  const jumps = Math.ceil(Math.log(Math.max(1, played / LENGTH_MIN_MS)) / Math.log(GROWTH));
-  return LENGTH_MIN_MS * GROWTH ** jumps;
-}
 
 /** Gives each band its longest label that fits. Bands that are too narrow to see are skipped. */
 export function placeBands<T>(

@@ -4,13 +4,21 @@ import { isKey, t } from "../../i18n/t.svelte";
 import type { ActionAt, LabView, Outage, PhaseSpan } from "../../engine/model/api";
 import { sidOf } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture";
+import type { Story } from "../../engine/model/story";
 import type { Suspect } from "../../engine/types";
 import { epochLook } from "../../stage/pieces/epoch-colors";
-import { actionLabel, capitalize } from "./action-label";
+import { actionLabel, capitalize, isRequest } from "./action-label";
 import type { Tick } from "./label-layout";
+import { scenarioActions } from "./scenario-actions";
 
 /** A tick whose position is still in playback time. */
-export type Annotation = Omit<Tick, "x"> & { story: number; position: number; violation: boolean };
+export type Annotation = Omit<Tick, "x"> & {
+  story: number;
+  position: number;
+  violation: boolean;
+  /** True if a scenario always shows the label. */
+  required: boolean;
+};
 
 const PRIORITY = { cause: 5, violation: 4, fault: 3, request: 2, outage: 1, start: 0 };
 /** Bounds the number of labels to format for a long script. */
@@ -38,6 +46,7 @@ export function phaseColor({ phase, epoch }: PhaseSpan): string | null {
   switch (phase) {
     case "election":
       return "var(--phase-election)";
+    case "discovery":
     case "sync":
     case "prepare":
       return "var(--phase-sync)";
@@ -67,9 +76,9 @@ export function outageLabels({ from, to, open, stall }: Outage): string[] {
 export const outageDescription = (outage: Outage): string =>
   t("timeline.outage.description", { label: outageLabels(outage)[0] ?? "" });
 
-/** Returns the ticks of the part of the branch that has been played. */
+/** Returns the ticks of the track. A violation appears only once the user has seen it. */
 export function annotationsOf(
-  lab: Pick<LabView, "recording" | "actions" | "marks" | "outages" | "phases" | "replay">,
+  lab: Pick<LabView, "recording" | "track" | "trackOutline" | "marks" | "replay">,
   names: Pick<Picture, "servers">,
   violationsFrom = 0,
   causes: readonly Suspect[] = [],
@@ -83,29 +92,25 @@ export function annotationsOf(
     label,
     priority: PRIORITY[kind],
     violation: kind === "violation",
+    required: PRIORITY[kind] >= PRIORITY.fault,
     cause: kind === "cause" ? causes.findIndex(isAt(position)) + 1 : undefined,
   });
-  // The actions at time 0 only set the run up. Of many actions at one place, the last is kept.
-  const slot = Math.max(1, story.at(lab.actions.at(-1)?.position ?? 0) / ACTION_SLOTS);
-  const actions = new Map<string, ActionAt>();
-  // Real servers start one by one.
-  const ready = lab.replay && lab.phases.find(({ phase }) => phase === "broadcast")?.from.position;
-  for (const action of lab.actions) {
+  const { trackOutline, track } = lab;
+  // Each cause keeps a tick of its own, even in the setup or on a helper action.
+  const causing = track.actions.flatMap((action) => {
     const cause = causes.find(isAt(action.position));
-    if (cause) {
-      actions.set(`cause ${action.position}`, onAllServers(action, cause));
-      continue;
-    }
-    if (action.position < (ready ?? 0) && action.line.startsWith("start ")) continue;
-    if (record.frame(action.position)?.at_us === 0 || action.line.startsWith("wait ")) continue;
-    actions.set(`${kindOf(action)} ${Math.floor(story.at(action.position) / slot)}`, action);
-  }
+    return cause ? onAllServers(action, cause) : [];
+  });
+  const others = trackOutline
+    ? scenarioActions(track.actions, trackOutline, (position) => record.timeAt(position))
+    : sampleActions(lab, story);
+  const actions = [...causing, ...others.filter(({ position }) => !causes.some(isAt(position)))];
   return [
     at(0, "start"),
-    ...lab.outages
+    ...track.outages
       .flatMap(({ from, to, open }) => (open ? [from] : [from, to]))
       .map(({ position }) => at(position, "outage")),
-    ...[...actions.values()].map((action) =>
+    ...actions.map((action) =>
       at(
         action.position,
         causes.some(isAt(action.position)) ? "cause" : kindOf(action),
@@ -121,10 +126,26 @@ export function annotationsOf(
   ];
 }
 
+/** Of many actions at one place, the last is kept. Those at time 0 only set the run up. */
+function sampleActions(
+  { track, replay }: Pick<LabView, "track" | "replay">,
+  story: Story,
+): ActionAt[] {
+  const slot = Math.max(1, story.at(track.actions.at(-1)?.position ?? 0) / ACTION_SLOTS);
+  const actions = new Map<string, ActionAt>();
+  // Real servers start one by one.
+  const ready = replay && track.phases.find(({ phase }) => phase === "broadcast")?.from.position;
+  for (const action of track.actions) {
+    if (action.position < (ready ?? 0) && action.line.startsWith("start ")) continue;
+    if (story.timeAt(action.position) === 0 || action.line.startsWith("wait ")) continue;
+    actions.set(`${kindOf(action)} ${Math.floor(story.at(action.position) / slot)}`, action);
+  }
+  return [...actions.values()];
+}
+
 const isAt = (position: number) => (cause: Suspect) => cause.position === position;
 
-const kindOf = ({ line }: ActionAt): "request" | "fault" =>
-  /^\S+: (?!pause|resume|crash|close|disconnect)/.test(line) ? "request" : "fault";
+const kindOf = ({ line }: ActionAt): "request" | "fault" => (isRequest(line) ? "request" : "fault");
 
 /** `crash 2,3` takes one step per server. Returns its last step, as an action on all of them. */
 function onAllServers(last: ActionAt, { phrase }: Suspect): ActionAt {
