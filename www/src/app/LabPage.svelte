@@ -44,6 +44,8 @@
 
   let workbench = $state<Workbench>();
 
+  const story = $derived(launcher.guide?.isStory ? launcher.guide.player : undefined);
+
   const items = $derived(
     scenarioMenu(workspace, {
       onfreeplay: () => startFreePlay(FREE_PLAY),
@@ -78,6 +80,11 @@
     void lab.opener.openPreviousRun();
   }
 
+  function takeOver(): void {
+    launcher.closeGuide();
+    workbench?.focusView();
+  }
+
   function startExample(name: ExampleName): Promise<void> {
     leaveRun();
     workspace.show("servers");
@@ -105,6 +112,21 @@
   });
 
   $effect(() => {
+    const address = story?.shown && launcher.momentAddress;
+    if (address) launcher.replaceAddress(address);
+  });
+
+  $effect.pre(() => {
+    if (!visible || workspace.dialog) untrack(() => story?.suspend());
+  });
+
+  /** The bare address is that of free play. A scenario that the user has changed stays open. */
+  function onhashchange(): void {
+    if (window.location.hash === "#/lab" && launcher.guide && !lab.canUndo)
+      startFreePlay(FREE_PLAY);
+  }
+
+  $effect(() => {
     const { linkView } = lab;
     if (linkView) untrack(() => workspace.showLinkView(linkView));
   });
@@ -114,7 +136,7 @@
   });
 </script>
 
-<svelte:window onpagehide={() => workspace.save()} />
+<svelte:window {onhashchange} onpagehide={() => workspace.save()} />
 
 <Workbench
   bind:this={workbench}
@@ -128,7 +150,7 @@
   guided={launcher.guided}
   suggests={launcher.isFreePlay}
   onresize={launcher.isResizable ? startFreePlay : undefined}
-  keyMoments={launcher.guide?.moments.map(({ position }) => position) ?? []}
+  {story}
 >
   {#snippet beforePresent()}
     <!-- The editor would compute the answer to an open exercise. -->
@@ -145,18 +167,14 @@
   {/snippet}
   {#snippet side()}
     {#if launcher.guided}
-      <div class="guide" class:hidden={workspace.sheetOpen || workspace.presenting}>
-        {#if launcher.guide}
-          {#key launcher.guide}
-            <launcher.guide.Card
-              {lab}
-              open={launcher.guide}
-              onclose={() => launcher.closeGuide()}
-              onshow={workspace.show}
-              onarrange={(arrangement) => workspace.arrange(arrangement)}
-            />
-          {/key}
-        {/if}
+      <div class="guide" class:hidden={workspace.sheetOpen || (workspace.presenting && !story)}>
+        <Lazy load={() => import("../manual/ScenarioColumn.svelte")}>
+          {#snippet children({ default: ScenarioColumn })}
+            {#each launcher.guide ? [launcher.guide] : [] as open (open)}
+              <ScenarioColumn {lab} {open} {workspace} onclose={takeOver} />
+            {/each}
+          {/snippet}
+        </Lazy>
       </div>
     {/if}
   {/snippet}
@@ -201,6 +219,7 @@
         {settings}
         {workspace}
         name={launcher.name}
+        storyAddress={launcher.momentAddress}
         viewElement={workbench?.viewElement()}
         onstart={start}
         onopened={leaveRun}
@@ -215,7 +234,7 @@
     flex: none;
     flex-direction: column;
     width: clamp(18.5rem, 28vw, 21rem);
-    padding: 1.125rem 1rem;
+    padding: 0.875rem 1rem;
     border-right: 1px solid var(--hair);
     background: var(--surface);
     overflow-y: auto;
@@ -228,7 +247,7 @@
   @media (width < 45em) {
     .guide {
       width: auto;
-      max-height: 40dvh;
+      max-height: max(40dvh, 15rem);
       padding: 0.5rem 0.875rem 0.625rem;
       border-top: 1px solid var(--hair);
       border-right: 0;

@@ -1,6 +1,6 @@
 // Opens runs: from the URL, from the tab's saved session, or from a menu.
 import { isolate } from "../i18n/format";
-import { t } from "../i18n/t.svelte";
+import { currentLanguage, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
 import {
   FREE_PLAY,
@@ -67,7 +67,7 @@ export class Launcher {
   /** The name of the current run, or an empty string. */
   get name(): string {
     const { exercise, runs, title } = this.#lab;
-    if (this.guide) return this.guide.title();
+    if (this.guide) return this.guide.text[currentLanguage()].title;
     if (this.#example?.run === runs) return t(`example.${this.#example.name}`);
     return exercise?.title || (title ?? "");
   }
@@ -109,14 +109,17 @@ export class Launcher {
     }
     if (visit !== this.#visits) return;
     const { guide } = this;
+    const { outline } = this.#lab;
     // A scenario that the user has not changed stays a prepared run.
     if (
       guide &&
       stored &&
       view?.history.done.length &&
       (await this.#lab.opener.openLink(stored, view))
-    )
+    ) {
       this.#guide = { ...guide, run: this.#lab.runs };
+      if (outline) await this.#lab.opener.setOutline(outline);
+    }
     this.#loadingGuide = false;
     if (!this.#lab.picture) await this.startFreePlay(FREE_PLAY);
   }
@@ -157,6 +160,22 @@ export class Launcher {
       return run;
     });
     if (lab.runs === run && (!prepare || play.length > 0)) this.#autoplay();
+  }
+
+  /** The address of the story's current moment, unless the user has changed the run. */
+  get momentAddress(): string | null {
+    if (!this.guide?.isStory || this.#loadingGuide || this.guide.player.hasDiverged) return null;
+    const { scenario, player } = this.guide;
+    const mark = player.index > 0 ? `/${player.moments[player.index]?.text.key}` : "";
+    return `#/scenario/${scenario.id}${mark}`;
+  }
+
+  /** Puts another address of the open run into the URL, so that a reload returns there. */
+  replaceAddress(address: string): void {
+    // The user may already be on the way to another page.
+    if (window.location.hash !== this.#address) return;
+    this.#address = address;
+    window.history.replaceState(OPENED, "", address);
   }
 
   /** Closes the scenario and keeps its run. */

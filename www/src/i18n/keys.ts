@@ -33,6 +33,7 @@ import type recording from "./messages/en/recording.json";
 import type reference from "./messages/en/reference.json";
 import type rules from "./messages/en/rules.json";
 import type stage from "./messages/en/stage.json";
+import type story from "./messages/en/story.json";
 import type timeline from "./messages/en/timeline.json";
 import type ui from "./messages/en/ui.json";
 
@@ -72,5 +73,6 @@ export type Key =
   | keyof typeof reference
   | keyof typeof rules
   | keyof typeof stage
+  | keyof typeof story
   | keyof typeof timeline
   | keyof typeof ui;

@@ -4,8 +4,8 @@
   import BugLabel from "../lab/bugs/BugLabel.svelte";
   import type { LessonId } from "../course/lesson/catalogue";
   import Lazy from "../ui/Lazy.svelte";
+  import { loadScenarioTexts } from "./load-scenario-texts";
   import { neighborsOf, relatedToLesson, type Scenario } from "./scenarios";
-  import { loadArticles } from "./texts";
 
   /** With `scenario`, the list is collapsed, to leave room for the scenario's own text. */
   let { lesson, scenario }: { lesson: LessonId; scenario?: Scenario } = $props();
@@ -14,7 +14,7 @@
 </script>
 
 {#if related.length > 0}
-  <Lazy load={() => loadArticles("scenarios")}>
+  <Lazy load={loadScenarioTexts}>
     {#snippet children(articles)}
       <details open={!scenario}>
         <summary>{t("scenario.more")}</summary>

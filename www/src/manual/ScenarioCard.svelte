@@ -1,89 +1,40 @@
-<!-- The text beside a scenario, with the index entry that led to it, if any. -->
-<script module lang="ts">
-  export type ScenarioState = {
-    scenario: Scenario;
-    text: Article;
-    entry: Entry | undefined;
-    /** The steps that a classic example leads through, in order. Empty for other scenarios. */
-    moments: KeyMoment[];
-    /** True if the entry is a packet that is shown only when heartbeats are. */
-    quiet: boolean;
-    /** True if replication steps are shown only when heartbeats are. */
-    skipsReplication: boolean;
-    /** The position at which the scenario opened. */
-    start: number;
-  };
-</script>
-
+<!-- A scenario that is not told as a story: its description, and its point once the run is there. -->
 <script lang="ts">
-  import { untrack } from "svelte";
-
   import BugLabel from "../lab/bugs/BugLabel.svelte";
   import { currentLanguage, t } from "../i18n/t.svelte";
-  import { openTarget } from "../lab/inspector/targets";
-  import type { Arrangement } from "../course/lesson/layout";
   import type { LabWith } from "../engine/model/api";
   import Icon from "../ui/Icon.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
-  import type { Show } from "../ui/views";
-  import { describeEntry, type Entry } from "./index-entries";
-  import KeyMoments, { type KeyMoment } from "./KeyMoments.svelte";
+  import { describeEntry } from "./index-entries";
   import LessonLink from "./LessonLink.svelte";
+  import type { OpenScenario } from "./open-scenario";
   import Prose from "./Prose.svelte";
   import "./reference.css";
-  import { type Scenario, viewOf } from "./scenarios";
-  import type { Article } from "./texts";
 
-  type Props = {
-    lab: LabWith<"player" | "edits" | "select">;
-    open: ScenarioState;
-    onclose: () => void;
-    onarrange?: (arrangement: Arrangement) => void;
-    onshow?: Show;
-  };
-  let { lab, open, onclose, onarrange, onshow }: Props = $props();
+  type Props = { lab: LabWith<"player">; open: OpenScenario; onclose: () => void };
+  let { lab, open, onclose }: Props = $props();
 
-  const { scenario, entry } = $derived(open);
+  const { scenario, entry, player } = $derived(open);
   const { title, paragraphs } = $derived(open.text[currentLanguage()]);
+  const point = $derived(player.moments[player.index]?.text);
 
-  $effect(() => {
-    const { scenario, entry } = open;
-    untrack(() => {
-      if (!entry) return onarrange?.({ view: viewOf(scenario), tab: null });
-      const isZnode = lab.selection?.kind === "znode";
-      const tab = isZnode ? "details" : openTarget(lab, entry.tab);
-      onarrange?.({ view: isZnode ? "data" : "servers", tab });
-      onshow?.(tab);
-    });
+  const main = $derived.by(() => {
+    if (player.hasDiverged)
+      return { icon: "undo", label: t("story.resume"), go: () => player.resume() } as const;
+    if (!point) return { icon: "end", label: t("story.result"), go: () => player.goTo(0) } as const;
+    return {
+      icon: "restart",
+      label: t("story.restart"),
+      go: () => player.seek(open.start),
+    } as const;
   });
-
-  $effect(() => {
-    const { quiet, skipsReplication } = open;
-    if (!quiet && !skipsReplication) return undefined;
-    return untrack(() => {
-      const previous = lab.showHeartbeats;
-      lab.player.configure({ heartbeats: quiet });
-      return () => {
-        lab.player.configure({ heartbeats: previous });
-      };
-    });
-  });
-
-  const isAtResult = $derived(lab.cursor.branch === 0 && lab.cursor.position >= lab.preparedSteps);
-
-  /** Goes to a step of the script, even if the user has since started another branch. */
-  async function seek(position: number): Promise<void> {
-    lab.player.pause();
-    if (lab.cursor.branch !== 0) await lab.edits.switchBranch(0);
-    if (await lab.player.reach(position)) lab.player.seekPosition(position);
-  }
 </script>
 
 <section class="scenario" aria-label={title}>
   <button
     class="button quiet icon close"
-    aria-label={t("scenario.close")}
-    title={t("scenario.close")}
+    aria-label={t("story.takeOver.help")}
+    title={t("story.takeOver.help")}
     onclick={onclose}
   >
     <Icon name="close" size={16} />
@@ -97,19 +48,19 @@
   {/if}
   <h2>{title}</h2>
   {#if scenario.bug}<BugLabel bug={scenario.bug} linked />{/if}
-  {#if open.moments.length > 0}
-    <KeyMoments {lab} moments={open.moments} {seek} />
-  {:else}
-    <Prose {paragraphs} />
-  {/if}
-  <div class="controls flex-row">
-    {#if open.moments.length === 0}
-      <button class="button" onclick={() => seek(isAtResult ? open.start : lab.preparedSteps)}>
-        <Icon name={isAtResult ? "restart" : "end"} size={16} />{t(
-          isAtResult ? "scenario.restart" : "scenario.result",
-        )}
-      </button>
+  <div class:superseded={point}><Prose {paragraphs} /></div>
+  <div aria-live="polite">
+    {#if point}
+      <div class="point" class:shown={player.shown} data-moment={point.key}>
+        <h3>{point[currentLanguage()].title}</h3>
+        <Prose paragraphs={point[currentLanguage()].paragraphs} />
+      </div>
     {/if}
+  </div>
+  <div class="controls flex-row">
+    <button class="button" onclick={main.go}>
+      <Icon name={main.icon} size={16} />{main.label}
+    </button>
     {#if open.skipsReplication}
       <label class="checkbox">
         <input
@@ -118,7 +69,7 @@
           onchange={({ currentTarget }) =>
             lab.player.configure({ heartbeats: currentTarget.checked })}
         />
-        {t("scenario.traffic")}
+        {t("story.traffic")}
       </label>
     {/if}
     <p class="ref-links">
@@ -156,12 +107,32 @@
   .controls {
     gap: 0.375rem 0.875rem;
   }
+  .superseded {
+    color: var(--muted);
+    font-size: var(--t-14);
+  }
+  .point {
+    margin-inline: -0.5rem;
+    padding: 0.5rem;
+    border-radius: var(--r-l);
+    line-height: 1.4;
+    overflow-wrap: anywhere;
+  }
+  .shown {
+    background: var(--spot);
+  }
+  h3 {
+    font-size: inherit;
+  }
   .entry {
     padding-bottom: 0.75rem;
     border-bottom: 1px solid var(--hair);
   }
 
   @media (width < 45em) {
+    .superseded {
+      display: none;
+    }
     section {
       gap: 0.375rem;
       font-size: var(--t-14);

@@ -10,7 +10,7 @@ export type Guide = OpenScenario;
  * Rejects if the code or the text cannot be downloaded.
  */
 export async function openAddress(
-  lab: LabWith<"player" | "opener" | "select" | "refuse">,
+  lab: LabWith<"player" | "edits" | "opener" | "select" | "refuse">,
   address: string,
 ): Promise<Guide | boolean> {
   if (address.startsWith("#/scenario/")) {

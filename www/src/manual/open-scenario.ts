@@ -1,112 +1,124 @@
 // Opens a scenario (`#/scenario/stale-read`), optionally at a mark (`…/sync`) or an index entry (`…/packet.reply`).
 import type { WorkerClient } from "../engine/worker-client";
-import { currentLanguage, loadMessages, t } from "../i18n/t.svelte";
+import { loadMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
 import type { Selection } from "../engine/model/picture";
 import { spareCore } from "../engine/model/spare-simulator";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
+import { loadTopicTexts } from "./load-scenario-texts";
 import { isReplicationStep } from "./replication";
-import ScenarioCard, { type ScenarioState } from "./ScenarioCard.svelte";
-import { commandOf, findScenario, hasTooManyClients, isAboutClients } from "./scenarios";
+import type { ScenarioText } from "./scenario-text";
+import {
+  commandOf,
+  findScenario,
+  hasTooManyClients,
+  isAboutClients,
+  type Scenario,
+} from "./scenarios";
 import { marksOf, scriptOf, scriptPrefix } from "./scripts";
-import { loadArticles } from "./texts";
+import { MomentPlayer } from "./story/moment-player.svelte";
 
-export type OpenScenario = ScenarioState & {
-  Card: typeof ScenarioCard;
-  title: () => string;
+export type OpenScenario = {
+  scenario: Scenario;
+  text: ScenarioText;
+  /** The index entry that led to the scenario. */
+  entry: Entry | undefined;
+  /** False if the player has only one moment, the scenario's point. */
+  isStory: boolean;
+  player: MomentPlayer;
+  /** True if the entry is a packet that is shown only when heartbeats are. */
+  quiet: boolean;
+  /** True if replication steps are shown only when heartbeats are. */
+  skipsReplication: boolean;
+  /** The position after the setup. */
+  start: number;
   /** The value of `lab.runs` while the lab shows this scenario. */
   run: number;
 };
 
+type Lab = LabWith<"player" | "edits" | "opener" | "select" | "refuse">;
+
 /** On failure it returns null, and `lab.problem` has the reason. */
 export const openScenario = (
-  lab: LabWith<"player" | "opener" | "select" | "refuse">,
+  lab: Lab,
   address: string,
   spare: () => WorkerClient = spareCore,
 ): Promise<OpenScenario | null> => lab.opener.whileOpening(() => openAtStart(lab, address, spare));
 
 async function openAtStart(
-  lab: LabWith<"player" | "opener" | "select" | "refuse">,
+  lab: Lab,
   address: string,
   spare: () => WorkerClient,
 ): Promise<OpenScenario | null> {
   const [requested = "", ...rest] = address.replace(/^#\/scenario\//, "").split("/");
   const id = currentId(requested);
   const name = rest.join("/");
-  const [texts, momentTexts] = await Promise.all([
-    loadArticles("scenarios"),
-    loadArticles("moments"),
+  const scenario = findScenario(id);
+  const [texts, script = ""] = await Promise.all([
+    scenario && loadTopicTexts(scenario.topic),
+    scenario && scriptOf(scenario),
     loadMessages(),
   ]);
   const refuse = (reason: string): null => {
     lab.refuse(reason);
     return null;
   };
-  const scenario = findScenario(id);
-  const text = texts.find(({ key }) => key === id);
+  const text = texts?.find(({ key }) => key === id);
   if (!scenario || !text) return refuse(t("scenario.unknown", { id }));
   if (hasTooManyClients(scenario))
     return refuse(t("scenario.tooManyClients", { command: commandOf(scenario) }));
 
-  const script = await scriptOf(scenario);
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
   const unknownMark = (): null =>
     refuse(t("scenario.unknownMark", { id, name, all: marksOf(script) }));
-  const mark = (entry ? entry.mark : name) || scenario.mark;
+  const mark = entry ? entry.mark || scenario.mark : name;
   if (mark && !marksOf(script).includes(mark)) return unknownMark();
 
-  const explained = entry ? [] : momentTexts.filter(({ key }) => key.startsWith(`${id}/`));
-  const marks = [mark, ...explained.map(({ key }) => key.slice(id.length + 1))];
-  const counting = countSteps(
-    marks.map((one) => scriptPrefix(script, one)),
-    spare,
-  );
+  const isStory = text.moments.length > 1 && !entry;
+  const told = isStory ? text.moments : text.moments.slice(-1);
+  const setupMark = isStory ? told[0]?.key : scenario.mark;
+  const startUp = setupMark ? 0 : countSteps(scriptPrefix(script, undefined), spare);
   const skipsReplication = isAboutClients(scenario) && !entry;
   if (!(await lab.opener.openPlayed(script, 0, skipsReplication ? isReplicationStep : undefined)))
     return null;
   const run = lab.runs;
-  const [from = 0, ...positions] = await counting;
-  const start = await findStart(lab, from, entry);
+  // The simulator does not list the predefined mark `start`.
+  const positionOf = (one: string): number => lab.scriptMarks.get(one) ?? 0;
+  const setupEnd = setupMark ? positionOf(setupMark) : await startUp;
+  const found = await findStart(lab, mark ? positionOf(mark) : setupEnd, entry);
   if (lab.runs !== run) return null;
-  if (!start) return unknownMark();
-  const { at, selection } = start;
+  if (!found) return unknownMark();
+
+  const { at, selection } = found;
+  const start = Math.min(at, setupEnd);
+  const moments = told.map((text) => ({ text, position: positionOf(text.key) }));
+  await lab.opener.setOutline({
+    setupEnd: start,
+    moments: moments.map(({ position }) => position),
+  });
+  if (lab.runs !== run) return null;
   lab.player.seekPosition(at);
   lab.select(selection);
+
   const quiet =
     selection?.kind === "flight" &&
     lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
-  return {
-    Card: ScenarioCard,
-    scenario,
-    text,
-    title: () => text[currentLanguage()].title,
-    entry,
-    moments: explained.map((text, index) => ({ text, position: positions[index] ?? 0 })),
-    quiet,
-    skipsReplication,
-    start: at,
-    run,
-  };
+  const player = new MomentPlayer(lab, { moments, look: text.look, end: lab.preparedSteps });
+  return { scenario, text, entry, isStory, player, quiet, skipsReplication, start, run };
 }
 
-/** Counts each script's steps in a second simulator, so that the lab's history is unaffected. A failure counts as 0. */
-async function countSteps(
-  scripts: readonly string[],
-  spare: () => WorkerClient,
-): Promise<number[]> {
-  let core: WorkerClient | undefined;
-  const counts: number[] = [];
-  for (const played of scripts) {
-    const reply = played ? (core ??= spare()).ask({ do: "open", played }) : null;
-    counts.push((await reply?.catch(() => null))?.view.length ?? 0);
-  }
-  core?.close();
-  return counts;
+/** Counts a script's steps in a second simulator, so that the lab's history is unaffected. A failure counts as 0. */
+async function countSteps(played: string, spare: () => WorkerClient): Promise<number> {
+  if (!played) return 0;
+  const core = spare();
+  const reply = await core.ask({ do: "open", played }).catch(() => null);
+  core.close();
+  return reply?.view.length ?? 0;
 }
 
 async function findStart(
-  lab: LabWith<"player" | "opener" | "select" | "refuse">,
+  lab: Lab,
   from: number,
   entry: Entry | undefined,
 ): Promise<{ at: number; selection: Selection } | null> {

@@ -6,6 +6,7 @@ import type { LessonId } from "../course/lesson/catalogue";
  * `BUG` repeats the script's `given bug`, so that a list can label it without loading the script.
  */
 export const TOPICS = {
+  overview: { lesson: "leader-election", entries: ["zab-in-ten-minutes"] },
   "data-model": {
     lesson: "znodes",
     entries: [
@@ -58,6 +59,7 @@ export const TOPICS = {
       "stale-read-after-sync/cut",
       "quorum-sync/healthy",
       "monotonic-reads/behind",
+      "reply-lost",
       "session-moved/move",
       "bug-old-zxid-in-reply M27",
     ],
@@ -70,6 +72,7 @@ export const TOPICS = {
       "master-election",
       "group-membership",
       "fencing-a-paused-master/sleep",
+      "two-lock-holders",
       "simple-lock",
       "fair-lock",
       "lock-waiter-expires",
@@ -167,6 +170,8 @@ export const TOPICS = {
   recovery: {
     lesson: "uncommitted",
     entries: [
+      "leader-crashes",
+      "crash-before-proposal",
       "commit-messages-lost/write",
       "new-leader-commits-its-log",
       "uncommitted-write-discarded/write",
@@ -242,6 +247,7 @@ export const TOPICS = {
       "promoting-an-observer",
       "reconfig-needs-both-quorums/change",
       "growing-by-rolling-restart",
+      "growing-too-fast",
       "shortened-member-list/wrong",
       "foreign-ensemble/ours",
       "bug-observer-in-quorum M29",

@@ -1,6 +1,5 @@
 // The catalogue of scenarios: the scripts in `lessons/scenarios/`, and their relation to lessons.
 import { isLesson, type LessonId } from "../course/lesson/catalogue";
-import type { StageView } from "../ui/views";
 import { type Topic, TOPICS } from "./scenario-topics";
 
 export type Scenario = {
@@ -18,7 +17,12 @@ export type Scenario = {
 export const RELATED: Readonly<Record<string, readonly string[]>> = {
   "why-zookeeper": ["master-election", "service-discovery", "standalone-server"],
   ensemble: ["five-servers-two-crash", "rolling-restart", "standalone-server"],
-  "leader-election": ["startup-election", "fast-leader-election", "polling-election"],
+  "leader-election": [
+    "startup-election",
+    "leader-crashes",
+    "fast-leader-election",
+    "polling-election",
+  ],
   "write-path": ["broadcast-packets", "slow-follower", "slow-leader-disk"],
   "newest-wins": [
     "newest-zxid-wins",
@@ -42,6 +46,7 @@ export const RELATED: Readonly<Record<string, readonly string[]>> = {
   reconfig: [
     "reconfig-needs-both-quorums",
     "growing-by-rolling-restart",
+    "growing-too-fast",
     "bug-reconfig-without-old-quorum",
   ],
   znodes: ["zkcli-basics", "znode-types", "conditional-write", "multi"],
@@ -54,10 +59,10 @@ export const RELATED: Readonly<Record<string, readonly string[]>> = {
     "persistent-watch",
   ],
   "stale-reads": ["stale-read", "stale-read-after-sync", "monotonic-reads"],
-  "lost-answer": ["lock-reply-lost", "session-moved", "uncommitted-write-survives"],
+  "lost-answer": ["reply-lost", "lock-reply-lost", "session-moved", "uncommitted-write-survives"],
   guarantees: ["concurrent-writes", "monotonic-reads", "notification-order"],
   locks: ["simple-lock", "fair-lock", "lock-waiter-expires", "reentrant-lock"],
-  fencing: ["fencing-a-paused-master", "conditional-write"],
+  fencing: ["two-lock-holders", "fencing-a-paused-master", "conditional-write"],
   recipes: ["service-discovery", "master-election", "configuration-management"],
   queues: ["queue", "bounded-queue-race", "bounded-queue", "barrier"],
   paxos: ["paxos-successive-proposals", "paxos-competing-proposals", "paxos-read"],
@@ -118,7 +123,3 @@ export function neighborsOf(scenario: Scenario): Scenario[] {
 /** True if the scenario is about what clients see, rather than about replication. */
 export const isAboutClients = ({ topic }: Scenario): boolean =>
   ["data-model", "sessions", "watches", "recipes"].includes(topic);
-
-/** Returns the view that shows a scenario's subject: the tree for znodes, watches and recipes. */
-export const viewOf = (scenario: Scenario): StageView =>
-  isAboutClients(scenario) && scenario.topic !== "sessions" && !scenario.bug ? "data" : "servers";

@@ -2,9 +2,7 @@
 import type { Language } from "../i18n/language";
 
 export const TEXTS = [
-  "scenarios",
   "pages",
-  "moments",
   "glossary",
   "recipes",
   "misconceptions",

@@ -3,7 +3,8 @@
   import { isLesson } from "../course/lesson/catalogue";
   import { FILE_SIZE_MAX } from "../engine/model/run-file";
   import { t } from "../i18n/t.svelte";
-  import { type Article, loadArticles } from "../manual/texts";
+  import { loadScenarioTexts } from "../manual/load-scenario-texts";
+  import type { Article } from "../manual/texts";
   import LazyComponent from "../ui/LazyComponent.svelte";
   import SiteHeader from "../ui/SiteHeader.svelte";
   import Lazy from "../ui/Lazy.svelte";
@@ -97,4 +98,4 @@
   </Styled>
 {/snippet}
 
-<Lazy load={() => loadArticles("scenarios")} children={page} />
+<Lazy load={loadScenarioTexts} children={page} />

@@ -3,6 +3,7 @@
   import { parseLinkQuery } from "../engine/model/share-link-query";
   import { t } from "../i18n/t.svelte";
   import "../manual/reference.css";
+  import { loadScenarioTexts } from "../manual/load-scenario-texts";
   import { loadArticles } from "../manual/texts";
   import Lazy from "../ui/Lazy.svelte";
   import type { Settings } from "../ui/settings.svelte";
@@ -43,8 +44,7 @@
       <p role="alert">{t("hub.studentCopy")}</p>
     {:else if action === "edit"}
       <Lazy
-        load={() =>
-          Promise.all([import("./editor/PlaylistEditor.svelte"), loadArticles("scenarios")])}
+        load={() => Promise.all([import("./editor/PlaylistEditor.svelte"), loadScenarioTexts()])}
       >
         {#snippet children([{ default: PlaylistEditor }, scenarios])}
           {#key path}<PlaylistEditor
@@ -76,7 +76,7 @@
               />{/snippet}
           </Lazy>
         {:else if page === "notes"}
-          <Lazy load={() => Promise.all([loadArticles("scenarios"), loadArticles("exercises")])}>
+          <Lazy load={() => Promise.all([loadScenarioTexts(), loadArticles("exercises")])}>
             {#snippet children([scenarios, exercises])}<PrintedNotes
                 {name}
                 {scenarios}

@@ -8,7 +8,9 @@ import { type Scene, sentencesFor } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { called, serverHost } from "../../src/engine/model/hosts";
+import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
 import { styleDefects } from "../support/captions";
+import { momentDefects } from "../support/moment-defects";
 import { casesOfPart } from "../support/part";
 import { loadCore, realPort } from "../support/real";
 import { unmappedEvents } from "../support/rules";
@@ -20,6 +22,7 @@ const scripts = import.meta.glob<string>(["./course/*/script*.txt", "./scenarios
   import: "default",
   eager: true,
 });
+const stories = (await loadScenarioTexts()).filter(({ moments }) => moments.length > 1);
 /** The page does not open these scenarios, which have fifty clients. */
 const NOT_SHOWN = [
   "./scenarios/recipes/simple-lock-50-clients.txt",
@@ -87,7 +90,7 @@ test.each(casesOfPart(Object.entries(scripts)))(
   "%s ends as it expects, with well-formed captions and a legible stage",
   async (name, whole) => {
     const script = shortened(name, whole);
-    const { view, frames: initial } = await client.ask({ do: "open", played: script });
+    const { view, marks, frames: initial } = await client.ask({ do: "open", played: script });
     expect(view.length).toBeGreaterThan(0);
     await client.ask({ do: "seek", branch: 0, position: view.length });
     const lines = script.split("\n");
@@ -109,6 +112,12 @@ test.each(casesOfPart(Object.entries(scripts)))(
     expect(keyMomentDefects([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(unmappedEvents([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(await captionDefects(frames)).toEqual([]);
+
+    const story = stories.find(({ key }) => name.endsWith(`/${key}.txt`));
+    if (story)
+      expect(
+        momentDefects(story.moments, new Map(marks), [...initial.slice(0, 1), ...frames]),
+      ).toEqual([]);
   },
   // slow-client takes about ten seconds to simulate, and much longer on a busy machine.
   120_000,

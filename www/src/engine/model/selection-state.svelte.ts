@@ -2,6 +2,9 @@
 import type { Selection } from "./picture";
 import type { Playback } from "./playback.svelte";
 
+/** As a scenario's path, it makes the servers show no value. */
+export const NO_PATH = "none";
+
 export class SelectionState {
   scenarioPath = $state<string | null>(null);
 
@@ -9,6 +12,7 @@ export class SelectionState {
   #current = $state.raw<Selection>(null);
   readonly #shownPath = $derived.by(() => {
     if (this.#current?.kind === "znode") return this.#current.path;
+    if (this.scenarioPath === NO_PATH) return null;
     const { record, position } = this.#playback;
     return this.scenarioPath ?? record?.subject(position) ?? this.#stalePath;
   });

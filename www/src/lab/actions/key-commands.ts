@@ -5,7 +5,14 @@ import { type ActionId, findAction } from "./available-actions";
 import { type Command, commandFor, type PageCommand } from "./keyboard-shortcuts";
 import { showNotice } from "./notice.svelte";
 import type { PendingAction, TargetedAction } from "./choose-target";
-import { changeSpeed, goToEnd, goToKeyMoment, stepBack, stepForward } from "./playback-commands";
+import {
+  changeSpeed,
+  goToEnd,
+  type Pager,
+  stepBack,
+  stepForward,
+  turnPage,
+} from "./playback-commands";
 import { isComposing } from "../../ui/input-method";
 
 /** The parts of the page that actions need. */
@@ -14,8 +21,7 @@ export type Page = {
   /** Moves the keyboard focus to a server. */
   focusServer?(sid: number): void;
   command?(name: PageCommand): void;
-  /** The positions of the open scenario's key moments. */
-  keyMoments?(): readonly number[];
+  story?(): Pager | undefined;
 };
 
 /** The part of `ActionController` that keys use. */
@@ -120,9 +126,9 @@ function execute(
     case "end":
       return void goToEnd(lab);
     case "pageForward":
-      return void goToKeyMoment(lab, page.keyMoments?.() ?? [], 1);
+      return void turnPage(lab, page.story?.(), 1);
     case "pageBack":
-      return void goToKeyMoment(lab, page.keyMoments?.() ?? [], -1);
+      return void turnPage(lab, page.story?.(), -1);
     case "slower":
       return changeSpeed(lab, -1);
     case "faster":

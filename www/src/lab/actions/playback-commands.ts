@@ -26,19 +26,19 @@ export function stepBack(lab: LabWith<"player">, by: StepBy = {}): void {
   if (!lab.player.stepBack(by)) showNotice("actions.notice.atStart");
 }
 
-/** Goes to a scenario's next or previous key moment, or without one to a timeline marker. */
-export async function goToKeyMoment(
+/** Moves through the moments of a story. */
+export type Pager = { next(): Promise<void>; back(): Promise<void> };
+
+/** Goes to a story's next or previous moment, or without a story to a key moment. */
+export async function turnPage(
   lab: LabWith<"player">,
-  moments: readonly number[],
+  story: Pager | undefined,
   by: 1 | -1,
 ): Promise<void> {
-  const own = lab.cursor.branch === 0 ? moments : [];
-  const to = by > 0 ? own.find((at) => at > lab.position) : own.findLast((at) => at < lab.position);
-  if (to === undefined)
+  if (!story)
     return by > 0 ? stepForward(lab, { chapter: true }) : stepBack(lab, { chapter: true });
   clearNotice();
-  lab.player.pause();
-  if (await lab.player.reach(to)) lab.player.seekPosition(to);
+  return by > 0 ? story.next() : story.back();
 }
 
 export async function runUntilQuiet(lab: LabWith<"player">): Promise<void> {
@@ -51,9 +51,9 @@ export async function advanceBy(lab: LabWith<"player">, ms: number): Promise<voi
   if (!(await lab.player.advanceBy(ms))) showNotice("actions.notice.cannotAdvance");
 }
 
-/** Goes to the end of what has been played. From there, it runs until the ensemble is quiet. */
+/** Goes to the end of the track. From there, it runs until the ensemble is quiet. */
 export async function goToEnd(lab: LabWith<"player">): Promise<void> {
-  if (lab.storyNow >= lab.duration) return runUntilQuiet(lab);
+  if (lab.storyNow >= lab.trackDuration) return runUntilQuiet(lab);
   clearNotice();
   lab.player.toEnd();
 }

@@ -4,6 +4,7 @@
 
   import { consolePanel } from "../actions/open-console.svelte";
   import type { ActionController } from "../actions/action-controller.svelte";
+  import type { Pager } from "../actions/playback-commands";
   import ConsoleDock from "../console/ConsoleDock.svelte";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
@@ -36,8 +37,8 @@
     heading: string;
     /** True while a scenario is open. */
     guided?: boolean;
-    /** The positions of the scenario's key moments. */
-    keyMoments?: readonly number[];
+    /** Moves through the moments of the open story. */
+    story?: Pager | undefined;
     /** Buttons in the header. */
     beforePresent?: Snippet | undefined;
     afterPresent?: Snippet | undefined;
@@ -60,7 +61,7 @@
     items,
     heading,
     guided = false,
-    keyMoments = [],
+    story,
     overlay,
     views,
     beforePresent,
@@ -95,7 +96,7 @@
     actions = new ActionController(lab, {
       select: (selection) => lab.select(selection),
       focusServer: (sid) => board?.focusServer(sid),
-      keyMoments: () => keyMoments,
+      story: () => story,
       command: (command) =>
         runPageCommand(command, {
           lab,
@@ -179,7 +180,7 @@
 
 <svelte:window onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)} />
 
-<div class="lab" class:presenting={workspace.presenting}>
+<div class="lab" class:told={story && !workspace.sheetOpen} class:presenting={workspace.presenting}>
   {#if !workspace.presenting}
     <div class="header">
       <LabHeader
@@ -320,6 +321,11 @@
   @media (width < 45em) {
     .lab {
       height: max(100dvh, 38rem);
+    }
+
+    /* A story has its own buttons and needs the screen, so the timeline lies below it. */
+    .told {
+      height: calc(max(100dvh, 39rem) + 5.5625rem);
     }
 
     main {

@@ -1,6 +1,6 @@
 // The scenario scripts about elections, Zab and Paxos.
 export default import.meta.glob<string>(
-  "./lessons/scenarios/{broadcast,elections,epochs,paxos}/*.txt",
+  "./lessons/scenarios/{broadcast,elections,epochs,overview,paxos}/*.txt",
   {
     base: "../../../..",
     query: "?raw",

@@ -4,7 +4,7 @@
   import { groupBy } from "../../engine/model/group-by";
   import { readStored, readText, writeStored, writeText } from "../../engine/model/browser-storage";
   import { t } from "../../i18n/t.svelte";
-  import { loadArticles } from "../../manual/texts";
+  import { loadScenarioTexts } from "../../manual/load-scenario-texts";
   import Lazy from "../../ui/Lazy.svelte";
   import Styled from "../../ui/Styled.svelte";
   import FileButton from "../playlist/FileButton.svelte";
@@ -73,7 +73,7 @@
     field?.focus();
   }
 
-  const loadMarks = () => Promise.all([import("./HandInMarks.svelte"), loadArticles("scenarios")]);
+  const loadMarks = () => Promise.all([import("./HandInMarks.svelte"), loadScenarioTexts()]);
 </script>
 
 <Styled href={playlistStyles}>

@@ -14,9 +14,9 @@
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import { type OpenScenario, openScenario } from "../../manual/open-scenario";
   import Prose from "../../manual/Prose.svelte";
-  import { viewOf } from "../../manual/scenarios";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
+  import type { StageView } from "../../ui/views";
   import { keyMoments } from "./moments";
   import { isRunLink, type Item } from "./playlist-format";
   import RunView from "./RunView.svelte";
@@ -53,21 +53,25 @@
   const hasDiverged = $derived(
     script !== null && (script.edits !== lab.editCount || script.branch !== lab.cursor.branch),
   );
-  const passage = $derived(
-    (scenario?.moments.findLast(({ position }) => position <= lab.position) ?? scenario)?.text[
-      currentLanguage()
-    ],
-  );
+  const player = $derived(isOpening ? undefined : scenario?.player);
+  const passage = $derived((player?.moments[player.index] ?? scenario)?.text[currentLanguage()]);
+  const question = $derived(scenario?.text.question?.[currentLanguage()]);
+  let view = $state<StageView>("servers");
+
+  $effect(() => player?.follow());
+  $effect.pre(() => {
+    if (player?.look) view = player.look.view;
+  });
 
   function setMoments(moments: number[]): void {
     // A written key moment describes its own step.
-    lab.player.configure({ byPhase: !scenario?.moments.length });
+    lab.player.configure({ byPhase: !scenario?.isStory });
     script = { moments, edits: lab.editCount, branch: lab.cursor.branch };
   }
 
-  async function planPrepared(from: number): Promise<void> {
-    await lab.player.reach(lab.preparedSteps);
-    setMoments(keyMoments(lab.recording?.record, from, lab.preparedSteps));
+  async function planPrepared(from: number, to = lab.preparedSteps): Promise<void> {
+    await lab.player.reach(to);
+    setMoments(keyMoments(lab.recording?.record, from, to));
   }
 
   async function openRun(source: string): Promise<void> {
@@ -93,10 +97,10 @@
     script = null;
     if (item.is === "run") await openRun(item.source);
     else if ((scenario = await openScenario(lab, `#/scenario/${item.id}`))) {
-      const written = scenario.moments.map((moment) => moment.position);
+      const written = scenario.player.moments.map((moment) => moment.position);
       if (scenario.skipsReplication) lab.player.configure({ heartbeats: false });
-      await planPrepared(scenario.start);
-      if (written.length > 0) setMoments(written);
+      await planPrepared(scenario.start, written.at(-1));
+      if (scenario.isStory) setMoments(written);
     }
     if (guess !== undefined) await reveal(guess);
     const moments = untrack(() => script)?.moments ?? [];
@@ -135,7 +139,7 @@
     const guess = openExercise?.guess;
     const answers = guess === undefined ? [] : [guess];
     const outline = script.moments.map((position) => {
-      const written = scenario?.moments.find((one) => one.position === position)?.text[
+      const written = player?.moments.find((one) => one.position === position)?.text[
         currentLanguage()
       ];
       return {
@@ -210,14 +214,25 @@
       <button class="button" onclick={back}>{t("playlist.original")}</button>
     </p>
   {:else if passage}
-    <h2>{passage.title}</h2>
+    <h2>
+      {passage.title}
+      {#if question}<small class="muted">{question}</small>{/if}
+    </h2>
     <Prose paragraphs={passage.paragraphs} />
   {:else if lab.exercise?.guess === null && lab.exercise.answer !== null}
     <h2>{t("playlist.answer", { answer: labelOf(lab.exercise, lab.exercise.answer) })}</h2>
   {/if}
 </div>
 {#if script && !isOpening}
-  <RunView {lab} view={scenario ? viewOf(scenario.scenario) : "servers"} />
+  <RunView {lab} {view} spotlight={player?.spotlight} />
 {:else if !lab.problem}
   <p class="playlist-slide muted" role="status">{t("playlist.loading")}</p>
 {/if}
+
+<style>
+  small {
+    margin-inline-start: 0.5em;
+    font-size: 0.75em;
+    font-weight: 500;
+  }
+</style>

@@ -1,6 +1,7 @@
 <!-- The stage of a run with its caption and timeline. Selecting a server offers the faults. -->
 <script lang="ts">
   import ConsoleButton from "../../lab/actions/ConsoleButton.svelte";
+  import type { Spotlight } from "../../lab/band/spotlight";
   import ConsoleDock from "../../lab/console/ConsoleDock.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import View from "../embed/View.svelte";
@@ -15,9 +16,10 @@
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     view?: StageView;
+    spotlight?: Spotlight | null | undefined;
     seekable?: boolean;
   };
-  let { lab, view = "servers", seekable = true }: Props = $props();
+  let { lab, view = "servers", spotlight, seekable = true }: Props = $props();
 
   const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) === true);
   const tabs = $derived(
@@ -50,7 +52,7 @@
     {#if !lab.futureHidden}<ConsoleButton compact />{/if}
   </div>
   <div class="playlist-stage">
-    <View {lab} view={shown} {actionSlot} />
+    <View {lab} view={shown} {spotlight} {actionSlot} />
   </div>
   <ConsoleDock {lab} />
   <div class="playlist-caption"><Caption {lab} hints={false} /></div>

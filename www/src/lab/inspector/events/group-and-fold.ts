@@ -1,10 +1,10 @@
 // Groups the narrated steps of a branch by phase, and folds repeated ones.
-import type { EnsemblePhase, Epoch, Sid } from "../../../engine/types";
+import type { Epoch, Sid } from "../../../engine/types";
 import type { PhaseSpan } from "../../../engine/model/phases-and-outages";
 
 /** A phase as far as it has run at the cursor. */
 export type EventGroup = {
-  phase: EnsemblePhase;
+  phase: PhaseSpan["phase"];
   leader: Sid | null;
   epoch: Epoch | null;
   /** The first and the last position, both inclusive. */

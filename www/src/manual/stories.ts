@@ -1,0 +1,42 @@
+// The scenarios that are told as stories, and which of them the user has seen.
+import { readStored, writeStored } from "../engine/model/browser-storage";
+
+/** The story that covers the whole protocol. */
+export const TOUR = "zab-in-ten-minutes";
+
+/** The rows of the gallery. */
+export const STORY_ROWS = {
+  crashes: ["leader-crashes", "quorum-lost", "full-restart", "rolling-restart-too-fast"],
+  writes: [
+    "crash-before-proposal",
+    "uncommitted-write-discarded",
+    "uncommitted-write-survives",
+    "commit-messages-lost",
+  ],
+  partitions: ["split-brain", "one-way-partition", "gc-pause", "three-data-centers"],
+  returns: ["sync-diff", "sync-trunc", "sync-snap", "old-leader-gets-snap"],
+  elections: ["startup-election", "newest-zxid-wins", "five-server-election", "epoch-beats-zxid"],
+  clients: ["stale-read", "one-time-watch", "disconnect-or-expiry", "reply-lost"],
+  locks: ["two-lock-holders", "simple-lock", "fair-lock"],
+  disks: ["replacing-a-disk", "wiped-disk-loses-write", "growing-too-fast"],
+  paxos: [
+    "paxos-one-proposer",
+    "paxos-successive-proposals",
+    "paxos-competing-proposals",
+    "paxos-livelock",
+    "paxos-read",
+  ],
+} as const;
+
+export const STORIES: readonly string[] = [TOUR, ...Object.values(STORY_ROWS).flat()];
+
+const STORAGE_KEY = "zablab.seenStories";
+
+/** The stories whose last moment the user has reached. */
+export const seenStories = (): string[] =>
+  readStored<string[]>("browser", STORAGE_KEY, Array.isArray) ?? [];
+
+export function markSeen(id: string): void {
+  const seen = seenStories();
+  if (!seen.includes(id)) writeStored("browser", STORAGE_KEY, [...seen, id]);
+}

@@ -1,0 +1,109 @@
+// The form of the scenarios' texts. sweeps/scenarios.test.ts compares them with the runs.
+import { describe, expect, test } from "vitest";
+
+import { loadTopicTexts } from "../src/manual/load-scenario-texts";
+import { parseScenarioTexts } from "../src/manual/scenario-text";
+import { hasTooManyClients, SCENARIOS, TOPIC_NAMES } from "../src/manual/scenarios";
+import { marksOf, scriptOf } from "../src/manual/scripts";
+import { STORIES, TOUR } from "../src/manual/stories";
+import { namedIn } from "../src/manual/story/named";
+import type { Article } from "../src/manual/texts";
+import { defined } from "./support/defined";
+
+const wordsIn = (text: string) => text.split(/\s+/).length;
+
+/** True if the script checks something at the step of a mark. */
+function isChecked(script: string, mark: string) {
+  const lines = script.replace(/^----\n(.+\n)*/gm, "").split("\n");
+  const commands = lines.filter(
+    (line) => line === `mark ${mark}` || !/^($|#|zablab |given |mark |predict |expect-)/.test(line),
+  );
+  const at = commands.indexOf(`mark ${mark}`);
+  return [commands[at - 1], commands[at + 1]].some((line) => line?.startsWith("expect "));
+}
+
+function expectTranslated({ key, en, "zh-CN": zh }: Article) {
+  expect(
+    [en.paragraphs, zh.paragraphs].map((all) => all.filter((line) => line[0] !== "|").length),
+    key,
+  ).toEqual([1, 1]);
+  const [english = "", chinese = ""] = [en, zh].map((one) =>
+    [one.title, ...one.paragraphs].join("\n"),
+  );
+  expect(new Set(chinese.match(/\d+:\d+/g)), key).toEqual(new Set(english.match(/\d+:\d+/g)));
+  expect(chinese, key).not.toMatch(/\p{sc=Han}[,;:!?.]|\p{sc=Han} \w|\w \p{sc=Han}/u);
+}
+
+describe.each(TOPIC_NAMES)("%s", (topic) => {
+  const scenarios = SCENARIOS.filter((scenario) => scenario.topic === topic);
+
+  test("has a text for each scenario, and no others", async () => {
+    const texts = await loadTopicTexts(topic);
+    expect(texts.map(({ key }) => key).sort()).toEqual(scenarios.map(({ id }) => id).sort());
+    texts.flatMap((text) => [text, ...text.moments]).forEach(expectTranslated);
+  });
+
+  test.each(scenarios)("$id has its moments at marks that the script checks", async (scenario) => {
+    const { id, bug } = scenario;
+    const { moments, question } = defined(
+      (await loadTopicTexts(topic)).find(({ key }) => key === id),
+    );
+    const script = await scriptOf(scenario);
+    const keys = moments.map(({ key }) => key);
+    expect(marksOf(script).filter((mark) => keys.includes(mark))).toEqual(keys);
+    // A script with a bug also runs without it, and checks its point with `expect-violation`.
+    if (!bug) expect(keys.filter((key) => !isChecked(script, key))).toEqual([]);
+
+    if (!STORIES.includes(id)) {
+      expect([question, moments.length]).toEqual([null, hasTooManyClients(scenario) ? 0 : 1]);
+      return;
+    }
+    for (const { key, en } of moments)
+      expect(wordsIn(en.paragraphs.join(" ")), key).toBeLessThanOrEqual(40);
+    expect(moments.filter(({ look }) => look.isCover)).toHaveLength(id === TOUR ? 4 : 1);
+    if (id === TOUR) return;
+    expect(question?.en).toMatch(/\?$/);
+    expect([3, 4, 5, 6]).toContain(moments.length);
+  });
+});
+
+test("the tour has no question, and at most 900 words", async () => {
+  const tour = defined((await loadTopicTexts("overview")).find(({ key }) => key === TOUR));
+  const texts = [tour, ...tour.moments].flatMap(({ en }) => [en.title, ...en.paragraphs]);
+  expect(tour.question).toBeNull();
+  expect(wordsIn(texts.join(" "))).toBeLessThanOrEqual(900);
+});
+
+test("a text names hosts, zxids and paths", () => {
+  expect([...namedIn("S3's 1:4 and/or P1 reach `/a/b-1`. C2 sends SNAP at 10 s to /c.")]).toEqual([
+    "S3",
+    "1:4",
+    "P1",
+    "/a/b-1",
+    "C2",
+    "/c",
+  ]);
+});
+
+const EN = "## a: A\n@view data S2\n? Why?\nText.\n\n### m: M\n@evidence tally S1\nMore.\n";
+const ZH = "## a: 甲\n? 为什么？\n文字。\n\n### m: 乙\n更多。\n";
+
+test("a moment inherits its scenario's directives, also in a file saved on Windows", () => {
+  const texts = parseScenarioTexts({ en: EN, "zh-CN": ZH });
+  expect(texts[0]?.moments[0]).toMatchObject({
+    en: { title: "M", paragraphs: ["More."] },
+    look: { view: "data", server: 2, evidence: { kind: "tally", server: 1 } },
+  });
+  expect(parseScenarioTexts({ en: `\ufeff${EN.replaceAll("\n", " \r\n")}`, "zh-CN": ZH })).toEqual(
+    texts,
+  );
+});
+
+test.each([
+  ["@view data S2", "@view tree", 'invalid directive "@view tree" in "a"'],
+  ["### m: M", "### n: M", 'en.md has "a, n", but zh-CN.md has "a, m"'],
+  ["### m: M", "### M", 'expected a heading "key: title", found "M"'],
+  ["? Why?", "", "a has a question in only one language"],
+])("replacing %s with '%s' is an error", (from, to, message) => {
+  expect(() => parseScenarioTexts({ en: EN.replace(from, to), "zh-CN": ZH })).toThrow(message);
+});

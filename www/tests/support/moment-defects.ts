@@ -1,0 +1,39 @@
+// Compares the moments of a scenario's text with its run.
+import { hostName, serverHost } from "../../src/engine/model/hosts";
+import type { Picture } from "../../src/engine/model/picture";
+import type { Frame } from "../../src/engine/types";
+import { formatZxid } from "../../src/i18n/format";
+import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
+import { logsTable } from "../../src/stage/logs/align-by-zxid";
+import type { MomentText } from "../../src/manual/scenario-text";
+import { namedIn } from "../../src/manual/story/named";
+import { momentAt, recordOf } from "./moments";
+
+function hostsIn(picture: Picture, { look }: MomentText) {
+  const clients = look.view === "logs" ? [] : picture.clients.map(({ host }) => host);
+  const hosts = [...picture.servers.map(({ sid }) => serverHost(sid)), ...clients];
+  return hosts.map((host) => hostName(host, picture));
+}
+
+/** Each moment of a story has a later step, with the hosts and log entries that its text names. */
+export function momentDefects(
+  moments: readonly MomentText[],
+  marks: ReadonlyMap<string, number>,
+  frames: readonly Frame[],
+): string[] {
+  const record = recordOf(frames);
+  const source = { frameAt: (position: number) => record.frame(position) };
+  const positions = moments.map(({ key }) => marks.get(key) ?? 0);
+  return moments.flatMap((moment, index) => {
+    const position = positions[index] ?? 0;
+    if (position <= (positions[index - 1] ?? -1)) return `${moment.key} is not at a later step`;
+
+    const { picture } = momentAt(record, position);
+    const { columns } = logsTable(picture.servers, picture.ensemble, repairsAt(source, position));
+    const shown = [...hostsIn(picture, moment), ...columns.map((zxid) => zxid && formatZxid(zxid))];
+    // A text may say that a znode does not exist.
+    return [...namedIn(moment.en.paragraphs.join(" "))]
+      .filter((name) => !name.startsWith("/") && !shown.includes(name))
+      .map((name) => `${moment.key} names ${name}, which is not shown`);
+  });
+}
