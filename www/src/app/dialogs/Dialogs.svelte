@@ -15,13 +15,24 @@
     workspace: Workspace;
     /** The name of the run, if it has one. */
     name?: string;
+    /** The address of the open story's current moment. */
+    storyAddress?: string | null;
     /** The element that contains the current view. */
     viewElement: HTMLElement | undefined;
     onstart: (setup: Example) => void;
     /** Called when another run has been opened. */
     onopened: () => void;
   };
-  let { lab, settings, workspace, name = "", viewElement, onstart, onopened }: Props = $props();
+  let {
+    lab,
+    settings,
+    workspace,
+    name = "",
+    storyAddress = null,
+    viewElement,
+    onstart,
+    onopened,
+  }: Props = $props();
 
   function onclose(): void {
     workspace.dialog = null;
@@ -47,7 +58,7 @@
     {onclose}
   />
 {:else if workspace.dialog === "share"}
-  <ShareDialog {lab} {workspace} {name} {viewElement} {onclose} />
+  <ShareDialog {lab} {workspace} {name} {storyAddress} {viewElement} {onclose} />
 {:else if workspace.dialog === "help"}
   <HelpDialog {settings} {onclose} />
 {/if}

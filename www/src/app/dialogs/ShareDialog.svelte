@@ -28,22 +28,24 @@
   import SaveAsHtml from "../../ui/SaveAsHtml.svelte";
   import { STAGE_VIEWS } from "../../ui/views";
   import type { Workspace } from "../../lab/workbench/workspace.svelte";
+  import ShareStory from "./ShareStory.svelte";
 
   type Props = {
     lab: LabWith<"player" | "queries" | "dismiss">;
     workspace: Workspace;
     /** The name of the run, or an empty string. */
     name: string;
+    storyAddress: string | null;
     viewElement: HTMLElement | undefined;
     onclose: () => void;
   };
-  let { lab, workspace, name, viewElement, onclose }: Props = $props();
+  let { lab, workspace, name, storyAddress, viewElement, onclose }: Props = $props();
 
   const currentView = untrack(() => workspace.view);
   let view = $state(currentView);
   let typedTitle = $state(untrack(() => name));
   let range = $state<DiagramRange>();
-  let asExercise = $state(false);
+  let mode = $state<"story" | "run" | "exercise">(untrack(() => storyAddress) ? "story" : "run");
   let fragment = $state("");
   let isScriptInexact = $state(false);
   let error = $state("");
@@ -124,15 +126,22 @@
 <Dialog title={t("header.share")} {onclose}>
   {#if !lab.futureHidden}
     <div class="segment mode" role="group" aria-label={t("header.share")}>
-      <button aria-pressed={!asExercise} onclick={() => (asExercise = false)}>
+      {#if storyAddress}
+        <button aria-pressed={mode === "story"} onclick={() => (mode = "story")}>
+          {t("story.share")}
+        </button>
+      {/if}
+      <button aria-pressed={mode === "run"} onclick={() => (mode = "run")}>
         {t("share.asRun")}
       </button>
-      <button aria-pressed={asExercise} onclick={() => (asExercise = true)}>
+      <button aria-pressed={mode === "exercise"} onclick={() => (mode = "exercise")}>
         {t("share.asExercise")}
       </button>
     </div>
   {/if}
-  {#if asExercise}
+  {#if mode === "story" && storyAddress}
+    <section><ShareStory address={storyAddress} title={name} /></section>
+  {:else if mode === "exercise"}
     <section>
       <LazyComponent load={() => import("../../lab/exercise/ShareExercise.svelte")} {lab} />
     </section>

@@ -62,6 +62,7 @@
   $effect(() => {
     const player = session?.lab.player;
     const isHidden = !isVisible;
+    if (isHidden && session?.story) untrack(() => session?.story?.player.suspend());
     if (session?.lab.playing || !isHidden) untrack(() => player?.wait("page", isHidden));
   });
 </script>

@@ -4,10 +4,12 @@
 
   import ConsoleDock from "../../lab/console/ConsoleDock.svelte";
   import { currentLanguage, t } from "../../i18n/t.svelte";
+  import Story from "../../manual/story/Story.svelte";
   import Caption from "../../ui/Caption.svelte";
   import Icon from "../../ui/Icon.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import RequestError from "../../ui/RequestError.svelte";
+  import type { StageView } from "../../ui/views";
   import Controls from "./Controls.svelte";
   import type { ParentChannel } from "./parent-channel";
   import { reportToParent } from "./report-to-parent.svelte";
@@ -24,6 +26,14 @@
   let showsTranscript = $state(false);
 
   const lesson = $derived(options.rail ? session.lesson : null);
+
+  const player = $derived(session.scenario?.player);
+  let scenarioView = $state<StageView>("servers");
+
+  $effect(() => player?.follow());
+  $effect.pre(() => {
+    if (!player?.hasDiverged) scenarioView = player?.look?.view ?? "servers";
+  });
 
   reportToParent(() => ({ parent, session, lesson }));
 
@@ -44,13 +54,24 @@
   {@const { exercise } = lab}
   <LazyComponent load={() => import("../../lab/exercise/ExerciseCard.svelte")} {lab} {exercise} />
 {/if}
+{#if session.story}
+  {@const { text, player } = session.story}
+  <section class="story" aria-label={text[currentLanguage()].title}>
+    <Story {text} {player} isCompact />
+  </section>
+{/if}
 <div class="scene">
   {#if lesson}
     {#key lesson}
       <lesson.View {lab} id={lesson.id} lesson={lesson.lesson} embed={{ view: session.view }} />
     {/key}
   {:else}
-    <View {lab} view={session.view ?? "servers"} {actionSlot} />
+    <View
+      {lab}
+      view={session.view ?? scenarioView}
+      spotlight={session.story?.player.spotlight}
+      {actionSlot}
+    />
   {/if}
   <div class="problem"><RequestError {lab} /></div>
 </div>
@@ -78,7 +99,7 @@
     <span>{t("embed.open")}</span><Icon name="expand" size={16} />
   </a>
 </div>
-<Controls {lab} keys={options.keys} />
+<Controls {lab} keys={options.keys} story={session.story?.player} />
 
 {#if showsTranscript}
   <LazyComponent
@@ -90,6 +111,22 @@
 {/if}
 
 <style>
+  /* The height is fixed, so that the stage stays in place. */
+  .story {
+    display: grid;
+    flex: none;
+    grid-template:
+      "moments question" minmax(0, 1fr)
+      "moments buttons" auto
+      / minmax(0, 1fr) 16rem;
+    gap: 0.25rem 1rem;
+    height: 7.5rem;
+    padding: 0.375rem 0.75rem;
+    border-bottom: 1px solid var(--hair);
+    background: var(--surface);
+    font-size: var(--t-14);
+  }
+
   .scene {
     position: relative;
     display: flex;
@@ -129,6 +166,12 @@
   }
 
   @media (width < 45em) {
+    .story {
+      display: flex;
+      flex-direction: column;
+      height: min(13rem, 36dvh);
+    }
+
     .caption-bar {
       gap: 0;
       min-height: 3rem;

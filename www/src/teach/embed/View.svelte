@@ -5,6 +5,7 @@
   import { ActionController, SelectionActions, StageControls } from "../../lab/actions";
   import Band from "../../lab/band/Band.svelte";
   import { bandHeight, fullHeight, LOW_HEIGHT } from "../../lab/band/size";
+  import { asksForCalls, type Spotlight } from "../../lab/band/spotlight";
   import { captionOf } from "../../i18n/caption";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
@@ -18,10 +19,11 @@
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
     view: StageView;
+    spotlight?: Spotlight | null | undefined;
     /** The element that holds the actions on a selection that is not on the stage. */
     actionSlot: HTMLElement | undefined;
   };
-  let { lab, view, actionSlot }: Props = $props();
+  let { lab, view, spotlight = null, actionSlot }: Props = $props();
 
   /** In sixteenths of a rem: the height that the stage wants and needs, and the width for a band beside it. */
   const STAGE_HEIGHT = { wanted: 300, least: 210 };
@@ -38,7 +40,8 @@
       size.height < fullHeight(servers) + STAGE_HEIGHT.wanted,
   );
   const band = $derived.by(() => {
-    if (view !== "servers") return 0;
+    const isNamed = asksForCalls(spotlight) || Boolean(spotlight?.zxids.length);
+    if (view !== "servers" && !(view === "data" && isNamed)) return 0;
     return isBeside ? size.height : bandHeight(servers, size.height - STAGE_HEIGHT.least);
   });
   const hidden = $derived(hiddenAt("protocol", lab.futureHidden, band > 0));
@@ -47,6 +50,7 @@
 
   const focus = $derived.by(() => {
     if (actions.highlighted) return actions.highlighted;
+    if (spotlight) return spotlight.hosts;
     if (lab.playing || lab.futureHidden || !lab.picture) return undefined;
     return new Set(captionOf(lab.picture).hosts);
   });
@@ -67,7 +71,7 @@
 
 <div class="frame" class:beside={isBeside} {@attach measure((measured) => (size = measured))}>
   <div class="view">
-    <CurrentView {lab} {view} {focus} onselect={select}>
+    <CurrentView {lab} {view} {focus} {spotlight} onselect={select}>
       {#if lab.picture}
         <Stage
           bind:this={stage}
@@ -80,6 +84,7 @@
           bugs={lab.bugs}
           reduced={lab.reducedMotion}
           {focus}
+          isSpotlit={spotlight !== null}
           onselect={select}
           onmenu={(selection) => select(selection) && actions.openMenu()}
         />
@@ -102,7 +107,7 @@
   </div>
   {#if band > 0}
     <div class="band" style:height={isBeside ? undefined : rem(band)}>
-      <Band {lab} />
+      <Band {lab} {spotlight} />
     </div>
   {/if}
 </div>

@@ -2,11 +2,14 @@ import { start, t } from "../../i18n/t.svelte";
 import type { OpenLesson } from "../../course/lesson/open-lesson";
 import type { LabApi } from "../../engine/model/api";
 import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/presets";
-import { openAddress } from "../../manual/open-address";
+import { type Guide, openAddress } from "../../manual/open-address";
 import type { Theme } from "../../ui/settings.svelte";
 import type { StageView } from "../../ui/views";
 import type { Command, ParentChannel } from "./parent-channel";
 import type { Options } from "./url-options";
+
+/** A lower frame has no room for the text of a story. */
+const STORY_HEIGHT_MIN_PX = 420;
 
 /** Sets the theme of this frame without changing the user's saved setting. */
 export function applyTheme(theme: Theme): void {
@@ -19,6 +22,10 @@ export function applyTheme(theme: Theme): void {
 export class EmbedSession {
   readonly lab: LabApi;
   lesson = $state.raw<OpenLesson | null>(null);
+  /** Null if the embed names a step of the scenario, which then opens as a plain run. */
+  scenario = $state.raw<Guide | null>(null);
+  /** The scenario, if it is a story whose text is shown. */
+  story = $state.raw<Guide | null>(null);
   /** The fragment of the open run, or null until one is open. */
   address = $state<string | null>(null);
   #chosenView = $state<StageView | null>(null);
@@ -58,6 +65,7 @@ export class EmbedSession {
       case "play":
         return lab.player.play();
       case "pause":
+        if (this.story) this.story.player.isAutoplaying = false;
         return lab.player.pause();
       case "seek":
         return this.#seek(command.position);
@@ -95,7 +103,9 @@ export class EmbedSession {
     const namesStep = step !== null || address.startsWith("#/lab/");
     // A lesson with its text waits for the user.
     if (this.lesson && this.#options.rail) return;
-    if ((this.#options.autoplay ?? !namesStep) && !lab.reducedMotion) lab.player.play();
+    if (!(this.#options.autoplay ?? !namesStep) || lab.reducedMotion) return;
+    if (this.story?.player.shown) this.story.player.isAutoplaying = true;
+    else lab.player.play();
   }
 
   /** Opens a run at a step. Returns its address, or null if it cannot be opened. */
@@ -103,6 +113,8 @@ export class EmbedSession {
     const { lab } = this;
     await this.lesson?.lesson.close();
     this.lesson = null;
+    this.scenario = null;
+    this.story = null;
 
     if (step !== null && address !== null && /^#\/(scenario|bug)\//.test(address))
       address = await (await import("./released-runs")).releasedAddress(address);
@@ -118,6 +130,7 @@ export class EmbedSession {
         ? lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT))
         : openAddress(lab, address));
       if (!opened) return null;
+      if (typeof opened === "object" && step === null) this.#follow(opened);
     }
 
     if (!this.#options.rail) await this.lesson?.lesson.close();
@@ -128,6 +141,12 @@ export class EmbedSession {
     }
     if (step !== null) await this.#goToStep(step);
     return address ?? "#/lab";
+  }
+
+  #follow(scenario: Guide): void {
+    this.scenario = scenario;
+    const hasRoom = window.innerHeight >= STORY_HEIGHT_MIN_PX;
+    if (scenario.isStory && this.#options.rail && hasRoom) this.story = scenario;
   }
 
   async #goToStep(step: number): Promise<void> {

@@ -10,11 +10,11 @@ export type Options = {
   step: number | null;
   /** If null, everything plays except a shared run or a given step. */
   autoplay: boolean | null;
-  /** Whether a lesson's text and questions are shown. */
+  /** Whether the text of a lesson or story is shown. */
   rail: boolean;
   keys: boolean;
   theme: Theme | null;
-  /** If null, a lesson chooses the view, and other runs show the servers. */
+  /** If null, a lesson or scenario chooses the view, and other runs show the servers. */
   view: StageView | null;
   /** The origin of the page that may control the embed. */
   origin: string | null;
