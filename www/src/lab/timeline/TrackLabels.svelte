@@ -296,9 +296,9 @@
     height: 100%;
   }
 
-  /* A lighter shade of synchronization. */
+  /* A paler shade of synchronization. */
   [data-phase="discovery"] {
-    background-image: linear-gradient(rgb(255 255 255 / 35%) 0 0);
+    opacity: 0.75;
   }
 
   .setup {
