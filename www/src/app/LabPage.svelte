@@ -167,7 +167,11 @@
   {/snippet}
   {#snippet side()}
     {#if launcher.guided}
-      <div class="guide" class:hidden={workspace.sheetOpen || (workspace.presenting && !story)}>
+      <div
+        class="guide"
+        class:narrow={workspace.presenting}
+        class:hidden={workspace.sheetOpen || (workspace.presenting && !story)}
+      >
         <Lazy load={() => import("../manual/ScenarioColumn.svelte")}>
           {#snippet children({ default: ScenarioColumn })}
             {#each launcher.guide ? [launcher.guide] : [] as open (open)}
@@ -238,6 +242,10 @@
     border-right: 1px solid var(--hair);
     background: var(--surface);
     overflow-y: auto;
+  }
+
+  .narrow {
+    width: 16.5rem;
   }
 
   .hidden {

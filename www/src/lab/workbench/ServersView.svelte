@@ -62,7 +62,11 @@
   const isSplit = $derived(viewpoint !== null && width >= SPLIT_WIDTH * remInPixels());
   const { bugs } = $derived(lab);
   const truncated = $derived(truncatedAt(lab, lab.position));
-  const hidden = $derived(hiddenAt(workspace.level, lab.futureHidden, hasBand));
+  const hidden = $derived.by(() => {
+    const parts = hiddenAt(workspace.level, lab.futureHidden, hasBand);
+    // Above a scenario's text, a phone's stage is so small that these flags would cover the servers.
+    return viewport.phone && workspace.spotlight ? [...parts, "beliefs" as const] : parts;
+  });
   const buttons = $derived(
     hasColorButtons ? COLOR_BUTTONS[viewport.touch ? "touch" : "mouse"] : undefined,
   );

@@ -348,6 +348,10 @@
       bottom: 0;
       z-index: 5;
     }
+
+    .told footer {
+      position: static;
+    }
   }
 
   footer .timeline.custom {

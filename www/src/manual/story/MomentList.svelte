@@ -8,6 +8,7 @@
   let { player, isCompact }: { player: MomentPlayer; isCompact: boolean } = $props();
 
   let list: HTMLElement;
+  let height = $state(0);
 
   /** During the setup, a compact list names the first moment. */
   const listed = $derived(Math.max(0, player.index));
@@ -17,11 +18,17 @@
   $effect(() => {
     const item = list.children[listed];
     if (!(item instanceof HTMLElement)) return;
-    list.scrollTop = item.offsetTop - Math.max(0, list.clientHeight - item.offsetHeight) / 2;
+    list.scrollTop = item.offsetTop - Math.max(0, height - item.offsetHeight) / 2;
   });
 </script>
 
-<ol class="plain-list" class:compact={isCompact} aria-label={t("story.moments")} bind:this={list}>
+<ol
+  class="plain-list"
+  class:compact={isCompact}
+  aria-label={t("story.moments")}
+  bind:this={list}
+  bind:clientHeight={height}
+>
   {#each player.moments as moment, index (moment.text.key)}
     {@const { title, paragraphs } = moment.text[currentLanguage()]}
     {@const isCurrent = index === player.index}
@@ -84,7 +91,7 @@
     border-radius: inherit;
     outline-offset: -0.1875rem;
     color: inherit;
-    font-size: 0.9375rem;
+    font-size: max(0.9375rem, 0.9375em);
     font-weight: 700;
     line-height: 1.2;
     text-align: start;

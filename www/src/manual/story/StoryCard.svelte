@@ -1,6 +1,7 @@
 <!-- The lab's column for a story. -->
 <script lang="ts">
   import { onMount } from "svelte";
+  import { MediaQuery } from "svelte/reactivity";
 
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
@@ -16,6 +17,9 @@
   const { title } = $derived(text[currentLanguage()]);
   const nextId = $derived(STORIES[STORIES.indexOf(scenario.id) + 1]);
 
+  const isLow = new MediaQuery("(height < 37.5em)");
+  const isCompact = $derived(viewport.phone || isPresenting || isLow.current);
+
   let story: Story;
 
   function openNext(): void {
@@ -29,7 +33,7 @@
 </script>
 
 <section class="flex-column" class:presenting={isPresenting} aria-label={title} data-story>
-  {#if !viewport.phone && !isPresenting}
+  {#if !isCompact}
     <a class="gallery" href="#/learn/scenarios">‹ {t("story.gallery")}</a>
     <h2>{title}</h2>
   {/if}
@@ -37,7 +41,7 @@
     bind:this={story}
     {text}
     {player}
-    isCompact={viewport.phone || isPresenting}
+    {isCompact}
     sequel={nextId ? { label: t("story.nextScenario"), open: openNext } : undefined}
   >
     {#snippet ending()}
@@ -45,7 +49,7 @@
         <button class="button" title={t("story.takeOver.help")} onclick={onclose}>
           {t("story.takeOver")}
         </button>
-        <LessonLink id={scenario.lesson} titled={!viewport.phone} />
+        <LessonLink id={scenario.lesson} titled={!isCompact} />
       </p>
     {/snippet}
   </Story>
@@ -85,6 +89,12 @@
   .ending button {
     flex: none;
     padding-inline: 0.625rem;
+  }
+
+  @media (height < 30em) {
+    section {
+      font-size: var(--t-14);
+    }
   }
 
   /* A change of height would move the stage. */
