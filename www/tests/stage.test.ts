@@ -21,6 +21,7 @@ import {
   crosses,
   distance,
   distanceToBox,
+  linksBetween,
   overlaps,
   segmentsOf,
 } from "../src/stage/ensemble/geometry";
@@ -582,6 +583,29 @@ describe("partitions", () => {
       expect(crossed.map(({ name }) => name)).toEqual([]);
     },
   );
+
+  test("a client between two servers of one side does not draw the boundary between them", async () => {
+    const text = await scenario("scenarios/availability/four-servers");
+    const split = await moment(text, ({ cuts }) => cuts.length === 8);
+    for (const height of [310, 360, 420]) {
+      const { layout, partition } = sceneOf(split, { ...DESKTOP, width: 1000, height });
+      const parts = partition?.boundaries.flatMap(segmentsOf) ?? [];
+      const withinSides = partition?.sides.flatMap((side) =>
+        linksBetween(side.flatMap((host) => layout.servers.get(host)?.zone ?? [])),
+      );
+      expect(parts).not.toEqual([]);
+      expect(
+        withinSides?.filter((line) => parts.some((part) => crosses(...line, ...part))),
+      ).toEqual([]);
+    }
+  });
+
+  test("the boundary is straight if one line can separate the sides", async () => {
+    const text = await scenario("scenarios/availability/split-brain");
+    const split = await moment(text, ({ cuts }) => cuts.length === 12);
+    const { partition } = sceneOf(split, { ...DESKTOP, width: 1000, height: 360 });
+    expect(partition?.boundaries.flatMap(segmentsOf)).toHaveLength(1);
+  });
 
   test.each(["half-quorum", "split-reconfig"])(
     "the clients of %s stand on the side of their server",

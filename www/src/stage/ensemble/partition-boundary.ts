@@ -7,6 +7,7 @@ import { cachePer } from "./cache";
 import {
   between,
   centered,
+  cropped,
   crosses,
   distance,
   distanceToBox,
@@ -14,12 +15,14 @@ import {
   grown,
   lengthInside,
   linePath,
+  linksBetween,
   segmentsOf,
   union,
   type Segment,
 } from "./geometry";
 import { hostAreas, type Layout } from "./layout";
 import { trackBetween } from "./link-routes";
+import { straightBoundary } from "./straight-boundary";
 
 export type Partition = {
   /** Groups of servers between which every link is blocked in both directions. */
@@ -32,6 +35,8 @@ export type Partition = {
 const CELL = 6;
 /** How far a boundary extends beyond the servers. */
 const REACH = 26;
+/** The distance that a boundary keeps from the edges of the stage. */
+const MARGIN = 12;
 const SHORTEST = 50;
 /** How far a boundary may be straightened. It is less than a figure, so none can change sides. */
 const SLACK = 48;
@@ -42,6 +47,9 @@ const LINK_CLEARANCE = 20;
 const SLIGHT_BEND = 40;
 
 type SideLink = { segment: Segment; side: number };
+type SideBox = { box: Box; side: number };
+/** What the boundaries must keep apart, and the area in which they run. */
+type Territory = { hosts: SideBox[]; working: SideLink[]; bounds: Box };
 
 /** Returns the connected components of the servers. A one-way link still connects. */
 export function sidesOf(servers: readonly Host[], cuts: readonly LinkDirection[]): Host[][] {
@@ -81,20 +89,10 @@ export function partitionOf(
     }),
   );
   return partitions(layout).get([...sides, ...connections].join("|"), () => {
-    const obstacles = [...hostAreas(layout), ...layout.reserved].map((box) => grown(box, 12));
-    const working = workingLinks(layout, sides, connections);
-    const isFree = (a: Point, b: Point): boolean =>
-      obstacles.every((box) => lengthInside(a, b, box) === 0) &&
-      working.every(({ segment }) => gapBetween([a, b], segment) > LINK_CLEARANCE);
-    const lines = chain(borderEdges(layout, sides, working))
-      .filter((points) => points.length > SHORTEST / CELL)
-      .map((points) => simplify(points, isFree));
-    const blocked = blockedSegments(layout, sides);
-    // A piece that crosses no blocked link would only confuse.
-    const crossing = lines.filter((points) =>
-      segmentsOf(points).some((part) => blocked.some((link) => crosses(...part, ...link))),
-    );
-    const boundaries = crossing.length > 0 ? crossing : lines;
+    const territory = territoryOf(layout, sides, connections);
+    const blocked = blockedLinks(layout, sides);
+    const straight = sides.length === 2 ? straightLine(layout, territory, blocked) : null;
+    const boundaries = straight ? [[...straight]] : tracedLines(layout, territory, blocked.flat());
     const boxes = boundaries.flatMap(segmentsOf).flatMap(([a, b]) => {
       const steps = Math.ceil(distance(a, b) / 16);
       return Array.from({ length: steps + 1 }, (_, step) =>
@@ -103,6 +101,71 @@ export function partitionOf(
     });
     return { sides, boundaries, boxes };
   });
+}
+
+/**
+ * A client belongs to the side of its home server. If it stands between two servers of another
+ * side, it belongs to that side instead, because a boundary around it would separate the two.
+ */
+function territoryOf(
+  layout: Layout,
+  sides: Host[][],
+  connections: ReadonlyMap<Host, Host>,
+): Territory {
+  const sideOf = (host: Host): number => sides.findIndex((side) => side.includes(host));
+  const hosts = [...layout.servers].flatMap(([host, { zone, details }]) =>
+    [zone, details].map((box) => ({ box, side: sideOf(host) })),
+  );
+  const bounds = cropped(grown(union(hosts.map(({ box }) => box)), REACH), layout, MARGIN);
+
+  const linesBySide = sides.map((servers) =>
+    linksBetween(servers.flatMap((host) => layout.servers.get(host)?.zone ?? [])),
+  );
+  const withinSide = new Map(connections);
+  for (const [host, { box, home }] of layout.clients) {
+    const homeSide = sideOf(home ?? "");
+    const around = linesBySide.findIndex((lines) =>
+      lines.some((line) => lengthInside(...line, box) > 0),
+    );
+    const side = around < 0 ? homeSide : around;
+    if (side !== homeSide) withinSide.delete(host);
+    if (side >= 0) hosts.push({ box, side });
+  }
+  return { hosts, working: workingLinks(layout, sides, withinSide), bounds };
+}
+
+/** One line that crosses every blocked link between two sides and nothing else, if there is one. */
+function straightLine(
+  layout: Layout,
+  { hosts, working, bounds }: Territory,
+  blocked: Segment[][],
+): Segment | null {
+  const boxesOf = (side: number): Box[] =>
+    hosts.filter((host) => host.side === side).map(({ box }) => box);
+  const line = straightBoundary(boxesOf(0), boxesOf(1), bounds, layout.reserved);
+  if (!line) return null;
+
+  const isFree =
+    hostAreas(layout).every((box) => lengthInside(...line, box) === 0) &&
+    working.every(({ segment }) => gapBetween(line, segment) > LINK_CLEARANCE);
+  const isComplete = blocked.every((link) => link.some((part) => crosses(...line, ...part)));
+  return isFree && isComplete ? line : null;
+}
+
+/** Lines that bend around the hosts, halfway between the sides. */
+function tracedLines(layout: Layout, territory: Territory, blocked: Segment[]): Point[][] {
+  const obstacles = [...hostAreas(layout), ...layout.reserved].map((box) => grown(box, 12));
+  const isFree = (a: Point, b: Point): boolean =>
+    obstacles.every((box) => lengthInside(a, b, box) === 0) &&
+    territory.working.every(({ segment }) => gapBetween([a, b], segment) > LINK_CLEARANCE);
+  const lines = chain(borderEdges(layout, territory))
+    .filter((points) => points.length > SHORTEST / CELL)
+    .map((points) => simplify(points, isFree));
+  // A piece that crosses no blocked link would only confuse.
+  const crossing = lines.filter((points) =>
+    segmentsOf(points).some((part) => blocked.some((link) => crosses(...part, ...link))),
+  );
+  return crossing.length > 0 ? crossing : lines;
 }
 
 function gapBetween([a, b]: Segment, [c, d]: Segment): number {
@@ -116,10 +179,10 @@ function gapBetween([a, b]: Segment, [c, d]: Segment): number {
 const linkSegments = (layout: Layout, a: Host, b: Host): Segment[] =>
   segmentsOf(trackBetween(layout, a, b)?.points ?? []);
 
-function blockedSegments(layout: Layout, sides: Host[][]): Segment[] {
+function blockedLinks(layout: Layout, sides: Host[][]): Segment[][] {
   return sides.flatMap((side, index) => {
     const others = sides.slice(index + 1).flat();
-    return side.flatMap((a) => others.flatMap((b) => linkSegments(layout, a, b)));
+    return side.flatMap((a) => others.map((b) => linkSegments(layout, a, b)));
   });
 }
 
@@ -151,18 +214,9 @@ function workingLinks(
 
 /**
  * Assigns each grid cell to the side of the nearest host or working link, and returns the edges
- * between sides. A client belongs to the side of its home server.
+ * between sides.
  */
-function borderEdges(layout: Layout, sides: Host[][], working: SideLink[]): [Point, Point][] {
-  const sideOf = (host: Host): number => sides.findIndex((side) => side.includes(host));
-  const figures = [...layout.servers].flatMap(([host, { zone, details }]) =>
-    [zone, details].map((box) => ({ box, side: sideOf(host) })),
-  );
-  const clients = [...layout.clients.values()].map(({ box, home }) => ({
-    box,
-    side: sideOf(home ?? ""),
-  }));
-  const hosts = [...figures, ...clients.filter(({ side }) => side >= 0)];
+function borderEdges(layout: Layout, { hosts, working, bounds }: Territory): [Point, Point][] {
   // With the whole handicap, a link that passes close to another side's figure would fall to it.
   const gaps = working.flatMap(({ segment, side }) => {
     const points = [0, 0.25, 0.5, 0.75, 1].map((share) => between(...segment, share));
@@ -189,18 +243,18 @@ function borderEdges(layout: Layout, sides: Host[][], working: SideLink[]): [Poi
     return nearest;
   };
   // Boundaries do not block clients, so they leave a gap where one stands.
+  const clients = [...layout.clients.values()];
   const openings = [...layout.reserved, ...clients.map(({ box }) => grown(box, -6))];
-  const bounds = grown(union(figures.map(({ box }) => box)), REACH);
-  const right = Math.min(layout.width - 14, bounds.x + bounds.width);
-  const bottom = Math.min(layout.height - 14, bounds.y + bounds.height);
+  const right = bounds.x + bounds.width;
+  const bottom = bounds.y + bounds.height;
   const edges: [Point, Point][] = [];
   const add = (from: Point, to: Point): void => {
     if (openings.every((box) => distanceToBox(from, box) > 14)) edges.push([from, to]);
   };
   let above: number[] = [];
-  for (let y = Math.max(12, Math.round(bounds.y)); y < bottom; y += CELL) {
+  for (let y = Math.round(bounds.y); y < bottom; y += CELL) {
     const row: number[] = [];
-    for (let x = Math.max(12, Math.round(bounds.x)); x < right; x += CELL) {
+    for (let x = Math.round(bounds.x); x < right; x += CELL) {
       const side = sideAt({ x: x + CELL / 2, y: y + CELL / 2 });
       if (side !== (row.at(-1) ?? side)) add({ x, y }, { x, y: y + CELL });
       if (side !== (above[row.length] ?? side)) add({ x, y }, { x: x + CELL, y });
