@@ -78,7 +78,7 @@ function outcome(
   if (call.result === null)
     return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];
   if (isAbsence(call)) return [t("stage.read.absent"), { ...PLAIN, weight: 700 }];
-  if (call.result !== "OK") return [call.result, { ...FLAG_TEXT, fill: "danger" }];
+  if (call.result !== "OK") return [call.result, { ...CODE, fill: "danger" }];
   // A result may be outdated by now, so it must not look like a current value.
   // A small client has no line for the call, so its result names the operation.
   if (call.found === null)
