@@ -40,7 +40,7 @@ function disagreements(): string[] {
   const tally = textOf("[data-pane=tally]");
   const trays = picture.servers.filter(({ up }) => up?.tray);
   const atStep = (difference: string): string => `step ${picture.cursor.position}: ${difference}`;
-  if (tally.includes("earlier, in its last election")) return found.map(atStep);
+  if (tally.includes("in its last election")) return found.map(atStep);
   if (trays.length > 0 !== (tally !== "")) found.push(`the tally is "${tally}"`);
   const tray = trays.find(({ sid }) => new RegExp(`(at|with) S${sid}`).test(tally))?.up?.tray;
   if (tally && !tray) found.push(`no server has the tally ${tally}`);

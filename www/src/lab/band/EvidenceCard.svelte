@@ -39,7 +39,7 @@
   const top = $derived(Math.min(...rows.map(({ depth }) => depth)));
 </script>
 
-<h2 class="ellipsis">{title} <span class="muted">{note}</span></h2>
+<h2 class="ellipsis" title="{title} {note}">{title} <span class="muted">{note}</span></h2>
 {#if tally}
   <Figure piece={tallySlots(tally, figureWidth)} text={describeCount(tally)} />
 {:else if comparison}
@@ -65,6 +65,7 @@
     <p><CodeText text={rule} /></p>
   {/if}
 </div>
+<div class="clearance"></div>
 
 <style>
   h2,
@@ -92,6 +93,11 @@
   /* The rule stays in place while the figure above it changes its height. */
   .last {
     margin-top: auto;
+  }
+
+  /* Keeps the rule off the board's edge, as far as the card has room. */
+  .clearance {
+    flex: 0 1 0.625em;
   }
 
   p {
