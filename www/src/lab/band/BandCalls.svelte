@@ -1,7 +1,6 @@
 <!-- The latest calls of the clients that a text names, or else of the first few. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
-  import { t } from "../../i18n/t.svelte";
   import ClientCalls from "../../stage/znodes/ClientCalls.svelte";
   import type { Spotlight } from "./spotlight";
 
@@ -16,21 +15,10 @@
   });
 </script>
 
-<!-- Long calls make it scroll, which the keyboard needs the focus for. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div role="group" aria-label={t("data.calls")} tabindex="0">
-  <ClientCalls
-    {lab}
-    {hosts}
-    focus={spotlight.hosts}
-    timeouts={spotlight.evidence?.kind === "timeouts"}
-    dense
-  />
-</div>
-
-<style>
-  div {
-    margin-block: auto;
-    overflow-y: auto;
-  }
-</style>
+<ClientCalls
+  {lab}
+  {hosts}
+  focus={spotlight.hosts}
+  timeouts={spotlight.evidence?.kind === "timeouts"}
+  dense
+/>

@@ -17,7 +17,7 @@
     lab: LabView;
     /** The clients to show. By default, all. */
     hosts?: readonly Host[];
-    /** Fits the cards into a low space. */
+    /** Fits the cards into the parent's height. Each card scrolls, and starts at its newest entry. */
     dense?: boolean;
     /** Adds each client's session timeout. */
     timeouts?: boolean;
@@ -60,6 +60,7 @@
 <ul
   class="clients"
   class:dense
+  class:crowded={dense && clients.length > 2}
   class:few={clients.length <= 2 && !dense}
   aria-label={t("data.calls")}
 >
@@ -68,51 +69,61 @@
     {@const label = labels?.get(client.host)}
     {@const state = stateText(client)}
     <li class="card boxed" class:focus={focus?.has(client.host)}>
-      <div role="img" aria-label={clientName(client)}>
+      <div class="pawn" role="img" aria-label={clientName(client)}>
         <ClientPiece
           name={clientName(client)}
           {...clientLook(client, running?.get(client.host))}
           expired={client.expired_unaware}
           scale={0.8}
         />
+        {#if dense}<b class="name">{clientName(client)}</b>{/if}
       </div>
-      <div class="lines">
-        {#if label || state}
-          <p class="flags">
-            {#if label}<b class="label">{label}</b>{/if}
-            {#if state}<b class="state">{state}</b>{/if}
-          </p>
-        {/if}
-        {#each entries as entry, index (index)}
-          {#if "notification" in entry}
-            <p class="entry notification">
-              <Icon name="bell" size={14} />
-              <b>{entry.notification.event}</b>
-              <bdi>{withoutOwnerIds(entry.notification.path)}</bdi>
-            </p>
-          {:else}
-            {@const { result, reply } = entry.call}
-            <p class="entry">
-              <bdi class="request">{requestText(entry.call)}</bdi>
-              {#if result === null}
-                <span class="pending muted">{t("stage.call.pending")}</span>
-              {:else if isAbsence(entry.call)}
-                <b>→ {t("stage.read.absent")}</b>
-              {:else}
-                {@const version = versions ? versionRead(client, entry.call) : undefined}
-                <b class={result === "OK" ? "text-ok" : "text-danger"}>
-                  → <bdi>{withoutOwnerIds(reply ?? result)}</bdi>
-                </b>
-                {#if version !== undefined}<b>{t("data.call.version", { version })}</b>{/if}
-              {/if}
+      <!-- The keyboard needs the focus to scroll. -->
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div
+        class="history"
+        role="group"
+        aria-label={clientName(client)}
+        tabindex={dense ? 0 : undefined}
+      >
+        <div class="lines">
+          {#if label || state}
+            <p class="flags">
+              {#if label}<b class="label">{label}</b>{/if}
+              {#if state}<b class="state">{state}</b>{/if}
             </p>
           {/if}
-        {/each}
-        {#if timeouts && client.timeout_ms !== undefined}
-          <p>
-            {t("data.client.timeout", { time: formatSeconds(client.timeout_ms * 1000, 0) })}
-          </p>
-        {/if}
+          {#each entries as entry, index (index)}
+            {#if "notification" in entry}
+              <p class="entry notification">
+                <Icon name="bell" size={14} />
+                <b>{entry.notification.event}</b>
+                <bdi>{withoutOwnerIds(entry.notification.path)}</bdi>
+              </p>
+            {:else}
+              {@const { result, reply } = entry.call}
+              <p class="entry">
+                <bdi class="request">{requestText(entry.call)}</bdi>
+                {#if result === null}
+                  <span class="pending muted">{t("stage.call.pending")}</span>
+                {:else if isAbsence(entry.call)}
+                  <b>→ {t("stage.read.absent")}</b>
+                {:else}
+                  {@const version = versions ? versionRead(client, entry.call) : undefined}
+                  <b class={["reply", result === "OK" ? "text-ok" : "text-danger"]}>
+                    → <bdi>{withoutOwnerIds(reply ?? result)}</bdi>
+                  </b>
+                  {#if version !== undefined}<b>{t("data.call.version", { version })}</b>{/if}
+                {/if}
+              </p>
+            {/if}
+          {/each}
+          {#if timeouts && client.timeout_ms !== undefined}
+            <p>
+              {t("data.client.timeout", { time: formatSeconds(client.timeout_ms * 1000, 0) })}
+            </p>
+          {/if}
+        </div>
       </div>
     </li>
   {/each}
@@ -139,8 +150,51 @@
     font-size: 0.875rem;
   }
 
+  .history {
+    display: flex;
+    flex: 1;
+    /* A reversed column stays scrolled to its bottom. */
+    flex-direction: column-reverse;
+    min-width: 0;
+  }
+
+  .name {
+    display: none;
+  }
+
   .dense {
+    flex: 0 1 auto;
+    min-height: 0;
+    margin-block: auto;
     padding: 0.3125rem;
+  }
+
+  .dense .card {
+    min-height: 0;
+    padding: 0.25rem 0.5rem;
+  }
+
+  .dense .history {
+    overflow-y: auto;
+    scrollbar-width: thin;
+  }
+
+  /* A long list of children must not push its own request out of view. */
+  .dense .reply {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
+  }
+
+  .crowded .card {
+    gap: 0.25rem;
+    font-size: 0.75rem;
+  }
+
+  .crowded .lines {
+    gap: 0.125rem;
   }
 
   .few .card {
@@ -153,7 +207,7 @@
 
   .lines {
     display: grid;
-    flex: 1;
+    flex: 1 0 auto;
     align-content: start;
     gap: 0.25rem;
     min-width: 0;
@@ -232,9 +286,32 @@
       box-shadow: 0 0 0 0.1875rem var(--spot);
     }
 
-    .lines {
+    .clients .lines {
       align-content: center;
       gap: 0;
+    }
+
+    .dense {
+      display: grid;
+      grid-auto-rows: minmax(0, auto);
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0.125rem;
+      padding: 0;
+    }
+
+    .dense .card {
+      padding-block: 0;
+      border-radius: var(--r-s);
+    }
+
+    /* A pawn is taller than a card's share of the height. */
+    .dense .pawn > :global(svg) {
+      display: none;
+    }
+
+    .name {
+      display: block;
+      line-height: 1.35;
     }
   }
 </style>
