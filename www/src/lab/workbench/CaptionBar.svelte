@@ -49,13 +49,32 @@
     return next ? t(`suggestion.${next}`) : "";
   });
 
+  /** Tells the views beside the bar how much of them a long caption covers. */
+  function publishOverhang(place: HTMLElement): () => void {
+    void textHeight;
+    const reserved = room;
+    // Resizing a view while sizes are being reported would be a ResizeObserver error.
+    const request = requestAnimationFrame(() => {
+      const overhang = Math.max(0, (place.firstElementChild?.clientHeight ?? 0) - reserved);
+      place.parentElement?.style.setProperty("--caption-overhang", `${overhang}px`);
+    });
+    return () => cancelAnimationFrame(request);
+  }
+
   /** Has a screen reader announce the caption again, or another text. */
   export function announce(text?: string): void {
     caption?.repeat(text);
   }
 </script>
 
-<div class="caption-place" class:presenting class:violated class:ended bind:clientHeight={room}>
+<div
+  class="caption-place"
+  class:presenting
+  class:violated
+  class:ended
+  bind:clientHeight={room}
+  {@attach publishOverhang}
+>
   <div class="caption-bar" class:tall={textHeight > room - PADDING_PX}>
     <div class="action-slot" bind:this={holder}></div>
     <div class="text" bind:clientHeight={textHeight}>

@@ -200,7 +200,7 @@
     display: flex;
     flex-direction: column;
     width: 100%;
-    height: 100%;
+    height: calc(100% - var(--caption-overhang, 0px));
   }
 
   header {
