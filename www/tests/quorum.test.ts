@@ -41,7 +41,7 @@ test("the pair appears at the first election after a committed write", async () 
     [
       "first to ACK 1:3: S5, S3, and S4 from 0",
       "voted for S4: S3, S4, and S2 from 1",
-      "5 stored, 3 stored, 4 stored, 2 stored, 1 stored",
+      "s5 stored, s3 stored, s4 stored, s2 stored, s1 stored",
       "S3 and S4 are in both sets, and S4 was elected with 1:3 in its log.",
     ]
   `);
@@ -64,7 +64,7 @@ run until role(2) == LEADING within 30s
     [
       "first to ACK 1:2: S3 and S4 from 0",
       "voted for S2: S1 and S2 from 2",
-      "3 stored, 4 stored, 1 none, 2 missing",
+      "s3 stored, s4 stored, s1 none, s2 missing",
       "No server is in both sets, and S2 was elected without committed write 1:2.",
     ]
   `);
@@ -73,13 +73,13 @@ run until role(2) == LEADING within 30s
 test("an overlap does not help if its server has lost its disk", async () => {
   expect(describe(await playedFile("scenarios/storage/wiped-disk-loses-write")))
     .toMatchInlineSnapshot(`
-    [
-      "first to ACK 1:5: S3 and S1 from 0",
-      "voted for S2: S1 and S2 from 1",
-      "3 none, 1 none, 2 missing",
-      "S1 is in both sets, yet S2 was elected without committed write 1:5.",
-    ]
-  `);
+      [
+        "first to ACK 1:5: S3 and S1 from 0",
+        "voted for S2: S1 and S2 from 1",
+        "s3 none, s1 none, s2 missing",
+        "S1 is in both sets, yet S2 was elected without committed write 1:5.",
+      ]
+    `);
 });
 
 test("in Paxos, the sets accepted the chosen value and promised a later ballot", async () => {
@@ -94,7 +94,7 @@ test("in Paxos, the sets accepted the chosen value and promised a later ballot",
     [
       "accepted Y: A2 and A3 from 0",
       "promised number 4: A3 and A1 from 1",
-      "2 stored, 3 stored, 1 stored",
+      "s2 stored, s3 stored, s1 stored",
       "A3 is in both sets: it accepted Y before it promised number 4.",
     ]
   `);

@@ -44,7 +44,12 @@
     {onselect}
   />
 {:else if view === "quorum"}
-  <LazyComponent load={() => import("../../stage/quorum/QuorumView.svelte")} {lab} />
+  <LazyComponent
+    load={() => import("../../stage/quorum/QuorumView.svelte")}
+    {lab}
+    focus={spotlight?.hosts}
+    zxids={spotlight?.zxids}
+  />
 {:else if view === "data"}
   <LazyComponent
     load={() => import("../../stage/znodes/DataView.svelte")}

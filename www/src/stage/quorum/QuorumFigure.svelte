@@ -5,7 +5,7 @@
   import Piece from "../pieces/Piece.svelte";
   import { textWidth } from "../pieces/text";
   import { rem } from "../../ui/measure";
-  import { type Band, type Figure, layoutFigure } from "./figure-layout";
+  import { type Band, type Figure, layoutFigure, type Member } from "./figure-layout";
   import { arrow, crown, holdingTile } from "./shapes";
 
   type Props = {
@@ -15,9 +15,13 @@
     descriptions: readonly [string, string];
     /** True if changes are not animated. */
     calm: boolean;
+    /** The keys of the members to highlight. */
+    focus?: ReadonlySet<Member["key"]> | undefined;
+    /** If the figure's value is among these, its stored copies are highlighted. */
+    zxids?: readonly string[] | undefined;
     onmove?: (band: number, start: number) => void;
   };
-  let { figure, room, descriptions, calm, onmove }: Props = $props();
+  let { figure, room, descriptions, calm, focus, zxids = [], onmove }: Props = $props();
 
   const STEPS: Record<string, number> = {
     ArrowLeft: -1,
@@ -141,9 +145,20 @@
   {/each}
   {#each members as { key, draw, holding, text }, index (key)}
     {@const x = rem(xOf(index + 0.5))}
+    {@const isNamed = holding === "stored" && zxids.includes(value.text)}
+    {#if focus?.has(key)}
+      <div
+        class="centered halo named"
+        style:left={x}
+        style:top={rem(coinY)}
+        style:padding={rem(coin * 0.62)}
+      ></div>
+    {/if}
     <div class="centered" style:left={x} style:top={rem(coinY)}><Piece piece={draw(coin)} /></div>
     <div
       class="centered groove"
+      class:named={isNamed}
+      data-topic={isNamed ? `named ${value.text}` : undefined}
       style:left={x}
       style:top={rem(tileY)}
       style:padding={rem(pitch < 60 ? 1 : 5)}
@@ -264,6 +279,16 @@
     border-radius: 0.75rem;
     background: var(--groove);
     outline: 1px solid var(--peg);
+  }
+
+  .halo {
+    border-radius: 50%;
+  }
+
+  /* It has an outline, because tiles and the overlap can be yellow too. */
+  .named {
+    background: var(--spot);
+    outline: 0.125rem solid var(--ring);
   }
 
   .groove > div {

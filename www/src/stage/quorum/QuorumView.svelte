@@ -11,8 +11,12 @@
     lab: LabView;
     /** Shows the last transaction that the leader had at its election, committed or not. */
     inherited?: boolean;
+    /** The hosts to highlight. */
+    focus?: ReadonlySet<string> | undefined;
+    /** The entries to highlight. */
+    zxids?: readonly string[] | undefined;
   };
-  let { lab, inherited = false }: Props = $props();
+  let { lab, inherited = false, focus, zxids }: Props = $props();
 
   let size = $state.raw(UNMEASURED);
 
@@ -33,7 +37,7 @@
     {@const { figure, descriptions, verdict, isLost } = shown}
     <div class="room" {@attach measure((measured) => (size = measured))}>
       {#if size.width > 0}
-        <QuorumFigure {figure} {descriptions} room={size} calm />
+        <QuorumFigure {figure} {descriptions} {focus} {zxids} room={size} calm />
       {/if}
     </div>
     <p class:text-danger={isLost} data-spoiler>{verdict}</p>
@@ -50,7 +54,7 @@
     gap: 0.5rem;
     width: 100%;
     container-type: inline-size;
-    height: 100%;
+    height: calc(100% - var(--caption-overhang, 0px));
     /* The view switch, if it lies over the view. */
     padding: clamp(0.5rem, var(--switch-width, 0rem), 3rem) 0.25rem 0.75rem;
   }

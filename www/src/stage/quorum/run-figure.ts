@@ -48,7 +48,7 @@ export function runFigure(
     number: pair.kind === "paxos" ? String(pair.ballot.round) : "",
   };
   const members = ordered.map((server): Member => ({
-    key: server.sid,
+    key: serverHost(server.sid),
     draw: (size) => pieceOf(server, size),
     ...(pair.kind === "zab"
       ? zabHolding(pair, server)
