@@ -52,6 +52,20 @@ test("TRUNC removes an entry, and the entries of the DIFF stay in memory until N
   `);
 });
 
+test("a snapshot does not cover the folded entries after it", async () => {
+  const run = await playedFile("scenarios/storage/corrupt-snapshot");
+  const restarted = run.pictures.find(
+    ({ servers: [first] }) => first?.up?.role === "Looking" && first.log[0]?.zxid.counter === 13,
+  );
+  if (!restarted) throw new Error("S1 does not restart from its snapshot");
+  const table = tableAt(run, restarted);
+  const layout = layoutLogs(table, ROOM);
+  const fold = layout.slotOf(table.columnOf({ epoch: 1, counter: 14 }));
+  const items = drawScene({ ...table, rows: table.rows.slice(0, 1) }, layout);
+  expect(fold?.zxid).toBeNull();
+  expect(items.find(({ x }) => x === fold?.x)?.marks).toHaveLength(1);
+});
+
 test("SNAP replaces a log, which is never drawn as empty", async () => {
   const history = historyOf(await playedFile("scenarios/sync/sync-snap"), 2);
   expect(history.slice(0, 6)).toMatchInlineSnapshot(`

@@ -105,10 +105,18 @@ function drawHead(server: ServerFrame, layout: Layout, isFocused: boolean): Mark
   return marks;
 }
 
+/** The last slot of a row's base. A fold that also hides later entries stays a fold. */
+function baseEndOf(row: Row, { slotOf }: Layout): Slot | undefined {
+  const slot = row.base ? slotOf(row.base.end) : undefined;
+  if (!slot || row.base?.kind === "earlier") return slot;
+  const hidesEntries = cellsIn(row, slot).some(([, { state }]) => state !== "truncated");
+  return hidesEntries ? slotOf(slot.first - 1) : slot;
+}
+
 function drawBase(row: Row, layout: Layout): Mark[] {
   const { server, base } = row;
-  const { left, tile, yOf, slotOf } = layout;
-  const end = base && slotOf(base.end);
+  const { left, tile, yOf } = layout;
+  const end = baseEndOf(row, layout);
   if (!base || !end) return [];
   const zxid = formatZxid(base.zxid);
   const texts =
@@ -124,8 +132,9 @@ function drawBase(row: Row, layout: Layout): Mark[] {
   ];
 }
 
-function drawSlot(row: Row, slot: Slot, { tile, yOf }: Layout): Mark[] {
-  if (row.base && row.base.end >= slot.first) return [];
+function drawSlot(row: Row, slot: Slot, layout: Layout): Mark[] {
+  const { tile, yOf } = layout;
+  if (slot.first <= (baseEndOf(row, layout)?.last ?? -1)) return [];
   // Truncated entries fall, so they are drawn with the messages.
   const cell = cellsIn(row, slot).findLast(([, { state }]) => state !== "truncated")?.[1];
   if (!cell) return [];
