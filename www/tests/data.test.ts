@@ -3,7 +3,12 @@ import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { ZnodeFrame } from "../src/engine/types";
 import { activityOf } from "../src/stage/znodes/client-activity";
 import { layoutTree, riseOf } from "../src/stage/znodes/layout";
-import { parentOf, searchTree, shortName } from "../src/stage/znodes/paths-and-search";
+import {
+  parentOf,
+  searchTree,
+  shortName,
+  withoutOwnerIds,
+} from "../src/stage/znodes/paths-and-search";
 import { replicasOf } from "../src/stage/znodes/replicas";
 import { treeRows } from "../src/stage/znodes/rows";
 import type { Box, Scene } from "../src/stage/znodes/scene";
@@ -196,6 +201,33 @@ describe("a tree with 10,000 znodes", () => {
     expect(treeRows(wide, new Map([["/q", true]]))).toHaveLength(10_002);
     expect(searchTree(wide, " N7777 ")).toEqual(["/q/n7777"]);
   });
+});
+
+test("calls and the tree show the same name for a queue's item", () => {
+  const name = "_c_0000000000000001-12-item-0000000003";
+  expect(withoutOwnerIds(`delete /q/${name}`)).toBe(`delete /q/${shortName(name, 22)}`);
+});
+
+test("uses compact cards before it hides siblings", async () => {
+  const lab = await play(
+    ...connect("c1"),
+    ...settle("c1: create /lock- ephemeral sequential times 5"),
+  );
+  const { tree, clients } = new TreeSource(lab);
+  const room = { width: 970, height: 440 };
+  const scene = sceneOf({ tree, clients }, room);
+  expect(scene).toMatchObject({ vertical: false, hasCompactCards: true });
+  expect(scene.owners.map(({ item }) => item.rank)).toEqual([1, 2, 3, 4, 5]);
+  expectNoOverlap(scene, room);
+});
+
+test("ranks no siblings after the sequence counter has overflowed", async () => {
+  const lab = await play(
+    ...connect("c1"),
+    ...settle("c1: create /s-2147483647", "c1: create /s--2147483648"),
+  );
+  const { nodes } = sceneOf({ tree: new TreeSource(lab).tree });
+  expect(nodes.map(({ item }) => item.kind === "znode" && item.rank)).toEqual([null, null, null]);
 });
 
 test("shortens long names but keeps their sequence number", () => {

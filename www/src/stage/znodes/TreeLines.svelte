@@ -29,7 +29,7 @@
   aria-hidden="true"
 >
   {#each scene.owners as owner (owner.item.path)}
-    {#if focus?.has(owner.client.host) && !owner.item.claim?.lost}
+    {#if focus?.has(owner.client.host)}
       {@const { x, y, width, height } = owner.area}
       <rect class="spot" {x} {y} {width} {height} rx="20" />
     {/if}

@@ -80,7 +80,7 @@
       <div class="placed" style={inBox(box)}>
         <ZnodeCard
           {item}
-          {compact}
+          compact={scene.hasCompactCards}
           {selected}
           changed={changed.has(path)}
           {zxids}
@@ -110,7 +110,7 @@
     {#if !compact && item.znode}
       <span
         class="label owner"
-        class:spot={focus?.has(client.host) && !item.claim?.lost}
+        class:spot={focus?.has(client.host)}
         style={at({ x: box.x + box.width / 2, y: (card.y + card.height + box.y) / 2 + 2 })}
       >
         {t("data.owner")}

@@ -45,8 +45,12 @@ const shift = ({ left, right }: Extent, dx: number): Extent => ({
 const hasRoomBelow = (item: ZnodeItem): boolean => item.children.length === 0 && !item.owner;
 
 /** Returns the extent of a card with its clients. */
-function ownExtent(item: Item, next: Item | undefined): Extent & { isTall: boolean } {
-  const half = sizeOf(item, false).width / 2;
+function ownExtent(
+  item: Item,
+  next: Item | undefined,
+  compact: boolean,
+): Extent & { isTall: boolean } {
+  const half = sizeOf(item, compact).width / 2;
   const card = { left: -half, right: half + foldButtonWidth(item) };
   if (item.kind !== "znode") return { ...card, isTall: false };
   const parts = [card];
@@ -59,11 +63,11 @@ function ownExtent(item: Item, next: Item | undefined): Extent & { isTall: boole
 }
 
 /** Packs the child subtrees as closely as their extents on each level allow. */
-function measureBlock(item: Item, next: Item | undefined, gaps: Gaps): Block {
+function measureBlock(item: Item, next: Item | undefined, gaps: Gaps, compact: boolean): Block {
   const items = item.kind === "znode" ? item.children : [];
   const below: Extent[] = [];
   const children = items.map((child, index) => {
-    const block = measureBlock(child, items[index + 1], gaps);
+    const block = measureBlock(child, items[index + 1], gaps, compact);
     const offsets = block.levels.map(
       ({ left }, level) => (below[level]?.right ?? -Infinity) + gaps.sibling - left,
     );
@@ -75,7 +79,7 @@ function measureBlock(item: Item, next: Item | undefined, gaps: Gaps): Block {
     return { block, dx };
   });
   const middle = (children.at(-1)?.dx ?? 0) / 2;
-  const own = ownExtent(item, next);
+  const own = ownExtent(item, next, compact);
   const levels = [own, ...below.map((extent) => shift(extent, -middle))];
   return {
     item,
@@ -84,8 +88,8 @@ function measureBlock(item: Item, next: Item | undefined, gaps: Gaps): Block {
   };
 }
 
-export function layoutHorizontal(root: ZnodeItem, gaps: Gaps): Scene {
-  const scene = emptyScene(false);
+export function layoutHorizontal(root: ZnodeItem, gaps: Gaps, compact: boolean): Scene {
+  const scene = emptyScene(false, compact);
   const extend = (box: Box): Box => {
     scene.height = Math.max(scene.height, box.y + box.height);
     return box;
@@ -132,7 +136,7 @@ export function layoutHorizontal(root: ZnodeItem, gaps: Gaps): Scene {
 
   const place = (block: Block, x: number, y: number): Box => {
     const { item } = block;
-    const size = sizeOf(item, false);
+    const size = sizeOf(item, compact);
     const box = extend({ ...size, x: x - size.width / 2, y });
     scene.nodes.push({ item, box });
     const childY = y + size.height + gaps.level;
@@ -161,7 +165,7 @@ export function layoutHorizontal(root: ZnodeItem, gaps: Gaps): Scene {
     return box;
   };
 
-  const block = measureBlock(root, undefined, gaps);
+  const block = measureBlock(root, undefined, gaps, compact);
   const { left, right } = union(block.levels);
   placeClients(root, undefined, place(block, -left, 0), 0);
   scene.width = right - left;

@@ -6,9 +6,14 @@ import type { Scene } from "./scene";
 
 const HORIZONTAL_WIDTH_MIN = 560;
 const COLUMN_WIDTH = { min: 336, max: 420 };
-const PAGE_SIZES = [12, 8, 6, 5, 4, 3];
+/** In order of preference. Compact cards are used only if they avoid a smaller page. */
+const HORIZONTAL_FORMS = [
+  { pageSize: 12, compact: false },
+  { pageSize: 12, compact: true },
+  ...[8, 6, 5, 4, 3].map((pageSize) => ({ pageSize, compact: false })),
+];
 const VERTICAL_PAGE_SIZE = 12;
-const TIGHT: Gaps = { sibling: 24, level: 22, owner: 40 };
+const TIGHT: Gaps = { sibling: 20, level: 22, owner: 40 };
 const WIDE: Gaps = { sibling: 68, level: 62, owner: 110 };
 /** The width at each end of the header that its controls can take. */
 const HEADER_CORNER = 330;
@@ -48,21 +53,23 @@ export function riseOf(
 
 /** Returns null if the room is too narrow. */
 function fitHorizontal(options: Options, room: Room): Scene | null {
-  for (const pageSize of room.width < HORIZONTAL_WIDTH_MIN ? [] : PAGE_SIZES) {
+  if (room.width < HORIZONTAL_WIDTH_MIN) return null;
+  for (const { pageSize, compact } of HORIZONTAL_FORMS) {
     const root = buildOutline({ ...options, pageSize, labelLength: 22 });
-    const tight = layoutHorizontal(root, TIGHT);
+    const tight = layoutHorizontal(root, TIGHT, compact);
     if (tight.width > room.width) continue;
     // The scene grows almost linearly with the gaps, so interpolation finds the widest that fit.
-    const wide = layoutHorizontal(root, WIDE);
+    const wide = layoutHorizontal(root, WIDE, compact);
     const gap = (name: keyof Gaps, axis: "width" | "height"): number => {
       const share = (room[axis] - tight[axis]) / Math.max(1, wide[axis] - tight[axis]);
       return Math.floor(TIGHT[name] + Math.min(1, Math.max(0, share)) * (WIDE[name] - TIGHT[name]));
     };
-    const scene = layoutHorizontal(root, {
+    const gaps = {
       sibling: gap("sibling", "width"),
       level: gap("level", "height"),
       owner: gap("owner", "height"),
-    });
+    };
+    const scene = layoutHorizontal(root, gaps, compact);
     return scene.width <= room.width ? scene : tight;
   }
   return null;

@@ -22,7 +22,7 @@ export const shortName = (name: string, max: number): string =>
 
 /** Removes the ids that recipes put in names and data to recognize their own znodes. */
 export const withoutOwnerIds = (text: string): string =>
-  text.replaceAll(/_c_[0-9a-f]{16}-(?=\S)| ?"[0-9a-f]{16}"/g, "");
+  text.replaceAll(/_c_[0-9a-f]{16}-(?:\d+-)?(?=\S)| ?"[0-9a-f]{16}"/g, "");
 
 function elide(text: string, max: number): string {
   const chars = [...text];

@@ -16,6 +16,7 @@ export type WatchArrow = {
 
 export type Scene = {
   vertical: boolean;
+  hasCompactCards: boolean;
   width: number;
   height: number;
   nodes: { item: Item; box: Box }[];
@@ -37,8 +38,9 @@ export type Marks = {
   labels?: ReadonlyMap<string, string> | undefined;
 };
 
-export const emptyScene = (vertical: boolean): Scene => ({
+export const emptyScene = (vertical: boolean, hasCompactCards = vertical): Scene => ({
   vertical,
+  hasCompactCards,
   width: 0,
   height: 0,
   nodes: [],

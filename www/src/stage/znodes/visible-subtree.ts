@@ -52,6 +52,8 @@ export type OutlineOptions = {
 
 /** Znodes are unfolded breadth-first until this many are visible. */
 const AUTO_EXPAND_MAX = 40;
+/** The sequence counter is a signed 32-bit integer. */
+const SEQUENCE_MAX = 2 ** 31 - 1;
 
 export function buildOutline(options: OutlineOptions): ZnodeItem {
   const { tree, clients, reveal, pageSize } = options;
@@ -117,9 +119,9 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
     const wanted = options.pageStarts.get(parent) ?? revealedPage * size;
     const start = Math.max(0, Math.min(wanted, paths.length - size));
     const end = Math.min(paths.length, start + size);
-    const sequential = existing.filter((path) => tree.get(path)?.sequence !== undefined);
+    const ranked = rankedPaths(tree, existing);
     const page = paths.slice(start, end).map((path) => {
-      const index = sequential.length > 1 ? sequential.indexOf(path) : -1;
+      const index = ranked.indexOf(path);
       return createItem(path, parent, index < 0 ? null : index + 1);
     });
     queue.push(...page);
@@ -133,6 +135,16 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
     }
   }
   return root;
+}
+
+/** The siblings that get a rank. After an overflow, their order depends on the client's recipe. */
+function rankedPaths(tree: Tree, siblings: readonly string[]): string[] {
+  const sequential = siblings.filter((path) => tree.get(path)?.sequence !== undefined);
+  // A frame's sequence number has no sign.
+  const hasOverflowed = sequential.some(
+    (path) => /--\d{10}$/.test(path) || (tree.get(path)?.sequence ?? 0) > SEQUENCE_MAX,
+  );
+  return sequential.length > 1 && !hasOverflowed ? sequential : [];
 }
 
 function badgesOf({ data, version, acl }: ZnodeFrame): string[] {
