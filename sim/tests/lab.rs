@@ -4,6 +4,7 @@ mod abridged;
 mod console;
 mod exercise;
 mod faults;
+mod marks;
 mod real_clients;
 mod recorded_branches;
 mod sites;

@@ -68,11 +68,12 @@ impl Core {
     /// Executes `request` and returns the response as a JSON string. A string is about three times
     /// faster to build than objects, and cheaper to post to another thread.
     pub fn answer(&mut self, request: JsValue) -> String {
-        let answer = match to_json(request) {
-            Ok(request) => self.lab.respond_to_json(&request),
-            Err(why) => Response::from_decode_error(&MessageError::Syntax { why, id: None }),
-        };
-        answer.encode()
+        match to_json(request) {
+            Ok(request) => self.lab.respond_as_text(&request),
+            Err(why) => {
+                Response::from_decode_error(&MessageError::Syntax { why, id: None }).encode()
+            }
+        }
     }
 
     fn start(lab: Lab) -> Core {

@@ -19,8 +19,8 @@ use crate::recorded::Replayer;
 use crate::script::ast::{Action, Given};
 use crate::script::events::FlatEvent;
 use crate::script::{
-    ActionTarget, Allowance, FaultBudget, MessageRules, RequestBudget, SchedulingState, ScratchRun,
-    ScriptRunner, check_run_limits, execute_action,
+    ActionTarget, Allowance, FaultBudget, MarkPosition, MessageRules, RequestBudget,
+    SchedulingState, ScratchRun, ScriptRunner, check_run_limits, execute_action,
 };
 use crate::step::Step;
 use crate::timeline::{BranchId, Timeline};
@@ -33,6 +33,8 @@ use crate::world::World;
 pub(super) struct InteractiveRun {
     /// The `given` lines that define the initial state.
     pub(super) given: Vec<Given>,
+    /// The script's marks, if the run was opened by playing a script.
+    pub(super) marks: Option<Vec<MarkPosition>>,
     /// The events emitted before the first step.
     pub(super) initial_events: Vec<TraceEvent>,
     /// The trace hash before the first step, if the run has forgotten earlier recorded steps.
@@ -82,6 +84,7 @@ impl InteractiveRun {
         let client_names = clients.iter().map(|(name, id)| (*id, name.clone())).collect();
         InteractiveRun {
             given,
+            marks: None,
             initial_events,
             forgotten_hash: None,
             frame_builder: Some(FrameBuilder::new(&world, 0, &client_names)),

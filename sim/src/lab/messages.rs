@@ -19,7 +19,7 @@ use crate::formats::trace_json::{nullify_unsafe_integers, to_text, to_value};
 use crate::formats::zlab::ExactStep;
 use crate::lab::editor::messages::{EditorReply, EditorTask};
 use crate::lab::frames::Frame;
-use crate::script::{Allowance, OverBudget, ParseError};
+use crate::script::{Allowance, MarkPosition, OverBudget, ParseError};
 
 pub(crate) use decode::decode_page_request;
 pub use exercise::Exercise;
@@ -467,18 +467,29 @@ impl Response {
 
     /// Encodes the response as JSON.
     pub fn encode(&self) -> String {
-        to_text(self)
+        self.encode_with_marks(None)
+    }
+
+    /// Encodes the response as JSON, and adds the marks if the request has succeeded.
+    pub(crate) fn encode_with_marks(&self, marks: Option<&[MarkPosition]>) -> String {
+        to_text(&self.form(marks))
+    }
+
+    fn form<'a>(
+        &'a self,
+        marks: Option<&'a [MarkPosition]>,
+    ) -> VersionedMessage<Option<u64>, ResponseBody<'a>> {
+        let (ok, done, error) = match &self.result {
+            Ok(done) => (true, Some(DoneForm { marks, ..done.into() }), None),
+            Err(problem) => (false, None, Some(problem)),
+        };
+        VersionedMessage { v: VERSION, id: self.id, body: ResponseBody { ok, done, error } }
     }
 }
 
 impl Serialize for Response {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        let (ok, done, error) = match &self.result {
-            Ok(done) => (true, Some(done.into()), None),
-            Err(problem) => (false, None, Some(problem)),
-        };
-        VersionedMessage { v: VERSION, id: self.id, body: ResponseBody { ok, done, error } }
-            .serialize(out)
+        self.form(None).serialize(out)
     }
 }
 
@@ -567,6 +578,10 @@ pub(crate) struct DoneForm<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     exercise: Option<&'a Exercise>,
+    /// For `open` with `played`: the name and position of each `mark` line, in script order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "Array<[string, number]>"))]
+    marks: Option<&'a [MarkPosition]>,
 }
 
 impl<'a> From<&'a Done> for DoneForm<'a> {
@@ -583,6 +598,7 @@ impl<'a> From<&'a Done> for DoneForm<'a> {
             budget: None,
             changes: None,
             exercise: None,
+            marks: None,
         };
         match more {
             Payload::Nothing => form,

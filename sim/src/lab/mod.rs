@@ -148,6 +148,18 @@ impl Lab {
         Response { id: Some(id), result }
     }
 
+    /// Like [`Lab::respond_to_json`], but returns JSON text. That text also has the `marks` of a
+    /// played script, for which the exhaustive [`Done`] has no field.
+    #[doc(hidden)]
+    pub fn respond_as_text(&mut self, request: &serde_json::Value) -> String {
+        let response = self.respond_to_json(request);
+        let marks = match &self.run {
+            Some(run) if request["do"] == "open" => run.marks.as_deref(),
+            _ => None,
+        };
+        response.encode_with_marks(marks)
+    }
+
     fn move_window(&mut self, window: WindowRequest) -> Result<Done, Problem> {
         let (Some(feed), Some(run)) = (&mut self.feed, &mut self.run) else {
             return Err(run_error("no recording is open"));

@@ -9,7 +9,7 @@ use crate::formats::zlab::{self, BranchPosition};
 use crate::ids::Host;
 use crate::legacy::rerun;
 use crate::script::ast::{Command, Script};
-use crate::script::{build_recording, parse, record_moves};
+use crate::script::{UncheckedRun, build_recording, parse, play_unchecked};
 
 /// Opens a run at the initial state of a script.
 pub(super) fn open_script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
@@ -36,18 +36,24 @@ pub(super) fn script_run_to_end(text: &str) -> Result<(InteractiveRun, Output), 
 }
 
 fn play(script: &Script) -> Result<(InteractiveRun, Output), Problem> {
-    let moves = record_moves(script).map_err(|(line, failure)| Problem {
-        line: Some(line),
-        ..run_error(failure.to_string())
-    })?;
-    let whole = build_recording(script, moves, 0);
-    if exercise::is_defined(&whole.given) {
-        return exercise::open_script(script, whole);
+    let UncheckedRun { moves, mut marks, failure } = play_unchecked(script);
+    if let Some((line, failure)) = failure {
+        return Err(Problem { line: Some(line), ..run_error(failure.to_string()) });
     }
-    from_recording(
-        &zlab::RecordedRun { cursor: BranchPosition { branch: 0, position: 0 }, ..whole },
-        false,
-    )
+
+    let whole = build_recording(script, moves, 0);
+    let (mut run, output) = if exercise::is_defined(&whole.given) {
+        exercise::open_script(script, whole)?
+    } else {
+        let cursor = BranchPosition { branch: 0, position: 0 };
+        from_recording(&zlab::RecordedRun { cursor, ..whole }, false)?
+    };
+
+    // An exercise may hide the steps after its question.
+    let length = run.timeline.len(run.timeline.branch());
+    marks.retain(|(_, position)| *position <= length);
+    run.marks = Some(marks);
+    Ok((run, output))
 }
 
 fn parse_script(text: &str) -> Result<Script, Problem> {

@@ -23,7 +23,8 @@ pub use execution::runner::{
     CompletedRun, RunError, play, play_with_fingerprints, play_with_warnings, rewrite, trace_hash,
 };
 pub(crate) use execution::runner::{
-    SchedulingState, ScriptRunner, ScriptScheduler, play_leniently, record_moves,
+    MarkPosition, SchedulingState, ScriptRunner, ScriptScheduler, UncheckedRun, play_leniently,
+    play_unchecked,
 };
 pub use execution::saved_run::{Replay, open, record};
 pub(crate) use execution::saved_run::{build_recording, moves_to_cursor};

@@ -2720,7 +2720,11 @@ export type StopReason = "end" | "full" | "limit" | "diverged" | "outdated" | "r
 /**
  * The JSON fields of a successful response. A `null` field is distinct from an absent one.
  */
-export type Done = { view: View, frames: Array<Frame>, server?: unknown, answer?: string, editor?: EditorReply, value?: boolean, data?: string, budget?: Array<Allowance>, changes?: number[][], exercise?: Exercise, };
+export type Done = { view: View, frames: Array<Frame>, server?: unknown, answer?: string, editor?: EditorReply, value?: boolean, data?: string, budget?: Array<Allowance>, changes?: number[][], exercise?: Exercise, 
+/**
+ * For `open` with `played`: the name and position of each `mark` line, in script order.
+ */
+marks?: Array<[string, number]>, };
 
 /**
  * The error returned for a failed request.

@@ -15,7 +15,7 @@ use super::{Output, export, restore, run_error};
 use crate::formats::zlab::{self, Branch, BranchPosition, RecordedRun};
 use crate::script::ast::{Command, Given, Script};
 use crate::script::exercise::{ExerciseSetting, QUESTION_MARK, Query};
-use crate::script::{HEADER, parse, record_moves};
+use crate::script::{HEADER, UncheckedRun, parse, play_unchecked};
 use crate::timeline::BranchId;
 
 /// After the recorded steps, the run continues for at least this long before it is judged.
@@ -74,7 +74,10 @@ pub(super) fn open_script(
 
     let mut prefix = script.clone();
     prefix.lines.truncate(before);
-    let moves = record_moves(&prefix).map_err(|(_, failure)| Problem::from(failure))?;
+    let UncheckedRun { moves, failure, .. } = play_unchecked(&prefix);
+    if let Some((_, failure)) = failure {
+        return Err(failure.into());
+    }
     file.cursor = BranchPosition { branch: 0, position: Branch { from: None, moves }.units() };
 
     let (run, mut output) = open_recording(&file)?;

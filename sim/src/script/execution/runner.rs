@@ -6,6 +6,7 @@
 
 mod dry_run;
 mod lenient;
+mod unchecked;
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -43,6 +44,7 @@ use crate::trace::TraceEvent;
 use crate::world::World;
 pub(crate) use dry_run::{LineOutcome, dry_run};
 pub(crate) use lenient::{LenientRun, play_leniently};
+pub(crate) use unchecked::{MarkPosition, UncheckedRun, play_unchecked};
 
 #[doc(hidden)]
 pub use crate::compat::script_runner::*;
@@ -144,20 +146,6 @@ fn play_with(
         return Err(at(last, failure, runner.events));
     }
     Ok(runner.finish())
-}
-
-/// Runs a script without checking its expectations and returns its moves, so that the lab can show
-/// a run that fails them.
-///
-/// # Errors
-/// Returns the line number and error of the first command that cannot be executed.
-pub(crate) fn record_moves(script: &Script) -> Result<Vec<Move>, (u32, Failure)> {
-    let start = InitialState::from_script(script).map_err(|(line, error)| (line, error.into()))?;
-    let mut runner = ScriptRunner::new(start, script).map_err(|failure| (1, failure))?;
-    for line in &script.lines {
-        runner.apply_command(&line.command).map_err(|failure| (line.number, failure))?;
-    }
-    Ok(runner.moves)
 }
 
 /// Runs a script with the random scheduler and `seed`, overriding its `given` lines, and returns
