@@ -80,7 +80,9 @@ impl World {
         let view = process.view();
         let synced = view.learners.iter().filter(|learner| learner.synced);
         let mut quorum: Vec<ServerId> = synced.map(|learner| learner.sid).collect();
-        quorum.retain(|sid| self.checker.quorums().is_voter(*sid));
+        // A leader that has missed a reconfig counts other voters than the checker does.
+        let quorums = process.membership().quorums();
+        quorum.retain(|sid| quorums.is_voter(*sid));
         quorum.push(leader);
         zablab_core::sorted::sort(&mut quorum);
 
