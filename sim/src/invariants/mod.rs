@@ -278,6 +278,11 @@ impl Checker {
         self.paxos.chosen()
     }
 
+    /// Returns true if majorities of Paxos acceptors have accepted different values.
+    pub(crate) fn has_chosen_two_values(&self) -> bool {
+        self.paxos.has_chosen_two_values()
+    }
+
     /// Iterates over the ballots that a majority of Paxos acceptors has accepted, oldest first.
     pub fn chosen_ballots(&self) -> impl ExactSizeIterator<Item = Ballot> {
         self.paxos.chosen_ballots()

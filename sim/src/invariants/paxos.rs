@@ -50,6 +50,10 @@ impl PaxosChecker {
         self.chosen.first().map(|proposal| &proposal.value)
     }
 
+    pub(super) fn has_chosen_two_values(&self) -> bool {
+        self.chosen.iter().any(|proposal| Some(&proposal.value) != self.chosen())
+    }
+
     pub(super) fn chosen_ballots(&self) -> impl ExactSizeIterator<Item = Ballot> {
         self.chosen.iter().map(|proposal| proposal.ballot)
     }

@@ -111,6 +111,10 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             let commits = |sid| can_commit(sid) || has_own_rule && serves(sid) && decides(sid);
             group.count > 1 && all(group, commits)
         }
+        S::TwoValues => {
+            after.checker().chosen_ballots().len() > 1
+                && after.violations().iter().any(|violation| violation.invariant == X3)
+        }
         S::CannotJoin => is_running(sid) && !serves(sid),
 
         S::LostWrite { ref op } => lost_writes(it, host).any(|call| is_call(call, op)),
@@ -206,7 +210,7 @@ fn invariants_behind(sentence: &S) -> Option<&'static [Invariant]> {
         S::WrongAnswer => &[K3, K7, K10, K12],
         S::WasLeaderless | S::QuorumWasConnected => &[E5],
         S::WasExcluded | S::DidNotJoin => &[E6],
-        S::TwoValues | S::SecondValueChosen => &[X3],
+        S::SecondValueChosen => &[X3],
         S::TwoValuesPossible => &[X1, X2, X4],
         S::UnchosenRead | S::ReadWithoutMajority => &[X5],
         S::SecondLeaderOfEpoch => &[Z1],

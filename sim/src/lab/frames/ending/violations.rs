@@ -50,7 +50,9 @@ pub(super) fn of_liveness(state: &State<'_>) -> Vec<EndingFrame> {
 
 /// Returns an ending for each violation, the worst first.
 pub(in crate::lab::frames) fn of_violations(scene: &StepContext<'_>) -> Vec<EndingFrame> {
-    endings(scene, &|_| true)
+    // X3 also fails if the only chosen value has a reused proposal number, which X4 describes.
+    let has_two_values = scene.world.checker().has_chosen_two_values();
+    endings(scene, &|invariant| invariant != Invariant::X3 || has_two_values)
 }
 
 fn endings(scene: &StepContext<'_>, includes: &dyn Fn(Invariant) -> bool) -> Vec<EndingFrame> {
