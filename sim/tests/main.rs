@@ -8,6 +8,7 @@ mod explain;
 mod frames;
 mod fuzz;
 mod lab;
+mod narrate;
 mod pasted;
 mod paxos;
 mod recipes;

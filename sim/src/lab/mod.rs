@@ -21,6 +21,8 @@ mod live;
 pub mod messages;
 mod open;
 mod restore;
+#[doc(hidden)]
+pub mod transcript;
 
 use std::time::Duration;
 

@@ -1,18 +1,26 @@
-//! Words endings and their causes with the page's English messages, so that both say the same.
+//! Words captions, endings and causes with the page's English messages, so that both say the same.
 
 use serde_json::{Map, Value, json};
+use zablab_core::types::Zxid;
+use zablab_core::wire::client::ErrorCode;
 use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::EndingFrame;
 use zablab_sim::lab::frames::sentence::{Args, SentenceArg, Statement};
-use zablab_sim::paxos::process_name;
-use zablab_sim::script::actions::ClientNames;
+use zablab_sim::lab::frames::{EndingFrame, MessageId};
+use zablab_sim::lab::transcript::Names;
 use zablab_sim::why::Phrase;
 
-const BUNDLES: [&str; 3] = [
+const BUNDLES: [&str; 5] = [
     include_str!("../../../../www/src/i18n/messages/en/narration.json"),
     include_str!("../../../../www/src/i18n/messages/en/endings.json"),
     include_str!("../../../../www/src/i18n/messages/en/bugs.json"),
+    include_str!("../../../../www/src/i18n/messages/en/inspector.json"),
+    include_str!("../../../../www/src/i18n/messages/en/recording.json"),
 ];
+
+/// The zxid of a packet that has none.
+const NO_ZXID: Zxid = Zxid::from_wire(-1);
+/// The number of hexadecimal digits in the unique prefix that a recipe gives its znode.
+const RECIPE_ID_LEN: usize = 16;
 
 /// An ending in words.
 pub(crate) struct EndingText {
@@ -33,23 +41,48 @@ impl EndingText {
 
 pub(crate) struct English {
     messages: Map<String, Value>,
-    clients: ClientNames,
-    /// True if the servers are Paxos processes, which have other names.
-    is_paxos: bool,
+    names: Names,
 }
 
 impl English {
-    pub(crate) fn new(clients: ClientNames, is_paxos: bool) -> English {
+    pub(crate) fn new(names: Names) -> English {
         let parse = |bundle: &&str| {
             serde_json::from_str::<Map<String, Value>>(bundle).expect("a bundle is a JSON object")
         };
-        English { messages: BUNDLES.iter().flat_map(parse).collect(), clients, is_paxos }
+        English { messages: BUNDLES.iter().flat_map(parse).collect(), names }
     }
 
     pub(crate) fn ending(&self, ending: &EndingFrame) -> EndingText {
         let sentences: Vec<String> = ending.mechanism.iter().map(|it| self.statement(it)).collect();
         let harm = self.statement(&ending.harm);
         EndingText { kind: ending.kind, harm, mechanism: sentences.join(" ") }
+    }
+
+    /// Words a caption. Statements that differ only in their host share one entry.
+    pub(crate) fn caption(&self, statements: &[Statement]) -> Vec<String> {
+        let mut groups: Vec<(&Statement, Vec<Host>)> = Vec::new();
+        for statement in statements {
+            match groups.iter_mut().find(|(first, _)| first.sentence == statement.sentence) {
+                None => groups.push((statement, Vec::new())),
+                Some((first, _)) if self.statement(first) == self.statement(statement) => {}
+                Some((_, others)) => {
+                    others.extend(statement.host.filter(|it| !others.contains(it)))
+                }
+            }
+        }
+
+        let mut texts = Vec::new();
+        for (first, others) in groups {
+            let mut text = self.statement(first);
+            if !others.is_empty() {
+                let hosts = self.arg(&SentenceArg::Hosts(others));
+                text = format!("{text} {}", self.wrap("caption.likewise", &[("hosts", &hosts)]));
+            }
+            if !texts.contains(&text) {
+                texts.push(text);
+            }
+        }
+        texts
     }
 
     pub(crate) fn statement(&self, statement: &Statement) -> String {
@@ -76,7 +109,7 @@ impl English {
             return None;
         }
         let id = self.arg(find(&phrase.args, "value")?);
-        Some(self.messages.get(&format!("bug.{id}"))?.as_str()?.to_owned())
+        self.lookup(&format!("bug.{id}"))
     }
 
     /// Fills in a message whose arguments are text.
@@ -100,45 +133,94 @@ impl English {
         let mut parts = template.as_str().unwrap_or(key).split('{');
         let mut text = parts.next().unwrap_or_default().to_owned();
         for (name, rest) in parts.filter_map(|part| part.split_once('}')) {
-            // As on the page, the candidate is the leader that a vote names.
-            let name = if name == "candidate" { "leader" } else { name };
-            text.extend(find(args, name).map(|arg| self.arg(arg)));
+            text += &self.placeholder(name, args).unwrap_or_else(|| format!("{{{name}}}"));
             text += rest;
         }
         text
     }
 
-    fn arg(&self, arg: &SentenceArg) -> String {
-        let lookup = |key: String| self.messages.get(&key)?.as_str().map(str::to_owned);
-        match arg {
-            SentenceArg::Hosts(hosts) => {
-                list(&hosts.iter().map(|it| self.name(*it)).collect::<Vec<_>>())
-            }
-            SentenceArg::Zxid(zxid) => format!("{}:{}", zxid.epoch(), zxid.counter()),
-            SentenceArg::Op { code, path } => {
-                let name = lookup(format!("op.{code}")).unwrap_or_else(|| code.to_string());
-                path.as_ref().map_or(name.clone(), |path| format!("{name} {path}"))
-            }
-            SentenceArg::Cause { code, text } => code
-                .and_then(|code| lookup(format!("reason.{code}")))
-                .unwrap_or_else(|| text.clone()),
-            SentenceArg::Number(number) => number.to_string(),
-            SentenceArg::Text(text) => text.clone(),
-            // Only the captions of single steps have these.
-            SentenceArg::Session(_)
-            | SentenceArg::Message(_)
-            | SentenceArg::Ballot(_)
-            | SentenceArg::Error(_) => format!("{arg:?}"),
+    fn placeholder(&self, name: &str, args: &Args) -> Option<String> {
+        match name {
+            // The candidate is the leader that a vote names.
+            "candidate" if find(args, "leader") == find(args, "host") => self.lookup("word.itself"),
+            "candidate" => Some(self.arg(find(args, "leader")?)),
+            "path" => Some(short_path(&self.arg(find(args, name)?))),
+            _ => Some(self.arg(find(args, name)?)),
         }
     }
 
-    fn name(&self, host: Host) -> String {
-        match host {
-            Host::Server(sid) if self.is_paxos => process_name(sid),
-            Host::Client(id) if let Some(name) = self.clients.get(&id) => name.to_uppercase(),
-            _ => host.to_string().to_uppercase(),
+    fn arg(&self, arg: &SentenceArg) -> String {
+        match arg {
+            SentenceArg::Hosts(hosts) => {
+                list(&hosts.iter().map(|it| self.names.host(*it)).collect::<Vec<_>>())
+            }
+            SentenceArg::Zxid(zxid) => zxid_text(*zxid),
+            SentenceArg::Op { code, path } => self.operation(*code, path.as_deref()),
+            SentenceArg::Cause { code, text } => code
+                .and_then(|code| self.lookup(&format!("reason.{code}")))
+                .unwrap_or_else(|| text.clone()),
+            SentenceArg::Number(number) => number.to_string(),
+            SentenceArg::Text(text) => text.clone(),
+            SentenceArg::Session(session) => match self.names.owner(*session) {
+                Some(owner) => self.names.host(owner),
+                None => self.wrap("word.someClient", &[]),
+            },
+            SentenceArg::Message(id) => self.network_message(id),
+            SentenceArg::Ballot(ballot) => {
+                format!("{}·{}", ballot.round, self.names.host(Host::Server(ballot.proposer)))
+            }
+            SentenceArg::Error(code) => self.error(*code),
         }
     }
+
+    fn operation(&self, code: i32, path: Option<&str>) -> String {
+        let name = self
+            .lookup(&format!("op.{code}"))
+            .unwrap_or_else(|| self.wrap("op.other", &[("op", &code.to_string())]));
+        match path {
+            None | Some("") => name,
+            Some(path) => format!("{name} {}", short_path(path)),
+        }
+    }
+
+    fn network_message(&self, id: &MessageId) -> String {
+        let Some(message) = self.names.message(id) else {
+            return self.wrap("word.someMessage", &[]);
+        };
+        let mut words = vec![message.kind.clone()];
+        words.extend(message.zxid.filter(|zxid| *zxid != NO_ZXID).map(zxid_text));
+        words.push(format!("{}→{}", self.names.host(message.from), self.names.host(message.to)));
+        words.join(" ")
+    }
+
+    fn error(&self, code: i32) -> String {
+        let name = match ErrorCode::from_wire(code) {
+            Some(error) => format!("{error:?}").to_uppercase(),
+            None => code.to_string(),
+        };
+        self.lookup(&format!("error.{name}"))
+            .unwrap_or_else(|| self.wrap("error.other", &[("code", &name)]))
+    }
+
+    fn lookup(&self, key: &str) -> Option<String> {
+        self.messages.get(key)?.as_str().map(str::to_owned)
+    }
+}
+
+fn zxid_text(zxid: Zxid) -> String {
+    format!("{}:{}", zxid.epoch(), zxid.counter())
+}
+
+/// Abbreviates the unique prefix that a recipe gives its znode.
+fn short_path(path: &str) -> String {
+    if let Some((parent, name)) = path.split_once("/_c_")
+        && let Some((id, rest)) = name.split_once('-')
+        && id.len() == RECIPE_ID_LEN
+        && id.bytes().all(|digit| digit.is_ascii_hexdigit())
+    {
+        return format!("{parent}/…{rest}");
+    }
+    path.to_owned()
 }
 
 fn find<'a>(args: &'a Args, name: &str) -> Option<&'a SentenceArg> {

@@ -19,6 +19,7 @@ use zablab_sim::formats::{trace_json, zlab};
 use zablab_sim::fuzz::{
     self, Coverage, FaultSet, FuzzParams, FuzzReport, Kind, Schedule, ShrinkResult,
 };
+use zablab_sim::lab::transcript::Names;
 use zablab_sim::script::spelling::current_fault_name;
 use zablab_sim::why;
 
@@ -351,7 +352,7 @@ fn ending_of(schedule: &Schedule) -> Option<EndingText> {
     for step in &schedule.steps {
         world.apply(step);
     }
-    Some(English::new(schedule.names(), false).ending(&why::ending_of(&world)?))
+    Some(English::new(Names::new(schedule.names(), false)).ending(&why::ending_of(&world)?))
 }
 
 /// Writes the schedule as a `.zlab` file and returns its share link.

@@ -12,6 +12,7 @@ mod explain;
 mod failure_trace;
 mod fuzz;
 mod input;
+mod narrate;
 mod old_ids;
 mod replay;
 mod replay_recording;

@@ -11,12 +11,14 @@ use zablab_sim::TraceEvent;
 use zablab_sim::formats::input::DecodedText;
 use zablab_sim::formats::zlab::RecordedRun;
 use zablab_sim::formats::{trace_json, zlab};
+use zablab_sim::lab::messages::Problem;
+use zablab_sim::lab::transcript::Transcript;
 use zablab_sim::rerun::{self, ConvertedScript};
 use zablab_sim::script::suggest::lookalikes_in_paths;
-use zablab_sim::script::{self, CompletedRun, Script};
+use zablab_sim::script::{self, CompletedRun, Failure, RunError, Script};
 
 use crate::input::{self, Input};
-use crate::old_ids;
+use crate::{narrate, old_ids};
 
 /// Arguments of `run`.
 #[derive(Debug, Args)]
@@ -24,6 +26,9 @@ pub(crate) struct Options {
     /// Print every event as a JSON line.
     #[arg(long)]
     trace: bool,
+    /// Print the run's key captions with their simulated times, and its ending.
+    #[arg(long, conflicts_with = "trace")]
+    narrate: bool,
     /// Update the expected output blocks in the scripts.
     #[arg(long)]
     rewrite: bool,
@@ -62,7 +67,11 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     }
 
     let mut failed = false;
+    let has_headings = options.narrate && paths.len() > 1;
     for path in paths {
+        if has_headings {
+            narrate::print_heading(&path);
+        }
         let done = input::read(&path).and_then(|input| match input {
             Input::Script(text) => run_script(&path, &text, options),
             Input::Recording(run) => run_recording(&path, &run, options),
@@ -133,10 +142,12 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
         Ok(played) => played,
         Err(error) => {
             print_trace(&error.events, options);
+            narrate_until_failure(path, script, &error, options);
             return Err(error.to_string());
         }
     };
     print_trace(&played.events, options);
+    print_narration(path, options, || Transcript::of_script(&script));
     if options.rewrite {
         rewrite(path, text, &script, &played)?;
     }
@@ -159,6 +170,7 @@ fn warn_about_old_revision(path: &Path, options: &Options) -> Result<(), String>
 fn report_rerun(path: &Path, rerun: &ConvertedScript, options: &Options) -> Result<String, String> {
     eprintln!("{}: {}", path.display(), rerun::NOTICE);
     print_trace(&rerun.played.events, options);
+    print_narration(path, options, || Transcript::of_script(&rerun.script));
     print_link(options, || script::record(&rerun.script, &rerun.played))?;
 
     let failures = rerun.failures.iter().map(|(line, failure)| format!("line {line}: {failure}"));
@@ -178,6 +190,7 @@ fn run_recording(path: &Path, run: &RecordedRun, options: &Options) -> Result<St
     let run = converted.as_ref().unwrap_or(run);
     let opened = script::open(run).map_err(|failure| failure.to_string())?;
     print_trace(&opened.played.events, options);
+    print_narration(path, options, || Transcript::of_run(run));
     print_link(options, || run.clone())?;
     if opened.same {
         Ok(summary(&opened.played))
@@ -206,6 +219,32 @@ fn print_trace(events: &[TraceEvent], options: &Options) {
     if options.trace {
         for event in events.iter() {
             print_line!("{}", trace_json::encode(event));
+        }
+    }
+}
+
+fn narrate_until_failure(path: &Path, mut script: Script, error: &RunError, options: &Options) {
+    // Without an initial state, there is no run.
+    if matches!(error.failure, Failure::Start(_) | Failure::Disk(_)) {
+        return;
+    }
+    script.lines.retain(|line| line.number <= error.line);
+    print_narration(path, options, || Transcript::of_script(&script));
+}
+
+/// A failure is only a warning, so that the exit code does not depend on `--narrate`.
+fn print_narration(
+    path: &Path,
+    options: &Options,
+    transcript: impl FnOnce() -> Result<Transcript, Problem>,
+) {
+    if !options.narrate {
+        return;
+    }
+    match transcript() {
+        Ok(transcript) => narrate::print(transcript),
+        Err(problem) => {
+            eprintln!("{}: warning: cannot narrate: {}", path.display(), problem.message)
         }
     }
 }

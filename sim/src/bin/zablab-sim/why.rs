@@ -5,6 +5,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 use serde_json::{Value, json};
+use zablab_sim::lab::transcript::Names;
 use zablab_sim::rerun;
 use zablab_sim::why::{self, Explanation, Phrase, Suspect, Verdict};
 
@@ -32,7 +33,7 @@ const OTHERS: [(Verdict, &str, &str); 3] = [
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let explanation =
         explain(options).map_err(|error| format!("{}: {error}", options.file.display()))?;
-    let english = English::new(explanation.clients.clone(), explanation.is_paxos);
+    let english = English::new(Names::new(explanation.clients.clone(), explanation.is_paxos));
     let report = Report { explanation: &explanation, english };
     if options.json {
         print_line!("{}", report.json());

@@ -1,0 +1,65 @@
+//! `zablab-sim run --narrate`: prints a run's key captions with their times, and its ending.
+
+use std::path::Path;
+
+use zablab_core::text::pasted::is_invisible;
+use zablab_core::types::MonoTime;
+use zablab_sim::lab::transcript::{Outcome, Transcript};
+
+use crate::english::English;
+
+/// Prints the name of one of several files.
+pub(crate) fn print_heading(path: &Path) {
+    print_line!("\n==> {} <==", printable(&path.to_string_lossy()));
+}
+
+/// Prints each sentence on a line of its own. The first line of a caption has the time.
+pub(crate) fn print(transcript: Transcript) {
+    let english = English::new(transcript.names);
+    let end = seconds(transcript.end);
+    let width = end.len();
+    for moment in &transcript.moments {
+        let mut time = seconds(moment.at);
+        for sentence in english.caption(&moment.statements) {
+            print_line!("{time:>width$}  {}", printable(&sentence));
+            time.clear();
+        }
+    }
+
+    print_line!("\nAt the end ({end}):");
+    for sentence in outcome_sentences(&english, &transcript.outcome) {
+        print_line!("  {}", printable(&sentence));
+    }
+}
+
+fn outcome_sentences(english: &English, outcome: &Outcome) -> Vec<String> {
+    match outcome {
+        Outcome::Ending(ending) => {
+            let statements = std::iter::once(&ending.harm).chain(&ending.mechanism);
+            statements.map(|statement| english.statement(statement)).collect()
+        }
+        Outcome::Situation(statements) => english.caption(statements),
+        Outcome::Chosen(Some(value)) => {
+            vec![english.wrap("inspector.ballots.isChosen", &[("value", &format!("“{value}”"))])]
+        }
+        Outcome::Chosen(None) => vec![english.wrap("inspector.ballots.notChosen", &[])],
+    }
+}
+
+fn seconds(time: MonoTime) -> String {
+    let ms = time.as_ms();
+    format!("{}.{:03} s", ms / 1000, ms % 1000)
+}
+
+/// Escapes the characters with which user text could control the terminal, or reorder a line.
+fn printable(text: &str) -> String {
+    let mut escaped = String::new();
+    for c in text.chars() {
+        if c.is_control() || is_invisible(c) || matches!(c, '\u{2028}' | '\u{2029}') {
+            escaped.extend(c.escape_default());
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
+}

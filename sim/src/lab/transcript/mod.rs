@@ -1,0 +1,104 @@
+//! The key captions and the ending of a whole run, for `zablab-sim run --narrate`.
+//!
+//! The sentences come from the lab's frames, and the caller words them. This module is public only
+//! for that program, and may change in any release.
+
+mod key_moments;
+mod names;
+
+use zablab_core::types::MonoTime;
+
+use super::frames::sentence::Statement;
+use super::frames::{EndingFrame, Frame, merge_compound_actions};
+use super::interactive_run::InteractiveRun;
+use super::messages::Problem;
+use super::restore::from_recording;
+use crate::formats::zlab::{Branch, BranchPosition, RecordedRun};
+use crate::script::{Script, build_recording, moves_to_cursor, play_unchecked};
+use crate::why::ending_of;
+pub use key_moments::KeyMoment;
+use key_moments::KeyMoments;
+pub use names::Names;
+
+/// What the lab says about a run.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Transcript {
+    /// The key moments, in order.
+    pub moments: Vec<KeyMoment>,
+    /// The time after the last step.
+    pub end: MonoTime,
+    /// The state at that time.
+    pub outcome: Outcome,
+    /// What the ids in the sentences stand for.
+    pub names: Names,
+}
+
+/// The state in which a run ends.
+#[derive(Debug)]
+pub enum Outcome {
+    /// The run has gone wrong.
+    Ending(Box<EndingFrame>),
+    /// The situation of a ZooKeeper ensemble.
+    Situation(Vec<Statement>),
+    /// The value that Paxos has chosen, if any.
+    Chosen(Option<String>),
+}
+
+impl Transcript {
+    /// Plays a script as far as its commands can be executed. Expectations are not checked.
+    ///
+    /// # Errors
+    /// Fails if the initial state is invalid.
+    pub fn of_script(script: &Script) -> Result<Transcript, Problem> {
+        Transcript::of_run(&build_recording(script, play_unchecked(script).moves, 0))
+    }
+
+    /// Replays a stored run up to its cursor.
+    ///
+    /// # Errors
+    /// Fails if the initial state is invalid, or an action cannot be executed.
+    pub fn of_run(file: &RecordedRun) -> Result<Transcript, Problem> {
+        let branch = Branch { from: None, moves: moves_to_cursor(file) };
+        let cursor = BranchPosition { branch: 0, position: branch.units() };
+        let file = RecordedRun { branches: vec![branch], cursor, ..file.clone() };
+        let (run, _) = from_recording(&file, false)?;
+
+        let world = run.timeline.world();
+        let is_paxos = world.config().acceptors().next().is_some();
+        let mut names = Names::new(run.client_names(), is_paxos);
+        let mut moments = KeyMoments::new(is_paxos);
+        for_each_frame(&run, |frame| {
+            names.observe(frame);
+            moments.observe(frame);
+        });
+
+        let outcome = match ending_of(world) {
+            Some(ending) => Outcome::Ending(Box::new(ending)),
+            None if is_paxos => Outcome::Chosen(world.checker().chosen().map(ToString::to_string)),
+            None => Outcome::Situation(moments.situation().to_vec()),
+        };
+        Ok(Transcript { moments: moments.finish(), end: world.now(), outcome, names })
+    }
+}
+
+/// Visits the frames up to the current position. Those of a long run would not all fit in memory.
+fn for_each_frame(run: &InteractiveRun, mut visit: impl FnMut(&Frame)) {
+    let timeline = &run.timeline;
+    let end = timeline.position();
+    visit(&run.initial_frame());
+
+    let mut builder = run.frame_builder_at(timeline.origin(), 0).abridged();
+    let mut pending = Vec::new();
+    timeline.replay(timeline.branch(), 0, end, |world, step, events| {
+        let Some(step) = step else { return };
+        let frame = builder.next_frame(world, step, events);
+        // The steps of one action are narrated together.
+        let is_complete = frame.action.is_none() || frame.position == end as u64;
+        pending.push(frame);
+        if is_complete {
+            merge_compound_actions(&mut pending, world.config());
+            pending.drain(..).for_each(|frame| visit(&frame));
+        }
+    });
+}
