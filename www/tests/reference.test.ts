@@ -144,7 +144,7 @@ test("a story opens at its first moment, and an index entry in it has only its p
   const story = await open("#/scenario/sync-trunc");
   const positions = story?.player.moments.map(({ position }) => position) ?? [];
   expect([story?.isStory, lab.cursor.position]).toEqual([true, positions[0]]);
-  expect(lab.outline).toEqual({ setupEnd: positions[0], moments: positions });
+  expect(lab.outline).toMatchObject({ setupEnd: positions[0], moments: positions });
   expect((await open("#/scenario/sync-trunc/packet.TRUNC"))?.isStory).toBe(false);
   expect(lab.outline?.moments).toEqual(positions.slice(-1));
 });

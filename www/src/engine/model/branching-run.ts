@@ -62,7 +62,7 @@ const requestOf = (from: RunSource): Request => {
 export class BranchingRun {
   /** The simulator's position in its last response. */
   simulatorAt: Position | null = null;
-  outline: RunOutline | null = null;
+  scriptOutline: RunOutline | null = null;
 
   readonly #client: WorkerClient;
   #branches = new Branches();
@@ -137,7 +137,7 @@ export class BranchingRun {
       onreplace(present && position > UNABRIDGED_STEPS && !isPrepared ? recordOf(present) : null);
       const record = branches.begin(branch, first ? [first] : [], "zlab" in from);
       this.#branches = branches;
-      this.outline = null;
+      this.scriptOutline = null;
       this.#scriptMarks = new Map(done.marks);
       this.#bugs = done.view.bugs;
       await this.#loadUpTo(branch, record, position);

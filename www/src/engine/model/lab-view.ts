@@ -114,7 +114,7 @@ export class LabView {
 
   /** Null unless `RunOpener.setOutline` was called for the open run. */
   get outline(): RunOutline | null {
-    return this.#session.run.outline;
+    return this.#session.run.scriptOutline;
   }
 
   /** The number of runs opened so far. */

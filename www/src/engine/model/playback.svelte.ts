@@ -442,7 +442,7 @@ export class Playback {
   /** Rests at the outline's last moment, if moving to a position would reach it. */
   #stopAtLastMoment(until: number): boolean {
     const { branch, position } = this.#cursor;
-    const last = branch === 0 ? this.#session.run.outline?.moments.at(-1) : undefined;
+    const last = branch === 0 ? this.#session.run.scriptOutline?.moments.at(-1) : undefined;
     if (last === undefined || last <= position || last > until) return false;
     this.move({ branch, position: last, fraction: 0 });
     if (this.pauseOnViolation(position)) return true;
@@ -534,7 +534,8 @@ export class Playback {
     const hasArrived = this.#reducedMotion || next >= story.at(target.position);
     const place = hasArrived ? { position: target.position, fraction: 0 } : story.place(next);
     // An outlined run may explain what follows a violation.
-    const isToMoment = branch === 0 && this.#session.run.outline?.moments.includes(target.position);
+    const isToMoment =
+      branch === 0 && this.#session.run.scriptOutline?.moments.includes(target.position);
     const violation = isToMoment ? null : this.violationBetween(position, place.position);
     if (violation !== null) this.move({ branch, position: violation, fraction: 0 });
     else if (place.position >= position) this.move({ branch, ...place });

@@ -97,7 +97,7 @@ export class RunOpener {
   async setOutline({ setupEnd, moments }: Outline): Promise<void> {
     const { run } = this.#session;
     const scriptEnd = run.preparedSteps || this.#beforeUserActions();
-    run.outline = { setupEnd, moments, scriptEnd };
+    run.scriptOutline = { setupEnd, moments, scriptEnd };
     this.#session.invalidate();
 
     // Switching to the first branch loads all of it.

@@ -56,7 +56,7 @@ export class TimelineData {
 
   /** The part of the run's outline that the current branch shares and has loaded. */
   readonly outline: RunOutline | null = $derived.by(() => {
-    const { outline, branches } = this.#session.run;
+    const { scriptOutline: outline, branches } = this.#session.run;
     const { branch, record } = this.#playback;
     if (!outline || !record) return null;
     return outlineUntil(outline, Math.min(branches.shared(0, branch), record.length - 1));
