@@ -75,7 +75,7 @@ test("the tour has no question, and at most 900 words", async () => {
 });
 
 test("a text names hosts, zxids and paths", () => {
-  expect([...namedIn("S3's 1:4 and/or P1 reach `/a/b-1`. C2 sends SNAP at 10 s to /c.")]).toEqual([
+  expect([...namedIn("S3's 1:4 and/or P1 reach `/a/b-1`. C2 sends 1·P2 at 10 s to /c.")]).toEqual([
     "S3",
     "1:4",
     "P1",

@@ -1,11 +1,17 @@
 <!-- The moments of a story. Only the current one has its text. -->
 <script lang="ts">
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import Prose from "../Prose.svelte";
+  import RichText from "../../course/lesson/RichText.svelte";
   import type { MomentPlayer } from "./moment-player.svelte";
 
-  /** `isCompact` leaves out the other moments. */
-  let { player, isCompact }: { player: MomentPlayer; isCompact: boolean } = $props();
+  type Props = {
+    player: MomentPlayer;
+    /** Leaves out the other moments. */
+    isCompact: boolean;
+    /** True if the last moment answers a question. */
+    hasAnswer: boolean;
+  };
+  let { player, isCompact, hasAnswer }: Props = $props();
 
   let list: HTMLElement;
   let height = $state(0);
@@ -45,9 +51,12 @@
         <span class="number">{index + 1}{isCompact ? `/${player.moments.length}` : ""}</span>
         {title}
       </button>
-      {#if isCurrent}<div class="text" data-moment={moment.text.key}>
-          <Prose {paragraphs} />
-        </div>{/if}
+      {#if isCurrent}
+        <p class="text" data-moment={moment.text.key}>
+          {#if hasAnswer && player.isFinished}<strong>{t("story.answer")}</strong>{/if}
+          <RichText text={paragraphs.join(" ")} />
+        </p>
+      {/if}
     </li>
   {/each}
 </ol>

@@ -40,7 +40,7 @@
 </script>
 
 {#if text.question}<p class="question">{text.question[currentLanguage()]}</p>{/if}
-<MomentList {player} {isCompact} />
+<MomentList {player} {isCompact} hasAnswer={text.question !== null} />
 {#if player.hasDiverged}<p class="diverged muted" role="status">{t("story.diverged")}</p>{/if}
 <div class="buttons">
   {#if !player.hasDiverged}

@@ -4,12 +4,15 @@ import type { Picture } from "../../engine/model/picture";
 import type { Spotlight } from "../../lab/band/spotlight";
 import type { MomentText } from "../scenario-text";
 
-const NAME = /\b[SCAPL]\d\b|\b\d+:\d+\b|(?<![\w/])(?:\/[\w-]+)+/g;
+/** In a proposal number such as `1·P2`, the proposer is not the subject. */
+const NAME = /(?<!·)\b[SCAPL]\d\b|\b\d+:\d+\b|(?<![\w/])(?:\/[\w-]+)+/g;
 
 /** Returns names such as `S1`, `C2`, `1:4` and `/lock`, in the order of the text. */
 export const namedIn = (text: string): Set<string> => new Set(text.match(NAME));
 
-const namesOf = ({ en }: MomentText): string[] => [...namedIn(en.paragraphs.join(" "))];
+const namesOf = ({ en }: MomentText): string[] => [
+  ...namedIn([en.title, ...en.paragraphs].join(" ")),
+];
 
 export const zxidsIn = (text: MomentText): string[] =>
   namesOf(text).filter((name) => name.includes(":"));
