@@ -23,7 +23,7 @@
 
   const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) === true);
   const tabs = $derived(
-    viewsOf(isPaxos)
+    [...new Set([...viewsOf(isPaxos), view])]
       .filter((id) => seekable || id !== "diagram")
       .map((id) => ({
         id,
