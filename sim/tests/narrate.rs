@@ -55,6 +55,18 @@ fn a_failover_has_its_phases_and_ends_with_the_situation() {
     );
 }
 
+/// `www/tests/key-moments.test.ts` checks the page against the same times.
+#[test]
+fn key_moments_are_those_of_the_page() {
+    let script = include_str!("key-moments.txt");
+    save("key-moments", script);
+    let (_, output) = run(&["key-moments"]);
+    let times: Vec<&str> =
+        output.lines().filter_map(|line| Some(line.split_once(" s  ")?.0.trim())).collect();
+    let expected = script.lines().filter_map(|line| line.strip_prefix("# At: "));
+    assert_eq!(times, expected.flat_map(str::split_whitespace).collect::<Vec<_>>());
+}
+
 #[test]
 fn a_partition_is_one_caption_even_as_the_last_action() {
     let output = narrate("partition", &[CONNECTED, "partition 3 from 1,2"], 0);
