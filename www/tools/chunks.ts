@@ -33,7 +33,7 @@ export const PAGES = {
 };
 type Page = keyof typeof PAGES;
 
-/** What the early script can preload. The gallery loads in addition to `learn`. */
+/** What the early script can preload. The gallery needs no chunk other than `main`. */
 export const PRELOADS = { ...PAGES, gallery: [moduleId("manual/gallery/Gallery.svelte")] };
 
 /** Returns a module and all modules that import it statically, directly or not. */

@@ -6,7 +6,7 @@
   import { acceptLogs } from "../real/logs/intake";
   import Lazy from "../ui/Lazy.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
-  import { type LessonRoute, lessonRouteOf, type Route, routeOf } from "../ui/route";
+  import { isGallery, type LessonRoute, lessonRouteOf, type Route, routeOf } from "../ui/route";
   import { Settings } from "../ui/settings.svelte";
   import SiteHeader from "../ui/SiteHeader.svelte";
   import { opensAtDoor } from "./early-downloads";
@@ -93,6 +93,9 @@
       {#key use + path}<PlaylistPage {settings} {use} {path} />{/key}
     {/snippet}
   </Lazy>
+{:else if isGallery(route)}
+  <SiteHeader {settings} page="scenarios" />
+  <LazyComponent load={() => import("../manual/gallery/Gallery.svelte")} isFirstView />
 {:else if route.name === "learn"}
   {@const { path } = route}
   <LazyComponent load={() => import("./LearnPages.svelte")} isFirstView {settings} {path} />

@@ -1,4 +1,4 @@
-<!-- The pages under `#/learn`: the course map, Review, the scenarios, Teach, the manual and the reference. -->
+<!-- The pages under `#/learn`: the course map, Review, the lists of scenarios, Teach, the manual and the reference. -->
 <script lang="ts">
   import { parseDrill } from "../course/outline/drills";
   import ItemHeader from "../course/outline/ItemHeader.svelte";
@@ -8,7 +8,6 @@
   import "../course/map/course.css";
   import CourseMap from "../course/map/CourseMap.svelte";
   import { t } from "../i18n/t.svelte";
-  import GalleryTabs from "../manual/gallery/GalleryTabs.svelte";
   import { sectionOf } from "../ui/navigation";
   import { manualPathOf, pageOf } from "./learn-route";
 
@@ -48,15 +47,11 @@
     <SiteHeader
       {settings}
       page={page ?? "map"}
-      hasOwnTabs={isInLab}
       place={isProblem ? { kind: "problem", address } : undefined}
     />
   {/if}
   <main class:filled={isProblem} class:wide={isInLab} tabindex="-1" bind:this={main}>
-    {#if isInLab}<GalleryTabs {page} />{/if}
-    {#if page === "scenarios"}
-      <LazyComponent load={() => import("../manual/gallery/Gallery.svelte")} isFirstView />
-    {:else if page === "review"}
+    {#if page === "review"}
       <LazyComponent load={() => import("../course/review/ReviewPage.svelte")} {settings} {path} />
     {:else if page === "teach" || page === "handout"}
       <LazyComponent load={() => import("../teach/TeacherPage.svelte")} {settings} {path} />
@@ -70,7 +65,7 @@
         load={() => import("../manual/docs/Manual.svelte")}
         path={manualPathOf(path)}
       />
-    {:else if page && page !== "map"}
+    {:else if page && page !== "map" && page !== "scenarios"}
       <LazyComponent
         load={() => import("../manual/ReferencePage.svelte")}
         {page}

@@ -5,7 +5,7 @@ import type { Known } from "../engine/prerecorded-responses";
 import { preloadWorker } from "../engine/spawn-worker";
 import { fetchMessages } from "../i18n/fetch-messages";
 import { wantedLanguage } from "../i18n/language-preference";
-import { lessonRouteOf, routeOf } from "../ui/route";
+import { isGallery, lessonRouteOf, routeOf } from "../ui/route";
 import { hasVisited } from "./first-visit";
 
 const lesson = lessonRouteOf(window.location.hash);
@@ -40,8 +40,7 @@ if (lesson) {
   const startSimulator = preloadWorker();
   void messages.then(startSimulator);
 }
-if (route.name === "learn") preloadScripts("learn");
-if (route.name === "learn" && route.path === "scenarios") preloadScripts("gallery");
+if (route.name === "learn") preloadScripts(isGallery(route) ? "gallery" : "learn");
 
 const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 

@@ -8,6 +8,7 @@
   import Header from "./Header.svelte";
   import HeaderSearch from "./HeaderSearch.svelte";
   import Icon from "./Icon.svelte";
+  import LabTabs from "./LabTabs.svelte";
   import LoadError from "./LoadError.svelte";
   import Menu from "./Menu.svelte";
   import type { MenuEntry } from "./menu";
@@ -22,8 +23,6 @@
     page?: Page;
     /** The lesson or exercise that is open. Other pages then offer the way back to it. */
     place?: Place | undefined;
-    /** True if the page itself links to the other pages of its section. */
-    hasOwnTabs?: boolean;
     /** The page's title and its controls. */
     children?: Snippet | undefined;
     tools?: Snippet | undefined;
@@ -34,7 +33,7 @@
     settings,
     page,
     place,
-    hasOwnTabs = false,
+
     children,
     tools: pageTools,
     settingsActions,
@@ -55,7 +54,7 @@
   const isMap = $derived(page === "map" && !children);
   /** In a small window, a lesson or exercise cannot spare a second row. */
   const isTight = $derived(!roomy.current && place !== undefined);
-  const listsPages = $derived(!children && !hasOwnTabs && !isMap && !isTight);
+  const listsPages = $derived(!children && section !== "lab" && !isMap && !isTight);
   const pages = $derived(section && listsPages ? pagesOf(section) : []);
 
   let back = $state.raw<Place>();
@@ -158,6 +157,7 @@
     {#if hasLanguageFailed}<LoadError retry={switchLanguage} />{/if}
   {/snippet}
 </Header>
+{#if section === "lab" && !children}<LabTabs {page} />{/if}
 
 <style>
   nav {

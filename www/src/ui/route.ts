@@ -33,6 +33,10 @@ export function routeOf(hash: string): Route {
   return { name: "lab", link: /^#\/(lab|lesson|scenario|bug)\/./.test(path) ? path : null };
 }
 
+/** The gallery has a script of its own, so that it loads without the other pages under `#/learn`. */
+export const isGallery = (route: Route | LessonRoute): boolean =>
+  route.name === "learn" && /^scenarios\/*$/.test(route.path);
+
 export type LessonRoute = { name: "lesson"; address: string };
 
 /** Outside an embed, a lesson has a page of its own. Returns null for any other fragment. */

@@ -9,7 +9,8 @@
 
   const seen = seenStories();
 
-  // Drawing all pictures at once would delay the first click, so each frame adds those of one row.
+  // Drawing everything at once would delay the first click. Each frame adds one row of cards, and
+  // the pictures of the row before it.
   let drawnCount = $state(0);
   $effect(() => {
     if (drawnCount >= rows.length) return undefined;
@@ -27,7 +28,7 @@
   }
 </script>
 
-{#each rows as row, index (row)}
+{#each rows.slice(0, drawnCount + 1) as row, index (row)}
   <h2>{row.title[currentLanguage()]}</h2>
   <ul class="plain-list" class:five={row.cards.length === 5}>
     {#each row.cards as card (card)}

@@ -1,7 +1,7 @@
 <!-- The pages of the Lab section: three tabs, and links to the other lists. -->
 <script lang="ts">
-  import { t } from "../../i18n/t.svelte";
-  import { type Page, SECTIONS } from "../../ui/navigation";
+  import { t } from "../i18n/t.svelte";
+  import { type Page, SECTIONS } from "./navigation";
 
   let { page }: { page: Page | undefined } = $props();
 </script>
@@ -23,7 +23,9 @@
   nav {
     justify-content: space-between;
     gap: 0.25rem 1rem;
-    margin-block: -0.25rem 0.75rem;
+    width: min(100%, 110rem);
+    margin-inline: auto;
+    padding: 0.75rem clamp(0.875rem, 3vw, 2rem) 0;
   }
 
   a {
