@@ -6,7 +6,7 @@ import { endOf, layoutLogs } from "../src/stage/logs/layout";
 import { drawMotion } from "../src/stage/logs/entry-animation";
 import { repairsAt } from "../src/stage/logs/diff-trunc-snap";
 import { drawScene } from "../src/stage/logs/scene";
-import { logsTable, type Table } from "../src/stage/logs/align-by-zxid";
+import { baseSpans, logsTable, type Table } from "../src/stage/logs/align-by-zxid";
 import { isGroup } from "../src/stage/pieces/marks";
 import type { FlightNow, Picture } from "../src/engine/model/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
@@ -78,6 +78,18 @@ test("SNAP replaces a log, which is never drawn as empty", async () => {
       "pin 5:10, snap.old, snapshot 6:0",
     ]
   `);
+});
+
+test("SNAP strikes out an entry that the leader lacks, and the snapshot does not cover it", async () => {
+  const run = await playedFile("scenarios/recovery/old-leader-gets-snap");
+  expect(historyOf(run, 3).at(-1)).toBe("pin 1:5, snap.other, snapshot 2:1, 1:5 truncated");
+
+  const last = run.pictures.at(-1);
+  const row = last && tableAt(run, last).rows[2];
+  expect(row?.base && baseSpans(row, 0, row.base.end)).toEqual([
+    { first: 0, last: 3 },
+    { first: 5, last: 5 },
+  ]);
 });
 
 test("a row does not change when a commit happens that its server has not learned", async () => {

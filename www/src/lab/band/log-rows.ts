@@ -5,7 +5,7 @@ import { t } from "../../i18n/t.svelte";
 import { colorOf } from "../../engine/model/value-colors";
 import { memoized } from "../../stage/ensemble/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";
-import type { Row, Table } from "../../stage/logs/align-by-zxid";
+import { baseSpans, type Row, type Table } from "../../stage/logs/align-by-zxid";
 import { bar, columnHighlight } from "../../stage/logs/shapes";
 import { at, explained, type Mark, type Size } from "../../stage/pieces/marks";
 import { box } from "../../stage/pieces/outlines";
@@ -62,7 +62,7 @@ function heading(table: Table, { first, left, pitch, tile }: Columns): Mark[] {
 
 /** A log that ends before the first column still shows its last zxid. */
 function earlierPart({ cells, base, server }: Row, { first, left }: Columns): Mark[] {
-  const columns = [...cells.keys(), ...(base ? [base.end] : [])];
+  const columns = [...cells.keys(), ...(base && base.end >= 0 ? [base.end] : [])];
   if (columns.length === 0) return [label(t("stage.log.empty"), ROWS_LEFT, 0, NOTE)];
   if (first === 0 || (!base && columns.every((column) => column >= first))) return [];
   const last = server.log.findLast(({ state }) => state !== "truncated");
@@ -71,15 +71,19 @@ function earlierPart({ cells, base, server }: Row, { first, left }: Columns): Ma
   return [label(ellipsize(text, EARLIER_WIDTH, NOTE, true), left - GAP, 0, NOTE, "end")];
 }
 
-function basePart({ base }: Row, { first, left, pitch, tile }: Columns): Mark[] {
-  if (!base || base.end < first) return [];
+function basePart(row: Row, { first, left, pitch, tile }: Columns): Mark[] {
+  const { base } = row;
+  if (!base) return [];
   const zxid = formatZxid(base.zxid);
   const texts =
     base.kind === "earlier"
       ? [t("logs.earlier"), t("logs.earlier.short")]
       : [t("logs.snapshot", { zxid }), `≤${zxid}`];
-  const size = { ...tile, width: (base.end - first + 1) * pitch - GAP };
-  return [at(left, -tile.height / 2, bar(base.kind, base.zxid.epoch, size, texts))];
+  return baseSpans(row, first, base.end).map((span) => {
+    const x = left + (span.first - first) * pitch;
+    const size = { ...tile, width: (span.last - span.first + 1) * pitch - GAP };
+    return at(x, -tile.height / 2, bar(base.kind, base.zxid.epoch, size, texts));
+  });
 }
 
 /** A tile's topic is `tile ZXID STATE`, as on the stage. */

@@ -6,7 +6,7 @@
 
   let { text, isSpoiler }: { text: string | null; isSpoiler: boolean } = $props();
 
-  const STATES = ["memory", "disk", "applied"] as const;
+  const STATES = ["memory", "disk", "stored", "applied"] as const;
   const SAMPLE = { width: 28, height: 18, blank: true };
 </script>
 

@@ -16,13 +16,15 @@ import { carriesEntry, type Repair, type Repairs } from "./diff-trunc-snap";
 /** `state` is what the server itself knows about the entry. */
 export type Cell = { entry: LogEntry; state: Exclude<TileState, "acked" | "snapshot"> };
 
-/** The start of a log whose entries are not listed. It covers all columns up to `end`. */
+/** The start of a log whose entries are not listed. It covers the free columns up to `end`. */
 export type Base = {
   kind: "snapshot" | "received" | "earlier";
   /** The snapshot's last zxid, or the first listed entry. */
   zxid: Zxid;
   end: number;
 };
+
+type ColumnRange = { first: number; last: number };
 
 export type Row = {
   server: ServerFrame;
@@ -31,7 +33,7 @@ export type Row = {
   cells: ReadonlyMap<number, Cell>;
   repair: Repair | null;
   /** The columns of a leader's `committedLog`. */
-  bracket: { first: number; last: number } | null;
+  bracket: ColumnRange | null;
 };
 
 export type Table = {
@@ -74,10 +76,13 @@ export function logsTable(
     const base = baseOf(server, repair, columnOf);
     const [first = -1, last = -1] = committedLogOf(server)?.map(columnOf) ?? [];
     const placed = cells.map((cell) => [columnOf(cell.entry.zxid), cell] as const);
+    const excluded = new Set(repair?.excluded.map(({ zxid }) => columnOf(zxid)));
     return {
       server,
       base,
-      cells: new Map(placed.filter(([column]) => column > (base?.end ?? -1))),
+      cells: new Map(
+        placed.filter(([column]) => column > (base?.end ?? -1) || excluded.has(column)),
+      ),
       repair,
       bracket: last < 0 ? null : { first: Math.max(0, first), last },
     };
@@ -91,6 +96,18 @@ export function logsTable(
     leader: leaders.find(({ server }) => server.sid === ensemble?.leader) ?? leaders[0] ?? null,
     committed: columnOf(committed) < 0 ? null : committed,
   };
+}
+
+/** Splits a range of a base's columns at the entries that the base does not include. */
+export function baseSpans({ cells }: Row, first: number, last: number): ColumnRange[] {
+  const spans: ColumnRange[] = [];
+  for (let column = first; column <= last; column += 1) {
+    if (cells.has(column)) continue;
+    const previous = spans.at(-1);
+    if (previous?.last === column - 1) previous.last = column;
+    else spans.push({ first: column, last: column });
+  }
+  return spans;
 }
 
 /** Null if the server does not lead, or has nothing but a snapshot. */

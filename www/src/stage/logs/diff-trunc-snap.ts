@@ -11,7 +11,7 @@ import type {
 } from "../../engine/types";
 import { foldFrames } from "../../engine/model/fold-frames";
 import { sidOf } from "../../engine/model/hosts";
-import { FRAME_ENTRIES } from "./entries";
+import { divergentEntries, FRAME_ENTRIES } from "./entries";
 import { extendLog, type Log } from "./earlier-entries";
 
 export type Mode = "DIFF" | "TRUNC" | "SNAP";
@@ -32,7 +32,9 @@ export type Repair = {
   buffered: readonly Zxid[];
   /** True from the arrival of a snapshot until the learner has stored it. */
   holdsSnapshot: boolean;
-  /** The entries that TRUNC removed, and the step that removed them. */
+  /** The learner's entries that the leader's snapshot is known not to include. */
+  excluded: readonly LogEntry[];
+  /** The entries that TRUNC or SNAP discarded, and the step that removed them. */
   removed: { entries: readonly LogEntry[]; position: number } | null;
   /** True once the learner has entered the broadcast phase. */
   isDone: boolean;
@@ -64,6 +66,7 @@ const reported = (leader: Sid, last: Zxid, position: number): Repair => ({
   isAnnounced: false,
   buffered: [],
   holdsSnapshot: false,
+  excluded: [],
   removed: null,
   isDone: false,
 });
@@ -79,7 +82,11 @@ export const repairsAt = foldFrames<Repairs>(
       started.set(learner, reported(leader, zxid, frame.position));
     }
     for (const sync of frame.syncs ?? []) {
-      started.set(sync.learner, { ...reported(sync.leader, sync.last, frame.position), sync });
+      started.set(sync.learner, {
+        ...reported(sync.leader, sync.last, frame.position),
+        sync,
+        excluded: excludedBySnapshot(sync, before.logs),
+      });
     }
     const byLearner = new Map<Sid, Repair>();
     for (const [sid, repair] of started) {
@@ -102,6 +109,13 @@ export const repairsAt = foldFrames<Repairs>(
     return { byLearner, logs, broadcastLogs };
   },
 );
+
+function excludedBySnapshot(sync: SyncFrame, logs: Repairs["logs"]): LogEntry[] {
+  const learner = logs.get(sync.learner);
+  const leader = logs.get(sync.leader);
+  if (modeOf(sync) !== "SNAP" || !learner || !leader) return [];
+  return divergentEntries(learner.log, leader.log, sync.oldest);
+}
 
 /** Returns null when the first write after the synchronization is sent to the learner. */
 function afterPackets(repair: Repair, learner: Sid, { sent, ended }: Frame): Repair | null {
@@ -132,11 +146,16 @@ function afterChange(
   { position }: Frame,
 ): Repair | null {
   if (up?.leader !== repair.leader || up.phase === "Election") return null;
-  const { sync, last } = repair;
+  const { sync, last, excluded } = repair;
   const isDone = up.phase === "Broadcast";
   if (isDone && sync?.why === "diff.same") return null;
   const next = isDone ? { ...repair, isDone, buffered: [], holdsSnapshot: false } : repair;
-  if (!sync || modeOf(sync) !== "TRUNC" || repair.removed || repair.isDone) return next;
+  if (!sync || repair.removed || repair.isDone) return next;
+  if (excluded.length > 0) {
+    const remains = log.some(({ zxid }) => excluded.some((entry) => isSameZxid(entry.zxid, zxid)));
+    return remains ? next : { ...next, removed: { entries: excluded, position } };
+  }
+  if (modeOf(sync) !== "TRUNC") return next;
   if (log.some(({ zxid }) => isSameZxid(zxid, last))) return next;
   const entries = previous.slice(previous.findIndex(({ zxid }) => isSameZxid(zxid, sync.to)) + 1);
   return { ...next, removed: { entries, position } };

@@ -42,6 +42,24 @@ export function isOutOfView(server: ServerFrame, zxid: Zxid): boolean {
   return listed ? order(listed) < 0 : first?.state === "snapshot" && order(first) <= 0;
 }
 
+/**
+ * Returns a learner's entries that its leader is known to lack. A frame lists the leader's history
+ * without gaps only from `oldest`, the start of its `committedLog`, so older entries do not count.
+ */
+export function divergentEntries(
+  learnerLog: readonly LogEntry[],
+  leaderLog: readonly LogEntry[],
+  oldest: Zxid,
+): LogEntry[] {
+  const bounds = [oldest, leaderLog[0]?.zxid ?? oldest].map((zxid) => formatZxid(zxid));
+  const listed = new Set(leaderLog.map(({ zxid }) => formatZxid(zxid)));
+  return learnerLog.filter(({ zxid, state }) => {
+    const label = formatZxid(zxid);
+    if (state === "snapshot" || listed.has(label)) return false;
+    return bounds.every((bound) => byLabel(bound, label) < 0);
+  });
+}
+
 const API_NAMES = new Map([
   ["set", "setData"],
   ["get", "getData"],

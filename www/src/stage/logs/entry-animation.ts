@@ -222,13 +222,16 @@ function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: El
   if (!repair?.removed) return [];
   const { tile, pitch } = layout;
   const fall = Math.min(1, elapsed(repair.removed.position) / FALL_MS) ** 2;
-  const depth = Math.min(tile.height * 0.85, (pitch - tile.height) * 0.45);
+  // Under the last row, a fallen tile would cover the operation of its column.
+  const isAboveText = layout.hasOperations && layout.yOf(server.sid) + pitch > layout.bottom;
+  const depth = isAboveText ? 0 : Math.min(tile.height * 0.85, (pitch - tile.height) * 0.45);
+  const turn = isAboveText ? 3 : 3 + 14 * fall;
   return [...cells].flatMap(([column, { entry, state }]) => {
     const slot = layout.slotOf(column);
     if (state !== "truncated" || !slot?.zxid) return [];
     const marks = [at(-tile.width / 2, -tile.height / 2, entryTile(entry.zxid, state, tile))];
     const y = layout.yOf(server.sid) + 2 + depth * fall;
-    return [at(slot.x + slot.width / 2, y, marks, { turn: 3 + 14 * fall })];
+    return [at(slot.x + slot.width / 2, y, marks, { turn })];
   });
 }
 

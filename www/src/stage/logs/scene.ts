@@ -12,7 +12,7 @@ import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { modeOf } from "./diff-trunc-snap";
 import { bar, columnHighlight, DOTTED, entryTile, fitting, NOTE } from "./shapes";
-import type { Cell, Row, Table } from "./align-by-zxid";
+import { baseSpans, type Cell, type Row, type Table } from "./align-by-zxid";
 
 /** Marks that slide to their new `x` when columns are folded. */
 export type Item = { key: string; x: number; marks: Mark[] };
@@ -115,7 +115,7 @@ function baseEndOf(row: Row, { slotOf }: Layout): Slot | undefined {
 
 function drawBase(row: Row, layout: Layout): Mark[] {
   const { server, base } = row;
-  const { left, tile, yOf } = layout;
+  const { slotOf, tile, yOf } = layout;
   const end = baseEndOf(row, layout);
   if (!base || !end) return [];
   const zxid = formatZxid(base.zxid);
@@ -123,18 +123,24 @@ function drawBase(row: Row, layout: Layout): Mark[] {
     base.kind === "earlier"
       ? [t("logs.earlier"), t("logs.earlier.short")]
       : [t("logs.snapshot", { zxid }), `≤ ${zxid}`];
-  const size = { ...tile, width: end.x + end.width - left };
-  // The text ends before a bracket that crosses the block.
-  const crossing = (spanOf(row, layout)?.[0] ?? Infinity) - left;
-  const room = crossing > 0 ? Math.min(size.width, crossing) : size.width;
-  return [
-    at(left, yOf(server.sid) - tile.height / 2, bar(base.kind, base.zxid.epoch, size, texts, room)),
-  ];
+  const top = yOf(server.sid) - tile.height / 2;
+  // Only an entry with a tile of its own interrupts the block.
+  const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
+  return baseSpans({ ...row, cells }, 0, end.last).flatMap((span) => {
+    const first = slotOf(span.first);
+    const last = slotOf(span.last);
+    if (!first || !last) return [];
+    const size = { ...tile, width: last.x + last.width - first.x };
+    // The text ends before a bracket that crosses the block.
+    const crossing = (spanOf(row, layout)?.[0] ?? Infinity) - first.x;
+    const room = crossing > 0 ? Math.min(size.width, crossing) : size.width;
+    return at(first.x, top, bar(base.kind, base.zxid.epoch, size, texts, room));
+  });
 }
 
 function drawSlot(row: Row, slot: Slot, layout: Layout): Mark[] {
   const { tile, yOf } = layout;
-  if (slot.first <= (baseEndOf(row, layout)?.last ?? -1)) return [];
+  if (!slot.zxid && slot.first <= (baseEndOf(row, layout)?.last ?? -1)) return [];
   // Truncated entries fall, so they are drawn with the messages.
   const cell = cellsIn(row, slot).findLast(([, { state }]) => state !== "truncated")?.[1];
   if (!cell) return [];
@@ -151,10 +157,11 @@ function drawOperation(
   { hasOperations, bottom, gap }: Layout,
 ): Mark[] {
   if (!hasOperations || !slot.zxid) return [];
-  const entries = rows
+  const described = rows
     .flatMap(({ cells }) => cells.get(slot.first) ?? [])
-    .flatMap(({ entry, state }) => (entry.op && state !== "truncated" ? entry : []));
-  const [entry] = entries;
+    .filter(({ entry }) => entry.op);
+  const entries = described.flatMap(({ entry, state }) => (state === "truncated" ? [] : entry));
+  const entry = entries[0] ?? described[0]?.entry;
   if (!entry) return [];
   const differ = new Set(entries.map(formatOperation)).size > 1;
   const style = { ...NOTE, fill: differ ? "danger" : "muted" };
