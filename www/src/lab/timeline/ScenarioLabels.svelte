@@ -3,29 +3,37 @@
   import type { Measure } from "./label-layout";
   import { type LabeledPoint, placeLabels } from "./scenario-layout";
 
+  type Point = LabeledPoint & { time: string; violation: boolean; position?: number };
   type Props = {
-    points: readonly (LabeledPoint & { time: string; violation: boolean })[];
+    points: readonly Point[];
+    /** The current step. The labels of later steps are paler. */
+    position: number;
     width: number;
     measure: Measure;
     padding: number;
   };
-  let { points, width, measure, padding }: Props = $props();
+  let { points, position, width, measure, padding }: Props = $props();
 
   const labels = $derived(placeLabels(points, { width, measure, padding }));
+  const isUpcoming = (point: Point): boolean => (point.position ?? 0) > position;
 </script>
 
 {#each labels as { points, text, left, room }, index (index)}
-  {#each points as { x, required, violation }, index (index)}
-    <i class:required class:violation style:left="{x}px"></i>
+  {@const upcoming = points.every(isUpcoming)}
+  {#each points as point, index (index)}
+    {@const { x, required, violation } = point}
+    <i class:required class:violation class:upcoming={isUpcoming(point)} style:left="{x}px"></i>
   {/each}
   {#if points.length > 1}
     {@const first = points[0]?.x ?? 0}
     {@const last = points.at(-1)?.x ?? 0}
-    <i class="bracket required" style:left="{first}px" style:width="{last - first}px"></i>
+    <i class="bracket required" class:upcoming style:left="{first}px" style:width="{last - first}px"
+    ></i>
   {/if}
   <span
     class:required={points.some(({ required }) => required)}
     class:violation={points.every(({ violation }) => violation)}
+    class:upcoming
     title={points.map(({ time, label }) => `${time} ${label}`.trim()).join("\n")}
     style:left="{left}px"
     style:width="{room}px"
@@ -68,5 +76,15 @@
 
   .violation {
     color: var(--danger);
+  }
+
+  .upcoming {
+    border-color: var(--line);
+    color: var(--muted);
+    font-weight: 400;
+  }
+
+  i.upcoming {
+    opacity: 0.5;
   }
 </style>

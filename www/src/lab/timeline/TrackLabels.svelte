@@ -222,6 +222,7 @@
         ...points.filter(({ label }) => label !== "").map(withCauseInWords),
         ...foldTicks.map((tick) => ({ ...tick, time: "", label: tick.time })),
       ]}
+      position={lab.position}
       {width}
       {measure}
       padding={0.75 * rem}
