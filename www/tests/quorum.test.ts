@@ -39,7 +39,7 @@ test("the pair appears at the first election after a committed write", async () 
   expect(first).toBe(run.pictures.findLastIndex(({ frame }) => frame.mark === "elected"));
   expect(describe(run, first)).toMatchInlineSnapshot(`
     [
-      "first to ACK 1:3: S5, S3, and S4 from 0",
+      "ACKs counted for 1:3: S5, S3, and S4 from 0",
       "voted for S4: S3, S4, and S2 from 1",
       "s5 stored, s3 stored, s4 stored, s2 stored, s1 stored",
       "S3 and S4 are in both sets, and S4 was elected with 1:3 in its log.",
@@ -62,7 +62,7 @@ run until role(2) == LEADING within 30s
 `);
   expect(describe(run)).toMatchInlineSnapshot(`
     [
-      "first to ACK 1:2: S3 and S4 from 0",
+      "ACKs counted for 1:2: S3 and S4 from 0",
       "voted for S2: S1 and S2 from 2",
       "s3 stored, s4 stored, s1 none, s2 missing",
       "No server is in both sets, and S2 was elected without committed write 1:2.",
@@ -74,7 +74,7 @@ test("an overlap does not help if its server has lost its disk", async () => {
   expect(describe(await playedFile("scenarios/storage/wiped-disk-loses-write")))
     .toMatchInlineSnapshot(`
       [
-        "first to ACK 1:5: S3 and S1 from 0",
+        "ACKs counted for 1:5: S3 and S1 from 0",
         "voted for S2: S1 and S2 from 1",
         "s3 none, s1 none, s2 missing",
         "S1 is in both sets, yet S2 was elected without committed write 1:5.",

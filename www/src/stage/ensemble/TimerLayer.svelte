@@ -52,11 +52,13 @@
         const radius = zone.width / 2;
         const layers = [ringMarks(deadline, at_us, radius)];
         const note = noteAt(host, "ring");
+        // On a paused server, a bare time would be taken for the rest of the pause.
+        const isPaused = deadline.frozen && deadline.kind !== "session";
         if (note) {
           const x = note.x - anchor.x + 6;
           const y = note.y - anchor.y + TIME_SLOT.height / 2;
           layers.push([label(timeLeftText(deadline, at_us), x, y, TIME)]);
-        } else if (isUrgent) layers.push(ringLabel(deadline, at_us, radius, zone.x));
+        } else if (isUrgent && !isPaused) layers.push(ringLabel(deadline, at_us, radius, zone.x));
         return layers.map((marks, layer) => {
           const key = `${host} ${layer}`;
           return { key, host, zone, layer, marks: keepers.get(key, deduplicator)(marks) };

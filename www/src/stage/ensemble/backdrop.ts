@@ -9,6 +9,9 @@ import { boundaryMarks, withOpenings } from "./partition-boundary";
 import type { Scene } from "./scene-items";
 import { linkName, trackBetween, trackPath } from "./link-routes";
 
+/** A wider outline would cross the texts around its host. */
+const SPOTLIGHT_MARGIN = 2;
+
 /**
  * `actor` is the host at which the current step happened. `isSpotlit` is true if a text beside the
  * stage names the hosts of `focus`, and not the caption.
@@ -28,10 +31,11 @@ export function backdrop(
 
   // A caption names its actor first. The other hosts in it get a fainter highlight.
   const [a = "", b = ""] = focus ?? [];
+  const margin = mini ? 4 : 8;
   for (const item of scene.hosts) {
     if (!focus?.has(item.key)) continue;
     marks.push({
-      d: disc(item.box.width / 2 + (mini ? 4 : 8)),
+      d: disc(item.box.width / 2 + (isSpotlit ? SPOTLIGHT_MARGIN : margin)),
       dx: item.origin.x,
       dy: item.origin.y,
       fill: "spot",

@@ -129,7 +129,7 @@ export function serverFlags(
       text: t(`stage.flag.copy.${copy}`),
       shorter: [t(`stage.flag.copy.${copy}.short`)],
       tone: "violation",
-      icon: "cross",
+      icon: "alert",
     });
   }
   if (server.deposed) {

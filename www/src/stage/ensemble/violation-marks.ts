@@ -40,7 +40,7 @@ export function markViolations(scene: Scene, { broken, ending, clients }: Pictur
     if (!call?.zxid) continue;
     const text = t("stage.flag.brokenReply", { zxid: formatZxid(call.zxid) });
     pinFlags(scene, host, [
-      { topic: "violation", text, shorter: ["OK"], tone: "violation", icon: "cross" },
+      { topic: "violation", text, shorter: ["OK"], tone: "violation", icon: "alert" },
     ]);
   }
 }
