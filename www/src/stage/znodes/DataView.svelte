@@ -208,7 +208,14 @@
     justify-content: end;
     gap: 0.25rem 0.75rem;
     min-height: 3.25rem;
-    padding: 0.625rem 0.875rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+    padding: 0.625rem 0.875rem 0 0;
+  }
+
+  /* Reserves the place of the view tabs. What does not fit beside them wraps below them. */
+  header::before {
+    content: "";
+    width: var(--switch-width, 15.5rem);
+    height: min(2.125rem, var(--switch-width, 15.5rem));
   }
 
   /* The viewport can reach under the header. */
@@ -264,6 +271,10 @@
     header {
       min-height: 0;
       padding: 0.625rem 0.5rem 0;
+    }
+
+    header::before {
+      content: none;
     }
   }
 
