@@ -2,7 +2,7 @@
 import { formatZxid } from "../../src/i18n/format";
 import { t } from "../../src/i18n/t.svelte";
 import { COVER } from "../../src/manual/gallery/cards";
-import type { Row } from "../../src/stage/logs/align-by-zxid";
+import { baseSpans, type Row } from "../../src/stage/logs/align-by-zxid";
 import { modeOf } from "../../src/stage/logs/diff-trunc-snap";
 import { bar, packet } from "../../src/stage/logs/shapes";
 import { at, type Mark, type Piece, type Size } from "../../src/stage/pieces/marks";
@@ -90,8 +90,11 @@ function logOf(row: Row, columns: Columns): Mark[] {
   } else if (base && base.end >= first) {
     const zxid = formatZxid(base.zxid);
     const texts = base.kind === "earlier" ? [] : [t("logs.snapshot", { zxid }), `≤${zxid}`];
-    const width = xOf(base.end) + tile.width - LEFT;
-    marks.push(at(LEFT, top, bar(base.kind, base.zxid.epoch, { ...tile, width }, texts)));
+    for (const span of baseSpans(row, first, base.end)) {
+      const size = { ...tile, width: xOf(span.last) + tile.width - xOf(span.first) };
+      const shown = span.last === base.end ? texts : [];
+      marks.push(at(xOf(span.first), top, bar(base.kind, base.zxid.epoch, size, shown)));
+    }
   } else if (first > 0) {
     marks.push(label("…", LEFT - 4, -3, MUTED, "end"));
   }

@@ -1,7 +1,6 @@
 // A card's picture of the data: a few znodes, and the clients that own, watch or wait for them.
 import type { ClientFrame } from "../../src/engine/types";
 import { t } from "../../src/i18n/t.svelte";
-import { COVER } from "../../src/manual/gallery/cards";
 import { mainClaim } from "../../src/stage/ensemble/client-figure";
 import { linePath } from "../../src/stage/ensemble/geometry";
 import { flag } from "../../src/stage/pieces/chip";
