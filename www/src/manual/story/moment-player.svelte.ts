@@ -35,8 +35,6 @@ export class MomentPlayer {
   readonly #plan: Plan;
   /** The index of the moment that is being played to. */
   #target = $state<number | null>(null);
-  /** The last position before the user changed the run. */
-  #departure = 0;
 
   /** True if the user has changed the run, so that the texts no longer describe it. */
   readonly hasDiverged: boolean = $derived.by(() => {
@@ -109,9 +107,6 @@ export class MomentPlayer {
       // Each seek resets the caption, also one to the same step.
       if (caption && lab.cursor) untrack(() => lab.player.narrate(caption));
     });
-    $effect(() => {
-      if (!this.hasDiverged) this.#departure = lab.position;
-    });
     $effect(() => this.#scheduleAutoplay());
   }
 
@@ -139,8 +134,10 @@ export class MomentPlayer {
   }
 
   /** Leaves the user's branch. It returns to the moment before it, or else to where it began. */
-  resume(): Promise<void> {
-    return this.seek(this.moments[this.#indexAt(this.#departure)]?.position ?? this.#departure);
+  async resume(): Promise<void> {
+    await this.#leaveBranch();
+    const { position } = this.#lab;
+    return this.seek(this.moments[this.#indexAt(position)]?.position ?? position);
   }
 
   async goTo(index: number): Promise<void> {
@@ -154,7 +151,7 @@ export class MomentPlayer {
     lab.player.pause();
     lab.select(null);
     this.#target = null;
-    if (lab.cursor.branch !== 0) await lab.edits.switchBranch(0, { atFork: true });
+    if (lab.cursor.branch !== 0) await this.#leaveBranch();
     if (lab.frameAt(position) || (await lab.player.reach(position)))
       lab.player.seekPosition(position);
   }
@@ -170,6 +167,11 @@ export class MomentPlayer {
   suspend(): void {
     this.isAutoplaying = false;
     if (this.#target !== null) void this.goTo(this.#target);
+  }
+
+  async #leaveBranch(): Promise<void> {
+    this.#lab.player.pause();
+    await this.#lab.edits.switchBranch(0, { atFork: true });
   }
 
   #scheduleAutoplay(): (() => void) | undefined {
