@@ -12,11 +12,13 @@ export function drawCover(moment: CoverMoment): Mark[] {
   const { picture, logs, look, named } = moment;
   if (picture.servers.some(({ paxos }) => paxos)) return drawPaxos(moment);
   if (look.view === "logs") return drawLogs(moment);
-  if (look.view === "data") return drawZnodes(moment);
 
   const clients = namedClients(moment);
-  if (clients.some(followsZnode)) return drawZnodes(moment);
-  if (clients.some(({ expired_unaware }) => expired_unaware)) return drawClients(moment);
+  // An expired session has no znodes or watches left to draw, unless its client still claims one.
+  if (clients.some(({ expired_unaware, claims }) => expired_unaware && claims.length === 0))
+    return drawClients(moment);
+  if (look.view === "data" || clients.some(followsZnode)) return drawZnodes(moment);
+  if (look.evidence?.kind === "election") return drawServers(moment);
   if (hasUnreachableServer(moment) || isAboutElection(moment)) return drawServers(moment);
   if (logs.columns.some((zxid) => zxid && named.has(formatZxid(zxid)))) return drawLogs(moment);
   return clients.length > 0 && picture.faults?.quorum ? drawClients(moment) : drawServers(moment);
