@@ -227,7 +227,12 @@ export class RandomUser {
     const size = this.#page.viewportSize();
     if (!size || (await this.#page.evaluate(() => document.fullscreenElement !== null))) return;
     this.log.push(`resize to ${size.height}×${size.width}`);
-    await this.#page.setViewportSize({ width: size.height, height: size.width });
+    await this.#page
+      .setViewportSize({ width: size.height, height: size.width })
+      .catch((error: unknown) => {
+        // The window enters full screen before the document says so.
+        if (!String(error).includes("fullscreen window")) throw error;
+      });
   }
 
   async #goTo(hash: string): Promise<void> {
