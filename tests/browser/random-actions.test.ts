@@ -6,6 +6,7 @@ import { basename } from "node:path";
 import type { Page } from "playwright-core";
 import { onTestFailed, onTestFinished } from "vitest";
 
+import { STORIES } from "../../www/src/manual/stories";
 import { ALL_BUGS } from "../../www/src/engine/model/bugs";
 import { DRILL_NAMES } from "../../www/src/course/outline/drills";
 import { encodePlaylist } from "../../www/src/teach/playlist/playlist-format";
@@ -72,6 +73,7 @@ const PAGES: Record<string, PageKind> = {
   lab: { weight: 7, routes: ["#/lab"] },
   scenario: { weight: 4, routes: under("#/scenario", SCENARIOS) },
   bug: { weight: 3, routes: under("#/bug", ALL_BUGS) },
+  story: { weight: 3, routes: under("#/scenario", [...STORIES]) },
   Paxos: { weight: 3, routes: under("#/scenario", scenariosOf("paxos")) },
   exercise: { weight: 2, routes: ["#/lab"], enter: openExercise },
   lesson: { weight: 3, routes: under("#/lesson", LESSONS) },
@@ -93,7 +95,10 @@ const PAGES: Record<string, PageKind> = {
   lecture: { weight: 2, routes: ["#/lecture/ready/zab", "#/lecture/lesson/write-path"] },
   assignment: { weight: 2, routes: [`#/assignment/${ASSIGNMENT}`], enter: enterStudent },
   marking: { weight: 1, routes: ["#/learn/mark"], enter: pasteHandInCode },
-  embed: { weight: 2, routes: under("?embed#", ["lab", "bug/M02", "lesson/write-path"]) },
+  embed: {
+    weight: 2,
+    routes: under("?embed#", ["lab", "bug/M02", "lesson/write-path", "scenario/split-brain"]),
+  },
   "log reader": { weight: 2, routes: ["#/real/logs"], enter: openExampleLogs },
   recording: { weight: 3, routes: ["#/lab"], enter: openRecording },
   live: { weight: 5, routes: "live" },

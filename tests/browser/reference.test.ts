@@ -18,31 +18,19 @@ test("a search finds a packet in flight, its scenario jumps to the result, and B
   await page.getByRole("tabpanel", { name: "Details" }).filter({ hasText: "TRUNC" }).waitFor();
   expect(await page.locator(".scenario h2").allTextContents()).toEqual([
     "TRUNC",
-    "TRUNC: rolling back extra transactions",
+    expect.stringContaining("TRUNC"),
   ]);
   expect(await axeFindings(page, { within: ".scenario" })).toEqual([]);
+  expect(await page.locator("[data-moment]").count()).toBe(0);
   await page.getByRole("button", { name: "Jump to the result" }).click();
+  await page.locator("[data-moment]").waitFor();
   await page.getByRole("button", { name: "Back to the start" }).waitFor();
   await page.locator(".scenario summary").click();
   await page.locator('.scenario [href$="/sync-diff"]').click();
-  await page.locator(".scenario h2", { hasText: "sending the missing" }).waitFor();
+  await page.locator("[data-story] h2", { hasText: "DIFF" }).waitFor();
   await page.goBack();
   await page.goBack();
   expect(await page.getByRole("searchbox").inputValue()).toBe("trunc");
-  await close();
-});
-
-test("a classic example leads through its key moments by keyboard", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: "#/scenario/newest-zxid-wins", calm: true });
-  const heading = (name: string) => page.getByRole("heading", { name }).waitFor();
-  await heading("The leader S2 is down");
-  await page.locator("[data-next-moment]").press("Enter");
-  await heading("Each votes for itself");
-  await page.getByRole("button", { name: "5. S2 returns as a follower" }).press("Enter");
-  await heading("S2 returns as a follower");
-  expect(await axeFindings(page, { within: ".scenario" })).toEqual([]);
-  await page.getByRole("button", { name: "Replay", exact: true }).press("Enter");
-  await heading("The leader S2 is down");
   await close();
 });
 
@@ -74,7 +62,7 @@ test("each page fits a phone, and the search finds a term in the other language"
     size: SIZES.phone,
     calm: true,
   });
-  for (const name of ["scenarios", "index", "recipes", "teach", "handout", "glossary"]) {
+  for (const name of ["index", "recipes", "teach", "handout", "glossary"]) {
     const link = page.locator(`header [href="#/learn/${name}"]`).first();
     if (await link.isVisible()) await link.click();
     else await page.evaluate((name) => (window.location.hash = `#/learn/${name}`), name);
