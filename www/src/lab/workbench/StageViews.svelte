@@ -69,6 +69,8 @@
   const SIZE_WIDTH = { phone: 3.5, wide: 8.5 };
   /** On a phone, Why? appears in a corner of the stage. */
   const WHY_WIDTH = 5.5;
+  /** In a narrower board, the buttons beside an ending make it so tall that it covers servers. */
+  const ROOMY_CAPTION_WIDTH = 640;
   const VIEWS_WITH_BAND: readonly StageView[] = ["servers", "logs", "data"];
 
   const panelId = $props.id();
@@ -113,6 +115,10 @@
     const toolsWidth = workspace.presenting ? 0 : tools.width / 16 + 1;
     return [switchWidth, toolsWidth, hasSizes ? SIZE_WIDTH.wide : 0];
   });
+
+  const isCaptionCramped = $derived(
+    workspace.spotlight !== null && !viewport.phone && board.width < ROOMY_CAPTION_WIDTH,
+  );
 
   const zoom = $derived(workspace.presenting ? PRESENT_ZOOM : 1);
   const band = $derived.by(() => {
@@ -295,7 +301,7 @@
       hints={!guided && !workspace.presenting}
       why={actions && !isWhyOnStage ? why : undefined}
       {lab}
-      {actions}
+      actions={isCaptionCramped ? null : actions}
       {suggests}
       {customCaption}
     />
