@@ -76,8 +76,8 @@ async function openAtStart(
   if (mark && !marksOf(script).includes(mark)) return unknownMark();
 
   const isStory = text.moments.length > 1 && !entry;
-  const told = isStory ? text.moments : text.moments.slice(-1);
-  const setupMark = isStory ? told[0]?.key : scenario.mark;
+  const momentTexts = isStory ? text.moments : text.moments.slice(-1);
+  const setupMark = isStory ? momentTexts[0]?.key : scenario.mark;
   const startUp = setupMark ? 0 : countSteps(scriptPrefix(script, undefined), spare);
   const skipsReplication = isAboutClients(scenario) && !entry;
   if (!(await lab.opener.openPlayed(script, 0, skipsReplication ? isReplicationStep : undefined)))
@@ -92,7 +92,7 @@ async function openAtStart(
 
   const { at, selection } = found;
   const start = Math.min(at, setupEnd);
-  const moments = told.map((text) => ({ text, position: positionOf(text.key) }));
+  const moments = momentTexts.map((text) => ({ text, position: positionOf(text.key) }));
   await lab.opener.setOutline({
     setupEnd: start,
     moments: moments.map(({ position }) => position),

@@ -13,7 +13,7 @@ import { CENTER, MARGIN, MUTED, type Side, spread } from "./drawing";
 export type Place = Point & { server: ServerFrame; notes: Side | null };
 
 /** `size` is the diameter of a server. */
-export type ServerLayout = { places: Place[]; size: number; sites: Mark[]; walls: Mark[] };
+export type ServerLayout = { places: Place[]; size: number; sites: Mark[]; boundaries: Mark[] };
 
 type Group = { name?: string; members: ServerFrame[] };
 
@@ -42,10 +42,10 @@ function inRing(servers: readonly ServerFrame[]): ServerLayout {
     const y = middle - radius.y * Math.cos(angle);
     return { server, x, y, notes: x < CENTER.x - 1 ? "left" : "right" };
   });
-  return { places, size: isSmall ? 46 : 37, sites: [], walls: [] };
+  return { places, size: isSmall ? 46 : 37, sites: [], boundaries: [] };
 }
 
-/** Each side has its leader next to the wall, and the other servers behind it. */
+/** Each side has its leader next to the boundary, and the other servers behind it. */
 function onTwoSides(sides: readonly Group[]): ServerLayout {
   const places = sides.flatMap(({ members }, index): Place[] => {
     const outward = index === 0 ? -1 : 1;
@@ -62,17 +62,17 @@ function onTwoSides(sides: readonly Group[]): ServerLayout {
       return { server, x: CENTER.x + outward * 128, y: row, notes: null };
     });
   });
-  return { places, size: 42, sites: [], walls: wallAt(CENTER.x) };
+  return { places, size: 42, sites: [], boundaries: boundaryAt(CENTER.x) };
 }
 
-/** A wall stands between two columns if none of their servers are on the same side. */
+/** A boundary stands between two columns if none of their servers are on the same side. */
 function inColumns(groups: readonly Group[], sides: readonly Group[]): ServerLayout {
   const shares = (a: Group, b: Group): boolean => a.members.some((one) => b.members.includes(one));
   const sideOf = (group: Group): number => sides.findIndex((side) => shares(side, group));
   const columns = [...groups].sort((a, b) => sideOf(a) - sideOf(b));
   const pitch = COVER.width / columns.length;
 
-  const layout: ServerLayout = { places: [], size: 36, sites: [], walls: [] };
+  const layout: ServerLayout = { places: [], size: 36, sites: [], boundaries: [] };
   for (const [column, group] of columns.entries()) {
     const { name, members } = group;
     const x = spread(CENTER.x, pitch, column, columns.length);
@@ -84,7 +84,7 @@ function inColumns(groups: readonly Group[], sides: readonly Group[]): ServerLay
 
     const next = columns[column + 1];
     if (next && !sides.some((side) => shares(side, group) && shares(side, next))) {
-      layout.walls.push(...wallAt(x + pitch / 2));
+      layout.boundaries.push(...boundaryAt(x + pitch / 2));
     }
   }
   return layout;
@@ -98,7 +98,7 @@ function siteAt(x: number, width: number, name: string): Mark[] {
   ];
 }
 
-function wallAt(x: number): Mark[] {
+function boundaryAt(x: number): Mark[] {
   const ends = [16, COVER.height - 16].map((y) => ({ x, y }));
   return boundaryMarks(ends, 9);
 }

@@ -25,12 +25,12 @@ const NOTES_MAX = 2;
 
 export function drawServers(moment: CoverMoment): Mark[] {
   const layout = layOutServers(moment.picture);
-  const { places, size, sites, walls } = layout;
+  const { places, size, sites, boundaries } = layout;
   const pairs = places.flatMap((a, index) => places.slice(index + 1).map((b) => [a, b] as const));
   return [
     ...sites,
     ...pairs.flatMap(([a, b]) => connection(a, b, layout, moment)),
-    ...walls,
+    ...boundaries,
     ...places.flatMap((place) => voteArrow(place, layout)),
     ...places.map((place) => serverAt(place, place.server, size, moment)),
     ...places.flatMap((place) =>
@@ -42,7 +42,12 @@ export function drawServers(moment: CoverMoment): Mark[] {
 export const isAboutElection = ({ look }: CoverMoment): boolean =>
   look.evidence?.kind === "election" || look.evidence?.kind === "comparison";
 
-function connection(a: Place, b: Place, { walls }: ServerLayout, { picture }: CoverMoment): Mark[] {
+function connection(
+  a: Place,
+  b: Place,
+  { boundaries }: ServerLayout,
+  { picture }: CoverMoment,
+): Mark[] {
   const follows = (learner: Place, { server }: Place): boolean =>
     learner.server.up?.leader === server.sid && server.up !== null;
   const isBlocked = (sender: Place, receiver: Place): boolean =>
@@ -53,7 +58,7 @@ function connection(a: Place, b: Place, { walls }: ServerLayout, { picture }: Co
   const isConnected = follows(a, b) || follows(b, a);
 
   if (isBlocked(a, b) && isBlocked(b, a)) {
-    if (walls.length > 0) return isConnected ? [link(a, b, true)] : [];
+    if (boundaries.length > 0) return isConnected ? [link(a, b, true)] : [];
     return [link(a, b, true), centeredAt(between(a, b, 0.5), flag("", "fault", "cross"))];
   }
   if (isBlocked(a, b)) return oneWayBlock(a, b);

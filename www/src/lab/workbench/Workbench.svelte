@@ -180,7 +180,11 @@
 
 <svelte:window onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)} />
 
-<div class="lab" class:told={story && !workspace.sheetOpen} class:presenting={workspace.presenting}>
+<div
+  class="lab"
+  class:has-story={story && !workspace.sheetOpen}
+  class:presenting={workspace.presenting}
+>
   {#if !workspace.presenting}
     <div class="header">
       <LabHeader
@@ -324,7 +328,7 @@
     }
 
     /* A story has its own buttons and needs the screen, so the timeline lies below it. */
-    .told {
+    .has-story {
       height: calc(max(100dvh, 39rem) + 5.5625rem);
     }
 
@@ -349,7 +353,7 @@
       z-index: 5;
     }
 
-    .told footer {
+    .has-story footer {
       position: static;
     }
   }
