@@ -8,15 +8,16 @@ use crate::shell::{Result, cargo, output};
 /// Each workspace crate, its directory, and the workspace crates that it may depend on, including
 /// dev-dependencies. The server and the simulator must not depend on each other.
 const ALLOWED: &[(&str, &str, &[&str])] = &[
+    ("zablab-cli", "cli", &[]),
     ("zablab-core", "core", &[]),
     ("zablab-explain", "explain", &[]),
     ("zablab-explain-wasm", "wasm/explain", &["zablab-explain"]),
-    ("zablab-sim", "sim", &["zablab-core", "zablab-explain"]),
-    ("zablab", "native", &["zablab-core"]),
-    ("zablab-wasm", "wasm", &["zablab-core", "zablab-explain", "zablab-sim"]),
-    ("zablab-tests", "tests", &["zablab-core", "zablab-explain", "zablab-sim"]),
+    ("zablab-sim", "sim", &["zablab-cli", "zablab-core", "zablab-explain"]),
+    ("zablab", "native", &["zablab-cli", "zablab-core"]),
+    ("zablab-wasm", "wasm", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
+    ("zablab-tests", "tests", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
     ("zablab-bench", "tests/bench", &["zablab-core"]),
-    ("zablab-spec", "tests/spec", &["zablab-core", "zablab-explain", "zablab-sim"]),
+    ("zablab-spec", "tests/spec", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
     ("xtask", "xtask", &[]),
 ];
 

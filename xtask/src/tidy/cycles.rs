@@ -10,7 +10,8 @@ use super::module_graph::{Module, ModuleGraph};
 use crate::shell::Result;
 
 /// The source directory of each crate.
-const CRATES: [&str; 8] = [
+const CRATES: [&str; 9] = [
+    "cli/src",
     "core/src",
     "native/src",
     "sim/src",

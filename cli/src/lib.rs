@@ -1,0 +1,9 @@
+//! What the command lines of Zablab's programs share. This crate has no stable API.
+#![forbid(unsafe_code)]
+
+mod duration;
+mod overview;
+pub mod testing;
+
+pub use duration::{DurationParser, Unit, format_duration};
+pub use overview::{Example, Group, Overview, WithOverview};
