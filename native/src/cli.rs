@@ -93,3 +93,36 @@ pub fn run(cli: Cli) -> Result<(), Failure> {
         Command::Bench(args) => bench::bench(&args),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory;
+    use zablab_cli::testing;
+
+    use super::*;
+
+    #[test]
+    fn options_share_one_grammar() {
+        testing::check_options(&Cli::command());
+    }
+
+    #[test]
+    fn bare_numbers_keep_their_released_units() {
+        for (line, unit) in [
+            ("up --tick-time 50_", "ms"),
+            ("cli --timeout 2147483647_", "ms"),
+            ("bench get --timeout 1_", "ms"),
+            ("bench get --duration 0.5_ --warmup 2_", "s"),
+            ("bench failover --before 2_ --duration 604800_", "s"),
+            ("fault --timeout 4294967295_ wait", "s"),
+            ("explore --idle-time 1_ --timeout 2_ --budget 3_ --session-timeout 4_ -- true", "s"),
+        ] {
+            assert_eq!(parse(&line.replace('_', "")), parse(&line.replace('_', unit)));
+        }
+    }
+
+    fn parse(line: &str) -> String {
+        let words = ["zablab"].into_iter().chain(line.split(' '));
+        format!("{:?}", Cli::try_parse_from(words).expect(line))
+    }
+}

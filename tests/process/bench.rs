@@ -102,7 +102,7 @@ fn detects_lost_write_and_removes_only_own_znodes() {
         (&app, "sessions --count 70 --hold", 1, "maxClientCnxns"),
         (&app, "failover --before 0 --command false", 1, "--command failed"),
         (&format!("{app}/none"), "get", 1, "in /app/none: Create failed: NoNode"),
-        (&app, "get --duration nan", 2, "expected a number of seconds"),
+        (&app, "get --duration nan", 2, "expected a duration"),
         (&app, "get --pids 0", 2, "no running process 0"),
         (&closed_port, "get", 3, "refused"),
     ] {

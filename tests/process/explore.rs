@@ -355,8 +355,9 @@ fn invalid_invocation_names_the_cause() {
         ("--order", "A,b", 2, "invalid session name 'b'"),
         ("--depth", "3", 2, "3 is not in 1..=2"),
         ("--jobs", "0", 2, "0 is not in 1..=64"),
-        ("--timeout", "0", 2, "such as 30s"),
-        ("--budget", "1.5m", 2, "such as 30s"),
+        ("--timeout", "0", 2, "at least 1us"),
+        ("--budget", "-1m", 2, "cannot be negative"),
+        ("--session-timeout", "10ms", 2, "at least 200ms"),
         ("--session-timeout", "soon", 2, "such as 30s"),
         ("--output", "file/failures", 2, "file is not a directory"),
     ] {

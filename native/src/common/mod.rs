@@ -7,6 +7,7 @@ pub mod file_system;
 pub mod process;
 pub mod report_text;
 pub mod secret_files;
+pub mod session_timeout;
 pub mod shell_words;
 #[cfg(test)]
 pub mod testing;

@@ -8,6 +8,7 @@ use std::{env, fs};
 
 use clap::Args;
 use serde_json::{Value, json};
+use zablab_cli::{DurationParser, Unit};
 
 use crate::common::failure::Failure;
 use crate::common::secret_files::CONTROL_FILE;
@@ -80,10 +81,10 @@ pub struct FaultArgs {
     /// zablab-data.
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// How long to wait for the action.
-    #[arg(long, value_name = "SECONDS", default_value_t = 60)]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..))]
-    timeout: u32,
+    /// How long to wait for the action. A bare number means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "60s", value_parser = DurationParser::new(Unit::Seconds))]
+    timeout: Duration,
     /// The action and its arguments.
     #[arg(required = true)]
     action: Vec<String>,
@@ -116,13 +117,13 @@ pub fn fault(args: &FaultArgs) -> Result<(), Failure> {
     };
     let (port, token) = read_control_file(&path).map_err(no_ensemble)?;
 
-    let deadline = Instant::now() + Duration::from_secs(args.timeout.into());
+    let deadline = Instant::now() + args.timeout;
     let mut last_timeout = None;
     loop {
         let reply = match post(port, &token, &text, deadline) {
             Ok(reply) => reply,
             Err(_) if Instant::now() >= deadline => {
-                let plain = format!("timed out after {} s", args.timeout);
+                let plain = format!("timed out after {} s", args.timeout.as_secs_f64());
                 return Err(Failure::general(last_timeout.unwrap_or(plain)));
             }
             Err(error) => return Err(no_ensemble(format!("{HOST}:{port}: {error}"))),

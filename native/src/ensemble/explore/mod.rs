@@ -23,7 +23,6 @@ mod search;
 
 use std::ffi::OsString;
 use std::io::{self, Write};
-use std::num::NonZeroU16;
 use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
@@ -32,6 +31,7 @@ use clap::Args;
 use tokio::runtime::Builder;
 use tokio::sync::{Semaphore, watch};
 use tracing::subscriber::{NoSubscriber, with_default};
+use zablab_cli::{DurationParser, Unit};
 
 use super::connect::ConnectArgs;
 use super::interrupt::Interrupt;
@@ -75,6 +75,11 @@ const DEFAULT_OUTPUT: &str = "zablab-failures";
 /// The smallest ensemble that survives the crash of its leader.
 const SERVERS_FOR_FAILOVER: u16 = 3;
 
+const SECONDS: DurationParser = DurationParser::new(Unit::Seconds);
+/// A session timeout is 20 ticks, and the shortest tick is 10 ms, as for `zablab up`.
+const SESSION_TIMEOUT: DurationParser =
+    SECONDS.in_whole(Unit::Milliseconds).at_least(Duration::from_millis(200));
+
 /// Arguments of `explore`.
 #[derive(Debug, Args)]
 pub struct ExploreArgs {
@@ -97,27 +102,30 @@ pub struct ExploreArgs {
     #[arg(conflicts_with_all = ["only", "order", "remove_containers"])]
     #[arg(value_parser = clap::value_parser!(u8).range(1..=2))]
     depth: u8,
-    /// How long the other sessions must be idle before a delay ends, such as 2s. Default: 0.4
-    /// seconds, or up to 3s if the command pauses for longer.
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
+    /// How long the other sessions must be idle before a delay ends. A bare number means seconds.
+    /// Default: 400ms, or up to 3s if the command pauses for longer.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(value_parser = SECONDS)]
     idle_time: Option<Duration>,
     /// Number of parallel runs. Default: 3 per core and at most 24, or 1 with --client-port.
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=64))]
     jobs: Option<u16>,
-    /// The time after which a run counts as hanging, such as 30s. Default: a minute or more,
-    /// depending on the duration without faults and on the session timeouts.
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration)]
+    /// The time after which a run counts as hanging. A bare number means seconds. Default: 1m or
+    /// more, depending on the duration without faults and on the session timeouts.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(value_parser = SECONDS)]
     timeout: Option<Duration>,
-    /// The time after which no further fault is tried, such as 90s or 5m.
-    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = parse_duration)]
+    /// The time after which no further fault is tried. A bare number means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "10m", value_parser = SECONDS)]
     budget: Duration,
     /// Exit with 5 if the search finds nothing, but has not tried all faults.
     #[arg(long)]
     fail_on_incomplete: bool,
     /// The longest session timeout in the runs that cut off a session, lose its closeSession or
-    /// stop all servers.
-    #[arg(long, value_name = "DURATION", default_value = DEFAULT_SESSION_TIMEOUT)]
-    #[arg(value_parser = parse_duration)]
+    /// stop all servers. A bare number means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = DEFAULT_SESSION_TIMEOUT, value_parser = SESSION_TIMEOUT)]
     session_timeout: Duration,
     /// Number of servers. A leader crash and a lagging follower need at least 3.
     #[arg(long, default_value_t = DEFAULT_SERVERS)]
@@ -233,17 +241,6 @@ fn parse_rule(text: &str) -> Result<Rule, String> {
         Action::Client(ClientFault::Add(rule)) => Ok(rule),
         _ => Err("expected a rule of `zablab fault`, such as 'lose-reply A create /lock'".into()),
     }
-}
-
-/// Parses a duration such as `90s`, `5m` or `1h`. A plain number counts seconds.
-fn parse_duration(text: &str) -> Result<Duration, String> {
-    let units = [("s", 1), ("m", 60), ("h", 3600), ("", 1)];
-    let seconds = units.iter().find_map(|(suffix, seconds)| {
-        let number: NonZeroU16 = text.strip_suffix(suffix)?.parse().ok()?;
-        Some(u64::from(number.get()) * seconds)
-    });
-    let expected = "expected 1 to 65535 whole seconds, minutes or hours, such as 30s, 5m or 1h";
-    seconds.map(Duration::from_secs).ok_or(expected.into())
 }
 
 fn cores() -> usize {

@@ -6,8 +6,10 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use std::time::Duration;
 
 use serde::Serialize;
+use zablab_cli::format_duration;
 use zablab_core::types::SessionId;
 
 use super::cause::{Cause, Kind};
@@ -192,7 +194,7 @@ impl Builder<'_> {
         let Group { scenario, cause, run, .. } = *group;
         let outcome = match cause.kind {
             Kind::Failure | Kind::Inconclusive => "fails".into(),
-            Kind::Hang => format!("still runs after {} s", self.time_limit(run)),
+            Kind::Hang => format!("still runs after {} s", self.time_limit(run).as_secs_f64()),
             Kind::UnhandledError => "lets the client library's error propagate".into(),
         };
 
@@ -247,18 +249,19 @@ impl Builder<'_> {
         }
     }
 
-    /// Returns the seconds after which a run counted as hanging.
-    fn time_limit(&self, run: &Run) -> u64 {
-        match self.findings.timing {
-            Timing { timeout: Some(limit), is_provisional: false, .. } => {
-                limit.min(run.duration).as_secs()
-            }
-            _ => run.duration.as_secs(),
+    /// Returns the time after which a run counted as hanging.
+    fn time_limit(&self, run: &Run) -> Duration {
+        let Timing { timeout, is_provisional, .. } = self.findings.timing;
+        match timeout {
+            Some(limit) if !is_provisional && limit <= run.duration => limit,
+            // Only a budget below a second ends a run this early.
+            _ if run.duration.as_secs() == 0 => self.args.budget.min(run.duration),
+            _ => Duration::from_secs(run.duration.as_secs()),
         }
     }
 
     /// Returns the shell command that runs a scenario once.
-    fn repeat_command(&self, scenario: &Scenario, time_limit: Option<u64>) -> String {
+    fn repeat_command(&self, scenario: &Scenario, time_limit: Option<Duration>) -> String {
         let args = self.args;
         let mut words = vec!["zablab explore".to_owned()];
         words.extend(scenario.rules.iter().map(|it| format!("--only {}", quote(&it.to_string()))));
@@ -266,11 +269,11 @@ impl Builder<'_> {
         if scenario.removes_containers {
             words.push("--remove-containers".into());
         }
-        words.extend(time_limit.map(|seconds| format!("--timeout {seconds}s")));
+        words.extend(time_limit.map(|limit| format!("--timeout {}", format_duration(limit))));
 
         if scenario.schedule().is_some() || scenario.lagging_session().is_some() {
             let idle_time = self.findings.timing.idle_time;
-            words.extend(idle_time.map(|time| format!("--idle-time {}s", time.as_secs())));
+            words.extend(idle_time.map(|time| format!("--idle-time {}", format_duration(time))));
         }
         if !args.exempt.is_empty() {
             let names: Vec<String> = args.exempt.iter().map(ToString::to_string).collect();
@@ -279,7 +282,7 @@ impl Builder<'_> {
         if args.servers != DEFAULT_SERVERS {
             words.push(format!("--servers {}", args.servers));
         }
-        let session_timeout = format!("{}s", args.session_timeout.as_secs());
+        let session_timeout = format_duration(args.session_timeout);
         if session_timeout != DEFAULT_SESSION_TIMEOUT {
             words.push(format!("--session-timeout {session_timeout}"));
         }

@@ -1,16 +1,19 @@
 //! The arguments of `zablab up`.
 
 use std::ffi::OsString;
-use std::ops::RangeInclusive;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::Args;
+use zablab_cli::{DurationParser, Unit};
 
 use crate::ensemble::connect::ConnectArgs;
 use crate::ensemble::fault::DEFAULT_DATA;
 
-/// The accepted values of `--tick-time`, in milliseconds.
-const TICK_TIMES_MS: RangeInclusive<u32> = 10..=600_000;
+const TICK_TIME: DurationParser = DurationParser::new(Unit::Milliseconds)
+    .in_whole(Unit::Milliseconds)
+    .at_least(Duration::from_millis(10))
+    .at_most(Duration::from_secs(600));
 
 /// Arguments of `up`.
 #[derive(Debug, Args)]
@@ -40,10 +43,11 @@ pub struct UpArgs {
     /// quorum port is 1000 higher than its client port, and its election port 2000 higher.
     #[arg(long, conflicts_with_all = ["http", "data"])]
     pub temporary: bool,
-    /// The servers' tickTime, such as 200ms. Session timeouts are limited to 2 to 20 ticks.
-    #[arg(long, value_name = "DURATION", default_value = "2s")]
-    #[arg(value_parser = parse_tick_time)]
-    pub tick_time: u32,
+    /// The servers' tickTime, such as 200ms. Session timeouts are limited to 2 to 20 ticks. A bare
+    /// number means milliseconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "2s", value_parser = TICK_TIME)]
+    tick_time: Duration,
     /// Print the connect string, control address and token as one line of JSON once the servers
     /// are ready.
     #[arg(long)]
@@ -61,22 +65,11 @@ pub struct UpArgs {
     pub command: Vec<OsString>,
 }
 
-/// Parses a duration such as `200ms` or `2s` into milliseconds, the unit of a plain number.
-///
-/// # Errors
-/// Fails if the text is not a duration in the accepted range.
-fn parse_tick_time(text: &str) -> Result<u32, String> {
-    let (number, unit_ms) = match (text.strip_suffix("ms"), text.strip_suffix('s')) {
-        (Some(number), _) => (number, 1),
-        (None, Some(number)) => (number, 1000),
-        (None, None) => (text, 1),
-    };
-    let ms = number.parse::<u32>().ok().and_then(|number| number.checked_mul(unit_ms));
-    ms.filter(|ms| TICK_TIMES_MS.contains(ms)).ok_or_else(|| {
-        let low = TICK_TIMES_MS.start();
-        let high = TICK_TIMES_MS.end() / 1000;
-        format!("expected a duration from {low}ms to {high}s, such as 200ms or 2s")
-    })
+impl UpArgs {
+    /// Returns the servers' `tickTime`.
+    pub fn tick_ms(&self) -> u32 {
+        self.tick_time.as_millis().try_into().expect("the parser limits the tick time")
+    }
 }
 
 #[cfg(test)]
@@ -85,9 +78,11 @@ mod tests {
 
     #[test]
     fn parses_tick_times() {
-        assert_eq!(["200ms", "2s", "500"].map(parse_tick_time), [Ok(200), Ok(2000), Ok(500)]);
-        for invalid in ["", "s", "9ms", "601s", "0.5s", "-1", "4294968s"] {
-            assert!(parse_tick_time(invalid).is_err(), "{invalid}");
+        for (text, ms) in [("200ms", 200), ("2s", 2000), ("500", 500), ("0.5s", 500)] {
+            assert_eq!(TICK_TIME.parse(text), Ok(Duration::from_millis(ms)));
+        }
+        for invalid in ["", "s", "9ms", "601s", "10.5", "-1", "4294968s"] {
+            assert!(TICK_TIME.parse(invalid).is_err(), "{invalid}");
         }
     }
 }

@@ -48,11 +48,11 @@ impl Layout {
     pub fn new(args: &UpArgs) -> Result<Layout, Failure> {
         let client_port = args.connect.client_port;
         let mut layout = if args.temporary {
-            Layout::temporary(args.servers, args.observers, args.tick_time, client_port)?
+            Layout::temporary(args.servers, args.observers, args.tick_ms(), client_port)?
         } else {
             let data = std::path::absolute(&args.data).map_err(Failure::config)?;
             let client_port = client_port.unwrap_or(DEFAULT_CLIENT_PORT);
-            let members = members(args.servers, args.observers, client_port, args.tick_time, &data);
+            let members = members(args.servers, args.observers, client_port, args.tick_ms(), &data);
             let members = members.map_err(Failure::config)?;
             Layout { members, data, http_port: args.http, _temporary: None }
         };

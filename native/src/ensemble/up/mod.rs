@@ -57,7 +57,7 @@ pub fn up(args: &UpArgs, log: LevelFilter) -> Result<(), Failure> {
         servers: members.iter().map(Member::spec).collect(),
         data: layout.data.clone(),
         http_port: layout.http_port,
-        tick_ms: args.tick_time,
+        tick_ms: args.tick_ms(),
         log,
         records: !args.no_record,
     };

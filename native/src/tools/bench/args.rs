@@ -3,7 +3,10 @@
 use std::time::Duration;
 
 use clap::{Args, Subcommand, value_parser};
+use zablab_cli::{DurationParser, Unit};
 use zablab_core::limits::JUTE_MAX_BUFFER_MAX;
+
+use crate::common::session_timeout;
 
 /// The text printed after the options in `--help`.
 pub const HELP: &str = "\
@@ -14,8 +17,10 @@ session, 130 interrupted.";
 
 /// The maximum number of connections, limited by the TCP ports of one address.
 const CONNECTIONS_MAX: i64 = 65_535;
-/// One week.
-const SECONDS_MAX: f64 = 604_800.0;
+/// The duration of a phase of a benchmark, which is at most a week.
+const PHASE: DurationParser =
+    DurationParser::new(Unit::Seconds).at_most(Duration::from_hours(7 * 24));
+const OPTIONAL_PHASE: DurationParser = PHASE.at_least(Duration::ZERO);
 
 /// Arguments of `bench`.
 #[derive(Debug, Args)]
@@ -33,10 +38,10 @@ pub struct BenchArgs {
     #[arg(long, global = true, value_name = "BYTES", default_value_t = 128)]
     #[arg(value_parser = value_parser!(u32).range(0..=JUTE_MAX_BUFFER_MAX as i64))]
     pub size: u32,
-    /// Requested session timeout in milliseconds.
-    #[arg(long, global = true, value_name = "MS", default_value_t = 30_000)]
-    #[arg(value_parser = value_parser!(i32).range(1..))]
-    pub timeout: i32,
+    /// Requested session timeout. A bare number means milliseconds.
+    #[arg(long, global = true, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "30s", value_parser = session_timeout::PARSER)]
+    pub timeout: Duration,
     /// Number of worker threads.
     #[arg(long, global = true, value_name = "N", default_value_t = 1)]
     #[arg(value_parser = value_parser!(u8).range(1..))]
@@ -114,11 +119,13 @@ impl Workload {
 /// The rate and duration of a load.
 #[derive(Debug, Args)]
 pub struct LoadArgs {
-    /// Duration of the measurement.
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_duration)]
+    /// Duration of the measurement. A bare number means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "10s", value_parser = PHASE)]
     pub duration: Duration,
-    /// Duration of the warm-up before the measurement.
-    #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = parse_seconds)]
+    /// Duration of the warm-up before the measurement. A bare number means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "1s", value_parser = OPTIONAL_PHASE)]
     pub warmup: Duration,
     /// Maximum number of in-flight requests per connection.
     #[arg(long, value_name = "N", default_value_t = 32)]
@@ -167,21 +174,13 @@ pub struct Failover {
     /// Shell command that stops the leader. If omitted, you are prompted to stop it.
     #[arg(long)]
     pub command: Option<String>,
-    /// How long to write before stopping the leader.
-    #[arg(long, value_name = "SECONDS", default_value = "1", value_parser = parse_seconds)]
+    /// How long to write before stopping the leader. A bare number means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "1s", value_parser = OPTIONAL_PHASE)]
     pub before: Duration,
-    /// How long to write after stopping the leader; extended until the outage ends.
-    #[arg(long, value_name = "SECONDS", default_value = "10", value_parser = parse_duration)]
+    /// How long to write after stopping the leader; extended until the outage ends. A bare number
+    /// means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "10s", value_parser = PHASE)]
     pub duration: Duration,
-}
-
-fn parse_seconds(text: &str) -> Result<Duration, String> {
-    match text.parse() {
-        Ok(parse_seconds @ 0.0..=SECONDS_MAX) => Ok(Duration::from_secs_f64(parse_seconds)),
-        _ => Err(format!("expected a number of seconds from 0 to {SECONDS_MAX}")),
-    }
-}
-
-fn parse_duration(text: &str) -> Result<Duration, String> {
-    Some(parse_seconds(text)?).filter(|time| !time.is_zero()).ok_or("must be greater than 0".into())
 }

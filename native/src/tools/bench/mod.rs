@@ -34,6 +34,7 @@ use zablab_core::wire::client::{CreateMode, Response};
 
 use crate::common::descriptors;
 use crate::common::failure::Failure;
+use crate::common::session_timeout;
 use args::Workload;
 use connection::{Connection, Error};
 use pool::{Client, NextAction, UNMEASURED_DEPTH};
@@ -90,7 +91,8 @@ async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), 
         return Err(Failure::config(format!("--pids: no running process {pid} in /proc")));
     }
 
-    let servers = Servers { addresses: hosts.servers, timeout_ms: args.timeout };
+    let timeout_ms = session_timeout::to_millis(args.timeout);
+    let servers = Servers { addresses: hosts.servers, timeout_ms };
     let found = servers.open_any(Duration::ZERO).await;
     let connection =
         found.map_err(|error| Failure { code: NO_SERVER, message: error.to_string() })?;

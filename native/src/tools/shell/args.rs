@@ -2,10 +2,12 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
 use clap::Args;
 
 use super::ShellOptions;
+use crate::common::session_timeout;
 use crate::server::config_file;
 use crate::server::net::{ClientFiles, Connector};
 
@@ -35,10 +37,10 @@ pub struct ClientArgs {
     /// Connect string, with an optional chroot path: host:port,host:port/path.
     #[arg(long, value_name = "HOSTS", default_value = "localhost:2181")]
     pub server: String,
-    /// Requested session timeout in milliseconds.
-    #[arg(long, value_name = "MS", default_value_t = 30_000)]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(i32::MAX)))]
-    pub timeout: u32,
+    /// Requested session timeout. A bare number means milliseconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(default_value = "30s", value_parser = session_timeout::PARSER)]
+    pub timeout: Duration,
     /// Allow connecting to a read-only server when no read-write server is available.
     #[arg(long)]
     pub read_only: bool,
@@ -89,7 +91,7 @@ impl ClientArgs {
 
         Ok(ShellOptions {
             server: self.server,
-            timeout_ms: self.timeout,
+            timeout_ms: session_timeout::to_millis(self.timeout).unsigned_abs(),
             read_only: self.read_only,
             wait_for_connection: self.wait_for_connection,
             json: self.json,
@@ -106,9 +108,10 @@ impl ClientArgs {
             match option.as_str() {
                 "-server" => self.server = words.next().ok_or("-server requires host:port")?,
                 "-timeout" => {
-                    let ms = words.next().and_then(|ms| ms.parse::<i32>().ok());
-                    let ms = ms.filter(|ms| *ms > 0).ok_or("-timeout requires a value in ms")?;
-                    self.timeout = ms.unsigned_abs();
+                    let value = words.next().ok_or("-timeout requires a duration")?;
+                    self.timeout = session_timeout::PARSER
+                        .parse(&value)
+                        .map_err(|error| format!("invalid -timeout '{value}': {error}"))?;
                 }
                 "-client-configuration" => {
                     let file = words.next().ok_or("-client-configuration requires a file")?;
@@ -120,5 +123,26 @@ impl ClientArgs {
         }
         self.command = words.collect();
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::{Command, FromArgMatches};
+
+    use super::*;
+
+    #[test]
+    fn both_timeout_options_take_the_same_durations() {
+        for option in ["--timeout", "-timeout"] {
+            for value in ["5000", "5s"] {
+                let command = ClientArgs::augment_args(Command::new("cli"));
+                let matches = command.get_matches_from(["cli", option, value]);
+                let mut args = ClientArgs::from_arg_matches(&matches).expect("valid arguments");
+
+                assert_eq!(args.take_zk_cli_options(), Ok(()));
+                assert_eq!(args.timeout, Duration::from_secs(5), "{option} {value}");
+            }
+        }
     }
 }

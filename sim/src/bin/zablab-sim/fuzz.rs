@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use serde_json::{Value, json};
+use zablab_cli::{DurationParser, Unit};
 use zablab_sim::bugs::BugSet;
 use zablab_sim::fingerprint::Fnv;
 use zablab_sim::formats::{trace_json, zlab};
@@ -35,6 +36,9 @@ const RUNS_WITH_BUG: u64 = 1000;
 const STEPS_SHOWN: usize = 40;
 /// Interval between progress reports.
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
+const TIME_LIMIT: DurationParser = DurationParser::new(Unit::Seconds)
+    .at_least(Duration::ZERO)
+    .at_most(Duration::from_secs(u64::MAX));
 
 thread_local! {
     /// The seed that this thread is running, reported if the thread panics.
@@ -54,9 +58,10 @@ pub(crate) struct Options {
     /// --bug]
     #[arg(long, value_name = "N", conflicts_with = "seconds")]
     runs: Option<u64>,
-    /// Run for this many seconds instead of a fixed number of schedules.
-    #[arg(long, value_name = "N")]
-    seconds: Option<u64>,
+    /// Run for this long instead of a fixed number of schedules. A bare number means seconds.
+    #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
+    #[arg(value_parser = TIME_LIMIT)]
+    seconds: Option<Duration>,
     /// Inject a known bug into the servers, and choose the servers and faults that can show it. Can
     /// be repeated.
     #[arg(long = "bug", value_name = "NAME")]
@@ -292,7 +297,7 @@ fn run_worker(
     while !stop.load(Ordering::Relaxed) {
         let run = next.fetch_add(1, Ordering::Relaxed);
         let is_over = match options.seconds {
-            Some(seconds) => begin.elapsed().as_secs() >= seconds,
+            Some(limit) => begin.elapsed() >= limit,
             None => run >= options.runs(),
         };
         if is_over {

@@ -125,6 +125,9 @@ fn round_seconds(seconds: f64) -> f64 {
 
 #[cfg(test)]
 mod tests {
+    use clap::CommandFactory;
+    use zablab_cli::testing;
+
     use super::*;
 
     #[test]
@@ -163,5 +166,10 @@ mod tests {
                 panic!("{line}: {why}");
             }
         }
+    }
+
+    #[test]
+    fn options_share_one_grammar() {
+        testing::check_options(&Cli::command());
     }
 }

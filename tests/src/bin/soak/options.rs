@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::time::Duration;
 
+use zablab_cli::{DurationParser, Unit};
+
 use crate::zookeeper::ZooKeeper;
 
 /// The scenario to run.
@@ -33,8 +35,8 @@ pub struct Options {
     pub plan: Plan,
     /// The initial number of servers.
     pub servers: u16,
-    /// The duration of the `faults` plan in minutes.
-    pub minutes: u64,
+    /// The duration of the `faults` plan.
+    pub duration: Duration,
     /// The number of writing clients in the `faults` plan.
     pub clients: u64,
     /// The seed that determines the faults and the workload.
@@ -102,6 +104,7 @@ sequences have consecutive seeds. One whose outcomes differ runs --attempts time
 
 More options: --interval MS between a client's requests (default 0), --line KEY=VALUE for each
 zoo.cfg, --folder PATH for the servers' files, --binary PATH for another build of Zablab.
+--minutes and --interval also take a unit, as in 90s: us, ms, s, m or h.
 Exit code: 0 if all checks passed, 1 if a check failed, 2 for invalid arguments.";
 
 impl Options {
@@ -115,7 +118,7 @@ impl Options {
             binary: PathBuf::new(),
             plan: Plan::Faults,
             servers: 3,
-            minutes: 10,
+            duration: Duration::from_mins(10),
             clients: 8,
             seed: 1,
             rounds: 0,
@@ -137,13 +140,13 @@ impl Options {
             match option.as_str() {
                 "--plan" => options.plan = parse_plan(&value)?,
                 "--servers" => options.servers = servers(&value)?,
-                "--minutes" => options.minutes = parse_number(&option, &value)?,
+                "--minutes" => options.duration = parse_duration(&option, &value, Unit::Minutes)?,
                 "--clients" => options.clients = parse_number(&option, &value)?,
                 "--seed" => options.seed = parse_number(&option, &value)?,
                 "--rounds" => options.rounds = parse_number(&option, &value)?,
                 "--line" => options.lines += &format!("{value}\n"),
                 "--interval" => {
-                    options.interval = Duration::from_millis(parse_number(&option, &value)?)
+                    options.interval = parse_duration(&option, &value, Unit::Milliseconds)?
                 }
                 "--zookeeper" => {
                     let (ids, zookeeper) = ZooKeeper::parse(&value)?;
@@ -238,6 +241,11 @@ fn parse_number<T: FromStr>(option: &str, value: &str) -> Result<T, String> {
     value.parse().map_err(|_| format!("{option}: expected an integer, found {value}"))
 }
 
+fn parse_duration(option: &str, value: &str, bare_unit: Unit) -> Result<Duration, String> {
+    let parser = DurationParser::new(bare_unit).at_least(Duration::ZERO);
+    parser.parse(value).map_err(|error| format!("{option}: {error}, found {value}"))
+}
+
 fn parse_positive(option: &str, value: &str) -> Result<u64, String> {
     let number = value.parse().ok().filter(|number| *number > 0);
     number.ok_or_else(|| format!("{option}: expected a positive integer, found {value}"))
@@ -275,6 +283,15 @@ mod tests {
         ] {
             let error = parse(arguments).expect_err(arguments);
             assert!(error.contains(cause), "{error}");
+        }
+    }
+
+    #[test]
+    fn durations_have_an_optional_unit() {
+        for arguments in ["--minutes 2 --interval 500", "--minutes 120s --interval 0.5s"] {
+            let options = parse(arguments).expect(arguments);
+            assert_eq!(options.duration, Duration::from_secs(120));
+            assert_eq!(options.interval, Duration::from_millis(500));
         }
     }
 }

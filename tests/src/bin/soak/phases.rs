@@ -80,7 +80,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
 
     let mut prng = Prng::new(seed);
     let mut usage = Usage::default();
-    let end = report.elapsed() + Duration::from_secs(60 * options.minutes);
+    let end = report.elapsed() + options.duration;
     for phase in 1.. {
         let crowd =
             client_burst::spawn_burst(report, &healthy_client_addresses(&servers), prng.next_u64());
