@@ -4,6 +4,7 @@ use std::path::Path;
 
 use clap::{Parser, Subcommand};
 use tracing::level_filters::LevelFilter;
+use zablab_cli::{Example, Group, Overview, WithOverview};
 
 use crate::common::failure::Failure;
 use crate::ensemble::{explore, fault, up};
@@ -11,9 +12,31 @@ use crate::server::script_variables::ConfigArgs;
 use crate::server::{self, ServeArgs};
 use crate::tools::{bench, control, dump, purge, shell};
 
+const OVERVIEW: Overview = Overview {
+    examples: &[
+        Example { line: "zablab up", purpose: "Start three local servers" },
+        Example {
+            line: "zablab fault crash leader",
+            purpose: "Crash their leader, from a second terminal",
+        },
+        Example {
+            line: "zablab explore -- pytest test_lock.py",
+            purpose: "Run a client's test under faults",
+        },
+    ],
+    groups: &[
+        Group { title: "Experiment and test", commands: &["up", "cli", "fault", "explore"] },
+        Group {
+            title: "Run a server",
+            commands: &["serve", "start", "stop", "restart", "status", "print-cmd"],
+        },
+        Group { title: "Maintain and measure", commands: &["dump", "purge", "bench"] },
+    ],
+};
+
 /// A ZooKeeper server.
 #[derive(Debug, Parser)]
-#[command(name = "zablab", version)]
+#[command(name = "zablab", version, overview = &OVERVIEW)]
 pub struct Cli {
     /// Log level: off, error, warn, info, debug or trace.
     #[arg(long, global = true, default_value = "info")]
@@ -100,6 +123,11 @@ mod tests {
     use zablab_cli::testing;
 
     use super::*;
+
+    #[test]
+    fn help_has_valid_examples_and_groups_every_command() {
+        testing::check_overview(&Cli::command(), &OVERVIEW);
+    }
 
     #[test]
     fn options_share_one_grammar() {

@@ -24,6 +24,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use mimalloc::MiMalloc;
+use zablab_cli::{Example, Group, Overview, WithOverview};
 use zablab_sim::bugs::BugSet;
 use zablab_sim::fuzz::Kind;
 use zablab_sim::script::spelling::current_fault_name;
@@ -31,9 +32,32 @@ use zablab_sim::script::spelling::current_fault_name;
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
 
+const OVERVIEW: Overview = Overview {
+    examples: &[
+        Example {
+            line: "zablab-sim run --narrate script.txt",
+            purpose: "Run a script, and describe what happens",
+        },
+        Example {
+            line: "zablab-sim fuzz --faults crash,partition",
+            purpose: "Check the invariants under random faults",
+        },
+        Example {
+            line: "zablab-sim explain zookeeper.log",
+            purpose: "Explain the elections in a server's log",
+        },
+    ],
+    groups: &[
+        Group { title: "Run and examine a scenario", commands: &["run", "why", "vary", "replay"] },
+        Group { title: "Search for bugs", commands: &["fuzz", "check"] },
+        Group { title: "Read the logs of real servers", commands: &["explain"] },
+    ],
+};
+
 /// Deterministic simulator for ZooKeeper ensembles, with virtual networks, disks and clocks.
 #[derive(Debug, Parser)]
 #[command(name = "zablab-sim", version, args_override_self = true, after_help = EXIT_CODES)]
+#[command(overview = &OVERVIEW)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -166,6 +190,11 @@ mod tests {
                 panic!("{line}: {why}");
             }
         }
+    }
+
+    #[test]
+    fn help_has_valid_examples_and_groups_every_command() {
+        testing::check_overview(&Cli::command(), &OVERVIEW);
     }
 
     #[test]
