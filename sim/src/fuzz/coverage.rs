@@ -1,8 +1,6 @@
 //! Coverage counters for the fuzzer. They show which situations were exercised: a run that never
 //! truncates a log says nothing about truncation.
 
-use std::str::FromStr;
-
 use zablab_core::config::PeerRole;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::storage::in_memory;
@@ -14,7 +12,6 @@ use zablab_core::wire::quorum::PacketKind;
 use super::Failure;
 use crate::disk::Disk;
 use crate::ids::Host;
-use crate::legacy::keywords::current_fault_name;
 use crate::node::Node;
 use crate::script::syntax::actions::DRAWN;
 use crate::sim_config::SimConfig;
@@ -122,6 +119,10 @@ impl FaultSet {
         FaultSet(self.0 & !bit(fault))
     }
 
+    pub(super) fn union(self, other: FaultSet) -> FaultSet {
+        FaultSet(self.0 | other.0)
+    }
+
     /// Returns true if `fault` is enabled.
     pub fn contains(self, fault: Kind) -> bool {
         self.0 & bit(fault) != 0
@@ -174,43 +175,6 @@ fn bit(fault: Kind) -> u64 {
         Kind::Durations => DURATIONS_BIT,
         _ => Kind::faults().position(|other| other == fault).map_or(0, |place| 1 << place),
     }
-}
-
-/// The error returned when parsing an unknown fault name.
-#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("unknown fault {name:?}; expected one of everything, all, none, {}", all_fault_names())]
-pub struct UnknownFault {
-    /// The unknown name.
-    pub name: String,
-}
-
-fn all_fault_names() -> String {
-    Kind::faults().map(Kind::label).map(current_fault_name).collect::<Vec<_>>().join(", ")
-}
-
-impl FromStr for FaultSet {
-    type Err = UnknownFault;
-
-    /// Parses a comma-separated list of fault names, `everything`, `all` or `none`.
-    fn from_str(list: &str) -> Result<FaultSet, UnknownFault> {
-        let mut faults = FaultSet::NONE;
-        for name in list.split(',') {
-            faults.0 |= match name {
-                "everything" => FaultSet::EVERYTHING.0,
-                "all" => FaultSet::ALL.0,
-                "none" => FaultSet::NONE.0,
-                _ => bit(fault_named(name)?),
-            };
-        }
-        Ok(faults)
-    }
-}
-
-/// Returns the fault with this current or legacy name.
-fn fault_named(name: &str) -> Result<Kind, UnknownFault> {
-    let has_name =
-        |fault: &Kind| fault.label() == name || current_fault_name(fault.label()) == name;
-    Kind::faults().find(has_name).ok_or_else(|| UnknownFault { name: name.to_owned() })
 }
 
 /// The hit count of each coverage point.

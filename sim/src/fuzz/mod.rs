@@ -9,6 +9,7 @@
 //! and TigerBeetle's simulator.
 
 mod coverage;
+mod fault_names;
 mod healing;
 mod incidents;
 mod portable_step;
@@ -30,7 +31,8 @@ use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
 pub(crate) use coverage::unexpected_stop;
-pub use coverage::{Coverage, FaultSet, Kind, UnknownFault};
+pub use coverage::{Coverage, FaultSet, Kind};
+pub use fault_names::{UnknownFault, fault_aliases};
 pub(crate) use portable_step::PortableStep;
 pub use schedule::{Schedule, UnrepresentableStep};
 pub use shrink::{ShrinkResult, shrink};

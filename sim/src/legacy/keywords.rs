@@ -28,8 +28,12 @@ pub const KEYWORDS: &[(&str, &str)] = &[
 ];
 
 /// The legacy and current name of each renamed fuzzer fault that is not in [`KEYWORDS`].
-pub const FAULT_NAMES: &[(&str, &str)] =
-    &[("cut-one-way", "partition-one-way"), ("slow-way", "delay"), ("drop-client", "crash-client")];
+pub const FAULT_NAMES: &[(&str, &str)] = &[
+    ("cut-one-way", "partition-one-way"),
+    ("slow-way", "delay"),
+    ("drop-client", "crash-client"),
+    ("wipe-disk", "wipe"),
+];
 
 /// Returns the current spelling of a keyword.
 pub fn current_keyword(word: &str) -> &str {

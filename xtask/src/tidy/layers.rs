@@ -37,7 +37,7 @@ const LAYERS: [(&str, &str); 3] = [
 
 /// The simulator's modules that may import `legacy`, because they read stored scripts and runs.
 const READERS_OF_OLD_FORMATS: &str = "legacy formats script::{parsing,execution::{events,runner}} \
-    script::{execution::saved_run,syntax::{fault_budget,vocabulary}} fuzz::coverage \
+    script::{execution::saved_run,syntax::{fault_budget,vocabulary}} fuzz::fault_names \
     recorded::{follower,replayer,servers} \
     lab::{editor::document,legacy_responses,live::saved_branches,open}";
 

@@ -26,7 +26,7 @@ use clap::{Parser, Subcommand};
 use mimalloc::MiMalloc;
 use zablab_cli::{Example, Group, Overview, WithOverview};
 use zablab_sim::bugs::BugSet;
-use zablab_sim::fuzz::Kind;
+use zablab_sim::fuzz::{Kind, fault_aliases};
 use zablab_sim::script::spelling::current_fault_name;
 
 #[global_allocator]
@@ -113,7 +113,13 @@ fn main() -> ExitCode {
 }
 
 fn faults_help() -> String {
-    format!("Faults:\n  {}", wrap_list(Kind::faults().map(Kind::label).map(current_fault_name)))
+    let names = wrap_list(Kind::faults().map(Kind::label).map(current_fault_name));
+    let mut help =
+        format!("Faults:\n  {names}\n\nScript keywords that select some of these faults:");
+    for (keyword, faults) in fault_aliases() {
+        help += &format!("\n  {keyword:14} {faults}");
+    }
+    help
 }
 
 fn bugs_help() -> String {

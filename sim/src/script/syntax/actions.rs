@@ -91,6 +91,7 @@ pub(crate) enum MessageOp {
 /// * the keyword, with a guard in brackets if another row has the same keyword;
 /// * the variant and its arguments, each with an optional keyword and an optional default;
 /// * optionally `drawn`: the fuzzer's name for it, its maximum weight and its random arguments;
+/// * optionally `part_of`: the fuzzer's faults that the keyword selects, if none has its name;
 /// * the effect;
 /// * optionally `is`: a fault pattern and the arguments that the fault is printed with.
 macro_rules! acts {
@@ -99,6 +100,7 @@ macro_rules! acts {
         $word:literal $([$guard:path])? $variant:ident
         ($($($key:literal)? $arg:ident: $type:ty $(= $usual:expr)?),*)
         $(drawn $name:literal $most:literal $draw:tt)?
+        $(part_of $faults:literal)?
         { $effect:expr }
         $(is $fault:pat => $back:tt)?;
     )*) => {
@@ -140,6 +142,10 @@ macro_rules! acts {
 
         /// The actions that the fuzzer generates, each with its maximum weight.
         pub(crate) const DRAWN: &[(&str, u64)] = &[$($(($name, $most),)?)*];
+
+        /// The keywords that the fuzzer injects only as part of other faults, each with a
+        /// comma-separated list of those faults.
+        pub(crate) const PART_OF: &[(&str, &str)] = &[$($(($word, $faults),)?)*];
 
         /// The fuzzer's name for each row of [`FORMS`], or an empty string if the fuzzer never
         /// generates it.
@@ -277,6 +283,7 @@ acts! { random names
             => (ServerSelector::one(a), ServerSelector::one(b));
     /// Partitions servers from all other servers.
     "isolate" Isolate(at: ServerSelector)
+        part_of "partition"
         { ActionEffect::Isolate(at) };
     /// Unblocks traffic in one direction.
     "heal" [is_direction_next] HealOneWay(way: Direction)
@@ -389,10 +396,12 @@ acts! { random names
         is Fault::FlipByte { server, of, at } => (ServerSelector::one(server), of, at);
     /// Takes a backup of the durable disk contents.
     "backup-disk" CopyDisk(at: ServerSelector)
+        part_of "mistakes"
         { ActionEffect::Each(at, Box::new(|server| Fault::CopyDisk { server })) }
         is Fault::CopyDisk { server } => (ServerSelector::one(server));
     /// Restores disks from their backups.
     "restore-disk" RestoreDisk(at: ServerSelector)
+        part_of "mistakes"
         { ActionEffect::Each(at, Box::new(|server| Fault::RestoreDisk { server })) }
         is Fault::RestoreDisk { server } => (ServerSelector::one(server));
     /// Pauses server processes.
@@ -405,6 +414,7 @@ acts! { random names
         is Fault::Resume { host: Host::Server(server) } => (ServerSelector::one(server));
     /// Gives the servers a wrong `myid`.
     "myid" Myid(at: ServerSelector, "is" says: ServerId)
+        part_of "mistakes"
         { ActionEffect::Each(at, Box::new(|server| Fault::Myid { server, says: *says })) }
         is Fault::Myid { server, says } => (ServerSelector::one(server), says);
     /// Sets the server list in `zoo.cfg`, effective from the next start.
@@ -441,6 +451,7 @@ acts! { random names
         is Fault::Trouble { times: 0, .. } => ();
     /// Injects random crashes, pauses and partitions, each for a limited time.
     "chaos" Trouble("seed" seed: u32, "every" every: Duration, "times" times: FaultCount)
+        part_of "crash,pause,partition"
         { ActionEffect::One(
             Fault::Trouble { seed: *seed, every_us: every.0, times: times.0 as u32 },
             Vec::new(),
@@ -452,6 +463,7 @@ acts! { random names
         { ActionEffect::Wait(by.0) };
     /// Blocks the connections to a port of the servers.
     "block-port" BlockPort(at: ServerSelector, port: PeerPort)
+        part_of "firewall"
         { ActionEffect::Each(at, Box::new(|server| Fault::BlockPort { server, port: *port })) }
         is Fault::BlockPort { server, port } => (ServerSelector::one(server), port);
     /// Unblocks the connections to a port of the servers.

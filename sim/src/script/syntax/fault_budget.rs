@@ -129,7 +129,8 @@ impl Display for FaultBudget {
     }
 }
 
-fn is_action_keyword(word: &str) -> bool {
+/// Returns whether this is the current keyword of an action or a client operation.
+pub(crate) fn is_action_keyword(word: &str) -> bool {
     // After a known operation, the parser expects something other than an operation.
     let expected_after = |word| {
         let parsed = Tokens::new(1, word).and_then(|mut tokens| client_action(&mut tokens));
