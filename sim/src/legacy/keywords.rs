@@ -40,7 +40,7 @@ pub fn current_keyword(word: &str) -> &str {
     KEYWORDS.iter().find(|(legacy, _)| *legacy == word).map_or(word, |(_, current)| current)
 }
 
-/// Returns the current name of a fuzzer fault.
+/// Returns the current name of a fuzzer fault, or else the current spelling of a keyword.
 pub fn current_fault_name(name: &str) -> &str {
     let renamed = FAULT_NAMES.iter().find(|(legacy, _)| *legacy == name);
     renamed.map_or_else(|| current_keyword(name), |(_, current)| current)
@@ -126,6 +126,13 @@ mod tests {
         for (legacy, _) in FAULT_NAMES {
             assert!(Kind::faults().any(|fault| fault.label() == *legacy), "{legacy}");
         }
+    }
+
+    #[test]
+    fn scripts_accept_the_legacy_names_of_the_fuzzer() {
+        assert_eq!(command("wipe-disk 1"), command("wipe 1"));
+        assert_eq!(command("slow-way 1->2 1s"), command("delay 1->2 1s"));
+        assert_eq!(command("allow wipe-disk 1"), command("allow wipe 1"));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use serde::Serialize;
 use zablab_core::recipes::Verb;
 
 use super::parse::{parse_line, split_comment};
-use crate::legacy::keywords::current_keyword;
+use crate::legacy::keywords::{current_fault_name, current_keyword};
 use crate::script::vocabulary::{
     CLIENT_STATES, ClientFn, NodeFn, PACKETS, PAXOS_MESSAGES, PHASES, PaxosFn, ROLES, ServerFn,
 };
@@ -166,7 +166,7 @@ fn subject(line: &str) -> Option<(ScriptWordKind, &str)> {
     match words.next()? {
         "given" => Some((ScriptWordKind::Setting, current_keyword(words.next()?))),
         name if name.ends_with(':') => Some((ScriptWordKind::Operation, words.next()?)),
-        word => Some((ScriptWordKind::Command, current_keyword(word))),
+        word => Some((ScriptWordKind::Command, current_fault_name(word))),
     }
 }
 

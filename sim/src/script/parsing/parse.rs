@@ -20,7 +20,7 @@ use super::parse_client::client_action;
 use super::parse_predicate::{
     parse_literal, parse_pattern, parse_term, predicate, resolve_server_name,
 };
-use crate::legacy::keywords::current_keyword;
+use crate::legacy::keywords::current_fault_name;
 use crate::script::ast::{Command, Given, Line, OutputBlock, Predicate, Prediction, Script};
 use crate::script::syntax::actions::{self, Action};
 use crate::script::syntax::args::{Duration, ServerSelector};
@@ -254,7 +254,7 @@ fn parse_command(tokens: &mut Tokens) -> Result<Command, ParseError> {
     }
 
     let word = tokens.word("a command")?;
-    let word = current_keyword(&word);
+    let word = current_fault_name(&word);
     let command = match word {
         "given" => Command::Given(parse_given(tokens)?),
         "step" => Command::Step(tokens.number_u32("a number of steps", 1)?),

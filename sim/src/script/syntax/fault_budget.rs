@@ -7,7 +7,7 @@ use std::fmt::{self, Display, Formatter};
 use serde::Serialize;
 
 use super::actions::{self, Action, ClientNames};
-use crate::legacy::keywords::current_keyword;
+use crate::legacy::keywords::current_fault_name;
 use crate::script::parsing::error::ParseError;
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_client::client_action;
@@ -63,7 +63,7 @@ impl FaultBudget {
     pub(crate) fn read(tokens: &mut Tokens) -> Result<FaultBudget, ParseError> {
         let mut limits: Vec<(String, Option<u32>)> = Vec::new();
         while limits.is_empty() || !tokens.is_done() {
-            let action = current_keyword(&tokens.word("an action, such as crash")?).to_owned();
+            let action = current_fault_name(&tokens.word("an action, such as crash")?).to_owned();
             if !is_action_keyword(&action) {
                 return tokens.error_at_previous("an action or a client operation, such as crash");
             }
