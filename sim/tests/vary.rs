@@ -99,6 +99,21 @@ fn a_line_without_a_fault_is_refused_with_the_lines_that_have_one() {
 }
 
 #[test]
+fn a_keyword_selects_the_only_such_fault() {
+    let parts = [WRITE, "pause 1; advance 1s; slow-disk 3 1s; advance 1s; c1: pause"];
+    assert_eq!(
+        vary_json(&parts, "--fault slow-disk --setting slow-disk"),
+        vary_json(&parts, "--fault 2 --setting disk-latency")
+    );
+
+    for (keyword, problem) in [("pause", "are 2 `pause` faults"), ("wipe", "no `wipe` fault")] {
+        let (code, output) = vary(&parts, &format!("--fault {keyword}"));
+        assert_eq!(code, Some(2));
+        assert!(output.contains(problem) && output.contains("--line 6  (pause 1)"), "{output}");
+    }
+}
+
+#[test]
 fn only_the_values_of_the_run_are_offered() {
     for (parts, flags) in [
         ([PAXOS, "crash 1"], "--setting sync-limit"),

@@ -7,6 +7,7 @@ use std::process::ExitCode;
 use clap::{ArgGroup, Args, ValueEnum};
 use serde_json::{Value, json};
 use zablab_sim::lab::transcript::Names;
+use zablab_sim::script::spelling::current_fault_name;
 use zablab_sim::why::sweep::{
     self, Band, Measure, SweepPoint, SweepResult, Tone, Topic, VariableName, Variables,
 };
@@ -22,9 +23,10 @@ pub(crate) struct Options {
     /// Try the fault on this line of a script at every step of the preceding request.
     #[arg(long, value_name = "N", group = "topic")]
     line: Option<u32>,
-    /// Like --line, but takes the run's Nth fault. A `.zlab` file or a link has no script lines.
-    #[arg(long, value_name = "N", group = "topic", conflicts_with = "line")]
-    fault: Option<u32>,
+    /// Like --line, but takes the run's Nth fault, or its only fault with a keyword such as crash.
+    /// A `.zlab` file or a link has no script lines.
+    #[arg(long, value_name = "N|KEYWORD", group = "topic", conflicts_with = "line")]
+    fault: Option<String>,
     /// Try other values of a setting. With --line or --fault, of that fault's number.
     #[arg(long, value_name = "NAME", group = "topic")]
     setting: Option<VariableName>,
@@ -76,25 +78,46 @@ fn run(options: &Options) -> Result<Report, String> {
 
 fn find_fault(options: &Options, variables: &Variables) -> Result<Option<usize>, String> {
     let faults = &variables.faults;
-    let (found, problem) = match (options.line, options.fault) {
-        (Some(line), _) => (
-            faults.iter().position(|it| it.line == Some(line)),
-            format!("line {line} injects no fault"),
-        ),
-        (None, Some(number)) => (
-            (1..=faults.len()).position(|it| it == number as usize),
-            format!("there is no fault {number}"),
-        ),
+    let found = match (options.line, &options.fault) {
+        (Some(line), _) => faults
+            .iter()
+            .position(|it| it.line == Some(line))
+            .ok_or(format!("line {line} injects no fault")),
+        (None, Some(fault)) => match fault.parse::<usize>() {
+            Ok(number) if (1..=faults.len()).contains(&number) => Ok(number - 1),
+            Ok(number) => Err(format!("there is no fault {number}")),
+            Err(_) => find_by_keyword(variables, fault),
+        },
         (None, None) => return Ok(None),
     };
-    if found.is_some() {
-        return Ok(found);
-    }
+    let problem = match found {
+        Ok(index) => return Ok(Some(index)),
+        Err(problem) => problem,
+    };
+
     if faults.is_empty() {
         return Err(format!("{problem}; the run has no faults, so add one such as `crash 1`"));
     }
     let choices = (0..faults.len()).map(|index| format!("\n  {}", fault_option(variables, index)));
     Err(format!("{problem}; try one of:{}", choices.collect::<String>()))
+}
+
+/// Returns the index of the only fault with this keyword.
+fn find_by_keyword(variables: &Variables, name: &str) -> Result<usize, String> {
+    let mut matches = Vec::new();
+    for (index, fault) in variables.faults.iter().enumerate() {
+        // A client's fault starts with its name, as in `c1: pause`.
+        let keyword = fault.action.split(' ').find(|word| !word.ends_with(':'));
+        if keyword == Some(current_fault_name(name)) {
+            matches.push(index);
+        }
+    }
+
+    match matches[..] {
+        [index] => Ok(index),
+        [] => Err(format!("there is no `{name}` fault")),
+        _ => Err(format!("there are {} `{name}` faults", matches.len())),
+    }
 }
 
 /// Returns the option that selects a fault, followed by that fault.

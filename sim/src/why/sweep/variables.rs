@@ -39,6 +39,7 @@ pub enum VariableName {
     /// The delay of the network, or of a `delay` fault.
     Delay,
     /// The duration of an fsync on all disks, or of a `slow-disk` fault.
+    #[cfg_attr(not(target_family = "wasm"), value(alias = "slow-disk", alias = "fsync-time"))]
     DiskLatency,
     /// The time from a fault until its repair.
     Duration,
