@@ -350,7 +350,7 @@ fn invalid_invocation_names_the_cause() {
         ("--exempt", "A", 3, "all are exempt"),
         ("--only", "heal", 2, "expected a rule"),
         ("--only", "lose-reply make /a", 2, "unknown operation 'make'"),
-        ("--only", "kill leader at get /", 2, "needs --servers 3"),
+        ("--only", "kill leader at get /", 2, "`crash leader` needs --servers 3"),
         ("--only", "lag B at set /", 2, "needs --servers 3"),
         ("--order", "A,b", 2, "invalid session name 'b'"),
         ("--depth", "3", 2, "3 is not in 1..=2"),
@@ -363,4 +363,20 @@ fn invalid_invocation_names_the_cause() {
     ] {
         assert_contains(&project.explore(&[option, value], "cli get /", code), &[cause]);
     }
+}
+
+#[test]
+fn script_keyword_is_recognized_or_cannot_be_injected() {
+    let project = Project::new();
+    let mut recognized = Vec::new();
+    for form in zablab_sim::script::actions::FORMS {
+        // A keyword alone is never a rule.
+        let printed = project.explore(&["--only", form.word], "true", 2);
+        if !printed.contains(&format!("cannot inject '{}' into real servers", form.word)) {
+            recognized.push(form.word);
+        }
+    }
+
+    recognized.dedup();
+    assert_eq!(recognized.join(" "), "start crash partition isolate heal pause resume wait");
 }

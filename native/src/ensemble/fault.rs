@@ -26,7 +26,7 @@ const RESPONSE_BYTES_MAX: u64 = 1 << 20;
 
 pub const HELP: &str = "\
 Actions:
-  kill SERVERS                    Kill with SIGKILL (also: crash)
+  crash SERVERS                   Kill with SIGKILL (also: kill)
   start SERVERS                   Start again on the same data
   pause SERVERS                   Stop the process with SIGSTOP; its connections stay open
   resume SERVERS                  Continue a paused process
@@ -49,7 +49,7 @@ Rules, each of which fires once at a later request:
   disconnect SESSION at REQUEST   Disconnect the session before the request is executed
   expire SESSION at REQUEST       Expire the session before the request is executed
   isolate SESSION at REQUEST      Isolate the session, and hold the request until it has expired
-  kill leader at REQUEST          Execute the request, and kill the leader before the reply
+  crash leader at REQUEST         Execute the request, and kill the leader before the reply
   outage at REQUEST               Kill all servers, and start them after 4/3 session timeouts
   delay-request REQUEST           Hold the request until the other sessions are idle
   delay-reply REQUEST             Execute the request, and hold its reply likewise
@@ -70,7 +70,7 @@ or multi. PATH includes the client's chroot and matches its subtree; `*` matches
 The operations closeSession, reconnect, auth and setWatches take no PATH.
 
 The command returns when the action has taken effect, so a script needs no sleep:
-  zablab fault kill leader && zablab fault wait && zablab fault start all
+  zablab fault crash leader && zablab fault wait && zablab fault start all
 
 Exit codes: 0 done, 1 not possible now or timed out, 2 invalid action, 3 no ensemble.";
 

@@ -180,7 +180,7 @@ impl ExploreArgs {
             if matches!(fault, Fault::KillLeader | Fault::Lag(_))
                 && self.servers < SERVERS_FOR_FAILOVER
             {
-                let keyword = fault.keyword();
+                let keyword = if *fault == Fault::KillLeader { "crash leader" } else { "lag" };
                 return Err(format!("`{keyword}` needs --servers {SERVERS_FOR_FAILOVER} or more"));
             }
             if let Fault::Lag(session) = fault {
@@ -239,7 +239,9 @@ fn watch_signals() -> io::Result<watch::Receiver<Option<i32>>> {
 fn parse_rule(text: &str) -> Result<Rule, String> {
     match Action::parse(text)? {
         Action::Client(ClientFault::Add(rule)) => Ok(rule),
-        _ => Err("expected a rule of `zablab fault`, such as 'lose-reply A create /lock'".into()),
+        _ => Err("cannot inject this action; expected a rule of `zablab fault`, \
+                  such as 'lose-reply A create /lock'"
+            .into()),
     }
 }
 

@@ -13,7 +13,7 @@ use super::client_faults::ClientFault;
 /// rejected.
 const ACTION_BYTES_MAX: usize = 4096;
 const PUNCTUATION: [&str; 3] = ["->", "..", ","];
-const KEYWORDS: &str = "kill, start, pause, resume, partition, isolate, heal, wait, lose-request, \
+const KEYWORDS: &str = "crash, start, pause, resume, partition, isolate, heal, wait, lose-request, \
                         lose-reply, delay-request, delay-reply, delay-event, lag, outage, \
                         disconnect, expire, clear, mark or sessions";
 
@@ -104,11 +104,20 @@ impl Action {
             Some("heal") if tokens.0.peek().is_none() => Action::Heal(None),
             Some("heal") => Action::Heal(Some(tokens.links()?)),
             Some("wait") => Action::Wait,
-            found => return Err(expected(KEYWORDS, found)),
+            // This includes every fault of scripts that only the simulator has.
+            Some(other) => {
+                let other = other.escape_debug();
+                return Err(format!(
+                    "cannot inject '{other}' into real servers; expected {KEYWORDS}"
+                ));
+            }
+            None => return Err(expected(KEYWORDS, None)),
         };
 
         match tokens.0.next() {
             None => Ok(action),
+            Some("at") => Err("cannot inject this fault at a request".into()),
+            Some("for") => Err("cannot inject a fault with a duration into real servers".into()),
             found => Err(expected("the end of the action", found)),
         }
     }
@@ -268,7 +277,10 @@ mod tests {
     #[test]
     fn errors_name_the_cause() {
         for (text, cause) in [
-            ("", "expected kill, "),
+            ("", "expected crash, "),
+            ("wipe 1", "cannot inject 'wipe' into real servers; expected crash, "),
+            ("pause 1 at create /a", "cannot inject this fault at a request"),
+            ("crash 1 for 2s", "cannot inject a fault with a duration"),
             ("kill", "expected a server id"),
             ("kill -9", "expected a server id, found '-9'"),
             ("kill +1", "expected a server id, found '+1'"),
