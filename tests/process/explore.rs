@@ -20,6 +20,16 @@ jobs=$(cli ls / | grep -o job- | wc -l)
 /// Starts a process outside its process group, creates a temporary file, and lists the pids.
 const LITTER: &str = r#"setsid sleep 300 & mktemp
 echo $! $$ $(cat "${ZABLAB_CONTROL%/*}/server-1/data/zablab.lock") >> pids"#;
+/// Runs `client`, and fails if that takes a second, as it does in every outage and control run.
+/// The deadline interrupts nothing, so a slow client still sends its request.
+const SHORT_DEADLINE: &str = r#"now_ms() { echo $(($(date +%s%N) / 1000000)); }
+started=$(now_ms)
+elapsed_ms() { echo $(($(now_ms) - started)); }
+overdue() { [ $(elapsed_ms) -ge 1000 ]; }
+client
+if overdue; then echo assertion failed; exit 1; fi"#;
+/// A create may have been executed although it failed.
+const RETRY_CREATE: &str = "until cli create /a || cli stat /a; do sleep 0.2; done";
 
 /// Numbers the runs in order, and shortens those that wait for an expiry.
 const ONE_JOB: [&str; 4] = ["--jobs", "1", "--session-timeout", "1s"];
@@ -205,7 +215,9 @@ fn reconnection_and_close_can_be_lost() {
         "lose-reply A 2nd reconnect",
         "lose-request B closeSession",
     ];
-    let options = rules.map(|rule| ["--only", rule]).concat();
+    let mut options = rules.map(|rule| ["--only", rule]).concat();
+    // The sessions must outlive the script.
+    options.extend(["--session-timeout", "40s"]);
     let project = Project::new();
     let failure = &project.report(&options, script, 1)["failures"][0];
     assert_eq!(failure["ephemerals"], json!([{ "path": "/member", "owner": "B" }]));
@@ -237,32 +249,51 @@ fn command_gets_its_own_variable_and_a_fixed_port() {
     }
 }
 
+fn explore_outage(session_timeout: &str, script: &str, code: i32) -> String {
+    let options = ["--only", "outage at create /a", "--session-timeout", session_timeout];
+    Project::new().explore(&options, script, code)
+}
+
+fn with_short_deadline(client: &str) -> String {
+    format!("client() {{ {client}; }}\n{SHORT_DEADLINE}")
+}
+
 #[test]
 fn outage_separates_a_faulty_client_from_a_short_deadline() {
-    let options = |timeout| ["--only", "outage at create /a", "--session-timeout", timeout];
-    let test = |client: &str, seconds: u32| {
-        format!(
-            "timeout {seconds} sh -c '{PRELUDE}; {client}' || {{ echo assertion failed; exit 1; }}"
-        )
-    };
-    let (retries, hangs) = ("until cli create /a; do sleep 0.2; done", "cli create /a || sleep 99");
+    let retries = with_short_deadline("until cli create /a || overdue; do sleep 0.2; done");
+    let hangs = with_short_deadline("cli create /a || sleep 1");
+    let gives_up = "cli create /a || { echo assertion failed; exit 1; }";
+
+    // No run waits for the end of a long outage.
     let cases = [
-        ("1s", test(retries, 60), 0, ["found no failure", "Tried 1 of 1"]),
-        ("20s", test(retries, 4), 3, ["INCONCLUSIVE: ", "if its requests are only delayed"]),
-        ("20s", test(hangs, 4), 3, ["found 1 inconclusive result", "before the servers were back"]),
-        ("1s", test(hangs, 10), 1, ["FAILURE: ", "enough for a backoff"]),
-        ("1s", test("cli create /a", 60), 1, ["FAILURE: ", "does not cause this failure"]),
+        ("1s", RETRY_CREATE, 0, ["found no failure", "Tried 1 of 1"]),
+        ("40s", &retries, 3, ["INCONCLUSIVE: ", "if its requests are only delayed"]),
+        ("40s", &hangs, 3, ["found 1 inconclusive result", "before the servers were back"]),
+        ("40s", gives_up, 1, ["FAILURE: ", "does not cause this failure"]),
     ];
     std::thread::scope(|scope| {
-        for (timeout, script, code, expected) in &cases {
-            scope.spawn(move || {
-                assert_contains(
-                    &Project::new().explore(&options(*timeout), script, *code),
-                    expected,
-                );
-            });
+        for (timeout, script, code, expected) in cases {
+            scope.spawn(move || assert_contains(&explore_outage(timeout, script, code), &expected));
         }
     });
+}
+
+#[test]
+fn outage_blames_a_client_that_had_time_for_a_backoff() {
+    // However long the servers take to return, the client then hangs for longer than that.
+    let client = format!(
+        "cli create /a && return; {RETRY_CREATE}
+         zablab fault wait; sleep $(($(elapsed_ms) / 1000 + 3))"
+    );
+    let printed = explore_outage("1s", &with_short_deadline(&client), 1);
+    assert_contains(&printed, &["FAILURE: "]);
+
+    // Ten seconds are enough for any backoff, so the report then omits the note.
+    let (_, rest) = printed.split_once("the run ended ").expect(&printed);
+    let (seconds, _) = rest.split_once(' ').expect(&printed);
+    if seconds.parse::<f64>().expect(&printed) < 10.0 {
+        assert_contains(&printed, &["enough for a backoff"]);
+    }
 }
 
 #[test]
@@ -304,9 +335,21 @@ fn faults_that_are_not_injected_are_reported() {
 fn hanging_and_crashing_commands_leave_nothing() {
     let project = Project::new();
     let hang = format!("cli get / || {{ trap '' TERM; {LITTER}; sleep 300; }}");
-    let options = ["--only", "lose-reply get /", "--timeout", "6s"];
-    let printed = project.explore(&options, &hang, 1);
-    assert_contains(&printed, &["HANG: The command still runs after 6 s", "--timeout 6s"]);
+
+    // A run counts only if the script has reached its last command within the timeout.
+    let mut timeout_ms = 1500;
+    let output = loop {
+        let options = ["--only", "lose-reply get /", "--timeout", &format!("{timeout_ms}ms")];
+        let output = project.explorer(&options, &hang).output().expect("the command starts");
+        if project.path("pids").exists() || timeout_ms > 60_000 {
+            break output;
+        }
+        timeout_ms *= 3;
+    };
+    let (printed, _) = project.check(output, 1);
+    let summary =
+        format!("HANG: The command still runs after {} s", f64::from(timeout_ms) / 1000.0);
+    assert_contains(&printed, &[&summary, &format!("--timeout {timeout_ms}ms")]);
 
     let printed = project.explore(&[], &format!("ulimit -c 0; {LITTER}; kill -SEGV $$"), 3);
     assert_contains(&printed, &["FAILS WITHOUT FAULTS", "SIGSEGV"]);

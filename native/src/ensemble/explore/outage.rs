@@ -111,6 +111,8 @@ mod tests {
             assert_eq!(outage.control_delay(&cause).is_some(), control.is_some(), "{outage:?}");
             outage.judge(&mut cause, control);
             assert_eq!((cause.kind, cause.must_always_occur), expected, "{outage:?}");
+            let has_note = cause.notes.iter().any(|note| note.contains("enough for a backoff"));
+            assert_eq!(has_note, cause.must_always_occur, "{outage:?}");
 
             Outage { has_exempt_expired: true, ..outage }.judge(&mut cause, None);
             assert_eq!(cause.kind, Inconclusive);
