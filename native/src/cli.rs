@@ -130,6 +130,11 @@ mod tests {
     }
 
     #[test]
+    fn command_reference_is_up_to_date() {
+        testing::check_reference("zablab", &testing::render_reference(&Cli::command(), &OVERVIEW));
+    }
+
+    #[test]
     fn options_share_one_grammar() {
         testing::check_options(&Cli::command());
     }

@@ -64,7 +64,7 @@ id), followers, voters, observers, all.
 SESSION is a session id, a name (A, B, C, ... in the order of first requests), or `owner PATH` for
 the owner of an ephemeral znode.
 
-REQUEST is [ID_OR_NAME] [NTH] OPERATION PATH, such as `create /lock` or `B 2nd getData /config`.
+REQUEST is `[ID_OR_NAME] [NTH] OPERATION PATH`, such as `create /lock` or `B 2nd getData /config`.
 OPERATION is create, delete, setData, getData, exists, getChildren, getACL, setACL, sync, addWatch
 or multi. PATH includes the client's chroot and matches its subtree; `*` matches any one name.
 The operations closeSession, reconnect, auth and setWatches take no PATH.

@@ -204,6 +204,15 @@ mod tests {
     }
 
     #[test]
+    fn command_reference_is_up_to_date() {
+        // The page does not list the bugs, so that adding one does not change it.
+        let bugs = format!("```text\n{}\n```", bugs_help());
+        let section = testing::render_reference(&Cli::command(), &OVERVIEW);
+        assert!(section.contains(&bugs));
+        testing::check_reference("zablab-sim", &section.replace(&bugs, "`--help` lists the bugs."));
+    }
+
+    #[test]
     fn options_share_one_grammar() {
         testing::check_options(&Cli::command());
     }
