@@ -37,11 +37,11 @@ impl Peer {
             return self.take_designated_role(ctx, leader);
         }
 
-        // A new round keeps the votes of earlier elections from being counted. Except in old
-        // revisions, `last_round` is simply `self.round`.
         ctx.stats.elections += 1;
-        let last_round = self.dropped_votes.start_election(self.round);
-        self.round.0 = last_round.0.saturating_add(1);
+        self.skip_dropped_rounds_before_revision_4();
+
+        // A new round keeps the votes of earlier elections from being counted.
+        self.round.0 = self.round.0.saturating_add(1);
         self.enter_looking(ctx);
 
         // The polling algorithm asks for votes instead of sending its own.

@@ -76,6 +76,11 @@ impl Peer {
         self.queued_votes.push_back((from, ballot));
     }
 
+    /// Advances to the highest round of a vote that this server dropped in its last role.
+    pub(super) fn skip_dropped_rounds_before_revision_4(&mut self) {
+        self.round = self.dropped_votes.start_election(self.round);
+    }
+
     /// Passes the queued votes to the election that has just started.
     pub(super) fn replay_votes_before_revision_4(&mut self, ctx: &mut Context) {
         while let Some((from, ballot)) = self.queued_votes.pop_front() {
