@@ -18,8 +18,7 @@ use crate::server::Context;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::storage::Write;
 use crate::trace::{Event, LearnerRejection, Phase};
-use crate::tree::Database;
-use crate::types::{Epoch, MonoTime, ServerId, WriteSeq, Zxid};
+use crate::types::{Epoch, MonoTime, ServerId, WriteSeq};
 use crate::view::PendingQuorum;
 use crate::zab::packet;
 
@@ -120,6 +119,7 @@ impl Discovery {
                 if !ctx.members.is_quorum(promised.iter().copied()) {
                     return None;
                 }
+                ctx.inject_first_counter(*epoch);
                 Some(persist_current_epoch(ctx, *epoch))
             }
             Self::PersistingCurrentEpoch { .. } => None,
@@ -217,12 +217,6 @@ fn reject_newer_history(ctx: &Context, promise: &EpochAck) -> Result<(), Learner
 /// Persists currentEpoch after a quorum of ACKEPOCHs. The leader's history becomes the initial
 /// history of the epoch.
 fn persist_current_epoch(ctx: &mut Context, epoch: Epoch) -> Discovery {
-    // A simulation can start the epoch at a high counter, to show a zxid overflow.
-    if let Some(counter) = ctx.handover.first_counter.take() {
-        let last_zxid = Zxid::new(epoch, counter);
-        ctx.install_snapshot(Database { last_zxid, ..ctx.store.database().clone() });
-    }
-
     version_initial_config(ctx, epoch);
     let ticket = ctx.set_current_epoch(epoch);
     Discovery::PersistingCurrentEpoch { epoch, ticket }

@@ -11,7 +11,7 @@
 //! form or is lost. Source: ZooKeeper's `Leader`, `LearnerHandler`.
 //!
 //! A first reading can skip `inject_*`, `old_revisions::*` and `*_before_revision_4`. They only
-//! reproduce injected bugs and the behavior of old revisions.
+//! serve simulations, and reproduce the behavior of old revisions.
 
 mod admission;
 pub mod broadcast;
@@ -22,6 +22,7 @@ mod inspect;
 mod learner_sync;
 mod learners;
 mod old_revisions;
+mod presets;
 mod quorum_check;
 mod reconfig;
 mod requests;
