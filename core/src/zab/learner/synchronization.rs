@@ -4,7 +4,7 @@
 //!
 //! 1. DIFF, TRUNC or SNAP, which says where the history continues. A snapshot follows SNAP.
 //! 2. A PROPOSAL and a COMMIT for each missing transaction. The learner buffers them, and logs a
-//!    long history in chunks as it arrives.
+//!    long history in chunks as it arrives (`flow_control`).
 //! 3. The proposals that are not committed yet. The learner logs and acknowledges them only after
 //!    UPTODATE (ZOOKEEPER-4394, 4685).
 //! 4. NEWLEADER. The learner persists the history, then currentEpoch, and only then acknowledges
@@ -13,6 +13,7 @@
 //! Source: ZooKeeper's `Learner.syncWithLeader`; Zab's phase 2.
 
 mod bugs;
+mod flow_control;
 
 use alloc::collections::VecDeque;
 use alloc::string::String;
@@ -23,8 +24,7 @@ use super::txn_update::{TxnUpdate, check_next};
 use super::{LeaderConnection, old_revisions};
 use crate::config::{ConfigError, Ensemble};
 use crate::injected_bugs::Safeguard;
-use crate::limits::{FAILED_SYNCS_MAX, HISTORY_CHUNKS_MAX};
-use crate::process::Effect;
+use crate::limits::FAILED_SYNCS_MAX;
 use crate::server::Context;
 use crate::storage::Write;
 use crate::trace::{Event, Phase, RoleExitReason, SyncMode};
@@ -33,6 +33,7 @@ use crate::txn::LogRecord;
 use crate::types::{Epoch, WriteSeq, Zxid};
 use crate::wire::quorum::{PacketKind, QuorumPacket};
 use crate::zab::packet;
+use flow_control::FlowControl;
 
 /// The learner's state between ACKEPOCH and NEWLEADER.
 #[derive(Clone, Debug, Hash)]
@@ -52,12 +53,10 @@ pub(super) struct Synchronization {
     deferred: Vec<QuorumPacket>,
     /// The committed transactions that are not logged yet.
     committed: Vec<LogRecord>,
-    /// The total size of `committed`, in bytes.
-    buffered_bytes: u64,
     /// The proposals whose COMMIT has not arrived.
     proposed: VecDeque<LogRecord>,
-    /// The last write of each logged chunk that is not durable yet.
-    pending_chunks: VecDeque<WriteSeq>,
+    /// Limits the size of `committed` during a long history.
+    flow: FlowControl,
 }
 
 impl Synchronization {
@@ -89,9 +88,8 @@ impl Synchronization {
             reloading: None,
             deferred: Vec::new(),
             committed: Vec::new(),
-            buffered_bytes: 0,
             proposed: VecDeque::new(),
-            pending_chunks: VecDeque::new(),
+            flow: FlowControl::default(),
         }
     }
 
@@ -228,59 +226,9 @@ impl Synchronization {
         if let Some(commit) = update.committed {
             let record = self.proposed.pop_front_if(|record| record.zxid() == commit.zxid);
             let record = record.ok_or(RoleExitReason::ProtocolError)?;
-            self.buffered_bytes += record.encoded.len() as u64;
-            self.committed.push(record);
-            self.flush_chunk_if_full(ctx, leader);
+            self.buffer_committed(ctx, leader, record);
         }
         Ok(())
-    }
-
-    /// Flushes the buffered commits once they fill a chunk, to bound memory use. After SNAP they
-    /// are applied to the received snapshot, otherwise appended to the log. Logging a prefix of the
-    /// committed history early is safe under any future leader, because only currentEpoch asserts
-    /// that the history is complete, and it is written last.
-    fn flush_chunk_if_full(&mut self, ctx: &mut Context, leader: LeaderConnection) {
-        if self.buffered_bytes < ctx.config.history_part {
-            return;
-        }
-
-        self.buffered_bytes = 0;
-        if self.mode == Some(SyncMode::Snap) {
-            let records = core::mem::take(&mut self.committed);
-            if let Some(state) = &mut self.snapshot {
-                for record in records {
-                    state.apply(&record.header, &record.txn);
-                }
-            }
-            return;
-        }
-
-        self.log_committed(ctx);
-        self.pending_chunks.push_back(ctx.store.last_issued());
-        if self.pending_chunks.len() == HISTORY_CHUNKS_MAX {
-            // The disk is slower than the network, so the leader must wait.
-            ctx.push(Effect::PauseReads { conn: leader.conn });
-        }
-    }
-
-    /// Applies the durable chunks to the tree, which is not serving clients, and resumes reading.
-    /// Returns whether reads from the leader were paused.
-    pub(super) fn apply_durable_chunks(
-        &mut self,
-        ctx: &mut Context,
-        leader: LeaderConnection,
-    ) -> bool {
-        if self.pending_chunks.is_empty() || self.reloading.is_some() {
-            return false;
-        }
-
-        let was_paused = self.pending_chunks.len() >= HISTORY_CHUNKS_MAX;
-        self.pending_chunks.retain(|ticket| !ctx.store.is_durable(*ticket));
-        ctx.store.apply_durable();
-        if was_paused && self.pending_chunks.len() < HISTORY_CHUNKS_MAX {
-            ctx.push(Effect::ResumeReads { conn: leader.conn });
-        }
-        was_paused
     }
 }
 
@@ -319,14 +267,6 @@ impl Synchronization {
         // old epoch, this server could still vote for a candidate that lacks part of it.
         ctx.set_current_epoch(self.epoch);
         Ok(self.acknowledge_when_durable(ctx, leader, config))
-    }
-
-    /// Resumes reading from the leader if the chunks had paused it. No chunk follows NEWLEADER, so
-    /// reads stay on.
-    fn resume_reads(&self, ctx: &mut Context, leader: LeaderConnection) {
-        if self.pending_chunks.len() >= HISTORY_CHUNKS_MAX {
-            ctx.push(Effect::ResumeReads { conn: leader.conn });
-        }
     }
 
     /// Checks that NEWLEADER is for the accepted epoch, and that a whole history precedes it.
