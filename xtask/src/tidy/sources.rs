@@ -9,8 +9,13 @@ use crate::shell::Result;
 
 /// The maximum number of lines in a source file.
 const LINES_MAX: usize = 800;
-/// A generated file, exempt from the length limit.
-const GENERATED: &str = "www/src/engine/types.ts";
+/// The files that are exempt from the length limit: generated ones, and a table that defines one
+/// enum and therefore cannot be split.
+const UNLIMITED: &[&str] = &[
+    "core/src/injected_bugs/table.rs",
+    "www/src/engine/bug-definitions.ts",
+    "www/src/engine/types.ts",
+];
 /// The maximum line width. rustfmt does not enforce it for comments.
 const COLUMNS_MAX: usize = 100;
 /// Directories that contain no sources.
@@ -39,11 +44,11 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
         };
 
         check_local_paths(root, &text, &mut report);
-        if ["ts", "svelte", "css"].contains(&extension.as_str()) && path != Path::new(GENERATED) {
+        let is_unlimited = UNLIMITED.iter().any(|name| path == Path::new(name));
+        if ["rs", "ts", "svelte", "css"].contains(&extension.as_str()) && !is_unlimited {
             check_length(&text, &mut report);
         }
         if extension == "rs" {
-            check_length(&text, &mut report);
             check_width(&text, &mut report);
             platform::check(&path, &text, &mut report);
             revisions::check(&path, &text, &mut report);
