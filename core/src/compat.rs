@@ -1,6 +1,7 @@
 //! Deprecated names of renamed public items, kept so that released programs still compile.
 #![allow(deprecated, clippy::needless_arbitrary_self_type, clippy::wrong_self_convention)]
 
+pub(crate) mod bug_switches;
 mod removed;
 
 use crate::client::{CallError, CallId, Chroot, Session};

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 use crate::config::{Config, HostPort, Membership, Whitelist};
-use crate::injected_bugs::{ExtraBug, InjectedBugs, Safeguard};
+use crate::injected_bugs::{ActiveBugs, Bug, Bugs, InjectedBugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
 use crate::request::clients::Refusal;
@@ -40,7 +40,23 @@ impl Endpoint {
         Endpoint::with_injected_bugs(membership, config, recovered, seed, InjectedBugs::CORRECT)
     }
 
-    /// Creates a server that may have injected bugs, for simulations.
+    /// Creates a server that has `bugs` and lacks the safeguards that would hide them, for
+    /// simulations.
+    pub fn with_bugs(
+        membership: Membership,
+        config: Config,
+        recovered: Recovered,
+        seed: u64,
+        bugs: Bugs,
+    ) -> Endpoint {
+        let mut endpoint =
+            Endpoint::with_injected_bugs(membership, config, recovered, seed, bugs.into());
+        endpoint.set_bugs(bugs);
+        endpoint.set_disabled_safeguards(bugs.iter().flat_map(Bug::disabled_safeguards).copied());
+        endpoint
+    }
+
+    /// Creates a server with the bugs that these switches select, for simulations.
     pub fn with_injected_bugs(
         membership: Membership,
         config: Config,
@@ -52,10 +68,11 @@ impl Endpoint {
         Endpoint { peer: Peer::new(&server), server, streams: Streams::default() }
     }
 
-    /// Injects the given bugs in addition to the [`InjectedBugs`], for simulations. Must be called
-    /// before [`Input::Start`].
-    pub fn set_extra_bugs(&mut self, bugs: impl IntoIterator<Item = ExtraBug>) {
-        self.server.store.extra_bugs = bugs.into_iter().collect();
+    /// Injects `bugs` in addition to those that the server's [`InjectedBugs`] select.
+    pub(crate) fn set_bugs(&mut self, bugs: Bugs) {
+        let active = ActiveBugs::new(self.server.policy, bugs);
+        self.server.store.bugs = active;
+        self.server.members.bugs = active;
     }
 
     /// Disables the given safeguards and enables all others, for simulations. Must be called before

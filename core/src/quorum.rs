@@ -8,7 +8,7 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-use crate::injected_bugs::{Bug, InjectedBugs};
+use crate::injected_bugs::InjectedBugs;
 use crate::sorted::{SortedMap, SortedSet, sort};
 use crate::types::ServerId;
 
@@ -121,7 +121,7 @@ impl Quorums {
             return false;
         }
         match &self.next {
-            Some(next) if bugs.has(Bug::NewQuorumOnly) => is_next(next),
+            Some(next) if bugs.has_new_quorum_only() => is_next(next),
             next => next.as_deref().is_none_or(is_next) && self.is_active_quorum(bugs, servers),
         }
     }

@@ -7,6 +7,7 @@
 
 pub(crate) mod action_conversion;
 pub mod actions;
+pub(crate) mod bug_ids;
 mod conversions;
 pub mod fault;
 pub(crate) mod fault_conversion;

@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use super::vote_order::compare_without_epoch;
 use super::votes::{VoteContext, Votes, Wait};
 use super::{ElectionEffect, PeerVote};
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::ActiveBugs;
 use crate::limits::PUSH_FINALIZE_WAIT_MS;
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
@@ -70,9 +70,9 @@ impl AuthFastElection {
     }
 
     /// Processes a vote from `from`, which may be this server.
-    pub fn on_notification(
+    pub(crate) fn on_vote(
         &mut self,
-        bugs: &InjectedBugs,
+        bugs: &ActiveBugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,

@@ -5,25 +5,24 @@
 use core::cmp::Ordering;
 
 use super::vote_order::first_difference;
-use crate::injected_bugs::{InjectedBugs, VoteOrder};
+use crate::injected_bugs::{ActiveBugs, Bug};
 use crate::trace::VoteReason;
 use crate::wire::election::Vote;
 
 /// M53 to M56: replaces `correct`, the result of comparing `a` with `b`, by a wrong result.
 pub(super) fn inject_wrong_order(
-    bugs: &InjectedBugs,
-    has_cyclic_order: bool,
+    bugs: &ActiveBugs,
     a: &Vote,
     b: &Vote,
     correct: (Ordering, VoteReason),
 ) -> (Ordering, VoteReason) {
-    inject_vote_order(bugs, a, b, inject_cyclic_order(has_cyclic_order, a, b, correct))
+    inject_vote_order(bugs, a, b, inject_cyclic_order(bugs, a, b, correct))
 }
 
 /// M53 to M55: replaces `correct`, the result of comparing `a` with `b`, by the result under a
 /// wrong order of the fields. A candidate's eligibility still comes first.
 fn inject_vote_order(
-    bugs: &InjectedBugs,
+    bugs: &ActiveBugs,
     a: &Vote,
     b: &Vote,
     correct: (Ordering, VoteReason),
@@ -32,11 +31,14 @@ fn inject_vote_order(
     let zxid = (a.zxid.cmp(&b.zxid), VoteReason::Zxid);
     let id = (a.leader.cmp(&b.leader), VoteReason::Sid);
 
-    let fields = match bugs.vote_order {
-        VoteOrder::EpochZxidId => return correct,
-        VoteOrder::ZxidEpochId => [zxid, epoch, id],
-        VoteOrder::EpochIdZxid => [epoch, id, zxid],
-        VoteOrder::IdEpochZxid => [id, epoch, zxid],
+    let fields = if bugs.has(Bug::ZxidOutranksEpoch) {
+        [zxid, epoch, id]
+    } else if bugs.has(Bug::IdOutranksZxid) {
+        [epoch, id, zxid]
+    } else if bugs.has(Bug::IdOutranksEpoch) {
+        [id, epoch, zxid]
+    } else {
+        return correct;
     };
 
     if correct.1 == VoteReason::Weight || !a.leader.is_valid() || !b.leader.is_valid() {
@@ -48,13 +50,13 @@ fn inject_vote_order(
 /// M56: lets the received vote `a` beat `b` by its server id whenever the zxids are equal, even if
 /// `correct` says that its epoch is lower.
 fn inject_cyclic_order(
-    is_injected: bool,
+    bugs: &ActiveBugs,
     a: &Vote,
     b: &Vote,
     correct: (Ordering, VoteReason),
 ) -> (Ordering, VoteReason) {
     let loses_by_epoch = correct == (Ordering::Less, VoteReason::Epoch);
-    if is_injected && loses_by_epoch && a.zxid == b.zxid && a.leader > b.leader {
+    if bugs.has(Bug::CyclicVoteOrder) && loses_by_epoch && a.zxid == b.zxid && a.leader > b.leader {
         return (Ordering::Greater, VoteReason::Sid);
     }
     correct

@@ -26,7 +26,7 @@ use super::bugs::inject_wrong_order;
 use super::vote_order::compare_votes;
 use super::votes::{VoteContext, Votes, Wait};
 use super::{ElectionEffect, PeerVote};
-use crate::injected_bugs::{Bug, InjectedBugs};
+use crate::injected_bugs::{ActiveBugs, Bug};
 use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION_INTERVAL_MIN_MS};
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
@@ -49,9 +49,6 @@ pub struct FastElection {
     votes: Votes,
     /// How long to wait for a notification before resending the proposal (`notTimeout`).
     interval_ms: u64,
-    /// Whether the injected bug is active in which two votes can each beat the other. Always false
-    /// in a real server. [`InjectedBugs`] is exhaustive, so it cannot take another field.
-    pub(crate) has_cyclic_order: bool,
 }
 
 impl FastElection {
@@ -66,13 +63,13 @@ impl FastElection {
     ) -> FastElection {
         let interval_ms = NOTIFICATION_INTERVAL_MIN_MS;
         let votes = Votes::start(own, now.plus_ms(interval_ms), out);
-        FastElection { me, quorums, own, votes, interval_ms, has_cyclic_order: false }
+        FastElection { me, quorums, own, votes, interval_ms }
     }
 
     /// Processes a notification from `from`, which may be this server.
-    pub fn on_notification(
+    pub(crate) fn on_vote(
         &mut self,
-        bugs: &InjectedBugs,
+        bugs: &ActiveBugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -206,7 +203,7 @@ impl FastElection {
 
     /// Returns whether a quorum of `votes` supports the leader in `claim`, and that leader confirms
     /// it.
-    fn can_join(&self, bugs: &InjectedBugs, votes: &PeerVotes, claim: &PeerVote) -> bool {
+    fn can_join(&self, bugs: &ActiveBugs, votes: &PeerVotes, claim: &PeerVote) -> bool {
         let supporters = votes.iter().filter(|(_, ballot)| is_same_leader(bugs, ballot, claim));
 
         // During a reconfiguration, the active configuration's quorum is enough here. Joining
@@ -217,7 +214,7 @@ impl FastElection {
 
     /// Returns whether the leader in `vote` itself says that it leads (`checkLeader`). Followers
     /// keep naming a crashed leader until they time out, so their votes alone are not enough.
-    fn leader_confirms(&self, bugs: &InjectedBugs, votes: &PeerVotes, vote: &Vote) -> bool {
+    fn leader_confirms(&self, bugs: &ActiveBugs, votes: &PeerVotes, vote: &Vote) -> bool {
         if bugs.has(Bug::NoLeaderCheck) {
             return true;
         }
@@ -291,9 +288,9 @@ impl FastElection {
     ///
     /// Equally recent candidates are equally safe; the id only makes all servers choose the same
     /// one. A server is electable if it is a voter with a nonzero weight.
-    fn compare(&self, bugs: &InjectedBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
+    fn compare(&self, bugs: &ActiveBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
         let result = compare_votes(|sid| self.quorums.is_electable(sid), a, b);
-        inject_wrong_order(bugs, self.has_cyclic_order, a, b, result)
+        inject_wrong_order(bugs, a, b, result)
     }
 }
 
@@ -305,7 +302,7 @@ impl FastElection {
 ///
 /// A LOOKING server supports only a candidacy: one history, in one round. Its vote must therefore
 /// be equal in every field, as in ZooKeeper's `Vote.equals`.
-fn is_same_leader(bugs: &InjectedBugs, a: &PeerVote, b: &PeerVote) -> bool {
+fn is_same_leader(bugs: &ActiveBugs, a: &PeerVote, b: &PeerVote) -> bool {
     let is_looking = a.state == PeerState::Looking || b.state == PeerState::Looking;
     if is_looking || bugs.has(Bug::FullVoteComparison) {
         a.vote == b.vote

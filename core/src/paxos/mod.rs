@@ -37,7 +37,8 @@ use bytes::Bytes;
 
 use crate::types::{ServerId, WriteSeq};
 
-pub use node::{Paxos, PaxosRules};
+pub use crate::compat::bug_switches::PaxosRules;
+pub use node::Paxos;
 pub use proposal::{Ballot, Proposal, Value};
 pub use proposer::Stage;
 pub use reader::ReadStatus;

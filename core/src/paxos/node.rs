@@ -18,39 +18,17 @@ use super::{
     Ballot, DurableState, Effect, Input, PaxosCommand, PaxosConfig, PaxosView, Proposal, Stage,
     Value,
 };
+use crate::injected_bugs::{Bug, Bugs};
 use crate::prng::Prng;
 use crate::process::{Output, Process};
 use crate::reason::Reason;
 use crate::trace::Event;
 use crate::types::{MonoTime, Now, ServerId, WriteSeq};
 
-/// Switches for injecting known Paxos bugs. All are true in the correct protocol.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub struct PaxosRules {
-    /// Whether a majority is more than half of the acceptors.
-    pub majority_is_more_than_half: bool,
-    /// Whether a read compares replies by ballot instead of by value.
-    pub read_compares_numbers: bool,
-    /// Whether a promise is fsynced before it is sent.
-    pub promise_is_synced: bool,
-    /// Whether a proposer persists its last round.
-    pub number_is_durable: bool,
-}
-
-impl PaxosRules {
-    /// The correct protocol, with no injected bugs.
-    pub const CORRECT: PaxosRules = PaxosRules {
-        majority_is_more_than_half: true,
-        read_compares_numbers: true,
-        promise_is_synced: true,
-        number_is_durable: true,
-    };
-}
-
 /// One Paxos process.
 #[derive(Clone, Debug, Hash)]
 pub struct Paxos {
-    rules: PaxosRules,
+    bugs: Bugs,
     config: PaxosConfig,
     /// The latest state, including writes that are not yet durable.
     state: DurableState,
@@ -82,9 +60,9 @@ enum DeferredAction {
 
 impl Paxos {
     /// Creates a process from its persisted state.
-    pub fn new(config: PaxosConfig, state: DurableState, seed: u64, rules: PaxosRules) -> Paxos {
+    pub fn with_bugs(config: PaxosConfig, state: DurableState, seed: u64, bugs: Bugs) -> Paxos {
         Paxos {
-            rules,
+            bugs,
             config,
             round: state.round,
             state,
@@ -106,14 +84,14 @@ impl Paxos {
     }
 
     fn quorum_size(&self) -> usize {
-        self.config.acceptors.len() / 2 + usize::from(self.rules.majority_is_more_than_half)
+        self.config.acceptors.len() / 2 + usize::from(!self.bugs.has(Bug::HalfIsQuorum))
     }
 
     fn read_rule(&self) -> ReadRule {
         ReadRule {
             acceptors: self.config.acceptors.len(),
             quorum_size: self.quorum_size(),
-            by_ballot: self.rules.read_compares_numbers,
+            by_ballot: !self.bugs.has(Bug::PaxosReadByValue),
         }
     }
 
@@ -233,7 +211,7 @@ impl Paxos {
         self.round = round;
         let ballot = Ballot { round, proposer: self.config.me };
         self.proposer.begin(ballot, preferred_value);
-        if self.rules.number_is_durable {
+        if !self.bugs.has(Bug::PaxosBallotReused) {
             self.state.round = round;
             self.persist(true, out);
         }
@@ -322,7 +300,7 @@ impl Paxos {
             Decision::Refused { promised } => Message::Nack { ballot, promised },
             decision => {
                 if decision == Decision::Granted {
-                    self.persist(self.rules.promise_is_synced, out);
+                    self.persist(!self.bugs.has(Bug::PaxosPromiseBeforeFsync), out);
                 }
                 Message::Promise { ballot, accepted: self.state.accepted.clone() }
             }

@@ -16,7 +16,6 @@ use crate::election::auth_fast::AuthFastElection;
 use crate::election::fast::FastElection;
 use crate::election::polling::PollingElection;
 use crate::election::{Election, ElectionEffect, PeerVote};
-use crate::injected_bugs::ExtraBug;
 use crate::process::Effect;
 use crate::server::Context;
 use crate::trace::{Event, Phase, Role, VoteOutcome};
@@ -112,10 +111,10 @@ impl Peer {
                 if ballot.state == PeerState::Leading {
                     ctx.handover.leader_retries.record_reply(now, from);
                 }
-                election.on_notification(ctx.bugs(), now, from, ballot, ctx.out)
+                election.on_vote(&ctx.store.bugs, now, from, ballot, ctx.out)
             }
             RoleState::Looking(Election::Pushing(election)) => {
-                election.on_notification(ctx.bugs(), now, from, ballot, ctx.out)
+                election.on_vote(&ctx.store.bugs, now, from, ballot, ctx.out)
             }
             RoleState::Leading(_)
             | RoleState::Learning(_)
@@ -270,11 +269,7 @@ fn start_algorithm(ctx: &mut Context, own: Vote) -> Election {
     let now = ctx.now.mono;
 
     match ctx.config.election {
-        ElectionAlg::Fast => {
-            let mut election = FastElection::start(me, quorums, own, now, ctx.out);
-            election.has_cyclic_order = ctx.has_extra_bug(ExtraBug::CyclicVoteOrder);
-            Election::Fast(election)
-        }
+        ElectionAlg::Fast => Election::Fast(FastElection::start(me, quorums, own, now, ctx.out)),
         ElectionAlg::Polling => {
             let xid = ctx.prng.next_u64() as i32;
             let voters = quorums.voters().collect();

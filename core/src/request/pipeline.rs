@@ -10,7 +10,7 @@ mod bugs;
 use alloc::vec::Vec;
 
 use crate::config::FeatureFlags;
-use crate::injected_bugs::{Bug, InjectedBugs};
+use crate::injected_bugs::{ActiveBugs, Bug};
 use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use crate::process::{Effect, Output};
 use crate::request::prep::{PrepContext, prep};
@@ -84,8 +84,8 @@ impl Pipeline {
         self
     }
 
-    /// Applies the given bug injection settings.
-    pub fn with_injected_bugs(mut self, bugs: &InjectedBugs) -> Pipeline {
+    /// Injects those of the server's bugs that affect the pipeline.
+    pub(crate) fn with_bugs(mut self, bugs: &ActiveBugs) -> Pipeline {
         self.max_close_session_bytes = bugs.closing_list_max;
         self.next_sequence = if bugs.has(Bug::LocalSequenceCounter) { Some(0) } else { None };
         self
@@ -276,6 +276,7 @@ mod tests {
     use alloc::format;
 
     use super::*;
+    use crate::injected_bugs::InjectedBugs;
     use crate::limits::JUTE_MAX_BUFFER;
     use crate::tree::{AclKey, Znode};
     use crate::types::{Epoch, MonoTime, WallMs};
@@ -330,7 +331,7 @@ mod tests {
     /// restart, unless its `jute.maxbuffer` was raised.
     #[test]
     fn close_session_txn_fits_in_a_packet() {
-        let (read, left) = end_session(&crate::injected_bugs::InjectedBugs::CORRECT);
+        let (read, left) = end_session(&InjectedBugs::CORRECT);
         let read = read.expect("the packet is decodable");
         let record =
             txn::decode(read.data.expect("a PROPOSAL has a record")).expect("valid record");

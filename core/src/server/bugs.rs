@@ -4,26 +4,21 @@
 
 use super::Context;
 use super::store::AppliedTxn;
-use crate::injected_bugs::{Bug, ExtraBug, InjectedBugs, Safeguard};
+use crate::injected_bugs::{ActiveBugs, Bug, Safeguard};
 use crate::quorum::Quorums;
 use crate::tree::Database;
 use crate::types::{ServerId, Zxid};
 
-impl<'a> Context<'a> {
+impl Context<'_> {
     /// Returns the injected bugs.
-    pub(crate) fn bugs(&self) -> &'a InjectedBugs {
-        self.policy
+    pub(crate) fn bugs(&self) -> &ActiveBugs {
+        &self.store.bugs
     }
 
     /// Returns whether `bug` is injected.
     #[inline(always)]
     pub(crate) fn has_bug(&self, bug: Bug) -> bool {
-        self.policy.has(bug)
-    }
-
-    /// Returns whether `bug` is injected.
-    pub(crate) fn has_extra_bug(&self, bug: ExtraBug) -> bool {
-        self.store.extra_bugs.contains(&bug)
+        self.store.bugs.has(bug)
     }
 
     /// Returns whether `safeguard` is enabled, as it always is in a real server.
@@ -57,7 +52,7 @@ impl Quorums {
     /// M29: returns whether `servers` are a majority when observers count as voters.
     pub(super) fn inject_observer_votes(
         &self,
-        bugs: &InjectedBugs,
+        bugs: &ActiveBugs,
         servers: impl Iterator<Item = ServerId>,
     ) -> bool {
         servers.count() as u64 >= bugs.majority(self.voters().len() as u64)

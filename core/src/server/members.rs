@@ -14,7 +14,7 @@ use bytes::Bytes;
 use super::peer_configs::PeerConfigs;
 use super::{Context, old_revisions};
 use crate::config::{Ensemble, Membership, PeerRole, Revision, ServerEntry};
-use crate::injected_bugs::{Bug, InjectedBugs};
+use crate::injected_bugs::{ActiveBugs, Bug, InjectedBugs};
 use crate::process::{Effect, PortKind};
 use crate::quorum::Quorums;
 use crate::storage::{ActiveConfig, Write};
@@ -37,7 +37,7 @@ pub struct Members {
     peer_configs: PeerConfigs,
     /// Whether dynamic reconfiguration is enabled (`reconfigEnabled`).
     reconfig_enabled: bool,
-    bugs: InjectedBugs,
+    pub(crate) bugs: ActiveBugs,
 }
 
 /// Returns the configuration in a transaction, if it is a reconfiguration.
@@ -62,7 +62,7 @@ impl Members {
             membership,
             peer_configs: PeerConfigs::default(),
             reconfig_enabled,
-            bugs,
+            bugs: bugs.into(),
         }
     }
 

@@ -17,7 +17,7 @@ use super::history::History;
 use super::old_revisions;
 use super::snapshot_schedule::{LogVolume, SnapshotSchedule};
 use crate::config::{Config, Revision};
-use crate::injected_bugs::{Bug, ExtraBug, InjectedBugs, Safeguard};
+use crate::injected_bugs::{ActiveBugs, Bug, InjectedBugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::storage::{Recovered, Write};
@@ -43,8 +43,7 @@ pub struct Store {
     epoch_start: Zxid,
     revision: Revision,
     snapshots: SnapshotSchedule,
-    bugs: InjectedBugs,
-    pub(crate) extra_bugs: Vec<ExtraBug>,
+    pub(crate) bugs: ActiveBugs,
     /// The safeguards that would hide the injected bugs.
     pub(crate) disabled_safeguards: Vec<Safeguard>,
     /// The first invariant violation since the last input.
@@ -75,7 +74,7 @@ impl Store {
         let Recovered { database, epochs, recent, oldest: oldest_snapshot, .. } = recovered;
         let snapshots = SnapshotSchedule::new(config, prng, snapshot_zxid(&database, &recent));
         let disabled_safeguards =
-            if bugs.has(Bug::NoHaltOnViolation) { Safeguard::ALL.to_vec() } else { Vec::new() };
+            if bugs.checks_itself { Vec::new() } else { Safeguard::ALL.to_vec() };
 
         Store {
             disk: Durability::new(epochs, database.last_zxid),
@@ -85,8 +84,7 @@ impl Store {
             epoch_start: Zxid::ZERO,
             revision: config.revision,
             snapshots,
-            bugs,
-            extra_bugs: Vec::new(),
+            bugs: bugs.into(),
             disabled_safeguards,
             violation: None,
         }
@@ -351,7 +349,7 @@ impl Store {
 impl Store {
     /// Records an invariant violation unless `holds` is true.
     pub fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
-        if !holds && !self.bugs.has(Bug::NoHaltOnViolation) && self.violation.is_none() {
+        if !holds && self.bugs.checks_itself && self.violation.is_none() {
             self.violation = Some(describe());
         }
     }

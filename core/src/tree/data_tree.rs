@@ -208,7 +208,7 @@ impl DataTree {
     }
 
     /// Sets every ACL's reference count to one, to simulate a bug
-    /// ([`crate::injected_bugs::InjectedBugs::counts_users_of_lists`]).
+    /// ([`crate::injected_bugs::Bug::WrongAclRefCounts`]).
     pub fn corrupt_acl_ref_counts(&mut self) {
         self.acls.corrupt_ref_counts();
     }

@@ -10,6 +10,7 @@ mod fault_builder;
 mod fault_mix;
 mod initial_config;
 
+use zablab_core::injected_bugs::Bug;
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
@@ -17,7 +18,6 @@ use super::FuzzParams;
 use super::coverage::{Coverage, Kind};
 use super::random::one_in;
 use super::rolling_restart::RollingRestart;
-use crate::bugs::Bug;
 use crate::simulation::fault::Fault;
 use crate::world::World;
 use fault_builder::{FaultBuilder, lose_sectors};
@@ -181,7 +181,7 @@ fn generate_rolling_restart(prng: &mut Prng, params: &FuzzParams) -> Option<Roll
     }
 
     // M50 shows only while the servers' member lists differ.
-    if params.bugs.contains(Bug::M50) || one_in(prng, ROLLING_RESTART_ONE_IN) {
+    if params.bugs.has_bug(Bug::UnlistedPeersRejected) || one_in(prng, ROLLING_RESTART_ONE_IN) {
         Some(RollingRestart::generate(prng, params.servers))
     } else {
         None

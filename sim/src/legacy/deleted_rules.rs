@@ -6,6 +6,7 @@
 
 use bytes::Bytes;
 use zablab_core::config::{Ensemble, Revision};
+use zablab_core::injected_bugs::Bug;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::storage::epoch::CURRENT_EPOCH;
 use zablab_core::storage::mark::{DURABLE_ZXID, HistoryMark};
@@ -14,7 +15,6 @@ use zablab_core::storage::{FileId, in_memory};
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, Zxid};
 
-use crate::bugs::Bug;
 use crate::ids::{Host, Side};
 use crate::node::Node;
 use crate::simulation::fault::{CorruptionTarget, Fault};
@@ -157,7 +157,9 @@ impl Detector {
 
 fn records_lists(world: &World) -> bool {
     let config = world.config();
-    !config.standalone && !config.timing.reconfig && !world.bugs().contains(Bug::M50)
+    !config.standalone
+        && !config.timing.reconfig
+        && !world.bugs().has_bug(Bug::UnlistedPeersRejected)
 }
 
 /// Returns whether a LOOKING server has a proposed configuration. In the first release of revision

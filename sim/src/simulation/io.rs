@@ -11,6 +11,7 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 use zablab_core::config::{ConfigError, Ensemble, FilesConfig, Membership, Revision, dynamic};
+use zablab_core::injected_bugs::Bug;
 use zablab_core::limits::LOG_PREALLOCATE;
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
 use zablab_core::storage::mark::DURABLE_ZXID;
@@ -26,7 +27,7 @@ use zablab_core::txn::LogRecord;
 use zablab_core::types::{ConnId, ServerId, WriteSeq, Zxid};
 
 pub(crate) use self::joiner_writes::JoinerWrites;
-use crate::bugs::{Bug, BugSet};
+use crate::bugs::BugSet;
 use crate::disk::{Disk, DiskFull};
 use crate::old_revisions;
 use crate::sim_config::InitialDisk;
@@ -145,7 +146,7 @@ impl IoQueue {
         let (files, recovered, summary) = match recover_and_repair(disk, true, revision) {
             Err(UnusableDisk::Recover(
                 RecoverError::NoValidSnapshot { .. } | RecoverError::SnapshotLost { .. },
-            )) if bugs.contains(Bug::M26) => {
+            )) if bugs.has_bug(Bug::MissingSnapshotIgnored) => {
                 replace_snapshots_with_empty_tree(disk)?;
                 recover_and_repair(disk, true, revision)?
             }
@@ -159,7 +160,7 @@ impl IoQueue {
             held_reads: VecDeque::new(),
             snapshot: None,
             queued_snapshot: None,
-            syncs_truncations: !bugs.contains(Bug::M47),
+            syncs_truncations: !bugs.has_bug(Bug::TruncateWithoutFsync),
             revision,
             unmarked_batches: 0,
             summary,

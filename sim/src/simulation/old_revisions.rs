@@ -5,16 +5,17 @@
 //! core's `old_revisions` modules.
 
 use zablab_core::config::Revision;
+use zablab_core::injected_bugs::{Bug, Bugs};
 
 /// Before revision 3, the fault model had no damaged sectors, hung disks or operator mistakes.
 pub(crate) fn has_only_basic_faults(revision: Revision) -> bool {
     revision.number() < 3
 }
 
-/// Before revision 3, any injected bug disabled the same safeguards, instead of only the one that
-/// would hide it.
-pub(crate) fn bugs_disable_all_safeguards(revision: Revision) -> bool {
-    revision.number() < 3
+/// Before revision 3, every bug up to M55 disabled the same safeguards, instead of only the one
+/// that would hide it.
+pub(crate) fn bugs_disable_all_safeguards(revision: Revision, bugs: Bugs) -> bool {
+    revision.number() < 3 && bugs.iter().any(|bug| bug <= Bug::IdOutranksEpoch)
 }
 
 /// Before revision 4, a blocked attempt to connect to an election port failed only after the TCP

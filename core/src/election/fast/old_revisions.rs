@@ -8,18 +8,18 @@ use alloc::vec::Vec;
 use super::FastElection;
 use crate::election::votes::VoteContext;
 use crate::election::{ElectionEffect, PeerVote};
-use crate::injected_bugs::{Bug, InjectedBugs};
+use crate::injected_bugs::{ActiveBugs, Bug};
 use crate::process::{Effect, Output};
 use crate::trace::VoteOutcome;
 use crate::types::{MonoTime, ServerId};
 use crate::wire::election::PeerState;
 
 impl FastElection {
-    /// Replaces [`FastElection::on_notification`]. `was_dropped` means that the sender was leading
+    /// Replaces [`FastElection::on_vote`]. `was_dropped` means that the sender was leading
     /// or following when this server's vote reached it, so that the vote must be sent again.
     pub(crate) fn on_notification_before_revision_4(
         &mut self,
-        bugs: &InjectedBugs,
+        bugs: &ActiveBugs,
         now: MonoTime,
         (from, ballot): (ServerId, PeerVote),
         was_dropped: bool,

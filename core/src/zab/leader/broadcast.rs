@@ -274,7 +274,7 @@ fn start_pipeline(ctx: &Context, last_zxid: Zxid) -> Pipeline {
     let reaper = Reaper::new(config.reaping, ctx.now.mono);
     let mut pipeline =
         Pipeline::new(database, last_zxid, track_sessions(ctx), config.rules, reaper)
-            .with_injected_bugs(ctx.bugs());
+            .with_bugs(ctx.bugs());
 
     if ctx.uses(Safeguard::TxnSizeLimit) {
         pipeline = pipeline.with_jute_max_buffer(config.jute_max_buffer);

@@ -7,7 +7,7 @@ use alloc::collections::VecDeque;
 use super::Leader;
 use super::broadcast::Broadcast;
 use super::learners::{LearnerHandler, Learners};
-use crate::injected_bugs::{Bug, ExtraBug};
+use crate::injected_bugs::Bug;
 use crate::process::{Effect, PortKind};
 use crate::request::Request;
 use crate::server::Context;
@@ -69,7 +69,7 @@ impl Context<'_> {
         collected: &SortedMap<ServerId, Epoch>,
         accepted: Epoch,
     ) -> Epoch {
-        if !self.has_extra_bug(ExtraBug::AcceptedEpochReused) {
+        if !self.has_bug(Bug::AcceptedEpochReused) {
             return accepted;
         }
         let greatest = collected.values().max().copied();

@@ -40,7 +40,7 @@ impl Leader {
     /// Returns when [`Leader::on_timer`] gives up for lack of a quorum if no packet arrives.
     pub(crate) fn quorum_deadline(&self, server: &Server) -> Option<MonoTime> {
         let Server { config, members, .. } = server;
-        let never_checks = self.broadcast().is_some() && server.policy.has(Bug::NoQuorumCheck);
+        let never_checks = self.broadcast().is_some() && server.store.bugs.has(Bug::NoQuorumCheck);
         if never_checks || members.is_quorum([members.me()].into_iter()) {
             return None;
         }

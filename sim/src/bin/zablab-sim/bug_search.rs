@@ -1,70 +1,36 @@
 //! Chooses the ensemble and the faults with which `fuzz` searches for injected bugs.
 //!
 //! Most bugs show within a few schedules of the default search. The others need more servers, or an
-//! order of faults that only an incident produces. A test finds every bug with the search that is
-//! chosen here, so a new bug that needs a row cannot be added without one.
+//! order of faults that only an incident produces, and their rows in the core's table say so. A
+//! test finds every detectable bug with the search that is chosen here.
 
+use zablab_core::injected_bugs::{Bug, Bugs, Definition};
 use zablab_sim::bugs::BugSet;
-
-const DEFAULT_SERVERS: u32 = 3;
-const DEFAULT_FAULTS: &str = "all";
-
-/// The bugs that the default search finds late or never, each with its servers and faults.
-const RARE_BUGS: &[(&str, u32, &str)] = &[
-    ("M08", 3, "all,boundaries"),
-    ("M09", 5, "catch-up"),
-    ("M10", 3, "interrupt-sync,fail-disk,fill-disk"),
-    ("M12", 3, "catch-up"),
-    ("M16", 3, "catch-up"),
-    ("M22", 3, "long-outage"),
-    ("M23", 5, "all"),
-    ("M26", 3, "damage-voter"),
-    ("M34", 3, "boundaries"),
-    ("M41", 3, "boundaries"),
-    ("M48", 3, "long-outage"),
-    ("M49", 5, "all"),
-    ("M51", 3, "client-races"),
-    ("M52", 3, "boundaries"),
-    ("M53", 3, "boundaries"),
-];
-
-/// The bugs that cannot make a schedule fail, each with the reason.
-const UNDETECTABLE_BUGS: &[(&str, &str)] = &[
-    ("M24", "it violates no invariant by itself"),
-    ("M24b", "it also needs a wrong vote order, such as M55"),
-    ("M42", "its packet exceeds ZooKeeper's limit, but not Zablab's"),
-    ("M44", "it is a bug of Paxos"),
-    ("M45", "it is a bug of Paxos"),
-    ("M46", "it is a bug of Paxos"),
-];
 
 /// Returns the largest number of servers that one of these bugs needs.
 pub(crate) fn servers_for(bugs: BugSet) -> u32 {
-    bugs.names().map(|bug| search_for(bug).0).max().unwrap_or(DEFAULT_SERVERS)
+    let needed = definitions(bugs).map(|bug| bug.search_servers);
+    needed.max().unwrap_or(Definition::DEFAULT_SEARCH_SERVERS)
 }
 
 /// Returns the faults that show these bugs, as a value of `--faults`.
 pub(crate) fn faults_for(bugs: BugSet) -> String {
     let mut names = Vec::new();
-    for name in bugs.names().flat_map(|bug| search_for(bug).1.split(',')) {
+    for name in definitions(bugs).flat_map(|bug| bug.search_faults.split(',')) {
         if !names.contains(&name) {
             names.push(name);
         }
     }
-    if names.is_empty() { DEFAULT_FAULTS.to_owned() } else { names.join(",") }
+    if names.is_empty() { Definition::DEFAULT_SEARCH_FAULTS.to_owned() } else { names.join(",") }
 }
 
 /// Returns the reason why no schedule fails because of this bug alone, if that is so.
-pub(crate) fn why_undetectable(bug: &str) -> Option<&'static str> {
-    UNDETECTABLE_BUGS.iter().find(|(name, _)| *name == bug).map(|(_, why)| *why)
+pub(crate) fn why_undetectable(id: &str) -> Option<&'static str> {
+    Bug::from_id(id)?.definition().undetectable
 }
 
-/// Returns the number of servers and the faults for one bug.
-fn search_for(bug: &str) -> (u32, &'static str) {
-    match RARE_BUGS.iter().find(|(name, ..)| *name == bug) {
-        Some(&(_, servers, faults)) => (servers, faults),
-        None => (DEFAULT_SERVERS, DEFAULT_FAULTS),
-    }
+fn definitions(bugs: BugSet) -> impl Iterator<Item = &'static Definition> {
+    Bugs::from(bugs).iter().map(Bug::definition)
 }
 
 #[cfg(test)]

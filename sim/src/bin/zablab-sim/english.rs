@@ -1,6 +1,7 @@
 //! Words captions, endings and causes with the page's English messages, so that both say the same.
 
 use serde_json::{Map, Value, json};
+use zablab_core::injected_bugs::Bug;
 use zablab_core::types::Zxid;
 use zablab_core::wire::client::ErrorCode;
 use zablab_sim::ids::Host;
@@ -9,11 +10,10 @@ use zablab_sim::lab::frames::{EndingFrame, MessageId};
 use zablab_sim::lab::transcript::Names;
 use zablab_sim::why::Phrase;
 
-const BUNDLES: [&str; 6] = [
+const BUNDLES: [&str; 5] = [
     include_str!("../../../../www/src/i18n/messages/en/outcomes.json"),
     include_str!("../../../../www/src/i18n/messages/en/narration.json"),
     include_str!("../../../../www/src/i18n/messages/en/endings.json"),
-    include_str!("../../../../www/src/i18n/messages/en/bugs.json"),
     include_str!("../../../../www/src/i18n/messages/en/inspector.json"),
     include_str!("../../../../www/src/i18n/messages/en/recording.json"),
 ];
@@ -110,7 +110,7 @@ impl English {
             return None;
         }
         let id = self.arg(find(&phrase.args, "value")?);
-        self.lookup(&format!("bug.{id}"))
+        Some(Bug::from_id(&id)?.definition().en.to_owned())
     }
 
     /// Fills in a message whose arguments are text.

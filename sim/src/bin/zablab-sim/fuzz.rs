@@ -457,6 +457,7 @@ fn print_trace(schedule: &Schedule) {
 #[cfg(test)]
 mod tests {
     use clap::Parser;
+    use zablab_core::injected_bugs::Bug;
 
     use super::*;
     use crate::{Cli, Command};
@@ -469,38 +470,20 @@ mod tests {
         }
     }
 
-    /// Seeds that are tried first, which only saves time.
-    const LIKELY_SEEDS: [(&str, u64); 14] = [
-        ("M08", 130),
-        ("M10", 80),
-        ("M11", 54),
-        ("M12", 153),
-        ("M17", 26),
-        ("M22", 44),
-        ("M34", 93),
-        ("M41", 28),
-        ("M43", 39),
-        ("M49", 31),
-        ("M50", 11),
-        ("M51", 75),
-        ("M52", 36),
-        ("M53", 30),
-    ];
-
     #[test]
     fn naming_a_bug_suffices_to_find_it() {
-        for bug in BugSet::ALL.names().filter(|bug| bug_search::why_undetectable(bug).is_none()) {
-            let options = options(&format!("--bug {bug}"));
-            let likely =
-                LIKELY_SEEDS.iter().filter(|(name, _)| *name == bug).map(|(_, seed)| *seed);
+        for bug in Bug::ALL.iter().filter(|bug| bug.definition().undetectable.is_none()) {
+            let id = bug.id();
+            let options = options(&format!("--bug {id}"));
+            let likely = bug.definition().likely_seed.into_iter();
             let failing = likely
                 .chain(1..=options.runs())
                 .map(|seed| options.fuzz_params(seed))
                 .find(|params| fuzz::run(*params).failure.is_some());
-            let params = failing.unwrap_or_else(|| panic!("{bug} needs a row in RARE_BUGS"));
+            let params = failing.unwrap_or_else(|| panic!("{id} needs search settings in its row"));
 
             let without_bug = fuzz::run(FuzzParams { bugs: BugSet::default(), ..params });
-            assert_eq!(without_bug.failure, None, "{bug} is not the cause");
+            assert_eq!(without_bug.failure, None, "{id} is not the cause");
         }
     }
 

@@ -1,11 +1,11 @@
 //! Generates the `given` lines of a run: its timing, storage settings, members and modes.
 
 use zablab_core::config::{CrossEpochSync, Revision};
+use zablab_core::injected_bugs::Bug;
 use zablab_core::prng::Prng;
 use zablab_core::types::{Epoch, ServerId};
 
 use super::Swarm;
-use crate::bugs::Bug;
 use crate::fuzz::FuzzParams;
 use crate::fuzz::random::one_in;
 use crate::script::ast::{Given, ServerSelector};
@@ -114,7 +114,7 @@ fn add_storage_settings(given: &mut Vec<Given>, prng: &mut Prng) {
 /// Sometimes enables read-only mode and local sessions.
 fn add_session_modes(given: &mut Vec<Given>, prng: &mut Prng, params: &FuzzParams) {
     // M28 is a bug of read-only servers.
-    if one_in(prng, 4) || params.bugs.contains(Bug::M28) {
+    if one_in(prng, 4) || params.bugs.has_bug(Bug::ReadOnlyServerLogs) {
         given.push(Given::ReadOnlyMode(true));
     }
     if one_in(prng, 6) {

@@ -38,7 +38,7 @@ impl World {
         self.checker.on_paxos_start(sid, &state);
 
         let seed = process_seed(self.config.seed, sid, node.starts);
-        let process = Paxos::new(config, state, seed, self.bugs.paxos_rules());
+        let process = Paxos::with_bugs(config, state, seed, self.bugs.into());
         let io = RecordIo::default();
         let halted = None;
         node.running = NodeProcess::Paxos(Box::new(RunningPaxos { process, io, halted }));

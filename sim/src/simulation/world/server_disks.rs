@@ -1,12 +1,12 @@
 //! Completes the disk IO of the simulated servers, and injects faults into their files.
 
 use zablab_core::config::Ensemble;
+use zablab_core::injected_bugs::Bug;
 use zablab_core::process::Input;
 use zablab_core::reason::Reason;
 use zablab_core::types::{ServerId, WriteSeq};
 
 use super::World;
-use crate::bugs::Bug;
 use crate::ids::Host;
 use crate::io::{self, ActiveIo, BatchKind};
 use crate::sim_config;
@@ -119,9 +119,9 @@ impl World {
     /// Returns true if a failure of this kind of batch is reported to the server, which then halts.
     fn reports_failure(&self, batch: BatchKind) -> bool {
         match batch {
-            BatchKind::Epochs => !self.bugs.contains(Bug::M15),
-            BatchKind::Records => !self.bugs.contains(Bug::M17),
-            BatchKind::Truncate => !self.bugs.contains(Bug::M10),
+            BatchKind::Epochs => !self.bugs.has_bug(Bug::EpochWriteErrorIgnored),
+            BatchKind::Records => !self.bugs.has_bug(Bug::FsyncErrorIgnored),
+            BatchKind::Truncate => !self.bugs.has_bug(Bug::TruncateErrorIgnored),
             BatchKind::Config | BatchKind::InstallSnapshot => true,
         }
     }

@@ -1,6 +1,7 @@
 //! Starts and terminates the processes of the simulated servers.
 
 use zablab_core::endpoint::Endpoint;
+use zablab_core::injected_bugs::Safeguard;
 use zablab_core::limits::COMMITTED_LOG_LEN;
 use zablab_core::process::Input;
 use zablab_core::sorted::SortedSet;
@@ -13,6 +14,7 @@ use super::history::StopReason;
 use crate::ids::Host;
 use crate::io::{self, ConfigLoadError, IoQueue, JoinerWrites, UnusableDisk};
 use crate::node::{NodeProcess, RunningServer};
+use crate::old_revisions;
 use crate::sim_config::Preset;
 use crate::simulation::fault::CrashOutcome;
 use crate::trace::EventKind;
@@ -79,15 +81,11 @@ impl World {
         }
 
         let joiner_writes = JoinerWrites::new(&membership);
-        let mut process = Endpoint::with_injected_bugs(
-            membership,
-            node.config.clone(),
-            recovered,
-            seed,
-            self.bugs.to_injected_bugs(),
-        );
-        process.set_extra_bugs(self.bugs.extra().map(|(_, bug)| bug));
-        process.set_disabled_safeguards(self.bugs.disabled_safeguards(node.config.revision));
+        let mut process =
+            Endpoint::with_bugs(membership, node.config.clone(), recovered, seed, self.bugs.into());
+        if old_revisions::bugs_disable_all_safeguards(node.config.revision, self.bugs.into()) {
+            process.set_disabled_safeguards(Safeguard::ALL.iter().copied());
+        }
         process.set_recovery_summary(io.summary);
         if let Some(round) = preset.round {
             process.preset_round(round);

@@ -1,6 +1,7 @@
 //! Drives the simulated servers: their inputs, effects and timers.
 
 use bytes::Bytes;
+use zablab_core::injected_bugs::Bug;
 use zablab_core::paxos;
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::{Write, snapshot};
@@ -9,7 +10,6 @@ use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::World;
-use crate::bugs::Bug;
 use crate::event_queue::{Priority, QueueEntry, ScheduledStep};
 use crate::ids::{HalfConnectionId, Host};
 use crate::io::LogReadRequest;
@@ -176,7 +176,7 @@ impl World {
                 self.snapshots_sent.push((sid, conn));
             }
             Effect::Persist { ticket, write: Write::InstallSnapshot { state } }
-                if self.bugs.contains(Bug::M12) =>
+                if self.bugs.has_bug(Bug::OldLogKeptAfterSnap) =>
             {
                 running.io.add_snapshot(ticket, *state);
             }

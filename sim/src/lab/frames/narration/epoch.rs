@@ -1,6 +1,6 @@
 //! Narrates the discovery and synchronization phases, from the election to the first write.
 
-use zablab_core::injected_bugs::ExtraBug;
+use zablab_core::injected_bugs::Bug;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::quorum::{PacketKind, QuorumPacket};
@@ -14,7 +14,7 @@ use crate::lab::frames::step_context::StepContext;
 
 pub(super) fn proposed(scene: &StepContext<'_>, sid: ServerId, epoch: Epoch) -> Choice {
     // The usual sentence states the correct rule.
-    let is_correct = !scene.world.bugs().has_extra(ExtraBug::AcceptedEpochReused);
+    let is_correct = !scene.world.bugs().has_bug(Bug::AcceptedEpochReused);
     match scene.majority(sid, QuorumKind::Promises) {
         Some(quorum) if is_correct => Summary(S::EpochProposed { epoch, quorum }),
         _ => Restated(S::EpochChosen { epoch }),
